@@ -298,7 +298,7 @@ static void read_client(History *history, const TraceRecord *record)
     } else if (record->type == TRACE_CLIENT_MAP) {
         history_client_learns(history, record, scratch(history, record->u.CLIENT_MAP.slots));
     } else if (client_operation_ended(&history->parts, record, &operation)) {
-        history->has_clients = true;
+        if (history->answered_seq == 0) history->answered_seq = record->seq;
         if (operation.end == CLIENT_ERROR || operation.end == CLIENT_LOST)
             count_mark(history, MARK_ERROR, record, 0);
     }

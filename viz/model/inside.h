@@ -236,7 +236,7 @@ typedef struct History {
     WatchedSlot watched[SLOTS_WATCHED];
     uint32_t next_watched, running; /* processes */
     ClientParts parts;
-    bool has_clients;             /* that have got something */
+    uint64_t answered_seq;        /* the first request of a client ended; 0: none has */
     uint32_t open_marks;          /* of all running processes, and operations with a plan */
     BitPool *slots;               /* ids are those of the trace */
     BitPool *accepted;            /* the same less the slots whose writes are sent on */

@@ -53,7 +53,9 @@ static void add_sources(LaneWork *work, const OperationTrack *track)
 /* HOST_NONE: there are several. */
 static HostId only_target(const OperationTrack *track)
 {
-    HostId to = track->plan.count > 0 ? track->plan.items[0].to : track->moves.items[0].to;
+    if (track->plan.count == 0)
+        return track->moves.count > 0 ? track->moves.items[0].to : HOST_NONE;
+    HostId to = track->plan.items[0].to;
     for (uint32_t i = 0; i < track->plan.count; i++) {
         if (track->plan.items[i].to != to) return HOST_NONE;
     }
@@ -93,9 +95,9 @@ void lanes_moves(LaneWork *work)
     lane->curve = CURVE_ARRIVED;
     lane->curve_host = to;
     lane->curve_shard = shard_of(work, to);
-    if (work->history->marks[MARK_REDIRECTED].count > 0)
+    if (lane_marks_all(work, MARK_REDIRECTED).count > 0)
         lane_add(work, "MOVED, ASK")->curve = CURVE_REDIRECTS;
-    if (work->history->has_clients) lane_add(work, "Client errors")->curve = CURVE_ERRORS;
+    if (lane_has_clients(work)) lane_add(work, "Client errors")->curve = CURVE_ERRORS;
 }
 
 /* ---- curves: they grow with each frame ---- */

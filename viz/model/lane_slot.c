@@ -165,7 +165,7 @@ static HostId only_client(const LaneWork *work)
 static void add_redirects(LaneWork *work, uint32_t first, uint32_t end)
 {
     const LaneMoving *moving = &work->options->moving;
-    if (!work->history->has_clients) return;
+    if (!lane_has_clients(work)) return;
     HostId client = only_client(work);
     const char *name = client == HOST_NONE ? "" : lane_host(work, client);
     Lane *lane = client == HOST_NONE ? lane_add(work, "Clients sent on")

@@ -119,6 +119,11 @@ MarkSlice lane_marks(const LaneWork *work, MarkKind kind)
     return (MarkSlice){.items = all.items + first, .count = last - first};
 }
 
+bool lane_has_clients(const LaneWork *work)
+{
+    return work->history->answered_seq > 0 && work->history->answered_seq <= work->seq;
+}
+
 /* --- density --- */
 
 static SimTime edge_time(const LaneOptions *options, uint32_t edge)
@@ -183,6 +188,8 @@ static uint64_t key_of(const LaneWork *work)
     key = hash_u64(key, (uint64_t)(uint32_t)options->slot << 32 | options->max_lanes);
     uint32_t seen = array_until(&history->changes, work->seq);
     key = hash_u64(key, (uint64_t)(work->now >= options->from) << 32 | seen);
+    bool is_redirected = lane_marks_all(work, MARK_REDIRECTED).count > 0;
+    key = hash_u64(key, (uint64_t)lane_has_clients(work) << 1 | is_redirected);
     key = hash_u64(key, lanes_moves_key(work));
     key = hash_u64(key, lanes_slot_key(work));
     key = hash_u64(key, lanes_procedure_key(work));
@@ -253,7 +260,7 @@ static void fill_rest(LaneWork *work, Split *split)
         adds |= work->model->procedure.steps.items[i].kind == STEP_ADD;
     if (!adds) lanes_states(work, split);
     if (work->used == before + 1 && is_calm(&work->lanes->lanes.items[before])) work->used = before;
-    if (work->history->has_clients) {
+    if (lane_has_clients(work)) {
         lane_add(work, "Requests")->curve = CURVE_REQUESTS;
         lane_add(work, "Slowest 1 of 100")->curve = CURVE_SLOWEST;
         lane_add(work, "Client errors")->curve = CURVE_ERRORS;

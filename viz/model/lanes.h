@@ -53,6 +53,8 @@ typedef struct MarkSlice {
 MarkSlice lane_marks(const LaneWork *work, MarkKind kind);
 /* All up to now, those before the window included. */
 MarkSlice lane_marks_all(const LaneWork *work, MarkKind kind);
+/* A request has ended by now. What the history has read beyond now does not count. */
+bool lane_has_clients(const LaneWork *work);
 
 /* The islands of the last cut that the visible part of the window shows. */
 typedef struct Split {
