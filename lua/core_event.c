@@ -137,7 +137,7 @@ static void set_text(lua_State *L, const char *name, TraceText text)
 #define SET_ENUM_HANGUP(L, name, value)  host_set_text(L, name, hangup_word(value))
 #define SET_ENUM_WRITE(L, name, value)   host_set_text(L, name, write_word(value))
 #define SET_ENUM_PICTURE(L, name, value) host_set_text(L, name, picture_word(value))
-#define SET_ENUM_ATOMIC(L, name, value) host_set_text(L, name, atomic_word(value))
+#define SET_ENUM_ATOMIC(L, name, value)  host_set_text(L, name, atomic_word(value))
 #define SET_ENUM_READ(L, name, value)    host_set_text(L, name, read_end_word(value))
 
 /* One function per row of the table: its fields into the Lua table on top. */

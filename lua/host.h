@@ -116,8 +116,8 @@ struct Script {
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/drill.md) */
     ARRAY_OF(Exercise) exercises;
-    int grader;      /* reference: the prelude's function that judges an answer */
-    Check *check;      /* of the invariants that are rules of the protocol; NULL: none is watched */
+    int grader;   /* reference: the prelude's function that judges an answer */
+    Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
     ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
     Service *served;              /* SERVICES: before the fault, and now; NULL: none was played */
     Error error;

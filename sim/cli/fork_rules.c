@@ -235,11 +235,12 @@ static void tell(const Search *search, Printer *printer)
 {
     bool has_any = false;
     text_append(&printer->out, "\n");
-    printer_wrap(printer, "", STYLE_PLAIN,
-                 "Which rules make the difference? Means of 12 runs with other random numbers. Below each "
-                 "number stand the rules that matter: its value when only this rule changes, and when all "
-                 "others do.",
-                 STYLE_PLAIN);
+    printer_wrap(
+        printer, "", STYLE_PLAIN,
+        "Which rules make the difference? Means of 12 runs with other random numbers. Below each "
+        "number stand the rules that matter: its value when only this rule changes, and when all "
+        "others do.",
+        STYLE_PLAIN);
     text_append(&printer->out, "\n%-30s %13s %13s\n", "", "future 1", "future 2");
     text_append(&printer->out, "%-30s %13s %13s\n", "  rule", "only this", "all others");
     for (uint32_t i = 0; i < search->question->parting->rows.count; i++)

@@ -8,7 +8,7 @@
 typedef struct Failure {
     bool is_there;
     bool is_mistake; /* of the script: it ended there, and *err says why */
-    Text what; /* the sentence of the expect; or the condition */
+    Text what;       /* the sentence of the expect; or the condition */
     Text kind; /* the same without its numbers: two runs that fail in the same way have the same */
     bool is_rule; /* an invariant: it needs no cluster in order to be true */
     SimTime at;

@@ -151,7 +151,7 @@ bool workload_check(const WorkloadConfig *config, Slice keys, Error *err);
  * the nodes it may ask first. It begins at once. */
 Workload *workload_create(const WorkloadConfig *config, Slice keys, uint32_t number, Rng rng,
                           const NodeAddress *known, uint32_t known_count, SimTime now, Mem *mem);
-void workload_reseed(Workload *workload, Rng rng); /* it draws other numbers from now on */
+void workload_reseed(Workload *workload, Rng rng);          /* it draws other numbers from now on */
 void workload_go(Workload *workload, bool go, SimTime now); /* begins operations, or no more */
 /* One command beside the stream: its bytes as RESP, and the slot of its keys (one without keys goes
  * to the primary of any slot). WORKLOAD_REPLIED follows. */
@@ -175,7 +175,7 @@ typedef struct LightRequest {
 } LightRequest;
 
 uint32_t workload_weight(const Workload *workload);
-SimSpan workload_pause(const Workload *workload); /* before it tries again */
+SimSpan workload_pause(const Workload *workload);               /* before it tries again */
 SimSpan workload_patience(const Workload *workload);            /* for one answer; 0: without end */
 bool workload_is_open(const Workload *workload, uint16_t node); /* it has a connection there, */
 bool workload_is_readonly(const Workload *workload, uint16_t node); /* on which READONLY was said */

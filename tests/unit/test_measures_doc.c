@@ -48,7 +48,8 @@ static void add_documented(Names *names)
     size_t size;
     char *page = script_read_file("docs/measures.md", &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(page);
-    char *end_of_fields = strstr(page, "\n## In a scenario"); /* options of Lua stand in tables, too */
+    char *end_of_fields =
+        strstr(page, "\n## In a scenario"); /* options of Lua stand in tables, too */
     if (end_of_fields) *end_of_fields = '\0';
     for (char *row = strstr(page, "\n| `"); row; row = strstr(row + 1, "\n| `")) {
         const char *end = strchr(row + 1, '\n');

@@ -175,27 +175,14 @@ static void look(Claims *claims, SimTime time)
 /* After these records a sentence may have to change. */
 static bool is_news(const TraceRecord *record)
 {
-    static const TraceType types[] = {TRACE_PROCESS_STARTED,
-                                      TRACE_PROCESS_EXITED,
-                                      TRACE_PROCESS_FROZEN,
-                                      TRACE_PROCESS_THAWED,
-                                      TRACE_NET_RULE_ADDED,
-                                      TRACE_FIREWALL_ADDED,
-                                      TRACE_NET_RULE_REMOVED,
-                                      TRACE_SELF_STATE,
-                                      TRACE_SUSPECTED,
-                                      TRACE_FAILED,
-                                      TRACE_CLEARED,
-                                      TRACE_ELECTION_STARTED,
-                                      TRACE_VOTE_GRANTED,
-                                      TRACE_ELECTION_WON,
-                                      TRACE_ROLE_CHANGED,
-                                      TRACE_SLOTS_MOVED,
-                                      TRACE_SLOT_OPENED,
-                                      TRACE_SLOT_KEYS,
-                                      TRACE_SLOT_CLOSED,
-                                      TRACE_STEP,
-                                      TRACE_SAY};
+    static const TraceType types[] = {
+        TRACE_PROCESS_STARTED,  TRACE_PROCESS_EXITED, TRACE_PROCESS_FROZEN,
+        TRACE_PROCESS_THAWED,   TRACE_NET_RULE_ADDED, TRACE_FIREWALL_ADDED,
+        TRACE_NET_RULE_REMOVED, TRACE_SELF_STATE,     TRACE_SUSPECTED,
+        TRACE_FAILED,           TRACE_CLEARED,        TRACE_ELECTION_STARTED,
+        TRACE_VOTE_GRANTED,     TRACE_ELECTION_WON,   TRACE_ROLE_CHANGED,
+        TRACE_SLOTS_MOVED,      TRACE_SLOT_OPENED,    TRACE_SLOT_KEYS,
+        TRACE_SLOT_CLOSED,      TRACE_STEP,           TRACE_SAY};
     for (size_t i = 0; i < sizeof(types) / sizeof(*types); i++) {
         if (record->type == types[i]) return true;
     }
@@ -292,10 +279,9 @@ static void expect_all_said(const uint64_t *seen, const ClaimRow *rows, uint32_t
 static void what_lessons_show_is_true(void)
 {
     /* Slots move; an operation goes step by step; two candidates ask in one epoch. */
-    static const char *const others[] = {"tests/scripts/good/reshard.lua",
-                                         "tests/scripts/good/restart_and_scale.lua",
-                                         "tests/scripts/told/firewall.lua",
-                                         "tests/scripts/told/double-failure-of-five.lua"};
+    static const char *const others[] = {
+        "tests/scripts/good/reshard.lua", "tests/scripts/good/restart_and_scale.lua",
+        "tests/scripts/told/firewall.lua", "tests/scripts/told/double-failure-of-five.lua"};
     static Claims claims = {.reading.observer = HOST_NONE};
     glob_t lessons;
     uint64_t first = setting("CLAIMS_FIRST", 1), count = setting("CLAIMS_SEEDS", SEEDS);

@@ -425,7 +425,7 @@ typedef struct Options {
     uint32_t rdb_count;
     FutureChange fork; /* beside the run, one with this change; at 0: none */
     bool has_fork;
-    SimTime until;       /* of both; SIM_TIME_MAX: until their scripts have ended */
+    SimTime until; /* of both; SIM_TIME_MAX: until their scripts have ended */
 } Options;
 /* False and *err for what cannot be understood. */
 bool options_read(int argc, char **argv, Options *options, Error *err);

@@ -39,7 +39,7 @@ typedef struct Board {
     DrillCluster better;   /* its cluster */
     bool has_repaired, is_repairing; /* the second: it runs; the caller keeps it */
 
-    uint32_t repaired_runs;          /* so far */
+    uint32_t repaired_runs; /* so far */
 
     float width, height;
     bool projector; /* large type: stage and cards only */

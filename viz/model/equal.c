@@ -85,7 +85,8 @@ static bool same_operation(const OperationModel *a, const OperationModel *b)
     }
     return SAME(seq) && SAME(begun) && SAME(ended) && SAME(last_moved) && SAME(done) &&
            SAME(is_broken) && SAME(planned) && SAME(moved) && SAME(keys) && SAME(recent) &&
-           SAME(recent_keys) && SAME(left) && same_atomic(&a->atomic, &b->atomic) && strcmp(a->name, b->name) == 0 &&
+           SAME(recent_keys) && SAME(left) && same_atomic(&a->atomic, &b->atomic) &&
+           strcmp(a->name, b->name) == 0 &&
            memcmp(a->planned_slots, b->planned_slots, sizeof(a->planned_slots)) == 0 &&
            memcmp(a->moved_slots, b->moved_slots, sizeof(a->moved_slots)) == 0 &&
            memcmp(a->recent_slots, b->recent_slots, sizeof(a->recent_slots)) == 0;

@@ -18,7 +18,7 @@
 /* viz/web/player/painter.ts reads the draw list in place. */
 #define IS_AT(field, word)                                                                         \
     _Static_assert(offsetof(DrawItem, field) == 4 * (word), "painter.ts knows where " #field " i"  \
-                                                                                             "s")
+                                                            "s")
 IS_AT(rect, 1);
 IS_AT(radius, 5);
 IS_AT(fill, 8);
