@@ -15,12 +15,15 @@ typedef uint16_t NodeId;
 typedef uint32_t AddrId;  /* an interned address: ip, client port, bus port; 0 is "no address" */
 typedef uint32_t LinkId;  /* one end of a connection: 2 * connection + (0 opener | 1 acceptor) */
 typedef uint32_t SlotsId; /* an interned set of slots (sim/base/bitpool.h); 0 is the empty set */
+typedef uint32_t
+    ShardId; /* the node that drew a shard ID, and which one of its own (sim/cluster/shard.h) */
 
-#define HOST_NONE   ((HostId)0xFFFF)
-#define NODE_NONE   ((NodeId)0xFFFF)
-#define ADDR_NONE   ((AddrId)0)
-#define LINK_NONE   ((LinkId)0xFFFFFFFF)
-#define SLOTS_EMPTY ((SlotsId)0)
+#define HOST_NONE     ((HostId)0xFFFF)
+#define NODE_NONE     ((NodeId)0xFFFF)
+#define ADDR_NONE     ((AddrId)0)
+#define LINK_NONE     ((LinkId)0xFFFFFFFF)
+#define SLOTS_EMPTY   ((SlotsId)0)
+#define SHARD_ID_NONE ((ShardId)0)
 
 #define SLOT_COUNT         16384 /* protocol.md §1.1, CLUSTER_SLOTS */
 #define HOSTS_MAX          4096 /* bound of every table by host or node; more than any sensible cluster */

@@ -32,6 +32,7 @@ static const SubCommand SUBCOMMANDS[] = {
     {"links", 0, admin_links},
     {"meet", 5, admin_meet},
     {"myid", 0, admin_myid},
+    {"myshardid", 0, admin_myshardid},
     {"nodes", 0, admin_nodes},
     {"replicas", 0, admin_replicas},
     {"replicate", 0, admin_replicate},
@@ -111,6 +112,14 @@ static const SubCommand *find_subcommand(Slice name)
     return NULL;
 }
 
+void admin_wrong_form(AdminCall *call)
+{
+    Slice name = call->argv[1];
+    admin_error(call,
+                "unknown subcommand or wrong number of arguments for '%.*s'. Try CLUSTER HELP.",
+                name.size < 128 ? (int)name.size : 128, name.chars);
+}
+
 void admin_arity(AdminCall *call)
 {
     const SubCommand *subcommand = find_subcommand(call->argv[1]);
@@ -133,10 +142,7 @@ bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
     const SubCommand *subcommand = find_subcommand(argv[1]);
     if (!subcommand) return false;
     if (subcommand->argc_max > 0 && argc > subcommand->argc_max) {
-        int size = argv[1].size < 128 ? (int)argv[1].size : 128;
-        admin_error(&call,
-                    "unknown subcommand or wrong number of arguments for '%.*s'. Try CLUSTER HELP.",
-                    size, argv[1].chars);
+        admin_wrong_form(&call);
         return true;
     }
     subcommand->execute(&call);

@@ -4,8 +4,9 @@
  * Arguments are validated completely before anything changes; errors are the exact texts of
  * Redis 7.0.15, with their prefix "ERR". Work is left in Node.before_sleep for node_before_sleep.
  *
- *   admin.c        dispatch, arity, small ones     admin_slots.c   ADDSLOTS ... SETSLOT
- *   admin_nodes.c  MEET, REPLICATE, FAILOVER, ...  admin_report.c  NODES, SLOTS, SHARDS, LINKS, ...
+ *   admin.c        dispatch, arity, small ones     admin_slots.c   ADDSLOTS ... FLUSHSLOTS
+ *   admin_nodes.c  MEET, REPLICATE, FAILOVER, ...  admin_report.c  NODES, SLOTS, LINKS, ...
+ *   admin_shards.c SHARDS, MYSHARDID               admin_setslot.c SETSLOT
  */
 #ifndef CLUSTER_ADMIN_H
 #define CLUSTER_ADMIN_H
@@ -34,6 +35,12 @@ typedef struct AdminResolver {
 bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
                            const AdminResolver *resolver, const AddrState *addrs, Reply *reply,
                            NodeEnv *env);
+
+/* SETSLOT with replicas (§13.5): may the node carry it out? False after an error reply. */
+bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env,
+                          uint64_t *timeout_ms);
+/* A replica carries out the SETSLOT of its primary. */
+void admin_setslot_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);
 
 /* DEBUG CLUSTERLINK KILL to|from|all id: closes the node's links with another one. */
 void admin_debug_clusterlink(Node *self, Slice direction, Slice id, Reply *reply, NodeEnv *env);

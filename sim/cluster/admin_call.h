@@ -12,12 +12,14 @@ typedef struct AdminCall {
     const AddrState *addrs;
     Reply *reply;
     NodeEnv *env;
+    bool obeys; /* it comes from my primary */
 } AdminCall;
 
 /* Replies beyond those of resp.h. An error gets the prefix "ERR". */
 void admin_error(AdminCall *call, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void admin_ok(AdminCall *call);
-void admin_arity(AdminCall *call); /* wrong number of arguments */
+void admin_arity(AdminCall *call);      /* wrong number of arguments */
+void admin_wrong_form(AdminCall *call); /* "... Try CLUSTER HELP." */
 
 /* Arguments. */
 bool admin_read_slot(AdminCall *call, Slice argument, uint32_t *slot); /* replies when it is none */
@@ -25,6 +27,15 @@ bool admin_read_slot(AdminCall *call, Slice argument, uint32_t *slot); /* replie
 PeerRef admin_find(const AdminCall *call, Slice id);
 /* The same for commands that need a real identity; replies "Unknown node". */
 bool admin_find_node(AdminCall *call, Slice id, NodeId *node);
+
+/* What is told of a node. */
+typedef struct IpText {
+    char chars[16];
+} IpText;
+
+IpText admin_ip(const AdminCall *call, NodeId node); /* "" for my own while I have not learned it */
+uint16_t admin_port(const AdminCall *call, NodeId node);
+uint64_t admin_offset(const AdminCall *call, NodeId node); /* no node keeps its own in its record */
 
 /* The sub-commands, by file. */
 void admin_addslots(AdminCall *call);
@@ -50,7 +61,9 @@ void admin_myid(AdminCall *call);
 void admin_replicas(AdminCall *call);
 void admin_count_failure_reports(AdminCall *call);
 void admin_slots(AdminCall *call);
-void admin_shards(AdminCall *call);
 void admin_links(AdminCall *call);
+
+void admin_shards(AdminCall *call);
+void admin_myshardid(AdminCall *call);
 
 #endif

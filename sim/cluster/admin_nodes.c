@@ -6,6 +6,7 @@
 #include "sim/cluster/handshake.h"
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
+#include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
 
 #include <inttypes.h>
@@ -51,10 +52,26 @@ void admin_meet(AdminCall *call)
 
 /* --- FORGET, REPLICATE --- */
 
+static bool was_forgotten(const AdminCall *call, Slice id)
+{
+    Node *self = call->self;
+    if (!rule_on(call->env->rules, RULE_FORGET_TOLD) || id.size != NODE_ID_SIZE) return false;
+    for (uint32_t i = 0; i < self->blacklist.count; i++) {
+        NodeId node = self->blacklist.items[i].node;
+        if (memcmp(call->env->directory->nodes.items[node].id, id.chars, NODE_ID_SIZE) == 0)
+            return handshake_blacklisted(self, node, call->env);
+    }
+    return false;
+}
+
 void admin_forget(AdminCall *call)
 {
     Node *self = call->self;
     PeerRef ref = admin_find(call, call->argv[2]);
+    if (ref == PEER_NONE && was_forgotten(call, call->argv[2])) { /* as another node has told */
+        admin_ok(call);
+        return;
+    }
     if (ref == PEER_NONE) {
         admin_error(call, "Unknown node %.*s", (int)call->argv[2].size, call->argv[2].chars);
         return;
@@ -73,10 +90,45 @@ void admin_forget(AdminCall *call)
     admin_ok(call);
 }
 
+/* A replica leaves its primary, and its data with it. */
+static void become_empty_primary(Node *self, RoleReason reason, NodeEnv *env)
+{
+    TraceRecord *note = effect_note(env, TRACE_ROLE_CHANGED);
+    note->u.ROLE_CHANGED.primary = NODE_NONE;
+    note->u.ROLE_CHANGED.reason = reason;
+    peer_make_primary(self, self->self, env);
+    if (rule_on(env->rules, RULE_REPLICATE_NO_ONE)) shard_found(self, env);
+    effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
+    effect_push(env, (Effect){.kind = EFFECT_FLUSH});
+}
+
+/* REPLICATE NO ONE. A primary is content. */
+static void replicate_no_one(AdminCall *call)
+{
+    Node *self = call->self;
+    bool is_meant = slice_is(call->argv[2], "no") && slice_is(call->argv[3], "one");
+    if (call->argc > 4 || !is_meant) {
+        admin_wrong_form(call);
+        return;
+    }
+    if (!node_is_primary(self)) {
+        array_clear(&self->open_slots);
+        become_empty_primary(self, ROLE_COMMAND, call->env);
+        election_manual_reset(self, call->env);
+        if (rule_on(call->env->rules, RULE_ROLE_TOLD)) self->before_sleep |= SLEEP_TELL;
+        self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
+    }
+    admin_ok(call);
+}
+
 void admin_replicate(AdminCall *call)
 {
     Node *self = call->self;
     NodeId node;
+    if (call->argc > 3) {
+        replicate_no_one(call);
+        return;
+    }
     if (!admin_find_node(call, call->argv[2], &node)) return;
     if (node == self->self) {
         admin_error(call, "Can't replicate myself");
@@ -98,23 +150,13 @@ void admin_replicate(AdminCall *call)
 
 /* --- RESET --- */
 
-static void become_empty_primary(Node *self, NodeEnv *env)
-{
-    TraceRecord *note = effect_note(env, TRACE_ROLE_CHANGED);
-    note->u.ROLE_CHANGED.primary = NODE_NONE;
-    note->u.ROLE_CHANGED.reason = ROLE_RESET;
-    peer_make_primary(self, self->self, env);
-    effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
-    effect_push(env, (Effect){.kind = EFFECT_FLUSH});
-}
-
 /* Redis: clusterReset(). The others are not told (§4.7). `identity` is that of a HARD reset, which
  * takes the epochs back to 0, too; NODE_NONE for SOFT. */
 static void reset(Node *self, NodeId identity, NodeEnv *env)
 {
     uint64_t all[BITSET_WORDS(SLOT_COUNT)];
     memset(all, 0xFF, sizeof(all));
-    if (!node_is_primary(self)) become_empty_primary(self, env);
+    if (!node_is_primary(self)) become_empty_primary(self, ROLE_RESET, env);
     array_clear(&self->open_slots);
     election_manual_reset(self, env);
     slots_assign_words(self, all, NODE_NONE, env);
@@ -122,6 +164,7 @@ static void reset(Node *self, NodeId identity, NodeEnv *env)
         if (self->known.items[i] != self->self) peer_remove(self, self->known.items[i], env);
     }
     SIM_ASSERT(self->known.count == 1);
+    if (rule_on(env->rules, RULE_FORGET_TOLD)) array_clear(&self->blacklist);
     if (identity != NODE_NONE) {
         self_set_epochs(self, 0, 0, env);
         node_become(self, identity, env);

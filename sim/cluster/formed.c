@@ -4,6 +4,7 @@
 #include "sim/cluster/clusterstate.h"
 #include "sim/cluster/hostname.h"
 #include "sim/cluster/peers.h"
+#include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
 
 #define RUNNING_SINCE_MS 3600000 /* one hour: every delay after a start is long over (§5.7) */
@@ -70,6 +71,7 @@ static void add_relations(Node *self, const FormedCluster *cluster, NodeEnv *env
         if (!is_replica(member)) continue;
         NodeId primary = cluster->members[member->primary].node;
         peer_set_primary(self, member->node, primary, env);
+        shard_set(self, member->node, shard_of(self, primary), env);
         peer_set_flags(self, primary, self->peers[primary].flags | FLAG_MIGRATE_TO, env);
     }
 }

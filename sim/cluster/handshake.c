@@ -4,6 +4,8 @@
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
 
+#include <string.h>
+
 #define BLACKLIST_TTL_S 60 /* CLUSTER_BLACKLIST_TTL */
 
 static bool in_progress(const Node *self, AddrId addr)
@@ -70,7 +72,7 @@ bool handshake_blacklisted(Node *self, NodeId node, const NodeEnv *env)
     return false;
 }
 
-void handshake_blacklist(Node *self, NodeId node, NodeEnv *env)
+static void blacklist_until(Node *self, NodeId node, uint32_t until_s, NodeEnv *env)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < self->blacklist.count; i++) {
@@ -79,6 +81,43 @@ void handshake_blacklist(Node *self, NodeId node, NodeEnv *env)
             self->blacklist.items[kept++] = entry;
     }
     self->blacklist.count = kept;
-    Blacklisted entry = {.node = node, .until_s = now_s(env) + BLACKLIST_TTL_S};
-    array_push(env->mem, &self->blacklist, entry);
+    array_push(env->mem, &self->blacklist, (Blacklisted){.node = node, .until_s = until_s});
+}
+
+void handshake_blacklist(Node *self, NodeId node, NodeEnv *env)
+{
+    blacklist_until(self, node, now_s(env) + BLACKLIST_TTL_S, env);
+}
+
+/* --- forgotten by all --- */
+
+void handshake_tell_forgotten(const Node *self, MsgId heartbeat, NodeEnv *env)
+{
+    if (self->blacklist.count == 0 || !rule_on(env->rules, RULE_FORGET_TOLD)) return;
+    ARRAY_OF(Blacklisted) told = {0};
+    for (uint32_t i = 0; i < self->blacklist.count; i++) {
+        Blacklisted entry = self->blacklist.items[i];
+        if (entry.until_s < now_s(env)) continue;
+        entry.until_s -= now_s(env); /* clocks differ */
+        array_push(env->mem, &told, entry);
+    }
+    uint32_t size = told.count * (uint32_t)sizeof(Blacklisted);
+    if (size > 0) msg_set_forgotten(env->msgs, heartbeat, (Slice){(const char *)told.items, size});
+    msg_at(env->msgs, heartbeat)->bytes += told.count * MSG_FORGOTTEN_BYTES;
+    array_deinit(env->mem, &told);
+}
+
+/* Nobody forgets itself or its primary. */
+void handshake_hear_forgotten(Node *self, const Msg *heartbeat, NodeEnv *env)
+{
+    if (!rule_on(env->rules, RULE_FORGET_TOLD)) return;
+    for (uint32_t at = 0; at < heartbeat->payload_size; at += sizeof(Blacklisted)) {
+        Blacklisted entry;
+        memcpy(&entry, heartbeat->payload + at, sizeof(entry));
+        if (entry.node == self->self || entry.node == node_me(self)->primary) continue;
+        if (!peer_known(self, entry.node)) continue;
+        blacklist_until(self, entry.node, now_s(env) + entry.until_s, env);
+        peer_remove(self, entry.node, env);
+        self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
+    }
 }

@@ -16,4 +16,8 @@ bool handshake_update_address(Node *self, NodeId sender, const Msg *msg, NodeEnv
 bool handshake_blacklisted(Node *self, NodeId node, const NodeEnv *env);
 void handshake_blacklist(Node *self, NodeId node, NodeEnv *env); /* for 60 s, §4.6 */
 
+/* Who is forgotten goes along with each heartbeat, with the time that is left (§13.1, forget-told). */
+void handshake_tell_forgotten(const Node *self, MsgId heartbeat, NodeEnv *env);
+void handshake_hear_forgotten(Node *self, const Msg *heartbeat, NodeEnv *env);
+
 #endif

@@ -5,6 +5,7 @@
 #include "sim/cluster/node.h"
 
 #include "sim/cluster/sample.h"
+#include "sim/cluster/shard.h"
 
 void node_check(const Node *self)
 {
@@ -38,6 +39,7 @@ static void check_record(const Node *self, uint32_t order)
     SIM_ASSERT(((self->derived.traits[ref] & TRAIT_NO_LINK) != 0) ==
                (peer->link_state == PLINK_NONE));
     SIM_ASSERT(peer->primary == NODE_NONE || self->peers[peer->primary].used);
+    SIM_ASSERT((shard_of(self, ref) == SHARD_ID_NONE) == (self->shards_size == 0));
     if (self->derived.heard[ref] >= HEARD_PINGED) return;
     SIM_ASSERT(self->derived.heard_base_s + self->derived.heard[ref] >= peer->pong_ms / 1000);
     SIM_ASSERT(peer->ping_sent_ms == 0 && peer->report_count == 0);

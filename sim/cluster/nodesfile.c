@@ -120,6 +120,20 @@ static bool read_addr(Reading *reading, Slice word, AddrState *addr)
     return true;
 }
 
+/* What newer versions write behind the host name: field=value, parted by commas. */
+static Slice read_shard(Slice word)
+{
+    static const char field[] = "shard-id=";
+    cut(&word, ','); /* the address */
+    while (word.size > 0) {
+        Slice one = cut(&word, ',');
+        uint32_t size = sizeof(field) - 1;
+        if (one.size > size && memcmp(one.chars, field, size) == 0)
+            return (Slice){one.chars + size, one.size - size};
+    }
+    return (Slice){0};
+}
+
 static bool read_flags(Reading *reading, Slice word, uint16_t *flags)
 {
     static const struct {
@@ -262,6 +276,8 @@ static bool fill_peer(Reading *reading, const Slices *words, AddrState addr, uin
                        .pinged = leading_digits(words->items[4]) != 0,
                        .ponged = leading_digits(words->items[5]) != 0,
                        .epoch = follows ? 0 : leading_digits(words->items[6])};
+    Slice shard = read_shard(words->items[1]);
+    if (is_id(shard)) peer->shard = reading->names->shard(reading->names->state, shard.chars);
     keep_line(reading, *node);
     if (!is_self) return true;
     reading->disk->self = *node;

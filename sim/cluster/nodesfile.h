@@ -19,6 +19,8 @@ typedef struct NodesNames {
     NodeId (*node)(void *state, const char *id, bool is_self, Error *err);
     /* The address; `node` NODE_NONE never. False and a sentence when the node is elsewhere. */
     bool (*addr)(void *state, NodeId node, AddrState given, AddrId *addr, Error *err);
+    /* The shard of this ID; SHARD_ID_NONE when no node of the run has drawn it. */
+    ShardId (*shard)(void *state, const char *id);
 } NodesNames;
 
 typedef struct NodesProblem {

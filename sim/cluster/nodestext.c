@@ -6,6 +6,7 @@
 
 #include "sim/cluster/hostname.h"
 #include "sim/cluster/peers.h"
+#include "sim/cluster/shard.h"
 
 #include <inttypes.h>
 
@@ -42,8 +43,11 @@ void nodestext_line(const NodesLine *line, Text *out)
 {
     text_append(out, "%.40s ", line->id);
     nodestext_ip(line->addr.ip, out);
-    text_append(out, ":%u@%u%s%s ", line->addr.port, line->addr.bus_port,
-                line->host_name ? "," : "", line->host_name ? line->host_name : "");
+    text_append(out, ":%u@%u%s%s", line->addr.port, line->addr.bus_port,
+                line->host_name || line->shard_id ? "," : "",
+                line->host_name ? line->host_name : "");
+    if (line->shard_id) text_append(out, ",tls-port=0,shard-id=%.40s", line->shard_id);
+    text_append(out, " ");
     nodestext_flags(line->flags, out);
     text_append(out, " %.40s %" PRIu64 " %" PRIu64 " %" PRIu64 " %s",
                 line->primary_id ? line->primary_id : "-", line->ping_ms, line->pong_ms,
@@ -91,8 +95,9 @@ static uint64_t shown_epoch(const Node *self, const Peer *peer)
     return has_primary ? self->peers[peer->primary].epoch : peer->epoch;
 }
 
-void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState *addrs,
-                    uint64_t unix_base_ms, Text *out)
+/* `shard_id`: NULL for clients, who do not see it. */
+static void append_record(Node *self, PeerRef ref, const char *shard_id, const NodeEnv *env,
+                          const AddrState *addrs, uint64_t unix_base_ms, Text *out)
 {
     const Peer *peer = node_peer(self, ref);
     const NodeEntry *entries = env->directory->nodes.items;
@@ -104,6 +109,7 @@ void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState
         .id = ref & PEER_HANDSHAKE ? id : entries[ref].id,
         .addr = addrs[peer->addr],
         .host_name = ref & PEER_HANDSHAKE ? NULL : hostname_in(&self->host_names, ref),
+        .shard_id = shard_id,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms = nodestext_unix_ms(peer->ping_sent_ms, unix_base_ms),
@@ -116,6 +122,12 @@ void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState
     nodestext_line(&line, out);
     if (is_self)
         append_open_slots(self->open_slots.items, self->open_slots.count, env->directory, out);
+}
+
+void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState *addrs,
+                    uint64_t unix_base_ms, Text *out)
+{
+    append_record(self, ref, NULL, env, addrs, unix_base_ms, out);
 }
 
 void nodestext_nodes(Node *self, const NodeEnv *env, const AddrState *addrs, uint64_t unix_base_ms,
@@ -227,6 +239,8 @@ static void append_disk_line(const NodeDisk *disk, NodeId node, const Directory 
     bool has_primary = (peer->flags & FLAG_REPLICA) && peer->primary != NODE_NONE;
     /* A primary without a line of its own, in a file written by hand, is a blank record (§2.7). */
     bool is_listed = has_primary && peer->primary < disk->peers.count;
+    char shard_id[NODE_ID_SIZE];
+    if (peer->shard != SHARD_ID_NONE) shard_text(peer->shard, directory, shard_id);
     uint64_t epoch = is_listed     ? disk->peers.items[peer->primary].epoch
                      : has_primary ? 0
                                    : peer->epoch;
@@ -234,6 +248,7 @@ static void append_disk_line(const NodeDisk *disk, NodeId node, const Directory 
         .id = entries[node].id,
         .addr = addrs[peer->addr],
         .host_name = hostname_in(&disk->host_names, node),
+        .shard_id = peer->shard == SHARD_ID_NONE ? NULL : shard_id,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms =
@@ -260,8 +275,13 @@ void nodestext_save(Node *self, const NodeEnv *env, const AddrState *addrs, uint
                     Text *out)
 {
     for (uint32_t i = 0; i < self->known.count; i++) {
-        if (self->known.items[i] & PEER_HANDSHAKE) continue;
-        nodestext_peer(self, self->known.items[i], env, addrs, unix_base_ms, out);
+        PeerRef ref = self->known.items[i];
+        if (ref & PEER_HANDSHAKE) continue;
+        char shard_id[NODE_ID_SIZE];
+        ShardId shard = shard_of(self, ref);
+        if (shard != SHARD_ID_NONE) shard_text(shard, env->directory, shard_id);
+        append_record(self, ref, shard == SHARD_ID_NONE ? NULL : shard_id, env, addrs, unix_base_ms,
+                      out);
         text_append(out, "\n");
     }
     append_vars(self->current_epoch, self->last_vote_epoch, out);

@@ -14,6 +14,7 @@ typedef struct NodesLine {
     const char *id;            /* NODE_ID_SIZE digits */
     AddrState addr;            /* ip 0: unknown, printed as nothing */
     const char *host_name;     /* NULL: none */
+    const char *shard_id;      /* in nodes.conf of versions that have them; NULL: none */
     uint16_t flags;            /* FLAG_* */
     const char *primary_id;    /* NULL: "-" */
     uint64_t ping_ms, pong_ms; /* Unix time; 0 never */

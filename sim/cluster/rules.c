@@ -30,8 +30,7 @@ static const char *const PROFILES[] = {
     [PROFILE_VALKEY_9_1] = "valkey-9.1",
 };
 
-_Static_assert(RULE_COUNT <= 44,
-               "behind \"valkey-9.1 ~\" a trace has room for 11 hex digits (rules_text)");
+_Static_assert(RULE_COUNT < 64, "rules are the bits of a number");
 
 static const RuleRow *row_of(Rule rule)
 {

@@ -41,7 +41,7 @@ const char *profile_name(Profile profile);
 bool rules_profile(const char *name, Rules *rules, Error *err);
 /* What a trace calls rules: the name of their profile, and, when some of them are switched, " ~" and these as bits in
  * hex: "redis-7.0 ~80". */
-#define RULES_TEXT_SIZE 24
+#define RULES_TEXT_SIZE 32
 void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE]);
 /* Traces of before then have the name only. False for a profile that is not known. */
 bool rules_of_text(const char *text, Rules *rules);

@@ -3,6 +3,7 @@
 
 #include "sim/cluster/hostname.h"
 #include "sim/cluster/peers.h"
+#include "sim/cluster/shard.h"
 
 /* Flags that nodes.conf keeps (§2.2). */
 #define FLAGS_ON_DISK                                                                              \
@@ -20,6 +21,7 @@ static DiskPeer written(const Node *self, NodeId node)
         .addr = peer->addr,
         .flags = peer->flags & FLAGS_ON_DISK,
         .primary = peer->primary,
+        .shard = shard_of(self, node),
         .known = true,
         .pinged = peer->saved_pinged,
         .ponged = peer->saved_ponged,

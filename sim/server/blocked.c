@@ -70,6 +70,15 @@ void blocked_by_pause(Request *request)
     request->client->blocked.flags = request->flags;
 }
 
+void blocked_on_replicas(Request *request, uint32_t count, uint64_t timeout_ms)
+{
+    Client *client = request->client;
+    wait_with_command(request, BLOCK_SETSLOT, timeout_ms ? request->now_ms + timeout_ms : NEVER);
+    client->block_offset = repl_offset(request->server->parts.repl);
+    client->block_count = count;
+    request->server->wants_acks = true;
+}
+
 /* WAIT numreplicas timeout */
 void do_wait(Request *request)
 {
@@ -159,7 +168,7 @@ static void run_again(Server *server, Client *client, NodeEnv *env)
 {
     Pending command = client->blocked;
     uint64_t until = client->block_until_ms, order = client->block_order;
-    bool for_keys = client->block == BLOCK_KEYS;
+    bool for_keys = client->block == BLOCK_KEYS, replicated = client->block == BLOCK_SETSLOT;
     client->blocked = (Pending){0};
     client->block = BLOCK_NONE;
     Request request = {.server = server,
@@ -168,7 +177,8 @@ static void run_again(Server *server, Client *client, NodeEnv *env)
                        .argc = command.words.count,
                        .env = env,
                        .now_ms = now_of(server, env),
-                       .waited = for_keys};
+                       .waited = for_keys,
+                       .replicated = replicated};
     request_answer(&request);
     if (for_keys && client->block == BLOCK_KEYS) { /* still in vain: the first time counts */
         client->block_until_ms = until;
@@ -199,6 +209,8 @@ static void answer_timeout(Server *server, Client *client, bool by_request, Node
 {
     if (client->block == BLOCK_WAIT) {
         reply_integer(&client->reply, repl_acked_by(server->parts.repl, client->block_offset));
+    } else if (client->block == BLOCK_SETSLOT) {
+        reply_error(&client->reply, "NOREPLICAS Not enough good replicas to write.");
     } else if (command_is(client->blocked.row, COMMAND_BLMOVE) ||
                command_is(client->blocked.row, COMMAND_BRPOPLPUSH)) {
         reply_null(&client->reply);
@@ -208,6 +220,12 @@ static void answer_timeout(Server *server, Client *client, bool by_request, Node
     note_ended(server, client, by_request, env);
     unblock(server, client);
     server_flush(server, client, env);
+}
+
+static bool may_time_out(const Client *client)
+{
+    return client->block == BLOCK_KEYS || client->block == BLOCK_WAIT ||
+           client->block == BLOCK_SETSLOT;
 }
 
 /* *problem: what ends the wait with an error, else NULL. */
@@ -235,7 +253,7 @@ static void end_timeouts(Server *server, uint64_t now_ms, NodeEnv *env)
 {
     for (uint32_t i = 0; i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
-        if (client->block != BLOCK_KEYS && client->block != BLOCK_WAIT) continue;
+        if (!may_time_out(client)) continue;
         if (client->block_until_ms != NEVER && client->block_until_ms <= now_ms)
             answer_timeout(server, client, false, env);
     }
@@ -285,10 +303,11 @@ void blocked_serve(Server *server, NodeEnv *env)
     server->keys_signalled = false;
     for (uint32_t i = 0; any && i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
-        if (client->block != BLOCK_WAIT) continue;
-        if (repl_acked_by(server->parts.repl, client->block_offset) >= client->block_count) {
-            answer_timeout(server, client, false, env); /* the same reply: the count */
-        }
+        bool is_setslot = client->block == BLOCK_SETSLOT;
+        if (client->block != BLOCK_WAIT && !is_setslot) continue;
+        if (repl_acked_by(server->parts.repl, client->block_offset) < client->block_count) continue;
+        if (is_setslot) run_again(server, client, env);
+        else answer_timeout(server, client, false, env); /* the same reply: the count */
     }
     if (any) server->has_blocked = any_blocked(server);
     /* beforeSleep: one GETACK for all who wait; none while paused, it would move the offset. */
@@ -337,7 +356,7 @@ void blocked_on_cron(Server *server, NodeEnv *env)
 
 bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env)
 {
-    if (client->block != BLOCK_KEYS && client->block != BLOCK_WAIT) return false;
+    if (!may_time_out(client)) return false;
     if (!error) {
         answer_timeout(server, client, true, env);
         return true;

@@ -26,9 +26,10 @@ typedef struct Watched {
 
 typedef enum BlockKind {
     BLOCK_NONE,
-    BLOCK_KEYS,  /* BLPOP and friends */
-    BLOCK_WAIT,  /* WAIT: until so many replicas acknowledged */
-    BLOCK_PAUSE, /* a write during a pause (manual failover, CLIENT PAUSE): it runs again */
+    BLOCK_KEYS,    /* BLPOP and friends */
+    BLOCK_WAIT,    /* WAIT: until so many replicas acknowledged */
+    BLOCK_PAUSE,   /* a write during a pause (manual failover, CLIENT PAUSE): it runs again */
+    BLOCK_SETSLOT, /* CLUSTER SETSLOT: until all replicas have it; then it runs */
     BLOCK_SHUTDOWN
 } BlockKind;
 
@@ -87,8 +88,8 @@ typedef struct Client {
     uint64_t block_until_ms;          /* Unix ms; 0 for ever */
     uint64_t block_order;             /* when it began, among all of the server */
     uint32_t block_first, block_keys; /* KEYS: arguments of the command */
-    uint64_t block_offset;            /* WAIT: offset to be acknowledged */
-    uint32_t block_count;             /* WAIT: by how many */
+    uint64_t block_offset;            /* WAIT, SETSLOT: offset to be acknowledged */
+    uint32_t block_count;             /* WAIT, SETSLOT: by how many */
     SimSpan block_cost;               /* what its command has taken so far */
     Pending blocked;                  /* KEYS, PAUSE: the command that waits */
     uint64_t write_offset;            /* replication offset after its last command, for WAIT */

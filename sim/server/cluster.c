@@ -85,6 +85,7 @@ void do_cluster(Request *request)
         tell_info(request);
         return;
     }
+    if (setslot_goes_first(request)) return;
     uint32_t errors = request->client->reply.errors;
     bool done = admin_cluster_command(server->parts.node, request->argc, request->argv,
                                       server->parts.resolver, server->addrs,

@@ -33,6 +33,7 @@ static void end_loading(Server *server, NodeEnv *env)
     server->copy_slice = 0;
     repl_load_copy(server->parts.repl, env);
     slotkeys_forget(server);
+    setslot_take_open(server, env);
 }
 
 SimSpan server_take_copy(Server *server, NodeEnv *env)
@@ -49,6 +50,7 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
     if (looks == 0 || span == 0) {
         repl_load_copy(server->parts.repl, env);
         slotkeys_forget(server);
+        setslot_take_open(server, env);
         return span;
     }
     persist->is_loading = true;

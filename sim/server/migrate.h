@@ -38,7 +38,7 @@ typedef enum MigrateStep { MIGRATE_NONE, MIGRATE_CONNECTING, MIGRATE_READING } M
 typedef struct Migrate {
     MigrateStep step;
     ClientId client;
-    Keyspace *from; /* of the client's database */
+    Keyspace *from;  /* of the client's database */
     Pending command; /* its words; the slices below point into them */
     bool copy, replace, may_retry;
     bool in_call;         /* the command itself still runs: nothing has been waited for */

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/cluster/keyslot.h"
+#include "sim/cluster/openslots.h"
 
 #include <string.h>
 
@@ -16,21 +17,24 @@ typedef struct Keys {
     uint32_t missing, present;
 } Keys;
 
-static NodeId open_mark(const Node *self, uint16_t slot, bool importing)
-{
-    for (uint32_t i = 0; i < self->open_slots.count; i++) {
-        const OpenSlot *open = &self->open_slots.items[i];
-        if (open->slot == slot && open->importing == importing) return open->node;
-    }
-    return NODE_NONE;
-}
-
 bool redirect_is_importing(const Node *self, uint16_t slot)
 {
-    return open_mark(self, slot, true) != NODE_NONE;
+    return openslots_peer(self, slot, true) != NODE_NONE;
 }
 
-static void take_first(const Node *self, Slice key, Keys *found)
+/* Do the marks of open slots count? For a replica that knows them, only when it may answer reads. */
+static bool marks_count(const Node *self, const RedirectQuery *query)
+{
+    return node_is_primary(self) || !query->knows_open || query->readonly;
+}
+
+/* The owner of the slots that I serve: myself or my primary. */
+static bool serves(const Node *self, const RedirectQuery *query, NodeId owner)
+{
+    return owner == self->self || (query->knows_open && self->peers[self->self].primary == owner);
+}
+
+static void take_first(const Node *self, const RedirectQuery *query, Slice key, Keys *found)
 {
     found->any = true;
     found->first = key;
@@ -38,9 +42,11 @@ static void take_first(const Node *self, Slice key, Keys *found)
     found->owner = self->owner[found->slot];
     found->migrating_to = NODE_NONE;
     found->importing_from = NODE_NONE;
-    if (found->owner == self->self) found->migrating_to = open_mark(self, found->slot, false);
+    if (found->owner == NODE_NONE || !marks_count(self, query)) return;
+    if (serves(self, query, found->owner))
+        found->migrating_to = openslots_peer(self, found->slot, false);
     if (found->migrating_to == NODE_NONE)
-        found->importing_from = open_mark(self, found->slot, true);
+        found->importing_from = openslots_peer(self, found->slot, true);
 }
 
 /* Presence is tested without touching or expiring: a logically expired key counts as missing. */
@@ -54,7 +60,8 @@ static void count_presence(const Keyspace *keys, uint64_t now_ms, Slice name, Ke
 /* Looks at the keys of one command; `sharded`: they are channels, whose presence nobody counts.
  * False: the first key's slot has no owner, or keys cross slots. */
 static bool scan_command(const Node *self, const Keyspace *keys, uint64_t now_ms,
-                         const RedirectCommand *command, bool sharded, Keys *found, Mem *mem)
+                         const RedirectQuery *query, const RedirectCommand *command, bool sharded,
+                         Keys *found, Mem *mem)
 {
     KeyPositions at = {0};
     bool fine = true;
@@ -62,7 +69,7 @@ static bool scan_command(const Node *self, const Keyspace *keys, uint64_t now_ms
     for (uint32_t i = 0; i < at.count && fine; i++) {
         Slice key = command->argv[at.items[i]];
         if (!found->any) {
-            take_first(self, key, found);
+            take_first(self, query, key, found);
             fine = found->owner != NODE_NONE;
         } else if (!slice_equal(key, found->first)) {
             found->crossing = keyslot_of(key.size ? key.chars : "", key.size) != found->slot;
@@ -138,7 +145,7 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
         /* EXEC's own flags say nothing; channels in it count as keys (getNodeByQuery). */
         if (!query->exec) flags = command->row->flags | command->also;
         bool sharded = flags & CF_SHARDED;
-        if (scan_command(self, keys, now_ms, command, sharded, &found, mem)) continue;
+        if (scan_command(self, keys, now_ms, query, command, sharded, &found, mem)) continue;
         return answer(found.crossing ? REDIRECT_CROSSSLOT : REDIRECT_NOT_SERVED, &found, NODE_NONE);
     }
     if (!found.any) return answer(REDIRECT_LOCAL, &found, self->self); /* row 4 */

@@ -81,9 +81,16 @@ static bool refuse_unknown(Request *request)
     return true;
 }
 
+/* CLUSTER REPLICATE NO ONE has a word more than REPLICATE in 7.0. */
+static bool takes_more(const Request *request)
+{
+    return rule_on(request->env->rules, RULE_REPLICATE_NO_ONE) && request->argc > 3 &&
+           strcmp(request->row->name, "cluster|replicate") == 0;
+}
+
 static bool refuse_arity(Request *request)
 {
-    if (command_arity_ok(request->row, request->argc)) return false;
+    if (command_arity_ok(request->row, request->argc) || takes_more(request)) return false;
     reject(request, "ERR wrong number of arguments for '%s' command", request->row->name);
     return true;
 }
@@ -131,7 +138,8 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                            .count = count,
                            .exec = command_is(request->row, COMMAND_EXEC),
                            .asking = request->client->asking,
-                           .readonly = request->client->readonly};
+                           .readonly = request->client->readonly,
+                           .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
     return redirect_decide(server->parts.node, server->parts.keys, request->now_ms, &query,
                            server->mem);
 }
@@ -352,7 +360,6 @@ static void call_now(Request *request)
     request->client->write_offset = repl_offset(request->server->parts.repl);
 }
 
-/* Commands of newer versions exist where a rule says so. */
 const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc)
 {
     const CommandRow *row = command_resolve(argv, argc);

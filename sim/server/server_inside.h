@@ -115,6 +115,7 @@ struct Request {
     uint32_t *streamed; /* commands in it */
     bool waited;        /* for keys, and runs again */
     bool called;        /* it was executed: neither refused nor queued */
+    bool replicated;    /* SETSLOT, which the replicas have carried out */
 };
 
 /* What answers the server's own commands: commands.def names it. */
@@ -289,6 +290,10 @@ void debug_slotmigration(Request *request);
 /* slottask_cmd.c */
 bool slottask_refuses_setslot(const Request *request); /* after an error reply */
 void debug_failpoint(Request *request);
+/* setslot.c */
+bool setslot_goes_first(Request *request);
+void setslot_keep_open(Server *server);               /* for the next copy of the data */
+void setslot_take_open(Server *server, NodeEnv *env); /* from the copy that was loaded */
 
 /* digest.c */
 void debug_digest(Request *request);
@@ -312,6 +317,8 @@ void multi_go_on(Server *server, Client *client, NodeEnv *env);
 /* blocked.c */
 void blocked_on_keys(Request *request, Cmd *cmd);
 void blocked_by_pause(Request *request);
+/* SETSLOT: until so many replicas have what is in the stream now; 0 ms: for ever. */
+void blocked_on_replicas(Request *request, uint32_t count, uint64_t timeout_ms);
 bool blocked_is_paused(const Server *server, const Request *request);
 void blocked_on_cron(Server *server, NodeEnv *env); /* whose slot went elsewhere, §9.5 */
 void blocked_serve(Server *server, NodeEnv *env);   /* time-outs; whoever waits for what has come */

@@ -70,7 +70,7 @@ typedef struct SlotTask {
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
     Text ranges, error; /* "0-99 200-200" */
     SlotNews news;
-    SlotsId seen;       /* this node's slots when ownership was last looked at */
+    SlotsId seen; /* this node's slots when ownership was last looked at */
     uint32_t retries;
     uint64_t created_ms, started_ms, ended_ms, paused_ms; /* Unix time; 0: not yet */
     uint64_t heard_ms;

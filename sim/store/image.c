@@ -138,6 +138,8 @@ void image_save(const Keyspace *keys, ByteWriter *out)
         Slice source = keyspace_library(keys, i);
         bytes_put_text(out, source.size ? source.chars : "", source.size);
     }
+    Slice open_slots = keyspace_open_slots(keys);
+    if (open_slots.size > 0) bytes_put_text(out, open_slots.chars, open_slots.size);
     bytes_put_u64(out, hash_bytes(HASH_START, out->bytes + start, out->size - start));
 }
 
@@ -185,7 +187,9 @@ bool image_load(Keyspace *keys, Slice bytes, Mem *mem)
     bool fine = bytes_get_u64(&sum) == hash_bytes(HASH_START, start, in.size);
     uint64_t count = fine ? bytes_get_varint(&in) : 0;
     for (uint64_t i = 0; i < count && fine; i++) fine = load_key(keys, &in, mem);
-    fine = fine && load_libraries(keys, &in) && in.at == in.size;
+    fine = fine && load_libraries(keys, &in);
+    keyspace_set_open_slots(keys, fine && in.at < in.size ? get_slice(&in) : (Slice){0});
+    fine = fine && !in.failed && in.at == in.size;
     if (!fine) {
         keyspace_clear(keys);
         keyspace_clear_libraries(keys);

@@ -46,6 +46,7 @@ struct Keyspace {
     bool wants_changes;
     KeyChanges changes;
     ARRAY_OF(Blob) libraries;
+    Blob open_slots;
     uint64_t libraries_version;
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
 };
@@ -97,6 +98,7 @@ void keyspace_destroy(Keyspace *keyspace)
     events_deinit(&keyspace->events, keyspace->mem);
     keyspace_clear_libraries(keyspace);
     array_deinit(keyspace->mem, &keyspace->libraries);
+    blob_free(keyspace->mem, &keyspace->open_slots);
     if (keyspace->hidden) mem_free(keyspace->mem, keyspace->hidden, HIDDEN_SIZE);
     mem_free(keyspace->mem, keyspace->table, keyspace->places * sizeof(Key *));
     if (keyspace->slots != &no_keys)
@@ -416,6 +418,19 @@ void keyspace_clear_libraries(Keyspace *keyspace)
     }
     if (keyspace->libraries.count > 0) keyspace->libraries_version++;
     array_clear(&keyspace->libraries);
+}
+
+/* --- open slots --- */
+
+Slice keyspace_open_slots(const Keyspace *keyspace)
+{
+    return blob_slice(keyspace->open_slots);
+}
+
+void keyspace_set_open_slots(Keyspace *keyspace, Slice open_slots)
+{
+    blob_free(keyspace->mem, &keyspace->open_slots);
+    keyspace->open_slots = blob_copy(keyspace->mem, open_slots);
 }
 
 /* --- looking --- */

@@ -115,6 +115,10 @@ void keyspace_remove_library(Keyspace *keyspace, uint32_t index);
 void keyspace_clear_libraries(Keyspace *keyspace);
 uint64_t keyspace_libraries_version(const Keyspace *keyspace);
 
+/* Slots that the server migrates or imports travel with the keys, too (sim/server/setslot.c). */
+Slice keyspace_open_slots(const Keyspace *keyspace);
+void keyspace_set_open_slots(Keyspace *keyspace, Slice open_slots);
+
 /* About what the keys take in a redis-server's memory (docs/fidelity.md); kept up to date by
  * keyspace_touch. */
 uint64_t keyspace_memory(const Keyspace *keyspace);

@@ -12,9 +12,12 @@ typedef struct Newcomer {
 
 static const Newcomer commands[] = {
     {"cluster|cancelslotmigrations", RULE_ATOMIC_SLOT_MIGRATION},
+    {"cluster|flushslot", RULE_FLUSHSLOT},
     {"cluster|getslotmigrations", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|migrateslots", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|migration", RULE_SLOT_IMPORT},
+    {"cluster|myshardid", RULE_SHARD_ID_SENT},
+    {"cluster|slot-stats", RULE_SLOT_STATS},
     {"cluster|syncslots", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|syncslots", RULE_SLOT_IMPORT},
     {"trimslots", RULE_SLOT_IMPORT},

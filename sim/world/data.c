@@ -1,5 +1,6 @@
 /* data.c -- the data side's part of a turn: what the node wishes of it, and what it wishes of the
  * network. */
+#include "sim/server/slotkeys.h"
 #include "sim/world/world.h"
 
 static void carry_out(Sim *sim, HostId number, const ReplWish *wish, SimTime depart)
@@ -40,9 +41,13 @@ void data_drain(Sim *sim, HostId number, SimTime depart)
     } while (flow_limit(sim, number));
 }
 
-static void drop_keys(const Sim *sim, Host *host, SlotsId slots)
+static void drop_keys(const Sim *sim, Host *host, SlotsId slots, NodeEnv *env)
 {
     const uint64_t *words = bitpool_words(sim->slots, slots);
+    if (rule_on(env->rules, RULE_LOST_KEYS_TOLD)) {
+        slotkeys_drop(host->server, words, env);
+        return;
+    }
     for (uint32_t s = bitset_next(words, SLOT_COUNT, 0); s < SLOT_COUNT;
          s = bitset_next(words, SLOT_COUNT, s + 1)) {
         keyspace_drop_slot(host->keys, (uint16_t)s);
@@ -68,7 +73,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
         break;
     case EFFECT_DROP_KEYS: {
         uint32_t dropped = bitpool_members(sim->slots, effect->u.slots);
-        drop_keys(sim, host, effect->u.slots);
+        drop_keys(sim, host, effect->u.slots, &env);
         repl_drop_keys(host->repl, dropped, dropped + node_me(host->node)->slot_count);
         TraceRecord record = {.type = TRACE_DATA_DROPPED};
         record.u.DATA_DROPPED.count = (uint16_t)dropped;

@@ -187,11 +187,48 @@ static uint64_t life_of_a_fresh_replica(const Rules *rules)
     return close_with_hash(&fixture);
 }
 
+/* A slot is on its way while its owner fails over; a primary without slots dies. */
+static uint64_t life_of_open_slots(const Rules *rules)
+{
+    Fixture fixture = open_synced(rules, 3, 1);
+    fixture_call(&fixture, 0, "CLUSTER SETSLOT 1 MIGRATING %s", id_of(&fixture, 1));
+    fixture_call(&fixture, 3, "CLUSTER FAILOVER");
+    fixture_run(&fixture, SIM_SEC);
+    uint64_t hash = close_with_hash(&fixture);
+
+    fixture = open_with(rules, 5, 0);
+    fixture_join(&fixture, 60 * SIM_SEC);
+    for (HostId i = 0; i < 3; i++) fixture_call(&fixture, i, "CLUSTER ADDSLOTS %u", i);
+    fixture_run(&fixture, 5 * SIM_SEC);
+    fixture_call(&fixture, 4, "CLUSTER REPLICATE %s", id_of(&fixture, 3));
+    fixture_run(&fixture, 10 * SIM_SEC);
+    fixture_kill(&fixture, 3, false);
+    fixture_run(&fixture, 8 * SIM_SEC);
+    return hash_u64(hash, close_with_hash(&fixture));
+}
+
+/* Commands that only some versions have; a slot with a key goes to another primary. */
+static uint64_t life_of_commands(const Rules *rules)
+{
+    Fixture fixture = open_synced(rules, 3, 1);
+    fixture_call(&fixture, 0, "SET b 1");
+    fixture_call(&fixture, 0, "SET k2 1");
+    fixture_call(&fixture, 0, "CLUSTER SLOT-STATS SLOTSRANGE 0 1");
+    fixture_call(&fixture, 0, "CLUSTER FLUSHSLOT 3300");
+    fixture_call(&fixture, 1, "CLUSTER SETSLOT 449 IMPORTING %s", id_of(&fixture, 0));
+    fixture_call(&fixture, 1, "CLUSTER SETSLOT 449 NODE %s", id_of(&fixture, 1));
+    fixture_run(&fixture, 2 * SIM_SEC);
+    fixture_call(&fixture, 3, "CLUSTER REPLICATE NO ONE");
+    fixture_run(&fixture, 2 * SIM_SEC);
+    return close_with_hash(&fixture);
+}
+
 static void every_rule_makes_a_difference(void)
 {
     static uint64_t (*const lives[])(const Rules *) = {
-        life_of_failovers, life_of_votes,    life_of_two_elections, life_of_slots,
-        life_of_replicas,  life_of_a_return, life_of_two_failures,  life_of_a_fresh_replica};
+        life_of_failovers,  life_of_votes,    life_of_two_elections, life_of_slots,
+        life_of_replicas,   life_of_a_return, life_of_two_failures,  life_of_a_fresh_replica,
+        life_of_open_slots, life_of_commands};
     Rules standard;
     CU_ASSERT_TRUE_FATAL(rules_profile("redis-7.0", &standard, NULL));
     uint64_t hashes[ARRAY_LENGTH(lives)];

@@ -8,6 +8,7 @@
 #include "sim/base/assert.h"
 #include "sim/cluster/nodesfile.h"
 #include "sim/cluster/nodestext.h"
+#include "sim/cluster/shard.h"
 
 #include <string.h>
 
@@ -46,6 +47,11 @@ static bool find_addr(void *state, NodeId node, AddrState given, AddrId *addr, E
     return true;
 }
 
+static ShardId find_shard(void *state, const char *id)
+{
+    return shard_of_text(&((Town *)state)->directory, id);
+}
+
 static void write_text(const NodeDisk *disk, const Town *town, const BitPool *slots, Text *out)
 {
     nodestext_conf(disk, &town->directory, town->addrs.items, slots, out);
@@ -54,7 +60,7 @@ static void write_text(const NodeDisk *disk, const Town *town, const BitPool *sl
 /* What was read, written and read again, is written the same. */
 static void check_accepted(const NodeDisk *disk, Town *town, BitPool *slots)
 {
-    NodesNames names = {town, find_node, find_addr};
+    NodesNames names = {town, find_node, find_addr, find_shard};
     NodesProblem problem;
     NodeDisk again = {.self = NODE_NONE};
     Text once = {0}, twice = {0};
@@ -72,7 +78,7 @@ static void check_accepted(const NodeDisk *disk, Town *town, BitPool *slots)
 int fuzz_nodesconf(const uint8_t *bytes, size_t size)
 {
     Town town = {0};
-    NodesNames names = {&town, find_node, find_addr};
+    NodesNames names = {&town, find_node, find_addr, find_shard};
     NodesProblem problem;
     NodeDisk disk = {.self = NODE_NONE};
     if (size > UINT32_MAX) return 0;

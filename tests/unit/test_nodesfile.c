@@ -13,7 +13,7 @@ void test_nodesfile_suite(void);
 static bool read_text(const char *chars, Text *again, NodesProblem *problem)
 {
     Town town = {0};
-    NodesNames names = {&town, find_node, find_addr};
+    NodesNames names = {&town, find_node, find_addr, find_shard};
     NodeDisk disk = {.self = NODE_NONE};
     BitPool *slots = bitpool_create(NULL, SLOT_COUNT);
     bool read = nodesfile_read(slice_of(chars), &names, slots, &disk, NULL, problem);
@@ -128,6 +128,19 @@ static void nodesfile_reads_what_nodes_write(void)
     }
 }
 
+/* Newer versions write the shard ID, too, also that of a node that has founded a second shard. */
+static void nodesfile_reads_shard_ids(void)
+{
+    FixtureConfig config = fixture_config(1, 3, 1, 1000);
+    CU_ASSERT_TRUE_FATAL(rules_profile("valkey-9.1", &config.sim.rules, NULL));
+    Fixture fixture = fixture_open(&config);
+    CU_ASSERT_TRUE(fixture_create(&fixture, 60 * SIM_SEC));
+
+    expect_round_trip(&fixture, 1);
+
+    fixture_close(&fixture);
+}
+
 void test_nodesfile_suite(void)
 {
     CU_pSuite suite = CU_add_suite("nodes.conf", NULL, NULL);
@@ -136,4 +149,5 @@ void test_nodesfile_suite(void)
     CU_add_test(suite, "nodesfile refuses with the text of redis and the line",
                 nodesfile_refuses_with_the_text_of_redis_and_the_line);
     CU_add_test(suite, "nodesfile reads what nodes write", nodesfile_reads_what_nodes_write);
+    CU_add_test(suite, "nodesfile reads shard IDs", nodesfile_reads_shard_ids);
 }
