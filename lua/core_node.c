@@ -159,13 +159,13 @@ static int submit_or_say(lua_State *L, const Command *command)
 }
 
 /* core.process(what, host) -> nil, or why not: start, kill, power_off, wipe, freeze, thaw,
- * terminate */
+ * terminate, delete_data */
 static int l_process(lua_State *L)
 {
     static const char *const words[] = {"start",  "kill", "power_off", "wipe",
-                                        "freeze", "thaw", "terminate", NULL};
+                                        "freeze", "thaw", "terminate", "delete_data", NULL};
     static const CommandKind kinds[] = {CMD_START,  CMD_KILL, CMD_KILL,     CMD_WIPE,
-                                        CMD_FREEZE, CMD_THAW, CMD_TERMINATE};
+                                        CMD_FREEZE, CMD_THAW, CMD_TERMINATE, CMD_DELETE_DATA};
     int what = luaL_checkoption(L, 1, NULL, words);
     Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
     command.u.power = what == 2;
@@ -372,6 +372,13 @@ static int l_rule_remove(lua_State *L)
 
 /* --- reading --- */
 
+/* core.ended_badly(host) */
+static int l_ended_badly(lua_State *L)
+{
+    lua_pushboolean(L, sim_host_ended_badly(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
 static int l_status(lua_State *L)
 {
     static const char *const words[] = {"absent", "running", "frozen", "dead"};
@@ -570,6 +577,7 @@ static const luaL_Reg functions[] = {
     {"firewall_add", l_firewall_add},
     {"rule_remove", l_rule_remove},
     {"status", l_status},
+    {"ended_badly", l_ended_badly},
     {"ip", l_ip},
     {"id", l_id},
     {"belief", l_belief},

@@ -15,7 +15,7 @@ static bool is_the_fault(const Script *script, const Command *command)
 static bool is_for_the_dead(CommandKind kind)
 {
     return kind == CMD_START || kind == CMD_KILL || kind == CMD_WIPE || kind == CMD_MOVE ||
-           kind == CMD_WRITE_NODES || kind == CMD_WRITE_CONF;
+           kind == CMD_WRITE_NODES || kind == CMD_WRITE_CONF || kind == CMD_DELETE_DATA;
 }
 
 /* Does it mend what never broke? A node that somebody has killed meanwhile is really down. */

@@ -32,11 +32,12 @@ local function write(self, what, text)
 end
 function node_methods.restart(self, options)
   local host = self_host(self, "restart")
-  if options then check_options(options, { wipe = "boolean", conf = "string", ip = "any", port = "any", bus_port = "any", profile = "string" }, "restart") end
+  if options then check_options(options, { wipe = "boolean", delete_data = "boolean", conf = "string", ip = "any", port = "any", bus_port = "any", profile = "string" }, "restart") end
   local place = options and place_of(self, options, "restart") -- a mistake is told before anything stops
   local status = core.status(host)
   if status == "running" or status == "frozen" then process("kill", host) end
   if options and options.wipe then process("wipe", host) end
+  if options and options.delete_data then process("delete_data", host) end
   if options and options.conf then write(self, "conf", options.conf) end
   if place then move_host(self, place, "restart") end
   if options and options.profile then set_profile(host, options.profile, "restart") end
@@ -45,6 +46,7 @@ end
 function node_methods.write_nodes(self, text) write(self, "nodes", text) end
 function node_methods.write_conf(self, text) write(self, "conf", text) end
 function node_methods.wipe(self) process("wipe", self_host(self, "wipe")) end
+function node_methods.delete_data(self) process("delete_data", self_host(self, "delete_data")) end
 function node_methods.freeze(self, ...)
   no_time("freeze", "c.n1:freeze() wait \"5s\" c.n1:thaw()", ...)
   process("freeze", self_host(self, "freeze"))

@@ -216,7 +216,7 @@ local function ledger_of(cluster, acked, only)
   end
   local total, lost = core.ledger(50000000 + 4 * longest_way, hosts, clients)
   local book = { acked = acked or total, lost = 0, by_window = {}, unexplained = 0, writes = {} }
-  for window = 1, 10 do book.by_window[window] = 0 end
+  for window = 1, 11 do book.by_window[window] = 0 end
   for _, write in ipairs(lost) do
     local by, client = by_host[write.by], by_host[write.client]
     if only == nil or client == only then

@@ -129,6 +129,10 @@ function manager.steps.restart(state, step, look)
   manager.await_others(state, look, row)
   if notes.started ~= node then start_anew(state, row, row.slots > 0 and #manager.replicas(look, row) == 0) end
   manager.await(state, format("%s answers again", node), START, format("%s does not answer %s after its start.", node, span(START)), function()
+    if core.ended_badly(host_numbers[node]) then
+      notes.started = nil -- the next try starts it anew
+      manager.refuse(state, "%s has ended with an error right after its start. Its log says why.", node)
+    end
     return manager.info_of(state, node, "server")
   end)
   if row.primary then manager.await_copy(state, node, row.primary.node) end

@@ -24,6 +24,7 @@ typedef struct Past {
     SimTime thin_until;    /* a slow path was at this host until then */
     SimTime stopped_until; /* it was frozen or slow, until then */
     SimTime started_at, promoted_at;
+    bool lacks_copy; /* it could not read the last one, and has no keys */
     SimTime away_from, back_at;  /* it was dead or frozen last, and lives again */
     SimTime forced_at, asked_at; /* CLUSTER FAILOVER FORCE or TAKEOVER; plain */
 } Past;
@@ -213,6 +214,7 @@ static LossWindow window_of_promotion(const Judge *judge, const Trail *trail, Ho
     bool is_same = judge->state.hosts.items[from].node == trail->owner_node;
     if (trail->migrated) return LOSS_MIGRATION;
     if (trail->emptied) return LOSS_EMPTY_START;
+    if (judge->pasts.items[to].lacks_copy) return LOSS_UNREADABLE;
     if (is_forced(judge, to, now)) return LOSS_FORCED;
     if (better_replica(judge, trail, to)) return LOSS_RANK;
     if (!lives(judge, from) || !is_same) return LOSS_ASYNC;
@@ -333,6 +335,9 @@ static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
         if (!record->u.REPL_SYNCED.full) break;
         drop_holder(trail, host);
         if (host == trail->owner) trail->emptied = true; /* it followed somebody meanwhile */
+        break;
+    case TRACE_COPY_REFUSED:
+        if (record->u.COPY_REFUSED.emptied) drop_holder(trail, host);
         break;
     case TRACE_DATA_DROPPED: {
         uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
@@ -455,6 +460,8 @@ static void note_since(Judge *judge, const TraceRecord *record)
     if (record->type == TRACE_REQUEST_SENT)
         note_command(judge, record->u.REQUEST_SENT.to, record->u.REQUEST_SENT.command, now);
     if (past && record->type == TRACE_PROCESS_STARTED) past->started_at = now;
+    if (past && record->type == TRACE_COPY_REFUSED) past->lacks_copy = record->u.COPY_REFUSED.emptied;
+    if (past && record->type == TRACE_REPL_SYNCED) past->lacks_copy = false;
     note_absence(past, record);
     bool promoted =
         record->type == TRACE_ELECTION_WON ||
@@ -478,6 +485,7 @@ static bool matters(const Judge *judge, const TraceRecord *record)
     case TRACE_NET_RULE_REMOVED:
     case TRACE_SELF_REPL:
     case TRACE_REPL_SYNCED:
+    case TRACE_COPY_REFUSED:
     case TRACE_ELECTION_WON:
     case TRACE_ROLE_CHANGED:
     case TRACE_DATA_DROPPED:

@@ -33,12 +33,19 @@ void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem)
     disk->rdb = rdb;
 }
 
-void disk_put_base(DataDisk *disk, Blob base, uint32_t from, Mem *mem)
+void disk_drop_rdb(DataDisk *disk, Mem *mem)
+{
+    blob_free(mem, &disk->rdb.image);
+    disk->rdb = (DiskRdb){0};
+}
+
+void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem)
 {
     DiskAof *aof = &disk->aof;
     SIM_ASSERT(from <= aof->tail.size);
     blob_free(mem, &aof->base);
-    aof->base = base;
+    aof->base = base.image;
+    aof->version = base.version;
     aof->exists = true;
     uint32_t left = aof->tail.size - from;
     if (left > 0) memmove(aof->tail.chars, aof->tail.chars + from, left);

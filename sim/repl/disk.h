@@ -19,6 +19,7 @@
 
 typedef struct DiskRdb {
     bool exists;
+    uint8_t version; /* rdb_version.h */
     Blob image;      /* image_save */
     uint64_t data;   /* bytes of data without contents (repl_feed) */
     ReplPoint point; /* replication ID and offset, if the server had some (§2.8) */
@@ -27,6 +28,7 @@ typedef struct DiskRdb {
 /* A base, and the commands since, as redis-server's multi-part files are. */
 typedef struct DiskAof {
     bool exists;
+    uint8_t version; /* of the base */
     Blob base;     /* image_save */
     Text tail;     /* commands written since, RESP */
     uint32_t safe; /* bytes of `tail` that are on the disk for good */
@@ -54,9 +56,10 @@ void disk_lose_power(DataDisk *disk);
 /* Replaces dump.rdb; takes the image over. */
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem);
 /* A new base; what was written since `from` bytes of the tail stays. Takes the image over. */
-void disk_put_base(DataDisk *disk, Blob base, uint32_t from, Mem *mem);
+void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem);
 void disk_append(DataDisk *disk, Slice commands, uint64_t data, Mem *mem);
 void disk_drop_aof(DataDisk *disk, Mem *mem);
+void disk_drop_rdb(DataDisk *disk, Mem *mem);
 
 uint64_t disk_aof_size(const DiskAof *aof);
 

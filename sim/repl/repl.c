@@ -199,6 +199,7 @@ void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
     }
     repl->primary = primary;
     repl->primary_addr = addr;
+    repl->was_copy_refused = false;
     repl->state = REPL_CONNECT;
     follow_connect(repl, env);
     repl_note_changes(repl, env);
@@ -338,7 +339,7 @@ void repl_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env)
 bool repl_skip_tick(Repl *repl)
 {
     bool alone = repl->primary == NODE_NONE && repl->attached.count == 0 && !repl->has_backlog;
-    if (repl->paused_until_ms || repl->save_delay_us > 0) return false;
+    if (repl->paused_until_ms || repl->save_delay_us > 0 || follow_asks_again(repl)) return false;
     bool full = repl->ticks % TICKS_PER_CRON == 0;
     if (full && !alone) return false;
     repl->ticks++;
@@ -350,6 +351,10 @@ void repl_on_cron(Repl *repl, NodeEnv *env)
 {
     if (repl->paused_until_ms && !is_paused(repl, env)) release_held(repl, env);
     slow_go_on(repl, env);
+    if (follow_asks_again(repl)) {
+        follow_connect(repl, env);
+        repl_note_changes(repl, env);
+    }
     if (repl->ticks++ % TICKS_PER_CRON != 0) return;
     follow_cron(repl, env);
     primary_cron(repl, env);

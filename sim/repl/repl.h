@@ -60,6 +60,7 @@ typedef struct ReplMsg {
     uint64_t stream; /* STREAM: how many bytes of stream; RDB: pieces still to come */
     uint64_t data;   /* RDB, STREAM: size of the data set then */
     AddrId addr;     /* PING, CONF: where the replica listens */
+    uint8_t version; /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
     Blob
         content; /* STREAM: pieces, repl_stream.c; last RDB: the keyspace, image.h; CONF: password */
 } ReplMsg;
@@ -178,6 +179,10 @@ void repl_append(Repl *repl, Slice commands, NodeEnv *env);
 bool repl_next_apply(Repl *repl, Slice *commands);
 /* WAIT: how many replicas acknowledged this offset. */
 uint32_t repl_acked_by(const Repl *repl, uint64_t offset);
+/* How many online replicas have said that they are Valkey (REPLCONF VERSION). */
+uint32_t repl_valkey_replicas(const Repl *repl);
+/* All servers of the run have got other rules: so its replicas have this version of the RDB format now. */
+void repl_assume_version(Repl *repl, uint8_t version);
 /* Every attached replica has acknowledged all of the stream (isReadyToShutdown). */
 bool repl_all_acked(const Repl *repl);
 /* Asks all replicas to acknowledge now (REPLCONF GETACK). */

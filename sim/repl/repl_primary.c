@@ -4,6 +4,7 @@
  * A replica can be followed too, by the replicas it had before it was demoted: it passes on what it
  * receives. */
 #include "sim/repl/repl_state.h"
+#include "sim/store/rdb_version.h"
 
 /* The backlog is kept in blocks: 16 KiB, and what the allocator adds to them. */
 #define BACKLOG_BLOCK 20440
@@ -15,6 +16,21 @@ uint32_t primary_replica_count(const Repl *repl)
         if (repl->attached.items[i].phase != ATTACH_HANDSHAKE) count++;
     }
     return count;
+}
+
+uint32_t repl_valkey_replicas(const Repl *repl)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        const Attached *attached = &repl->attached.items[i];
+        count += attached->phase == ATTACH_ONLINE && attached->version == RDB_VERSION_VALKEY;
+    }
+    return count;
+}
+
+void repl_assume_version(Repl *repl, uint8_t version)
+{
+    for (uint32_t i = 0; i < repl->attached.count; i++) repl->attached.items[i].version = version;
 }
 
 static Attached *find(Repl *repl, LinkId link)
@@ -244,6 +260,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     case REPLMSG_PING: repl_send(repl, link, (ReplMsg){.kind = REPLMSG_PONG}, env); return true;
     case REPLMSG_CONF:
         attached->addr = msg->addr;
+        attached->version = msg->version;
         if (!slice_equal(blob_slice(msg->content), blob_slice(repl->own_password))) {
             repl_send(repl, link, (ReplMsg){.kind = REPLMSG_NOAUTH}, env);
             return true;
@@ -272,6 +289,7 @@ void primary_adopt(Repl *repl, LinkId link, AddrId replica, NodeEnv *env)
     Attached attached = {.link = link,
                          .addr = replica,
                          .phase = ATTACH_ONLINE,
+                         .version = rdb_version_of(env->rules),
                          .sent = repl->offset,
                          .acked = repl->offset,
                          .last = REPLMSG_ACK};

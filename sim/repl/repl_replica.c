@@ -9,6 +9,7 @@
 #include "sim/repl/disk.h"
 #include "sim/store/image.h"
 #include "sim/repl/repl_state.h"
+#include "sim/store/rdb_version.h"
 
 void follow_connect(Repl *repl, NodeEnv *env)
 {
@@ -39,7 +40,7 @@ static void forget_open_wish(Repl *repl)
 void follow_drop_copy(Repl *repl, Mem *mem)
 {
     blob_free(mem, &repl->copy);
-    repl->has_copy = false;
+    repl->has_copy = repl->is_copy_waiting = false;
     repl->loading = REPL_LOADS_NOTHING;
 }
 
@@ -131,6 +132,7 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg)
     repl->state = REPL_SYNC;
     repl->sync_id = msg->history;
     repl->sync_offset = msg->offset;
+    repl->sync_version = msg->version;
 }
 
 /* --- full sync and stream --- */
@@ -145,6 +147,7 @@ static void send_ack(Repl *repl, uint64_t offset, NodeEnv *env)
 static void keep_rdb(Repl *repl, Slice image, uint64_t data, NodeEnv *env)
 {
     DiskRdb rdb = {.exists = true,
+                   .version = repl->sync_version,
                    .image = blob_copy(env->mem, image),
                    .data = data,
                    .point = {true, repl->sync_id, repl->sync_offset}};
@@ -165,15 +168,19 @@ static void take_history(Repl *repl, NodeEnv *env)
     repl->down_since_s = 0;
 }
 
+static void log_line(const char *text, NodeEnv *env)
+{
+    effect_note(env, TRACE_LOGGED)->u.LOGGED.text = trace_text(text);
+}
+
 /* The copy is written to the disk as it comes (readSyncBulkPayload). On a full one that fails with the
  * first bytes, and the replica asks again at once. */
 static bool can_write(Repl *repl, NodeEnv *env)
 {
     bool fits = !repl->disk || !repl->disk->is_full;
     if (!fits && !repl->write_failed)
-        effect_note(env, TRACE_LOGGED)->u.LOGGED.text =
-            trace_text("Write error or short write writing to the DB dump file needed for MASTER "
-                       "<-> REPLICA synchronization: No space left on device");
+        log_line("Write error or short write writing to the DB dump file needed for MASTER "
+                       "<-> REPLICA synchronization: No space left on device", env);
     repl->write_failed = !fits;
     if (fits) return true;
     give_up(repl, env);
@@ -189,6 +196,44 @@ void follow_attach_anew(Repl *repl, NodeEnv *env)
     primary_disconnect_all(repl, env);
 }
 
+/* A copy of a later version (protocol.md §13.7). Redis has deleted its keys before it finds that out; Valkey looks
+ * first. The replica asks for the next copy in its next tick: as often as a real primary can make one. */
+static void refuse_copy(Repl *repl, NodeEnv *env)
+{
+    bool is_valkey = rdb_version_of(env->rules) == RDB_VERSION_VALKEY;
+    bool is_emptied = !is_valkey && repl->load != REPL_LOAD_ASIDE;
+    if (is_emptied) {
+        repl_flush(repl);
+        primary_drop_backlog(repl);
+        repl->is_replaced |= !repl->was_copy_refused;
+    }
+    if (!repl->was_copy_refused) {
+        log_line(rdb_version_complaint(repl->sync_version), env);
+        log_line(is_valkey ? "Failed trying to load the PRIMARY synchronization DB from disk, check server logs."
+                           : "Failed trying to load the MASTER synchronization DB from disk: Invalid argument",
+                 env);
+        effect_note(env, TRACE_COPY_REFUSED)->u.COPY_REFUSED = (TraceCOPY_REFUSED){.primary = repl->primary, .version = repl->sync_version, .emptied = is_emptied};
+    }
+    repl->was_copy_refused = true;
+    give_up(repl, env);
+}
+
+/* All of the copy is there. */
+static void open_copy(Repl *repl, NodeEnv *env)
+{
+    repl->is_copy_waiting = false;
+    follow_attach_anew(repl, env);
+    if (repl->disk && repl->loading == REPL_LOADS_NOTHING)
+        keep_rdb(repl, blob_slice(repl->copy), repl->copy_data, env);
+    if (!rdb_version_reads(rdb_version_of(env->rules), repl->sync_version)) {
+        refuse_copy(repl, env);
+        return;
+    }
+    repl->was_copy_refused = false;
+    repl->has_copy = true;
+    if (!repl->keys) repl_load_copy(repl, env);
+}
+
 /* It is loaded from the disk when all is there, or as it comes. */
 static void on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
@@ -196,12 +241,10 @@ static void on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     bool has_file = repl->loading == REPL_LOADS_NOTHING;
     if (has_file && !can_write(repl, env)) return;
     if (msg->stream > 0) return; /* more pieces follow */
-    follow_attach_anew(repl, env);
     repl->copy = blob_copy(env->mem, blob_slice(msg->content));
     repl->copy_data = msg->data;
-    repl->has_copy = true;
-    if (repl->disk && has_file) keep_rdb(repl, blob_slice(msg->content), msg->data, env);
-    if (!repl->keys) repl_load_copy(repl, env);
+    repl->is_copy_waiting = true;
+    if (!has_file || !rule_on(env->rules, RULE_COPY_WAITS)) open_copy(repl, env);
 }
 
 bool repl_copy(const Repl *repl, Slice *image, uint64_t *data)
@@ -244,6 +287,7 @@ void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica
     replica->last_io_s = repl_now_s(env);
     replica->sync_id = primary->id;
     replica->sync_offset = primary->offset;
+    replica->sync_version = rdb_version_of(env->rules);
     if (replica->disk)
         keep_rdb(replica, (Slice){(const char *)image.bytes, (uint32_t)image.size}, 0, env);
     take_history(replica, env);
@@ -271,6 +315,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         repl_send(repl, repl->link,
                   (ReplMsg){.kind = REPLMSG_CONF,
                             .addr = repl->addr,
+                            .version = rdb_version_of(env->rules),
                             .content = blob_copy(env->mem, blob_slice(repl->primary_password))},
                   env);
         return;
@@ -311,10 +356,19 @@ void repl_ack_now(Repl *repl, uint64_t left, NodeEnv *env)
     send_ack(repl, repl->offset - left, env);
 }
 
+bool follow_asks_again(const Repl *repl)
+{
+    return repl->was_copy_refused && repl->state == REPL_CONNECT;
+}
+
 /* replicationCron, the replica's half: time-outs, the next attempt, the ACK. */
 void follow_cron(Repl *repl, NodeEnv *env)
 {
     if (repl->primary == NODE_NONE) return;
+    if (repl->is_copy_waiting) {
+        open_copy(repl, env);
+        return;
+    }
     bool silent = clock_since(repl_now_s(env), repl->last_io_s) > repl->cfg.repl_timeout_s;
     if (silent && repl->state == REPL_CONNECTED) {
         follow_stop(repl, env);

@@ -40,6 +40,7 @@ typedef struct Attached {
     LinkId link;
     AddrId addr;
     AttachPhase phase;
+    uint8_t version; /* of the RDB format, as it said in the handshake */
     uint64_t sent; /* stream offset up to which it was served */
     uint64_t acked;
     uint32_t since_s;          /* of the phase; ONLINE: of the last ACK */
@@ -105,6 +106,9 @@ struct Repl {
     uint64_t cached_offset;
     ReplHistory sync_id; /* of the full sync in progress */
     uint64_t sync_offset;
+    uint8_t sync_version;
+    bool is_copy_waiting;   /* all of it is on the disk, and the cron has not noticed that yet */
+    bool was_copy_refused; /* the last one had a version that cannot be read */
     bool has_copy; /* all of it is there, and it is not loaded yet */
     Blob copy;
     uint64_t copy_data;
@@ -194,6 +198,7 @@ void follow_stop(Repl *repl, NodeEnv *env); /* closes the link; keeps what can b
 void follow_on_link_up(Repl *repl, NodeEnv *env);
 void follow_on_link_down(Repl *repl, NodeEnv *env);
 void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
+bool follow_asks_again(const Repl *repl); /* for a copy, in each tick */
 void follow_cron(Repl *repl, NodeEnv *env);
 
 /* repl_clients.c */

@@ -8,6 +8,7 @@
 #include "sim/repl/disk.h"
 #include "sim/store/image.h"
 #include "sim/repl/repl_state.h"
+#include "sim/store/rdb_version.h"
 
 #define RDB_EMPTY_BYTES 175 /* magic, auxiliary fields, end of file, checksum */
 #define RDB_MARK_BYTES  87  /* $EOF:<40> before and <40> after a diskless transfer */
@@ -51,7 +52,8 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
     attached->sent = offset;
     attached->since_s = repl_now_s(env);
     repl->is_selected = false;
-    ReplMsg reply = {.kind = REPLMSG_FULLRESYNC, .history = repl->id, .offset = offset};
+    ReplMsg reply = {.kind = REPLMSG_FULLRESYNC, .history = repl->id, .offset = offset,
+ .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
     repl_send(repl, attached->link, reply, env);
 }
 

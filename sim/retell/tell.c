@@ -200,6 +200,7 @@ void tell_command(Draft *draft, uint32_t index)
     case CMD_GATE_FINISH:
     case CMD_GATE_CLOSE: tell_outside(draft, index, &command); break;
     case CMD_WIPE:
+    case CMD_DELETE_DATA:
     case CMD_FREEZE:
     case CMD_THAW:
     case CMD_SLOW:

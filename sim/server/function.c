@@ -7,6 +7,7 @@
 #include "sim/server/scripting_inside.h"
 #include "sim/store/glob.h"
 #include "sim/store/rdb_code.h"
+#include "sim/store/rdb_version.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -356,7 +357,7 @@ void function_dump(Request *request)
 {
     if (!function_ready(request)) return;
     ByteWriter out = {.mem = request->server->mem};
-    function_payload_write(request->server->parts.keys, &out);
+    function_payload_write(request->server->parts.keys, rdb_version_of(request->env->rules), &out);
     reply_bulk(&request->client->reply, (Slice){(const char *)out.bytes, (uint32_t)out.size});
     bytes_deinit(&out);
 }
@@ -438,7 +439,7 @@ static void restore_payload(Request *request, bool flush, bool replace)
     Restored restored = {0};
     Text error = {.mem = server->mem};
     Slice payload = request->argv[2];
-    bool fine = rdb_unseal(&payload);
+    bool fine = rdb_unseal(&payload, rdb_version_of(request->env->rules));
     ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
     if (!fine) text_append(&error, "DUMP payload version or checksum are wrong");
     while (fine && in.at < in.size) {

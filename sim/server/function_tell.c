@@ -146,11 +146,11 @@ void function_kill(Request *request)
 
 /* --- the payload of DUMP: as in an RDB, a library is an opcode and its source --- */
 
-void function_payload_write(const Keyspace *keys, ByteWriter *out)
+void function_payload_write(const Keyspace *keys, uint8_t version, ByteWriter *out)
 {
     size_t start = out->size;
     rdb_put_libraries(keys, out);
-    rdb_seal(out, start);
+    rdb_seal(out, start, version);
 }
 
 bool function_payload_next(ByteReader *in, Blob *source, Text *error, Mem *mem)

@@ -197,12 +197,12 @@ static void hold(Server *server, const NodeEnv *env)
     outbound_hold(server, env->now + server->migrate.timeout, on_news);
 }
 
-static void append_restore(const Server *server, const Key *key, uint64_t ttl, Text *out)
+static void append_restore(const Server *server, const Key *key, uint64_t ttl, const NodeEnv *env, Text *out)
 {
     ByteWriter payload = {.mem = server->mem};
     char digits[24];
     snprintf(digits, sizeof(digits), "%" PRIu64, ttl);
-    rdb_dump(&key->value, &payload);
+    rdb_dump(&key->value, rdb_version_of(env->rules), &payload);
     Slice words[] = {slice_of(server_in_cluster(server) ? "RESTORE-ASKING" : "RESTORE"),
                      {key->name, key->size},
                      slice_of(digits),
@@ -223,7 +223,7 @@ static void append_keys(Server *server, const NodeEnv *env, Text *out)
         SIM_ASSERT(key); /* nobody but us could have deleted it */
         if (key->expire_ms != 0 && key->expire_ms < now_ms) continue;
         uint64_t left_ms = key->expire_ms > now_ms ? key->expire_ms - now_ms : 1;
-        append_restore(server, key, key->expire_ms ? left_ms : 0, out);
+        append_restore(server, key, key->expire_ms ? left_ms : 0, env, out);
         migrate->keys.items[sent++] = migrate->keys.items[i];
     }
     migrate->keys.count = sent;

@@ -7,6 +7,7 @@
 #include "sim/server/server_inside.h"
 #include "sim/store/expiry.h"
 #include "sim/store/image.h"
+#include "sim/store/rdb_version.h"
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {
@@ -106,6 +107,7 @@ static void load_aof(Server *server, NodeEnv *env)
         server->exit = SERVER_FAILS;
         return;
     }
+    if (!aof->exists) aof->version = rdb_version_of(env->rules);
     aof->exists = true; /* the first one is made empty */
     if (aof->base.size + aof->tail.size == 0) return;
     persist_read_aof(server, env);
@@ -147,9 +149,36 @@ static void verify_slots(Server *server, NodeEnv *env)
     array_deinit(server->mem, &changed);
 }
 
+/* The version of the file that a start reads, if the server cannot read it; else 0. */
+static uint8_t unreadable_version(const Server *server, const NodeEnv *env)
+{
+    const DataDisk *disk = server->parts.disk;
+    uint8_t version = server->parts.node->cfg.appendonly ? disk->aof.version : disk->rdb.version;
+    return rdb_version_reads(rdb_version_of(env->rules), version) ? 0 : version;
+}
+
+bool persist_can_load(const Server *server, const NodeEnv *env)
+{
+    return unreadable_version(server, env) == 0;
+}
+
+/* protocol.md §13.7 */
+static void refuse_file(Server *server, const NodeEnv *env)
+{
+    server_log(server, "%s", rdb_version_complaint(unreadable_version(server, env)));
+    if (!server->parts.node->cfg.appendonly)
+        server_log(server, "Fatal error loading the DB%s. Exiting.",
+                   rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument" : ", check server logs");
+    server->exit = SERVER_FAILS;
+}
+
 void persist_load(Server *server, NodeEnv *env)
 {
     Persist *persist = &server->persist;
+    if (!persist_can_load(server, env)) {
+        refuse_file(server, env);
+        return;
+    }
     if (server->parts.node->cfg.appendonly) load_aof(server, env);
     else load_rdb(server, env);
     persist->is_loading = false;

@@ -23,7 +23,7 @@ void do_dump(Request *request)
         reply_null(&request->client->reply);
         return;
     }
-    rdb_dump(&key->value, &out);
+    rdb_dump(&key->value, rdb_version_of(request->env->rules), &out);
     work_read(keyspace_work(server_keys(request->server, request->client)), &key->value,
               value_count(&key->value));
     reply_bulk(&request->client->reply, (Slice){(const char *)out.bytes, (uint32_t)out.size});
@@ -125,7 +125,7 @@ void do_restore(Request *request)
         reply_error(reply, "ERR value is not an integer or out of range");
     } else if (options.ttl < 0) {
         reply_error(reply, "ERR Invalid TTL value, must be >= 0");
-    } else if ((verdict = rdb_restore(request->argv[3], &value, request->server->mem)) ==
+    } else if ((verdict = rdb_restore(request->argv[3], rdb_version_of(request->env->rules), &value, request->server->mem)) ==
                RDB_BAD_DATA) {
         reply_error(reply, "ERR Bad data format");
     } else if (verdict == RDB_BAD_SEAL) {

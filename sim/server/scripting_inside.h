@@ -99,7 +99,7 @@ bool function_ready(Request *request); /* false after an error reply */
 void function_list(Request *request);
 void function_stats(Request *request);
 void function_kill(Request *request);
-void function_payload_write(const Keyspace *keys, ByteWriter *out);
+void function_payload_write(const Keyspace *keys, uint8_t version, ByteWriter *out);
 /* The next source of such a payload, which is not at its end; false with Redis's sentence. */
 bool function_payload_next(ByteReader *in, Blob *source, Text *error, Mem *mem);
 

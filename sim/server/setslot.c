@@ -23,6 +23,13 @@ static bool may_wait(const Request *request)
     return !request->client->in_multi && !server_is_in_script(request->server);
 }
 
+/* Online replicas that know what to do with the command. Valkey does not trust one that is no Valkey. */
+static uint32_t able_replicas(const Server *server, const NodeEnv *env)
+{
+    const Repl *repl = server->parts.repl;
+    return rule_on(env->rules, RULE_RDB_OF_VALKEY) ? repl_valkey_replicas(repl) : repl_acked_by(repl, 0);
+}
+
 /* True when the request is answered, or waits. */
 bool setslot_goes_first(Request *request)
 {
@@ -36,12 +43,12 @@ bool setslot_goes_first(Request *request)
         admin_setslot_obey(node, request->argc, request->argv, reply, request->env);
         return true;
     }
-    if (!node_is_primary(node) || peer_replica_count(node, node->self) == 0) return false;
+    uint32_t online = able_replicas(server, request->env);
+    if (!node_is_primary(node) || online == 0) return false;
     if (!admin_setslot_allows(node, request->argc, request->argv, reply, request->env, &timeout_ms))
         return true;
     send_to_replicas(request);
-    uint32_t online = repl_acked_by(server->parts.repl, 0);
-    if (online == 0 || !may_wait(request)) return false;
+    if (!may_wait(request)) return false;
     blocked_on_replicas(request, online, timeout_ms);
     return true;
 }

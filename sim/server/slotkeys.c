@@ -47,7 +47,7 @@ static void append_key(const Key *key, Text *out, Mem *mem)
         resp_request(out, set, key->expire_ms > 0 ? 5 : 3);
         return;
     }
-    rdb_dump(&key->value, &payload);
+    rdb_dump(&key->value, RDB_VERSION, &payload); /* a replica of any version reads it */
     Slice words[] = {slice_of("RESTORE"), {key->name, key->size},
                      slice_of(digits),    {(const char *)payload.bytes, (uint32_t)payload.size},
                      slice_of("REPLACE"), slice_of("ABSTTL")};

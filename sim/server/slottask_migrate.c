@@ -4,6 +4,7 @@
 #include "sim/server/scripting_inside.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotmove_words.h"
+#include "sim/store/rdb_version.h"
 
 #include <string.h>
 
@@ -44,7 +45,7 @@ static void append_functions(const Server *server, Text *out)
 {
     ByteWriter payload = {.mem = server->mem};
     if (keyspace_library_count(server->parts.keys) == 0) return;
-    function_payload_write(server->parts.keys, &payload);
+    function_payload_write(server->parts.keys, RDB_VERSION, &payload);
     Slice words[] = {slice_of("FUNCTION"),
                      slice_of("RESTORE"),
                      {(const char *)payload.bytes, (uint32_t)payload.size},

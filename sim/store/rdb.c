@@ -3,21 +3,23 @@
 
 #include "sim/store/rdb_value.h"
 
-void rdb_dump(const Value *value, ByteWriter *out)
+void rdb_dump(const Value *value, uint8_t version, ByteWriter *out)
 {
     size_t start = out->size;
     bytes_put_u8(out, (uint8_t)rdb_type_of(value));
     rdb_put_value(value, out);
-    rdb_seal(out, start);
+    rdb_seal(out, start, version);
 }
 
 /* Bytes behind the value are passed over, as redis-server does. */
-RdbVerdict rdb_restore(Slice payload, Value *value, Mem *mem)
+RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
 {
     *value = (Value){0};
-    if (!rdb_unseal(&payload)) return RDB_BAD_SEAL;
+    if (!rdb_unseal(&payload, own)) return RDB_BAD_SEAL;
     ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
-    rdb_get_value(&in, bytes_get_u8(&in), value, mem);
+    uint8_t type = bytes_get_u8(&in);
+    if (!rdb_version_reads(own, rdb_type_since(type))) return RDB_BAD_DATA;
+    rdb_get_value(&in, type, value, mem);
     if (!in.failed) return RDB_FINE;
     value_free(mem, value);
     return RDB_BAD_DATA;

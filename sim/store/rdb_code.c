@@ -172,14 +172,14 @@ Slice rdb_get_string(ByteReader *in, Text *scratch)
 
 /* --- the seal --- */
 
-void rdb_seal(ByteWriter *out, size_t start)
+void rdb_seal(ByteWriter *out, size_t start, uint8_t version)
 {
-    bytes_put_u8(out, RDB_VERSION);
+    bytes_put_u8(out, version);
     bytes_put_u8(out, 0);
     bytes_put_u64(out, crc64_of(out->bytes + start, out->size - start));
 }
 
-bool rdb_unseal(Slice *payload)
+bool rdb_unseal(Slice *payload, uint8_t own)
 {
     if (payload->size < SEAL_BYTES) return false;
     const uint8_t *bytes = (const uint8_t *)payload->chars;
@@ -187,7 +187,7 @@ bool rdb_unseal(Slice *payload)
     ByteReader seal = {.bytes = bytes + size, .size = SEAL_BYTES};
     uint32_t version = bytes_get_u8(&seal);
     version |= (uint32_t)bytes_get_u8(&seal) << 8;
-    if (version > RDB_VERSION || bytes_get_u64(&seal) != crc64_of(bytes, size + 2)) return false;
+    if (!rdb_version_reads(own, version) || bytes_get_u64(&seal) != crc64_of(bytes, size + 2)) return false;
     payload->size = size;
     return true;
 }

@@ -8,11 +8,11 @@
 #include "sim/base/bytes.h"
 #include "sim/base/slice.h"
 #include "sim/base/text.h"
-
-#define RDB_VERSION 10 /* of redis-server 7.0 */
+#include "sim/store/rdb_version.h"
 
 /* What stands before a part of a file that is no key; numbers below them are types of values. */
 typedef enum RdbMark {
+    RDB_SLOT_SIZES = 244, /* Redis 7.4 */
     RDB_LIBRARY = 245,     /* of functions (FUNCTION2) */
     RDB_LIBRARY_OLD = 246, /* of a release candidate of 7.0 */
     RDB_MODULE_AUX = 247,
@@ -40,8 +40,8 @@ Slice rdb_get_raw(ByteReader *in, uint64_t size);
 uint64_t rdb_get_big_endian(ByteReader *in);
 
 /* The end of a payload: the version, and a checksum of everything from `start`. */
-void rdb_seal(ByteWriter *out, size_t start);
-/* Takes the end off; false when it is wrong, or of a later version. */
-bool rdb_unseal(Slice *payload);
+void rdb_seal(ByteWriter *out, size_t start, uint8_t version);
+/* Takes the end off; false when it is wrong, or of a version that a server of version `own` does not read. */
+bool rdb_unseal(Slice *payload, uint8_t own);
 
 #endif

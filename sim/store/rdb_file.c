@@ -84,6 +84,7 @@ typedef struct Reading {
     const RdbReader *reader;
     RdbAbout *about;
     Text name, other; /* keep strings that do not lie in the file as they are */
+    ByteWriter older; /* a value of a newer encoding, in one of version 10 */
     Mem *mem;
     Error *err;
 } Reading;
@@ -98,21 +99,23 @@ static bool refuse_cut(Reading *reading, const char *what)
 static bool read_start(Reading *reading, Slice file)
 {
     int64_t version = 0;
-    if (file.size < MAGIC_BYTES || memcmp(file.chars, "REDIS", 5) != 0)
+    bool is_whole = file.size >= MAGIC_BYTES;
+    bool is_valkey = is_whole && memcmp(file.chars, "VALKEY", 6) == 0;
+    const char *word = is_valkey ? "VALKEY" : "REDIS";
+    if (!is_valkey && (!is_whole || memcmp(file.chars, word, 5) != 0))
         return error_set(reading->err,
-                         "this is no RDB file, as SAVE writes it: it does not begin with REDIS");
-    for (uint32_t i = 5; i < MAGIC_BYTES; i++) {
+                         "this is no RDB file, as SAVE writes it: it does not begin with REDIS or VALKEY");
+    for (size_t i = strlen(word); i < MAGIC_BYTES; i++) {
         bool is_digit = file.chars[i] >= '0' && file.chars[i] <= '9';
         version = is_digit && version >= 0 ? version * 10 + (file.chars[i] - '0') : -1;
     }
     if (version < 1)
-        return error_set(reading->err, "this is no RDB file: no version follows the word REDIS");
-    if (version > RDB_VERSION)
+        return error_set(reading->err, "this is no RDB file: no version follows the word %s", word);
+    if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS, (uint32_t)version))
         return error_set(reading->err,
-                         "the file has RDB version %d, of a server later than 7.0; versions 1 to "
-                         "%d can be read. A "
+                         "the file has RDB version %d, of a server later than Redis 8.6 and Valkey 9.1. A "
                          "client can copy the keys instead",
-                         (int)version, RDB_VERSION);
+                         (int)version);
     reading->version = (uint32_t)version;
     reading->in.at = MAGIC_BYTES;
     return true;
@@ -184,6 +187,11 @@ static bool refuse_value(Reading *reading, uint8_t type, Slice name)
             reading->err,
             "%s holds a value of a module, and there are none here: delete the key, and save again",
             text_chars(&shown));
+    else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST && reading->version > RDB_VERSION_COMMON)
+        error_set(reading->err,
+                  "%s is a hash whose fields expire, and virtual nodes have no such hashes: delete the key or "
+                  "write it anew without HEXPIRE, and save again",
+                  text_chars(&shown));
     else refuse_cut(reading, text_chars(&shown));
     text_deinit(&shown);
     return false;
@@ -197,9 +205,15 @@ static bool read_key(Reading *reading, uint8_t type)
     if (in->failed) return refuse_cut(reading, "the name of a key");
     size_t start = in->at;
     rdb_get_value(in, type, &value, reading->mem);
+    Slice body = {(const char *)in->bytes + start, (uint32_t)(in->at - start)};
+    if (!in->failed && rdb_type_since(type) > RDB_VERSION) {
+        reading->older.size = 0;
+        rdb_put_value(&value, &reading->older);
+        type = (uint8_t)rdb_type_of(&value);
+        body = (Slice){(const char *)reading->older.bytes, (uint32_t)reading->older.size};
+    }
     value_free(reading->mem, &value);
     if (in->failed) return refuse_value(reading, type, name);
-    Slice body = {(const char *)in->bytes + start, (uint32_t)(in->at - start)};
     RdbKey key = {reading->database, name, reading->expire_ms, type, body};
     reading->expire_ms = 0;
     return reading->reader->take_key(reading->reader->state, &key, reading->err);
@@ -218,6 +232,7 @@ static bool read_part(Reading *reading, uint8_t mark)
     case RDB_EXPIRY_MS: reading->expire_ms = bytes_get_u64(in); break;
     case RDB_EXPIRY_S: reading->expire_ms = (uint64_t)bytes_get_u32(in) * 1000; break;
     case RDB_DATABASE: reading->database = (uint32_t)rdb_get_length(in); break;
+    case RDB_SLOT_SIZES: rdb_get_length(in); /* fall through */
     case RDB_SIZES:
         rdb_get_length(in);
         rdb_get_length(in);
@@ -234,6 +249,7 @@ bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *me
                        .about = about,
                        .name = {.mem = mem},
                        .other = {.mem = mem},
+                       .older = {.mem = mem},
                        .mem = mem,
                        .err = err};
     *about = (RdbAbout){0};
@@ -246,5 +262,6 @@ bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *me
     }
     text_deinit(&reading.name);
     text_deinit(&reading.other);
+    bytes_deinit(&reading.older);
     return fine;
 }

@@ -1,5 +1,5 @@
-/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what redis-servers up to 7.0 have written
- * (rdb.c, rdbSaveRio and rdbLoadRio). */
+/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what servers up to Redis 8.6 and Valkey 9.1
+ * have written (rdb.c, rdbSaveRio and rdbLoadRio). */
 #ifndef STORE_RDB_FILE_H
 #define STORE_RDB_FILE_H
 
@@ -22,7 +22,7 @@ typedef struct RdbKey {
     uint32_t database;
     Slice name;
     uint64_t expire_ms; /* Unix; 0: never */
-    uint8_t type;       /* of the encoding, and ... */
+    uint8_t type;       /* of an encoding that 7.0 reads, and ... */
     Slice body;         /* ... the value in it: with a seal, a payload for RESTORE */
 } RdbKey;
 

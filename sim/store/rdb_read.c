@@ -124,11 +124,10 @@ static void get_quicklist(Reading *reading, RdbType type, List *list)
     }
 }
 
-static void unpack_dict(Reading *reading, PackedForm form, Dict *dict)
+static void unpack_dict(Reading *reading, PackedForm form, Dict *dict, bool has_values)
 {
     Packed packed = packed_open(form, rdb_get_string(reading->in, &reading->words[0]));
     Slice field, value = {0};
-    bool has_values = form != PACKED_INTSET;
     while (packed_next(&packed, &field)) {
         if (has_values && !packed_next(&packed, &value)) reading->in->failed = true;
         add_field(reading, dict, field, has_values ? &value : NULL);
@@ -153,6 +152,12 @@ static void unpack_zset(Reading *reading, PackedForm form, Zset *zset)
 
 /* --- the whole --- */
 
+uint8_t rdb_type_since(uint8_t type)
+{
+    if (type <= RDB_STREAM_LISTPACKS_2) return RDB_VERSION;
+    return type <= RDB_STREAM_LISTPACKS_3 ? RDB_VERSION_COMMON : RDB_VERSION_REDIS;
+}
+
 static ValueType type_of(uint8_t type)
 {
     switch (type) {
@@ -162,6 +167,7 @@ static ValueType type_of(uint8_t type)
     case RDB_LIST_QUICKLIST:
     case RDB_LIST_QUICKLIST_2: return VALUE_LIST;
     case RDB_SET:
+    case RDB_SET_LISTPACK:
     case RDB_SET_INTSET: return VALUE_SET;
     case RDB_ZSET:
     case RDB_ZSET_2:
@@ -172,7 +178,9 @@ static ValueType type_of(uint8_t type)
     case RDB_HASH_ZIPLIST:
     case RDB_HASH_LISTPACK: return VALUE_HASH;
     case RDB_STREAM_LISTPACKS:
-    case RDB_STREAM_LISTPACKS_2: return VALUE_STREAM;
+    case RDB_STREAM_LISTPACKS_2:
+    case RDB_STREAM_LISTPACKS_3:
+    case RDB_STREAM_LISTPACKS_4: return VALUE_STREAM;
     default: return VALUE_NONE;
     }
 }
@@ -190,17 +198,20 @@ static void read_value(Reading *reading, RdbType type, Value *value)
     case RDB_LIST_QUICKLIST:
     case RDB_LIST_QUICKLIST_2: get_quicklist(reading, type, value->u.list); break;
     case RDB_SET: get_dict(reading, value->u.set, false); break;
-    case RDB_SET_INTSET: unpack_dict(reading, PACKED_INTSET, value->u.set); break;
+    case RDB_SET_INTSET: unpack_dict(reading, PACKED_INTSET, value->u.set, false); break;
+    case RDB_SET_LISTPACK: unpack_dict(reading, PACKED_LISTPACK, value->u.set, false); break;
     case RDB_ZSET:
     case RDB_ZSET_2: get_zset(reading, type, value->u.zset); break;
     case RDB_ZSET_ZIPLIST: unpack_zset(reading, PACKED_ZIPLIST, value->u.zset); break;
     case RDB_ZSET_LISTPACK: unpack_zset(reading, PACKED_LISTPACK, value->u.zset); break;
     case RDB_HASH: get_dict(reading, value->u.hash, true); break;
-    case RDB_HASH_ZIPMAP: unpack_dict(reading, PACKED_ZIPMAP, value->u.hash); break;
-    case RDB_HASH_ZIPLIST: unpack_dict(reading, PACKED_ZIPLIST, value->u.hash); break;
-    case RDB_HASH_LISTPACK: unpack_dict(reading, PACKED_LISTPACK, value->u.hash); break;
+    case RDB_HASH_ZIPMAP: unpack_dict(reading, PACKED_ZIPMAP, value->u.hash, true); break;
+    case RDB_HASH_ZIPLIST: unpack_dict(reading, PACKED_ZIPLIST, value->u.hash, true); break;
+    case RDB_HASH_LISTPACK: unpack_dict(reading, PACKED_LISTPACK, value->u.hash, true); break;
     case RDB_STREAM_LISTPACKS:
     case RDB_STREAM_LISTPACKS_2:
+    case RDB_STREAM_LISTPACKS_3:
+    case RDB_STREAM_LISTPACKS_4:
         rdb_get_stream(reading->in, type, value->u.stream, reading->mem);
         break;
     case RDB_MODULE:

@@ -258,10 +258,12 @@ static void get_pending(ByteReader *in, XGroup *group, Mem *mem)
     }
 }
 
-static void get_consumer(ByteReader *in, XGroup *group, Text *scratch, Mem *mem)
+static void get_consumer(ByteReader *in, RdbType type, XGroup *group, Text *scratch, Mem *mem)
 {
     Slice name = rdb_get_string(in, scratch);
-    uint64_t seen_ms = bytes_get_u64(in), count = rdb_get_length(in);
+    uint64_t seen_ms = bytes_get_u64(in);
+    if (type >= RDB_STREAM_LISTPACKS_3) bytes_get_u64(in); /* when it last got an entry */
+    uint64_t count = rdb_get_length(in);
     if (in->failed || xgroup_consumer(group, name)) {
         in->failed = true;
         return;
@@ -284,14 +286,30 @@ static void get_group(ByteReader *in, RdbType type, Stream *stream, Text *scratc
         return;
     }
     group->last = get_id(in);
-    group->read = type == RDB_STREAM_LISTPACKS_2 ? (int64_t)rdb_get_length(in)
+    group->read = type >= RDB_STREAM_LISTPACKS_2 ? (int64_t)rdb_get_length(in)
                                                  : xstream_ordinal(stream, group->last);
     if (group->read < XGROUP_READ_UNKNOWN) in->failed = true;
     get_pending(in, group, mem);
     for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--)
-        get_consumer(in, group, scratch, mem);
+        get_consumer(in, type, group, scratch, mem);
     for (uint32_t i = 0; i < group->pending.count; i++)
         if (group->pending.items[i].consumer == 0) in->failed = true;
+}
+
+/* What XADD IDMP remembers. Virtual nodes do not have that option. */
+static void skip_producers(ByteReader *in, Text *scratch)
+{
+    rdb_get_length(in); /* for how long */
+    rdb_get_length(in); /* how many of each */
+    for (uint64_t producers = rdb_get_length(in); producers > 0 && !in->failed; producers--) {
+        rdb_get_string(in, scratch);
+        for (uint64_t entries = rdb_get_length(in); entries > 0 && !in->failed; entries--) {
+            rdb_get_string(in, scratch);
+            get_id(in);
+        }
+    }
+    rdb_get_length(in); /* how many were added */
+    rdb_get_length(in); /* and refused */
 }
 
 void rdb_get_stream(ByteReader *in, RdbType type, Stream *stream, Mem *mem)
@@ -303,7 +321,7 @@ void rdb_get_stream(ByteReader *in, RdbType type, Stream *stream, Mem *mem)
     StreamHistory *history = &stream->history;
     history->last = get_id(in);
     history->added = stream->count;
-    if (type == RDB_STREAM_LISTPACKS_2) {
+    if (type >= RDB_STREAM_LISTPACKS_2) {
         get_id(in); /* the first entry */
         history->max_deleted = get_id(in);
         history->added = rdb_get_length(in);
@@ -313,5 +331,6 @@ void rdb_get_stream(ByteReader *in, RdbType type, Stream *stream, Mem *mem)
         in->failed = true;
     for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--)
         get_group(in, type, stream, &scratch, mem);
+    if (type == RDB_STREAM_LISTPACKS_4) skip_producers(in, &scratch);
     text_deinit(&scratch);
 }

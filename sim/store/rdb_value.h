@@ -1,6 +1,6 @@
 /* rdb_value.h -- one value in the encodings of redis-server, without what is around it in a payload or file.
  *
- *   rdb_write.c   as redis-server 7.0 writes it      rdb_read.c   all encodings of versions 1 to 10
+ *   rdb_write.c   as redis-server 7.0 writes it      rdb_read.c   the encodings of all versions
  *   rdb_stream.c  streams, both ways */
 #ifndef STORE_RDB_VALUE_H
 #define STORE_RDB_VALUE_H
@@ -27,8 +27,18 @@ typedef enum RdbType {
     RDB_HASH_LISTPACK = 16,
     RDB_ZSET_LISTPACK = 17,
     RDB_LIST_QUICKLIST_2 = 18, /* of listpacks */
-    RDB_STREAM_LISTPACKS_2 = 19
+    RDB_STREAM_LISTPACKS_2 = 19,
+    RDB_SET_LISTPACK = 20,       /* version 11 */
+    RDB_STREAM_LISTPACKS_3 = 21, /* a consumer has a second time */
+    RDB_STREAM_LISTPACKS_4 = 26  /* version 13: and what producers have added, against duplicates */
 } RdbType;
+
+/* Hashes whose fields expire, of Redis 7.4 and Valkey 9. They cannot be read. */
+#define RDB_HASH_EXPIRING_FIRST 22
+#define RDB_HASH_EXPIRING_LAST  25
+
+/* The first version that has this type, or RDB_VERSION if that has it. */
+uint8_t rdb_type_since(uint8_t type);
 
 RdbType rdb_type_of(const Value *value);
 void rdb_put_value(const Value *value, ByteWriter *out);

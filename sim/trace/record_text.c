@@ -102,6 +102,7 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} answers a second, {moved} MOVED, "
         "{ask} ASK, {errors} errors{lost?, :}{lost|}{lost? connections lost:}{waiting?, :}{waiting|}"
         "{waiting? waiting for :}{waits|}{question?, asked :}{question|}{reply?, got :}{reply|}",
+    [TRACE_COPY_REFUSED] = "cannot read the copy of {primary}, which has RDB version {version}{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",
     [TRACE_RESEEDED] = "from here on the run draws other random numbers ({number})",
     [TRACE_RULES_SET] = "from here on all nodes follow the rules {rules}",

@@ -61,6 +61,15 @@ uint32_t command_slow(Sim *sim, const Command *command)
     return 0;
 }
 
+uint32_t command_delete_data(Sim *sim, const Command *command)
+{
+    Host *host = world_host(sim, command->host);
+    if (!host->data) return 0;
+    disk_drop_rdb(host->data, sim->mem);
+    disk_drop_aof(host->data, sim->mem);
+    return 0;
+}
+
 uint32_t command_wipe(Sim *sim, const Command *command)
 {
     Host *host = world_host(sim, command->host);

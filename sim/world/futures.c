@@ -4,6 +4,7 @@
  * Each part draws from its own stream (docs/determinism.md). So a future that only differs by a fault draws the same
  * numbers as the first one wherever nothing else has changed. */
 #include "sim/base/hash.h"
+#include "sim/store/rdb_version.h"
 #include "sim/world/carry.h"
 
 #include <string.h>
@@ -43,6 +44,16 @@ bool allow_rules(Sim *sim, const Command *command, Error *err)
            error_set(err, "these are no rules: %.*s", (int)command->text.size, command->text.chars);
 }
 
+/* No real process changes its version while it runs. So the question is how a run would go on with other rules, and the
+ * files are as these rules would have written them. */
+static void rewrite_files(Host *host)
+{
+    if (!host->data) return;
+    uint8_t version = rdb_version_of(&host->rules);
+    if (host->data->rdb.exists) host->data->rdb.version = version;
+    if (host->data->aof.exists) host->data->aof.version = version;
+}
+
 /* Of one node, as after an upgrade, or of all, also of those that come later. */
 uint32_t command_set_rules(Sim *sim, const Command *command)
 {
@@ -51,8 +62,11 @@ uint32_t command_set_rules(Sim *sim, const Command *command)
     read_rules(command, &rules, text);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         if (command->host != HOST_NONE && command->host != i) continue;
-        sim->hosts.items[i].rules = rules;
-        sim->hosts.items[i].quiet = false;
+        Host *host = &sim->hosts.items[i];
+        host->rules = rules;
+        host->quiet = false;
+        if (command->host == HOST_NONE || host->server) rewrite_files(host);
+        if (command->host == HOST_NONE && host->repl) repl_assume_version(host->repl, rdb_version_of(&rules));
     }
     if (command->host == HOST_NONE) {
         sim->config.rules = rules;

@@ -102,7 +102,7 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
     import->payload.size = 0;
     bytes_put_u8(&import->payload, key->type);
     bytes_put_raw(&import->payload, key->body.chars, key->body.size);
-    rdb_seal(&import->payload, 0);
+    rdb_seal(&import->payload, 0, RDB_VERSION);
     snprintf(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
     Slice words[] = {
         slice_of("RESTORE"), key->name,

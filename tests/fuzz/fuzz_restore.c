@@ -84,7 +84,7 @@ static const char *const vocabulary[] = {"k",
 static Slice with_trailer(Slice body, ByteWriter *out)
 {
     bytes_put_raw(out, body.chars, body.size);
-    rdb_seal(out, 0);
+    rdb_seal(out, 0, RDB_VERSION);
     return (Slice){(const char *)out->bytes, (uint32_t)out->size};
 }
 
@@ -93,9 +93,9 @@ static void check_value(const Value *value)
     ByteWriter dumped = {0};
     Value again;
     SIM_ASSERT(value->type != VALUE_NONE);
-    rdb_dump(value, &dumped);
+    rdb_dump(value, RDB_VERSION, &dumped);
     Slice payload = {(const char *)dumped.bytes, (uint32_t)dumped.size};
-    RdbVerdict verdict = rdb_restore(payload, &again, NULL);
+    RdbVerdict verdict = rdb_restore(payload, RDB_VERSION_REDIS, &again, NULL);
     SIM_ASSERT(verdict == RDB_FINE && value_equal(value, &again));
     SIM_ASSERT(value_bytes(value) == value_bytes(&again));
     value_free(NULL, &again);
@@ -180,7 +180,7 @@ static void run_commands(Choices *choices, Keyspace *keys)
 static void try_payload(Slice payload, Choices choices)
 {
     Value value;
-    if (rdb_restore(payload, &value, NULL) != RDB_FINE) {
+    if (rdb_restore(payload, RDB_VERSION_REDIS, &value, NULL) != RDB_FINE) {
         SIM_ASSERT(value.type == VALUE_NONE);
         return;
     }

@@ -6,8 +6,8 @@
  * SWEEP_SEEDS=N runs N seeds instead of 300; SWEEP_FIRST=K begins at seed K. A seed that fails
  * prints its command. SWEEP_TRACE=FILE keeps the trace of the last seed, for the view.
  *
- * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. With "mixed" each node has one of its own, and
- * perhaps another after a restart. */
+ * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. "mixed" is an upgrade that goes forth and back:
+ * each start is one of Redis 7.0 or of a newer version, and at the end all nodes get the newer one. */
 #include "sim/base/rng.h"
 #include "sim/check/check.h"
 #include "tests/fixture/fixture.h"
@@ -77,6 +77,9 @@ typedef struct Sweep {
     uint64_t seed;
     const char *profile; /* of all nodes, or MIXED */
     Rng version_rng;
+    Profile newer;     /* of MIXED; real servers of Redis 8 and of Valkey cannot form one cluster */
+    uint64_t are_older; /* hosts as bits */
+    bool is_ending;    /* the upgrade */
     uint64_t *counts; /* COUNT_KINDS of them, over all seeds */
     HostId wiped;     /* the host that loses its disk; HOST_NONE */
     NodeId lost;      /* the identity it had, once it has lost it; NODE_NONE */
@@ -124,9 +127,11 @@ static void fault_network(Sweep *sweep)
 static void draw_version(Sweep *sweep, HostId host)
 {
     if (strcmp(sweep->profile, MIXED) != 0) return;
-    Profile profile = (Profile)rng_below(&sweep->version_rng, PROFILE_COUNT);
-    Command command = {.kind = CMD_RULES, .host = host, .text = slice_of(profile_name(profile))};
-    fixture_submit(&sweep->fixture, &command);
+    bool is_older = !sweep->is_ending && rng_below(&sweep->version_rng, 2);
+    const char *name = profile_name(is_older ? PROFILE_REDIS_7_0 : sweep->newer);
+    fixture_submit(&sweep->fixture, &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name)});
+    sweep->are_older &= ~(UINT64_C(1) << host);
+    sweep->are_older |= (uint64_t)is_older << host;
 }
 
 /* One host in a run may lose its disk: what the others make of its new identity, and how they are
@@ -138,6 +143,8 @@ static void start(Sweep *sweep, HostId host)
         fixture_command(&sweep->fixture, CMD_WIPE, host);
         sweep->counts[COUNT_WIPE]++;
     }
+    if (sim_host_ended_badly(sweep->fixture.sim, host) && !sweep->is_ending) /* a file was too new */
+        fixture_command(&sweep->fixture, CMD_DELETE_DATA, host);
     draw_version(sweep, host);
     fixture_command(&sweep->fixture, CMD_START, host);
 }
@@ -234,12 +241,28 @@ static void tell(const Sweep *sweep, const char *what, const char *detail)
         (unsigned long long)sweep->seed);
 }
 
+/* A replica of the older version never gets a copy from a primary of the newer one. So one after the other is upgraded. */
+static void end_upgrade(Sweep *sweep)
+{
+    for (uint32_t i = 0; i < sweep->fixture.hosts; i++) {
+        if (!(sweep->are_older >> i & 1)) continue;
+        if (sim_host_status(sweep->fixture.sim, (HostId)i) != PROCESS_DEAD) {
+            fixture_call(&sweep->fixture, (HostId)i, "SAVE");
+            fixture_kill(&sweep->fixture, (HostId)i, false);
+        }
+        start(sweep, (HostId)i);
+        fixture_run(&sweep->fixture, SIM_SEC);
+    }
+}
+
 /* Everything works again: the cluster must agree, with an administrator's help where it needs that.
  */
 static bool must_converge(Sweep *sweep)
 {
     Text why = {0};
+    sweep->is_ending = true;
     heal_all(sweep);
+    end_upgrade(sweep);
     bool ok = true;
     if (sweep->lost != NODE_NONE) {
         fixture_run(&sweep->fixture, SETTLE);
@@ -335,6 +358,7 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
     Sweep sweep = {.seed = seed,
                    .profile = profile,
                    .version_rng = rng_derive(seed, "versions", 0),
+                   .newer = seed % 2 ? PROFILE_VALKEY_9_1 : PROFILE_REDIS_8_6,
                    .counts = counts,
                    .wiped = HOST_NONE,
                    .lost = NODE_NONE};
@@ -347,10 +371,16 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
     if (strcmp(profile, MIXED) != 0)
         CU_ASSERT_TRUE_FATAL(rules_profile(profile, &config.sim.rules, NULL));
     sweep.fixture = fixture_open(&config);
-    for (uint32_t i = 0; i < sweep.fixture.hosts; i++) draw_version(&sweep, (HostId)i);
+    bool is_mixed = strcmp(profile, MIXED) == 0;
+    if (is_mixed) sweep.are_older = (UINT64_C(1) << sweep.fixture.hosts) - 1;
     if (rng_below(&sweep.rng, 3) == 0) sweep.wiped = some_host(&sweep);
     bool ok = fixture_create(&sweep.fixture, CREATE_LIMIT);
     if (!ok) tell(&sweep, "was not created", "no agreement in time");
+    for (uint32_t i = 0; ok && is_mixed && i < sweep.fixture.hosts; i++) {
+        fixture_kill(&sweep.fixture, (HostId)i, false);
+        start(&sweep, (HostId)i);
+        fixture_run(&sweep.fixture, 100 * SIM_MS);
+    }
     if (ok) {
         start_clients(&sweep);
         break_things(&sweep);

@@ -165,14 +165,14 @@ static void payloads_of_real_servers_are_read_and_written(void)
         Text elements = {0};
         ByteWriter again = {0};
 
-        RdbVerdict verdict = rdb_restore(payload, &value, NULL);
+        RdbVerdict verdict = rdb_restore(payload, RDB_VERSION, &value, NULL);
 
         EXPECT_EQ_IN(payloads[i].row, verdict, RDB_FINE);
         if (verdict != RDB_FINE) continue;
         append_elements(&elements, &value);
         EXPECT_TEXT_IN(payloads[i].row, text_chars(&elements), payloads[i].elements);
         EXPECT_TEXT_IN(payloads[i].row, value_encoding(&value), payloads[i].encoding);
-        rdb_dump(&value, &again);
+        rdb_dump(&value, RDB_VERSION, &again);
         bool is_same =
             slice_equal(payload, (Slice){(const char *)again.bytes, (uint32_t)again.size});
         EXPECT_EQ_IN(payloads[i].row, is_same, strncmp(payloads[i].row, "7.0", 3) == 0);
@@ -191,12 +191,12 @@ static void what_is_cut_off_is_refused(void)
         Value value;
         for (uint32_t size = 0; size + 10 < payload.size; size++) {
             ByteWriter sealed = {0};
-            EXPECT_EQ_IN(payloads[i].row, rdb_restore((Slice){payload.chars, size}, &value, NULL),
+            EXPECT_EQ_IN(payloads[i].row, rdb_restore((Slice){payload.chars, size}, RDB_VERSION, &value, NULL),
                          RDB_BAD_SEAL);
             bytes_put_raw(&sealed, payload.chars, size);
-            rdb_seal(&sealed, 0);
+            rdb_seal(&sealed, 0, RDB_VERSION);
             Slice cut = {(const char *)sealed.bytes, (uint32_t)sealed.size};
-            EXPECT_EQ_IN(payloads[i].row, rdb_restore(cut, &value, NULL), RDB_BAD_DATA);
+            EXPECT_EQ_IN(payloads[i].row, rdb_restore(cut, RDB_VERSION, &value, NULL), RDB_BAD_DATA);
             EXPECT_EQ_IN(payloads[i].row, value.type, VALUE_NONE);
             bytes_deinit(&sealed);
         }
@@ -218,7 +218,7 @@ static void payloads_of_later_versions_are_refused(void)
     bytes_put_u64(&later, crc64_of(later.bytes, later.size));
 
     EXPECT_EQ_IN(
-        "7.2", rdb_restore((Slice){(const char *)later.bytes, (uint32_t)later.size}, &value, NULL),
+        "7.2", rdb_restore((Slice){(const char *)later.bytes, (uint32_t)later.size}, RDB_VERSION, &value, NULL),
         RDB_BAD_SEAL);
     bytes_deinit(&later);
 }

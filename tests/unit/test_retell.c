@@ -45,7 +45,7 @@ static const struct {
      "c.n4:restart { port = 7000, bus_port = 9000 } wait '4s' c.n5:slow(2.5)\n"
      "c.n5:set_clock { behind = '20s' } c.n2:fill_disk() c.n2:call 'BGSAVE' wait '1s'\n"
      "c.n2:free_disk() c.n2:feed(4096) c.n1:kill() c.n1:machine { core_speed = 2, cores = 8 }\n"
-     "c.n1:restart() wait '2s'"},
+     "c.n1:restart { delete_data = true } wait '2s'"},
     {"files", CLUSTER
      "local file = c.n1:conf() c.n1:kill() c.n1:write_nodes 'no' c.n1:restart() wait '100ms'\n"
      "c.n1:write_nodes(file) c.n1:write_conf 'cluster-node-timeout 3000\\nport 7001'\n"

@@ -349,6 +349,10 @@ static void read_record(History *history, const TraceRecord *record)
     case TRACE_OPERATION_STEP:
     case TRACE_OPERATION_ENDED: history_operation(history, record); break;
     case TRACE_RULES_SET: history_version(history, record); break;
+    case TRACE_COPY_REFUSED:
+        history_mark(history, MARK_COPY_REFUSED, record, record->u.COPY_REFUSED.primary, 0);
+        note_interesting(history, record);
+        break;
     case TRACE_ATOMIC_MIGRATION:
         history_atomic(history, record);
         note_interesting(history, record);

@@ -40,6 +40,7 @@ typedef enum MarkKind {
     MARK_FOUNDED,    /* the same; it is the first to carry it, or the first after all were wiped */
     MARK_CONTESTED,  /* a contest begins */
     MARK_SETTLED,    /* and ends */
+    MARK_COPY_REFUSED, /* other: primary */
     MARK_REDIRECTED, /* a client was sent on, value: slot; no change of the lanes' marks */
     MARK_ERROR,      /* an operation of a client ended badly; the same */
     MARK_KIND_COUNT

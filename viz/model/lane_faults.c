@@ -72,6 +72,8 @@ static void add_processes(Faults *faults, const LaneWork *work)
             const char *word = kinds[k].word;
             if (mark->value == EXIT_SHUTDOWN && k == 0) word = "shut down";
             if (mark->value == EXIT_POWER && k == 0) word = "loses power";
+            if (mark->value == EXIT_REFUSED && k == 0) word = "does not start";
+            if (mark->value == EXIT_FAILED && k == 0) word = "ends with an error";
             snprintf(fault.text, sizeof(fault.text), "%s %s", lane_host(work, mark->host), word);
             push(faults, work, &fault);
         }

@@ -259,6 +259,10 @@ Opinion model_opinion(const Model *model, HostId host);
 void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
 /* Do running nodes have different versions now? */
 bool model_is_mixed(const Model *model);
+/* This replica cannot read the copies of its primary, which are of a later version. */
+bool model_refuses_copy(const Model *model, HostId host);
+/* Its process has ended by itself, with an error: for example at a file of a later version. */
+bool model_ended_badly(const Model *model, HostId host);
 /* How much longer the step under way will take, by those that are done; 0: not known, or any moment. */
 SimSpan model_step_left(const Model *model);
 /* Reachable in the sense of truth between two hosts: both ways, no cut between them. */

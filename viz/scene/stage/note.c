@@ -81,6 +81,12 @@ static void note_down(const Stage *stage, Note *note, const char *word)
     say_flags(stage, note);
 }
 
+static void note_dead(const Stage *stage, Note *note)
+{
+    note_down(stage, note, "dead");
+    if (model_ended_badly(stage->model, note->host)) say(note, TYPE_LABEL, "it ended with an error");
+}
+
 static void note_candidate(const Stage *stage, Note *note)
 {
     const HostModel *host = &stage->model->hosts.items[note->host];
@@ -234,7 +240,7 @@ static void note_in_truth(const Stage *stage, Note *note)
     const Model *model = stage->model;
     const HostModel *host = &model->hosts.items[note->host];
     const HostState *state = &model->state.hosts.items[note->host];
-    if (state->status == PROCESS_DEAD) note_down(stage, note, "dead");
+    if (state->status == PROCESS_DEAD) note_dead(stage, note);
     else if (state->status == PROCESS_IS_FROZEN) note_down(stage, note, "frozen");
     else if (state->status != PROCESS_RUNNING) return;
     else if (model->election.active && model->election.candidate == note->host)
@@ -243,7 +249,11 @@ static void note_in_truth(const Stage *stage, Note *note)
         note_waiting(stage, note);
     else if (model->election.active) note_voter(stage, note);
     else if (note_moves(stage, note, false) || note_moves(stage, note, true)) return;
-    else if (took_over(stage, note->host)) {
+    else if (model_refuses_copy(model, note->host)) {
+        note->weight = 85;
+        say(note, TYPE_ANNOTATION, "cannot read its copy");
+        say(note, TYPE_BODY, "its primary is too new");
+    } else if (took_over(stage, note->host)) {
         note->weight = 70;
         say(note, TYPE_ANNOTATION, "has taken over");
         say(note, TYPE_ANNOTATION_MONO, "configEpoch %llu", (unsigned long long)host->epoch);
