@@ -162,9 +162,9 @@ static int submit_or_say(lua_State *L, const Command *command)
  * terminate, delete_data */
 static int l_process(lua_State *L)
 {
-    static const char *const words[] = {"start",  "kill", "power_off", "wipe",
-                                        "freeze", "thaw", "terminate", "delete_data", NULL};
-    static const CommandKind kinds[] = {CMD_START,  CMD_KILL, CMD_KILL,     CMD_WIPE,
+    static const char *const words[] = {"start", "kill",      "power_off",   "wipe", "freeze",
+                                        "thaw",  "terminate", "delete_data", NULL};
+    static const CommandKind kinds[] = {CMD_START,  CMD_KILL, CMD_KILL,      CMD_WIPE,
                                         CMD_FREEZE, CMD_THAW, CMD_TERMINATE, CMD_DELETE_DATA};
     int what = luaL_checkoption(L, 1, NULL, words);
     Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};

@@ -17,7 +17,7 @@ tests/e2e/futures.sh "$out"
 tests/e2e/shrink.sh "$out"
 tests/e2e/drill.sh "$out"
 tests/e2e/grade.sh "$out"
-tests/upgrades/upgrades.sh "$out"
+tests/versions/versions.sh "$out"
 if [ "$out" = build ]; then
     tests/gateway/clients.sh "$out"
     tests/gateway/retell.sh "$out"

@@ -305,8 +305,8 @@ static void reply_failure(ScriptState *state, Reply *reply, Slice name)
     bool placed = find_place(thread, &where), is_counted = redis_is_counted(thread);
     take_message(thread, &text);
     if (placed)
-        text_append(&text, " script: %.*s, on %s:%d.", (int)name.size, name.chars, where.source,
-                    where.currentline);
+        text_append(&text, " script: %.*s%son %s:%d.", (int)name.size, name.chars,
+                    name.size ? ", " : "", where.source, where.currentline);
     if (is_counted) redis_repeat_error(reply, (Slice){text_chars(&text), text.size});
     else redis_reply_error(reply, (Slice){text_chars(&text), text.size});
     text_deinit(&text);

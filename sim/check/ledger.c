@@ -13,7 +13,7 @@
 const char *loss_word(LossWindow window)
 {
     static const char *const words[LOSS_WINDOWS] = {
-        "finding", "asynchronous", "minority",    "overlap", "return",   "resumed",
+        "finding", "asynchronous", "minority",    "overlap", "return",    "resumed",
         "forced",  "two owners",   "empty start", "rank",    "migration", "unreadable copy"};
     return window < LOSS_WINDOWS ? words[window] : "?";
 }

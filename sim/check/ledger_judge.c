@@ -24,7 +24,7 @@ typedef struct Past {
     SimTime thin_until;    /* a slow path was at this host until then */
     SimTime stopped_until; /* it was frozen or slow, until then */
     SimTime started_at, promoted_at;
-    bool lacks_copy; /* it could not read the last one, and has no keys */
+    bool lacks_copy;             /* it could not read the last one, and has no keys */
     SimTime away_from, back_at;  /* it was dead or frozen last, and lives again */
     SimTime forced_at, asked_at; /* CLUSTER FAILOVER FORCE or TAKEOVER; plain */
 } Past;
@@ -460,7 +460,8 @@ static void note_since(Judge *judge, const TraceRecord *record)
     if (record->type == TRACE_REQUEST_SENT)
         note_command(judge, record->u.REQUEST_SENT.to, record->u.REQUEST_SENT.command, now);
     if (past && record->type == TRACE_PROCESS_STARTED) past->started_at = now;
-    if (past && record->type == TRACE_COPY_REFUSED) past->lacks_copy = record->u.COPY_REFUSED.emptied;
+    if (past && record->type == TRACE_COPY_REFUSED)
+        past->lacks_copy = record->u.COPY_REFUSED.emptied;
     if (past && record->type == TRACE_REPL_SYNCED) past->lacks_copy = false;
     note_absence(past, record);
     bool promoted =

@@ -288,7 +288,8 @@ static void tell_configuration(Narrator *narrator, const TraceRecord *record)
                           record->u.REPL_SYNCED.full ? "full" : "partial");
     else if (record->type == TRACE_COPY_REFUSED)
         narrator_add_peer(narrator, record, LINE_COPY_REFUSED, record->u.COPY_REFUSED.primary,
-                          record->u.COPY_REFUSED.emptied ? "; the old keys are deleted already" : "");
+                          record->u.COPY_REFUSED.emptied ? "; the old keys are deleted already"
+                                                         : "");
     else if (record->type == TRACE_DATA_DROPPED)
         narrator_add_number(narrator, record, LINE_DROPPED, NODE_NONE,
                             record->u.DATA_DROPPED.count);

@@ -24,7 +24,7 @@ static const SubCommand SUBCOMMANDS[] = {
     {"count-failure-reports", 0, admin_count_failure_reports},
     {"delslots", 0, admin_delslots},
     {"delslotsrange", 0, admin_delslotsrange},
-    {"failover", 3, admin_failover},
+    {"failover", 0, admin_failover},
     {"flushslots", 0, admin_flushslots},
     {"forget", 0, admin_forget},
     {"info", 0, admin_info},

@@ -26,16 +26,26 @@ void admin_meet(AdminCall *call)
 {
     int64_t port, bus_port;
     uint32_t ip;
+    bool is_valkey = rule_on(call->env->rules, RULE_REPLIES_OF_VALKEY);
+    const char *tcp = is_valkey || rule_on(call->env->rules, RULE_REPLIES_OF_REDIS) ? "" : "TCP ";
     if (!slice_integer(call->argv[3], &port)) {
-        admin_error(call, "Invalid TCP base port specified: %.*s", (int)call->argv[3].size,
+        admin_error(call, "Invalid %sbase port specified: %.*s", tcp, (int)call->argv[3].size,
                     call->argv[3].chars);
+        return;
+    }
+    if (is_valkey && !is_port(port)) {
+        admin_error(call, "Port number is out of range");
         return;
     }
     if (call->argc == 4) {
         bus_port = is_port(port) ? port + BUS_PORT_INCREMENT : 0;
     } else if (!slice_integer(call->argv[4], &bus_port)) {
-        admin_error(call, "Invalid TCP bus port specified: %.*s", (int)call->argv[4].size,
+        admin_error(call, "Invalid %sbus port specified: %.*s", tcp, (int)call->argv[4].size,
                     call->argv[4].chars);
+        return;
+    }
+    if (is_valkey && !is_port(bus_port)) {
+        admin_error(call, "Cluster bus port number is out of range");
         return;
     }
     if (!slice_ip(call->argv[2], &ip) || !is_port(port) || !is_port(bus_port)) {
@@ -196,6 +206,7 @@ typedef enum FailoverForm { FORM_PLAIN, FORM_FORCE, FORM_TAKEOVER, FORM_WRONG } 
 static FailoverForm read_form(const AdminCall *call)
 {
     if (call->argc == 2) return FORM_PLAIN;
+    if (call->argc > 3) return FORM_WRONG;
     if (slice_is(call->argv[2], "force")) return FORM_FORCE;
     if (slice_is(call->argv[2], "takeover")) return FORM_TAKEOVER;
     return FORM_WRONG;
@@ -233,13 +244,17 @@ void admin_failover(AdminCall *call)
     Node *self = call->self;
     NodeEnv *env = call->env;
     FailoverForm form = read_form(call);
+    if (call->argc > 3 && !rule_on(env->rules, RULE_REPLIES_OF_VALKEY)) {
+        admin_wrong_form(call);
+        return;
+    }
     if (!may_fail_over(call, form)) return;
     election_manual_begin(self, env);
     switch (form) {
     case FORM_PLAIN:
         link_send(self, node_me(self)->primary, link_build(self, MSG_MFSTART, 0, env), env);
         break;
-    case FORM_FORCE: self->election.mf_can_start = true; break;
+    case FORM_FORCE: election_manual_force(self, env); break;
     case FORM_TAKEOVER:
         epoch_bump(self, env);
         election_promote(self, env);

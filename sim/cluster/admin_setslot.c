@@ -51,6 +51,10 @@ static bool find_target(AdminCall *call, NodeId *node)
         admin_error(call, "Target node is not a master");
         return false;
     }
+    if (ref == call->self->self && rule_on(call->env->rules, RULE_REPLIES_OF_VALKEY)) {
+        admin_error(call, "Target node is myself");
+        return false;
+    }
     *node = ref;
     return true;
 }

@@ -55,6 +55,23 @@ void election_manual_offset(Node *self, const Msg *msg, NodeEnv *env)
     self->before_sleep |= SLEEP_MANUAL;
 }
 
+static void let_start(Node *self, NodeEnv *env)
+{
+    Election *election = &self->election;
+    election->mf_can_start = true;
+    if (election->auth_ms != 0 && rule_on(env->rules, RULE_ELECTION_RETRIED)) {
+        election->auth_ms = 0; /* an election that runs makes room for this one */
+        self_note_election(self, env);
+    }
+    self->before_sleep |= SLEEP_FAILOVER;
+}
+
+void election_manual_force(Node *self, NodeEnv *env)
+{
+    if (rule_on(env->rules, RULE_FORCE_AT_ONCE)) let_start(self, env);
+    else self->election.mf_can_start = true;
+}
+
 /* Redis: clusterHandleManualFailover(). Each tick, and at every turn until the offset is reached.
  */
 void election_manual_step(Node *self, NodeEnv *env)
@@ -62,12 +79,7 @@ void election_manual_step(Node *self, NodeEnv *env)
     Election *election = &self->election;
     if (election->mf_end_ms == 0 || election->mf_can_start || !election->mf_offset_known) return;
     if (election->mf_offset == env->facts->repl_offset) {
-        election->mf_can_start = true;
-        if (election->auth_ms != 0 && rule_on(env->rules, RULE_ELECTION_RETRIED)) {
-            election->auth_ms = 0; /* an election that runs makes room for this one */
-            self_note_election(self, env);
-        }
-        self->before_sleep |= SLEEP_FAILOVER;
+        let_start(self, env);
     } else {
         self->before_sleep |= SLEEP_MANUAL;
     }

@@ -29,10 +29,10 @@ typedef struct DiskRdb {
 typedef struct DiskAof {
     bool exists;
     uint8_t version; /* of the base */
-    Blob base;     /* image_save */
-    Text tail;     /* commands written since, RESP */
-    uint32_t safe; /* bytes of `tail` that are on the disk for good */
-    uint64_t data; /* as above, as of the last write */
+    Blob base;       /* image_save */
+    Text tail;       /* commands written since, RESP */
+    uint32_t safe;   /* bytes of `tail` that are on the disk for good */
+    uint64_t data;   /* as above, as of the last write */
     uint64_t safe_data;
 } DiskAof;
 

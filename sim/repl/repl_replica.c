@@ -180,7 +180,8 @@ static bool can_write(Repl *repl, NodeEnv *env)
     bool fits = !repl->disk || !repl->disk->is_full;
     if (!fits && !repl->write_failed)
         log_line("Write error or short write writing to the DB dump file needed for MASTER "
-                       "<-> REPLICA synchronization: No space left on device", env);
+                 "<-> REPLICA synchronization: No space left on device",
+                 env);
     repl->write_failed = !fits;
     if (fits) return true;
     give_up(repl, env);
@@ -209,10 +210,14 @@ static void refuse_copy(Repl *repl, NodeEnv *env)
     }
     if (!repl->was_copy_refused) {
         log_line(rdb_version_complaint(repl->sync_version), env);
-        log_line(is_valkey ? "Failed trying to load the PRIMARY synchronization DB from disk, check server logs."
-                           : "Failed trying to load the MASTER synchronization DB from disk: Invalid argument",
-                 env);
-        effect_note(env, TRACE_COPY_REFUSED)->u.COPY_REFUSED = (TraceCOPY_REFUSED){.primary = repl->primary, .version = repl->sync_version, .emptied = is_emptied};
+        log_line(
+            is_valkey
+                ? "Failed trying to load the PRIMARY synchronization DB from disk, check server "
+                  "logs."
+                : "Failed trying to load the MASTER synchronization DB from disk: Invalid argument",
+            env);
+        effect_note(env, TRACE_COPY_REFUSED)->u.COPY_REFUSED = (TraceCOPY_REFUSED){
+            .primary = repl->primary, .version = repl->sync_version, .emptied = is_emptied};
     }
     repl->was_copy_refused = true;
     give_up(repl, env);

@@ -41,7 +41,7 @@ typedef struct Attached {
     AddrId addr;
     AttachPhase phase;
     uint8_t version; /* of the RDB format, as it said in the handshake */
-    uint64_t sent; /* stream offset up to which it was served */
+    uint64_t sent;   /* stream offset up to which it was served */
     uint64_t acked;
     uint32_t since_s;          /* of the phase; ONLINE: of the last ACK */
     uint32_t client, opened_s; /* for CLIENT LIST */
@@ -107,9 +107,9 @@ struct Repl {
     ReplHistory sync_id; /* of the full sync in progress */
     uint64_t sync_offset;
     uint8_t sync_version;
-    bool is_copy_waiting;   /* all of it is on the disk, and the cron has not noticed that yet */
+    bool is_copy_waiting;  /* all of it is on the disk, and the cron has not noticed that yet */
     bool was_copy_refused; /* the last one had a version that cannot be read */
-    bool has_copy; /* all of it is there, and it is not loaded yet */
+    bool has_copy;         /* all of it is there, and it is not loaded yet */
     Blob copy;
     uint64_t copy_data;
     ReplLoad load;

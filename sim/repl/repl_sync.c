@@ -52,8 +52,10 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
     attached->sent = offset;
     attached->since_s = repl_now_s(env);
     repl->is_selected = false;
-    ReplMsg reply = {.kind = REPLMSG_FULLRESYNC, .history = repl->id, .offset = offset,
- .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
+    ReplMsg reply = {.kind = REPLMSG_FULLRESYNC,
+                     .history = repl->id,
+                     .offset = offset,
+                     .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
     repl_send(repl, attached->link, reply, env);
 }
 

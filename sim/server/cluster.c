@@ -74,7 +74,9 @@ static void tell_info(const Request *request)
 void do_cluster(Request *request)
 {
     Server *server = request->server;
-    if (!server_in_cluster(server)) {
+    bool is_for_all = slice_is(request->argv[1], "keyslot") &&
+                      rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY);
+    if (!server_in_cluster(server) && !is_for_all) {
         reply_cluster_disabled(request);
         return;
     }
@@ -106,7 +108,8 @@ void reply_cluster_disabled(Request *request)
 
 static void set_readonly(Request *request, bool readonly)
 {
-    if (!server_in_cluster(request->server)) {
+    if (!server_in_cluster(request->server) &&
+        !rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY)) {
         reply_cluster_disabled(request);
         return;
     }

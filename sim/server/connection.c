@@ -3,11 +3,10 @@
  * networking.c, cluster.c). */
 #include "sim/base/assert.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/version.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-#define VERSION "7.0.15"
 
 static void reply_ok(Request *request)
 {
@@ -68,7 +67,9 @@ void do_select(Request *request)
         reply_error(reply, "ERR value is out of range, value must between %d and %d", INT32_MIN,
                     INT32_MAX);
     } else if (db != 0 && server_in_cluster(request->server)) {
-        reply_error(reply, "ERR SELECT is not allowed in cluster mode");
+        bool has_one = rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY); /* cluster-databases */
+        reply_error(reply, has_one ? "ERR DB index is out of range"
+                                   : "ERR SELECT is not allowed in cluster mode");
     } else if (db < 0 || db >= SERVER_DATABASES) {
         reply_error(reply, "ERR DB index is out of range");
     } else {
@@ -118,9 +119,9 @@ void do_hello(Request *request)
     client->protocol = reply->protocol = (uint8_t)version;
     reply_map(reply, 7);
     reply_bulk_text(reply, "server");
-    reply_bulk_text(reply, "redis");
+    reply_bulk_text(reply, version_of(request->env->rules)->name);
     reply_bulk_text(reply, "version");
-    reply_bulk_text(reply, VERSION);
+    reply_bulk_text(reply, version_of(request->env->rules)->number);
     reply_bulk_text(reply, "proto");
     reply_integer(reply, version);
     reply_bulk_text(reply, "id");

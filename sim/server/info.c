@@ -2,8 +2,10 @@
  * server.c, replication.c). info_memory.c has INFO memory and MEMORY. */
 #include "sim/base/assert.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/version.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 /* --- INFO --- */
@@ -12,14 +14,15 @@
 static void info_server(const Request *request, Text *out)
 {
     const Server *server = request->server;
+    const ServerVersion *version = version_of(request->env->rules);
     Slice hz = configure_kept(server, "hz");
     uint64_t uptime_s = (request->now_ms - server->started_ms) / 1000;
     uint64_t now_us = server->parts.unix_base_ms * 1000 + request->env->now / SIM_US;
     text_append(out,
-                "# Server\r\nredis_version:7.0.15\r\nredis_git_sha1:00000000\r\nredis_git_dirty:0"
-                "\r\nredis_mode:%s\r\nos:Linux\r\narch_bits:64\r\nprocess_id:1\r\n"
+                "# Server\r\n%sredis_git_sha1:00000000\r\nredis_git_dirty:0"
+                "\r\n%s:%s\r\nos:Linux\r\narch_bits:64\r\nprocess_id:1\r\n"
                 "process_supervised:no\r\nrun_id:%.40s\r\n",
-                server_in_cluster(server) ? "cluster" : "standalone",
+                version->info, version->mode, server_in_cluster(server) ? "cluster" : "standalone",
                 request->env->directory->nodes.items[server->parts.node->self].id);
     text_append(out,
                 "tcp_port:%u\r\nserver_time_usec:%" PRIu64 "\r\nuptime_in_seconds:%" PRIu64
@@ -329,9 +332,12 @@ void do_time(Request *request)
 void do_lolwut(Request *request)
 {
     int64_t version;
+    char text[40];
+    const ServerVersion *own = version_of(request->env->rules);
+    snprintf(text, sizeof(text), "%s ver. %s\n", own->title, own->number);
     Reply *reply = &request->client->reply;
     bool asks = request->argc > 2 && slice_is(request->argv[1], "version");
     if (asks && !slice_integer(request->argv[2], &version))
         reply_error(reply, "ERR value is not an integer or out of range");
-    else reply_verbatim(reply, "txt", slice_of("Redis ver. 7.0.15\n"));
+    else reply_verbatim(reply, "txt", slice_of(text));
 }

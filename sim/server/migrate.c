@@ -197,7 +197,8 @@ static void hold(Server *server, const NodeEnv *env)
     outbound_hold(server, env->now + server->migrate.timeout, on_news);
 }
 
-static void append_restore(const Server *server, const Key *key, uint64_t ttl, const NodeEnv *env, Text *out)
+static void append_restore(const Server *server, const Key *key, uint64_t ttl, const NodeEnv *env,
+                           Text *out)
 {
     ByteWriter payload = {.mem = server->mem};
     char digits[24];

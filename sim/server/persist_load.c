@@ -168,7 +168,8 @@ static void refuse_file(Server *server, const NodeEnv *env)
     server_log(server, "%s", rdb_version_complaint(unreadable_version(server, env)));
     if (!server->parts.node->cfg.appendonly)
         server_log(server, "Fatal error loading the DB%s. Exiting.",
-                   rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument" : ", check server logs");
+                   rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument"
+                                                             : ", check server logs");
     server->exit = SERVER_FAILS;
 }
 

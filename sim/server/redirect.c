@@ -148,6 +148,7 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
         if (scan_command(self, keys, now_ms, query, command, sharded, &found, mem)) continue;
         return answer(found.crossing ? REDIRECT_CROSSSLOT : REDIRECT_NOT_SERVED, &found, NODE_NONE);
     }
+    if (query->is_queued) found.missing = 0;
     if (!found.any) return answer(REDIRECT_LOCAL, &found, self->self); /* row 4 */
     Redirect forbidden = state_forbids(self, flags);
     if (forbidden != REDIRECT_LOCAL) return answer(forbidden, &found, NODE_NONE);

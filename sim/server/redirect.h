@@ -29,9 +29,11 @@ typedef struct RedirectCommand {
 typedef struct RedirectQuery {
     const RedirectCommand *commands;
     uint32_t count;
-    bool exec;       /* the commands are those of a transaction being executed */
-    bool asking;     /* the client sent ASKING before */
-    bool readonly;   /* the client sent READONLY */
+    bool exec;     /* the commands are those of a transaction being executed */
+    bool asking;   /* the client sent ASKING before */
+    bool readonly; /* the client sent READONLY */
+    bool
+        is_queued; /* for a transaction, and only EXEC looks where the keys are: rule exec-finds-keys */
     bool knows_open; /* a replica knows the open slots of its primary: rule setslot-replicated */
 } RedirectQuery;
 

@@ -139,6 +139,9 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                            .exec = command_is(request->row, COMMAND_EXEC),
                            .asking = request->client->asking,
                            .readonly = request->client->readonly,
+                           .is_queued = request->client->in_multi &&
+                                        !command_is(request->row, COMMAND_EXEC) &&
+                                        rule_on(request->env->rules, RULE_EXEC_FINDS_KEYS),
                            .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
     return redirect_decide(server->parts.node, server->parts.keys, request->now_ms, &query,
                            server->mem);
@@ -424,6 +427,7 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
         .mem = server->mem,
         .rng = request->env->rng,
         .cfg = &server->parts.node->cfg,
+        .rules = *request->env->rules,
         .now_ms = request->now_ms,
         .is_replica = server_is_replica(server),
         .is_paused = pause_now(server, request->now_ms) != PAUSE_OFF,

@@ -125,8 +125,8 @@ void do_restore(Request *request)
         reply_error(reply, "ERR value is not an integer or out of range");
     } else if (options.ttl < 0) {
         reply_error(reply, "ERR Invalid TTL value, must be >= 0");
-    } else if ((verdict = rdb_restore(request->argv[3], rdb_version_of(request->env->rules), &value, request->server->mem)) ==
-               RDB_BAD_DATA) {
+    } else if ((verdict = rdb_restore(request->argv[3], rdb_version_of(request->env->rules), &value,
+                                      request->server->mem)) == RDB_BAD_DATA) {
         reply_error(reply, "ERR Bad data format");
     } else if (verdict == RDB_BAD_SEAL) {
         reply_error(reply, "ERR DUMP payload version or checksum are wrong");

@@ -234,9 +234,9 @@ SimSpan scripting_slice(Server *server, NodeEnv *env)
     uint64_t used = 0;
     SIM_ASSERT(run->active);
     scripting->env = env;
-    bool ended =
-        server->parts.scripts->go_on(scripting_state(server, run->kind), blob_slice(run->name),
-                                     SCRIPT_SLICE, &used, &run->caller->reply);
+    Slice name = rule_on(env->rules, RULE_REPLIES_OF_VALKEY) ? slice_of("") : blob_slice(run->name);
+    bool ended = server->parts.scripts->go_on(scripting_state(server, run->kind), name,
+                                              SCRIPT_SLICE, &used, &run->caller->reply);
     scripting->env = NULL;
     SimSpan span = used * SCRIPT_STEP;
     uint64_t threshold_ms = server->parts.node->cfg.busy_reply_threshold_ms;
@@ -378,7 +378,9 @@ static const char *refuse_cluster(Request *request)
     if (answer.what == REDIRECT_DOWN)
         return "Script attempted to execute a command while the cluster is down";
     if (answer.what != REDIRECT_LOCAL)
-        return "Script attempted to access a non local key in a cluster node";
+        return rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY)
+                   ? "Attempted to access a non local key in a cluster node"
+                   : "Script attempted to access a non local key in a cluster node";
     if (run->flags & (SCRIPT_COMPAT | SCRIPT_CROSS_SLOT)) return NULL;
     KeyPositions keys = {0};
     command_keys(request->row, request->argv, request->argc, &keys, server->mem);

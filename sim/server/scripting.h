@@ -66,7 +66,7 @@ typedef struct ScriptEngine {
     /* Prepares a run of what compile or load has kept. One script runs at a time. */
     void (*start)(ScriptState *state, const ScriptStart *start);
     /* Runs for about `steps`, *used of them; false: it is not at its
-     * end yet. Then the reply is in *reply; its errors name the script as `name`. */
+     * end yet. Then the reply is in *reply; its errors name the script as `name`, unless that is empty. */
     bool (*go_on)(ScriptState *state, Slice name, uint64_t steps, uint64_t *used, Reply *reply);
     /* From now on the script does nothing more but end with an error (SCRIPT KILL). */
     void (*kill)(ScriptState *state);

@@ -27,7 +27,8 @@ static bool may_wait(const Request *request)
 static uint32_t able_replicas(const Server *server, const NodeEnv *env)
 {
     const Repl *repl = server->parts.repl;
-    return rule_on(env->rules, RULE_RDB_OF_VALKEY) ? repl_valkey_replicas(repl) : repl_acked_by(repl, 0);
+    return rule_on(env->rules, RULE_RDB_OF_VALKEY) ? repl_valkey_replicas(repl)
+                                                   : repl_acked_by(repl, 0);
 }
 
 /* True when the request is answered, or waits. */

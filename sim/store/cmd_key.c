@@ -190,7 +190,11 @@ static bool read_copy_options(Cmd *cmd, bool *replace)
         }
     }
     if (db != 0) {
-        reply_error(cmd->reply, "ERR Copying to another database is not allowed in cluster mode");
+        bool has_one = rule_on(&cmd->rules, RULE_REPLIES_OF_REDIS) ||
+                       rule_on(&cmd->rules, RULE_REPLIES_OF_VALKEY);
+        reply_error(cmd->reply,
+                    has_one ? "ERR DB index is out of range"
+                            : "ERR Copying to another database is not allowed in cluster mode");
     }
     return db == 0;
 }
@@ -221,9 +225,15 @@ void cmd_copy(Cmd *cmd)
     reply_integer(cmd->reply, 1);
 }
 
+/* A cluster of Valkey can have several databases, but has one unless it is told otherwise. */
 void cmd_move(Cmd *cmd)
 {
-    reply_error(cmd->reply, "ERR MOVE is not allowed in cluster mode");
+    int64_t db;
+    if (!rule_on(&cmd->rules, RULE_REPLIES_OF_VALKEY))
+        reply_error(cmd->reply, "ERR MOVE is not allowed in cluster mode");
+    else if (cmd_integer(cmd, 2, &db))
+        reply_error(cmd->reply, db == 0 ? "ERR source and destination objects are the same"
+                                        : "ERR DB index is out of range");
 }
 
 /* --- times to live --- */

@@ -23,6 +23,7 @@
 #include "sim/base/resp.h"
 #include "sim/base/rng.h"
 #include "sim/cluster/config.h"
+#include "sim/cluster/rules.h"
 #include "sim/store/keyspace.h"
 
 /* Flags, after server.h of Redis; the words of COMMAND INFO are made from them. */
@@ -63,6 +64,7 @@ struct Cmd {
     Mem *mem;
     Rng *rng;              /* the server's stream for SPOP, RANDOMKEY, ... */
     const NodeConfig *cfg; /* NULL: defaults */
+    Rules rules;           /* for the few commands that differ between versions */
     uint64_t now_ms; /* Unix ms of virtual time; one value for the whole command, or transaction */
     bool is_replica; /* expired keys are hidden, not deleted */
     bool is_paused;  /* the same while clients are paused: the data stands still */

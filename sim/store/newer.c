@@ -24,6 +24,7 @@ static const Newcomer commands[] = {
 };
 
 static const Newcomer settings[] = {
+    {"cluster-blacklist-ttl", RULE_REPLIES_OF_VALKEY},
     {"cluster-manual-failover-timeout", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster-slot-migration-handoff-max-lag-bytes", RULE_SLOT_IMPORT},
     {"cluster-slot-migration-log-max-len", RULE_ATOMIC_SLOT_MIGRATION},

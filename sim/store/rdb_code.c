@@ -187,7 +187,8 @@ bool rdb_unseal(Slice *payload, uint8_t own)
     ByteReader seal = {.bytes = bytes + size, .size = SEAL_BYTES};
     uint32_t version = bytes_get_u8(&seal);
     version |= (uint32_t)bytes_get_u8(&seal) << 8;
-    if (!rdb_version_reads(own, version) || bytes_get_u64(&seal) != crc64_of(bytes, size + 2)) return false;
+    if (!rdb_version_reads(own, version) || bytes_get_u64(&seal) != crc64_of(bytes, size + 2))
+        return false;
     payload->size = size;
     return true;
 }

@@ -103,8 +103,9 @@ static bool read_start(Reading *reading, Slice file)
     bool is_valkey = is_whole && memcmp(file.chars, "VALKEY", 6) == 0;
     const char *word = is_valkey ? "VALKEY" : "REDIS";
     if (!is_valkey && (!is_whole || memcmp(file.chars, word, 5) != 0))
-        return error_set(reading->err,
-                         "this is no RDB file, as SAVE writes it: it does not begin with REDIS or VALKEY");
+        return error_set(
+            reading->err,
+            "this is no RDB file, as SAVE writes it: it does not begin with REDIS or VALKEY");
     for (size_t i = strlen(word); i < MAGIC_BYTES; i++) {
         bool is_digit = file.chars[i] >= '0' && file.chars[i] <= '9';
         version = is_digit && version >= 0 ? version * 10 + (file.chars[i] - '0') : -1;
@@ -112,10 +113,11 @@ static bool read_start(Reading *reading, Slice file)
     if (version < 1)
         return error_set(reading->err, "this is no RDB file: no version follows the word %s", word);
     if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS, (uint32_t)version))
-        return error_set(reading->err,
-                         "the file has RDB version %d, of a server later than Redis 8.6 and Valkey 9.1. A "
-                         "client can copy the keys instead",
-                         (int)version);
+        return error_set(
+            reading->err,
+            "the file has RDB version %d, of a server later than Redis 8.6 and Valkey 9.1. A "
+            "client can copy the keys instead",
+            (int)version);
     reading->version = (uint32_t)version;
     reading->in.at = MAGIC_BYTES;
     return true;
@@ -187,9 +189,11 @@ static bool refuse_value(Reading *reading, uint8_t type, Slice name)
             reading->err,
             "%s holds a value of a module, and there are none here: delete the key, and save again",
             text_chars(&shown));
-    else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST && reading->version > RDB_VERSION_COMMON)
+    else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST &&
+             reading->version > RDB_VERSION_COMMON)
         error_set(reading->err,
-                  "%s is a hash whose fields expire, and virtual nodes have no such hashes: delete the key or "
+                  "%s is a hash whose fields expire, and virtual nodes have no such hashes: delete "
+                  "the key or "
                   "write it anew without HEXPIRE, and save again",
                   text_chars(&shown));
     else refuse_cut(reading, text_chars(&shown));

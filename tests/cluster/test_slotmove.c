@@ -2,9 +2,9 @@
  * (tests/fidelity/oracle/valkey9/move_atomic_*.json), and that every key and write arrives. */
 #include "tests/fixture/fixture.h"
 #include "tests/fixture/watch.h"
+#include "tests/replay/oracle.h"
 
 #include <CUnit/CUnit.h>
-#include <cjson/cJSON.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -88,31 +88,17 @@ static void move(Fixture *fixture, Parts *took)
     took->runs++;
 }
 
-static double number_of(const cJSON *row, const char *field)
-{
-    const cJSON *item = cJSON_GetObjectItem(row, field);
-    return cJSON_IsNumber(item) ? item->valuedouble : 0;
-}
-
 static void read_measured(const char *name, Parts *took)
 {
-    static char text[1 << 17];
-    char path[100];
     const cJSON *run;
-    snprintf(path, sizeof(path), "tests/fidelity/oracle/valkey9/%s.json", name);
-    FILE *file = fopen(path, "rb");
-    CU_ASSERT_PTR_NOT_NULL_FATAL(file);
-    size_t size = fread(text, 1, sizeof(text) - 1, file);
-    text[size] = '\0';
-    fclose(file);
-    cJSON *oracle = cJSON_Parse(text);
+    cJSON *oracle = oracle_read(name);
     cJSON_ArrayForEach(run, cJSON_GetObjectItem(oracle, "runs"))
     {
-        double snapshot = number_of(run, "snapshot_start_log"),
-               paused = number_of(run, "pause_start_log"),
-               taken = number_of(run, "target_owner_log");
+        double snapshot = oracle_number(run, "snapshot_start_log"),
+               paused = oracle_number(run, "pause_start_log"),
+               taken = oracle_number(run, "target_owner_log");
         double ms[PARTS] = {snapshot, paused - snapshot, taken - paused,
-                            number_of(run, "source_done_log") - taken};
+                            oracle_number(run, "source_done_log") - taken};
         for (uint32_t i = 0; i < PARTS; i++) took->ms[i][took->runs] = ms[i];
         took->runs++;
     }
@@ -159,9 +145,9 @@ static void a_move_takes_as_long_as_measured(void)
         const char *name;
         uint32_t keys, runs;
         bool works;
-    } rows[] = {{"move_atomic_s100_k1000", 1000, RUNS, true},
-                {"move_atomic_s100_k1000_noclients", 1000, RUNS, false},
-                {"move_atomic_s1_k100000", 100000, 1, true}};
+    } rows[] = {{"valkey9/move_atomic_s100_k1000", 1000, RUNS, true},
+                {"valkey9/move_atomic_s100_k1000_noclients", 1000, RUNS, false},
+                {"valkey9/move_atomic_s1_k100000", 100000, 1, true}};
     for (uint32_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         static Parts took;
         took.runs = 0;

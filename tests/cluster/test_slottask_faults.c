@@ -4,6 +4,7 @@
  * The phases are held as they were there. A target that is busy stands still here. */
 #include "tests/fixture/fixture.h"
 #include "tests/fixture/watch.h"
+#include "tests/replay/oracle.h"
 
 #include <CUnit/CUnit.h>
 #include <cjson/cJSON.h>
@@ -16,17 +17,6 @@ void test_slottask_faults_suite(void);
 enum { SOURCE, TARGET, THIRD, SOURCE_REPLICA, TARGET_REPLICA, THIRD_REPLICA, HOSTS };
 static const char *const roles[HOSTS] = {"source",         "target",         "third",
                                          "source_replica", "target_replica", "third_replica"};
-
-static cJSON *read_oracle(void)
-{
-    static char text[1 << 17];
-    FILE *file = fopen("tests/fidelity/oracle/redis8/task_faults.json", "rb");
-    if (!file) return NULL;
-    size_t size = fread(text, 1, sizeof(text) - 1, file);
-    text[size] = '\0';
-    fclose(file);
-    return cJSON_Parse(text);
-}
 
 static bool is(const char *a, const char *b)
 {
@@ -256,10 +246,9 @@ static void play(const cJSON *row)
 
 static void a_fault_has_the_measured_fate(void)
 {
-    cJSON *oracle = read_oracle();
+    cJSON *oracle = oracle_read("redis8/task_faults");
     const cJSON *row;
     uint32_t rows = 0;
-    CU_ASSERT_PTR_NOT_NULL_FATAL(oracle);
     cJSON_ArrayForEach(row, cJSON_GetObjectItem(oracle, "runs"))
     {
         play(row);

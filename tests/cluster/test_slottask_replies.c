@@ -1,5 +1,6 @@
 /* test_slottask_replies.c -- atomic slot migration of Redis: every reply of Redis 8.6.2 in
  * tests/fidelity/oracle/redis8/task_replies.json is ours, row by row. */
+#include "tests/replay/oracle.h"
 #include "tests/replay/replay.h"
 
 #include <CUnit/CUnit.h>
@@ -8,30 +9,11 @@
 
 void test_slottask_replies_suite(void);
 
-static cJSON *read_oracle(void)
-{
-    static char text[1 << 18];
-    FILE *file = fopen("tests/fidelity/oracle/redis8/task_replies.json", "rb");
-    if (!file) return NULL;
-    size_t size = fread(text, 1, sizeof(text) - 1, file);
-    text[size] = '\0';
-    fclose(file);
-    return cJSON_Parse(text);
-}
-
-static void say(const ReplayDifference *difference)
-{
-    printf("\n    row %u, %s, %s: %s\n      wanted %s\n      got    %s", difference->row,
-           difference->node, difference->context, difference->command, difference->wanted,
-           difference->got);
-}
-
 static void every_measured_reply_is_ours(void)
 {
-    cJSON *oracle = read_oracle();
-    CU_ASSERT_PTR_NOT_NULL_FATAL(oracle);
+    cJSON *oracle = oracle_read("redis8/task_replies");
     Replay replay = replay_open_profile("redis-8.6");
-    ReplayResult result = replay_rows(&replay, oracle, NULL, say);
+    ReplayResult result = replay_rows(&replay, oracle, NULL);
     CU_ASSERT_EQUAL(result.rows, 199);
     CU_ASSERT_EQUAL(result.equal, result.rows);
     replay_close(&replay);

@@ -14,13 +14,14 @@ static int hex(char c)
     return c <= '9' ? c - '0' : c - 'a' + 10;
 }
 
-void fidelity_keyslot(FidelityReport *report)
+void fidelity_keyslot(FidelityReport *report, const char *file, uint32_t seeds)
 {
+    (void)seeds;
     static char key[KEY_MAX];
-    cJSON *oracle = fidelity_read("keyslot");
+    cJSON *oracle = oracle_read(file);
     const cJSON *row;
     int rows = 0, equal = 0;
-    report_heading("keyslot");
+    report_heading(file);
     cJSON_ArrayForEach(row, cJSON_GetObjectItem(oracle, "vectors"))
     {
         const char *text = cJSON_GetArrayItem(row, 0)->valuestring;
@@ -118,11 +119,12 @@ static void compare_epochs(FidelityReport *report, const cJSON *config)
     fixture_close(&fixture);
 }
 
-void fidelity_create(FidelityReport *report)
+void fidelity_create(FidelityReport *report, const char *file, uint32_t seeds)
 {
-    cJSON *oracle = fidelity_read("create");
+    (void)seeds;
+    cJSON *oracle = oracle_read(file);
     const cJSON *config;
-    report_heading("create");
+    report_heading(file);
     cJSON_ArrayForEach(config, cJSON_GetObjectItem(oracle, "configs")) compare_plan(report, config);
     cJSON_ArrayForEach(config, cJSON_GetObjectItem(oracle, "configs"))
     {

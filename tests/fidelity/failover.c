@@ -1,248 +1,218 @@
-/* failover.c -- kill or stop a primary as the measurement did, and compare every phase.
- *
- * As measured: one cluster of 3 x 1 for as many runs as the file has, with its node timeout, each run at a
- * random phase after the last; after the failover the old primary comes back as a replica and
- * everything converges. */
-#include "sim/base/rng.h"
+/* failover.c -- primaries are killed, stopped, cut off and told to hand over as in the measurements, and every phase is
+ * compared. The fields have the names of the measured files. */
 #include "tests/fidelity/fidelity.h"
-#include "tests/fixture/fixture.h"
+#include "tests/fidelity/trial.h"
 
+#include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-typedef enum Phase {
-    PHASE_PFAIL,
-    PHASE_FAIL,
-    PHASE_START,
-    PHASE_WON,
-    PHASE_AGREE,
-    PHASE_BACK,
-    PHASE_COUNT
-} Phase;
+/* --- one primary dies or stands still --- */
 
-static const struct {
-    const char *name, *key,
-        *valkey; /* where the primaries of Valkey log nothing: as it was polled */
-} phases[PHASE_COUNT] = {
-    {"first PFAIL", "pfail_first_log", "suspect_first_poll"},
-    {"FAIL at majority", "fail_majority_masters_log", NULL},
-    {"election start", "election_start_log", NULL},
-    {"election won", "won_log", NULL},
-    {"all agree", "agree_all_poll", NULL},
-    {"back as replica", "back_reconf_replica_log", NULL},
-};
-
-typedef struct Drill {
-    const FailoverCase *measured;
-    uint32_t timeout_ms;
-    Fixture fixture;
-    Rng rng;
-    bool stop; /* SIGSTOP instead of kill */
-    bool quick_ack;
-    Samples *samples;  /* PHASE_COUNT of them, ms */
-    uint32_t failures; /* runs that did not end as they should */
-} Drill;
-
-/* Which of the hosts are primaries now, by their own belief; returns how many. */
-static uint32_t list_primaries(Drill *drill, HostId *list)
+static bool fail_and_return(Trial *trial, bool is_stopped)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < drill->fixture.hosts; i++) {
-        Belief self;
-        NodeId node = sim_host_node(drill->fixture.sim, (HostId)i);
-        if (sim_belief(drill->fixture.sim, (HostId)i, node, &self) && self.slots != SLOTS_EMPTY)
-            list[count++] = (HostId)i;
-    }
-    return count;
+    Fixture *fixture = &trial->fixture;
+    Series *series = &trial->series;
+    HostId victim = trial->primaries[0];
+    uint16_t slot = trial_slot_of(trial, victim);
+    if (is_stopped) fixture_command(fixture, CMD_FREEZE, victim);
+    else fixture_kill(fixture, victim, false);
+    if (!trial_await_heir(trial, victim, slot)) return false;
+    series_note(series, "agree_all_poll", trial_ms(trial, sim_now(fixture->sim)));
+    /* The primaries of Valkey do not log a suspicion, so it was polled. */
+    bool is_valkey = strncmp(series->profile, "valkey", 6) == 0;
+    trial_note_first(trial, is_valkey ? "suspect_first_poll" : "pfail_first_log", TRACE_SUSPECTED,
+                     HOST_NONE);
+    series_note(
+        series, "fail_majority_masters_log",
+        fmax(trial_fail_ms(trial, trial->primaries[1]), trial_fail_ms(trial, trial->primaries[2])));
+    trial_note_first(trial, "election_start_log", TRACE_ELECTION_STARTED, HOST_NONE);
+    trial_note_first(trial, "won_log", TRACE_ELECTION_WON, HOST_NONE);
+
+    fixture_run(fixture, SIM_SEC);
+    trial_begin(trial);
+    fixture_command(fixture, is_stopped ? CMD_THAW : CMD_START, victim);
+    return trial_await_replica(trial, victim, "back_reconf_replica_log");
 }
 
-static uint16_t first_slot_of(Drill *drill, HostId host)
+static bool kill_one(Trial *trial)
 {
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (sim_owner(drill->fixture.sim, (uint16_t)slot) == host) return (uint16_t)slot;
-    }
-    return 0;
+    return fail_and_return(trial, false);
 }
 
-/* Everybody alive holds `owner` for the owner of `slot` (the measurement polled every 10 ms). */
-static bool all_agree(Drill *drill, HostId victim, uint16_t slot, HostId owner)
+static bool stop_one(Trial *trial)
 {
-    NodeId node = sim_host_node(drill->fixture.sim, owner);
-    for (uint32_t i = 0; i < drill->fixture.hosts; i++) {
-        if (i != victim && sim_owner_seen(drill->fixture.sim, (HostId)i, slot) != node)
-            return false;
-    }
+    return fail_and_return(trial, true);
+}
+
+void fidelity_failover(FidelityReport *report, const char *file, uint32_t seeds)
+{
+    Trial trial = {.series = series_open(file, "runs"),
+                   .has_quick_ack = strstr(file, "quickack") != NULL};
+    bool is_valkey = strncmp(trial.series.profile, "valkey", 6) == 0;
+    const Figure figures[] = {
+        {"first PFAIL", is_valkey ? "suspect_first_poll" : "pfail_first_log", VERDICT_TIMES},
+        {"FAIL at majority", "fail_majority_masters_log", VERDICT_TIMES},
+        {"election start", "election_start_log", VERDICT_TIMES},
+        {"election won", "won_log", VERDICT_TIMES},
+        {"all agree", "agree_all_poll", VERDICT_TIMES},
+        {"back as replica", "back_reconf_replica_log", VERDICT_MEDIAN},
+    };
+    trial_play(&trial, strstr(file, "stop") ? stop_one : kill_one, seeds, figures,
+               ARRAY_LENGTH(figures), report);
+}
+
+/* --- two primaries die together --- */
+
+static bool kill_two(Trial *trial)
+{
+    Fixture *fixture = &trial->fixture;
+    const HostId *victims = trial->primaries;
+    uint16_t slots[2] = {trial_slot_of(trial, victims[0]), trial_slot_of(trial, victims[1])};
+    TraceRecord first, second;
+    for (int i = 0; i < 2; i++) fixture_kill(fixture, victims[i], false);
+    if (!trial_await_heir(trial, victims[0], slots[0]) ||
+        !trial_await_heir(trial, victims[1], slots[1]))
+        return false;
+    watch_first(fixture, trial->mark, TRACE_ELECTION_WON, HOST_NONE, &first);
+    watch_first(fixture, first.seq, TRACE_ELECTION_WON, HOST_NONE, &second);
+    series_note(&trial->series, "fail_first_log", trial_fail_ms(trial, HOST_NONE));
+    series_note(&trial->series, "won_first_log", trial_ms(trial, first.time));
+    series_note(&trial->series, "won_second_log", trial_ms(trial, second.time));
+    series_note(&trial->series, "won_gap_ms",
+                trial_ms(trial, second.time) - trial_ms(trial, first.time));
+    series_note(&trial->series, "election_starts",
+                watch_count(fixture, trial->mark, TRACE_ELECTION_STARTED, HOST_NONE));
+    fixture_run(fixture, SIM_SEC);
+    for (int i = 0; i < 2; i++) fixture_command(fixture, CMD_START, victims[i]);
+    fixture_run(fixture, SIM_SEC);
     return true;
 }
 
-static double ms_since(SimTime time, SimTime start)
+void fidelity_double_failure(FidelityReport *report, const char *file, uint32_t seeds)
 {
-    return (double)(time - start) / 1e6;
+    static const Figure figures[] = {
+        {"first FAIL", "fail_first_log", VERDICT_TIMES},
+        {"first election won", "won_first_log", VERDICT_TIMES},
+        {"second election won", "won_second_log", VERDICT_TIMES},
+        {"between both", "won_gap_ms", VERDICT_MEDIAN},
+        {"elections begun", "election_starts", VERDICT_EQUAL},
+    };
+    Trial trial = {.series = series_open(file, "runs")};
+    trial_play(&trial, kill_two, seeds, figures, ARRAY_LENGTH(figures), report);
 }
 
-/* Reads the phases of one failover from the records after `seq`. */
-static void read_phases(Drill *drill, uint64_t seq, SimTime start, const bool *is_primary,
-                        double *at)
+/* --- two replicas, one behind --- */
+
+static void note_delay(Trial *trial, const char *key, HostId replica)
 {
-    const Trace *trace = sim_trace(drill->fixture.sim);
-    uint32_t told = 0, majority = 2;
-    for (seq++; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        double now = ms_since(record.time, start);
-        if (record.type == TRACE_SUSPECTED && at[PHASE_PFAIL] == 0) at[PHASE_PFAIL] = now;
-        bool failed = record.type == TRACE_FAILED || record.type == TRACE_FAIL_HEARD;
-        if (failed && is_primary[record.host] && ++told == majority) at[PHASE_FAIL] = now;
-        if (record.type == TRACE_ELECTION_STARTED && at[PHASE_START] == 0) at[PHASE_START] = now;
-        if (record.type == TRACE_ELECTION_WON && at[PHASE_WON] == 0) at[PHASE_WON] = now;
+    TraceRecord record;
+    bool waits =
+        watch_first(&trial->fixture, trial->mark, TRACE_ELECTION_DELAYED, replica, &record);
+    if (waits)
+        series_note(&trial->series, key, (double)record.u.ELECTION_DELAYED.delay / (double)SIM_MS);
+}
+
+static bool kill_with_one_behind(Trial *trial)
+{
+    Fixture *fixture = &trial->fixture;
+    HostId victim = trial->primaries[0], behind = trial_replica_of(trial, victim, HOST_NONE),
+           ahead = trial_replica_of(trial, victim, behind);
+    uint16_t slot = trial_slot_of(trial, victim);
+    Command feed = {.kind = CMD_FEED, .host = victim, .u.bytes = 4145};
+    fixture_submit(fixture, &feed); /* no replica has offset 0 */
+    fixture_run(fixture, 100 * SIM_MS);
+    uint32_t cut = fixture_fault(fixture, 1u << victim, 1u << behind, (NetRule){.cut = true});
+    fixture_submit(fixture, &feed);
+    fixture_run(fixture, 1200 * SIM_MS); /* the replicas have heard of each other's offsets */
+    trial_begin(trial);
+    fixture_kill(fixture, victim, true);
+    if (!trial_await_heir(trial, victim, slot)) return false;
+    note_delay(trial, "delay_up_to_date", ahead);
+    note_delay(trial, "delay_behind", behind);
+    double won = trial_note_first(trial, "won_log", TRACE_ELECTION_WON, HOST_NONE);
+    series_note(&trial->series, "won_after_fail_ms", won - trial_fail_ms(trial, HOST_NONE));
+    series_note(&trial->series, "up_to_date_wins", sim_owner(fixture->sim, slot) == ahead);
+    fixture_heal(fixture, cut);
+    fixture_command(fixture, CMD_START, victim);
+    fixture_run(fixture, 3 * SIM_SEC);
+    return true;
+}
+
+void fidelity_rank(FidelityReport *report, const char *file, uint32_t seeds)
+{
+    static const Figure figures[] = {
+        {"delay of the better replica", "delay_up_to_date", VERDICT_TIMES},
+        {"delay of the other one", "delay_behind", VERDICT_TIMES},
+        {"from FAIL to the new primary", "won_after_fail_ms", VERDICT_MEDIAN},
+        {"the better replica wins", "up_to_date_wins", VERDICT_SHARE},
+    };
+    Trial trial = {.series = series_open(file, "runs")};
+    trial_play(&trial, kill_with_one_behind, seeds, figures, ARRAY_LENGTH(figures), report);
+}
+
+/* --- a primary is cut off --- */
+
+static bool cut_one_off(Trial *trial)
+{
+    Fixture *fixture = &trial->fixture;
+    HostId victim = trial->primaries[0];
+    uint64_t others = ((UINT64_C(1) << fixture->hosts) - 1) & ~(UINT64_C(1) << victim);
+    uint32_t cut = fixture_fault(fixture, UINT64_C(1) << victim, others, (NetRule){.cut = true});
+    fixture_run(fixture, 4 * trial->series.timeout_ms * SIM_MS);
+    double stops = trial_note_first(trial, "minority_state_fail_log", TRACE_SELF_STATE, victim);
+    double won = trial_note_first(trial, "won_log", TRACE_ELECTION_WON, HOST_NONE);
+    series_note(&trial->series, "fail_first_majority_log", trial_fail_ms(trial, HOST_NONE));
+    series_note(&trial->series, "overlap_two_masters_ms", stops - won);
+    trial_begin(trial);
+    fixture_heal(fixture, cut);
+    return won > 0 && trial_await_replica(trial, victim, "heal_reconf_replica_ms");
+}
+
+void fidelity_partition(FidelityReport *report, const char *file, uint32_t seeds)
+{
+    static const Figure figures[] = {
+        {"the old primary refuses writes", "minority_state_fail_log", VERDICT_TIMES},
+        {"first FAIL at the majority", "fail_first_majority_log", VERDICT_TIMES},
+        {"election won", "won_log", VERDICT_TIMES},
+        {"two primaries take writes at once", "overlap_two_masters_ms", VERDICT_SHARE},
+        {"a replica after the healing", "heal_reconf_replica_ms", VERDICT_MEDIAN},
+    };
+    Trial trial = {.series = series_open(file, "runs")};
+    trial_play(&trial, cut_one_off, seeds, figures, ARRAY_LENGTH(figures), report);
+}
+
+/* --- CLUSTER FAILOVER --- */
+
+static bool hand_over(Trial *trial)
+{
+    Fixture *fixture = &trial->fixture;
+    const char *mode = trial->series.runs->string;
+    HostId old = trial->primaries[0], heir = trial_replica_of(trial, old, HOST_NONE);
+    uint16_t slot = trial_slot_of(trial, old);
+    uint64_t epoch = sim_self(fixture->sim, heir)->current_epoch;
+    fixture_call(fixture, heir, "CLUSTER FAILOVER %s", strcmp(mode, "plain") == 0 ? "" : mode);
+    if (!trial_await_heir(trial, old, slot)) return false;
+    series_note(&trial->series, "agree_all_poll", trial_ms(trial, sim_now(fixture->sim)));
+    trial_note_first(trial, "won_log", TRACE_ELECTION_WON, heir);
+    trial_note_first(trial, "old_master_reconf_log", TRACE_ROLE_CHANGED, old);
+    series_note(&trial->series, "epoch_increment",
+                (double)(sim_self(fixture->sim, heir)->current_epoch - epoch));
+    fixture_run(fixture, SIM_SEC);
+    return true;
+}
+
+void fidelity_manual_failover(FidelityReport *report, const char *file, uint32_t seeds)
+{
+    static const char *const modes[] = {"plain", "FORCE", "TAKEOVER"};
+    static const Figure figures[] = {
+        {"election won", "won_log", VERDICT_MEDIAN},
+        {"the old primary is a replica", "old_master_reconf_log", VERDICT_MEDIAN},
+        {"all agree", "agree_all_poll", VERDICT_MEDIAN},
+        {"new epochs", "epoch_increment", VERDICT_EQUAL},
+    };
+    for (uint32_t i = 0; i < ARRAY_LENGTH(modes); i++) {
+        Trial trial = {.series = series_open(file, modes[i])};
+        trial_play(&trial, hand_over, seeds, figures, ARRAY_LENGTH(figures), report);
     }
-}
-
-/* The victim returns; how long until it has become a replica, ms (0: not within 10 s). */
-static double bring_back(Drill *drill, HostId victim)
-{
-    SimTime start = sim_now(drill->fixture.sim);
-    fixture_command(&drill->fixture, drill->stop ? CMD_THAW : CMD_START, victim);
-    NodeId node = sim_host_node(drill->fixture.sim, victim);
-    while (sim_now(drill->fixture.sim) < start + 10 * SIM_SEC) {
-        Belief self;
-        if (sim_belief(drill->fixture.sim, victim, node, &self) && self.flags & FLAG_REPLICA) {
-            return ms_since(sim_now(drill->fixture.sim), start);
-        }
-        fixture_run(&drill->fixture, SIM_MS);
-    }
-    return 0;
-}
-
-static void run_once(Drill *drill)
-{
-    HostId primaries[16] = {0};
-    bool is_primary[16] = {false};
-    double at[PHASE_COUNT] = {0};
-    Sim *sim = drill->fixture.sim;
-    fixture_run(&drill->fixture, rng_below64(&drill->rng, drill->timeout_ms * SIM_MS));
-    uint32_t count = list_primaries(drill, primaries);
-    HostId victim = primaries[rng_below(&drill->rng, count)];
-    for (uint32_t i = 0; i < count; i++) is_primary[primaries[i]] = primaries[i] != victim;
-    uint16_t slot = first_slot_of(drill, victim);
-
-    SimTime start = sim_now(sim);
-    uint64_t seq = trace_count(sim_trace(sim));
-    if (drill->stop) fixture_command(&drill->fixture, CMD_FREEZE, victim);
-    else fixture_kill(&drill->fixture, victim, false);
-    for (;;) {
-        fixture_run(&drill->fixture, 10 * SIM_MS);
-        HostId owner = sim_owner(sim, slot);
-        if (owner != HOST_NONE && owner != victim && all_agree(drill, victim, slot, owner)) break;
-        if (sim_now(sim) > start + 60 * SIM_SEC) {
-            drill->failures++;
-            break;
-        }
-    }
-    at[PHASE_AGREE] = ms_since(sim_now(sim), start);
-    read_phases(drill, seq, start, is_primary, at);
-    fixture_run(&drill->fixture, SIM_SEC);
-    at[PHASE_BACK] = bring_back(drill, victim);
-    for (int i = 0; i < PHASE_COUNT; i++) samples_add(&drill->samples[i], at[i]);
-    if (!fixture_converge(&drill->fixture, 60 * SIM_SEC)) drill->failures++;
-}
-
-static void run_cluster(Drill *drill, uint32_t seed, int runs)
-{
-    const char *profile = drill->measured->profile;
-    FixtureConfig config = fixture_config(1000 + seed, 3, 1, drill->timeout_ms);
-    snprintf(config.sim.profile, sizeof(config.sim.profile), "%s", profile);
-    if (!rules_profile(profile, &config.sim.rules, NULL)) exit(2);
-    if (drill->quick_ack) config.sim.delayed_ack = 0;
-    drill->rng = rng_derive(seed, "drill", 0);
-    /* Gossip tells of pongs in whole seconds: where the servers start within one is part of the
-     * draw. */
-    config.start = rng_below64(&drill->rng, SIM_SEC);
-    drill->fixture = fixture_open(&config);
-    if (fixture_create(&drill->fixture, 60 * SIM_SEC)) {
-        for (int i = 0; i < runs; i++) run_once(drill);
-    } else {
-        drill->failures++;
-    }
-    fixture_close(&drill->fixture);
-}
-
-static void add_runs(Samples *samples, const cJSON *runs, const char *key)
-{
-    const cJSON *run;
-    cJSON_ArrayForEach(run, runs)
-    {
-        const cJSON *value = cJSON_GetObjectItem(run, key);
-        if (cJSON_IsNumber(value)) samples_add(samples, value->valuedouble);
-    }
-}
-
-/* `again`: a second measurement, NULL when there is none. A median of 12 to 30 runs is uncertain by
- * as much as the 5% of T that is asked for, so the verdict is about both together. */
-static void compare_phase(FidelityReport *report, const Drill *drill, int phase, const cJSON *runs,
-                          const cJSON *again, Samples *ours)
-{
-    Samples real = {0};
-    bool is_valkey = phases[phase].valkey && strncmp(drill->measured->profile, "valkey", 6) == 0;
-    const char *key = is_valkey ? phases[phase].valkey : phases[phase].key;
-    double tolerance = 0.05 * drill->timeout_ms;
-    char left[64], right[64];
-    add_runs(&real, runs, key);
-    double first = samples_median(&real);
-    uint32_t count = real.values.count;
-    add_runs(&real, again, key);
-    double p = samples_ks(&real, ours);
-    double apart = samples_median(ours) - samples_median(&real);
-    bool close = apart <= tolerance && apart >= -tolerance;
-    /* The way back is a matter of the machine's exec and fork: shown, judged by the median only. */
-    bool ok = close && (p > 0.01 || phase == PHASE_BACK);
-    if (real.values.count == count) snprintf(left, sizeof(left), "%.0f ms (n=%u)", first, count);
-    else
-        snprintf(left, sizeof(left), "%.0f ms (n=%u), %.0f ms (n=%u)", first, count,
-                 samples_median(&real), real.values.count);
-    snprintf(right, sizeof(right), "%.0f ms (n=%u) p=%.3f", samples_median(ours),
-             ours->values.count, p);
-    report_row(report, phases[phase].name, left, right, ok,
-               phase == PHASE_BACK ? "median within 5% of T"
-                                   : "median within 5% of T, KS p > 0.01");
-    samples_deinit(&real);
-}
-
-/* The runs of a second measurement that say something about this phase. */
-static const cJSON *runs_again(const Drill *drill, const cJSON *again, int phase)
-{
-    const cJSON *runs = cJSON_GetObjectItem(again, "runs");
-    /* What comes before the vote does not depend on how acknowledgements are delayed. */
-    if (drill->quick_ack && phase >= PHASE_WON) return NULL;
-    return runs ? runs : cJSON_GetObjectItem(again, drill->measured->again);
-}
-
-void fidelity_failover(FidelityReport *report, const FailoverCase *measured, uint32_t seeds)
-{
-    cJSON *oracle = fidelity_read(measured->file), *again = NULL;
-    const cJSON *meta = cJSON_GetObjectItem(oracle, "meta"),
-                *timeout = cJSON_GetObjectItem(meta, "node_timeout_ms"),
-                *runs = cJSON_GetObjectItem(oracle, "runs");
-    Samples samples[PHASE_COUNT] = {{{0}}};
-    Drill drill = {.measured = measured,
-                   .timeout_ms = cJSON_IsNumber(timeout) ? (uint32_t)timeout->valueint : 2000,
-                   .samples = samples,
-                   .stop = strstr(measured->file, "stop") != NULL,
-                   .quick_ack = strstr(measured->file, "quickack") != NULL};
-    if (measured->again)
-        again = fidelity_read(strchr(measured->again, '/') ? measured->again : "again");
-    report_heading(measured->file);
-    for (uint32_t seed = 0; seed < seeds; seed++)
-        run_cluster(&drill, seed, cJSON_GetArraySize(runs));
-    for (int i = 0; i < PHASE_COUNT; i++) {
-        compare_phase(report, &drill, i, runs, runs_again(&drill, again, i), &samples[i]);
-        samples_deinit(&samples[i]);
-    }
-    char ours[32];
-    snprintf(ours, sizeof(ours), "%u", drill.failures);
-    report_row(report, "runs without failover or convergence", "0", ours, drill.failures == 0,
-               "none");
-    cJSON_Delete(oracle);
-    cJSON_Delete(again);
 }

@@ -135,7 +135,7 @@ static void compare_join(FidelityReport *report, const cJSON *row, bool is_newer
     add_all(&joins, cJSON_GetObjectItem(row, "joins_s"));
     double first = samples_median(&joins);
     uint32_t count = joins.values.count;
-    cJSON *again = fidelity_read("again"); /* of 7.0.15 */
+    cJSON *again = oracle_read("again"); /* of 7.0.15 */
     if (!is_newer) add_all(&joins, cJSON_GetObjectItem(again, key));
     cJSON_Delete(again);
 
@@ -151,18 +151,17 @@ static void compare_join(FidelityReport *report, const cJSON *row, bool is_newer
     samples_deinit(&joins);
 }
 
-void fidelity_gossip(FidelityReport *report, const char *file, const char *profile, uint32_t seeds,
-                     uint32_t nodes_max)
+void fidelity_gossip(FidelityReport *report, const char *file, uint32_t seeds)
 {
-    cJSON *oracle = fidelity_read(file);
+    cJSON *oracle = oracle_read(file);
     const cJSON *row;
+    const char *profile = oracle_profile(oracle);
     Rules rules;
     if (!rules_profile(profile, &rules, NULL)) exit(2);
     report_heading(file);
     cJSON_ArrayForEach(row, cJSON_GetObjectItem(oracle, "results"))
     {
         uint32_t nodes = (uint32_t)cJSON_GetObjectItem(row, "n")->valueint;
-        if (nodes > nodes_max) continue;
         uint32_t timeout_ms = (uint32_t)cJSON_GetObjectItem(row, "node_timeout_ms")->valueint;
         GossipFigures figures = {{{0}}, {{0}}, {{0}}};
         for (uint32_t seed = 0; seed < seeds; seed++) {

@@ -12,8 +12,8 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
     bytes_put_u8(&payload, key->type);
     bytes_put_raw(&payload, key->body.chars, key->body.size);
     rdb_seal(&payload, 0, RDB_VERSION);
-    RdbVerdict verdict =
-        rdb_restore((Slice){(const char *)payload.bytes, (uint32_t)payload.size}, RDB_VERSION_REDIS, &value, NULL);
+    RdbVerdict verdict = rdb_restore((Slice){(const char *)payload.bytes, (uint32_t)payload.size},
+                                     RDB_VERSION_REDIS, &value, NULL);
     SIM_ASSERT(verdict == RDB_FINE);
     value_free(NULL, &value);
     bytes_deinit(&payload);

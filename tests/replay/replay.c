@@ -2,6 +2,7 @@
 #include "tests/replay/replay.h"
 
 #include "lua/redis/redis_script.h"
+#include "tests/replay/oracle.h"
 #include "tests/replay/text.h"
 
 #include <stdarg.h>
@@ -183,9 +184,21 @@ static void play_unseen(Replay *replay, uint32_t row)
     }
 }
 
+/* Separators of elements and line ends are shown as such. */
+static void print_text(const char *what, const char *text)
+{
+    printf("      %s ", what);
+    for (; *text; text++) {
+        if (*text == '\x1f') printf(", ");
+        else if (*text == '\r') printf("\\r");
+        else if (*text == '\n') printf("\\n");
+        else putchar(*text);
+    }
+    putchar('\n');
+}
+
 /* All steps of a row are carried out, also after one that differs: the next rows count on it. */
-static bool play_row(Replay *replay, uint32_t number, const cJSON *row,
-                     void (*tell)(const ReplayDifference *difference))
+static bool play_row(Replay *replay, uint32_t number, const cJSON *row)
 {
     const char *node = cJSON_GetObjectItem(row, "node")->valuestring;
     uint32_t conn = replay_connect(replay, (HostId)(node[1] - '0'));
@@ -194,16 +207,12 @@ static bool play_row(Replay *replay, uint32_t number, const cJSON *row,
     cJSON_ArrayForEach(step, cJSON_GetObjectItem(row, "seq"))
     {
         bool same = play_step(replay, conn, step);
-        if (!same && equal && tell) {
-            ReplayDifference difference = {
-                .row = number,
-                .context = cJSON_GetObjectItem(row, "ctx")->valuestring,
-                .node = node,
-                .command = cJSON_GetObjectItem(step, "cmd")->valuestring,
-                .wanted = text_chars(&replay->wanted),
-                .got = text_chars(&replay->got),
-            };
-            tell(&difference);
+        same |= cJSON_HasObjectItem(row, "by_chance");
+        if (!same && equal) {
+            printf("    row %u, %s, \"%s\": %s\n", number, node, oracle_text(row, "ctx"),
+                   oracle_text(step, "cmd"));
+            print_text("wanted", text_chars(&replay->wanted));
+            print_text("got   ", text_chars(&replay->got));
         }
         equal &= same;
     }
@@ -258,8 +267,7 @@ static void before_row(Replay *replay, uint32_t row, const char *new_context)
     play_unseen(replay, row);
 }
 
-ReplayResult replay_rows(Replay *replay, const cJSON *oracle, ReplayBefore *before,
-                         void (*tell)(const ReplayDifference *difference))
+ReplayResult replay_rows(Replay *replay, const cJSON *oracle, ReplayBefore *before)
 {
     ReplayResult result = {0};
     const cJSON *row;
@@ -271,17 +279,18 @@ ReplayResult replay_rows(Replay *replay, const cJSON *oracle, ReplayBefore *befo
         if (before) before(replay, result.rows, strcmp(next, context) != 0 ? next : NULL);
         if (wait) replay_wait(replay, (SimSpan)wait->valueint * SIM_MS);
         context = next;
-        bool equal = play_row(replay, result.rows, row, tell);
+        bool equal = play_row(replay, result.rows, row);
         result.rows++;
         result.equal += equal;
+        result.by_chance += (uint32_t)cJSON_HasObjectItem(row, "by_chance");
     }
     return result;
 }
 
-ReplayResult replay_run(const cJSON *oracle, void (*tell)(const ReplayDifference *difference))
+ReplayResult replay_run(const cJSON *oracle)
 {
-    Replay replay = replay_open();
-    ReplayResult result = replay_rows(&replay, oracle, before_row, tell);
+    Replay replay = replay_open_profile(oracle_profile(oracle));
+    ReplayResult result = replay_rows(&replay, oracle, before_row);
     replay_close(&replay);
     return result;
 }

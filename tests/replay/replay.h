@@ -39,23 +39,17 @@ void replay_wait(Replay *replay, SimSpan span);
 void replay_tell(Replay *replay, HostId host, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* One reply that is not the wanted one; the texts live until the next row. */
-typedef struct ReplayDifference {
-    uint32_t row;
-    const char *context, *node, *command, *wanted, *got;
-} ReplayDifference;
-
 typedef struct ReplayResult {
     uint32_t rows, equal;
+    uint32_t
+        by_chance; /* of the equal ones: not compared, for the reason that the file gives in the field of this name */
 } ReplayResult;
 
-/* Plays the whole table; `tell` (may be NULL) hears of every differing row, its first difference.
- */
-ReplayResult replay_run(const cJSON *oracle, void (*tell)(const ReplayDifference *difference));
+/* Plays the whole table; of every row that differs, the first difference is printed. */
+ReplayResult replay_run(const cJSON *oracle);
 /* The same for another file with such a table: `before`, which may be NULL, does what is not a row of it. A row may say
  * how long was waited before it (wait_ms). */
 typedef void ReplayBefore(Replay *replay, uint32_t row, const char *new_context);
-ReplayResult replay_rows(Replay *replay, const cJSON *oracle, ReplayBefore *before,
-                         void (*tell)(const ReplayDifference *difference));
+ReplayResult replay_rows(Replay *replay, const cJSON *oracle, ReplayBefore *before);
 
 #endif

@@ -141,7 +141,7 @@ static bool starts_with(const char *text, const char *start)
     return strncmp(text, start, strlen(start)) == 0;
 }
 
-/* CLUSTER INFO: cluster_stats_messages_... */
+/* CLUSTER INFO: the counters of messages and bytes. */
 static void blur_counters(Text *text)
 {
     Text out = {.mem = text->mem};
@@ -154,7 +154,7 @@ static void blur_counters(Text *text)
         if (total && colon[1] != '0') {
             text_append_bytes(&out, line, (uint32_t)(colon + 1 - line));
             text_append(&out, "N\r\n");
-        } else if (total || !starts_with(line, "cluster_stats_messages_")) {
+        } else if (total || !starts_with(line, "cluster_stats_")) {
             text_append_bytes(&out, line, (uint32_t)size);
         }
         line += size;

@@ -77,12 +77,12 @@ typedef struct Sweep {
     uint64_t seed;
     const char *profile; /* of all nodes, or MIXED */
     Rng version_rng;
-    Profile newer;     /* of MIXED; real servers of Redis 8 and of Valkey cannot form one cluster */
+    Profile newer; /* of MIXED; real servers of Redis 8 and of Valkey cannot form one cluster */
     uint64_t are_older; /* hosts as bits */
-    bool is_ending;    /* the upgrade */
-    uint64_t *counts; /* COUNT_KINDS of them, over all seeds */
-    HostId wiped;     /* the host that loses its disk; HOST_NONE */
-    NodeId lost;      /* the identity it had, once it has lost it; NODE_NONE */
+    bool is_ending;     /* the upgrade */
+    uint64_t *counts;   /* COUNT_KINDS of them, over all seeds */
+    HostId wiped;       /* the host that loses its disk; HOST_NONE */
+    NodeId lost;        /* the identity it had, once it has lost it; NODE_NONE */
     uint32_t workloads[CLIENTS];
     uint32_t machines; /* hosts and clients */
 } Sweep;
@@ -129,7 +129,8 @@ static void draw_version(Sweep *sweep, HostId host)
     if (strcmp(sweep->profile, MIXED) != 0) return;
     bool is_older = !sweep->is_ending && rng_below(&sweep->version_rng, 2);
     const char *name = profile_name(is_older ? PROFILE_REDIS_7_0 : sweep->newer);
-    fixture_submit(&sweep->fixture, &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name)});
+    fixture_submit(&sweep->fixture,
+                   &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name)});
     sweep->are_older &= ~(UINT64_C(1) << host);
     sweep->are_older |= (uint64_t)is_older << host;
 }
@@ -143,7 +144,8 @@ static void start(Sweep *sweep, HostId host)
         fixture_command(&sweep->fixture, CMD_WIPE, host);
         sweep->counts[COUNT_WIPE]++;
     }
-    if (sim_host_ended_badly(sweep->fixture.sim, host) && !sweep->is_ending) /* a file was too new */
+    if (sim_host_ended_badly(sweep->fixture.sim, host) &&
+        !sweep->is_ending) /* a file was too new */
         fixture_command(&sweep->fixture, CMD_DELETE_DATA, host);
     draw_version(sweep, host);
     fixture_command(&sweep->fixture, CMD_START, host);

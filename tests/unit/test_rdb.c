@@ -191,12 +191,14 @@ static void what_is_cut_off_is_refused(void)
         Value value;
         for (uint32_t size = 0; size + 10 < payload.size; size++) {
             ByteWriter sealed = {0};
-            EXPECT_EQ_IN(payloads[i].row, rdb_restore((Slice){payload.chars, size}, RDB_VERSION, &value, NULL),
+            EXPECT_EQ_IN(payloads[i].row,
+                         rdb_restore((Slice){payload.chars, size}, RDB_VERSION, &value, NULL),
                          RDB_BAD_SEAL);
             bytes_put_raw(&sealed, payload.chars, size);
             rdb_seal(&sealed, 0, RDB_VERSION);
             Slice cut = {(const char *)sealed.bytes, (uint32_t)sealed.size};
-            EXPECT_EQ_IN(payloads[i].row, rdb_restore(cut, RDB_VERSION, &value, NULL), RDB_BAD_DATA);
+            EXPECT_EQ_IN(payloads[i].row, rdb_restore(cut, RDB_VERSION, &value, NULL),
+                         RDB_BAD_DATA);
             EXPECT_EQ_IN(payloads[i].row, value.type, VALUE_NONE);
             bytes_deinit(&sealed);
         }
@@ -217,9 +219,10 @@ static void payloads_of_later_versions_are_refused(void)
     bytes_put_u8(&later, 0);
     bytes_put_u64(&later, crc64_of(later.bytes, later.size));
 
-    EXPECT_EQ_IN(
-        "7.2", rdb_restore((Slice){(const char *)later.bytes, (uint32_t)later.size}, RDB_VERSION, &value, NULL),
-        RDB_BAD_SEAL);
+    EXPECT_EQ_IN("7.2",
+                 rdb_restore((Slice){(const char *)later.bytes, (uint32_t)later.size}, RDB_VERSION,
+                             &value, NULL),
+                 RDB_BAD_SEAL);
     bytes_deinit(&later);
 }
 

@@ -36,13 +36,13 @@ typedef enum MarkKind {
     MARK_ROLE,      /* other: primary, value: RoleReason */
     MARK_STATE,     /* value: ClusterState */
     MARK_CLAIM, /* value: id in History.accepted: its slots that it takes writes for from now on */
-    MARK_CARRIES,    /* other: node, value: shard that the node carries from now on */
-    MARK_FOUNDED,    /* the same; it is the first to carry it, or the first after all were wiped */
-    MARK_CONTESTED,  /* a contest begins */
-    MARK_SETTLED,    /* and ends */
+    MARK_CARRIES,   /* other: node, value: shard that the node carries from now on */
+    MARK_FOUNDED,   /* the same; it is the first to carry it, or the first after all were wiped */
+    MARK_CONTESTED, /* a contest begins */
+    MARK_SETTLED,   /* and ends */
     MARK_COPY_REFUSED, /* other: primary */
-    MARK_REDIRECTED, /* a client was sent on, value: slot; no change of the lanes' marks */
-    MARK_ERROR,      /* an operation of a client ended badly; the same */
+    MARK_REDIRECTED,   /* a client was sent on, value: slot; no change of the lanes' marks */
+    MARK_ERROR,        /* an operation of a client ended badly; the same */
     MARK_KIND_COUNT
 } MarkKind;
 

@@ -84,7 +84,8 @@ static void note_down(const Stage *stage, Note *note, const char *word)
 static void note_dead(const Stage *stage, Note *note)
 {
     note_down(stage, note, "dead");
-    if (model_ended_badly(stage->model, note->host)) say(note, TYPE_LABEL, "it ended with an error");
+    if (model_ended_badly(stage->model, note->host))
+        say(note, TYPE_LABEL, "it ended with an error");
 }
 
 static void note_candidate(const Stage *stage, Note *note)

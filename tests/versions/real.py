@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Plays stories of upgrades on real servers of three versions, on loopback.
+"""Plays stories on real servers of three versions, on loopback.
 
-    tests/upgrades/real.py [--record] [--port PORT] --redis-8.6 PROGRAM --valkey-9.1 PROGRAM STORY...
+    tests/versions/real.py [--record] [--port PORT] --redis-8.6 PROGRAM --valkey-9.1 PROGRAM STORY...
 
 It shows where the servers do not do what the story says; --record writes what they did into the
 story. Redis 7.0 is the one of Debian. virtual.lua explains the format, and plays the same stories on
@@ -28,6 +28,12 @@ RANGES = [(0, 5460), (5461, 10922), (10923, 16383)]
 TAGS = ["{bar}", "{c}", "{foo}"]  # one in each range
 PATIENCE_S = 15
 ABOUT_FORMATS = re.compile(r"Can't handle RDB|Wrong signature|Fatal error loading|Failed trying to load")
+
+
+def flat(reply: Reply) -> str:
+    if isinstance(reply, list):
+        return "[" + " ".join(flat(each) for each in reply) + "]"
+    return "nil" if reply is None else re.sub(r"^(-ASK \d+) .*", r"\1", str(reply))
 
 
 class Connection:
@@ -194,14 +200,14 @@ class Cluster:
         marks = re.findall(r"\[(\d+-[<>]-)", str(server.ask("CLUSTER", "NODES")))
         return ", ".join([f"{server.name} {role}", f"{server.ask('DBSIZE')} keys", *marks])
 
-    def call(self, server: Server, words: list[str]) -> str:
+    def call(self, connection: Connection, words: list[str]) -> str:
         """@n2 is the ID of n2; :n2 its address and port."""
         line: list[object] = []
         for word in words:
             other = self.servers.get(word[1:])
             line += [word] if not other else [other.id] if word[0] == "@" else ["127.0.0.1", other.port]
-        reply = server.ask(*line)
-        return binascii.hexlify(str(reply).encode("latin1")).decode() if words[0] == "DUMP" else str(reply)
+        reply = connection.ask(*line)
+        return binascii.hexlify(str(reply).encode("latin1")).decode() if words[0] == "DUMP" else flat(reply)
 
     def step(self, word: str, rest: list[str]) -> list[str]:
         named = [self.servers[name] for name in rest if name in self.servers]
@@ -223,10 +229,15 @@ class Cluster:
             return [self.writer.end()]
         elif word == "show":
             return [self.show(server) for server in named or self.servers.values()]
+        elif word == "knows":
+            return [str(str(named[0].ask("CLUSTER", "NODES")).count("\n"))]
+        elif word == "info":
+            return [" ".join(named[0].info().get(field, "nil") for field in rest[1:])]
         elif word == "log":
             return named[0].news()
         elif word == "call":
-            return [self.call(named[0], rest[1:])]
+            connection = Connection(named[0].port)
+            return [self.call(connection, part.split()) for part in " ".join(rest[1:]).split(";")]
         else:
             sys.exit(f"no step is called {word}")
         return []

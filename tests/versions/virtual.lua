@@ -1,11 +1,12 @@
--- Plays a story of tests/upgrades/stories on virtual nodes; upgrades.sh puts it before this file, as the text `story`.
+-- Plays a story of tests/versions/stories on virtual nodes; versions.sh puts it before this file, as the text `story`.
 --
 -- A story has a step a line. There are six nodes, and n4, n5, n6 are the replicas of n1, n2, n3. Each shard has 100 keys.
 --   create VERSION [DIRECTIVE VALUE ...]
 --   stop N    kill N    start N VERSION    its process: SHUTDOWN, kill -9, a start with the files that are there
 --   remove N                               its dump.rdb and its append-only file
 --   write    written                       a client writes new keys; what it has seen. Its keys are deleted afterwards
---   call N WORD ...                        the reply. @n2 is the ID of n2, and :n2 its address and port
+--   knows N    info N FIELD ...            how many nodes it knows; these fields of INFO
+--   call N WORD ... [; WORD ...]           the replies on one connection. @n2 is the ID of n2, and :n2 its address and port
 --   show [N ...]                           role, keys and open slots
 --   log N                                  what it has logged about RDB formats since the last look
 --   wait SECONDS
@@ -98,16 +99,38 @@ function steps.log(name)
   return lines
 end
 
-function steps.call(name, ...)
+function steps.knows(name) return { tostring(select(2, c[name]:nodes():gsub("%x+ %S+@", ""))) } end
+
+function steps.info(name, ...)
+  local text, values = c[name]:call "INFO", {}
+  for i, field in ipairs { ... } do values[i] = text:match("\n" .. field .. ":([^\r]*)") or "nil" end
+  return { table.concat(values, " ") }
+end
+
+local function flat(reply)
+  if type(reply) ~= "table" then return tostring(reply or nil) end
+  local parts = {}
+  for i, each in ipairs(reply) do parts[i] = flat(each) end
+  return "[" .. table.concat(parts, " ") .. "]"
+end
+
+local function reply_to(connection, line)
   local words = {}
-  for _, word in ipairs { ... } do
+  for word in line:gmatch "%S+" do
     local sign, other = word:match "^([@:])(n%d)$"
     if sign == ":" then words[#words + 1] = c[other].ip end
     words[#words + 1] = sign == "@" and c[other]:id() or sign == ":" and c[other].port or word
   end
-  local reply, wrong = c[name]:call(table.unpack(words))
+  local reply, wrong = connection:call(table.unpack(words))
   if words[1] == "DUMP" then reply = reply:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end) end
-  return { wrong and "-" .. wrong or tostring(reply) }
+  return wrong and "-" .. wrong:gsub("^(ASK %d+) .*", "%1") or flat(reply)
+end
+
+function steps.call(name, ...)
+  local connection, replies = c[name]:connect(), {}
+  for line in table.concat({ ... }, " "):gmatch "[^;]+" do replies[#replies + 1] = reply_to(connection, line) end
+  connection:close()
+  return replies
 end
 
 for line, results in (story .. "\n"):gsub("\n= ", "\t"):gmatch "([^\t\n]*)\t?([^\n]*)\n" do

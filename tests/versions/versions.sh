@@ -1,9 +1,9 @@
 #!/bin/sh
-# Upgrades and the way back: virtual nodes do what real servers of three versions did in tests/upgrades/stories.
-#   tests/upgrades/upgrades.sh BUILD
+# Upgrades, the way back, and what differs: virtual nodes do what real servers of three versions did in tests/versions/stories.
+#   tests/versions/versions.sh BUILD
 set -u
-here=$PWD/tests/upgrades
-suite=upgrades
+here=$PWD/tests/versions
+suite=versions
 . tests/e2e/wants.sh
 
 for story in "$here"/stories/*.txt; do
@@ -14,4 +14,4 @@ for story in "$here"/stories/*.txt; do
     [ "$status" = 0 ] || cat out
 done
 
-verdict "upgrades beside real servers"
+verdict "versions and upgrades beside real servers"

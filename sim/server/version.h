@@ -1,0 +1,16 @@
+/* version.h -- what a server says that it is: in INFO, HELLO and LOLWUT. */
+#ifndef SERVER_VERSION_H
+#define SERVER_VERSION_H
+
+#include "sim/cluster/rules.h"
+
+typedef struct ServerVersion {
+    const char *name, *number; /* "valkey", "9.1.0" */
+    const char *title;         /* "Valkey" */
+    const char *info;          /* its first lines in INFO */
+    const char *mode;          /* the field of INFO that says "cluster" */
+} ServerVersion;
+
+const ServerVersion *version_of(const Rules *rules);
+
+#endif
