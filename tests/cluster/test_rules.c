@@ -8,6 +8,7 @@
 #include <CUnit/CUnit.h>
 
 #include <stdio.h>
+#include <string.h>
 
 void test_rules_suite(void);
 
@@ -223,12 +224,32 @@ static uint64_t life_of_commands(const Rules *rules)
     return close_with_hash(&fixture);
 }
 
+/* What only a client notices is in no trace: the replies count here. Slot 3300 (b) is moving. */
+static uint64_t life_of_replies(const Rules *rules)
+{
+    static const char *const lines[] = {
+        "SADD b a",         "DUMP b", "SORT {b}list BY {b}*", "SELECT 1",
+        "COPY b {b}2 DB 1", "MULTI",  "GET {b}missing",       "EXEC"};
+    Fixture fixture = open_synced(rules, 3, 1);
+    uint32_t connection = fixture_connect(&fixture, 0);
+    uint64_t hash = 0;
+    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
+        if (strcmp(lines[i], "MULTI") == 0)
+            fixture_call(&fixture, 0, "CLUSTER SETSLOT 3300 MIGRATING %s", id_of(&fixture, 1));
+        const char *reply = fixture_conn_call(&fixture, connection, "%s", lines[i]);
+        for (; *reply != '\0'; reply++) hash = hash_u64(hash, (uint8_t)*reply);
+    }
+    fixture_call(&fixture, 3, "CLUSTER FAILOVER FORCE");
+    fixture_run(&fixture, SIM_SEC);
+    return hash_u64(hash, close_with_hash(&fixture));
+}
+
 static void every_rule_makes_a_difference(void)
 {
     static uint64_t (*const lives[])(const Rules *) = {
         life_of_failovers,  life_of_votes,    life_of_two_elections, life_of_slots,
         life_of_replicas,   life_of_a_return, life_of_two_failures,  life_of_a_fresh_replica,
-        life_of_open_slots, life_of_commands};
+        life_of_open_slots, life_of_commands, life_of_replies};
     Rules standard;
     CU_ASSERT_TRUE_FATAL(rules_profile("redis-7.0", &standard, NULL));
     uint64_t hashes[ARRAY_LENGTH(lives)];

@@ -1,5 +1,5 @@
-/* bus.c -- the messages of the cluster bus as they were read from the wire: how many an idle node sends, and the size of
- * each kind. */
+/* bus.c -- the messages of the cluster bus as they were read from the wire: how many an idle node sends, and the size
+ * of each kind. */
 #include "tests/fidelity/fidelity.h"
 #include "tests/fixture/watch.h"
 
@@ -49,11 +49,14 @@ static void send_each_kind(Fixture *fixture, Traffic *traffic)
         traffic->bytes_of[record.u.MSG_SENT.kind] = record.u.MSG_SENT.bytes;
 }
 
-static void compare_idle(FidelityReport *report, const char *what, double real, Samples *ours,
-                         int percent)
+/* A busy machine sends fewer pings. So where the field was measured again on a quiet one, that figure counts. */
+static void compare_idle(FidelityReport *report, const char *what, const cJSON *row,
+                         const char *field, Samples *ours, int percent)
 {
-    char left[32], right[32], wanted[32];
-    snprintf(left, sizeof(left), "%.1f", real);
+    char left[64], right[32], wanted[32];
+    const cJSON *again = cJSON_GetObjectItem(cJSON_GetObjectItem(row, "on_a_quiet_machine"), field);
+    double first = oracle_number(row, field), real = again ? again->valuedouble : first;
+    snprintf(left, sizeof(left), again ? "%.1f, on a quiet machine %.1f" : "%.1f", first, real);
     snprintf(right, sizeof(right), "%.1f (n=%u)", samples_median(ours), ours->values.count);
     snprintf(wanted, sizeof(wanted), "within %d%%", percent);
     report_row(report, what, left, right, fabs(samples_median(ours) - real) <= real * percent / 100,
@@ -101,9 +104,9 @@ static void compare_cluster(FidelityReport *report, const cJSON *file, const cJS
         fixture_close(&fixture);
     }
     snprintf(what, sizeof(what), "N=%u heartbeats of a node a second", nodes);
-    compare_idle(report, what, oracle_number(row, "idle_sent_per_s_per_node"), &traffic.rate, 10);
+    compare_idle(report, what, row, "idle_sent_per_s_per_node", &traffic.rate, 10);
     snprintf(what, sizeof(what), "N=%u bytes per heartbeat", nodes);
-    compare_idle(report, what, oracle_number(row, "idle_bytes_per_message"), &traffic.size, 2);
+    compare_idle(report, what, row, "idle_bytes_per_message", &traffic.size, 2);
     snprintf(what, sizeof(what), "N=%u bytes of other messages", nodes);
     compare_sizes(report, what, cJSON_GetObjectItem(row, "sizes"), &traffic);
     samples_deinit(&traffic.rate);

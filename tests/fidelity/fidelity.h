@@ -15,6 +15,6 @@ FidelityPart fidelity_errors, fidelity_task_replies, fidelity_slotmove_replies,
     fidelity_fates; /* replies.c */
 FidelityPart fidelity_failover, fidelity_double_failure, fidelity_rank, fidelity_partition,
     fidelity_manual_failover; /* failover.c */
-FidelityPart fidelity_gossip, fidelity_bus, fidelity_moves;
+FidelityPart fidelity_gossip, fidelity_bus, fidelity_moves, fidelity_classic;
 
 #endif

@@ -59,6 +59,8 @@ static const struct {
     {"valkey9/move_atomic_s100_k1000_noclients", fidelity_moves},
     {"valkey9/move_atomic_s4096_k1000", fidelity_moves},
     {"valkey9/move_atomic_s4096_k100000", fidelity_moves},
+    {"valkey9/move_classic_s100_k1000", fidelity_classic},
+    {"valkey9/move_classic_s4096_k1000", fidelity_classic},
     {"valkey9/atomic_faults", fidelity_fates},
 };
 

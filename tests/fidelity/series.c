@@ -91,7 +91,11 @@ static bool agree(const Series *series, Verdict verdict, Samples *real, Samples 
     bool is_close = apart <= TOLERANCE * series->timeout_ms;
     switch (verdict) {
     case VERDICT_TIMES: return is_close && samples_ks(real, ours) > ALPHA;
+    case VERDICT_CLOSE:
     case VERDICT_MEDIAN: return is_close;
+    case VERDICT_RANGE: /* the median has sorted them */
+        return samples_median(ours) >= real->values.items[0] &&
+               samples_median(ours) <= real->values.items[real->values.count - 1];
     case VERDICT_EQUAL: return apart == 0;
     case VERDICT_SHARE: return shares_agree(real, ours);
     }
@@ -101,7 +105,9 @@ static bool agree(const Series *series, Verdict verdict, Samples *real, Samples 
 static void compare(const Series *series, const Figure *figure, FidelityReport *report)
 {
     static const char *const wanted[] = {[VERDICT_TIMES] = "median within 5% of T, KS p > 0.01",
+                                         [VERDICT_CLOSE] = "median within 5% of T",
                                          [VERDICT_MEDIAN] = "median within 5% of T",
+                                         [VERDICT_RANGE] = "median within the measured range",
                                          [VERDICT_EQUAL] = "equal medians",
                                          [VERDICT_SHARE] = "equal shares, p > 0.01"};
     Samples real = {0}, ours = {0};
@@ -117,7 +123,8 @@ static void compare(const Series *series, const Figure *figure, FidelityReport *
     }
     add_runs(&ours, series->ours, figure->key);
     append_figure(&ours, figure->verdict, &right);
-    if (figure->verdict == VERDICT_TIMES) text_append(&right, " p=%.3f", samples_ks(&real, &ours));
+    if (figure->verdict == VERDICT_TIMES || figure->verdict == VERDICT_CLOSE)
+        text_append(&right, " p=%.3f", samples_ks(&real, &ours));
     report_row(report, figure->name, text_chars(&left), text_chars(&right),
                agree(series, figure->verdict, &real, &ours), wanted[figure->verdict]);
     text_deinit(&left);

@@ -19,6 +19,24 @@ static void draw_primaries(Trial *trial)
     }
 }
 
+static bool lacks_copy(const Trial *trial, HostId host)
+{
+    const HostState *self = sim_self(trial->fixture.sim, host);
+    return self->repl_primary != NODE_NONE && self->repl != REPL_CONNECTED;
+}
+
+/* All nodes agree, and every replica has its copy. */
+static bool come_together(Trial *trial)
+{
+    SimTime limit = sim_now(trial->fixture.sim) + LIMIT;
+    if (!fixture_converge(&trial->fixture, LIMIT)) return false;
+    for (HostId host = 0; host < trial->fixture.hosts; host++) {
+        while (lacks_copy(trial, host) && sim_now(trial->fixture.sim) < limit)
+            fixture_run(&trial->fixture, 100 * SIM_MS);
+    }
+    return sim_now(trial->fixture.sim) < limit;
+}
+
 /* Returns how many runs did not end as they should. */
 static uint32_t play_cluster(Trial *trial, TrialRun *run, uint32_t seed)
 {
@@ -31,13 +49,13 @@ static uint32_t play_cluster(Trial *trial, TrialRun *run, uint32_t seed)
     /* Gossip tells of pongs in whole seconds: where the servers start within one is part of the draw. */
     config.start = rng_below64(&trial->rng, SIM_SEC);
     trial->fixture = fixture_open(&config);
-    bool is_fine = fixture_create(&trial->fixture, LIMIT);
+    bool is_fine = fixture_create(&trial->fixture, LIMIT) && come_together(trial);
     for (int i = 0; is_fine && i < cJSON_GetArraySize(series->runs) && i < RUNS_MAX; i++) {
         fixture_run(&trial->fixture, rng_below64(&trial->rng, series->timeout_ms * SIM_MS));
         draw_primaries(trial);
         series_add_run(&trial->series);
         trial_begin(trial);
-        is_fine = run(trial) && fixture_converge(&trial->fixture, LIMIT);
+        is_fine = run(trial) && come_together(trial);
     }
     fixture_close(&trial->fixture);
     return !is_fine;

@@ -1,7 +1,7 @@
 /* trial.h -- clusters that are treated as the measured one was.
  *
- * A measurement used one cluster for all of its runs: after each, everything came together again, and the next one began
- * at a random phase of the timers. What nodes remember of the run before (protocol.md §6.14) is in the data. */
+ * A measurement used one cluster for all of its runs: after each, everything came together again, and the next one
+ * began at a random phase of the timers. What nodes remember of the run before (protocol.md §6.14) is in the data. */
 #ifndef FIDELITY_TRIAL_H
 #define FIDELITY_TRIAL_H
 
@@ -25,7 +25,8 @@ typedef struct Trial {
 /* One run. False when it does not end as it should. */
 typedef bool TrialRun(Trial *trial);
 
-/* `seeds` clusters, each with as many runs as were measured, up to 30. Then the rows of the report; the series is closed. */
+/* `seeds` clusters, each with as many runs as were measured, up to 30. Then the rows of the report;
+ * the series is closed. */
 void trial_play(Trial *trial, TrialRun *run, uint32_t seeds, const Figure *figures, uint32_t count,
                 FidelityReport *report);
 
