@@ -89,6 +89,7 @@ static const Belief *claim_of(const Facts *facts, HostId host)
 static void read_slots(Facts *facts)
 {
     uint64_t epochs[SLOT_COUNT] = {0};
+    bool writes[HOSTS_MAX] = {false}, given_up[HOSTS_MAX] = {false};
     memset(facts->writers, 0, sizeof(facts->writers));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) facts->holder[slot] = HOST_NONE;
     for (uint32_t i = 0; i < facts->state->hosts.count; i++) {
@@ -98,9 +99,14 @@ static void read_slots(Facts *facts)
         const uint64_t *words = bitpool_words(facts->state->slots, claim->slots);
         bool is_writer =
             fact_runs(facts, (HostId)i) && facts->state->hosts.items[i].state == STATE_OK;
+        writes[i] = is_writer;
+        given_up[i] = !is_writer && fact_doubts(facts, (HostId)i, FLAG_FAIL) > 0;
         for (uint32_t slot = bitset_next(words, SLOT_COUNT, 0); slot < SLOT_COUNT;
              slot = bitset_next(words, SLOT_COUNT, slot + 1)) {
-            if (facts->holder[slot] == HOST_NONE || claim->epoch > epochs[slot]) {
+            HostId other = facts->holder[slot];
+            bool displaces = other != HOST_NONE && is_writer && given_up[other];
+            bool yields = other != HOST_NONE && given_up[i] && writes[other];
+            if (other == HOST_NONE || displaces || (claim->epoch > epochs[slot] && !yields)) {
                 facts->holder[slot] = (HostId)i;
                 epochs[slot] = claim->epoch;
             }

@@ -4,6 +4,7 @@
 #include "tests/viz/draw_expect.h"
 #include "viz/ui/rect.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -113,7 +114,13 @@ static bool hides(const DrawItem *item, Rect ink)
     bool is_shape = item->kind == DRAW_RECT || (item->kind == DRAW_DISC && !is_ping);
     if (!is_shape || (item->fill & 0xFF) < (Color)(HIDES * 255)) return false;
     Rect both = overlap(item->rect, ink);
-    return both.w > 2 && both.h > 2;
+    if (both.w <= 2 || both.h <= 2) return false;
+    if (item->kind == DRAW_RECT) return true;
+    /* A disc leaves the corners of its rect free. */
+    Point centre = rect_center(item->rect);
+    float dx = fmaxf(0, fmaxf(ink.x - centre.x, centre.x - rect_right(ink)));
+    float dy = fmaxf(0, fmaxf(ink.y - centre.y, centre.y - rect_bottom(ink)));
+    return hypotf(dx, dy) < item->rect.w / 2 - 2;
 }
 
 /* A line, painted later, that runs through the letters; one that ends beside them strikes them out,

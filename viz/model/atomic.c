@@ -91,8 +91,9 @@ void history_atomic(History *history, const TraceRecord *record)
                        .keys = told->keys};
     const uint64_t *slots = bitpool_words(history->slots, told->slots);
     OperationTrack *track = track_of(history, &news, slots);
-    if (!track) track = begin_own(history, &news, slots, record);
+    /* First, while the history still tells how long it has been quiet. */
     if (news.step == ATOMIC_CONNECTS) history_pair(history, news.source, news.target, record);
+    if (!track) track = begin_own(history, &news, slots, record);
     array_push(NULL, &track->atomic, news);
     if (news.is_target && news.step == ATOMIC_DONE) take_over(track, &news, slots);
     if (!track->is_by_hand || track->ended_seq || !is_over(news.step)) return;

@@ -15,10 +15,26 @@ static bool comes_before(const Model *model, HostId a, HostId b)
     return a < b;
 }
 
+/* It is marked FAIL, and takes no writes. Its epoch may be the highest all the same: it has taken one without a vote,
+ * and could not tell anybody. */
+static bool is_given_up(const HostModel *host)
+{
+    return host->worst_flag == FLAG_FAIL && !host->accepts;
+}
+
+/* Who serves a slot comes before one that the others have given up. */
+static bool holds_before(const Model *model, HostId a, HostId b)
+{
+    if (b == HOST_NONE) return true;
+    const HostModel *first = &model->hosts.items[a], *second = &model->hosts.items[b];
+    if (first->accepts && is_given_up(second)) return true;
+    return !(second->accepts && is_given_up(first)) && comes_before(model, a, b);
+}
+
 static void claim_slot(Model *model, HostId host, uint32_t slot, bool accepts)
 {
     HostId *holder = &model->holder_host[slot];
-    if (comes_before(model, host, *holder)) *holder = host;
+    if (holds_before(model, host, *holder)) *holder = host;
     if (!accepts) return;
     HostId *owner = &model->owner_host[slot], *second = &model->second_host[slot];
     bool have_met = *owner != HOST_NONE &&
@@ -58,7 +74,7 @@ static uint64_t hash_of_claims(const Model *model)
         const HostModel *host = &model->hosts.items[i];
         if (host->slots == SLOTS_EMPTY || host->is_apart) continue;
         hash = hash_u64(hash, (uint64_t)i << 33 | (uint64_t)host->slots << 1 | host->accepts);
-        hash = hash_u64(hash, host->epoch << 16 | host->cluster);
+        hash = hash_u64(hash, host->epoch << 17 | (uint64_t)host->cluster << 1 | is_given_up(host));
         const OpenSlotStates *open = &model->state.hosts.items[i].open_slots;
         for (uint32_t k = 0; k < open->count; k++) {
             if (sends_on(&open->items[k])) hash = hash_u64(hash, open->items[k].slot);

@@ -220,11 +220,11 @@ typedef struct Model {
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* by slot, source, target: the union of all marks */
     uint16_t owner_shard[SLOT_COUNT];   /* shard of holder_host; SHARD_NONE uncovered */
-    HostId holder_host[SLOT_COUNT]; /* claims it with the highest epoch, dead or alive; HOST_NONE */
-    HostId owner_host[SLOT_COUNT];  /* would accept a write now; HOST_NONE */
-    HostId second_host[SLOT_COUNT]; /* another one that would (contested), HOST_NONE */
-    uint32_t covered;               /* slots whose holder runs */
-    ARRAY_OF(VersionModel) versions; /* empty: all nodes have run the same all the time */
+    HostId holder_host[SLOT_COUNT];     /* whose claim counts (docs/model.md); HOST_NONE */
+    HostId owner_host[SLOT_COUNT];      /* would accept a write now; HOST_NONE */
+    HostId second_host[SLOT_COUNT];     /* another one that would (contested), HOST_NONE */
+    uint32_t covered;                   /* slots whose holder runs */
+    ARRAY_OF(VersionModel) versions;    /* empty: all nodes have run the same all the time */
     ElectionModel election;
     OperationModel operation;
     MigrationModel migration;

@@ -64,6 +64,7 @@ bool model_is_mixed(const Model *model)
 
 static const Mark *last_mark(const Model *model, MarkKind kind, HostId host)
 {
+    if (!model->cache) return NULL; /* a model without a history */
     const Marks *marks = &model->cache->history.marks[kind];
     for (uint32_t i = array_until(marks, model->state.seq); i-- > 0;) {
         if (marks->items[i].host == host) return &marks->items[i];

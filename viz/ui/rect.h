@@ -39,4 +39,10 @@ Rect rect_take_bottom(Rect *rect, float size);
 /* Column `index` of `count` equal columns with `gap` px between them. */
 Rect rect_column(Rect rect, uint32_t index, uint32_t count, float gap);
 
+static inline bool rect_meets(Rect a, Rect b)
+{
+    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
+           b.y < rect_bottom(a);
+}
+
 #endif

@@ -20,6 +20,7 @@
 #define COLUMNS    3u
 #define ROW        84.0f
 #define SPARK      0.46f /* of a column */
+#define SPARK_MIN  16    /* px */
 #define ROWS_SHOWN 64u
 #define WIDE_TABLE 420.0f
 #define FIELDS     7u
@@ -130,7 +131,11 @@ static void draw_metric(const Scene *scene, const Service *service, Rect rect, c
         if (metric->line[i] > high) high = metric->line[i];
     }
     label_metric(draw, (Point){rect.x, rect.y + 16}, metric->label, metric->value, metric->unit);
-    float width = rect.w * SPARK;
+    float words = label_width(draw, TYPE_METRIC, metric->value) +
+                  label_width(draw, TYPE_BODY, metric->unit) + 12;
+    float width = rect.w * SPARK, room = rect.w - 24 - words;
+    if (width > room) width = room; /* a long number needs a part of the line's place */
+    if (width < SPARK_MIN) return;
     Rect spark = {rect_right(rect) - width - 24, rect.y + 22, width, 26};
     if (scene->ui->index) draw_heirs(scene, service, spark);
     meter_spark(draw, spark, metric->line, POINTS, 0, high > 0 ? high * 1.15f : 1,

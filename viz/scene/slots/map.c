@@ -4,6 +4,7 @@
 
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
+#include "viz/ui/rect.h"
 
 #include <stdio.h>
 
@@ -292,17 +293,11 @@ static bool is_labelled(const SlotView *view, const SlotRun *run)
     return false;
 }
 
-static bool overlaps(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 /* A label steps aside for a cell that is marked: along its rows on the tape, up or down on the
  * curve. */
 static void step_aside(const SlotView *view, Rect *rect, Rect marked)
 {
-    if (!overlaps(*rect, marked)) return;
+    if (!rect_meets(*rect, marked)) return;
     if (view->is_hilbert) {
         bool is_above = rect_center(marked).y < rect_center(*rect).y;
         rect->y = is_above ? rect_bottom(marked) : marked.y - rect->h;
@@ -334,7 +329,7 @@ static bool label_free(const SlotView *view, const SlotRun *run, const MapLabel 
     *rect = (Rect){at.x, at.y, width, label_form(view).height};
     make_way(view, rect);
     for (uint32_t i = 0; i < count; i++) {
-        if (overlaps(*rect, taken[i])) return false;
+        if (rect_meets(*rect, taken[i])) return false;
     }
     return true;
 }

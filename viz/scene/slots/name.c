@@ -3,6 +3,7 @@
 #include "viz/scene/slots/slots.h"
 
 #include "viz/ui/control.h"
+#include "viz/ui/rect.h"
 
 #include <math.h>
 
@@ -19,18 +20,12 @@ Rect slots_cell_frame(const SlotView *view, uint32_t slot)
     return (Rect){c.x - FRAME / 2 - 3, c.y - FRAME / 2 - 3, FRAME + 6, FRAME + 6};
 }
 
-static bool overlaps(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 static bool is_free(const SlotWords *words, Rect map, Rect rect)
 {
     if (rect.x < map.x || rect_right(rect) > rect_right(map)) return false;
     if (rect.y < map.y || rect_bottom(rect) > rect_bottom(map)) return false;
     for (uint32_t i = 0; i < words->count; i++) {
-        if (overlaps(rect, words->rects[i])) return false;
+        if (rect_meets(rect, words->rects[i])) return false;
     }
     return true;
 }
@@ -63,10 +58,14 @@ static bool find_room(const SlotView *view, const SlotWords *words, Point c, flo
     if (is_free(words, map, *best)) return true;
     for (float y = map.y; y + PILL <= rect_bottom(map); y += GRID) {
         float dy = y + PILL / 2 - c.y;
-        if (fabsf(dy) < away || fabsf(dy) >= nearest) continue;
+        bool is_level =
+            fabsf(dy) < away; /* with the cell: only beside it, and better than a crossing line */
+        if (fabsf(dy) >= nearest) continue;
         for (float x = map.x; x + width <= rect_right(map); x += GRID) {
             Rect rect = {x, y, width, PILL};
-            float dx = x + width / 2 - c.x, distance = hypotf(dx / 2, dy);
+            float dx = x + width / 2 - c.x,
+                  distance = hypotf(dx / 2, dy) + (is_level ? FAR / 2 : 0);
+            if (is_level && fabsf(dx) < away + width / 2) continue;
             if (distance >= nearest || !is_free(words, map, rect)) continue;
             if (crosses_words(words, c, rect)) distance += FAR;
             if (distance >= nearest) continue;

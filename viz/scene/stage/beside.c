@@ -52,6 +52,9 @@ static bool find(const Stage *stage, HostId client, Beside *beside)
              sent.asked);
     snprintf(shorter, sizeof(shorter), "%u MOVED, %u ASK", sent.moved, sent.asked);
     choose(stage, beside->right.w, beside->sent_on, shorter);
+    for (uint32_t i = 0; i < stage->client_words.count; i++) { /* its trouble is the greater news */
+        if (rect_meets(stage->client_words.rects[i], beside->right)) beside->sent_on[0] = '\0';
+    }
     return true;
 }
 

@@ -12,6 +12,7 @@
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
+#include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -275,12 +276,6 @@ static void rare_words(const Stage *stage, const ClientEvent *event, char *out, 
                       : "");
 }
 
-static bool meet(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 /* The names of shards, above their capsules. */
 static bool covers_names(const Stage *stage, Rect rect)
 {
@@ -292,24 +287,28 @@ static bool covers_names(const Stage *stage, Rect rect)
     return false;
 }
 
-/* Bodies of nodes and words that stand already are not covered. */
+/* Bodies of nodes, cards, trays and words that stand already are not covered. */
 static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
 {
     bool inside = rect.x >= stage->rect.x + 4 && rect_right(rect) <= rect_right(stage->rect) - 4 &&
                   rect.y >= stage->rect.y;
     for (uint32_t i = 0; i < covered->count; i++) {
-        if (meet(covered->rects[i], rect)) return false;
+        if (rect_meets(covered->rects[i], rect)) return false;
     }
     for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
          i = stage_next_client(stage, i + 1u)) {
-        if (meet(stage_client_box(stage, i), rect)) return false;
+        if (rect_meets(stage_client_area(stage, i), rect)) return false;
     }
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         const HostPlace *place = &stage->plan->places.items[i];
         float reach = place->radius * 1.05f;
         Rect body = {place->at.x - reach, place->at.y - reach, 2 * reach, 2 * reach};
-        if (meet(body, rect)) return false;
+        if (rect_meets(body, rect)) return false;
     }
+    Rect trays[2];
+    if (stage_tray_rects(stage, trays) &&
+        (rect_meets(trays[0], rect) || rect_meets(trays[1], rect)))
+        return false;
     return inside && !covers_names(stage, rect) && !stage_hides_token(stage, rect);
 }
 
@@ -377,7 +376,7 @@ static bool is_beside_free(const Stage *stage, HostId client, Rect rect)
 {
     for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
          i = stage_next_client(stage, i + 1u)) {
-        if (i != client && meet(stage_client_box(stage, i), rect)) return false;
+        if (i != client && rect_meets(stage_client_area(stage, i), rect)) return false;
     }
     return rect_right(rect) <= rect_right(stage->rect) - 4;
 }
@@ -406,7 +405,7 @@ void client_draw_silence(const Stage *stage, HostId client, const StagePath *pat
     if (covered->count == STAGE_WORDS_MAX) return;
     if (stage->map.is_low) words = low_words;
     float width = label_width(&stage->ui, TYPE_BODY_STRONG, words) + 16;
-    Rect box = stage_client_box(stage, client);
+    Rect box = stage_client_area(stage, client);
     Rect behind = {rect_right(box) + 8, box.y + box.h / 2 - 11, width, 22};
     bool is_behind_free = is_beside_free(stage, client, behind);
     /* On a low stage the line is short, and messages wait beside it. */

@@ -379,6 +379,13 @@ uint32_t stage_field_rects(const Stage *stage, Rect out[STAGE_FIELDS_MAX])
     if (!find(stage, &fields)) return 0;
     out[count++] = fields.rects[0];
     out[count++] = fields.rects[1];
+    if (fields.operation->atomic.is_there) {
+        Rect source = fields.rects[0];
+        float words = stage->map.is_low ? 0 : BAND_WORDS,
+              top = source.y + (source.h - BAND_HEIGHT) / 2 - words;
+        out[count++] = (Rect){rect_right(source), top, fields.rects[1].x - rect_right(source),
+                              words + BAND_HEIGHT};
+    }
     for (uint32_t i = 0; i < fields.count; i++) {
         if (find_other(stage, &fields, i, &other)) out[count++] = other.rect;
     }

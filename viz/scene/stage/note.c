@@ -325,7 +325,8 @@ static void add_obstacles(const Stage *stage, Placer *placer)
     for (uint32_t i = 0; i < count; i++) placer_add_rect(placer, fields[i]);
     uint32_t cards = stage_client_cards(stage, trays);
     for (uint32_t i = 0; i < cards; i++) placer_add_rect(placer, trays[i]);
-    if (stage->has_moving) placer_add_rect(placer, stage->map.seats.rail);
+    if (stage->has_moving || (stage->many && stage->many->atomic.is_there))
+        placer_add_rect(placer, stage->map.seats.rail);
     if (stage->map.steps.procedure) {
         placer_add_rect(placer, stage->map.steps.rail);
         placer_add_rect(placer, stage->map.steps.boxes);

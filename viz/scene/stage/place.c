@@ -59,12 +59,6 @@ void placer_add_nodes(Placer *placer, const Stage *stage)
     }
 }
 
-static bool overlaps(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 static bool is_inside(Rect outer, Rect rect)
 {
     return rect.x >= outer.x && rect.y >= outer.y && rect_right(rect) <= rect_right(outer) &&
@@ -75,7 +69,7 @@ bool placer_is_free(const Placer *placer, Rect rect)
 {
     if (!is_inside(placer->bounds, rect)) return false;
     for (uint32_t i = 0; i < placer->rect_count; i++) {
-        if (overlaps(placer->rects[i], rect)) return false;
+        if (rect_meets(placer->rects[i], rect)) return false;
     }
     return true;
 }

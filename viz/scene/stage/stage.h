@@ -312,8 +312,8 @@ void stage_flying_slot(const Stage *stage, Rect cell);
 void stage_legs(const Stage *stage);          /* legs.c: a client that is sent on, leg by leg */
 HostId stage_legs_client(const Stage *stage); /* whose question has legs now; HOST_NONE */
 void stage_fields(const Stage *stage); /* many slots that move: fields of cells, and their way */
-/* What they cover, with the words of other sources; returns how many. */
-#define STAGE_FIELDS_MAX 6u
+/* What they cover, with the way of slots that go at once, and the words of other sources; returns how many. */
+#define STAGE_FIELDS_MAX 7u
 uint32_t stage_field_rects(const Stage *stage, Rect out[STAGE_FIELDS_MAX]);
 /* Cards of clients while slots move, with their own slot maps; where they stand. */
 #define STAGE_CARDS_MAX 2u
