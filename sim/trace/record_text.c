@@ -102,7 +102,8 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} answers a second, {moved} MOVED, "
         "{ask} ASK, {errors} errors{lost?, :}{lost|}{lost? connections lost:}{waiting?, :}{waiting|}"
         "{waiting? waiting for :}{waits|}{question?, asked :}{question|}{reply?, got :}{reply|}",
-    [TRACE_COPY_REFUSED] = "cannot read the copy of {primary}, which has RDB version {version}{emptied?; it has deleted its keys:}",
+    [TRACE_COPY_REFUSED] = "cannot read the copy of {primary}, which has RDB version {version}"
+        "{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",
     [TRACE_RESEEDED] = "from here on the run draws other random numbers ({number})",
     [TRACE_RULES_SET] = "from here on all nodes follow the rules {rules}",
@@ -147,7 +148,8 @@ static void append_text(Text *out, TraceText text)
 
 static void append_host(Text *out, const TraceState *state, HostId host)
 {
-    if (host < state->hosts.count) text_append(out, "%s", state->hosts.items[host].name);
+    const char *name = host < state->hosts.count ? state->hosts.items[host].name : NULL;
+    if (name) append_text(out, (TraceText){name, (uint32_t)strlen(name)});
     else if (host == HOST_NONE) text_append(out, "nobody");
     else text_append(out, "host %u", host);
 }
