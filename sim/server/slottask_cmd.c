@@ -149,7 +149,8 @@ static bool read_which(const Request *request, Slice *id)
     if (request->argc > 5) return refuse_arity(request);
     if (!names && !all) return refuse(request, "unknown argument");
     if (request->argc != (names ? 5 : 4)) return refuse_arity(request);
-    *id = all ? (Slice){0} : request->argv[4];
+    *id = (Slice){0};
+    if (!all) *id = request->argv[4];
     if (names && id->size == 0) id->chars = "";
     return true;
 }

@@ -1,4 +1,4 @@
-/* cmd_sort.c -- SORT and SORT_RO (redis-server 7.0: sort.c). In cluster mode, 7.0 takes no weights and results from other
+/* cmd_sort.c -- SORT and SORT_RO (redis-server: sort.c). In cluster mode, 7.0 takes no weights and results from other
  * keys: BY with a pattern and every GET are refused (protocol.md §1.9). Later versions take them from keys of the same
  * slot (§13.2).
  *

@@ -1,5 +1,5 @@
-/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what servers up to Redis 8.6 and Valkey 9.1
- * have written (rdb.c, rdbSaveRio and rdbLoadRio). */
+/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what servers up to Redis 8.6 and
+ * Valkey 9.1 have written (rdb.c, rdbSaveRio and rdbLoadRio). */
 #ifndef STORE_RDB_FILE_H
 #define STORE_RDB_FILE_H
 

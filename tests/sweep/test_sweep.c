@@ -243,7 +243,8 @@ static void tell(const Sweep *sweep, const char *what, const char *detail)
         (unsigned long long)sweep->seed);
 }
 
-/* A replica of the older version never gets a copy from a primary of the newer one. So one after the other is upgraded. */
+/* A replica of the older version never gets a copy from a primary of the newer one.
+ * So one after the other is upgraded. */
 static void end_upgrade(Sweep *sweep)
 {
     for (uint32_t i = 0; i < sweep->fixture.hosts; i++) {
