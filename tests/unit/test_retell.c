@@ -71,13 +71,14 @@ static const struct {
      "reseed(7) c:client { rate = 50 } c.n1:kill() wait '1s'\n"
      "profile { rules = { ['election-jitter'] = false } } wait '8s' reseed(8) profile {} wait "
      "'5s'"},
-    {"versions that differ", "profile 'redis-8.6' local c = cluster { replicas = 1, profile = "
-                             "'valkey-9.1', machine = { cores = 2 } }\n"
-                             "local n7 = node { profile = 'redis-7.0' } local n8 = node {} "
-                             "c:create() wait '8s' c:add_node(n7)\n"
-                             "c.n4:restart { profile = 'redis-7.0' } profile { node = n8, rules = "
-                             "{ ['vote-spacing'] = false } }\n"
-                             "c.n1:kill() wait '5s'"},
+    {"versions that differ",
+     "profile 'redis-8.6' local c = cluster { replicas = 1, profile = "
+     "'valkey-9.1', machine = { cores = 2 } }\n"
+     "local n7 = node { profile = 'redis-7.0' } local n8 = node {} "
+     "c:create() wait '8s' c:add_node(n7, { replica_of = c.n2 })\n"
+     "c.n4:restart { profile = 'redis-7.0', delete_data = true } profile { node = n8, rules = "
+     "{ ['vote-spacing'] = false } }\n"
+     "c.n1:kill() wait '5s'"},
     {"the story",
      "title 'A \"title\"' say '*n1* `so`.\\nTwo lines.' step 'One'\n"
      "predict { 'Who?', choices = { 'a', 'b' }, answer = 2 } wait '1s' expect(true, 'held')\n"
