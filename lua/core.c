@@ -234,6 +234,18 @@ static int l_slot_cost(lua_State *L)
     return 6;
 }
 
+/* core.version(host) -> the profile whose name the node tells in INFO */
+static int l_version(lua_State *L)
+{
+    const Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    Profile profile = sim_follows(sim, host, RULE_REPLIES_OF_VALKEY)  ? PROFILE_VALKEY_9_1
+                      : sim_follows(sim, host, RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6
+                                                                      : PROFILE_REDIS_7_0;
+    lua_pushstring(L, profile_name(profile));
+    return 1;
+}
+
 /* core.atomic_way(from, to) -> how these nodes can move slots at once: "source" begins, as with Valkey, or "target",
  * as with Redis; nil: they cannot */
 static int l_atomic_way(lua_State *L)
@@ -507,6 +519,7 @@ static const luaL_Reg functions[] = {
     {"operation", l_operation},
     {"slot_cost", l_slot_cost},
     {"atomic_way", l_atomic_way},
+    {"version", l_version},
     {"way", l_way},
     {"setting", l_setting},
     {"seed", l_seed},

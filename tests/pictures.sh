@@ -37,6 +37,9 @@ shot big-key $incidents/big-key.lua 10,14,90
 shot full-memory $incidents/full-memory.lua 12,79
 shot two-in-one-zone $incidents/two-in-one-zone.lua 20,95,705
 shot forgotten-node $incidents/forgotten-node.lua 15,645
+shot ten-seconds $incidents/ten-seconds.lua 7.5,12,17.5
+shot lost-on-healing $incidents/lost-on-healing.lua 8,20,26.5,31
+shot upgrade scenarios/drills/upgrade.lua 6,20,34,58
 shot zones-60 scenarios/drills/zones-60.lua 15,26,end
 shot big-300 scenarios/drills/big-300.lua 28,end
 shot moves tests/scripts/good/moves.lua 6.5,7.6,end --select n1

@@ -90,6 +90,7 @@ end
 
 -- Reading -------------------------------------------------------------------------------------------------------
 
+function node_methods.version(self) return core.version(self_host(self, "version")) end
 function node_methods.status(self) return core.status(self_host(self, "status")) end
 function node_methods.id(self) return core.id(self_host(self, "id")) end
 function node_methods.nodes(self) return core.text("nodes", self_host(self, "nodes")) end

@@ -31,7 +31,18 @@ end)
 claim("*%s* had the better copy, so it asked for votes first.", function(node)
   return node == requests[#requests].node and delays[#delays].rank + delays[#delays - 1].rank == 1
 end)
+claim("*%s* asked for votes at once, and won %s after the FAIL. The first time this took %s.", function(node, time, before)
+  local failure = failures[#failures]
+  for i = #failures, 1, -1 do
+    if failures[i].peer == deaths[#deaths].node then failure = failures[i] end
+  end
+  return node == wins[#wins].node and delays[#delays].delay == duration "0s" and about(time, wins[#wins].time - failure.time)
+    and about(before, wins[1].time - failures[1].time)
+end)
 
+answer("Which part of the failover is always shorter in Valkey 9?", function()
+  return delays[#delays].delay < delays[1].delay and "the time from FAIL"
+end)
 answer("How long will the slots of shard A have no owner?", function() return wins[1].time - deaths[1].time > "5s" and "T and" end)
 answer("will ask all nodes for their votes. Who will vote?", function()
   return #votes == 2 and votes[1].node:role() == "primary" and votes[2].node:role() == "primary" and "the two living primaries"

@@ -1,6 +1,6 @@
 -- What lesson 14 says.
 local SLOT = 1179
-local redirects, moved, dropped = all "redirected", all "operation_moved", all "data_dropped"
+local redirects, moved, dropped, atomic = all "redirected", all "operation_moved", all "data_dropped", all "atomic_migration"
 
 -- How many keys of the slot are at the node now.
 local function keys_at(node) return node:call("CLUSTER", "COUNTKEYSINSLOT", SLOT) end
@@ -24,6 +24,19 @@ claim("*%s* no longer owns the slot, so it deleted its %s keys. They are lost.",
   return dropped[#dropped].node == node and count == 6 and keys_at(node) == 0
 end)
 claim("*%s* still has all 1000 keys, because they are in one slot.", function(node) return node:call "DBSIZE" == 1000 end)
+claim("*%s* and *%s* finished the move by themselves. All %s keys are there.", function(from, to, count)
+  local last = atomic[#atomic]
+  local source = last.importing and last.peer or last.node
+  return last.step == "done" and from == source and to == the_cluster:owner(SLOT) and keys_at(to) >= count and count == 12 and keys_at(from) == 0
+end)
 
-answer("What happens to the slot?", function() return shares(find "n1") and shares(find "n4") and "nothing" end)
+answer("Which redirects will the client *cafe* get?", function()
+  local asks, moves = 0, 0
+  for _, e in ipairs(redirects) do
+    if e.node.name == "cafe" and e.ask then asks = asks + 1 elseif e.node.name == "cafe" then moves = moves + 1 end
+  end
+  return asks == 0 and moves > 0 and "only MOVED"
+end)
+answer("dies before the first key has gone.", function() return "it moves to " .. the_cluster:owner(SLOT).name end)
+answer("We wait ten minutes. What happens to the slot?", function() return shares(find "n1") and shares(find "n4") and "nothing" end)
 answer("do with its six keys?", function() return #dropped > 0 and "it deletes them" end)

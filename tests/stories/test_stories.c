@@ -40,6 +40,13 @@ static void as_real_servers_did(void)
     CU_ASSERT_TRUE(files_each(FOLDER, ".story", compare, NULL) > 0);
 }
 
+/* Those of Valkey are faults of tests/fidelity/oracle/valkey9/atomic_faults.json:
+ * kill-target and cut-target after the grant. */
+static bool is_of_valkey(const char *name)
+{
+    return strcmp(name, "ten-seconds.lua") == 0 || strcmp(name, "lost-on-healing.lua") == 0;
+}
+
 /* Each incident was played on real servers, too: a story of the same name. */
 static void incidents_stand_beside_real_servers(void)
 {
@@ -49,6 +56,7 @@ static void incidents_stand_beside_real_servers(void)
         char path[300];
         Story story;
         const char *name = strrchr(incidents.gl_pathv[i], '/') + 1;
+        if (is_of_valkey(name)) continue;
         snprintf(path, sizeof(path), FOLDER "/%.*s.story", (int)strcspn(name, "."), name);
         bool recorded = story_read(&story, path) && story.steps.items[0].played;
         if (!recorded) printf("\n    %s has no record of real servers\n", name);

@@ -109,6 +109,7 @@ static void narrow_zones_and_slots_that_move_can_be_read(void)
 static void operations_in_steps_can_be_read(void)
 {
     look_through_all("tests/scripts/good/restart_and_scale.lua", ARRAY_LENGTH(screens));
+    look_through_all("scenarios/drills/upgrade.lua", ARRAY_LENGTH(screens));
 }
 
 /* The same runs by the slot map of a client: before it has one, while it is old, and afterwards. */
