@@ -13,6 +13,7 @@
 #   wait SECONDS
 #   show    see N ...              prints what all nodes see, or these
 set -eu
+PATH=$PWD/tests/bin:$PATH
 here=$(dirname "$0")
 out=$1
 shift

@@ -4,6 +4,7 @@
 #   tests/applications/compare.sh BUILD [RUNS [FIRST SEED [APPLICATION...]]]
 # Applications: orders-ioredis orders-node-redis jobs sessions leaderboard
 set -eu
+PATH=$PWD/tests/bin:$PATH
 if [ "$(id -u)" != 0 ] || ! unshare -n true 2>/dev/null; then
     echo "slotscope: network namespaces are for root: run it as root, or in a container that may have them" >&2
     exit 2

@@ -3,6 +3,7 @@
 # second, and their ratio: above 1 the virtual nodes are faster.
 #   [PORT=17700] tests/gateway/bench.sh BUILD [REQUESTS]
 set -eu
+PATH=$PWD/tests/bin:$PATH
 program=$PWD/$1/slotscope
 requests=${2:-100000}
 work=$(mktemp -d)

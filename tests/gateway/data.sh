@@ -2,6 +2,7 @@
 # Data that moves between redis-servers and virtual nodes: dump.rdb files both ways, MIGRATE, and a redis-server that follows a node.
 #   tests/gateway/data.sh BUILD
 set -u
+PATH=$PWD/tests/bin:$PATH
 suite=data
 . tests/e2e/wants.sh
 real=17300 ours=17320 whole=17340

@@ -3,6 +3,7 @@
 # times, and which replica belongs to whom.
 #   [PORT=17400] tests/gateway/verbs.sh BUILD     (a multiple of 10)
 set -u
+PATH=$PWD/tests/bin:$PATH
 program=$PWD/$1/slotscope
 work=$(mktemp -d)
 suite=gateway

@@ -102,7 +102,9 @@ def record(port: int, path: str) -> None:
     with tempfile.TemporaryDirectory() as folder, open(path, encoding="utf-8") as file:
         options = ["--port", str(port), "--cluster-enabled", "yes", "--dir", folder, "--save", ""]
         with subprocess.Popen(
-            ["redis-server", "--bind", "127.0.0.1", *options], stdout=subprocess.DEVNULL
+            ["redis-server", "--bind", "127.0.0.1", *options],
+            executable="redis-check-rdb",  # its name in Debian's redis-tools
+            stdout=subprocess.DEVNULL,
         ) as server:
             try:
                 wait_for(port)
