@@ -3,12 +3,14 @@
 # same run from other compilers, then all suites; CUnit's summary comes last.
 set -eu
 out=$1
-verbs=$(mktemp) log=$(mktemp) beside=""
+verbs=$(mktemp) log=$(mktemp) beside="" compilers=""
 # shellcheck disable=SC2154 # set by what runs in the background
-trap '[ -z "$beside" ] || kill "$beside" 2>/dev/null || true; rm -f "$verbs" "$log"' EXIT
+trap 'kill $beside $compilers 2>/dev/null || true; rm -f "$verbs" "$log"' EXIT
 if [ "$out" = build ]; then # it mostly waits
     tests/gateway/verbs.sh "$out" >"$verbs" 2>&1 &
     beside=$!
+    nice -n 19 tests/e2e/compilers.sh "$out" >"$log" 2>&1 & # it builds with the time that the others leave
+    compilers=$!
 fi
 "$out/fuzz-corpus" tests/fuzz/corpus
 tests/e2e/cli.sh "$out"
@@ -25,14 +27,11 @@ if [ "$out" = build ]; then
     tests/gateway/view.sh "$out"
     tests/e2e/install.sh "$out"
     tests/e2e/packages.sh
-    tests/e2e/compilers.sh "$out"
-fi
-
-if [ "$out" = build ]; then
     status=0
     wait "$beside" || status=$?
-    beside=""
-    cat "$verbs"
+    wait "$compilers" || status=$?
+    beside="" compilers=""
+    cat "$verbs" "$log"
     [ "$status" = 0 ] || exit "$status"
 fi
 
