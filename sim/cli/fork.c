@@ -18,6 +18,7 @@ typedef struct Fork {
     SimTime at;
     Text change;        /* Lua */
     Script *futures[2]; /* as it was; changed */
+    Rules rules[2];     /* just after the fork: a script may change them later */
     SimTime stopped
         [2]; /* when the script of each met something that it had not reckoned with; 0: it did not */
     Error why[2];
@@ -127,6 +128,7 @@ static bool play(Fork *fork, int future, Error *err)
     Script *script = fork->futures[future] = origin_begin(&fork->origin, 2, err);
     if (!script || !reach(fork, script, err)) return false;
     if (future == 1 && !change(fork, script, err)) return false;
+    fork->rules[future] = sim_rules(script_sim(script));
     if (origin_end(&fork->origin, script, &fork->why[future])) return true;
     fork->stopped[future] = sim_now(script_sim(script));
     return true;
@@ -222,12 +224,11 @@ static void tell_numbers(const Parting *parting, Printer *printer)
 
 static bool tell_rules(const Fork *fork, const Parting *parting, Printer *printer, Error *err)
 {
-    Sim *first = script_sim(fork->futures[0]), *second = script_sim(fork->futures[1]);
     RulesQuestion question = {.origin = &fork->origin,
                               .at = fork->at,
-                              .end = sim_now(first),
-                              .first = sim_rules(first),
-                              .second = sim_rules(second),
+                              .end = sim_now(script_sim(fork->futures[0])),
+                              .first = fork->rules[0],
+                              .second = fork->rules[1],
                               .parting = parting};
     return fork_tell_rules(&question, printer, err);
 }

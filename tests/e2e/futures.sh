@@ -37,6 +37,9 @@ wants 0 fork shop.lua --at 3s --rule best-replica-at-once=on --rule light-publis
 sed '1,/^Which rules/d' out >rules
 holds "the rule that shortens the outage is not named" sh -c "sed -n '/^down /,/^[a-z]/p' rules | grep -q '^  best-replica-at-once '"
 holds "a rule without effect is named" test "$(grep -c '^  light-publish' rules)" = 0
+# The rules at the fork count, also if both futures end with the same ones.
+{ cat shop.lua; echo 'profile "valkey-9.1"'; } >later.lua
+wants 0 fork later.lua --at 3s --rule best-replica-at-once=on --by-rule
 wants 2 fork shop.lua --at 3s --do 'c.n2:kill()' --by-rule
 holds "no word about equal rules" grep -q 'both futures follow the same rules' err
 
