@@ -213,8 +213,8 @@ static LossWindow window_of_promotion(const Judge *judge, const Trail *trail, Ho
     HostId from = trail->owner;
     bool is_same = judge->state.hosts.items[from].node == trail->owner_node;
     if (trail->migrated) return LOSS_MIGRATION;
+    if (judge->pasts.items[to].lacks_copy) return LOSS_UNREADABLE; /* whatever the old owner had */
     if (trail->emptied) return LOSS_EMPTY_START;
-    if (judge->pasts.items[to].lacks_copy) return LOSS_UNREADABLE;
     if (is_forced(judge, to, now)) return LOSS_FORCED;
     if (better_replica(judge, trail, to)) return LOSS_RANK;
     if (!lives(judge, from) || !is_same) return LOSS_ASYNC;

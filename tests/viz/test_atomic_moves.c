@@ -166,6 +166,23 @@ static void a_failed_move_says_so(void)
     end(&play);
 }
 
+static void a_move_by_hand_after_a_rest_has_its_own_seats(void)
+{
+    Play play =
+        begin(BEGIN "c.n2:call('CLUSTER MIGRATESLOTS SLOTSRANGE 6000 6009 NODE ' .. c.n1:id())\n"
+                    "wait '15s'\n"
+                    "c.n1:call('CLUSTER MIGRATESLOTS SLOTSRANGE 0 9 NODE ' .. c.n3:id())\n"
+                    "wait '1s'\n");
+    model_seek(&play.model, trace_end(play.model.trace));
+    const MigrationModel *migration = &play.model.migration;
+    CU_ASSERT_EQUAL_FATAL(migration->nodes.count, 2);
+    for (uint32_t i = 0; i < 2; i++) {
+        const MigrationNode *node = &migration->nodes.items[i];
+        CU_ASSERT_EQUAL(node->host, node->is_target ? 2 : 0);
+    }
+    end(&play);
+}
+
 void test_atomic_moves_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_atomic_moves", NULL, NULL);
@@ -174,5 +191,7 @@ void test_atomic_moves_suite(void)
                 a_target_that_dies_too_early_has_taken_nothing);
     CU_add_test(suite, "the stage tells stream, pause and owner",
                 the_stage_tells_stream_pause_and_owner);
+    CU_add_test(suite, "a move by hand after a rest has its own seats",
+                a_move_by_hand_after_a_rest_has_its_own_seats);
     CU_add_test(suite, "a failed move says so", a_failed_move_says_so);
 }
