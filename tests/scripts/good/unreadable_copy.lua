@@ -10,9 +10,11 @@ c.n1:call "SHUTDOWN SAVE"
 wait "100ms"
 c.n1:restart { profile = "valkey-9.1" }
 wait "3s"
+expect(replica:replication() == "connected" and replica:call "DBSIZE" == shop.acked, "the old version follows the new one without a copy")
 c.n1:call "DEBUG CHANGE-REPL-ID"
 c.n1:call "CLIENT KILL TYPE replica"
 expect(wait_until(function() return replica:call "DBSIZE" == 0 end, "20s"), "the replica has deleted its keys")
+expect(c.n1:call "DBSIZE" == shop.acked, "the primary has all keys")
 c.n1:kill()
 expect(wait_until(function() return c:owner(866) == replica end, "30s"), "it takes over")
 local book = shop:ledger()
