@@ -29,13 +29,6 @@ static uint32_t keys_in_slot(const AdminCall *call, uint32_t slot)
     return keys ? keys[slot] : 0;
 }
 
-/* Myself, or the primary whose slots I serve. */
-static NodeId owner_here(const Node *self)
-{
-    NodeId primary = self->peers[self->self].primary;
-    return primary == NODE_NONE ? self->self : primary;
-}
-
 /* --- what is asked for --- */
 
 /* The node of MIGRATING and IMPORTING. */
@@ -61,7 +54,7 @@ static bool find_target(AdminCall *call, NodeId *node)
 
 static bool check_open(AdminCall *call, SetSlot *wish)
 {
-    bool is_mine = call->self->owner[wish->slot] == owner_here(call->self);
+    bool is_mine = call->self->owner[wish->slot] == node_owner_here(call->self);
     if (wish->form == FORM_MIGRATING && !is_mine) {
         admin_error(call, "I'm not the owner of hash slot %u", wish->slot);
         return false;
@@ -76,7 +69,7 @@ static bool check_open(AdminCall *call, SetSlot *wish)
 static bool check_node(AdminCall *call, SetSlot *wish)
 {
     const Node *self = call->self;
-    NodeId me = owner_here(self);
+    NodeId me = node_owner_here(self);
     if (!admin_find_node(call, call->argv[4], &wish->node)) return false;
     if (self->peers[wish->node].flags & FLAG_REPLICA) {
         admin_error(call, "Target node is not a master");
@@ -176,7 +169,7 @@ static void assign(AdminCall *call, uint32_t slot, NodeId node)
     Node *self = call->self;
     NodeEnv *env = call->env;
     uint64_t one[BITSET_WORDS(SLOT_COUNT)] = {0};
-    NodeId me = owner_here(self);
+    NodeId me = node_owner_here(self);
     bool was_mine = self->owner[slot] == me;
     if (keys_in_slot(call, slot) == 0) openslots_close(self, slot, false);
     bitset_add(one, slot);

@@ -68,8 +68,7 @@ static void tell(Request *request, const SlotKeys *rows, uint32_t count)
 static uint32_t find_own(const Request *request, uint32_t first, uint32_t last, SlotKeys *rows)
 {
     const Node *node = request->server->parts.node;
-    NodeId primary = node->peers[node->self].primary;
-    NodeId owner = primary == NODE_NONE ? node->self : primary;
+    NodeId owner = node_owner_here(node);
     const uint32_t *keys = keyspace_slot_counts(request->server->parts.keys);
     uint32_t count = 0;
     for (uint32_t slot = first; slot <= last; slot++) {

@@ -20,9 +20,8 @@ static bool fail_and_return(Trial *trial, bool is_stopped)
     if (!trial_await_heir(trial, victim, slot)) return false;
     series_note(series, "agree_all_poll", trial_ms(trial, sim_now(fixture->sim)));
     /* The primaries of Valkey do not log a suspicion, so it was polled. */
-    bool is_valkey = strncmp(series->profile, "valkey", 6) == 0;
-    trial_note_first(trial, is_valkey ? "suspect_first_poll" : "pfail_first_log", TRACE_SUSPECTED,
-                     HOST_NONE);
+    trial_note_first(trial, series->is_valkey ? "suspect_first_poll" : "pfail_first_log",
+                     TRACE_SUSPECTED, HOST_NONE);
     series_note(
         series, "fail_majority_masters_log",
         fmax(trial_fail_ms(trial, trial->primaries[1]), trial_fail_ms(trial, trial->primaries[2])));
@@ -49,7 +48,7 @@ void fidelity_failover(FidelityReport *report, const char *file, uint32_t seeds)
 {
     Trial trial = {.series = series_open(file, "runs"),
                    .has_quick_ack = strstr(file, "quickack") != NULL};
-    bool is_valkey = strncmp(trial.series.profile, "valkey", 6) == 0;
+    bool is_valkey = trial.series.is_valkey;
     /* Two real series of Valkey differ by more than the test of Kolmogorov and Smirnov allows (docs/fidelity.md). */
     Verdict times = is_valkey ? VERDICT_CLOSE : VERDICT_TIMES;
     const Figure figures[] = {

@@ -47,7 +47,7 @@ static const Figure figures[] = {
 
 typedef struct Moves {
     Series series;
-    bool is_valkey, has_clients;
+    bool has_clients;
     char ranges[64]; /* "5000 5099 10 20" */
     uint32_t keys;
     Fixture fixture;
@@ -101,7 +101,7 @@ static void note_states(Moves *moves, uint64_t mark)
 static void begin_move(Moves *moves)
 {
     Fixture *fixture = &moves->fixture;
-    if (moves->is_valkey)
+    if (moves->series.is_valkey)
         fixture_call(fixture, moves->source, "CLUSTER MIGRATESLOTS SLOTSRANGE %s NODE %s",
                      moves->ranges,
                      sim_node_id(fixture->sim, sim_host_node(fixture->sim, moves->target)));
@@ -113,7 +113,7 @@ static void run_once(Moves *moves, Rng *rng)
     static const char *const staying[2] = {"{hello}:{1..900}",
                                            "{c}:{1..900}"}; /* of hosts 0 and 1 */
     Fixture *fixture = &moves->fixture;
-    const Part *parts = moves->is_valkey ? parts_of_valkey : parts_of_redis;
+    const Part *parts = moves->series.is_valkey ? parts_of_valkey : parts_of_redis;
     uint32_t writers[2] = {0};
     for (uint32_t i = 0; i < 2 && moves->has_clients; i++) writers[i] = write_to(moves, staying[i]);
     fixture_run(fixture, SIM_SEC + rng_below64(rng, SIM_SEC));
@@ -187,7 +187,6 @@ void fidelity_moves(FidelityReport *report, const char *file, uint32_t seeds)
 {
     Moves moves = {.series = series_open(file, "runs"), .source = 0, .target = 1};
     const cJSON *meta = cJSON_GetObjectItem(moves.series.file, "meta");
-    moves.is_valkey = strncmp(moves.series.profile, "valkey", 6) == 0;
     moves.has_clients = !cJSON_IsFalse(cJSON_GetObjectItem(meta, "clients"));
     moves.keys = (uint32_t)oracle_number(meta, "keys");
     snprintf(moves.ranges, sizeof(moves.ranges), "%s", oracle_text(meta, "ranges"));

@@ -21,6 +21,7 @@ Series series_open(const char *file, const char *list)
     series.again = cJSON_GetObjectItem(series.again_file, name);
     series.runs = cJSON_GetObjectItem(series.file, list);
     series.profile = oracle_profile(series.file);
+    series.is_valkey = strncmp(series.profile, "valkey", 6) == 0;
     series.timeout_ms = (uint32_t)oracle_number(meta, "node_timeout_ms");
     series.primaries = (uint32_t)oracle_number(meta, "masters");
     series.replicas = (uint32_t)oracle_number(meta, "replicas_per_master");

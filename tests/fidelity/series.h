@@ -15,6 +15,7 @@ typedef struct Series {
     const cJSON *again;
     cJSON *ours;
     const char *profile; /* of the version that was measured */
+    bool is_valkey;
     uint32_t timeout_ms, primaries, replicas;
 } Series;
 

@@ -174,12 +174,6 @@ static void client_has_no_belief_to_look_through(void)
     story_close(&story);
 }
 
-static bool meet(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 /* Boxes stand on the stage, cover no node and no other box; clicking one finds it. */
 static void boxes_cover_nothing_in_any_form(void)
 {
@@ -211,7 +205,7 @@ static void boxes_cover_nothing_in_any_form(void)
                 float r = place->radius;
                 Rect body = {place->at.x - r, place->at.y - r, 2 * r, 2 * r};
                 if (n >= rows[i].nodes) body = stage_client_box(&stage, (HostId)n);
-                if (n != c && meet(box, body)) {
+                if (n != c && rect_meets(box, body)) {
                     printf("\n  %u nodes at %g: client %u lies on host %u", rows[i].nodes,
                            (double)rows[i].width, c, n);
                     CU_FAIL("a box covers something");

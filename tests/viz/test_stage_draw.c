@@ -64,12 +64,6 @@ static Words words_of(const StageBench *bench, const DrawItem *item)
     return (Words){{x, item->rect.y - 0.72f * item->size, width, 0.85f * item->size}, chars};
 }
 
-static bool meet(Rect a, Rect b)
-{
-    return a.x < rect_right(b) && b.x < rect_right(a) && a.y < rect_bottom(b) &&
-           b.y < rect_bottom(a);
-}
-
 /* The square inside a node's share ring. */
 static Rect square_of(const HostPlace *place)
 {
@@ -99,11 +93,11 @@ static uint32_t bad_words(const StageBench *bench, const char *row)
         bool is_bad = a.rect.x < bench->rect.x || rect_right(a.rect) > rect_right(bench->rect) ||
                       a.rect.y < bench->rect.y || rect_bottom(a.rect) > rect_bottom(bench->rect);
         for (uint32_t k = 0; k < bench->plan.places.count && !is_node; k++)
-            is_bad = is_bad || meet(a.rect, square_of(&bench->plan.places.items[k]));
+            is_bad = is_bad || rect_meets(a.rect, square_of(&bench->plan.places.items[k]));
         for (uint32_t k = i + 1; k < bench->list.items.count; k++) {
             if (bench->list.items.items[k].kind != DRAW_TEXT) continue;
             Words b = words_of(bench, &bench->list.items.items[k]);
-            is_bad = is_bad || meet(a.rect, b.rect);
+            is_bad = is_bad || rect_meets(a.rect, b.rect);
         }
         if (is_bad)
             printf("\n  %s: \"%s\" at %.0f %.0f", row, a.chars, (double)a.rect.x, (double)a.rect.y);
