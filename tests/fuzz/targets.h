@@ -6,22 +6,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A trace file: fuzz_trace.c. */
-int fuzz_trace(const uint8_t *bytes, size_t size);
-/* Bytes of a connection, as requests and as replies: fuzz_resp.c. */
-int fuzz_resp(const uint8_t *bytes, size_t size);
-/* A payload of RESTORE, and commands on what it makes: fuzz_restore.c. */
-int fuzz_restore(const uint8_t *bytes, size_t size);
-/* An RDB file: fuzz_rdb.c. */
-int fuzz_rdb(const uint8_t *bytes, size_t size);
-/* A redis.conf: fuzz_redisconf.c. */
-int fuzz_redisconf(const uint8_t *bytes, size_t size);
-/* A nodes.conf: fuzz_nodesconf.c. */
-int fuzz_nodesconf(const uint8_t *bytes, size_t size);
-/* A text of a real cluster: fuzz_twin.c. */
-int fuzz_twin(const uint8_t *bytes, size_t size);
-/* Bytes of a client at a real port: fuzz_split.c. */
-int fuzz_split(const uint8_t *bytes, size_t size);
+/* The target NAME is the function fuzz_NAME in fuzz_NAME.c; the Makefile generates the list. */
+#define TARGET(name) int fuzz_##name(const uint8_t *bytes, size_t size);
+#include "targets.inc"
+#undef TARGET
 
 /* What libFuzzer calls; each target's file defines it weakly, so that several can be linked
  * together. */
