@@ -9,8 +9,9 @@
 #include "lua/script.h"
 #include "sim/base/text.h"
 #include "sim/cli/options.h"
-
-#include <signal.h>
+#include "viz/os/interrupt.h"
+#include "viz/os/progress.h"
+#include "viz/os/report.h"
 
 #define PROGRAM_VERSION "0.1"
 
@@ -187,11 +188,9 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path);
 /* Folder of this program's own file, without the last slash. */
 bool cli_own_folder(Text *folder);
 
-/* Seconds on the wall, since some moment. */
-double cli_wall_seconds(void);
-/* The signal that asked to stop since cli_heed_signals; 0 none. A second one ends the program. */
-extern volatile sig_atomic_t cli_interrupted;
-void cli_heed_signals(void);
+#define cli_wall_seconds progress_clock
+#define cli_interrupted  interrupt_signal
+#define cli_heed_signals interrupt_catch
 
 /* Colour is for terminals only, and not with NO_COLOR or TERM=dumb. */
 bool cli_wants_colour(void);

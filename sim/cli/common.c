@@ -1,9 +1,9 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "sim/cli/cli.h"
 
-#include "lua/outputs.h"
 #include "sim/cli/scenarios.h"
 #include "sim/gateway/import.h"
+#include "viz/os/output.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -11,10 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <time.h>
 #include <unistd.h>
-
-volatile sig_atomic_t cli_interrupted;
 
 int cli_refuse(const char *format, ...)
 {
@@ -23,13 +20,7 @@ int cli_refuse(const char *format, ...)
     va_start(args, format);
     error_vset(&err, format, args);
     va_end(args);
-    fflush(stdout);
-    fputs("slotscope: ", stderr);
-    for (const char *at = err.text; *at != '\0'; at++) { /* names of files may hold anything */
-        unsigned char c = (unsigned char)*at;
-        fputc((c < 32 && c != '\n') || c == 127 ? '?' : *at, stderr);
-    }
-    fputc('\n', stderr);
+    report_error("slotscope", err.text);
     return EXIT_BAD_INPUT;
 }
 
@@ -56,8 +47,9 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path)
 {
     Error err = {{0}};
     if (line->operands.count == 1) {
-        bool found = scenario_find(line->operands.items[0], path, &err) &&
-                     outputs_spare_input(text_chars(path), &err);
+        bool found = scenario_find(line->operands.items[0], path, &err);
+        if (found) output_protect(text_chars(path));
+        found = found && output_check_stdout(&err);
         if (!found) cli_refuse("%s", err.text);
         return found;
     }
@@ -76,25 +68,6 @@ bool cli_own_folder(Text *folder)
     if (!slash) return false;
     text_append_bytes(folder, path, (uint32_t)(slash - path));
     return true;
-}
-
-double cli_wall_seconds(void)
-{
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
-}
-
-static void on_signal(int number)
-{
-    cli_interrupted = number;
-    signal(number, SIG_DFL);
-}
-
-void cli_heed_signals(void)
-{
-    signal(SIGINT, on_signal);
-    signal(SIGTERM, on_signal);
 }
 
 bool cli_wants_colour(void)

@@ -1,7 +1,6 @@
 /* files.c -- see files.h. */
 #include "sim/cli/files.h"
 
-#include "lua/outputs.h"
 #include "sim/cli/scenarios.h"
 
 #include <errno.h>
@@ -9,14 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
-
-/* mkstemp puts other letters in place of the last six. */
-#define TEMPORARY                                                                                  \
-    ".slotscope.part."                                                                             \
-    "XX"                                                                                           \
-    "XX"                                                                                           \
-    "XX"
 
 static const char *shown(const char *path)
 {
@@ -49,7 +40,7 @@ static bool read_stream(FILE *stream, const char *path, size_t max, ByteWriter *
     return true;
 }
 
-static bool read_file(const char *path, size_t max, ByteWriter *bytes, Error *err)
+bool file_read_output(const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
     struct stat about;
     if (strcmp(path, "-") == 0) return read_stream(stdin, path, max, bytes, err);
@@ -69,7 +60,9 @@ static bool read_file(const char *path, size_t max, ByteWriter *bytes, Error *er
 bool file_read(const char *name, size_t max, ByteWriter *bytes, Error *err)
 {
     Text path = {0};
-    bool read = scenario_find(name, &path, err) && read_file(text_chars(&path), max, bytes, err);
+    bool read =
+        scenario_find(name, &path, err) && file_read_output(text_chars(&path), max, bytes, err);
+    if (read) output_protect(text_chars(&path));
     text_deinit(&path);
     return read;
 }
@@ -103,115 +96,4 @@ Trace *file_read_trace(const char *path, Error *err)
     }
     bytes_deinit(&bytes);
     return trace;
-}
-
-/* --- writing --- */
-
-/* One beside its place, with a name that no file has; it may be read by whom the old one could. */
-static FILE *open_temporary(OutFile *file, const struct stat *old)
-{
-    const char *path = text_chars(&file->path);
-    mode_t mask = umask(0);
-    umask(mask);
-    text_append_bytes(&file->temporary, path, (uint32_t)(strrchr(path, '/') + 1 - path));
-    text_append(&file->temporary, TEMPORARY);
-    int descriptor = mkstemp(file->temporary.chars);
-    if (descriptor < 0) return NULL;
-    fchmod(descriptor, old ? old->st_mode & 0777 : 0666 & ~mask);
-    FILE *stream = fdopen(descriptor, "wb");
-    if (!stream) {
-        close(descriptor);
-        unlink(text_chars(&file->temporary));
-    }
-    return stream;
-}
-
-/* An open file of this program, /dev/stdout or /dev/fd/3, takes what is written where it stands. */
-static FILE *open_descriptor(int descriptor)
-{
-    int copy = dup(descriptor);
-    FILE *stream = copy >= 0 ? fdopen(copy, "wb") : NULL;
-    if (!stream && copy >= 0) close(copy);
-    return stream;
-}
-
-static FILE *open_place(OutFile *file, const char *path, const struct stat *old)
-{
-    if (old && access(path, W_OK) != 0) return NULL; /* renaming would not ask */
-    if (!old || S_ISREG(old->st_mode)) return open_temporary(file, old);
-    return fopen(path, "wb"); /* a device or a pipe cannot be replaced */
-}
-
-bool outfile_open(OutFile *file, const char *path, Error *err)
-{
-    struct stat about;
-    Place place;
-    *file = (OutFile){.shown = strcmp(path, "-") == 0 ? "standard output" : path};
-    if (strcmp(path, "-") == 0) {
-        file->stream = stdout;
-        return true;
-    }
-    bool exists = stat(path, &about) == 0;
-    if (exists && S_ISDIR(about.st_mode))
-        return error_set(err, "%s is a folder; it cannot be written as a file", path);
-    if (!place_find(path, &place, err)) return false;
-    file->path = place.path;
-    if (place.descriptor == STDOUT_FILENO) file->stream = stdout;
-    else if (place.descriptor >= 0) file->stream = open_descriptor(place.descriptor);
-    else file->stream = open_place(file, path, exists ? &about : NULL);
-    if (file->stream) return true;
-    error_set(err, "%s cannot be written: %s", path, strerror(errno));
-    outfile_abandon(file);
-    return false;
-}
-
-bool outfile_finish(OutFile *file, Error *err)
-{
-    SIM_ASSERT(file->stream != NULL);
-    const char *temporary = text_chars(&file->temporary);
-    errno = 0;
-    bool written = fflush(file->stream) == 0 && !ferror(file->stream);
-    int why = errno;
-    if (file->stream != stdout && fclose(file->stream) != 0) {
-        why = written ? errno : why;
-        written = false;
-    }
-    file->stream = NULL;
-    if (written && *temporary != '\0' && rename(temporary, text_chars(&file->path)) != 0) {
-        why = errno;
-        written = false;
-    }
-    if (!written) {
-        error_set(err, "%s cannot be written: %s", file->shown, strerror(why ? why : EIO));
-        if (*temporary != '\0') unlink(temporary);
-    }
-    text_deinit(&file->path);
-    text_deinit(&file->temporary);
-    return written;
-}
-
-void outfile_abandon(OutFile *file)
-{
-    if (file->stream && file->stream != stdout) fclose(file->stream);
-    if (file->stream && file->temporary.size > 0) unlink(text_chars(&file->temporary));
-    file->stream = NULL;
-    text_deinit(&file->path);
-    text_deinit(&file->temporary);
-}
-
-bool file_write(const char *path, const void *bytes, size_t size, Error *err)
-{
-    OutFile file = {0};
-    bool fine = outfile_open(&file, path, err);
-    if (fine) fwrite(bytes, 1, size, file.stream);
-    return fine && outfile_finish(&file, err);
-}
-
-bool file_write_in(const char *folder, const char *name, const void *bytes, size_t size, Error *err)
-{
-    Text path = {0};
-    text_append(&path, "%s/%s", folder, name);
-    bool fine = file_write(text_chars(&path), bytes, size, err);
-    text_deinit(&path);
-    return fine;
 }

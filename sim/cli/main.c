@@ -3,6 +3,8 @@
  * The table of commands is also the help: `slotscope help run` prints what stands here. */
 #include "sim/cli/cli.h"
 
+#include "viz/os/output.h"
+
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -291,9 +293,9 @@ static int run_command(const CommandRow *row, int count, char *const *words)
     Error err = {{0}};
     int status;
     if (asks_for_help(count, words)) return print_command_help(row);
-    if (options_read(row->options, row->option_count, count, words, &line, &err))
-        status = row->run(&line);
-    else status = cli_refuse("%s: %s", row->name, err.text);
+    bool ok = options_read(row->options, row->option_count, count, words, &line, &err);
+    for (uint32_t i = 0; i < line.files.count; i++) output_protect(line.files.items[i]);
+    status = ok ? row->run(&line) : cli_refuse("%s: %s", row->name, err.text);
     options_deinit(&line);
     return status;
 }
@@ -307,6 +309,7 @@ int main(int argc, char **argv)
     const char *name = argv[1];
     int status;
     signal(SIGPIPE, SIG_IGN);
+    signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
     if (strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0 || strcmp(name, "help") == 0) {
         status = help_about(argc - 2, argv + 2);
     } else if (strcmp(name, "--version") == 0) {

@@ -246,7 +246,7 @@ static char *write_curve(const Search *search, bool holds)
     return chars;
 }
 
-/* The curve, and the run to look at; whoever has another file of that name in the folder keeps it. */
+/* Checked before the work begins. */
 static bool open_folder(const char *folder, Error *err)
 {
     Text path = {0};
@@ -254,8 +254,7 @@ static bool open_folder(const char *folder, Error *err)
     bool is_there = access(text_chars(&path), F_OK) == 0;
     text_deinit(&path);
     if (is_there) return error_set(err, "%s has such a curve already; give another folder", folder);
-    return mkdir(folder, 0777) == 0 || errno == EEXIST ||
-           error_set(err, "%s cannot be made: %s", folder, strerror(errno));
+    return output_make_folder(folder, err) && output_check_in(folder, "run.trace", NULL, err);
 }
 
 static bool write_folder(const Search *search, const char *folder, bool holds, Error *err)
@@ -263,8 +262,8 @@ static bool write_folder(const Search *search, const char *folder, bool holds, E
     ByteWriter run = {0};
     char *curve = write_curve(search, holds);
     trace_write(sim_trace(script_sim(search->run)), &run);
-    bool fine = file_write_in(folder, "run.trace", run.bytes, run.size, err) &&
-                file_write_in(folder, "odds.json", curve, strlen(curve), err);
+    bool fine = file_write_in(folder, "run.trace", NULL, run.bytes, run.size, err) &&
+                file_write_in(folder, "odds.json", NULL, curve, strlen(curve), err);
     cJSON_free(curve);
     bytes_deinit(&run);
     return fine;

@@ -212,6 +212,11 @@ static void name_output(const char *path, Text *output)
     text_append(output, ".html");
 }
 
+static bool is_page(const char *head)
+{
+    return strncmp(head, "<!doctype html>\n", 16) == 0 && strstr(head, " - Slotscope</title>\n");
+}
+
 static int make_page(Page *page, const CommandLine *line)
 {
     Error err = {{0}};
@@ -226,7 +231,9 @@ static int make_page(Page *page, const CommandLine *line)
     else if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, &err))
         status = cli_refuse("%s", err.text);
     page->is_trace = status == EXIT_FINE && file_is_trace(&page->file);
+    bool is_named = line->values[PAGE_OUTPUT].given;
     bool fine = status == EXIT_FINE && add_run(page, line, &err) &&
+                (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
                 outfile_open(&file, text_chars(&output), &err);
     if (fine) fine = write_page(page, player, &folder, file.stream, &err);
     if (fine) fine = outfile_finish(&file, &err);

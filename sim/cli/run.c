@@ -11,7 +11,6 @@
 #include "sim/cli/summary.h"
 #include "sim/export/jsonl.h"
 
-#include "lua/outputs.h"
 #include "lua/script.h"
 
 #include <errno.h>
@@ -214,14 +213,8 @@ static bool open_files(Run *run, const CommandLine *line, Error *err)
 {
     const OptionValue *trace = &line->values[RUN_TRACE], *json = &line->values[RUN_JSON];
     const OptionValue *measures = &line->values[RUN_MEASURES];
-    Output outputs[3];
-    uint32_t count = 0;
-    if (trace->given) outputs[count++] = (Output){"--trace", trace->text};
-    if (json->given) outputs[count++] = (Output){"--json", json->text};
-    if (measures->given) outputs[count++] = (Output){"--measures", measures->text};
     if (line->values[RUN_STORY].given && line->values[RUN_LOG].given)
         return error_set(err, "--story leaves out what --log shows; give one of them");
-    if (!outputs_apart(run->path, outputs, count, err)) return false;
     if (trace->given && !outfile_open(&run->trace, trace->text, err)) return false;
     if (json->given && !outfile_open(&run->json, json->text, err)) return false;
     if (measures->given && !outfile_open(&run->measures, measures->text, err)) return false;

@@ -6,8 +6,6 @@
 #include "sim/gateway/control.h"
 #include "sim/gateway/gateway.h"
 
-#include "lua/outputs.h"
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -153,9 +151,9 @@ static bool write_record(Serving *serving, Error *err)
     ByteWriter bytes = {0};
     if (!serving->record.stream) return true;
     trace_write(sim_trace(script_sim(serving->script)), &bytes);
-    fwrite(bytes.bytes, 1, bytes.size, serving->record.stream);
+    bool ok = outfile_write(&serving->record, bytes.bytes, bytes.size, err);
     bytes_deinit(&bytes);
-    return outfile_finish(&serving->record, err);
+    return ok;
 }
 
 static void allow_clients(void)
@@ -184,15 +182,15 @@ int cmd_serve(const CommandLine *line)
     if (!find_nodes(line, &serving.found)) return status;
     allow_clients();
     if (line->values[SERVE_VIEW].given) return view_serve(line, text_chars(&serving.found));
-    Output output = {"--record", record->text};
-    bool fine = !record->given || (outputs_apart(text_chars(&serving.found), &output, 1, &err) &&
-                                   outfile_open(&serving.record, record->text, &err));
+    output_protect(text_chars(&serving.found));
+    bool fine = !record->given || outfile_open(&serving.record, record->text, &err);
+    cli_heed_signals();
     if (fine && start(&serving, line, &err)) {
         say_hello(&serving, port->given ? (uint16_t)port->number : PORT,
                   line->operands.count + line->files.count == 0);
         serving.narrator = narrator_create(sim_trace(script_sim(serving.script)), &serving.printer);
-        cli_heed_signals();
-        if (serve(&serving, &err) && write_record(&serving, &err)) status = EXIT_FINE;
+        bool served = serve(&serving, &err); /* the record is written even after an error */
+        if (write_record(&serving, &err) && served) status = EXIT_FINE;
     }
     if (status != EXIT_FINE) cli_refuse("%s", err.text);
     gateway_destroy(serving.gateway);

@@ -454,10 +454,11 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     return true;
 }
 
-static bool put_out(const Text *text, const char *path, Error *err)
+static bool put_out(const Text *text, OutFile *file, Error *err)
 {
-    if (!path) return fwrite(text_chars(text), 1, text->size, stdout) == text->size;
-    bool fine = file_write(path, text_chars(text), text->size, err);
+    bool is_printed = file->stream == stdout;
+    bool fine = outfile_write(file, text_chars(text), text->size, err);
+    if (is_printed) return fine;
     /* The comments are the summary. */
     const char *end = strstr(text_chars(text), "\n\n");
     for (const char *line = text_chars(text); fine && end && line < end;
@@ -471,6 +472,8 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
     Text source = {0}, result = {0};
     Weight before;
     Error trouble = {{0}};
+    OutFile file;
+    if (!outfile_open_scenario(&file, path ? path : "-", err)) return false;
     text_append_bytes(&source, shrink->origin.source.bytes,
                       (uint32_t)shrink->origin.source.size - 1);
     bool fine = find_failure(shrink, &source, &before, err);
@@ -481,8 +484,9 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
         reduce_nemesis(shrink, &trouble);
         search(shrink, &trouble);
         if (shrink->is_terminal) fputs("\r\033[K", stderr);
-        fine = write_result(shrink, &before, path, &result, err) && put_out(&result, path, err);
+        fine = write_result(shrink, &before, path, &result, err) && put_out(&result, &file, err);
     }
+    outfile_abandon(&file);
     text_deinit(&source);
     text_deinit(&result);
     return fine;

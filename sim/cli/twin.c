@@ -37,7 +37,9 @@ static bool write_script(const Twin *twin, const char *path, Error *err)
 {
     Text script = {0};
     twin_script(twin, &script);
-    bool fine = file_write(path, text_chars(&script), script.size, err);
+    OutFile file;
+    bool fine = outfile_open_scenario(&file, path, err) &&
+                outfile_write(&file, text_chars(&script), script.size, err);
     text_deinit(&script);
     return fine;
 }

@@ -29,16 +29,17 @@ sim/world: sim/base sim/engine sim/net sim/trace sim/cluster sim/store sim/repl 
 sim/check: sim/base sim/trace
 sim/export: sim/base sim/trace
 sim/measure: sim/base sim/trace sim/cluster
-sim/sweep: sim/base sim/trace sim/measure
-sim/future: sim/base sim/trace sim/check sim/measure sim/sweep sim/world
+sim/sweep: sim/base sim/trace sim/measure sim/export
+sim/future: sim/export sim/base sim/trace sim/check sim/measure sim/sweep sim/world
 sim/twin: sim/base sim/trace sim/cluster
-sim/marks: sim/base sim/trace
+sim/marks: sim/base sim/trace sim/export
 sim/retell: sim/base sim/trace sim/cluster sim/store sim/client sim/world sim/twin
 sim/gateway: sim/base sim/trace sim/world
-sim/cli: sim/base sim/trace sim/gateway sim/world sim/check sim/export sim/cluster sim/measure sim/sweep sim/future sim/twin sim/retell sim/marks lua lua/redis lua/exam
+sim/cli: sim/base sim/trace sim/gateway sim/world sim/check sim/export sim/cluster sim/measure sim/sweep sim/future sim/twin sim/retell sim/marks lua lua/redis lua/exam viz/os
 lua: sim/base sim/trace sim/cluster sim/store sim/server sim/net sim/world sim/plan sim/check sim/measure sim/future sim/twin sim/retell lua/redis
 lua/redis: sim/base sim/store sim/server lua
 lua/exam: sim/base sim/trace sim/world lua
+viz/os: sim/base
 viz/draw: sim/base
 viz/ui: sim/base viz/draw
 viz/model: sim/base sim/trace
@@ -47,14 +48,14 @@ viz/scene/stage: sim/base sim/trace sim/cluster viz/draw viz/ui viz/model viz/sc
 viz/scene/slots: sim/base sim/trace sim/cluster sim/measure viz/draw viz/ui viz/model viz/scene viz/scene/pictures
 viz/scene/dock: sim/base sim/trace sim/cluster sim/measure viz/draw viz/ui viz/model viz/scene
 viz/scene/pictures: sim/base sim/trace sim/cluster viz/draw viz/ui viz/model viz/scene
-viz/sdl: sim/base viz/draw
+viz/sdl: sim/base viz/os viz/draw
 viz/plot: sim/base sim/trace sim/measure viz/draw viz/ui
 viz/cloud: sim/base sim/sweep viz/draw viz/ui
 viz/drill: sim/base sim/sweep viz/draw viz/ui
 viz/exam: sim/base lua lua/exam viz/draw viz/ui
 viz/futures: sim/base sim/trace sim/measure sim/sweep sim/future viz/draw viz/ui viz/model viz/scene
 viz/web: sim/base sim/trace viz/scene viz/app
-viz/app: sim/base sim/gateway sim/trace sim/world sim/cluster sim/net sim/measure sim/future sim/retell lua lua/exam lua/redis viz/cloud viz/drill viz/exam viz/plot viz/futures viz/draw viz/ui viz/model viz/scene viz/scene/dock viz/sdl
+viz/app: sim/base sim/gateway sim/trace sim/world sim/cluster sim/net sim/measure sim/future sim/retell lua lua/exam lua/redis viz/cloud viz/drill viz/exam viz/plot viz/futures viz/draw viz/ui viz/model viz/scene viz/scene/dock viz/sdl viz/os
 "
 sources=$(find sim viz lua -name '*.[ch]' | sort)
 # shellcheck disable=SC2086

@@ -429,6 +429,10 @@ typedef struct Options {
 } Options;
 /* False and *err for what cannot be understood. */
 bool options_read(int argc, char **argv, Options *options, Error *err);
+/* The number of times in the value of --at. */
+uint32_t options_picture_count(const char *times);
+/* out.png, or out-2.png for the second of several. */
+void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name);
 extern const char options_usage[];
 
 /* --- overview.c: a folder of many runs as one picture, in which a run is chosen and opened --- */

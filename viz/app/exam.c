@@ -2,6 +2,8 @@
  * one. */
 #include "viz/app/app.h"
 
+#include "viz/os/output.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -52,11 +54,7 @@ bool exam_open(Desk *desk, const Options *options, Error *err)
 
 bool exam_write_record(const Desk *desk, const char *path, Error *err)
 {
-    FILE *file = fopen(path, "wb");
-    bool fine =
-        file && fwrite(text_chars(&desk->record), 1, desk->record.size, file) == desk->record.size;
-    if (file) fine = fclose(file) == 0 && fine;
-    return fine || error_set(err, "%s cannot be written", path);
+    return file_write(path, text_chars(&desk->record), desk->record.size, err);
 }
 
 /* --- keys and clicks --- */

@@ -3,9 +3,12 @@
  * Nothing is drawn when nothing has changed: paused, the loop waits for input. */
 #include "viz/app/app.h"
 
+#include "viz/os/output.h"
+#include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 #include "viz/sdl/window.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +19,7 @@
 static int refuse(const char *sentence)
 {
     if (getenv("SLOTSCOPE_DIALOG")) window_tell("Slotscope", sentence);
-    fprintf(stderr, "slotscope-view: %s\n", sentence);
+    report_error("slotscope-view", sentence);
     return 2;
 }
 
@@ -290,12 +293,10 @@ static int run_exam(const Options *options)
 static bool write_record(const App *app, const char *path, Error *err)
 {
     ByteWriter bytes = {0};
-    FILE *file = fopen(path, "wb");
     trace_write(app->source.trace, &bytes);
-    bool fine = file && fwrite(bytes.bytes, 1, bytes.size, file) == bytes.size;
-    if (file) fine = fclose(file) == 0 && fine;
+    bool ok = file_write(path, bytes.bytes, bytes.size, err);
     bytes_deinit(&bytes);
-    return fine || error_set(err, "%s cannot be written", path);
+    return ok;
 }
 
 static int run_window(App *app, const Options *options)
@@ -324,6 +325,7 @@ int main(int argc, char **argv)
     static App app;
     Options options;
     Error err = {{0}};
+    signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
     if (!options_read(argc, argv, &options, &err)) return refuse(err.text);
     if (options.help) {
         fputs(options_usage, stdout);

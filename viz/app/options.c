@@ -2,11 +2,13 @@
  */
 #include "viz/app/app.h"
 
-#include "lua/outputs.h"
+#include "viz/os/output.h"
+#include "viz/os/place.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 const char options_usage[] =
     "usage: slotscope-view FILE [options]      a scenario (.lua) or a trace file, in a window\n"
@@ -161,29 +163,56 @@ static bool read_option(Options *o, const char *name, char *value, Error *err)
     return false;
 }
 
-/* No picture may take the place of the file that is read: out.png, or with several moments
- * out-1.png, out-2.png (render.c). */
-static bool spares_input(const Options *o, const char *file, Error *err)
+void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name)
 {
-    const char *output = o->pictures.output, *dot = strrchr(output, '.');
-    int count = 0;
-    for (const char *at = o->plot ? "" : o->pictures.times; *at != '\0'; at += strcspn(at, ",")) {
+    const char *dot = strrchr(text_file_name(output), '.');
+    size_t stem = dot ? (size_t)(dot - output) : strlen(output);
+    text_clear(name);
+    text_append_bytes(name, output, (uint32_t)stem);
+    if (count > 1) text_append(name, "-%u%s", index + 1, dot ? "" : ".png");
+    if (dot) text_append(name, "%s", dot);
+}
+
+uint32_t options_picture_count(const char *times)
+{
+    uint32_t count = 0;
+    for (const char *at = times; *at != '\0'; at += strcspn(at, ",")) {
         at += strspn(at, ",");
         count += *at != '\0';
     }
-    if (o->plot) count = 1;
-    size_t stem = dot ? (size_t)(dot - output) : strlen(output);
-    bool spared = true;
-    for (int i = 1; i <= count && spared; i++) {
-        Text name = {0};
-        text_append_bytes(&name, output, (uint32_t)stem);
-        if (count > 1) text_append(&name, "-%d%s", i, dot ? "" : ".png");
-        if (dot) text_append(&name, "%s", dot);
-        Output picture = {"-o", text_chars(&name)};
-        spared = outputs_apart(file, &picture, 1, err) && output_is_closed(&picture, err);
-        text_deinit(&name);
+    return count;
+}
+
+/* A picture is not appended to a file that the shell has opened. */
+static bool check_picture(const char *name, Error *err)
+{
+    Place place;
+    struct stat about;
+    if (strcmp(name, "-") == 0) return error_set(err, "-o - is no name; a picture goes to a file");
+    if (!output_check(name, err) || !place_find(name, &place, err)) return false;
+    bool is_open =
+        place.descriptor >= 0 && fstat(place.descriptor, &about) == 0 && S_ISREG(about.st_mode);
+    place_deinit(&place);
+    return !is_open ||
+           error_set(err, "-o %s is a file that is open already; give a name of its own", name);
+}
+
+/* Refuses an output before any work is done. */
+static bool check_outputs(const Options *o, Error *err)
+{
+    Text name = {0};
+    if (o->file) output_protect(o->file);
+    for (uint32_t i = 0; i < o->plots.count; i++) output_protect(o->plots.files[i]);
+    for (uint32_t i = 0; i < o->rdb_count; i++) output_protect(o->rdb[i]);
+    bool ok = output_check_stdout(err) && (!o->record || output_check(o->record, err));
+    uint32_t count = o->plot || o->render;
+    if (o->render && !o->plot && !o->exam) count = options_picture_count(o->pictures.times);
+    for (uint32_t i = 0; ok && i < count; i++) {
+        options_picture_name(o->pictures.output, i, count, &name);
+        ok = check_picture(text_chars(&name), err);
     }
-    return spared;
+    text_deinit(&name);
+    return ok;
 }
 
 /* Several runs stand in one picture. */
@@ -201,11 +230,6 @@ static bool allow_plot(const Options *o, Error *err)
     if (!o->pictures.output) return error_set(err, "--plot wants -o PNG, as in -o picture.png");
     if (o->plots.client && o->plots.node)
         return error_set(err, "--client and --node are two pictures; give one of them");
-    for (uint32_t i = 0; i < o->plots.count; i++) {
-        if (!outputs_spare_input(o->plots.files[i], err) ||
-            !spares_input(o, o->plots.files[i], err))
-            return false;
-    }
     return true;
 }
 
@@ -239,7 +263,8 @@ bool options_read(int argc, char **argv, Options *o, Error *err)
             i++;
         }
     }
-    if (o->exam) return !o->render || o->pictures.output || error_set(err, "--render wants -o PNG");
+    if (o->exam && o->render && !o->pictures.output) return error_set(err, "--render wants -o PNG");
+    if (o->exam) return check_outputs(o, err);
     if (!o->file) {
         error_set(err, "which file? Give a scenario (.lua) or a trace file; --help says more");
         return false;
@@ -248,6 +273,5 @@ bool options_read(int argc, char **argv, Options *o, Error *err)
         error_set(err, "--render wants --at T[,T...] and -o PNG");
         return false;
     }
-    if (o->plot) return allow_plot(o, err);
-    return outputs_spare_input(o->file, err) && (!o->render || spares_input(o, o->file, err));
+    return (!o->plot || allow_plot(o, err)) && check_outputs(o, err);
 }

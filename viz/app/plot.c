@@ -1,6 +1,7 @@
 /* plot.c -- the measures of one or several runs as a picture: `slotscope plot`. */
 #include "viz/app/app.h"
 
+#include "viz/os/report.h"
 #include "viz/plot/plot.h"
 #include "viz/sdl/painter.h"
 
@@ -139,7 +140,7 @@ int plot_pictures(const Options *options)
         measure_destroy(opened[i].measure);
         source_close(&opened[i].source);
     }
-    if (ok) printf("%s\n", options->pictures.output);
-    else fprintf(stderr, "slotscope-view: %s\n", err.text);
+    if (ok) report_print(stdout, "%s\n", options->pictures.output);
+    else report_error("slotscope-view", err.text);
     return ok ? 0 : 2;
 }

@@ -1,21 +1,11 @@
 /* render.c -- pictures without a display: the frame at given times, painted to PNG files. */
 #include "viz/app/app.h"
 
+#include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#define TIMES_MAX 64
-
-/* out.png, or out-2.png for the second of several. */
-static void output_name(const char *output, int index, int count, char *name, size_t size)
-{
-    const char *dot = strrchr(output, '.');
-    if (count == 1) snprintf(name, size, "%s", output);
-    else if (!dot) snprintf(name, size, "%s-%d.png", output, index + 1);
-    else snprintf(name, size, "%.*s-%d%s", (int)(dot - output), output, index + 1, dot);
-}
 
 /* Names on the command line that no node has. */
 static bool know_names(const App *app, Error *err)
@@ -41,13 +31,13 @@ static bool paint(App *app, Painter *painter, SimTime time, const char *name, Er
     if (!know_names(app, err)) return false;
     painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
     if (!painter_save_png(painter, name, err)) return false;
-    printf("%s  t = %.6f s\n", name, (double)app->time / 1e9);
+    report_print(stdout, "%s  t = %.6f s\n", name, (double)app->time / 1e9);
     return true;
 }
 
 static int fail(const Error *err)
 {
-    fprintf(stderr, "slotscope-view: %s\n", err->text);
+    report_error("slotscope-view", err->text);
     return 2;
 }
 
@@ -68,7 +58,7 @@ int render_overview(const Options *options)
         ok = painter_save_png(painter, options->pictures.output, &err);
         overview_close(&overview);
     }
-    if (ok) printf("%s\n", options->pictures.output);
+    if (ok) report_print(stdout, "%s\n", options->pictures.output);
     painter_destroy(painter);
     return ok ? 0 : fail(&err);
 }
@@ -90,7 +80,7 @@ int render_exam(const Options *options)
     }
     desk_close(&desk);
     if (err.text[0]) return fail(&err);
-    printf("%s\n", options->pictures.output);
+    report_print(stdout, "%s\n", options->pictures.output);
     return 0;
 }
 
@@ -116,7 +106,7 @@ int render_futures(App *app, const Options *options)
         painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
         ok = painter_save_png(painter, options->pictures.output, &err);
     }
-    if (ok) printf("%s\n", options->pictures.output);
+    if (ok) report_print(stdout, "%s\n", options->pictures.output);
     painter_destroy(painter);
     return ok ? 0 : fail(&err);
 }
@@ -124,12 +114,8 @@ int render_futures(App *app, const Options *options)
 int render_pictures(App *app, const Options *options)
 {
     Error err = {{0}};
-    char times[1024], name[1024];
-    char *words[TIMES_MAX];
-    int count = 0;
-    snprintf(times, sizeof(times), "%s", options->pictures.times);
-    for (char *word = strtok(times, ","); word && count < TIMES_MAX; word = strtok(NULL, ","))
-        words[count++] = word;
+    const char *times = options->pictures.times;
+    uint32_t count = options_picture_count(times);
     if (count == 0) {
         error_set(&err, "--at wants one or more times, as in --at 12.5,14.25s,end");
         return fail(&err);
@@ -141,12 +127,19 @@ int render_pictures(App *app, const Options *options)
     app_resize(app, options->width, options->height, scale);
     app->ui.paused = true;
     bool ok = true;
-    for (int i = 0; i < count && ok; i++) {
+    Text word = {0}, name = {0};
+    for (uint32_t i = 0; i < count && ok; i++) {
         SimTime time = 0;
-        output_name(options->pictures.output, i, count, name, sizeof(name));
-        ok = text_parse_time(words[i], &time, &err) &&
-             paint(app, painter, source_reach(&app->source, time), name, &err);
+        times += strspn(times, ",");
+        text_clear(&word);
+        text_append_bytes(&word, times, (uint32_t)strcspn(times, ","));
+        times += word.size;
+        options_picture_name(options->pictures.output, i, count, &name);
+        ok = text_parse_time(text_chars(&word), &time, &err) &&
+             paint(app, painter, source_reach(&app->source, time), text_chars(&name), &err);
     }
+    text_deinit(&word);
+    text_deinit(&name);
     painter_destroy(painter);
     return ok ? 0 : fail(&err);
 }

@@ -4,22 +4,13 @@
 
 #include "sim/gateway/control.h"
 #include "sim/gateway/import.h"
+#include "viz/os/interrupt.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
 #define TURN_MS 4 /* the window is looked after so often */
-
-/* Ctrl-C in the terminal ends it as closing the window does: a record is written. */
-static volatile sig_atomic_t is_interrupted;
-
-static void on_signal(int number)
-{
-    is_interrupted = 1;
-    signal(number, SIG_DFL);
-}
 
 void serve_options(Options *options)
 {
@@ -48,14 +39,6 @@ static bool obey(void *state, const Slices *words, Error *err)
     return done;
 }
 
-/* Better known now than after a day. */
-static bool can_write(const char *path, Error *err)
-{
-    FILE *file = fopen(path, "ab");
-    if (file) fclose(file);
-    return file || error_set(err, "%s cannot be written", path);
-}
-
 Gateway *serve_open(App *app, const Options *options, Error *err)
 {
     GatewayConfig config = {.address = options->address,
@@ -68,9 +51,7 @@ Gateway *serve_open(App *app, const Options *options, Error *err)
         error_set(err, "%s is a trace; real clients need a scenario", options->file);
         return NULL;
     }
-    if (options->record && !can_write(options->record, err)) return NULL;
-    signal(SIGINT, on_signal);
-    signal(SIGTERM, on_signal);
+    interrupt_catch(); /* a signal ends it as closing the window does: the record is written */
     source_run(&app->source, 1);
     for (uint32_t i = 0; i < options->rdb_count; i++)
         if (!import_file(script_sim(app->source.script), options->rdb[i], err)) return NULL;
@@ -90,7 +71,7 @@ static bool looks_back(App *app)
 bool serve_frame(App *app, Gateway *gateway, uint32_t frame_ms, Error *err)
 {
     bool is_present = !looks_back(app);
-    if (is_interrupted) app->quit = true;
+    if (interrupt_signal) app->quit = true;
     gateway_pause(gateway, app->ui.paused || app->ui.question_open);
     for (uint32_t passed = 0; passed < frame_ms; passed += TURN_MS)
         if (!gateway_turn(gateway, TURN_MS, err)) return false;

@@ -4,6 +4,7 @@
 #include "lua/redis/redis_script.h"
 #include "lua/source_text.h"
 #include "sim/retell/retell.h"
+#include "viz/os/output.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +24,7 @@ char *source_read_file(const char *path, size_t *size, Error *err)
     }
     char *bytes = NULL;
     *size = 0;
+    output_protect(path);
     for (;;) {
         char *grown = realloc(bytes, *size + 65536 + 1);
         if (!grown || *size > FILE_MAX) {

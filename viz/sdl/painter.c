@@ -5,7 +5,9 @@
 #include "viz/sdl/painter.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/bytes.h"
 #include "sim/base/mem.h"
+#include "viz/os/output.h"
 #include "viz/sdl/canvas.h"
 #include "viz/sdl/font.h"
 #include "viz/sdl/shape.h"
@@ -197,10 +199,20 @@ const uint32_t *painter_pixels(const Painter *painter, int *width, int *height, 
     return painter->canvas.pixels;
 }
 
+static cairo_status_t append_png(void *bytes, const unsigned char *data, unsigned int size)
+{
+    bytes_put_raw(bytes, data, size);
+    return CAIRO_STATUS_SUCCESS;
+}
+
 bool painter_save_png(const Painter *painter, const char *path, Error *err)
 {
+    ByteWriter png = {0};
     cairo_surface_mark_dirty(painter->target);
-    cairo_status_t status = cairo_surface_write_to_png(painter->target, path);
-    if (status == CAIRO_STATUS_SUCCESS) return true;
-    return error_set(err, "cannot write the picture %s: %s", path, cairo_status_to_string(status));
+    cairo_status_t status = cairo_surface_write_to_png_stream(painter->target, append_png, &png);
+    bool ok = status == CAIRO_STATUS_SUCCESS ? file_write(path, png.bytes, png.size, err)
+                                             : error_set(err, "%s cannot be written: %s", path,
+                                                         cairo_status_to_string(status));
+    bytes_deinit(&png);
+    return ok;
 }

@@ -1,0 +1,372 @@
+/* output.c -- see output.h. */
+#include "viz/os/output.h"
+
+#include "sim/base/array.h"
+#include "sim/base/assert.h"
+#include "viz/os/place.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* mkstemp replaces the last six characters. */
+#define TEMPORARY                                                                                  \
+    ".slotscope.part."                                                                             \
+    "XX"                                                                                           \
+    "XX"                                                                                           \
+    "XX"
+
+typedef struct Protected {
+    Text name;
+    struct stat about;
+} Protected;
+
+/* The file system belongs to the process, so these two do as well. */
+static ARRAY_OF(Protected) inputs;
+static OutFile *open_outputs;
+
+static bool is_same_file(const struct stat *a, const struct stat *b)
+{
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
+}
+
+static const char *display_name(const char *name)
+{
+    return strcmp(name, "-") == 0 ? "standard output" : name;
+}
+
+static bool refuse_errno(const char *name, int number, Error *err)
+{
+    return error_set(err, "%s cannot be written: %s", display_name(name), strerror(number));
+}
+
+/* --- inputs --- */
+
+static const Protected *find_input(const struct stat *about)
+{
+    for (uint32_t i = 0; i < inputs.count; i++)
+        if (is_same_file(&inputs.items[i].about, about)) return &inputs.items[i];
+    return NULL;
+}
+
+void output_protect(const char *input)
+{
+    Protected entry = {.name = {0}};
+    bool is_stdin = strcmp(input, "-") == 0;
+    if ((is_stdin ? fstat(STDIN_FILENO, &entry.about) : stat(input, &entry.about)) != 0) return;
+    if (!S_ISREG(entry.about.st_mode) || find_input(&entry.about)) return;
+    text_append(&entry.name, "%s", is_stdin ? "standard input" : input);
+    array_push(NULL, &inputs, entry);
+}
+
+bool output_check_stdout(Error *err)
+{
+    struct stat about;
+    const Protected *input = fstat(STDOUT_FILENO, &about) == 0 ? find_input(&about) : NULL;
+    return !input ||
+           error_set(err, "standard output goes to %s, which is read; send it to another file",
+                     text_chars(&input->name));
+}
+
+/* --- what a name leads to --- */
+
+typedef struct Target {
+    Place place;
+    bool exists; /* then `about` is filled in */
+    struct stat about;
+} Target;
+
+static bool find_target(const char *name, Target *target, Error *err)
+{
+    *target = (Target){.place.descriptor = STDOUT_FILENO};
+    if (strcmp(name, "-") != 0 && !place_find(name, &target->place, err)) return false;
+    int descriptor = target->place.descriptor;
+    target->exists = (descriptor >= 0 ? fstat(descriptor, &target->about)
+                                      : stat(text_chars(&target->place.path), &target->about)) == 0;
+    return true;
+}
+
+/* Is it written under a temporary name? */
+static bool is_renamed(const Target *target)
+{
+    return target->place.descriptor < 0 && (!target->exists || S_ISREG(target->about.st_mode));
+}
+
+/* Terminals and /dev/null may be named twice. */
+static bool collides(const OutFile *file, const Target *target, const OutFile *other)
+{
+    Target known;
+    if (strcmp(file->name, "-") == 0 && strcmp(other->name, "-") == 0) return true;
+    if (target->exists && S_ISCHR(target->about.st_mode)) return false;
+    if (!find_target(other->name, &known, NULL)) return false;
+    bool is_same = target->exists ? known.exists && is_same_file(&known.about, &target->about)
+                                  : strcmp(text_chars(&known.place.path),
+                                           text_chars(&target->place.path)) == 0;
+    place_deinit(&known.place);
+    return is_same;
+}
+
+static bool has_lua_suffix(const char *name)
+{
+    size_t size = strlen(name);
+    return size > 4 && strcasecmp(name + size - 4, ".lua") == 0;
+}
+
+/* The promises of output.h for a file that exists. */
+static bool may_replace(const OutFile *file, const Target *target, Error *err)
+{
+    struct stat out;
+    const char *name = file->name, *path = text_chars(&target->place.path);
+    const Protected *input = find_input(&target->about);
+    if (S_ISDIR(target->about.st_mode))
+        return error_set(err, "%s is a folder; it cannot be written as a file", name);
+    if (input)
+        return error_set(err,
+                         "the output %s would write over %s, which is read; choose another name",
+                         name, text_chars(&input->name));
+    if (target->place.descriptor >= 0) return true;
+    if (access(path, W_OK) != 0) return refuse_errno(name, errno, err); /* rename would not ask */
+    if (!is_renamed(target)) return true;
+    if (!file->is_scenario && (has_lua_suffix(name) || has_lua_suffix(path)))
+        return error_set(err, "the output %s would write over a scenario; choose another name",
+                         name);
+    if (fstat(STDOUT_FILENO, &out) == 0 && is_same_file(&out, &target->about))
+        return error_set(
+            err, "%s is the file that standard output goes to, too; choose another name", name);
+    return true;
+}
+
+static bool may_write(const OutFile *file, const Target *target, Error *err)
+{
+    if (target->exists && !may_replace(file, target, err)) return false;
+    for (const OutFile *other = open_outputs; other; other = other->next) {
+        if (other != file && collides(file, target, other))
+            return error_set(err, "the outputs %s and %s are the same file; give them two names",
+                             other->name, file->name);
+    }
+    return true;
+}
+
+/* --- writing --- */
+
+/* Beside the target, so that it can be renamed; with the permissions of the old file. */
+static FILE *open_temporary(OutFile *file, const Target *target)
+{
+    const char *path = text_chars(&file->path);
+    mode_t mask = umask(0);
+    umask(mask);
+    text_append_bytes(&file->temporary, path, (uint32_t)(text_file_name(path) - path));
+    text_append(&file->temporary, TEMPORARY);
+    int descriptor = mkstemp(file->temporary.chars);
+    if (descriptor < 0) return NULL;
+    fchmod(descriptor, target->exists ? target->about.st_mode & 0777 : 0666 & ~mask);
+    FILE *stream = fdopen(descriptor, "wb");
+    if (!stream) {
+        close(descriptor);
+        unlink(text_chars(&file->temporary));
+    }
+    return stream;
+}
+
+static FILE *open_stream(OutFile *file, const Target *target)
+{
+    int descriptor = target->place.descriptor;
+    if (is_renamed(target)) return open_temporary(file, target);
+    if (descriptor < 0) return fopen(file->name, "wb"); /* a device or a pipe */
+    if (descriptor == STDOUT_FILENO) return stdout;
+    int copy = dup(descriptor);
+    FILE *stream = copy >= 0 ? fdopen(copy, "wb") : NULL;
+    if (!stream && copy >= 0) close(copy);
+    return stream;
+}
+
+static void release(OutFile *file)
+{
+    for (OutFile **link = &open_outputs; *link; link = &(*link)->next) {
+        if (*link != file) continue;
+        *link = file->next;
+        break;
+    }
+    file->stream = NULL;
+    text_deinit(&file->path);
+    text_deinit(&file->temporary);
+}
+
+static bool open_output(OutFile *file, Error *err)
+{
+    Target target;
+    if (!find_target(file->name, &target, err)) return false;
+    file->path = target.place.path;
+    if (may_write(file, &target, err)) {
+        file->stream = open_stream(file, &target);
+        if (!file->stream) refuse_errno(file->name, errno, err);
+    }
+    if (!file->stream) {
+        release(file);
+        return false;
+    }
+    file->next = open_outputs;
+    open_outputs = file;
+    return true;
+}
+
+bool outfile_open(OutFile *file, const char *name, Error *err)
+{
+    *file = (OutFile){.name = name};
+    return open_output(file, err);
+}
+
+bool outfile_open_scenario(OutFile *file, const char *name, Error *err)
+{
+    *file = (OutFile){.name = name, .is_scenario = true};
+    return open_output(file, err);
+}
+
+/* Returns 0 or an errno value. */
+static int close_stream(FILE *stream, bool replaces)
+{
+    errno = 0;
+    int number = fflush(stream) == 0 && !ferror(stream) ? 0 : errno ? errno : EIO;
+    /* The new contents must be on disk before the old ones are gone. EINVAL: no fsync here. */
+    if (number == 0 && replaces && fsync(fileno(stream)) != 0 && errno != EINVAL) number = errno;
+    if (stream != stdout && fclose(stream) != 0 && number == 0) number = errno;
+    return number;
+}
+
+bool outfile_finish(OutFile *file, Error *err)
+{
+    SIM_ASSERT(file->stream != NULL);
+    const char *temporary = text_chars(&file->temporary), *path = text_chars(&file->path);
+    Target target = {.place = {.descriptor = -1, .path = file->path}};
+    target.exists = *temporary != '\0' && stat(path, &target.about) == 0;
+
+    int number = close_stream(file->stream, target.exists);
+    bool ok = number == 0 || refuse_errno(file->name, number, err);
+    /* Checked again, because the command may have read the file since it was opened. */
+    ok = ok && (!target.exists || may_replace(file, &target, err));
+    if (ok && *temporary != '\0' && rename(temporary, path) != 0)
+        ok = refuse_errno(file->name, errno, err);
+    if (!ok && *temporary != '\0') unlink(temporary);
+    release(file);
+    return ok;
+}
+
+void outfile_abandon(OutFile *file)
+{
+    if (!file->stream) return;
+    if (file->stream != stdout) fclose(file->stream);
+    if (file->temporary.size > 0) unlink(text_chars(&file->temporary));
+    release(file);
+}
+
+bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err)
+{
+    if (fwrite(bytes, 1, size, file->stream) == size) return outfile_finish(file, err);
+    refuse_errno(file->name, errno, err);
+    outfile_abandon(file);
+    return false;
+}
+
+bool file_write(const char *name, const void *bytes, size_t size, Error *err)
+{
+    OutFile file;
+    return outfile_open(&file, name, err) && outfile_write(&file, bytes, size, err);
+}
+
+static bool check_output(OutFile *file, Error *err)
+{
+    Target target;
+    if (!find_target(file->name, &target, err)) return false;
+    bool is_file = is_renamed(&target);
+    bool ok = is_file ? open_output(file, err) : may_write(file, &target, err);
+    outfile_abandon(file);
+    place_deinit(&target.place);
+    return ok;
+}
+
+bool output_check(const char *name, Error *err)
+{
+    return check_output(&(OutFile){.name = name}, err);
+}
+
+void output_remove_temporaries(void)
+{
+    for (const OutFile *file = open_outputs; file; file = file->next)
+        if (file->temporary.size > 0) unlink(file->temporary.chars);
+}
+
+/* --- files that the program names --- */
+
+static bool is_recognized(const char *name, OutputRecognizer *is_own)
+{
+    FILE *stream = is_own ? fopen(name, "rb") : NULL;
+    if (!stream) return false;
+    char *head = mem_alloc(NULL, OUTPUT_HEAD_SIZE + 1);
+    head[fread(head, 1, OUTPUT_HEAD_SIZE, stream)] = '\0';
+    fclose(stream);
+    bool recognized = is_own(head);
+    mem_free(NULL, head, OUTPUT_HEAD_SIZE + 1);
+    return recognized;
+}
+
+bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err)
+{
+    struct stat about;
+    bool has_contents = stat(name, &about) == 0 && S_ISREG(about.st_mode) && about.st_size > 0;
+    if (has_contents && !find_input(&about) && !is_recognized(name, is_own))
+        return error_set(err,
+                         "%s exists, and this command did not write it; move it away, or give "
+                         "another output with -o",
+                         name);
+    return check_output(&(OutFile){.name = name, .is_scenario = true}, err);
+}
+
+bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err)
+{
+    Text path = {0};
+    struct stat about;
+    if (stat(folder, &about) != 0 && errno == ENOENT) return true;
+    text_append(&path, "%s/%s", folder, name);
+    bool ok = output_check_own(text_chars(&path), is_own, err);
+    text_deinit(&path);
+    return ok;
+}
+
+bool output_make_folder(const char *folder, Error *err)
+{
+    struct stat about;
+    if (mkdir(folder, 0777) == 0) return true;
+    if (errno != EEXIST)
+        return error_set(err, "the folder %s cannot be made: %s", folder, strerror(errno));
+    return (stat(folder, &about) == 0 && S_ISDIR(about.st_mode)) ||
+           error_set(err, "%s is a file, and the output is a folder; choose another name", folder);
+}
+
+bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
+                   const void *bytes, size_t size, Error *err)
+{
+    OutFile file;
+    Text path = {0};
+    text_append(&path, "%s/%s", folder, name);
+    bool ok = output_check_own(text_chars(&path), is_own, err) &&
+              outfile_open_scenario(&file, text_chars(&path), err) &&
+              outfile_write(&file, bytes, size, err);
+    text_deinit(&path);
+    return ok;
+}
+
+FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err)
+{
+    Text path = {0};
+    FILE *stream = NULL;
+    text_append(&path, "%s/%s", folder, name);
+    if (output_check_own(text_chars(&path), is_own, err)) {
+        stream = fopen(text_chars(&path), "ab");
+        if (!stream) refuse_errno(text_chars(&path), errno, err);
+    }
+    text_deinit(&path);
+    return stream;
+}

@@ -1,0 +1,78 @@
+/* output.h -- the one way in which both programs write a file.
+ *
+ * Every function here keeps these promises:
+ *   1. An input of the command is never overwritten, under any name or link.
+ *   2. A file is written under a temporary name and renamed when it is complete.
+ *   3. Two open outputs are never the same file, nor the file that standard output goes to.
+ *   4. An existing .lua file is replaced only by a scenario.
+ * Pipes, devices and open descriptors (/dev/stdout, /dev/fd/3) are written directly. "-" is
+ * standard output.
+ *
+ * If the program chooses the name, as for the files in an output folder, it also passes an
+ * OutputRecognizer, and an existing file is replaced only if Slotscope wrote it. */
+#ifndef OS_OUTPUT_H
+#define OS_OUTPUT_H
+
+#include "sim/base/error.h"
+#include "sim/base/slice.h"
+#include "sim/base/text.h"
+
+#include <stdio.h>
+
+/* --- inputs --- */
+
+/* Registers an input of this process; "-" is standard input. The file readers of both programs call
+ * it, so a command needs it only to get a refusal before it has read the file. */
+void output_protect(const char *input);
+/* False and *err if standard output goes to an input, as in `slotscope run x.lua >> x.lua`. */
+bool output_check_stdout(Error *err);
+
+/* --- files that the user names --- */
+
+typedef struct OutFile {
+    FILE *stream;
+    Text path, temporary; /* temporary "": written directly */
+    const char *name;     /* as the user wrote it; borrowed */
+    bool is_scenario;
+    struct OutFile *next; /* the list of open outputs: an open OutFile must not move */
+} OutFile;
+
+/* Opens the output at once, so that a long run does not end with a file that cannot be written. */
+bool outfile_open(OutFile *file, const char *name, Error *err);
+/* The same for a scenario, which may replace another one. */
+bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
+/* Closes it and renames it; false and *err if not every byte was written. */
+bool outfile_finish(OutFile *file, Error *err);
+/* Closes it and keeps the old file. Does nothing if it is not open. */
+void outfile_abandon(OutFile *file);
+/* Writes these bytes to an open output and finishes it. */
+bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
+
+/* Opens, writes and finishes. */
+bool file_write(const char *name, const void *bytes, size_t size, Error *err);
+/* Would file_write accept this name? Changes nothing, and does not open a pipe. */
+bool output_check(const char *name, Error *err);
+
+/* --- files that the program names --- */
+
+/* Is this the start (at most OUTPUT_HEAD_SIZE bytes, NUL-terminated) of a file that Slotscope wrote? */
+typedef bool OutputRecognizer(const char *head);
+#define OUTPUT_HEAD_SIZE 65536
+
+/* As output_check; in addition, an existing file must be empty or recognized. A NULL recognizer
+ * accepts no file. Check all files of a folder before writing the first one. */
+bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
+/* The same for folder/name. A folder that does not exist yet passes. */
+bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
+/* Creates the folder unless it exists. */
+bool output_make_folder(const char *folder, Error *err);
+/* output_check_in, then file_write. */
+bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
+                   const void *bytes, size_t size, Error *err);
+/* Opens folder/name for appending, after output_check_in; NULL and *err on failure. */
+FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
+
+/* Removes the temporary files of all open outputs. Safe in a signal handler. */
+void output_remove_temporaries(void);
+
+#endif

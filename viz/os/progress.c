@@ -1,0 +1,71 @@
+/* progress.c -- see progress.h. */
+#include "viz/os/progress.h"
+
+#include "sim/base/error.h"
+#include "sim/base/quote.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <sys/ioctl.h>
+#include <time.h>
+#include <unistd.h>
+
+#define DELAY    1.0 /* seconds before the first line */
+#define INTERVAL 0.2
+#define ERASE    "\r\033[K"
+
+double progress_clock(void)
+{
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
+}
+
+Progress progress_begin(void)
+{
+    double now = progress_clock();
+    return (Progress){.is_terminal = isatty(STDERR_FILENO), .begun = now, .due = now + DELAY};
+}
+
+/* A line that wraps could not be erased. */
+static int columns(void)
+{
+    struct winsize size;
+    return ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col - 1 : 79;
+}
+
+void progress_show(Progress *progress, const char *format, ...)
+{
+    if (!progress->is_terminal || progress_clock() < progress->due) return;
+    Error line;
+    Text quoted = {0};
+    va_list args;
+    va_start(args, format);
+    error_vset(&line, format, args);
+    va_end(args);
+    quote_terminal(&quoted, slice_of(line.text), TERMINAL_LINE);
+    fprintf(stderr, ERASE "%.*s", columns(), text_chars(&quoted));
+    text_deinit(&quoted);
+    progress->is_visible = true;
+    progress->due = progress_clock() + INTERVAL;
+}
+
+void progress_count(Progress *progress, uint64_t done, uint64_t total, const char *unit,
+                    const char *detail)
+{
+    char left[48] = "";
+    if (done > 0 && done <= total) {
+        double each = (progress_clock() - progress->begun) / (double)done;
+        snprintf(left, sizeof(left), ", about %.0f s left", each * (double)(total - done));
+    }
+    progress_show(progress, "%" PRIu64 " of %" PRIu64 " %s%s%s%s", done, total, unit,
+                  *detail ? ", " : "", detail, left);
+}
+
+void progress_clear(Progress *progress)
+{
+    if (progress->is_visible) fputs(ERASE, stderr);
+    progress->is_visible = false;
+    progress->due = progress_clock() + DELAY;
+}

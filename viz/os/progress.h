@@ -1,0 +1,29 @@
+/* progress.h -- one line on standard error that shows how far long work has come.
+ *
+ * It appears only on a terminal, after the first second, and at most five times a second, so
+ * callers may update it as often as they like. */
+#ifndef OS_PROGRESS_H
+#define OS_PROGRESS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+typedef struct Progress {
+    bool is_terminal, is_visible;
+    double begun, due; /* of progress_clock */
+} Progress;
+
+/* Seconds of real time since an arbitrary moment. */
+double progress_clock(void);
+
+Progress progress_begin(void);
+/* Replaces the line. It is cut to the width of the terminal. */
+void progress_show(Progress *progress, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* "12 of 40 runs, about 9 s left"; `unit` is a plural, and `detail` may be "". */
+void progress_count(Progress *progress, uint64_t done, uint64_t total, const char *unit,
+                    const char *detail);
+/* Erases the line: before other output, and at the end. */
+void progress_clear(Progress *progress);
+
+#endif

@@ -1,0 +1,13 @@
+/* report.h -- messages that contain a user's text, printed safely (sim/base/quote.h). */
+#ifndef OS_REPORT_H
+#define OS_REPORT_H
+
+#include <stdio.h>
+
+/* Prints "program: message" and a line feed to standard error, after flushing standard output. */
+void report_error(const char *program, const char *message);
+
+/* As fprintf, but control characters other than line feed and tab are escaped. */
+void report_print(FILE *stream, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+#endif
