@@ -172,7 +172,7 @@ static int l_spawn(lua_State *L)
     luaL_checktype(L, 2, LUA_TFUNCTION);
     if (lua_gettop(L) - 2 > ARGUMENTS_MAX)
         return host_error(L, "spawn takes at most %d values for its function", ARGUMENTS_MAX);
-    if (host_spawn(host_of(L), L, lua_gettop(L) - 2, kind, host_line(L))) return 0;
+    if (host_spawn(host_of(L), L, lua_gettop(L) - 2, kind, host_caller_line(L))) return 0;
     return host_error(L, "more than %d processes at once", TASKS_MAX);
 }
 
@@ -197,6 +197,7 @@ static int l_note(lua_State *L)
     command.text2 = host_text(L, 4);
     command.u.note.question = (uint32_t)luaL_optinteger(L, 5, 0);
     command.u.note.known = lua_toboolean(L, 6) != 0;
+    if (command.u.note.type == TRACE_SAY) host_note_said(host_of(L), command.text.chars);
     lua_pushinteger(L, host_submit(L, &command));
     return 1;
 }

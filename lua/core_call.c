@@ -4,6 +4,7 @@
 
 #include "sim/base/resp.h"
 #include "sim/future/losses.h"
+#include "sim/world/credentials.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -163,6 +164,31 @@ static int l_disconnect(lua_State *L)
     return 0;
 }
 
+/* core.credentials(host, "admin" | "migrate") -> user and password; nil when none are needed, false
+ * when they are not known */
+static int l_credentials(lua_State *L)
+{
+    static const char *const purposes[] = {"admin", "migrate", NULL};
+    Credentials found = sim_credentials(host_of(L)->sim, host_check_host(L, 1),
+                                        (CredentialsPurpose)luaL_checkoption(L, 2, NULL, purposes));
+    if (found.status == CREDENTIALS_NOT_NEEDED) return 0;
+    if (found.status == CREDENTIALS_UNKNOWN) {
+        lua_pushboolean(L, 0);
+        return 1;
+    }
+    lua_pushlstring(L, found.user.chars, found.user.size);
+    lua_pushlstring(L, found.password.chars, found.password.size);
+    return 2;
+}
+
+/* core.has_replication_password(replica, primary) -> false when it needs a masterauth and has none */
+static int l_has_replication_password(lua_State *L)
+{
+    lua_pushboolean(L, sim_has_replication_password(host_of(L)->sim, host_check_host(L, 1),
+                                                    host_check_host(L, 2)));
+    return 1;
+}
+
 /* --- the ledger --- */
 
 static void push_lost(lua_State *L, const Ledger *ledger, const LostWrite *lost)
@@ -213,6 +239,8 @@ static const luaL_Reg functions[] = {{"ledger", l_ledger},
                                      {"call", l_call},
                                      {"connect", l_connect},
                                      {"disconnect", l_disconnect},
+                                     {"credentials", l_credentials},
+                                     {"has_replication_password", l_has_replication_password},
                                      {NULL, NULL}};
 
 void core_call_open(lua_State *L)

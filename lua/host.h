@@ -11,6 +11,7 @@
  *   core_nemesis.c   random faults
  *   gesture.c    the Lua line of a command
  *   hand.c       a Lua line given by hand      given.c      a text of another author, with few words
+ *   warnings.c   problems that do not end the script
  *   spared.c     a fault that this future does not have
  *   prelude.c    loads prelude/ *.lua, the language of scenarios, written on the table `core`
  *
@@ -119,7 +120,8 @@ struct Script {
     int grader;   /* reference: the prelude's function that judges an answer */
     Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
     ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
-    Service *served;              /* SERVICES: before the fault, and now; NULL: none was played */
+    ARRAY_OF(ScriptWarning) warnings;
+    Service *served; /* SERVICES: before the fault, and now; NULL: none was played */
     Error error;
     Text source;                  /* as it was compiled */
     ARRAY_OF(Measure *) measures; /* of each cluster that was measured */
@@ -137,6 +139,8 @@ bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source);
 int host_error(lua_State *L, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* The line of the user's script that now runs on L, innermost first; 0 when there is none. */
 int host_line(lua_State *L);
+/* The same, or else the line that has started the running task. */
+int host_caller_line(lua_State *L);
 /* Ends the run with a sentence, from outside Lua. */
 void host_fail(Script *script, int line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -159,6 +163,9 @@ bool host_is_spared(Script *script, const Command *command);
 /* tasks.c: a new task; the function and its arguments lie on top of `from` and go away. False
  * when there are too many. */
 bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line);
+
+/* warnings.c: the script shows this text, which may be the reason of the last warning. */
+void host_note_said(Script *script, const char *text);
 
 /* grade.c */
 void host_forget_exercises(Script *script);
@@ -187,6 +194,7 @@ void core_drill_open(lua_State *L);
 void core_grade_open(lua_State *L);
 void core_invariant_open(lua_State *L);
 void core_nemesis_open(lua_State *L);
+void core_warnings_open(lua_State *L);
 /* Runs the prelude with the table on top as its argument; pops it. */
 bool prelude_run(lua_State *L, Error *err);
 

@@ -45,6 +45,13 @@ int host_line(lua_State *L)
     return 0;
 }
 
+int host_caller_line(lua_State *L)
+{
+    const Script *script = host_of(L);
+    int line = host_line(L);
+    return line > 0 || L == script->L ? line : script->tasks.items[script->current].line;
+}
+
 int host_error(lua_State *L, const char *format, ...)
 {
     char text[400];
@@ -318,6 +325,7 @@ Script *script_create(const char *name, const char *source, size_t size,
     core_grade_open(script->L);
     core_invariant_open(script->L);
     core_nemesis_open(script->L);
+    core_warnings_open(script->L);
     reply_open(script->L);
     if (prelude_run(script->L, &script->error)) load(script, source, size);
     else script->failed = true;
@@ -342,6 +350,7 @@ void script_destroy(Script *script)
         text_deinit(&script->faults.items[i].heal);
     }
     array_deinit(NULL, &script->faults);
+    array_deinit(NULL, &script->warnings);
     mem_free(NULL, script->served, SERVICES * sizeof(*script->served));
     for (uint32_t i = 0; i < script->measures.count; i++)
         measure_destroy(script->measures.items[i]);

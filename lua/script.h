@@ -92,6 +92,15 @@ typedef struct ScriptFault {
     Text begin, heal; /* lines that do the same; `heal` may be empty */
 } ScriptFault;
 const ScriptFault *script_faults(const Script *script, uint32_t *count);
+/* A problem that has not ended the script, such as an operation that failed. */
+typedef struct ScriptWarning {
+    Error summary; /* "my.lua:7: warning: reshard failed" */
+    Error reason;
+    bool is_logged; /* the trace has the reason among its events */
+    bool is_said;   /* the script has shown the reason itself */
+} ScriptWarning;
+/* In the order in which they arose, each only once. Valid until the script runs again. */
+const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
 /* Line of the script's main process now executing or waiting (1..), 0 when ended. */
 int script_line(const Script *script);
 /* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */

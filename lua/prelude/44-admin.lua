@@ -55,15 +55,24 @@ function node_methods.set_config_epoch(self, epoch)
   return must(self, format("CLUSTER SET-CONFIG-EPOCH %d", whole(epoch, 0, 1 << 40, "set_config_epoch: the epoch")))
 end
 
--- What somebody with the password gets: the reply, or nil and the error.
-local function told(node, line) return outcome(core.call(ANSWER, line, host_numbers[node], nil, false, true)) end
+---Sends a command as an administrator. Returns the reply, or nil and the error, which is also a warning.
+---@param node table
+---@param method string
+---@param line string
+---@param advice string? what the warning adds to the error
+local function told(node, method, line, advice)
+  local reply, wrong = outcome(core.call(ANSWER, line, host_numbers[node], nil, false, true))
+  if not wrong then return reply end
+  core.warn(core.caller(), format("%s of %s failed", method, node), wrong .. (advice or ""))
+  return nil, wrong
+end
 
 -- node:failover { force = true }, { takeover = true }: to a replica
 function node_methods.failover(self, options)
   self_host(self, "failover")
   if options then check_options(options, { force = "boolean", takeover = "boolean" }, "failover") end
   local word = options and (options.takeover and " TAKEOVER" or options.force and " FORCE") or ""
-  return told(self, "CLUSTER FAILOVER" .. word)
+  return told(self, "failover", "CLUSTER FAILOVER" .. word)
 end
 
 -- node:setslot(slot, "importing", from), (slot, "migrating", to), (slot, "node", owner), (slot, "stable")
@@ -73,21 +82,25 @@ function node_methods.setslot(self, slot, state, other)
   local words = { importing = "IMPORTING", migrating = "MIGRATING", node = "NODE", stable = "STABLE" }
   local word = type(state) == "string" and words[state:lower()]
   if not word then fail("setslot: the state is \"importing\", \"migrating\", \"node\" or \"stable\", not %s", shown(state)) end
-  if word == "STABLE" then return told(self, format("CLUSTER SETSLOT %d STABLE", slot)) end
+  if word == "STABLE" then return told(self, "setslot", format("CLUSTER SETSLOT %d STABLE", slot)) end
   host_of(other, "setslot: the other")
-  return told(self, format("CLUSTER SETSLOT %d %s %s", slot, word, core.id(host_numbers[other])))
+  return told(self, "setslot", format("CLUSTER SETSLOT %d %s %s", slot, word, core.id(host_numbers[other])))
 end
 
--- node:migrate(to, key, ...): these keys go to another node
+-- node:migrate(to, key, ..., { user = ..., password = ... }): these keys go to another node
 function node_methods.migrate(self, to, ...)
   self_host(self, "migrate")
   if type(to) == "number" then fail("migrate moves keys, as in c.n1:migrate(c.n2, \"user:1\"); a slot goes by c:move_slot(%s, c.n2)", to) end
   host_of(to, "migrate: the target")
-  local keys = { ... }
+  local keys, login = { ... }, nil
+  if #keys > 1 and type(keys[#keys]) == "table" then
+    check_options(keys[#keys], credentials.options, "migrate", "operation")
+    login = credentials.given(table.remove(keys), "migrate")
+  end
   for i, key in ipairs(keys) do
     if type(key) ~= "string" then fail("migrate: key %d must be a text, not %s", i, shown(key)) end
     keys[i] = quoted(key)
   end
   if #keys == 0 then fail("migrate wants keys, as in c.n1:migrate(c.n2, \"user:1\")") end
-  return told(self, format("MIGRATE %s %d \"\" 0 60000 KEYS %s", to.ip, to.port, concat(keys, " ")))
+  return told(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
 end

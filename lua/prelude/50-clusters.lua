@@ -96,6 +96,22 @@ local function tell_member(self, each, is_member)
   if self == first_cluster then core.belongs(host_numbers[each], is_member) end
 end
 
+---Warns when a node was made without a profile, and the only cluster of the run has another one.
+---@param node table
+function default_profile.check(node)
+  local line, version, other = default_profile.lines[node], node:version(), nil
+  if not line or clusters_made ~= 1 or host_files.profile[host_numbers[node]] then return end
+  for _, member in ipairs(members[first_cluster].nodes) do
+    if member ~= node and not default_profile.lines[member] then
+      if member:version() == version then return end
+      other = other or member:version()
+    end
+  end
+  if not other then return end
+  core.warn(line, format("%s has the profile %s, but the cluster has %s", node, version, other),
+    format("write node { profile = \"%s\" }, or profile = \"%s\" if the difference is intended", other, version))
+end
+
 -- A handle for a list of nodes.
 local function new_cluster(nodes, replicas, formed)
   local self = new_handle(Cluster)

@@ -119,11 +119,12 @@ function manager.stop(why) error({ trouble = why }, 0) end
 manager.options = { background = "boolean", show = "boolean", dies_after = "number" }
 function manager.check_options(given, allowed, what)
   local all = {}
-  for _, list in ipairs { allowed, manager.options } do
+  for _, list in ipairs { allowed, manager.options, credentials.options } do
     for name, kind in pairs(list) do all[name] = kind end
   end
   check_options(given, all, what, "operation")
   if given.dies_after then whole(given.dies_after, 0, 1 << 40, what .. ": dies_after") end
+  credentials.given(given, what)
 end
 
 -- The trace tells what the operator is about, for pictures: host numbers, and 0 begins, 1 plans, 2 has moved a slot, 3 ends.
@@ -155,7 +156,10 @@ local function run(state, work)
     if type(result) ~= "table" or not result.trouble then error(result, 0) end
     result, wrong = nil, result.trouble
   end
-  if not state.over then state.over, state.result, state.wrong = true, result, wrong end
+  if not state.over then -- else it was killed on purpose
+    state.over, state.result, state.wrong = true, result, wrong
+    if result == nil and wrong and not state.raises then core.warn(state.line, state.method .. " failed", wrong, state.name ~= nil, state.show) end
+  end
   if state.number then core.operation(3, state.number, state.wrong or "", 0, 0, 0, 0, state.result ~= nil) end
 end
 
@@ -168,13 +172,20 @@ local function handle_of(state)
   return state.handle
 end
 
--- Runs the work of an operator: its result, what is in the way, and the text; in the background: a handle. One that only looks has no name.
-function manager.operate(name, options, work)
+---Runs the work of an operator: its result, what is in the way, and the text; in the background: a handle. A failure is also a warning.
+---@param method string
+---@param options table
+---@param work fun(state: table): any
+---@param only_reads boolean? the trace has no records of such an operator
+function manager.operate(method, options, work, only_reads)
+  local name = not only_reads and method or nil
   local state = { name = name, printed = {}, unseen = "", problems = {}, conns = {}, sent = 0, over = false, waits_for = "", show = options.show,
     dies_after = options.dies_after, pace = options.pace and ns_of(options.pace, "pace") }
+  state.method, state.line, state.login = method, core.caller(), credentials.given(options, method)
   if name then latest = state end
   function state.again()
-    return manager.operate(name, { background = true, show = options.show, pace = options.pace }, work)
+    return manager.operate(method, { background = true, show = options.show, pace = options.pace, user = options.user, password = options.password },
+      work, only_reads)
   end
   if not options.background then
     run(state, work)
@@ -201,7 +212,24 @@ function manager.member(state, node)
   local conn = core.connect(host_numbers[node], nil, true)
   state.conns[#state.conns + 1] = conn
   return { node = node, conn = conn, address = node.ip .. ":" .. node.port, id = "", flags = "", slots = 0, ranges = {}, migrating = {},
-    importing = {}, replicas = 0 }
+    importing = {}, replicas = 0, login = state.login or credentials.of(node, "admin") }
+end
+
+function manager.complain(state, own, wrong) put(state, "Node %s replied with error:\n%s\n", own.address, wrong) end
+
+---AUTH is the first command on a connection. Returns nil, or the status of the call when the node has not replied.
+---@param state table
+---@param own table
+---@param limit integer
+---@return string?
+local function log_in(state, own, limit)
+  local status, reply = core.call(limit, credentials.auth_line(own.login), nil, own.conn)
+  if status ~= "done" and status ~= "error" then return status end
+  own.login = nil
+  if status == "done" or not state.login then return nil end -- without given credentials the connection is trusted anyway
+  manager.complain(state, own, reply)
+  manager.stop(format("%s answered \"%s\" to AUTH as user %s; check the options user and password, or leave them out", own.node.name, reply,
+    state.login.user or "default"))
 end
 
 -- The reply, or nil and the error; true behind it when there was none.
@@ -211,14 +239,17 @@ function manager.ask(state, own, line, patience)
   if state.over then error({ trouble = state.wrong }, 0) end
   show(state)
   state.sent = state.sent + 1
-  local status, reply = core.call(patience or PATIENCE, line, nil, own.conn)
+  local status, reply = own.login and log_in(state, own, patience or PATIENCE), nil
+  if not status and not state.over then status, reply = core.call(patience or PATIENCE, line, nil, own.conn) end
   if state.over then error({ trouble = state.wrong }, 0) end
+  if status == "error" and reply:find "^NOPERM" then -- no caller can do without the command
+    manager.complain(state, own, reply)
+    manager.stop(format("%s answered \"%s\"", own.node.name, reply))
+  end
   if status == "done" then return reply end
   if status == "error" then return nil, reply end
   return nil, troubles[status], true
 end
-
-function manager.complain(state, own, wrong) put(state, "Node %s replied with error:\n%s\n", own.address, wrong) end
 
 -- An error is printed and ends the operation.
 function manager.try(state, own, line)
@@ -461,11 +492,11 @@ function cluster_methods.check(self, options)
   local nodes = nodes_of(self, "check")
   options = options or {}
   manager.check_options(options, {}, "check")
-  local sound, wrong, text = manager.operate(nil, options, function(state)
+  local sound, wrong, text = manager.operate("check", options, function(state)
     manager.load(state, nodes)
     manager.info(state)
     return manager.check(state) or false, state.problems
-  end)
+  end, true)
   if options.background then return sound end
   if sound == nil then return false, { wrong }, text end
   return sound, wrong, text
@@ -476,9 +507,9 @@ function cluster_methods.info(self, options)
   local nodes = nodes_of(self, "info")
   options = options or {}
   manager.check_options(options, {}, "info")
-  return manager.operate(nil, options, function(state)
+  return manager.operate("info", options, function(state)
     manager.load(state, nodes)
     return manager.info(state)
-  end)
+  end, true)
 end
 end)()

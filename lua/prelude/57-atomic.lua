@@ -119,8 +119,8 @@ local function move_from(state, moves, first, after)
     put(state, "%s\n", how)
     if how ~= "success" then
       put(state, "%s\n", why)
-      manager.stop(format("the migration of slots %s from %s to %s has %s: %s", slots, from.node.name, to.node.name,
-        how == "failed" and "failed" or "been cancelled", why))
+      manager.stop(format("the migration of slots %s from %s to %s has %s: %s%s", slots, from.node.name, to.node.name,
+        how == "failed" and "failed" or "been cancelled", why, at_source and credentials.replication_advice(from.node, to.node) or ""))
     end
     for k, i in ipairs(group.places) do
       manager.tell_moved(state, moves[i], from, to, group.keys[k])

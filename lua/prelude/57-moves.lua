@@ -1,7 +1,6 @@
 -- Slots go to other nodes with their keys: reshard, rebalance, move_slot (protocol.md §9.9 and §9.10).
 ;(function() -- names of its own: Lua allows 200 in the whole prelude
 local put, ask, try = manager.put, manager.ask, manager.try
-local MIGRATE_MS = 60000 -- redis-cli's time for one MIGRATE
 
 -- A command of a move, after the pause that a class needs to see it.
 local function step(state, own, line)
@@ -17,8 +16,7 @@ end
 
 local function migrate(state, from, to, names, replace)
   if state.pace then core.sleep(state.pace) end
-  return ask(state, from, format("MIGRATE %s %d \"\" 0 %d %sKEYS %s", to.node.ip, to.node.port, MIGRATE_MS, replace and "REPLACE " or "",
-    concat(names, " ")))
+  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace))
 end
 
 -- The target has keys of these names already. Equal values may be replaced; others only when the user has said so.
@@ -75,7 +73,7 @@ local function move_keys(state, from, to, slot, how)
     if not reply then
       put(state, "\n")
       manager.complain(state, from, wrong)
-      manager.stop(format("%s answered \"%s\" to MIGRATE", from.node.name, wrong))
+      manager.stop(format("%s answered \"%s\" to MIGRATE%s", from.node.name, wrong, state.login and "" or credentials.migrate_advice(to.node)))
     end
     keys = keys + #names
     if not how.quiet then put(state, ("."):rep(#names)) end
@@ -221,12 +219,12 @@ function cluster_methods.move_slot(self, slot, to, options)
   host_of(to, "move_slot: the target")
   options = options or {}
   local how = read_move_options(options, {}, "move_slot")
-  return manager.operate(not options.plan and "move_slot" or nil, options, function(state)
+  return manager.operate("move_slot", options, function(state)
     manager.load_sound(state, nodes, "resharding")
     local from, target = owner_places(state)[slot + 1], place_of(state, to, "move_slot")
     if from == target then manager.refuse(state, "slot %d is at %s already", slot, to.name) end
     return carry_out(state, { slot, from, target }, how)
-  end)
+  end, options.plan)
 end
 
 local function tell_plan(state, slots, sources, target, moves)
@@ -275,7 +273,7 @@ function cluster_methods.reshard(self, options)
   local from = options.from
   if from ~= nil and host_numbers[from] then from = { from } end
   for i, each in ipairs(from or {}) do host_of(each, "reshard: from, entry " .. i) end
-  return manager.operate(not options.plan and "reshard" or nil, options, function(state)
+  return manager.operate("reshard", options, function(state)
     manager.load_sound(state, nodes, "resharding")
     local sources, target = {}, place_of(state, options.to, "reshard")
     if first then
@@ -295,7 +293,7 @@ function cluster_methods.reshard(self, options)
     local moves = core.plan_reshard(owner_places(state), sources, target, slots)
     tell_plan(state, slots, sources, target, moves)
     return carry_out(state, moves, how)
-  end)
+  end, options.plan)
 end
 
 -- The slots of a plan go in groups, from one node to another; a # for each.
@@ -321,7 +319,7 @@ function cluster_methods.rebalance(self, options)
     if type(weight) ~= "number" or weight < 0 then fail("rebalance: the weight of %s must be a number from 0, not %s", node.name, shown(weight)) end
   end
   if options.by and options.by ~= "slots" then return manager.rebalance_by(self, options) end
-  return manager.operate(not options.plan and "rebalance" or nil, options, function(state)
+  return manager.operate("rebalance", options, function(state)
     manager.load_sound(state, nodes, "rebalancing", true)
     local taking, shares, total, threshold = {}, {}, 0, options.threshold or 2
     for i, own in ipairs(state.members) do
@@ -344,6 +342,6 @@ function cluster_methods.rebalance(self, options)
       put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
       announce(i + 3)
     end)
-  end)
+  end, options.plan)
 end
 end)()

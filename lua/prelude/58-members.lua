@@ -69,6 +69,13 @@ local function all_known(nodes)
   return true
 end
 
+---@param state table
+---@param nodes table[]
+local function await_known(state, nodes)
+  if wait_until(function() return all_known(nodes) end, span(AGREE)) then return end
+  core.warn(state.line, state.method .. " is incomplete", "not all nodes know each other after 10 min")
+end
+
 -- Create -------------------------------------------------------------------------------------------------------------------------
 
 -- The plan as redis-cli tells it: the replicas are taken in turn from the nodes behind the primaries, the first of these last.
@@ -139,7 +146,7 @@ local function create(state, nodes, plan)
   end
   manager.load_from(state, all[1])
   manager.check(state)
-  wait_until(function() return all_known(nodes) end, span(AGREE))
+  await_known(state, nodes)
   return true
 end
 
@@ -153,7 +160,10 @@ function cluster_methods.create(self, options)
     fail("create: the cluster is formed already, with %d replicas of each primary", members[self].replicas)
   end
   local plan = plan_of(nodes, replicas, "create")
-  local done, wrong, text = manager.operate("create", options, function(state) return create(state, nodes, plan) end)
+  local done, wrong, text = manager.operate("create", options, function(state)
+    state.raises = not options.background
+    return create(state, nodes, plan)
+  end)
   if not done then fail("create: %s", wrong) end
   return done, wrong, text
 end
@@ -203,6 +213,8 @@ local function add(state, nodes, node, replica_of)
     wait_for_join(state)
     put(state, ">>> Configure node as replica of %s.\n", primary.address)
     try(state, own, "CLUSTER REPLICATE " .. primary.id)
+    local advice = credentials.replication_advice(node, primary.node)
+    if advice ~= "" then core.warn(state.line, format("%s cannot copy the data of %s", node, primary.node), advice:sub(3)) end
   end
   put(state, "[OK] New node added correctly.\n")
   return node
@@ -218,11 +230,12 @@ function cluster_methods.add_node(self, node, options)
   for _, each in ipairs(nodes) do
     if each == node then fail("add_node: %s is a member already", node.name) end
   end
+  default_profile.check(node)
   return manager.operate("add_node", options, function(state)
     add(state, nodes, node, options.replica_of)
     nodes[#nodes + 1], members[self].names[node.name] = node, node
     tell_member(self, node, true)
-    wait_until(function() return all_known(nodes) end, span(AGREE))
+    await_known(state, nodes)
     return node
   end)
 end

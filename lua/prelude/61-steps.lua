@@ -148,11 +148,11 @@ function manager.notes(self)
 end
 
 -- Runs an operation of steps on this cluster.
-function manager.operate_on(self, name, options, work)
+function manager.operate_on(self, name, options, work, only_reads)
   return manager.operate(name, options, function(state)
     state.cluster, state.nodes, state.talks = self, members[self].nodes, {}
     state.began, state.moved = core.now(), { slots = 0, keys = 0 }
     return work(state)
-  end)
+  end, only_reads)
 end
 end)()

@@ -188,8 +188,8 @@ function manager.await_copy(state, replica, primary)
   local mark = {}
   manager.await(state, format("%s has all writes of %s", replica, primary), COPY, function()
     local info = manager.info_of(state, replica, "replication")
-    return format("%s has no copy of %s after %s: %s.", replica, primary, span(COPY), not info and "it does not answer" or
-      info.role ~= "slave" and "it is no replica" or "its link is " .. info.master_link_status)
+    return format("%s has no copy of %s after %s: %s%s.", replica, primary, span(COPY), not info and "it does not answer" or
+      info.role ~= "slave" and "it is no replica" or "its link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
   end, function() return manager.has_copy(state, replica, primary, mark) end)
 end
 end)()

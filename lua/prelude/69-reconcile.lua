@@ -75,13 +75,13 @@ end
 
 local function act_for_function(self, options, desired)
   local action
-  local _, wrong = manager.operate_on(self, nil, {}, function(state)
+  local _, wrong = manager.operate_on(self, "reconcile", { user = options.user, password = options.password }, function(state)
     local look = manager.look(state)
     local why = not_now(look)
     if why then manager.stop(why) end
     action = desired(view_of(look))
     return true
-  end)
+  end, true)
   if wrong or action == nil then return nil, wrong end
   check_action(action)
   if action[1] == "replace" then
@@ -97,13 +97,13 @@ end
 
 local function act_for_table(self, options, desired)
   local left
-  local _, wrong = manager.operate_on(self, nil, {}, function(state)
+  local _, wrong = manager.operate_on(self, "reconcile", { user = options.user, password = options.password }, function(state)
     local look = manager.look(state)
     local why = not_now(look)
     if why then manager.stop(why) end
     left = #plan_towards(state, look, desired)
     return true
-  end)
+  end, true)
   if wrong or left == 0 then return nil, wrong end
   return manager.operate_on(self, "reconcile", options, function(state)
     state.notes, state.alone, state.restarted = { done = {} }, {}, 0

@@ -11,7 +11,8 @@ local CAUSES = 12 -- that one run names
 -- All processes end as an administrator ends them: they save first.
 local function stop_all(nodes)
   for _, node in ipairs(nodes) do
-    if node:status() == "running" then spawn(function() node:call "SHUTDOWN" end) end
+    local is_protected = credentials.of(node, "admin") ~= nil
+    if node:status() == "running" then spawn(function() core.call(ANSWER, "SHUTDOWN", host_numbers[node], nil, false, is_protected) end) end
   end
   wait_until(function()
     for _, node in ipairs(nodes) do

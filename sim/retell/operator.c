@@ -3,6 +3,8 @@
 #include "sim/retell/draft.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/quote.h"
+#include "sim/base/resp.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -21,6 +23,9 @@ typedef struct Operator {
     HostId meets;      /* told to MEET, of add_node */
     HostId about;      /* whom it replicates then, or who is forgotten; HOST_NONE */
     Text plan;         /* "0-99=0>3 5462=1>3" */
+    Text login;        /* its last AUTH as options: password = "secret" */
+    uint32_t login_count;
+    bool logins_differ;
     ARRAY_OF(uint32_t) conns;
     ARRAY_OF(uint32_t) commands;
 } Operator;
@@ -72,9 +77,36 @@ static HostId host_of_conn(const Draft *draft, uint32_t conn)
     return host;
 }
 
+/* AUTH [user] password */
+static void read_login(Operator *work, Slice line)
+{
+    Text login = {0}, scratch = {0};
+    Slices words = {0};
+    if (resp_split_line(line, &words, &scratch, NULL) && words.count >= 2) {
+        if (words.count > 2) {
+            text_append(&login, "user = ");
+            quote_lua(&login, words.items[1]);
+            text_append(&login, ", ");
+        }
+        text_append(&login, "password = ");
+        quote_lua(&login, words.items[words.count - 1]);
+    }
+    array_deinit(NULL, &words);
+    text_deinit(&scratch);
+    work->login_count++;
+    if (work->login.size > 0 && strcmp(text_chars(&login), text_chars(&work->login)) != 0)
+        work->logins_differ = true;
+    text_deinit(&work->login);
+    work->login = login;
+}
+
 static void read_call(const Draft *draft, Operator *work, const Command *call, SimTime before)
 {
     int64_t keys;
+    if (begins_with(call->text, "AUTH ")) {
+        read_login(work, call->text);
+        return;
+    }
     work->sent++;
     if (begins_with(call->text, "CLUSTER SETSLOT ") && work->pace == 0)
         work->pace = call->time - before;
@@ -138,8 +170,15 @@ static void read_work(const Draft *draft, uint32_t begin, Slice name, Operator *
 static void work_deinit(Operator *work)
 {
     text_deinit(&work->plan);
+    text_deinit(&work->login);
     array_deinit(NULL, &work->conns);
     array_deinit(NULL, &work->commands);
+}
+
+/* Whether all nodes got the same credentials. If not, each got its own, which is the default. */
+static bool has_login(const Operator *work)
+{
+    return work->login_count > 0 && work->login_count == work->conns.count && !work->logins_differ;
 }
 
 /* --- slots that move --- */
@@ -201,6 +240,10 @@ static void append_moves(const Draft *draft, const Operator *work, const Moves *
         line_span(work->pace, text);
         separator = ", ";
     }
+    if (has_login(work)) {
+        text_append(text, "%s%s", separator, text_chars(&work->login));
+        separator = ", ";
+    }
     if (!work->is_done) text_append(text, "%sdies_after = %u", separator, work->sent);
     text_append(text, !is_one || text->size > before ? " }" : "");
     text_append(text, is_one ? ")" : "");
@@ -244,7 +287,10 @@ static void append_members(const Draft *draft, const Operator *work, Text *text)
     if (work->job == JOB_ADD && work->about != HOST_NONE) {
         text_append(text, ", { replica_of = ");
         line_host(&draft->names, work->about, text);
-        text_append(text, " }");
+        text_append(text, "%s%s }", has_login(work) ? ", " : "",
+                    has_login(work) ? text_chars(&work->login) : "");
+    } else if (has_login(work)) {
+        text_append(text, ", { %s }", text_chars(&work->login));
     }
     text_append(text, ")");
 }

@@ -79,6 +79,38 @@ static void a_script_runs_piece_by_piece(void)
     script_destroy(script);
 }
 
+static void failed_operations_are_warnings_with_line_and_reason(void)
+{
+    static const char *const wanted[][2] = {
+        {"test.lua:2: warning: n4 has the profile redis-7.0, but the cluster has valkey-9.1",
+         "profile = \"valkey-9.1\""},
+        {"test.lua:3: warning: move_slot failed", "slot 0 is at n1 already"},
+        {"test.lua:4: warning: del_node failed", "is not empty"},
+        {"test.lua:5: warning: failover of n1 failed", "ERR You should send CLUSTER FAILOVER"},
+        {"test.lua:8: warning: info failed", "no node runs"}};
+    ScriptRun run =
+        script_run_text("local c = cluster { formed = true, profile = 'valkey-9.1' }\n"
+                        "node {} node { profile = 'redis-7.0' }\n"
+                        "for _ = 1, 2 do say('%s', (select(2, c:move_slot(0, c.n1)))) end\n"
+                        "c:del_node(c.n1, { background = true }) wait '1s'\n"
+                        "c.n1:failover()\n"
+                        "c:move_slot(0, c.n2, { dies_after = 1 }) c:check()\n"
+                        "for _, each in ipairs(c.nodes) do each:kill() end\n"
+                        "c:info()\n",
+                        1);
+    uint32_t count;
+    CU_ASSERT_EQUAL_FATAL(run.status, SCRIPT_FINISHED);
+    const ScriptWarning *warnings = script_warnings(run.script, &count);
+    CU_ASSERT_EQUAL_FATAL(count, ARRAY_LENGTH(wanted));
+    for (uint32_t i = 0; i < count; i++) {
+        CU_ASSERT_PTR_NOT_NULL(strstr(warnings[i].summary.text, wanted[i][0]));
+        CU_ASSERT_PTR_NOT_NULL(strstr(warnings[i].reason.text, wanted[i][1]));
+        CU_ASSERT_EQUAL(warnings[i].is_said, i == 1);
+        CU_ASSERT_EQUAL(warnings[i].is_logged, i == 1 || i == 2);
+    }
+    script_run_close(&run);
+}
+
 static void settings_reach_the_script(void)
 {
     static const ScriptSetting settings[] = {
@@ -200,6 +232,8 @@ void test_script_suite(void)
     CU_add_test(suite, "the story is in the trace", the_story_is_in_the_trace);
     CU_add_test(suite, "a script runs piece by piece", a_script_runs_piece_by_piece);
     CU_add_test(suite, "settings reach the script", settings_reach_the_script);
+    CU_add_test(suite, "failed operations are warnings",
+                failed_operations_are_warnings_with_line_and_reason);
     CU_add_test(suite, "the source may begin with a shell line",
                 the_source_may_begin_with_a_shell_line);
     CU_add_test(suite, "a long path is named whole", a_long_path_is_named_whole);

@@ -1,0 +1,32 @@
+/* credentials.h -- the user and password with which an administrator logs in to a node.
+ *
+ * They are read from the node as it is at this moment, so they follow CONFIG SET and ACL SETUSER. The
+ * operations of a scenario use them when the scenario gives none (docs/operators.md). */
+#ifndef WORLD_CREDENTIALS_H
+#define WORLD_CREDENTIALS_H
+
+#include "sim/world/sim.h"
+
+typedef enum CredentialsPurpose {
+    CREDENTIALS_ADMIN,  /* the commands of redis-cli --cluster, and SHUTDOWN */
+    CREDENTIALS_MIGRATE /* what MIGRATE sends to its target */
+} CredentialsPurpose;
+
+typedef enum CredentialsStatus {
+    CREDENTIALS_NOT_NEEDED, /* also when the node does not run */
+    CREDENTIALS_FOUND,
+    CREDENTIALS_UNKNOWN /* no user has the permissions, or only hashes of its passwords are known */
+} CredentialsStatus;
+
+typedef struct Credentials {
+    CredentialsStatus status;
+    Slice user, password; /* if found; valid until the simulator runs again */
+} Credentials;
+
+/* The user `default` if it has the permissions, else the first one by name that has them. */
+Credentials sim_credentials(const Sim *sim, HostId host, CredentialsPurpose purpose);
+
+/* False if the replica's masterauth is empty although its primary requires a password. */
+bool sim_has_replication_password(const Sim *sim, HostId replica, HostId primary);
+
+#endif
