@@ -12,6 +12,7 @@
 #include "sim/export/jsonl.h"
 
 #include "lua/script.h"
+#include "viz/os/report.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -37,6 +38,7 @@ typedef struct Run {
     bool progress;                 /* a progress line stands on the terminal */
     double begun, drawn;           /* seconds of the wall */
     SimTime until;
+    uint32_t warnings_printed;
 } Run;
 
 /* --- text and progress --- */
@@ -109,6 +111,25 @@ static bool start(Run *run, const CommandLine *line, Error *err)
     return run->script != NULL;
 }
 
+/* Also with --quiet. A reason that the text of the run contains is not repeated. */
+static void print_warnings(Run *run)
+{
+    uint32_t count;
+    const ScriptWarning *warnings = script_warnings(run->script, &count);
+    for (; run->warnings_printed < count; run->warnings_printed++) {
+        const ScriptWarning *warning = &warnings[run->warnings_printed];
+        bool is_shown =
+            !run->quiet && (warning->is_said || (warning->is_logged && !run->tells_story));
+        Text message = {0};
+        text_append(&message, "%s", warning->summary.text);
+        if (is_shown) text_append(&message, "; the output of the run has the reason");
+        else text_append(&message, ": %s", warning->reason.text);
+        erase_progress(run);
+        report_error("slotscope", text_chars(&message));
+        text_deinit(&message);
+    }
+}
+
 static ScriptStatus run_script(Run *run, Error *err)
 {
     Sim *sim = script_sim(run->script);
@@ -120,6 +141,7 @@ static ScriptStatus run_script(Run *run, Error *err)
             narrator_read(run->narrator);
             write_text(run);
         }
+        print_warnings(run);
         /* Nobody reads the text any more: go on only if a file is wanted. */
         if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
             cli_interrupted = SIGPIPE;
