@@ -62,6 +62,8 @@ void measures_print(const Measure *measure, Printer *printer)
         text_append(&text, "%" PRIu64 " of %" PRIu64 " failed", all.failed,
                     all.operations + all.failed);
         append_kinds(&all, &text);
+        if (all.pending > 0)
+            text_append(&text, ", %" PRIu64 " of them still pending at the end", all.pending);
     }
     text_append(&text, "; %.1f s without service", (double)all.without_service / 1e9);
     say(printer, "          ", &text);
@@ -90,6 +92,7 @@ static void add_row(cJSON *to, const Measure *measure, MeasureKind kind, const M
     add_count(to, "denied", row->denied);
     add_count(to, "unknown", row->unknown);
     add_count(to, "unanswered", row->unanswered);
+    add_count(to, "pending", row->pending);
     add_number(to, "p50_ms", (double)row->p50 / 1e6, 1e3);
     add_number(to, "p99_ms", (double)row->p99 / 1e6, 1e3);
     add_number(to, "without_service_s", (double)row->without_service / 1e9, 1e6);

@@ -7,9 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CALLS_MAX 1000u   /* without an answer; the time of older ones is forgotten */
-#define PATIENCE  SIM_SEC /* an operation that takes longer was waited for in vain */
-
 /* --- life --- */
 
 static void init(Measure *measure)
@@ -17,6 +14,9 @@ static void init(Measure *measure)
     *measure =
         (Measure){.lags = lags_create(NULL), .first = SIM_TIME_NEVER, .down_since = SIM_TIME_NEVER};
     measure->slots = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slots));
+    measure->since = measure->workload_since = SIM_TIME_NEVER;
+    measure->slot_since = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slot_since));
+    for (uint32_t i = 0; i < SLOT_COUNT; i++) measure->slot_since[i] = SIM_TIME_NEVER;
     tally_init(&measure->by_machine, TALLY_SUM);
     tally_init(&measure->by_slot, TALLY_SUM);
     tally_init(&measure->slot_times, TALLY_SUM);
@@ -29,6 +29,8 @@ static void deinit(Measure *measure)
         array_deinit(NULL, &measure->machines.items[i].vain);
     for (uint32_t i = 0; i < SLOT_COUNT; i++) array_deinit(NULL, &measure->slots[i]);
     mem_free(NULL, measure->slots, SLOT_COUNT * sizeof(*measure->slots));
+    mem_free(NULL, measure->slot_since, SLOT_COUNT * sizeof(*measure->slot_since));
+    array_deinit(NULL, &measure->pending);
     array_deinit(NULL, &measure->machines);
     array_deinit(NULL, &measure->vain);
     array_deinit(NULL, &measure->down);
@@ -103,7 +105,7 @@ static bool is_vain(const TraceRecord *record, const ClientOperation *operation,
     SimSpan took = operation->took < record->time ? operation->took : record->time;
     *since = record->time - took;
     if (operation->end == CLIENT_REDIRECT) return false;
-    return operation->end != CLIENT_OK || operation->took >= PATIENCE;
+    return operation->end != CLIENT_OK || operation->took >= OVERDUE;
 }
 
 static void note_slot(Measure *measure, const TraceRecord *record, uint32_t slot,
@@ -141,18 +143,6 @@ static void note_keys_read(Measure *measure, const TraceRecord *record,
     }
 }
 
-/* How long a single command has taken. */
-static SimSpan end_call(Measure *measure, const TraceRecord *record)
-{
-    for (uint32_t i = measure->calls.count; i-- > 0;) {
-        CallUnderWay call = measure->calls.items[i];
-        if (call.call != record->u.REQUEST_ENDED.call) continue;
-        array_remove(&measure->calls, i);
-        return record->time - call.sent;
-    }
-    return 0;
-}
-
 /* A client knows a node by what it says. So a node gets each request that it answered, the client the
  * operation as a whole, and a slot each request for it. */
 static void take_operation(Measure *measure, const TraceRecord *record)
@@ -160,7 +150,7 @@ static void take_operation(Measure *measure, const TraceRecord *record)
     ClientOperation operation;
     SimTime since;
     bool is_whole = client_operation_ended(&measure->parts, record, &operation);
-    if (record->type == TRACE_REQUEST_ENDED) operation.took = end_call(measure, record);
+    if (record->type == TRACE_REQUEST_ENDED) operation.took = pending_end_call(measure, record);
     bool is_part = record->type == TRACE_WRITES_ENDED;
     if (operation.is_workload) {
         if (measure->first == SIM_TIME_NEVER) measure->first = record->time;
@@ -179,9 +169,25 @@ static void take_operation(Measure *measure, const TraceRecord *record)
     }
     if (!is_whole) return;
     count_machine(measure, record->time, record->host, what_of(&operation), weight);
-    if (!is_vain(record, &operation, &since)) return;
+    bool was_vain = is_vain(record, &operation, &since);
+    if (operation.is_workload) {
+        Rhythm *rhythm = &machine_at(measure, record->host)->rhythm;
+        pending_follow_workload(rhythm, since, record->time);
+        rhythm->has_written = rhythm->has_written || !operation.is_read;
+    }
+    if (!was_vain) return;
     stretches_add(&machine_at(measure, record->host)->vain, since, record->time);
     stretches_add(&measure->vain, since, record->time);
+}
+
+/* The first release recorded neither of the two, so a silent workload may have been stopped there. */
+static void take_rest(Measure *measure, const TraceRecord *record)
+{
+    Rhythm *rhythm = &machine_at(measure, record->host)->rhythm;
+    rhythm->records_rests = true;
+    if (record->type != TRACE_WORKLOAD_RESTS) return;
+    rhythm->rests = record->u.WORKLOAD_RESTS.rests;
+    rhythm->has_begun = false;
 }
 
 /* --- nodes --- */
@@ -303,11 +309,9 @@ static void take(Measure *measure, const TraceRecord *record)
     case TRACE_WRITE_ENDED:
     case TRACE_WRITES_ENDED:
     case TRACE_REQUEST_ENDED: take_operation(measure, record); break;
-    case TRACE_REQUEST_SENT:
-        if (measure->calls.count >= CALLS_MAX) array_remove(&measure->calls, 0);
-        array_push(NULL, &measure->calls,
-                   ((CallUnderWay){record->u.REQUEST_SENT.call, record->time}));
-        break;
+    case TRACE_REQUEST_SENT: pending_begin_call(measure, record); break;
+    case TRACE_CLIENT_MAP:
+    case TRACE_WORKLOAD_RESTS: take_rest(measure, record); break;
     case TRACE_REDIRECTED: take_redirection(measure, record); break;
     case TRACE_CONN_ENDED: take_connection(measure, record); break;
     case TRACE_MSG_SENT: take_message(measure, record); break;
@@ -342,6 +346,7 @@ void measure_read(Measure *measure, const Trace *trace)
 {
     uint64_t count = trace_count(trace);
     if (count < measure->seq) measure_clear(measure);
+    bool has_grown = count > measure->seq || trace_end(trace) != measure->end;
     measure->level = trace_header(trace)->level;
     while (measure->seq < count) {
         TraceRecord record;
@@ -349,6 +354,7 @@ void measure_read(Measure *measure, const Trace *trace)
         take(measure, &record);
     }
     measure->end = trace_end(trace);
+    if (has_grown) pending_read(measure);
     if (measure->level >= 2 && measure->lag_until > 0) {
         SimTime now = measure->end < measure->lag_until ? measure->end : measure->lag_until - 1;
         note_lags(measure, now);
@@ -421,9 +427,10 @@ bool measure_has_clients(const Measure *measure)
 
 bool measure_active(const Measure *measure, SimTime *from, SimTime *to)
 {
-    *from = measure->first;
-    *to = measure->last;
-    return measure->first != SIM_TIME_NEVER;
+    SimTime since = measure->workload_since;
+    *from = since < measure->first ? since : measure->first;
+    *to = since == SIM_TIME_NEVER ? measure->last : measure->end;
+    return *from != SIM_TIME_NEVER;
 }
 
 void measure_expect_reads(Measure *measure, bool reads)

@@ -29,12 +29,14 @@ typedef enum MeasureKind {
 /* What is counted beside the operations that ended well. An operation of a client with a weight counts
  * as so many; what happens on its way (from `moved` on) counts once.
  *
- * An operation that failed is one of the first three. */
+ * An operation that failed is one of the first three. So is one that has waited for a second or longer
+ * at the end of the trace: it counts from the moment at which that second was over. */
 /* clang-format off */
 #define MEASURE_COUNTS(V) \
     V(denied)     /* the last word was an error, or no node took it: nothing was executed */ \
     V(unknown)    /* writes without an answer: perhaps executed */ \
     V(unanswered) /* reads without an answer */ \
+    V(pending)    /* of the last two: those that still wait at the end of the trace */ \
     V(moved)      /* sent on by MOVED */ \
     V(asked)      /* sent on by ASK */ \
     V(refused)    /* connections that nobody accepted */ \
@@ -51,8 +53,8 @@ typedef struct MeasureRow {
 #undef COUNT
     uint64_t failed;  /* operations: denied, unknown and unanswered */
     SimSpan p50, p99; /* how long those took that ended well, as their client saw it; within 0.4% */
-    /* CLIENT, SLOT, ALL: somebody waited in vain, for an operation that failed in the end or took a
-     * second and more. NODE: it did not run, or said cluster_state:fail after it had once said ok. */
+    /* CLIENT, SLOT, ALL: somebody waited in vain, for an operation that failed in the end, took a
+     * second and more, or is pending. NODE: it did not run, or said cluster_state:fail after it had once said ok. */
     SimSpan without_service;
     SimSpan lag; /* NODE, ALL: the longest time for which a replica lacked a write */
 } MeasureRow;
@@ -94,7 +96,7 @@ void measure_list_names(const Measure *measure, MeasureKind kind, Text *out);
 /* In the order in which they began. */
 const Mark *measure_marks(const Measure *measure, uint32_t *count);
 bool measure_has_clients(const Measure *measure); /* there are client machines */
-/* Between which moments operations of workloads ended; false when none did. */
+/* Between which moments operations of workloads ended or were pending; false when none did. */
 bool measure_active(const Measure *measure, SimTime *from, SimTime *to);
 bool measure_has_reads(const Measure *measure);
 /* Whoever reads a trace from a file says whether its workloads read (sim_recorded_reads): old traces do

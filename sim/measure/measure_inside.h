@@ -2,6 +2,7 @@
  *
  *   measure.c        from records to counts
  *   measure_table.c  from counts to the answers of measure.h
+ *   pending.c        operations that have not completed
  *   tally.c          counts over time
  *   bins.c           times as numbers of bins
  *   stretches.c      times without service
@@ -33,20 +34,41 @@ _Static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is c
 #define OF_CLIENT (1u << 12) /* a number of a machine, with this bit when it is a client */
 _Static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
 
+#define OVERDUE SIM_SEC /* an operation that takes so long counts as time without service */
+
+typedef struct Rhythm { /* of a workload, from the operations that have ended */
+    bool records_rests, rests, has_begun, has_written;
+    SimTime begun, ended; /* the latest */
+    SimSpan gap;          /* the longest between two beginnings */
+} Rhythm;
+
 typedef struct Machine {
     char name[24];
     bool is_client;
     uint32_t weight; /* of its operations; 0 is 1 */
     Stretches vain;  /* without service */
+    SimTime since;   /* it is without service now; SIM_TIME_NEVER: it is not */
+    Rhythm rhythm;   /* of a client */
     /* of a node */
     bool runs, is_frozen, is_ok, was_ok;
-    SimTime since; /* it serves nobody; SIM_TIME_NEVER: it does */
 } Machine;
 
 typedef struct CallUnderWay { /* a single command */
     uint32_t call;
     SimTime sent;
+    HostId client;
+    bool is_blocking;
 } CallUnderWay;
+
+typedef struct Pending { /* a request that has waited for OVERDUE at the end of the trace */
+    SimTime begun;
+    uint32_t weight;
+    HostId client;
+    uint16_t slot; /* SLOT_COUNT: not known */
+    uint16_t what; /* WHAT_unknown or WHAT_unanswered */
+    bool is_workload;
+    bool is_part; /* another request of the same operation counts for the client */
+} Pending;
 
 typedef struct MarkPlace { /* a mark that has not ended */
     uint32_t mark;
@@ -78,10 +100,23 @@ struct Measure {
     ClientParts parts;
     uint16_t seen[16]; /* slots of the keys of the present operation */
     uint32_t seen_count;
-    ARRAY_OF(CallUnderWay) calls;
+    ARRAY_OF(CallUnderWay) calls; /* by number */
+    ARRAY_OF(Pending) pending;    /* the oldest first */
+    /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
+    SimTime since, workload_since, *slot_since;
     ARRAY_OF(Mark) marks;
     ARRAY_OF(MarkPlace) open_marks;
 };
+
+/* pending.c */
+void pending_begin_call(Measure *measure, const TraceRecord *record);
+SimSpan pending_end_call(Measure *measure, const TraceRecord *record); /* how long it has taken */
+void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended);
+void pending_read(Measure *measure); /* after the records */
+/* Appends the counts of the clients or slots from `first` to before `end`, keyed by their numbers; ALL
+ * has the number 0. */
+void pending_take(const Measure *measure, MeasureKind kind, uint32_t first, uint32_t end,
+                  Stretch window, TallyCounts *out);
 
 /* marks.c */
 void marks_take(Measure *measure, const TraceRecord *record);

@@ -51,9 +51,7 @@ static MeasureRow row_of(uint32_t number, Part counts, Part times)
 
 /* --- which counts --- */
 
-typedef struct Window {
-    SimTime from, to; /* whole ticks */
-} Window;
+typedef Stretch Window; /* whole ticks */
 
 /* At the end of the trace, and beyond, nothing is left out. */
 static Window window_of(const Measure *measure, SimTime from, SimTime to)
@@ -106,18 +104,13 @@ static void take_kind(const Measure *measure, MeasureKind kind, Window window, T
 
 /* --- what is no count --- */
 
-static SimSpan vain_within(const Stretches *stretches, Window window, SimTime end)
-{
-    return stretches_within(stretches, window.from, window.to < end ? window.to : end);
-}
-
-/* The same with one that lasts since `since`; SIM_TIME_NEVER: none does. */
+/* How much of the window the stretches cover, with one that lasts since `since`; SIM_TIME_NEVER: none does. */
 static SimSpan lasting_within(const Stretches *stretches, SimTime since, Window window, SimTime end)
 {
-    SimSpan span = vain_within(stretches, window, end);
     SimTime to = window.to < end ? window.to : end,
             from = since > window.from ? since : window.from;
-    return since != SIM_TIME_NEVER && from < to ? span + (to - from) : span;
+    if (from >= to) return window.from < to ? stretches_within(stretches, window.from, to) : 0;
+    return (window.from < from ? stretches_within(stretches, window.from, from) : 0) + (to - from);
 }
 
 SimSpan measure_down(const Measure *measure, SimTime from, SimTime to)
@@ -126,15 +119,27 @@ SimSpan measure_down(const Measure *measure, SimTime from, SimTime to)
     return lasting_within(&measure->down, measure->down_since, window, measure->end);
 }
 
+/* The times without service that are over; *since: the one that lasts. */
+static const Stretches *outages_of(const Measure *measure, MeasureKind kind, uint32_t number,
+                                   SimTime *since)
+{
+    static const Stretches none = {0};
+    *since = kind == MEASURE_ALL    ? measure->since
+             : kind == MEASURE_SLOT ? measure->slot_since[number]
+                                    : SIM_TIME_NEVER;
+    if (kind == MEASURE_ALL) return &measure->vain;
+    if (kind == MEASURE_SLOT) return &measure->slots[number];
+    if (number >= measure->machines.count) return &none;
+    *since = measure->machines.items[number].since;
+    return &measure->machines.items[number].vain;
+}
+
 static SimSpan without_service(const Measure *measure, MeasureKind kind, uint32_t number,
                                Window window)
 {
-    if (kind == MEASURE_ALL) return vain_within(&measure->vain, window, measure->end);
-    if (kind == MEASURE_SLOT) return vain_within(&measure->slots[number], window, measure->end);
-    if (number >= measure->machines.count) return 0;
-    const Machine *machine = &measure->machines.items[number];
-    if (kind == MEASURE_CLIENT) return vain_within(&machine->vain, window, measure->end);
-    return lasting_within(&machine->vain, machine->since, window, measure->end);
+    SimTime since;
+    const Stretches *over = outages_of(measure, kind, number, &since);
+    return lasting_within(over, since, window, measure->end);
 }
 
 /* The longest of each node, by number. */
@@ -174,6 +179,8 @@ MeasureRow measure_row(const Measure *measure, MeasureKind kind, uint32_t number
     } else {
         take_whose(&measure->by_machine, window, whose, whose + 1, &counts);
     }
+    pending_take(measure, kind, number, number + 1, window, &counts);
+    for (uint32_t i = 0; i < counts.count; i++) counts.items[i].key &= WHAT_MASK;
     tally_join(&counts, TALLY_SUM, &spare);
     const TallyCounts *bins = kind == MEASURE_SLOT ? &times : &counts;
     MeasureRow row =
@@ -218,6 +225,7 @@ void measure_table(const Measure *measure, MeasureKind kind, SimTime from, SimTi
     SIM_ASSERT(kind != MEASURE_ALL);
     array_clear(rows);
     take_kind(measure, kind, window, &counts);
+    pending_take(measure, kind, 0, SLOT_COUNT, window, &counts);
     tally_join(&counts, TALLY_SUM, &spare);
     if (kind == MEASURE_SLOT) take_whose(&measure->slot_times, window, 0, SLOT_COUNT, &times);
     tally_join(&times, TALLY_SUM, &spare);
@@ -254,17 +262,11 @@ void measure_series(const Measure *measure, MeasureKind kind, uint32_t number, S
 
 void measure_gaps(const Measure *measure, MeasureKind kind, uint32_t number, Stretches *gaps)
 {
-    const Stretches *from = &measure->vain;
-    SimTime since = SIM_TIME_NEVER;
-    if (kind == MEASURE_SLOT) {
-        from = &measure->slots[number];
-    } else if (kind != MEASURE_ALL) {
-        from = &measure->machines.items[number].vain;
-        since = measure->machines.items[number].since;
-    }
+    SimTime since;
+    const Stretches *over = outages_of(measure, kind, number, &since);
     array_clear(gaps);
-    for (uint32_t i = 0; i < from->count; i++) array_push(NULL, gaps, from->items[i]);
-    if (since < measure->end) array_push(NULL, gaps, ((Stretch){since, measure->end}));
+    for (uint32_t i = 0; i < over->count; i++) array_push(NULL, gaps, over->items[i]);
+    if (since < measure->end) stretches_add(gaps, since, measure->end);
 }
 
 static int compare_operations(const void *first, const void *second)

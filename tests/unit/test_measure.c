@@ -446,6 +446,66 @@ static void a_weight_counts_operations(void)
     trace_destroy(trace);
 }
 
+/* --- operations that have not completed --- */
+
+/* The machine of n1 dies at 5 s without closing its connections, and ioredis has no timeout. */
+static ScriptRun run_hanging(const char *options, const char *rest)
+{
+    char source[1200];
+    snprintf(
+        source, sizeof(source),
+        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true }\n"
+        "local shop = c:client { name = 'shop', policy = 'ioredis', %s }\n"
+        "wait '5s' c.n1:power_off() wait '10s' %s",
+        options, rest);
+    return script_run_whole(source, 1);
+}
+
+static void a_client_that_hangs_is_without_service(void)
+{
+    ScriptRun run = run_hanging("rate = 20, keys = '{06S}:{1..100}'",
+                                "local all, last = c:measures(), shop:measures { last = '2s' }\n"
+                                "expect(all.pending > 0 and all.failed == all.pending, 'pending')\n"
+                                "expect(all.without_service > '9.9s', 'all')\n"
+                                "expect(last.without_service == dur '2s', 'the last seconds')");
+    Measure *measure = measure_create();
+    Stretches gaps = {0};
+    SimTime from, to;
+    CU_ASSERT_TRUE(script_is_well(&run));
+    measure_read(measure, sim_trace(script_sim(run.script)));
+    measure_gaps(measure, MEASURE_CLIENT, 6, &gaps);
+    CU_ASSERT_EQUAL_FATAL(gaps.count, 1);
+    CU_ASSERT_TRUE(gaps.items[0].from < 5100 * SIM_MS && gaps.items[0].to == 15 * SIM_SEC);
+    CU_ASSERT_TRUE(measure_active(measure, &from, &to) && to == 15 * SIM_SEC);
+    CU_ASSERT_EQUAL(measure_row(measure, MEASURE_ALL, 0, 0, 4 * SIM_SEC).without_service, 0);
+    array_deinit(NULL, &gaps);
+    measure_destroy(measure);
+    script_run_close(&run);
+}
+
+static void a_command_is_pending_until_it_completes(void)
+{
+    ScriptRun run = script_run_whole(
+        "local c = cluster { primaries = 3, node_timeout = '60s', formed = true }\n"
+        "local worker, app = client { name = 'worker' }, client { name = 'app' }\n"
+        "local queue, conn = worker:connect(c.n1), app:connect(c.n2)\n"
+        "spawn(function() queue:call 'blpop {06S}q 0' end)\n"
+        "wait '3s'\n"
+        "expect(c:measures().failed == 0, 'BLPOP is meant to wait')\n"
+        "c.n2:freeze() spawn(function() conn:call 'PING' end)\n"
+        "wait '500ms'\n"
+        "expect(c:measures().failed == 0, 'half a second is no outage')\n"
+        "wait '2.5s'\n"
+        "local all = c:measures()\n"
+        "expect(all.pending == 1 and all.unanswered == 1 and all.without_service == dur '3s', "
+        "'PING')\n"
+        "c.n2:thaw() wait '1s' all = c:measures()\n"
+        "expect(all.failed == 0 and all.operations == 1 and all.without_service < '3.1s', 'once')",
+        1);
+    CU_ASSERT_TRUE(script_is_well(&run));
+    script_run_close(&run);
+}
+
 void test_measure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("measure", NULL, NULL);
@@ -461,5 +521,9 @@ void test_measure_suite(void)
     CU_add_test(suite, "a weight counts operations", a_weight_counts_operations);
     CU_add_test(suite, "any trace can be measured", any_trace_can_be_measured);
     CU_add_test(suite, "a script counts the same", a_script_counts_the_same);
+    CU_add_test(suite, "a client that hangs is without service",
+                a_client_that_hangs_is_without_service);
+    CU_add_test(suite, "a command is pending until it completes",
+                a_command_is_pending_until_it_completes);
     CU_add_test(suite, "clusters are measured apart", clusters_are_measured_apart);
 }
