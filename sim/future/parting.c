@@ -41,6 +41,11 @@ void parting_read(Parting *parting, const Sim *first, const Sim *second)
     *parting = (Parting){0};
     ending_numbers(first, &parting->first);
     ending_numbers(second, &parting->second);
+    parting_compare(parting);
+}
+
+void parting_compare(Parting *parting)
+{
     add_rows(parting, true);
     add_rows(parting, false);
 }

@@ -18,6 +18,9 @@ typedef struct Parting {
 
 /* Two runs that stand at the same time. */
 void parting_read(Parting *parting, const Sim *first, const Sim *second);
+/* The same in steps, since each takes a while in a large run: *parting is all zero, ending_numbers fills
+ * `first` and `second`, and this makes the rows. */
+void parting_compare(Parting *parting);
 void parting_deinit(Parting *parting);
 
 #endif

@@ -463,11 +463,12 @@ static ScriptRun run_hanging(const char *options, const char *rest)
 
 static void a_client_that_hangs_is_without_service(void)
 {
-    ScriptRun run = run_hanging("rate = 20, keys = '{06S}:{1..100}'",
-                                "local all, last = c:measures(), shop:measures { last = '2s' }\n"
-                                "expect(all.pending > 0 and all.failed == all.pending, 'pending')\n"
-                                "expect(all.without_service > '9.9s', 'all')\n"
-                                "expect(last.without_service == dur '2s', 'the last seconds')");
+    ScriptRun run =
+        run_hanging("rate = 20, keys = '{06S}:{1..100}'",
+                    "local all, last = c:measures(), shop:measures { last = '2s' }\n"
+                    "expect(all.pending > 0 and all.failed == all.pending, 'pending')\n"
+                    "expect(all.without_service > '9.9s', 'all')\n"
+                    "expect(last.without_service == duration '2s', 'the last seconds')");
     Measure *measure = measure_create();
     Stretches gaps = {0};
     SimTime from, to;
@@ -497,7 +498,7 @@ static void a_command_is_pending_until_it_completes(void)
         "expect(c:measures().failed == 0, 'half a second is no outage')\n"
         "wait '2.5s'\n"
         "local all = c:measures()\n"
-        "expect(all.pending == 1 and all.unanswered == 1 and all.without_service == dur '3s', "
+        "expect(all.pending == 1 and all.unanswered == 1 and all.without_service == duration '3s', "
         "'PING')\n"
         "c.n2:thaw() wait '1s' all = c:measures()\n"
         "expect(all.failed == 0 and all.operations == 1 and all.without_service < '3.1s', 'once')",

@@ -78,6 +78,39 @@ static void one_past_has_two_futures(void)
     bench_close(&bench);
 }
 
+/* A slot whose target dies is not served; one that migrates as planned is. */
+static void the_picture_has_the_numbers_of_fork(void)
+{
+    static const char source[] =
+        "local c = cluster { primaries = 3, node_timeout = '60s', formed = true }\n"
+        "c:client { name = 'shop', rate = 20, keys = '{06S}:{1..9}', mix = { get = 1 } }\n"
+        "wait '1s' c.n2:call('CLUSTER', 'SETSLOT', 0, 'IMPORTING', c.n1:id())\n"
+        "c.n1:call('CLUSTER', 'SETSLOT', 0, 'MIGRATING', c.n2:id())\n"
+        "wait(c.n2:status() == 'running' and '2s' or '1s')\n"
+        "wait(c.n2:status() == 'running' and '1.03s' or '4.07s')\n";
+    Bench bench;
+    Error err = {{0}};
+    FutureChange change = {.at = 2 * SIM_SEC, .lua = "c.n2:kill()", .ends_with_scripts = true};
+    bench_open(&bench, source);
+    CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
+    finish(&bench);
+    const Futures *picture = &bench.app.branches->picture;
+    const Parting *parting = &bench.app.branches->parting;
+    Text without = {0};
+    number_append(numbers_find(&parting->second, "without_service_s")->value, &without);
+    text_append(&without, " s");
+    CU_ASSERT_EQUAL(picture->end / (10 * SIM_MS), 707); /* where the later script ends */
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Clients are without service", 0), "0 s");
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Clients are without service", 1),
+                           text_chars(&without));
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Some slots are not served", 0), "0 s");
+    CU_ASSERT_EQUAL(strncmp(value_of(picture, "Some slots are not served", 1), "5.07", 4), 0);
+    CU_ASSERT_EQUAL(picture->sides[0].states.count, 1);
+    CU_ASSERT_TRUE(picture->sides[1].states.items[0].is_bad);
+    text_deinit(&without);
+    bench_close(&bench);
+}
+
 /* Said only because the state at the end leaves no other way. */
 static void a_lost_majority_is_the_reason(void)
 {
@@ -359,6 +392,7 @@ static void lines_of_lua_have_words(void)
     static const struct {
         const char *lua, *words;
     } rows[] = {{"c.n3:kill()", "n3 dies"},
+                {"find(\"n4\"):kill()", "n4 dies"},
                 {"n3:freeze()", "n3 stands still"},
                 {"isolate(c.n1)", "n1 is cut off"},
                 {"reseed(7)", "other random numbers"},
@@ -377,6 +411,7 @@ static void lines_of_lua_have_words(void)
 void test_two_futures_suite(void)
 {
     CU_pSuite suite = CU_add_suite("two futures", NULL, NULL);
+    CU_add_test(suite, "the picture has the numbers of fork", the_picture_has_the_numbers_of_fork);
     CU_add_test(suite, "one past, two futures", one_past_has_two_futures);
     CU_add_test(suite, "a lost majority", a_lost_majority_is_the_reason);
     CU_add_test(suite, "no change", nothing_differs_when_nothing_is_changed);

@@ -109,8 +109,9 @@ typedef struct FutureChange { /* what is different in it */
     SimTime at;
     char lua[EDIT_SIZE]; /* "": nothing is added */
     char words[120];
-    char label[40];      /* the same on a button, among others like it */
-    ScriptSpared spared; /* a fault that the run had */
+    char label[40];         /* the same on a button, among others like it */
+    ScriptSpared spared;    /* a fault that the run had */
+    bool ends_with_scripts; /* as in `slotscope fork`; else there are at least 30 s to see */
 } FutureChange;
 
 typedef struct BranchRun {
@@ -127,7 +128,7 @@ typedef struct Branches {
     SimSpan stride;  /* of virtual time, between two looks at the wall */
     bool is_changed; /* the second one has got its change */
     uint32_t read;   /* of what they came to: the end of each, then the numbers of each */
-    RunNumbers numbers[2];
+    Parting parting;
     FutureChange change;
     FutureChange variants[BRANCH_VARIANTS]; /* the first one, and others like it */
     uint32_t variant;                       /* that is shown */

@@ -87,10 +87,8 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
 
 static void forget_numbers(Branches *branches)
 {
-    for (int i = 0; i < 2; i++) {
-        numbers_deinit(&branches->numbers[i]);
-        branches->numbers[i] = (RunNumbers){0};
-    }
+    parting_deinit(&branches->parting);
+    branches->parting = (Parting){0};
     branches->read = 0;
 }
 
@@ -178,14 +176,21 @@ static SimTime end_of(const BranchRun *run)
     return source_end(&run->source);
 }
 
+static bool goes_on(const BranchRun *run)
+{
+    return run->source.status == SCRIPT_RUNNING;
+}
+
 /* How far both are played; more when one of their scripts goes on. */
 static SimTime goal_of(const Branches *branches)
 {
     const BranchRun *runs = branches->runs;
-    SimTime goal = branches->change.at + LEAST;
-    if (branches->until < SIM_TIME_MAX) return branches->until;
+    bool is_exact = branches->change.ends_with_scripts;
+    SimTime goal = branches->change.at + (is_exact ? 0 : LEAST);
+    SimTime limit = branches->until < SIM_TIME_MAX ? branches->until : LONGEST;
+    if (branches->until < SIM_TIME_MAX && !is_exact) return limit;
     for (int i = 0; i < 2; i++) {
-        if (runs[i].source.status == SCRIPT_RUNNING) return LONGEST;
+        if (goes_on(&runs[i])) return limit;
         if (end_of(&runs[i]) > goal) goal = end_of(&runs[i]);
     }
     return goal;
@@ -209,7 +214,10 @@ static bool play_on(App *app, uint32_t side, SimTime goal)
     Branches *branches = app->branches;
     BranchRun *run = &branches->runs[side];
     SimTime to = end_of(run) + branches->stride, fork = branches->change.at;
+    const BranchRun *other = &branches->runs[!side];
     if (to > goal) to = goal;
+    /* Both end where the later script ends, whatever the stride is. */
+    if (!goes_on(run) && goes_on(other) && to > end_of(other)) to = end_of(other);
     if (side == 1 && !branches->is_changed && to >= fork) {
         source_follow(&run->source, fork, &run->done);
         source_run(&run->source, fork);
@@ -234,11 +242,16 @@ static void tell_progress(Branches *branches, SimTime goal)
 static bool read_part(Branches *branches)
 {
     uint32_t part = branches->read++, side = part % 2;
-    const RunNumbers *const numbers[2] = {&branches->numbers[0], &branches->numbers[1]};
-    if (part < 2) futures_read_end(&branches->picture, side);
-    else if (part < 4)
-        ending_numbers(script_sim(branches->runs[side].source.script), &branches->numbers[side]);
-    else futures_compare(&branches->picture, numbers);
+    Parting *parting = &branches->parting;
+    if (part < 2) {
+        futures_read_end(&branches->picture, side);
+    } else if (part < 4) {
+        ending_numbers(script_sim(branches->runs[side].source.script),
+                       side == 0 ? &parting->first : &parting->second);
+    } else {
+        parting_compare(parting);
+        futures_compare(&branches->picture, parting);
+    }
     return part < 4;
 }
 
@@ -253,7 +266,10 @@ bool branch_work(App *app)
     if (!branch_works(app)) return false;
     SimTime goal = goal_of(branches);
     /* The one that is behind; so both are known to the same moment. */
-    uint32_t side = end_of(&branches->runs[1]) <= end_of(&branches->runs[0]);
+    const BranchRun *runs = branches->runs;
+    uint32_t side = end_of(&runs[1]) <= end_of(&runs[0]);
+    bool is_level = end_of(&runs[1]) == end_of(&runs[0]) && end_of(&runs[0]) < goal;
+    if (is_level && !goes_on(&runs[1]) && goes_on(&runs[0])) side = 0;
     app->dirty = true;
     if (end_of(&branches->runs[side]) < goal || !branches->is_changed)
         return play_on(app, side, goal);

@@ -331,6 +331,7 @@ int main(int argc, char **argv)
         fputs(options_usage, stdout);
         return 0;
     }
+    options.fork.ends_with_scripts = true; /* the numbers are those of `slotscope fork` */
     if (options.plot) return plot_pictures(&options);
     if (options.exam) return options.render ? render_exam(&options) : run_exam(&options);
     if (overview_is_folder(options.file))

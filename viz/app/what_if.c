@@ -346,8 +346,6 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
 {
     char lua[EDIT_SIZE], words[120], label[40];
     int node = dying_node(change);
-    const char *dot = strchr(change->lua, '.');
-    int name = dot ? (int)(dot + 1 - change->lua) : 0;
     variants[0] = *change;
     if (variants[0].label[0] == '\0')
         write(variants[0].label, sizeof(variants[0].label), "%s",
@@ -360,11 +358,12 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
     write(words, sizeof(words), "%s %s", change->words,
           change->spared.is_on ? "and 1 s more" : "1 s later");
     set_variant(&variants[1], change, lua, words, node ? words : "1 s later");
-    if (node > name) {
+    if (node > 0) {
         write(lua, sizeof(lua), "%s wait \"" MEND "\" %.*s:restart()", change->lua, node,
               change->lua);
         write(words, sizeof(words), "%s, and returns after 10 s", change->words);
-        write(label, sizeof(label), "%.*s returns after 10 s", node - name, change->lua + name);
+        write(label, sizeof(label), "%.*s returns after 10 s", (int)strcspn(change->words, " "),
+              change->words);
     } else {
         write(lua, sizeof(lua), "reseed(2) %s", change->lua);
         write(words, sizeof(words), "%s, with other luck", change->words);

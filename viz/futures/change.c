@@ -14,11 +14,18 @@ static bool is_name(const char *chars, size_t size)
     return size > 0;
 }
 
-/* "n3" of "c.n3:kill()", where `call` is ":kill()". */
+/* "n3" of "c.n3:kill()" or "find("n3"):kill()", where `call` is ":kill()". */
 static bool read_node(const char *lua, const char *call, char *name, size_t size)
 {
     const char *end = strstr(lua, call), *dot = strchr(lua, '.');
     const char *from = dot && end && dot < end ? dot + 1 : lua;
+    int used = 0;
+    char found[40];
+    if (sscanf(lua, "find(\"%39[A-Za-z0-9_.-]\")%n", found, &used) == 1 && used > 0 &&
+        strcmp(lua + used, call) == 0) {
+        snprintf(name, size, "%s", found);
+        return true;
+    }
     if (!end || end[strlen(call)] != '\0' || !is_name(from, (size_t)(end - from))) return false;
     if (from > lua && !is_name(lua, (size_t)(from - 1 - lua))) return false;
     snprintf(name, size, "%.*s", (int)(end - from), from);

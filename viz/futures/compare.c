@@ -4,11 +4,10 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
+#include "sim/future/outages.h"
 #include "sim/measure/measure.h"
 
-#include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define BRIEF_PART       400u /* of the timeline: a shorter time is not seen */
@@ -18,33 +17,6 @@
 #define NAMED_BY_LETTERS 26u /* shards; more have numbers, which need a word */
 
 /* --- slots that nobody serves --- */
-
-typedef struct Gap {
-    SimTime from, to;
-    uint16_t shard;
-} Gap;
-
-typedef struct Service { /* of one future */
-    ARRAY_OF(Gap) gaps;
-    uint32_t shards;
-} Service;
-
-static void find_gaps(const Future *side, const Model *shards, SimTime end, Service *service)
-{
-    ServiceSpans spans = {0};
-    service->shards = shards->shards.count < HOSTS_MAX ? shards->shards.count : HOSTS_MAX;
-    for (uint32_t shard = 0; shard < service->shards; shard++) {
-        uint16_t slot = futures_slot_of(shards, (uint16_t)shard);
-        if (slot == SLOT_COUNT) continue;
-        model_service(&side->last, slot, end, &spans);
-        for (uint32_t i = 0; i < spans.count; i++) {
-            const ServiceSpan *span = &spans.items[i];
-            if (span->host != HOST_NONE) continue;
-            array_push(NULL, &service->gaps, ((Gap){span->from, span->to, (uint16_t)shard}));
-        }
-    }
-    array_deinit(NULL, &spans);
-}
 
 void futures_shard_names(const ShardPalette *palette, const uint64_t *shards, uint32_t count,
                          Text *out)
@@ -64,12 +36,6 @@ void futures_shard_names(const ShardPalette *palette, const uint64_t *shards, ui
     }
 }
 
-static int compare_times(const void *a, const void *b)
-{
-    const SimTime *one = a, *other = b;
-    return (*one > *other) - (*one < *other);
-}
-
 /* A short time belongs to the one before it. */
 static void add_stretch(FutureStretches *stretches, SimTime from, SimTime to, SimSpan brief,
                         const char *text, bool is_bad)
@@ -84,49 +50,51 @@ static void add_stretch(FutureStretches *stretches, SimTime from, SimTime to, Si
     array_push(NULL, stretches, stretch);
 }
 
-static void state_words(const ShardPalette *palette, const Service *service, SimTime time,
-                        Text *out, bool *is_bad)
+/* Shards are those of the end of that future. */
+static void outage_words(const Futures *futures, const Future *side, const Outage *outage,
+                         Text *out)
 {
+    const Model *model = &side->last;
+    ShardPalette palette = shard_palette(model, &futures->ui);
     uint64_t shards[SHARD_WORDS] = {0};
-    for (uint32_t i = 0; i < service->gaps.count; i++) {
-        const Gap *gap = &service->gaps.items[i];
-        if (gap->from <= time && time < gap->to) bitset_add(shards, gap->shard);
+    uint32_t count = bitset_count(outage->slots, OUTAGE_WORDS);
+    bool are_whole = true;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (!bitset_has(outage->slots, slot)) continue;
+        if (model->owner_shard[slot] < HOSTS_MAX) bitset_add(shards, model->owner_shard[slot]);
+        else are_whole = false;
     }
-    uint32_t missing = bitset_count(shards, SHARD_WORDS);
-    text_clear(out);
-    *is_bad = missing > 0;
-    if (missing == 0) text_append(out, "all slots are served");
-    else if (missing == service->shards) text_append(out, "no slot is served");
-    else {
-        text_append(out, "nobody serves ");
-        futures_shard_names(palette, shards, service->shards, out);
+    for (uint32_t slot = 0; slot < SLOT_COUNT && are_whole; slot++) {
+        uint16_t shard = model->owner_shard[slot];
+        are_whole =
+            shard >= HOSTS_MAX || bitset_has(shards, shard) == bitset_has(outage->slots, slot);
     }
+    text_append(out, count == SLOT_COUNT ? "no slot is served" : "nobody serves ");
+    if (count == SLOT_COUNT) return;
+    if (are_whole) futures_shard_names(&palette, shards, model->shards.count, out);
+    else if (count == 1) text_append(out, "slot %u", bitset_next(outage->slots, SLOT_COUNT, 0));
+    else text_append(out, "%u slots", count);
 }
 
-static void tell_states(const Futures *futures, Future *side, const Service *service)
+static void tell_states(const Futures *futures, Future *side, const Outages *outages)
 {
-    ARRAY_OF(SimTime) times = {0};
+    static const char served[] = "all slots are served";
     Text words = {0};
-    ShardPalette palette = shard_palette(&side->last, &futures->ui);
     SimSpan brief = (futures->end - futures->from) / BRIEF_PART;
+    SimTime at = futures->fork;
     array_clear(&side->states);
-    array_push(NULL, &times, futures->fork);
-    for (uint32_t i = 0; i < service->gaps.count; i++) {
-        const Gap *gap = &service->gaps.items[i];
-        if (gap->from > futures->fork) array_push(NULL, &times, gap->from);
-        if (gap->to > futures->fork) array_push(NULL, &times, gap->to);
+    for (uint32_t i = 0; i < outages->list.count; i++) {
+        const Outage *outage = &outages->list.items[i];
+        if (outage->to <= at) continue;
+        if (outage->from > at) add_stretch(&side->states, at, outage->from, brief, served, false);
+        text_clear(&words);
+        outage_words(futures, side, outage, &words);
+        add_stretch(&side->states, outage->from > at ? outage->from : at, outage->to, brief,
+                    text_chars(&words), true);
+        at = outage->to;
     }
-    qsort(times.items, times.count, sizeof(SimTime), compare_times);
-    for (uint32_t i = 0; i < times.count; i++) {
-        SimTime from = times.items[i];
-        SimTime to = i + 1 < times.count ? times.items[i + 1] : futures->end;
-        bool is_bad;
-        if (to <= from) continue;
-        state_words(&palette, service, from, &words, &is_bad);
-        add_stretch(&side->states, from, to, brief, text_chars(&words), is_bad);
-    }
+    if (at < futures->end) add_stretch(&side->states, at, futures->end, brief, served, false);
     text_deinit(&words);
-    array_deinit(NULL, &times);
 }
 
 /* --- errors of clients --- */
@@ -170,69 +138,13 @@ static FutureRow *add_row(Futures *futures, const char *name, const char *first,
     return &futures->rows.items[futures->rows.count - 1];
 }
 
-/* "7.5 s", "48 s" */
-static void write_span(SimSpan span, char *out, size_t size)
-{
-    double seconds = (double)span / 1e9;
-    snprintf(out, size, "%.*f s",
-             seconds == 0 || seconds >= 100 ? 0
-             : seconds < 1                  ? 2
-                                            : 1,
-             seconds);
-}
-
-static int compare_gaps(const void *a, const void *b)
-{
-    const Gap *one = a, *other = b;
-    return (one->from > other->from) - (one->from < other->from);
-}
-
-/* How long at least one shard was not served. */
-static SimSpan time_without(Service *service)
-{
-    SimSpan sum = 0;
-    SimTime until = 0;
-    if (service->gaps.count > 0)
-        qsort(service->gaps.items, service->gaps.count, sizeof(Gap), compare_gaps);
-    for (uint32_t i = 0; i < service->gaps.count; i++) {
-        const Gap *gap = &service->gaps.items[i];
-        SimTime from = gap->from > until ? gap->from : until;
-        if (gap->to > from) sum += gap->to - from;
-        if (gap->to > until) until = gap->to;
-    }
-    return sum;
-}
-
-static void add_service(Futures *futures, Service *services)
+static void add_served(Futures *futures, const Outages outages[2])
 {
     char values[2][24];
     for (int i = 0; i < 2; i++)
-        write_span(time_without(&services[i]), values[i], sizeof(values[i]));
-    FutureRow *row = add_row(futures, "Some slots are not served", values[0], values[1]);
-    for (int i = 0; i < 2; i++)
-        for (uint32_t k = 0; k < services[i].gaps.count; k++)
-            row->is_bad[i] |= services[i].gaps.items[k].to == futures->end;
-    if (row->is_bad[1]) snprintf(row->note, sizeof(row->note), "until the end");
-}
-
-static uint32_t served_percent(const Model *model)
-{
-    uint32_t served = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        served += model->owner_host[slot] != HOST_NONE;
-    return served * 100 / SLOT_COUNT;
-}
-
-static void add_served(Futures *futures)
-{
-    char values[2][24];
-    uint32_t percent[2];
-    for (int i = 0; i < 2; i++) {
-        percent[i] = served_percent(&futures->sides[i].last);
-        snprintf(values[i], sizeof(values[i]), "%u%%", percent[i]);
-    }
+        snprintf(values[i], sizeof(values[i]), "%u%%", outages[i].served * 100 / SLOT_COUNT);
     FutureRow *row = add_row(futures, "Slots served at the end", values[0], values[1]);
-    for (int i = 0; i < 2; i++) row->is_bad[i] = percent[i] < 100;
+    for (int i = 0; i < 2; i++) row->is_bad[i] = outages[i].served < SLOT_COUNT;
 }
 
 /* How often somebody asked for votes; by whom, if it was one node in both. */
@@ -260,36 +172,59 @@ static void add_votes(Futures *futures)
     add_row(futures, name, values[0], values[1]);
 }
 
-static void write_number(const RunNumber *number, char *out, size_t size)
+static void write_number(const RunNumber *number, const char *unit, char *out, size_t size)
 {
     Text text = {0};
     if (!number) text_append(&text, "none");
     else if (number->text) text_append(&text, "%s", number->text);
     else number_append(number->value, &text);
-    snprintf(out, size, "%s", text_chars(&text));
+    snprintf(out, size, "%s%s", text_chars(&text), number ? unit : "");
     text_deinit(&text);
 }
 
-static FutureRow *add_number(Futures *futures, const char *title, const RunNumber *first,
-                             const RunNumber *second)
+static FutureRow *add_number(Futures *futures, const char *title, const char *unit,
+                             const PartingRow *row)
 {
     char values[2][24];
-    write_number(first, values[0], sizeof(values[0]));
-    write_number(second, values[1], sizeof(values[1]));
+    write_number(row->first, unit, values[0], sizeof(values[0]));
+    write_number(row->second, unit, values[1], sizeof(values[1]));
     return add_row(futures, title, values[0], values[1]);
 }
 
-static const RunNumber *find(const RunNumbers *numbers, const char *name, bool is_report)
+static bool is_report(const PartingRow *row)
 {
-    for (uint32_t i = 0; i < numbers->items.count; i++) {
-        const RunNumber *number = &numbers->items.items[i];
-        if (number->is_report == is_report && strcmp(number->name, name) == 0) return number;
+    return (row->first ? row->first : row->second)->is_report;
+}
+
+/* A measure of `slotscope fork` under another title; NULL: neither future has it. */
+static FutureRow *add_measure(Futures *futures, const Parting *parting, const char *name,
+                              const char *title, const char *unit)
+{
+    for (uint32_t i = 0; i < parting->rows.count; i++) {
+        const PartingRow *row = &parting->rows.items[i];
+        if (is_report(row) || strcmp(row->name, name) != 0) continue;
+        FutureRow *added = add_number(futures, title, unit, row);
+        if (strcmp(name, "lost") != 0) return added;
+        added->is_bad[0] = row->first && row->first->value > 0;
+        added->is_bad[1] = row->second && row->second->value > 0;
+        return added;
     }
     return NULL;
 }
 
+static void add_service(Futures *futures, const Parting *parting, const Outages outages[2])
+{
+    FutureRow *row = add_measure(futures, parting, "unserved_s", "Some slots are not served", " s");
+    for (int i = 0; row && i < 2; i++) {
+        uint32_t count = outages[i].list.count;
+        row->is_bad[i] = count > 0 && outages[i].list.items[count - 1].to >= futures->end;
+    }
+    if (row && row->is_bad[1]) snprintf(row->note, sizeof(row->note), "until the end");
+    add_measure(futures, parting, "without_service_s", "Clients are without service", " s");
+}
+
 /* What every run has (docs/sweeps.md), in the words of this screen. */
-static void add_measures(Futures *futures, const RunNumbers *const numbers[2])
+static void add_measures(Futures *futures, const Parting *parting)
 {
     static const struct {
         const char *name, *title;
@@ -300,27 +235,15 @@ static void add_measures(Futures *futures, const RunNumbers *const numbers[2])
                 {"failovers", "Failovers"},
                 {"failover", "Last fault to first failover, in s"},
                 {"down", "cluster_state:fail, in s"}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        const RunNumber *first = find(numbers[0], rows[i].name, false),
-                        *second = find(numbers[1], rows[i].name, false);
-        if (!first && !second) continue;
-        FutureRow *row = add_number(futures, rows[i].title, first, second);
-        for (int k = 0; k < 2 && strcmp(rows[i].name, "lost") == 0; k++) {
-            const RunNumber *number = k == 0 ? first : second;
-            row->is_bad[k] = number && number->value > 0;
-        }
-    }
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        add_measure(futures, parting, rows[i].name, rows[i].title, "");
 }
 
-static void add_reports(Futures *futures, const RunNumbers *const numbers[2])
+static void add_reports(Futures *futures, const Parting *parting)
 {
-    for (int k = 0; k < 2; k++) {
-        for (uint32_t i = 0; i < numbers[k]->items.count; i++) {
-            const RunNumber *number = &numbers[k]->items.items[i];
-            const RunNumber *other = find(numbers[!k], number->name, true);
-            if (!number->is_report || (k == 1 && other)) continue;
-            add_number(futures, number->name, k ? other : number, k ? number : other);
-        }
+    for (uint32_t i = 0; i < parting->rows.count; i++) {
+        const PartingRow *row = &parting->rows.items[i];
+        if (is_report(row)) add_number(futures, row->name, "", row);
     }
 }
 
@@ -514,26 +437,26 @@ void futures_read_end(Futures *futures, uint32_t side)
     model_seek(&futures->sides[side].last, futures->end);
 }
 
-void futures_compare(Futures *futures, const RunNumbers *const numbers[2])
+void futures_compare(Futures *futures, const Parting *parting)
 {
-    Service services[2] = {{.shards = 0}, {.shards = 0}};
+    Outages outages[2] = {{.served = 0}, {.served = 0}};
     array_clear(&futures->rows);
     for (uint32_t i = 0; i < 2; i++) futures_read_end(futures, i);
     for (int i = 0; i < 2; i++) {
         Future *side = &futures->sides[i];
-        find_gaps(side, &futures->sides[0].last, futures->end, &services[i]);
-        tell_states(futures, side, &services[i]);
+        outages_read(&outages[i], side->trace);
+        tell_states(futures, side, &outages[i]);
         tell_errors(futures, side);
     }
-    add_service(futures, services);
-    add_served(futures);
+    add_service(futures, parting, outages);
+    add_served(futures, outages);
     add_votes(futures);
-    add_measures(futures, numbers);
+    add_measures(futures, parting);
     add_epochs(futures);
-    add_reports(futures, numbers);
+    add_reports(futures, parting);
     sort_rows(futures);
     find_differences(futures);
     futures_find_reason(futures);
     futures->is_whole = true;
-    for (int i = 0; i < 2; i++) array_deinit(NULL, &services[i].gaps);
+    for (int i = 0; i < 2; i++) outages_deinit(&outages[i]);
 }

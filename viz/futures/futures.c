@@ -256,10 +256,3 @@ void futures_point(Futures *futures, Point at)
         futures->ui.hovered = stage_host_at(&futures->sides[i].plan, at);
     }
 }
-
-uint16_t futures_slot_of(const Model *model, uint16_t shard)
-{
-    for (uint16_t slot = 0; slot < SLOT_COUNT; slot++)
-        if (model->owner_shard[slot] == shard) return slot;
-    return SLOT_COUNT;
-}

@@ -15,7 +15,7 @@
 #ifndef FUTURES_FUTURES_H
 #define FUTURES_FUTURES_H
 
-#include "sim/sweep/numbers.h"
+#include "sim/future/parting.h"
 #include "viz/scene/scene.h"
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"
@@ -101,9 +101,9 @@ void futures_grow(Futures *futures);
 SimTime futures_known_to(const Futures *futures);
 void futures_seek(Futures *futures, SimTime time);
 /* Both are whole and end at the same time. In a long run this takes a while, so there are three parts: the end of
- * each side, and then all that differs; `numbers` are what each came to. */
+ * each side, and then all that differs; `parting` has the numbers that `slotscope fork` prints. */
 void futures_read_end(Futures *futures, uint32_t side);
-void futures_compare(Futures *futures, const RunNumbers *const numbers[2]);
+void futures_compare(Futures *futures, const Parting *parting);
 /* The next thing that happens in one of them only, or the one before; false: there is none. */
 bool futures_step(Futures *futures, int direction);
 
@@ -122,8 +122,6 @@ void change_words(const char *lua, char *out, size_t size);
 
 FuturesLayout futures_layout(const Futures *futures);
 Ui futures_ui(Futures *futures, DrawList *list, const TextMetrics *metrics);
-/* A slot that stands for its shard; SLOT_COUNT: nobody has slots of it. */
-uint16_t futures_slot_of(const Model *model, uint16_t shard);
 /* What differs there, without its time: "n3 dies (killed)". */
 void futures_difference_words(const Futures *futures, uint32_t index, Text *out);
 void futures_find_reason(Futures *futures);

@@ -207,6 +207,11 @@ typedef struct Part { /* a shard in the bar */
     HostId host; /* who takes writes for most of it; HOST_NONE: nobody */
 } Part;
 
+static bool is_unserved(const Part *part)
+{
+    return part->slots > 0 && part->host == HOST_NONE;
+}
+
 static void read_parts(const Model *model, Part *parts, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) parts[i] = (Part){.host = HOST_NONE};
@@ -229,6 +234,7 @@ static void part_words(const Model *model, uint16_t shard, const Part *part, cha
     if (part->host != HOST_NONE)
         snprintf(out, size, part->served < part->slots ? "%s, in part" : "%s",
                  panel_host(model, part->host));
+    else if (part->slots == 0) snprintf(out, size, "no slots");
     else if (refuses) snprintf(out, size, "%s refuses", panel_host(model, owner));
     else snprintf(out, size, "no owner");
 }
@@ -258,7 +264,7 @@ static void draw_missing(const Ui *ui, Rect rect, const ShardPalette *palette, c
     uint64_t missing[BITSET_WORDS(HOSTS_MAX)] = {0};
     Text words = {0};
     for (uint32_t i = 0; i < count; i++)
-        if (parts[i].host == HOST_NONE) bitset_add(missing, i);
+        if (is_unserved(&parts[i])) bitset_add(missing, i);
     if (bitset_count(missing, BITSET_WORDS(HOSTS_MAX)) > 0) {
         text_append(&words, "nobody serves ");
         futures_shard_names(palette, missing, count, &words);
@@ -289,10 +295,11 @@ static void draw_bar(const Futures *futures, const Ui *ui, Rect rect, const Mode
         Rect part = rect_column(rect, i, count, gap);
         char letter[SHARD_NAME_SIZE], words[48];
         Color fill, ink;
-        bool is_bad = parts[i].host == HOST_NONE;
+        bool is_bad = is_unserved(&parts[i]);
         shard_hue(&palette, (uint16_t)i, &fill, &ink);
         draw_rect(ui->list, part, gap > 2 ? 2 : 0,
-                  color_mix(fill, theme->panel, is_bad ? 0.55f : 0.3f), STROKE_NONE);
+                  color_mix(fill, theme->panel, parts[i].host == HOST_NONE ? 0.55f : 0.3f),
+                  STROKE_NONE);
         if (is_bad) draw_pattern(ui->list, part, 0, PATTERN_CROSS_HATCH, theme->well, 9, 1.8f);
         shard_name(&palette, (uint16_t)i, letter);
         part_words(model, (uint16_t)i, &parts[i], words, sizeof(words));

@@ -151,8 +151,8 @@ static void tell_value(const char *value, Text *out)
 
 static void tell_what(const Futures *futures, Text *out)
 {
-    static const char *const counted[] = {"Lost writes", "Some slots", "Slots served",
-                                          "Client errors"};
+    static const char *const counted[] = {"Lost writes", "Clients are", "Some slots",
+                                          "Slots served", "Client errors"};
     bool is_told = tell_owners(futures, out);
     for (size_t i = 0; i < ARRAY_LENGTH(counted); i++) {
         const FutureRow *row = find_row(futures, counted[i]);
