@@ -7,7 +7,7 @@
 /* What the script calls things. */
 static LineNames names_of(const Script *script)
 {
-    return (LineNames){script->sim, script->cluster_name, script->cluster_hosts};
+    return (LineNames){script->sim, NULL, script->cluster_name, script->cluster_hosts};
 }
 
 void script_command_lua(const Script *script, const Command *command, Text *out)

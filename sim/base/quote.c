@@ -47,6 +47,18 @@ void quote_lua(Text *out, Slice text)
     text_append(out, "\"");
 }
 
+void quote_lua_lines(Text *out, Slice text)
+{
+    bool is_long = text.size > 0 && memchr(text.chars, '\n', text.size);
+    for (uint32_t at = 0; at < text.size && is_long; at++) {
+        char c = text.chars[at];
+        bool closes = c == ']' && (at + 1 == text.size || text.chars[at + 1] == ']');
+        is_long = ((c >= ' ' && c <= '~') || c == '\n' || c == '\t') && !closes;
+    }
+    if (is_long) text_append(out, "[[\n%.*s]]", (int)text.size, text.chars);
+    else quote_lua(out, text);
+}
+
 static bool is_lua_identifier(Slice text)
 {
     static const char *const keywords[] = {"and",   "break", "do",       "else", "elseif", "end",

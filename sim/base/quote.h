@@ -11,6 +11,8 @@
 
 /* A Lua string literal on one line, with its quotation marks. */
 void quote_lua(Text *out, Slice text);
+/* The same, but as a [[long string]] if the text has several lines and can be written that way. */
+void quote_lua_lines(Text *out, Slice text);
 /* A key in a Lua table constructor: `name` if the text is an identifier, else `["text"]`. */
 void quote_lua_key(Text *out, Slice text);
 

@@ -2,6 +2,7 @@
 #include "sim/cli/origin.h"
 
 #include "lua/redis/redis_script.h"
+#include "sim/cli/replay.h"
 #include "sim/retell/retell.h"
 
 #include <inttypes.h>
@@ -19,6 +20,11 @@ static bool retell_trace(Origin *origin, Error *err)
     bool fine = recorded && retell(recorded, text_file_name(text_chars(&origin->path)),
                                    redis_script_engine(), &text, err);
     if (fine) origin->seed = trace_header(recorded)->seed;
+    if (fine && !replay_is_same(recorded))
+        report_print(stderr,
+                     "slotscope: this version does not reproduce the run in %s exactly, so the "
+                     "results are those of a new run with the same commands\n",
+                     text_chars(&origin->path));
     trace_destroy(recorded);
     bytes_deinit(&origin->source);
     origin->source = (ByteWriter){0};

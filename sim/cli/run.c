@@ -34,43 +34,31 @@ typedef struct Run {
     OutFile trace, json, measures;
     bool has_level;                /* the user chose what the trace keeps */
     bool tells_story, chose_story; /* what the nodes do is left out; the user said so */
-    bool quiet, is_terminal, told; /* told: text went out since the progress line was drawn */
-    bool progress;                 /* a progress line stands on the terminal */
-    double begun, drawn;           /* seconds of the wall */
+    bool quiet;
+    Progress progress;
     SimTime until;
     uint32_t warnings_printed;
 } Run;
 
 /* --- text and progress --- */
 
-static void erase_progress(Run *run)
-{
-    if (run->progress) fputs("\r\033[K", stderr);
-    run->progress = false;
-}
-
 static void write_text(Run *run)
 {
     if (run->printer.out.size == 0) return;
-    erase_progress(run);
+    progress_clear(&run->progress);
     fwrite(text_chars(&run->printer.out), 1, run->printer.out.size, stdout);
     text_clear(&run->printer.out);
     if (isatty(STDOUT_FILENO)) fflush(stdout);
-    run->drawn = cli_wall_seconds();
 }
 
 /* After a second without anything new to read: how far the run has come. */
 static void draw_progress(Run *run)
 {
-    double now = cli_wall_seconds();
-    if (!run->is_terminal || now - run->drawn < (run->progress ? 0.2 : 1.0)) return;
     const Sim *sim = script_sim(run->script);
     double virtual_seconds = (double)sim_now(sim) / 1e9;
-    fprintf(stderr, "\r\033[K%.1f s simulated, %" PRIu64 " events, %.1f times as fast as the clock",
-            virtual_seconds, sim_event_count(sim), virtual_seconds / (now - run->begun));
-    fflush(stderr);
-    run->progress = true;
-    run->drawn = now;
+    progress_show(&run->progress, "%.1f s simulated, %" PRIu64 " events, %.1f times real time",
+                  virtual_seconds, sim_event_count(sim),
+                  virtual_seconds / (progress_clock() - run->progress.begun));
 }
 
 /* --- the run --- */
@@ -151,29 +139,6 @@ static ScriptStatus run_script(Run *run, Error *err)
     }
 }
 
-static bool write_json(FILE *stream, const Trace *trace, Error *err);
-
-static bool write_files(Run *run, const Measure *measure, Error *err)
-{
-    const Trace *trace = sim_trace(script_sim(run->script));
-    if (run->trace.stream) {
-        ByteWriter bytes = {0};
-        trace_write(trace, &bytes);
-        fwrite(bytes.bytes, 1, bytes.size, run->trace.stream);
-        bytes_deinit(&bytes);
-        if (!outfile_finish(&run->trace, err)) return false;
-    }
-    if (run->json.stream) {
-        if (!write_json(run->json.stream, trace, err)) return false;
-        if (!outfile_finish(&run->json, err)) return false;
-    }
-    if (run->measures.stream) {
-        if (!measures_write(measure, trace, run->measures.stream, err)) return false;
-        if (!outfile_finish(&run->measures, err)) return false;
-    }
-    return true;
-}
-
 typedef struct FileSink {
     ExportSink sink;
     FILE *stream;
@@ -185,10 +150,25 @@ static bool sink_write(ExportSink *sink, const char *chars, size_t size)
     return fwrite(chars, 1, size, stream) == size;
 }
 
-static bool write_json(FILE *stream, const Trace *trace, Error *err)
+static bool write_files(Run *run, const Trace *trace, const Measure *measure, Error *err)
 {
-    FileSink sink = {.sink = {.write = sink_write}, .stream = stream};
-    return export_jsonl(trace, &sink.sink, err);
+    if (run->trace.stream) {
+        ByteWriter bytes = {0};
+        trace_write(trace, &bytes);
+        bool written = outfile_write(&run->trace, bytes.bytes, bytes.size, err);
+        bytes_deinit(&bytes);
+        if (!written) return false;
+    }
+    if (run->json.stream) {
+        FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
+        if (!export_jsonl(trace, &sink.sink, err)) return false;
+        if (!outfile_finish(&run->json, err)) return false;
+    }
+    if (run->measures.stream) {
+        if (!measures_write(measure, trace, run->measures.stream, err)) return false;
+        if (!outfile_finish(&run->measures, err)) return false;
+    }
+    return true;
 }
 
 /* `ended`: the script has come to its end. */
@@ -219,15 +199,15 @@ static int finish(Run *run, bool ended, Error *err)
     if (cli_interrupted) status = 128 + cli_interrupted;
     summary_deinit(&summary);
     text_deinit(&idle);
-    bool written = write_files(run, measure, err);
+    bool written = write_files(run, sim_trace(sim), measure, err);
     measure_destroy(measure);
     if (!written) return cli_refuse("%s", err->text);
     const char *unused = script_unused_setting(run->script);
     if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
     if (run->tells_story && !run->chose_story && !run->quiet)
         puts("  --log also shows what the nodes did");
-    if (run->is_terminal && !run->quiet)
-        fprintf(stderr, "(%.2f s on the wall)\n", cli_wall_seconds() - run->begun);
+    if (run->progress.is_terminal && !run->quiet)
+        fprintf(stderr, "(%.2f s of real time)\n", progress_clock() - run->progress.begun);
     return status;
 }
 
@@ -253,14 +233,14 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
     if (run->tells_story) narrator_leave_out_events(run->narrator);
     cli_heed_signals();
     ScriptStatus status = run_script(run, err);
-    erase_progress(run);
+    progress_clear(&run->progress);
     if (status != SCRIPT_FAILED) return finish(run, status == SCRIPT_FINISHED, err);
     if (!run->quiet) narrator_finish(run->narrator);
     write_text(run);
     return cli_refuse("%s", err->text);
 }
 
-/* --- the numbers of a trace --- */
+/* --- a recorded run --- */
 
 /* What would steer a run has no meaning for one that is over. */
 static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
@@ -269,8 +249,8 @@ static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
     const Option *options = cli_options("run", &count);
     for (uint32_t i = 0; i < count; i++) {
         bool given = line->values[i].given || (i == RUN_SET && line->settings.count > 0);
-        if (!given || i == RUN_MEASURES || i == RUN_QUIET || i == RUN_STORY || i == RUN_LOG ||
-            i == RUN_LUA)
+        if (!given || i == RUN_JSON || i == RUN_MEASURES || i == RUN_QUIET || i == RUN_STORY ||
+            i == RUN_LOG || i == RUN_LUA)
             continue;
         bool is_profile = i == RUN_SET && strcmp(line->settings.items[0].name, "profile") == 0;
         return error_set(err,
@@ -280,20 +260,53 @@ static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
     return true;
 }
 
-static int measure_trace(Run *run, const CommandLine *line, Error *err)
+static void narrate_trace(Run *run, const Trace *trace)
 {
-    Trace *trace = allow_trace(run, line, err) ? file_read_trace(run->path, err) : NULL;
+    Narrator *narrator = narrator_create(trace, &run->printer);
+    if (run->tells_story) narrator_leave_out_events(narrator);
+    narrator_read(narrator);
+    narrator_finish(narrator);
+    narrator_destroy(narrator);
+}
+
+/* Everything but the last line comes from the stored records. */
+static void print_trace(Run *run, const Trace *trace, const Measure *measure)
+{
+    Summary summary;
+    SimTime from, to;
+    summary_read(&summary, trace);
+    if (run->quiet) {
+        summary_failures(&summary, &run->printer);
+    } else {
+        narrate_trace(run, trace);
+        summary_print(&summary, &run->printer);
+        if (measure_active(measure, &from, &to)) measures_print(measure, &run->printer);
+    }
+    summary_deinit(&summary);
+    write_text(run);
+    if (run->quiet || fflush(stdout) != 0) return;
+    if (replay_is_same(trace))
+        printf("  simulated again from %u commands: the same run, %016" PRIx64 "\n",
+               trace_command_count(trace), trace_hash(trace));
+    else puts("  printed from the stored records: this version does not reproduce the run");
+}
+
+/* With --json or --measures, the trace is converted and not narrated. */
+static int read_trace(Run *run, const CommandLine *line, Error *err)
+{
+    bool ok = allow_trace(run, line, err) && open_files(run, line, err);
+    Trace *trace = ok ? file_read_trace(run->path, err) : NULL;
     if (!trace) return cli_refuse("%s", err->text);
     Measure *measure = measure_create();
     measure_expect_reads(measure, sim_recorded_reads(trace));
     measure_read(measure, trace);
-    if (!run->quiet) measures_print(measure, &run->printer);
+    if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
+    else if (run->measures.stream && !run->quiet) measures_print(measure, &run->printer);
     write_text(run);
-    bool written = measures_write(measure, trace, run->measures.stream, err) &&
-                   outfile_finish(&run->measures, err);
+    ok = write_files(run, trace, measure, err);
     measure_destroy(measure);
     trace_destroy(trace);
-    return written ? EXIT_FINE : cli_refuse("%s", err->text);
+    return ok ? EXIT_FINE : cli_refuse("%s", err->text);
 }
 
 /* Why it is none: it cannot be read, or is something else. */
@@ -313,7 +326,7 @@ static bool refuse_no_trace(const char *path, Error *err)
 /* --lua prints a scenario and nothing else. */
 static bool allow_lua(const Run *run, const CommandLine *line, bool is_over, Error *err)
 {
-    static const int others[] = {RUN_MEASURES, RUN_QUIET, RUN_STORY, RUN_LOG};
+    static const int others[] = {RUN_JSON, RUN_MEASURES, RUN_QUIET, RUN_STORY, RUN_LOG};
     uint32_t count;
     const Option *options = cli_options("run", &count);
     if (!is_over) return refuse_no_trace(run->path, err);
@@ -324,20 +337,13 @@ static bool allow_lua(const Run *run, const CommandLine *line, bool is_over, Err
     return allow_trace(run, line, err);
 }
 
-static int replay_trace(Run *run, const CommandLine *line, Error *err)
-{
-    ReplayTelling telling = {&run->printer, run->quiet, run->tells_story};
-    if (!allow_trace(run, line, err)) return cli_refuse("%s", err->text);
-    return replay_run(run->path, &telling);
-}
-
 int cmd_run(const CommandLine *line)
 {
     Error err = {{0}};
     Run run = {.printer = {.width = cli_width(), .colour = cli_wants_colour()},
                .has_level = line->values[RUN_LEVEL].given,
                .quiet = line->values[RUN_QUIET].given,
-               .is_terminal = isatty(STDERR_FILENO),
+               .progress = progress_begin(),
                .until = SIM_TIME_MAX};
     if (!cli_find_file(line, "a scenario (.lua)", &run.found)) {
         text_deinit(&run.found);
@@ -348,15 +354,13 @@ int cmd_run(const CommandLine *line)
         !line->values[RUN_LOG].given && (line->values[RUN_STORY].given || isatty(STDOUT_FILENO));
     run.chose_story = line->values[RUN_STORY].given;
     if (line->values[RUN_UNTIL].given) run.until = line->values[RUN_UNTIL].number;
-    run.begun = run.drawn = cli_wall_seconds();
     int status = EXIT_BAD_INPUT;
-    bool is_over = file_holds_trace(run.path), is_measured = line->values[RUN_MEASURES].given;
+    bool is_over = file_holds_trace(run.path);
     bool prints_lua = line->values[RUN_LUA].given;
     if (prints_lua && !allow_lua(&run, line, is_over, &err)) cli_refuse("%s", err.text);
     else if (prints_lua) status = replay_print_lua(run.path);
+    else if (is_over) status = read_trace(&run, line, &err);
     else if (!open_files(&run, line, &err)) cli_refuse("%s", err.text);
-    else if (is_over)
-        status = is_measured ? measure_trace(&run, line, &err) : replay_trace(&run, line, &err);
     else status = run_opened(&run, line, &err);
     outfile_abandon(&run.trace);
     outfile_abandon(&run.json);

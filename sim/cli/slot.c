@@ -1,4 +1,5 @@
 /* slot.c -- `slotscope slot KEY...`: which slot a key has, and which part of it is hashed. */
+#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
 #include "sim/cluster/keyslot.h"
@@ -8,28 +9,19 @@
 
 #define KEY_SIZE_MAX ((size_t)512 << 20) /* of a Redis string */
 
-/* A key on one line: bytes that are not printable as \x.., as redis-cli shows them. */
-static void print_bytes(const char *chars, uint32_t size)
-{
-    for (uint32_t i = 0; i < size; i++) {
-        unsigned char c = (unsigned char)chars[i];
-        if (c < 32 || c == 127) printf("\\x%02x", c);
-        else if (c == '\\') fputs("\\\\", stdout);
-        else putchar(c);
-    }
-}
-
 static void print_slot(const char *key, uint32_t size)
 {
     KeyPart part = keyslot_part(key, size);
-    printf("%5u  ", keyslot_of(key, size));
-    print_bytes(key, size);
+    Text line = {0};
+    text_append(&line, "%5u  ", keyslot_of(key, size));
+    quote_terminal(&line, (Slice){key, size}, TERMINAL_VALUE);
     if (part.size != size) {
-        fputs("  (hashed: ", stdout);
-        print_bytes(key + part.start, part.size);
-        fputs(")", stdout);
+        text_append(&line, "  (hashed: ");
+        quote_terminal(&line, (Slice){key + part.start, part.size}, TERMINAL_VALUE);
+        text_append(&line, ")");
     }
-    putchar('\n');
+    puts(text_chars(&line));
+    text_deinit(&line);
 }
 
 static bool print_input(void)

@@ -6,6 +6,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/base/quote.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>
@@ -58,68 +59,14 @@ static void put_quoted_number(Text *out, uint64_t number)
     put(out, "\"");
 }
 
-/* How many bytes the UTF-8 character at `at` has; 0 when it is none (RFC 3629: no overlong forms,
- * no surrogates, nothing above U+10FFFF). */
-static uint32_t utf8_size(const unsigned char *at, uint32_t left)
-{
-    static const struct {
-        unsigned char first_min, first_max, second_min, second_max;
-        uint32_t size;
-    } forms[] = {
-        {0x00, 0x7F, 0x00, 0x00, 1}, {0xC2, 0xDF, 0x80, 0xBF, 2}, {0xE0, 0xE0, 0xA0, 0xBF, 3},
-        {0xE1, 0xEC, 0x80, 0xBF, 3}, {0xED, 0xED, 0x80, 0x9F, 3}, {0xEE, 0xEF, 0x80, 0xBF, 3},
-        {0xF0, 0xF0, 0x90, 0xBF, 4}, {0xF1, 0xF3, 0x80, 0xBF, 4}, {0xF4, 0xF4, 0x80, 0x8F, 4},
-    };
-    for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
-        if (at[0] < forms[i].first_min || at[0] > forms[i].first_max) continue;
-        if (left < forms[i].size) return 0;
-        if (forms[i].size == 1) return 1;
-        if (at[1] < forms[i].second_min || at[1] > forms[i].second_max) return 0;
-        for (uint32_t k = 2; k < forms[i].size; k++) {
-            if ((at[k] & 0xC0) != 0x80) return 0;
-        }
-        return forms[i].size;
-    }
-    return 0;
-}
-
-static void put_escape(Text *out, unsigned char c)
-{
-    static const char hex[] = "0123456789abcdef";
-    char escape[6] = {'\\', 'u', '0', '0', hex[c >> 4], hex[c & 15]};
-    if (c == '"') put(out, "\\\"");
-    else if (c == '\\') put(out, "\\\\");
-    else if (c == '\n') put(out, "\\n");
-    else if (c == '\r') put(out, "\\r");
-    else if (c == '\t') put(out, "\\t");
-    else text_append_bytes(out, escape, sizeof(escape));
-}
-
 static void put_chars(Text *out, TraceText text)
 {
-    const unsigned char *chars = (const unsigned char *)text.chars;
-    uint32_t at = 0, plain = 0; /* plain: where the bytes begin that can be copied as they are */
-    while (at < text.size) {
-        uint32_t size = utf8_size(chars + at, text.size - at);
-        bool copies = size > 1 || (size == 1 && chars[at] >= 32 && chars[at] != '"' &&
-                                   chars[at] != '\\' && chars[at] != 127);
-        if (copies) {
-            at += size;
-            continue;
-        }
-        text_append_bytes(out, chars + plain, at - plain);
-        if (size == 0) put(out, "\xEF\xBF\xBD");
-        else put_escape(out, chars[at]);
-        plain = ++at;
-    }
-    text_append_bytes(out, chars + plain, at - plain);
+    quote_json_contents(out, (Slice){text.chars, text.size});
 }
 
 static void put_text(Text *out, TraceText text)
 {
-    put(out, "\"");
-    if (text.size > 0) put_chars(out, text);
-    put(out, "\"");
+    quote_json(out, (Slice){text.chars, text.size});
 }
 
 static void put_word(Text *out, const char *word)

@@ -1,6 +1,8 @@
 /* control.c -- see control.h. */
 #include "sim/gateway/control.h"
 
+#include "sim/base/quote.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -38,15 +40,6 @@ static const Verb *find_verb(Slice word)
     return NULL;
 }
 
-/* A text of Lua; no byte of it can end it. */
-static void append_quoted(Text *line, Slice text)
-{
-    text_append(line, "\"");
-    for (uint32_t i = 0; i < text.size; i++)
-        text_append(line, "\\%03u", (unsigned char)text.chars[i]);
-    text_append(line, "\"");
-}
-
 static void append_nothing(const Slices *words, Text *line)
 {
     (void)words;
@@ -58,7 +51,7 @@ static void append_nodes(const Slices *words, Text *line)
     text_append(line, "{ ");
     for (uint32_t i = 2; i < words->count; i++) {
         text_append(line, i > 2 ? ", find(" : "find(");
-        append_quoted(line, words->items[i]);
+        quote_lua(line, words->items[i]);
         text_append(line, ")");
     }
     text_append(line, " }");
@@ -66,7 +59,7 @@ static void append_nodes(const Slices *words, Text *line)
 
 static void append_text(const Slices *words, Text *line)
 {
-    append_quoted(line, words->items[2]);
+    quote_lua(line, words->items[2]);
 }
 
 /* ADDNODE 7100 "appendonly yes" "save 60 1": the port may be left out. */
@@ -78,7 +71,7 @@ static void append_conf(const Slices *words, Text *line)
     if (has_port) text_append(line, "real_port = %" PRId64 ", ", port);
     text_append(line, "conf = ");
     for (uint32_t i = has_port ? 3 : 2; i < words->count; i++) {
-        append_quoted(line, words->items[i]);
+        quote_lua(line, words->items[i]);
         text_append(line, " .. \"\\n\" .. ");
     }
     text_append(line, "\"\" }");

@@ -37,13 +37,13 @@ void line_call(const Draft *draft, Slice line, Text *text)
     Slice word;
     if (!has_id(draft, line)) {
         text_append(text, "call ");
-        line_quoted(line, text);
+        quote_lua(text, line);
         return;
     }
     while (next_word(&line, &word)) {
         HostId host = draft_host_with_id(draft, word);
         text_append(text, "%s", separator);
-        if (host == HOST_NONE) line_quoted(word, text);
+        if (host == HOST_NONE) quote_lua(text, word);
         else line_host(&draft->names, host, text);
         if (host != HOST_NONE) text_append(text, ":id()");
         separator = ", ";
@@ -79,10 +79,11 @@ static HostId host_at(const Draft *draft, Slice line)
     int64_t number;
     if (!next_word(&line, &ip) || !next_word(&line, &port)) return HOST_NONE;
     if (!slice_ip(ip, &wanted) || !slice_integer(port, &number)) return HOST_NONE;
+    const TraceState *state = &draft->recording.state;
     for (uint32_t i = 0; i < draft->machines; i++) {
-        uint16_t own = 0;
-        if (sim_host_is_client(draft->recording.sim, (HostId)i)) continue;
-        if (sim_host_ip(draft->recording.sim, (HostId)i, &own) == wanted && own == number)
+        const HostState *host = &state->hosts.items[i];
+        const AddrState *addr = &state->addrs.items[host->addr];
+        if (host->status != PROCESS_NEVER && addr->ip == wanted && addr->port == number)
             return (HostId)i;
     }
     return HOST_NONE;
@@ -93,7 +94,8 @@ static void append_numbers(Slice rest, Text *text)
     const char *separator = "";
     Slice word;
     while (next_word(&rest, &word)) {
-        text_append(text, "%s%.*s", separator, (int)word.size, word.chars);
+        text_append(text, "%s", separator);
+        line_number(word, text);
         separator = ", ";
     }
 }
@@ -172,7 +174,7 @@ void tell_call(Draft *draft, uint32_t index, const Command *command)
     }
     if (take_shown(draft, index, command->text)) {
         text_append(&draft->text, "cli ");
-        line_quoted(command->text, &draft->text);
+        quote_lua(&draft->text, command->text);
     } else if (!is_trusted ||
                !append_method(draft, command->text, outcome->is_error, &draft->text)) {
         line_call(draft, command->text, &draft->text);

@@ -69,8 +69,10 @@ void line_workload(const Draft *draft, HostId node, const char *name, Slice keys
 {
     bool has_several = config->msets + config->mgets + config->dels > 0;
     draft_cluster(draft, node, text);
-    text_append(text, ":client { name = \"%s\", keys = ", name);
-    line_quoted(keys, text);
+    text_append(text, ":client { name = ");
+    quote_lua(text, slice_of(name));
+    text_append(text, ", keys = ");
+    quote_lua(text, keys);
     if (config->loops > 0) text_append(text, ", loops = %u", config->loops);
     else text_append(text, ", rate = %u", config->rate);
     put(text, "weight", config->weight, config->weight > 0 ? 1 : 0);
@@ -126,13 +128,16 @@ static void tell_client_add(Draft *draft, uint32_t index, const Command *client)
     if (works) draft->recording.outcomes.items[index + 1].is_told = true;
     if (!works || !is_user(&work)) {
         draft_begin(draft, client->time, client->time);
-        if (works)
+        if (works) {
             line_workload(draft, first_known(&work), client->u.add.name, work.text,
                           &work.u.workload.config, &draft->text);
-        else text_append(&draft->text, "client { name = \"%s\"", client->u.add.name);
+        } else {
+            text_append(&draft->text, "client { name = ");
+            quote_lua(&draft->text, slice_of(client->u.add.name));
+        }
         if (client->u.add.zone[0] != '\0') {
             text_append(&draft->text, ", zone = ");
-            line_quoted(slice_of(client->u.add.zone), &draft->text);
+            quote_lua(&draft->text, slice_of(client->u.add.zone));
         }
         text_append(&draft->text, " }");
         draft_end(draft);

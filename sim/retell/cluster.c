@@ -178,13 +178,14 @@ static bool append_directives(Draft *draft, Group *group, bool only_look)
         snprintf(before, sizeof(before), "%s", key);
         if (only_look) continue;
         next_option(draft, group);
-        for (const char *c = key; *c != '\0'; c++)
-            text_append(&draft->text, "%c", *c == '-' ? '_' : *c);
+        snprintf(name, sizeof(name), "%s", before);
+        for (char *dash = name; (dash = strchr(dash, '-')) != NULL;) *dash = '_';
+        quote_lua_key(&draft->text, slice_of(name));
         int64_t ms;
         text_append(&draft->text, " = ");
         if (is_timeout && slice_integer(slice_of(value), &ms) && ms > 0)
             line_span((SimSpan)ms * SIM_MS, &draft->text);
-        else text_append(&draft->text, "\"%s\"", value);
+        else quote_lua(&draft->text, slice_of(value));
     }
     return true;
 }
@@ -201,7 +202,7 @@ static void append_conf(Draft *draft, Group *group)
         text_cut(conf, conf->size - 1); /* the prelude adds it */
     next_option(draft, group);
     text_append(&draft->text, "conf = ");
-    line_long_text((Slice){conf->chars, conf->size}, &draft->text);
+    quote_lua_lines(&draft->text, (Slice){conf->chars, conf->size});
 }
 
 /* Nodes of `slotscope serve` have one IP, and ports that go on by one. */
@@ -246,7 +247,7 @@ static void append_zones(Draft *draft, Group *group)
         const DraftZone *zone = is_spread ? &zones.items[i] : &group->nodes.items[i].zone;
         if (i > 0) next_option(draft, group);
         else text_append(&draft->text, " ");
-        line_quoted(slice_of(zone->name), &draft->text);
+        quote_lua(&draft->text, slice_of(zone->name));
     }
     text_append(&draft->text, " }");
     group->zone_count = zones.count;
@@ -291,7 +292,8 @@ static void append_name(Draft *draft, Group *group)
     bool goes_on = group->number == group->before + 1;
     if (goes_on && strcmp(group->base, "n") == 0) return;
     next_option(draft, group);
-    text_append(&draft->text, "%s = \"%s\"", goes_on ? "prefix" : "name", group->base);
+    text_append(&draft->text, "%s = ", goes_on ? "prefix" : "name");
+    quote_lua(&draft->text, slice_of(group->base));
 }
 
 static void append_machine(Draft *draft, Group *group)
@@ -306,7 +308,8 @@ static void append_profile(Draft *draft, Group *group)
 {
     if (group->profile[0] == '\0') return;
     next_option(draft, group);
-    text_append(&draft->text, "profile = \"%s\"", group->profile);
+    text_append(&draft->text, "profile = ");
+    quote_lua(&draft->text, slice_of(group->profile));
 }
 
 /* --- which of them are replicas --- */
@@ -314,20 +317,10 @@ static void append_profile(Draft *draft, Group *group)
 /* Those that replicated another one before the first failover. */
 static uint32_t count_replicas(Draft *draft, const Group *group)
 {
-    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
-    const Trace *trace = sim_trace(draft->recording.sim);
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        if (record.type == TRACE_ELECTION_WON) break;
-        if (record.type != TRACE_PEER_PRIMARY || record.u.PEER_PRIMARY.primary == NODE_NONE)
-            continue;
-        bool is_ours = record.host >= group->first && record.host < group->first + group->count;
-        if (is_ours &&
-            sim_node_host(draft->recording.sim, record.u.PEER_PRIMARY.peer) == record.host)
-            bitset_add(hosts, record.host);
-    }
-    return bitset_count(hosts, BITSET_WORDS_HOSTS);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < group->count; i++)
+        count += bitset_has(draft->recording.replicas, group->first + i);
+    return count;
 }
 
 static void find_replicas(Draft *draft, Group *group)
@@ -390,12 +383,13 @@ static void append_node(Draft *draft, Group *group)
     text_append(&draft->text, "node {");
     if (strcmp(group->add.u.add.name, usual) != 0) {
         next_option(draft, group);
-        text_append(&draft->text, "name = \"%s\"", group->add.u.add.name);
+        text_append(&draft->text, "name = ");
+        quote_lua(&draft->text, slice_of(group->add.u.add.name));
     }
     if (group->add.u.add.zone[0] != '\0') {
         next_option(draft, group);
         text_append(&draft->text, "zone = ");
-        line_quoted(slice_of(group->add.u.add.zone), &draft->text);
+        quote_lua(&draft->text, slice_of(group->add.u.add.zone));
     }
     append_conf(draft, group);
     append_address(draft, group);

@@ -43,6 +43,11 @@ void like_read_conf(Slice conf, Text *common, char *host_name)
     }
 }
 
+static Slice name_of(const Recording *recording, HostId host)
+{
+    return slice_of(line_host_name(&(LineNames){.recorded = &recording->state}, host));
+}
+
 /* Begins an option on a line of its own. */
 static void begin_option(const char *name, Text *out)
 {
@@ -62,12 +67,12 @@ void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out)
         if (is_first) begin_option("zones", out);
         text_append(out, is_first ? "{ [" : ",\n    [");
         is_first = false;
-        line_quoted(slice_of(zone), out);
+        quote_lua(out, slice_of(zone));
         text_append(out, "] = {");
         for (uint32_t k = i; k < nodes->count; k++) {
             if (strcmp(zone, nodes->items[k].zone.name) != 0) continue;
-            text_append(out, "%s\"%s\"", k > i ? ", " : " ",
-                        sim_host_name(recording->sim, nodes->items[k].host));
+            text_append(out, k > i ? ", " : " ");
+            quote_lua(out, name_of(recording, nodes->items[k].host));
         }
         text_append(out, " }");
     }
@@ -120,8 +125,9 @@ static void append_keys(const Recording *recording, const FormPlan *plan, Text *
         const FormNode *node = &plan->nodes.items[i];
         if (node->keys == 0) continue;
         if (is_first) begin_option("keys", out);
-        text_append(out, "%s%s = %u", is_first ? "{ " : ", ",
-                    sim_host_name(recording->sim, node->host), node->keys);
+        text_append(out, is_first ? "{ " : ", ");
+        quote_lua_key(out, name_of(recording, node->host));
+        text_append(out, " = %u", node->keys);
         is_first = false;
     }
     if (!is_first) text_append(out, " }");
@@ -146,12 +152,8 @@ void like_text(const Recording *recording, const LikeNodes *nodes, const Text *t
     add_moves(twin, nodes, &plan);
     append_keys(recording, &plan, out);
     begin_option("like", out);
-    text_append(out, "[[\n");
-    for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        twin_node_line(twin, i, out);
-        text_append(out, "\n");
-    }
-    text_append(out, "vars currentEpoch %" PRIu64 " lastVoteEpoch 0\n]]", plan.epoch);
+    twin->epoch = plan.epoch;
+    twin_nodes_literal(twin, out);
     formplan_deinit(&plan);
     twin_deinit(twin);
     mem_free(NULL, twin, sizeof(*twin));

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/state.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,41 +11,16 @@
 
 /* --- texts and numbers --- */
 
-/* Bytes of the letter that begins here when it is UTF-8; 0 when it is not. */
-static uint32_t letter_size(Slice text, uint32_t at)
+void line_number(Slice text, Text *out)
 {
-    unsigned char first = (unsigned char)text.chars[at];
-    uint32_t size = first < 0x80 ? 1 : first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
-    if (first > 0xF4 || size > text.size - at) return 0;
-    for (uint32_t i = 1; i < size; i++)
-        if (((unsigned char)text.chars[at + i] & 0xC0) != 0x80) return 0;
-    return size;
-}
-
-void line_quoted(Slice text, Text *out)
-{
-    text_append(out, "\"");
-    for (uint32_t i = 0; i < text.size;) {
-        unsigned char c = (unsigned char)text.chars[i];
-        uint32_t size = letter_size(text, i);
-        if (c == '"' || c == '\\') text_append(out, "\\%c", c);
-        else if (c == '\n') text_append(out, "\\n");
-        else if (c < ' ' || c == 127 || size == 0) text_append(out, "\\%03u", c);
-        else text_append_bytes(out, text.chars + i, size);
-        i += size > 0 ? size : 1;
+    uint32_t first = text.size > 0 && text.chars[0] == '-', points = 0;
+    bool is_number = first < text.size && text.chars[first] != '.';
+    for (uint32_t at = first; at < text.size && is_number; at++) {
+        char c = text.chars[at];
+        is_number = (c >= '0' && c <= '9') || (c == '.' && points++ == 0);
     }
-    text_append(out, "\"");
-}
-
-void line_long_text(Slice text, Text *out)
-{
-    bool has_lines = text.size > 0 && memchr(text.chars, '\n', text.size);
-    for (uint32_t i = 0; i < text.size && has_lines; i++) {
-        unsigned char c = (unsigned char)text.chars[i];
-        has_lines = (c >= ' ' || c == '\n' || c == '\t') && c != ']' && c < 127;
-    }
-    if (has_lines) text_append(out, "[[\n%.*s]]", (int)text.size, text.chars);
-    else line_quoted(text, out);
+    if (is_number) text_append_bytes(out, text.chars, text.size);
+    else quote_lua(out, text);
 }
 
 /* "2", "0.5": a number of so many parts of `whole`, without the zeros that say nothing. */
@@ -78,18 +54,34 @@ static bool is_plain_name(const char *name)
     return true;
 }
 
+static uint32_t host_count(const LineNames *names)
+{
+    return names->sim ? sim_host_count(names->sim) : names->recorded->hosts.count;
+}
+
+const char *line_host_name(const LineNames *names, HostId host)
+{
+    if (host >= host_count(names)) return "?"; /* a damaged trace */
+    return names->sim ? sim_host_name(names->sim, host) : names->recorded->hosts.items[host].name;
+}
+
 void line_host(const LineNames *names, HostId host, Text *out)
 {
-    const char *name = sim_host_name(names->sim, host);
-    if (names->cluster[0] && bitset_has(names->members, host) && is_plain_name(name))
+    const char *name = line_host_name(names, host);
+    if (names->cluster[0] && host < HOSTS_MAX && bitset_has(names->members, host) &&
+        is_plain_name(name)) {
         text_append(out, "%s.%s", names->cluster, name);
-    else text_append(out, "find(\"%s\")", name);
+        return;
+    }
+    text_append(out, "find(");
+    quote_lua(out, slice_of(name));
+    text_append(out, ")");
 }
 
 void line_group(const LineNames *names, const uint64_t *hosts, Text *out)
 {
     const char *separator = "{ ";
-    uint32_t count = sim_host_count(names->sim);
+    uint32_t count = host_count(names);
     for (uint32_t i = bitset_next(hosts, HOSTS_MAX, 0); i < count;
          i = bitset_next(hosts, HOSTS_MAX, i + 1)) {
         text_append(out, "%s", separator);
@@ -167,9 +159,9 @@ void line_profile(const NetProfile *profile, Text *out)
 void line_zone_link(const Command *command, Text *out)
 {
     text_append(out, "zone_link(");
-    line_quoted(slice_of(command->u.zone.a), out);
+    quote_lua(out, slice_of(command->u.zone.a));
     text_append(out, ", ");
-    line_quoted(slice_of(command->u.zone.b), out);
+    quote_lua(out, slice_of(command->u.zone.b));
     text_append(out, ", ");
     line_profile(&command->u.zone.profile, out);
     text_append(out, ")");
@@ -223,7 +215,6 @@ void line_rules(const LineNames *names, HostId host, Slice text, Text *out)
     Rules rules, standard;
     char told[RULES_TEXT_SIZE], name[RULES_TEXT_SIZE];
     const char *separator = ", rules = { ";
-    SIM_ASSERT(text.size < sizeof(told));
     snprintf(told, sizeof(told), "%.*s", (int)text.size, text.chars);
     snprintf(name, sizeof(name), "%.*s", (int)strcspn(told, " "), told);
     text_append(out, "profile { ");
@@ -232,7 +223,8 @@ void line_rules(const LineNames *names, HostId host, Slice text, Text *out)
         line_host(names, host, out);
         text_append(out, ", ");
     }
-    text_append(out, "name = \"%s\"", name);
+    text_append(out, "name = ");
+    quote_lua(out, slice_of(name));
     bool known = rules_of_text(told, &rules) && rules_of_text(name, &standard);
     for (int rule = 0; known && rule < RULE_COUNT; rule++) {
         bool is_on = rule_on(&rules, (Rule)rule);
@@ -255,8 +247,8 @@ static void append_part(const LineNames *names, const Command *command, Slice na
     else if (slice_is(name, "rule")) append_fault(names, &command->u.rule, out);
     else if (slice_is(name, "fault")) append_fault_name(command->u.rule.id, out);
     else if (slice_is(name, "rules")) line_rules(names, command->host, command->text, out);
-    else if (slice_is(name, "text")) line_quoted(command->text, out);
-    else if (slice_is(name, "file")) line_long_text(command->text, out);
+    else if (slice_is(name, "text")) quote_lua(out, command->text);
+    else if (slice_is(name, "file")) quote_lua_lines(out, command->text);
     else if (slice_is(name, "bytes")) text_append(out, "%" PRIu64, command->u.bytes);
     else if (slice_is(name, "number")) text_append(out, "%u", command->u.number);
     else if (slice_is(name, "machine")) line_machine(&command->u.machine, out);

@@ -5,28 +5,29 @@
 #ifndef RETELL_LINE_H
 #define RETELL_LINE_H
 
+#include "sim/base/quote.h"
 #include "sim/world/sim.h"
 
 /* Network faults with ids from here on were made by hand and have names of their own: fault1, fault2. Those
  * below are what a script made, and have a number: fault(1). */
 #define LINE_FAULTS_BY_HAND 1000000
 
-typedef struct LineNames { /* what the script calls things */
-    const Sim *sim;
-    const char *cluster;     /* its first cluster; "" when nobody knows its name */
-    const uint64_t *members; /* the hosts of that: c.n1. Others are find("n7") */
+typedef struct LineNames {      /* what the script calls things */
+    const Sim *sim;             /* the hosts of a live run, or NULL, ... */
+    const TraceState *recorded; /* ... and then those of a recorded one */
+    const char *cluster;        /* its first cluster; "" when nobody knows its name */
+    const uint64_t *members;    /* the hosts of that: c.n1. Others are find("n7") */
 } LineNames;
 
 /* Nothing for a command that no single line can say. */
 void line_of_command(const LineNames *names, const Command *command, Text *out);
 
+const char *line_host_name(const LineNames *names, HostId host);
 void line_host(const LineNames *names, HostId host, Text *out);
 /* "{ c.n1, c.n2 }", or c.n1 when it is alone */
 void line_group(const LineNames *names, const uint64_t *hosts, Text *out);
-/* A text as Lua writes it. */
-void line_quoted(Slice text, Text *out);
-/* The same in [[ ]], when it has several lines and can stand there. */
-void line_long_text(Slice text, Text *out);
+/* A decimal number as it is; any other text as a string. */
+void line_number(Slice text, Text *out);
 /* "12.5s", exact and with its quotes */
 void line_span(SimSpan span, Text *out);
 /* "{ latency = "80ms", jitter = "20ms", loss = "1.0000%" }" */

@@ -324,8 +324,9 @@ void tell_operation(Draft *draft, uint32_t index, const Command *command)
         }
     } else {
         draft_begin(draft, command->time, command->time);
-        text_append(&draft->text, "-- The script did %.*s here. This is what its operator sent:",
-                    (int)command->text.size, command->text.chars);
+        text_append(&draft->text, "-- The script did ");
+        quote_terminal(&draft->text, command->text, TERMINAL_LINE);
+        text_append(&draft->text, " here. This is what its operator sent:");
     }
     draft_end(draft);
     work_deinit(&work);

@@ -45,7 +45,7 @@ static void append_word(const Draft *draft, const Request *request, const Word *
         text_append(text, ":id()");
     } else if (word->size > word->shown.size || (is_value && word->size > VALUE_SHOWN)) {
         text_append(text, "(\"x\"):rep(%u)", word->size);
-    } else line_quoted(word->shown, text);
+    } else quote_lua(text, word->shown);
 }
 
 /* redis-cli --cluster create names each slot. The same slots as ranges: "0 5460" */

@@ -8,7 +8,7 @@
 
 static void append_cell(const PictureRow *row, uint32_t cell, Text *text)
 {
-    line_quoted((Slice){row->cells[cell].chars, row->cells[cell].size}, text);
+    quote_lua(text, (Slice){row->cells[cell].chars, row->cells[cell].size});
 }
 
 static void append_key(TraceText rows, Text *text)
@@ -43,8 +43,10 @@ static void append_bars(TraceText rows, Text *text)
     for (uint32_t i = 1; picture_row(rows, i, &row); i++) {
         text_append(text, ",\n  { ");
         append_cell(&row, 0, text);
-        for (uint32_t cell = 1; cell < row.count; cell++)
-            text_append(text, ", %.*s", (int)row.cells[cell].size, row.cells[cell].chars);
+        for (uint32_t cell = 1; cell < row.count; cell++) {
+            text_append(text, ", ");
+            line_number((Slice){row.cells[cell].chars, row.cells[cell].size}, text);
+        }
         text_append(text, " }");
     }
     text_append(text, " }");
@@ -56,11 +58,16 @@ static void append_boxes(TraceText rows, Text *text)
     if (!picture_row(rows, 0, &row) || !picture_row(rows, 1, &servers) || row.count < 6) return;
     uint64_t low = picture_number(&row, 2, UINT32_MAX), high = picture_number(&row, 3, UINT32_MAX);
     uint64_t rule = picture_number(&row, 4, BOX_SLOTS), filled = picture_number(&row, 5, 8);
-    text_append(text, "picture.boxes { keys = \"%.*s", (int)row.cells[0].size, row.cells[0].chars);
-    if (high > 0)
-        text_append(text, "{%u..%u}%.*s", (uint32_t)low, (uint32_t)high, (int)row.cells[1].size,
-                    row.cells[1].chars);
-    text_append(text, "\", servers = {");
+    Text keys = {0};
+    text_append_bytes(&keys, row.cells[0].chars, row.cells[0].size);
+    if (high > 0) {
+        text_append(&keys, "{%u..%u}", (uint32_t)low, (uint32_t)high);
+        text_append_bytes(&keys, row.cells[1].chars, row.cells[1].size);
+    }
+    text_append(text, "picture.boxes { keys = ");
+    quote_lua(text, (Slice){keys.chars, keys.size});
+    text_deinit(&keys);
+    text_append(text, ", servers = {");
     for (uint32_t i = 0; i < servers.count; i++) {
         text_append(text, i > 0 ? ", " : " ");
         append_cell(&servers, i, text);
@@ -102,7 +109,8 @@ static void append_map(const Draft *draft, const PictureRow *row, Text *text)
             if (sscanf(at, "%u=%u%n", &first, &host, &size) != 2) break;
             last = first;
         }
-        for (unsigned slot = first; slot <= last && host < draft->machines; slot++) {
+        for (unsigned slot = first; slot <= last && slot < SLOT_COUNT && host < draft->machines;
+             slot++) {
             text_append(text, " [%u] = ", slot);
             line_host(&draft->names, (HostId)host, text);
             text_append(text, ",");

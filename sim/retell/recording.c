@@ -2,7 +2,6 @@
 #include "sim/retell/recording.h"
 
 #include "sim/base/bitset.h"
-#include "sim/world/gate.h"
 
 #include <string.h>
 
@@ -13,7 +12,7 @@ void recording_command(const Recording *recording, uint32_t index, Command *comm
     const uint8_t *bytes = trace_command(recording->recorded, index, &size);
     text_clear(texts);
     bool known = command_decode(bytes, size, command, texts, &err);
-    SIM_ASSERT(known); /* recording_play has read it */
+    SIM_ASSERT(known); /* recording_read has read it */
 }
 
 /* --- what clients outside ask --- */
@@ -44,7 +43,6 @@ static void take_requests(Recording *recording, uint32_t index, const Command *c
             .time = command->time, .command = index, .conn = conn, .ended = SIM_TIME_MAX};
         request_read(words.items, words.count, &recording->words, &asked.request);
         array_push(NULL, &recording->asked, asked);
-        recording->unanswered++;
     }
     uint32_t left = caller->unread.size - at;
     if (at > 0) memmove(caller->unread.chars, caller->unread.chars + at, left);
@@ -53,133 +51,72 @@ static void take_requests(Recording *recording, uint32_t index, const Command *c
     text_deinit(&scratch);
 }
 
-/* --- what they are answered --- */
+/* --- what the records say --- */
 
-static Answer answer_of(const RespValue *value)
+bool recording_is_call(CommandKind kind)
 {
-    if (value->kind != RESP_ERROR) return ANSWER_FINE;
-    bool is_moved = value->text.size > 5 && memcmp(value->text.chars, "MOVED", 5) == 0;
-    bool is_asked = value->text.size > 4 && memcmp(value->text.chars, "ASK ", 4) == 0;
-    return is_moved || is_asked ? ANSWER_ELSEWHERE : ANSWER_ERROR;
+    return kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL;
 }
 
-/* The oldest request of the connection that has no answer yet; NULL: nobody has asked. */
-static Asked *next_unanswered(Recording *recording, uint32_t conn)
+void recording_read_calls(Recording *recording, const Trace *trace, const uint32_t *commands,
+                          uint32_t count)
 {
-    uint32_t *at = &recording->callers.items[conn].first;
-    for (; *at < recording->asked.count; ++*at)
-        if (recording->asked.items[*at].conn == conn) return &recording->asked.items[(*at)++];
-    return NULL;
-}
-
-static void take_answers(Recording *recording, uint32_t conn, Slice bytes)
-{
-    Caller *caller = caller_at(recording, conn);
-    RespValues values = {0};
-    Error err;
-    uint32_t used, at = 0;
-    text_append_bytes(&caller->unread_reply, bytes.chars, bytes.size);
-    for (;;) {
-        Slice rest = {text_chars(&caller->unread_reply) + at, caller->unread_reply.size - at};
-        if (resp_read(rest, &values, &used, &err, NULL) != RESP_DONE) break;
-        at += used;
-        Asked *asked = next_unanswered(recording, conn);
-        if (!asked) continue;
-        recording->unanswered--;
-        asked->ended = sim_now(recording->sim);
-        asked->answer = answer_of(&values.items[0]);
-    }
-    uint32_t left = caller->unread_reply.size - at;
-    if (at > 0) memmove(caller->unread_reply.chars, caller->unread_reply.chars + at, left);
-    text_cut(&caller->unread_reply, left);
-    array_deinit(NULL, &values);
-}
-
-/* What has come for clients outside. */
-static void listen(Recording *recording)
-{
-    GateNews news;
-    while (sim_gate_next(recording->sim, &news))
-        if (news.bytes.size > 0) take_answers(recording, news.conn, news.bytes);
-}
-
-/* Goes from event to event, so that answers have their times. */
-static void listen_until(Recording *recording, SimTime until)
-{
-    while (recording->unanswered > 0) {
-        SimTime next = sim_next_time(recording->sim);
-        if (next >= until) return;
-        sim_run_until(recording->sim, next);
-        listen(recording);
-    }
-}
-
-/* --- the run --- */
-
-static void run_to(Recording *recording, const Command *command)
-{
-    listen_until(recording, command->time);
-    if (sim_run_to_command(recording->sim, command)) return;
-    recording->is_same = false;
-    if (sim_now(recording->sim) < command->time) sim_run_until(recording->sim, command->time);
-}
-
-static void play_command(Recording *recording, uint32_t index, const Command *command)
-{
-    Error err;
-    Outcome outcome = {.ended = command->time};
-    run_to(recording, command);
-    listen(recording);
-    if (!sim_submit(recording->sim, command, &outcome.given, &err)) {
-        recording->is_same = false;
-        outcome.is_told = true;
-    }
-    array_push(NULL, &recording->outcomes, outcome);
-    if (command->kind == CMD_GATE_OPEN && outcome.given > 0)
-        caller_at(recording, outcome.given)->host = command->host;
-    if (command->kind == CMD_GATE_SEND && !outcome.is_told)
-        take_requests(recording, index, command);
-}
-
-/* --- when calls were answered: the records of the run tell --- */
-
-#define UNKNOWN UINT32_MAX
-
-static void end_call(Recording *recording, const uint32_t *commands, uint32_t calls, uint32_t call,
-                     const TraceRecord *record, TraceText reply)
-{
-    if (call >= calls || commands[call] == UNKNOWN) return;
-    Outcome *outcome = &recording->outcomes.items[commands[call]];
-    outcome->ended = record->time;
-    outcome->is_error =
-        reply.size == 0 || reply.chars[0] == '-' || reply.chars[0] == 'c'; /* closed */
-}
-
-static void add_identity(Recording *recording, const TraceRecord *record, NodeId node)
-{
-    Identity identity = {.time = record->time, .host = record->host};
-    if (node == NODE_NONE) return;
-    memcpy(identity.id, sim_node_id(recording->sim, node), NODE_ID_SIZE);
-    array_push(NULL, &recording->identities, identity);
-}
-
-static void read_records(Recording *recording, const uint32_t *commands, uint32_t calls)
-{
-    const Trace *trace = sim_trace(recording->sim);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
-        if (record.type == TRACE_CALL_REPLIED)
-            end_call(recording, commands, calls, record.u.CALL_REPLIED.call, &record,
-                     record.u.CALL_REPLIED.reply);
-        else if (record.type == TRACE_REQUEST_ENDED)
-            end_call(recording, commands, calls, record.u.REQUEST_ENDED.call, &record,
-                     record.u.REQUEST_ENDED.reply);
-        else if (record.type == TRACE_PROCESS_STARTED)
-            add_identity(recording, &record, record.u.PROCESS_STARTED.node);
-        else if (record.type == TRACE_IDENTIFIED)
-            add_identity(recording, &record, record.u.IDENTIFIED.node);
+        bool is_local = record.type == TRACE_CALL_REPLIED;
+        if (!is_local && record.type != TRACE_REQUEST_ENDED) continue;
+        uint32_t call = is_local ? record.u.CALL_REPLIED.call : record.u.REQUEST_ENDED.call;
+        TraceText reply = is_local ? record.u.CALL_REPLIED.reply : record.u.REQUEST_ENDED.reply;
+        if (call >= count || commands[call] == 0) continue;
+        Outcome *outcome = &recording->outcomes.items[commands[call] - 1];
+        outcome->ended = record.time;
+        outcome->is_error =
+            reply.size == 0 || reply.chars[0] == '-' || reply.chars[0] == 'c'; /* closed */
     }
+}
+
+void recording_read_replicas(Recording *recording, const Trace *trace)
+{
+    ARRAY_OF(HostId) hosts = {0}; /* by node */
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_ELECTION_WON) break;
+        if (record.type == TRACE_NODE_DEFINED) array_push(NULL, &hosts, record.host);
+        if (record.type != TRACE_PEER_PRIMARY) continue;
+        NodeId peer = record.u.PEER_PRIMARY.peer;
+        bool is_self = peer < hosts.count && hosts.items[peer] == record.host;
+        if (is_self && record.u.PEER_PRIMARY.primary != NODE_NONE)
+            bitset_add(recording->replicas, record.host);
+    }
+    array_deinit(NULL, &hosts);
+}
+
+static void read_identities(Recording *recording)
+{
+    for (uint64_t seq = 1; seq <= trace_count(recording->recorded); seq++) {
+        TraceRecord record;
+        trace_get(recording->recorded, seq, &record);
+        NodeId node = record.type == TRACE_PROCESS_STARTED ? record.u.PROCESS_STARTED.node
+                      : record.type == TRACE_IDENTIFIED    ? record.u.IDENTIFIED.node
+                                                           : NODE_NONE;
+        if (node >= recording->state.nodes.count) continue;
+        Identity identity = {.time = record.time, .host = record.host};
+        memcpy(identity.id, recording->state.nodes.items[node].id, NODE_ID_SIZE);
+        array_push(NULL, &recording->identities, identity);
+    }
+}
+
+/* The first record of this type after *seq; 0 if there is none. */
+static uint32_t next_record(const Trace *trace, TraceType type, uint64_t *seq)
+{
+    while (*seq < trace_count(trace)) {
+        TraceRecord record;
+        trace_get(trace, ++*seq, &record);
+        if (record.type == type) return (uint32_t)*seq;
+    }
+    return 0;
 }
 
 HostId recording_host_with_id(const Recording *recording, Slice id, SimTime time)
@@ -195,62 +132,97 @@ HostId recording_host_with_id(const Recording *recording, Slice id, SimTime time
     return HOST_NONE;
 }
 
-static bool is_call(CommandKind kind)
-{
-    return kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL;
-}
+/* --- the commands --- */
 
-static void find_ends(Recording *recording)
+/* Hosts, workloads and calls are numbered in the order of their commands. A question and an
+ * operation have the number of their first record. */
+typedef struct Numbering {
+    uint32_t hosts, workloads;
+    ARRAY_OF(uint32_t) calls; /* by number, from 1: the command, plus 1 */
+    uint64_t question, operation;
+} Numbering;
+
+static Outcome outcome_of(const Trace *trace, Numbering *numbering, uint32_t index,
+                          const Command *command)
 {
-    ARRAY_OF(uint32_t) commands = {0}; /* by call */
-    Text texts = {0};
-    for (uint32_t i = 0; i < recording->outcomes.count; i++) {
-        Command command;
-        recording_command(recording, i, &command, &texts);
-        uint32_t call = recording->outcomes.items[i].given;
-        if (!is_call(command.kind) || call == 0) continue;
-        while (commands.count <= call) array_push(NULL, &commands, UNKNOWN);
-        commands.items[call] = i;
-        recording->outcomes.items[i].ended = SIM_TIME_MAX;
-        recording->outcomes.items[i].is_error = true;
+    Outcome outcome = {.ended = command->time};
+    CommandKind kind = command->kind;
+    if (kind == CMD_HOST_ADD || kind == CMD_CLIENT_ADD) {
+        outcome.given = numbering->hosts++;
+    } else if (kind == CMD_WORKLOAD_ADD) {
+        outcome.given = ++numbering->workloads;
+    } else if (kind == CMD_NOTE && command->u.note.type == TRACE_PREDICT) {
+        outcome.given = next_record(trace, TRACE_PREDICT, &numbering->question);
+    } else if (kind == CMD_OPERATION && command->u.operation.news == OPERATION_BEGINS) {
+        outcome.given = next_record(trace, TRACE_OPERATION_BEGUN, &numbering->operation);
+    } else if (recording_is_call(kind)) {
+        outcome =
+            (Outcome){.ended = SIM_TIME_MAX, .given = numbering->calls.count, .is_error = true};
+        array_push(NULL, &numbering->calls, index + 1);
     }
-    read_records(recording, commands.items, commands.count);
-    array_deinit(NULL, &commands);
-    text_deinit(&texts);
+    return outcome;
 }
 
-bool recording_play(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
-                    Error *err)
+static bool read_commands(Recording *recording, Numbering *numbering, Error *err)
 {
-    SimConfig config = sim_config_of(recorded);
-    uint8_t level = config.trace_level;
+    const Trace *recorded = recording->recorded;
     Text texts = {0};
-    bool is_read = true;
-    config.scripts = scripts;
-    if (level == 0) config.trace_level = 1; /* level 0 does not tell when calls end */
-    recording->recorded = recorded;
-    recording->is_same = true;
-    recording->sim = sim_create(&config, err);
-    if (!recording->sim) return false;
-    sim_gate_listen(recording->sim, true);
-    for (uint32_t i = 0; i < trace_command_count(recorded) && is_read; i++) {
+    SimTime time = 0;
+    bool ok = true;
+    for (uint32_t i = 0; i < trace_command_count(recorded) && ok; i++) {
         uint32_t size;
         Command command;
         const uint8_t *bytes = trace_command(recorded, i, &size);
         text_clear(&texts);
-        is_read = command_decode(bytes, size, &command, &texts, err);
-        if (is_read) play_command(recording, i, &command);
+        ok = command_decode(bytes, size, &command, &texts, err);
+        if (!ok) break;
+        array_push(NULL, &recording->outcomes, outcome_of(recorded, numbering, i, &command));
+        ok = (command.time >= time && command.time <= trace_end(recorded) &&
+              numbering->hosts <= recording->state.hosts.count) ||
+             error_set(err, "the trace is damaged: command %u does not fit its records", i);
+        time = command.time;
     }
     text_deinit(&texts);
-    if (!is_read) return false;
-    listen_until(recording, trace_end(recorded));
-    sim_run_until(recording->sim, trace_end(recorded));
-    listen(recording);
-    if (level > 0)
-        recording->is_same =
-            recording->is_same && trace_hash(sim_trace(recording->sim)) == trace_hash(recorded);
-    find_ends(recording);
-    return true;
+    return ok;
+}
+
+static void read_external_clients(Recording *recording)
+{
+    Text texts = {0};
+    for (uint32_t i = 0; i < recording->outcomes.count; i++) {
+        Command command;
+        Outcome *outcome = &recording->outcomes.items[i];
+        recording_command(recording, i, &command, &texts);
+        if (command.kind == CMD_GATE_OPEN)
+            caller_at(recording, outcome->given)->host = command.host;
+        if (command.kind < CMD_GATE_SEND || command.kind > CMD_GATE_CLOSE) continue;
+        outcome->is_told = command.u.number >= recording->callers.count; /* it was never opened */
+        if (command.kind == CMD_GATE_SEND && !outcome->is_told)
+            take_requests(recording, i, &command);
+    }
+    text_deinit(&texts);
+}
+
+bool recording_read(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
+                    Error *err)
+{
+    Numbering numbering = {0};
+    recording->recorded = recorded;
+    state_init(&recording->state, NULL);
+    trace_state_at(recorded, trace_count(recorded), &recording->state);
+    array_push(NULL, &numbering.calls, 0u);
+    bool ok = read_commands(recording, &numbering, err);
+    if (ok) {
+        recording_number_connections(recording);
+        recording_read_calls(recording, recorded, numbering.calls.items, numbering.calls.count);
+        recording_read_replicas(recording, recorded);
+        read_identities(recording);
+        read_external_clients(recording);
+    }
+    bool lacks_replies = recording->asked.count > 0 ||
+                         (trace_header(recorded)->level == 0 && numbering.calls.count > 1);
+    array_deinit(NULL, &numbering.calls);
+    return ok && (!lacks_replies || recording_resimulate(recording, scripts, err));
 }
 
 void recording_deinit(Recording *recording)
@@ -264,5 +236,5 @@ void recording_deinit(Recording *recording)
     array_deinit(NULL, &recording->asked);
     array_deinit(NULL, &recording->outcomes);
     text_deinit(&recording->words);
-    sim_destroy(recording->sim);
+    state_deinit(&recording->state);
 }

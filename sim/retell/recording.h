@@ -1,5 +1,5 @@
-/* recording.h -- a recorded run played once more, to learn what its trace does not tell beside each command: when
- * a call was answered, and what clients outside have asked, request by request. Shared by the files of sim/retell.
+/* recording.h -- the commands of a recorded run, with what its records say about each: the number that it was
+ * given, when a call was answered, and what clients outside have asked. Shared by the files of sim/retell.
  *
  *   line.c      one command as a line        cluster.c   nodes that come: cluster { ... }, node { ... }
  *   tell.c      which file tells what        client.c    clients with a workload
@@ -8,14 +8,17 @@
  *   request.c   what a request is about      outside.c   clients outside, request by request
  *   traffic.c   an application's requests    moves.c     slots that went by the hands of redis-cli
  *   like.c      clusters that are like a real one
- *   recording.c      the run once more            retell.c    the whole text, with its waits */
+ *   recording.c reads commands and records    retell.c    the whole text, with its waits
+ *   connections.c  numbers of connections    resimulate.c  replies that a trace does not store */
 #ifndef RETELL_RECORDING_H
 #define RETELL_RECORDING_H
 
 #include "sim/base/array.h"
+#include "sim/base/bitset.h"
 #include "sim/retell/line.h"
 #include "sim/retell/request.h"
 #include "sim/retell/retell.h"
+#include "sim/trace/state.h"
 
 typedef struct Outcome { /* of a command */
     SimTime ended;       /* of a call: when it was answered or given up; SIM_TIME_MAX: never */
@@ -56,23 +59,37 @@ typedef struct Identity { /* a process begins to have it */
 
 typedef struct Recording {
     const Trace *recorded;
-    Sim *sim;                   /* at the end of the run */
-    bool is_same;               /* it was the same run, bit for bit */
+    TraceState state;           /* at the end of the run */
+    bool has_diverged;          /* it had to be simulated again, and was not the same run */
     ARRAY_OF(Outcome) outcomes; /* by command */
+    uint64_t replicas[BITSET_WORDS_HOSTS]; /* hosts that were replicas before the first failover */
     ARRAY_OF(Identity) identities;
     ARRAY_OF(Asked) asked;
     ARRAY_OF(Caller) callers;
-    uint32_t unanswered; /* requests that wait for an answer */
+    uint32_t asked_sent; /* how many of them resimulate.c has sent */
     Text words;          /* of all requests (request.h) */
 } Recording;
 
 /* False and *err when the trace holds something that is no command. */
-bool recording_play(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
+bool recording_read(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
                     Error *err);
 void recording_deinit(Recording *recording);
 /* One command. The texts are its until the next call with the same `texts`. */
 void recording_command(const Recording *recording, uint32_t index, Command *command, Text *texts);
 /* The node that had this ID then; HOST_NONE. */
 HostId recording_host_with_id(const Recording *recording, Slice id, SimTime time);
+
+/* --- the steps of recording_read --- */
+
+bool recording_is_call(CommandKind kind);
+bool recording_opens_connection(CommandKind kind);
+bool recording_uses_connection(CommandKind kind); /* its number is in Command.u.number */
+/* Sets Outcome.given of the commands that open a connection. */
+void recording_number_connections(Recording *recording);
+/* Sets the ends of calls from the records of `trace`. commands[call] is the call's command plus 1. */
+void recording_read_calls(Recording *recording, const Trace *trace, const uint32_t *commands,
+                          uint32_t count);
+void recording_read_replicas(Recording *recording, const Trace *trace);
+bool recording_resimulate(Recording *recording, const ScriptEngine *scripts, Error *err);
 
 #endif

@@ -128,7 +128,9 @@ static void append_left_out(const Draft *draft, Text *out)
 static void append_head(const Draft *draft, const char *name, Text *out)
 {
     uint64_t seed = trace_header(draft->recording.recorded)->seed;
-    text_append(out, "-- What came into the run of %s, as a scenario.\n", name);
+    text_append(out, "-- What came into the run of ");
+    quote_terminal(out, slice_of(name), TERMINAL_LINE);
+    text_append(out, ", as a scenario.\n");
     if (seed != 1)
         text_append(out, "-- With --seed %llu its nodes draw the same random numbers.\n",
                     (unsigned long long)seed);
@@ -136,11 +138,11 @@ static void append_head(const Draft *draft, const char *name, Text *out)
     if (draft->has_expect)
         text_append(out, "-- The trace knows that an expect held, not what it asked: put your "
                          "condition in the place of true.\n");
-    if (!draft->recording.is_same)
-        text_append(out,
-                    "-- This program cannot play that run again bit for bit: another version has "
-                    "recorded it, or\n-- its script had chosen rules that the trace does not "
-                    "name. Here things may go another way.\n");
+    text_append(out, "-- With another version of Slotscope than the one that recorded it, the "
+                     "timing may differ.\n");
+    if (draft->recording.has_diverged)
+        text_append(out, "-- This version does not reproduce the recorded run, so the replies that "
+                         "the trace does not store are estimates.\n");
     if (draft->by_clock)
         text_append(out, "\n-- Waits until that time of the run.\n"
                          "local function till(time)\n"
@@ -163,7 +165,7 @@ static void tell_first_rules(Draft *draft)
 
 static void tell_all(Draft *draft)
 {
-    draft->names = (LineNames){draft->recording.sim, "", draft->members};
+    draft->names = (LineNames){NULL, &draft->recording.state, "", draft->members};
     tell_first_rules(draft);
     story_plan(draft);
     outside_plan(draft);
@@ -198,13 +200,13 @@ bool retell(const Trace *recorded, const char *name, const ScriptEngine *scripts
                          "--trace or --record",
                          name);
     Draft *draft = mem_alloc(NULL, sizeof(*draft));
-    bool is_played = recording_play(&draft->recording, recorded, scripts, err);
-    if (is_played) {
+    bool is_read = recording_read(&draft->recording, recorded, scripts, err);
+    if (is_read) {
         tell_all(draft);
         append_head(draft, name, out);
         append_lines(draft, out);
     }
     draft_deinit(draft);
     mem_free(NULL, draft, sizeof(*draft));
-    return is_played;
+    return is_read;
 }

@@ -6,7 +6,7 @@
 static void tell_text(Draft *draft, const char *word, Slice text)
 {
     text_append(&draft->text, "%s ", word);
-    line_quoted(text, &draft->text);
+    quote_lua(&draft->text, text);
 }
 
 /* What is known of the end of a question. */
@@ -67,14 +67,14 @@ static void tell_predict(Draft *draft, uint32_t index, const Command *command)
     QuestionEnd known = question_end(draft, question);
     if (known.is_revealed) text_append(text, "question%u = ", question);
     text_append(text, "predict { ");
-    line_quoted(command->text, text);
+    quote_lua(text, command->text);
     text_append(text, ",\n  choices = { ");
     for (uint32_t at = 0; at <= command->text2.size;) {
         const char *start = command->text2.chars + at;
         const char *end = memchr(start, '\n', command->text2.size - at);
         uint32_t size = end ? (uint32_t)(end - start) : command->text2.size - at;
         if (at > 0) text_append(text, ", ");
-        line_quoted((Slice){start, size}, text);
+        quote_lua(text, (Slice){start, size});
         at += size + 1;
     }
     text_append(text, " }, answer = ");
@@ -89,21 +89,22 @@ static void tell_predict(Draft *draft, uint32_t index, const Command *command)
 static void tell_expect(Draft *draft, const Command *command)
 {
     if (draft->by_clock) { /* they come at other moments: it may not hold again */
-        text_append(&draft->text, "-- expect: %.*s", (int)command->text.size, command->text.chars);
+        text_append(&draft->text, "-- expect: ");
+        quote_terminal(&draft->text, command->text, TERMINAL_LINE);
         return;
     }
     draft->has_expect = true;
     text_append(&draft->text, "expect(%s, ", command->u.note.number ? "true" : "false");
-    line_quoted(command->text, &draft->text);
+    quote_lua(&draft->text, command->text);
     text_append(&draft->text, ")");
 }
 
 static void tell_report(Draft *draft, const Command *command)
 {
     text_append(&draft->text, "report(");
-    line_quoted(command->text, &draft->text);
+    quote_lua(&draft->text, command->text);
     text_append(&draft->text, ", ");
-    line_quoted(command->text2, &draft->text);
+    quote_lua(&draft->text, command->text2);
     text_append(&draft->text, ")");
 }
 

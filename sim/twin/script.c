@@ -4,6 +4,7 @@
  * names n1, n2, ...; what is odd stands above it in words. */
 #include "sim/twin/twin.h"
 
+#include "sim/base/quote.h"
 #include "sim/cluster/rules.h"
 #include "sim/trace/state.h"
 
@@ -90,9 +91,10 @@ static void say_settings(const Twin *twin, Text *out)
 {
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
-        if (setting->differs)
-            text_append(out, "--   nodes differ in %s; all have %s here\n", setting->name,
-                        setting->value);
+        if (!setting->differs) continue;
+        text_append(out, "--   nodes differ in %s; all have ", setting->name);
+        quote_terminal(out, slice_of(setting->value), TERMINAL_LINE);
+        text_append(out, " here\n");
     }
 }
 
@@ -137,7 +139,8 @@ static void say_head(const Twin *twin, Text *out)
     say_slots(twin, &odd);
     say_settings(twin, &odd);
     say_notes(twin, &odd);
-    if (odd.size > 0) text_append(out, "--\n-- What is odd:\n%s", text_chars(&odd));
+    if (odd.size > 0) text_append(out, "--\n-- What is odd:\n");
+    quote_terminal(out, slice_of(text_chars(&odd)), TERMINAL_LINES); /* each line is a comment */
     text_deinit(&odd);
 }
 
@@ -158,14 +161,18 @@ static void append_settings(const Twin *twin, Text *out)
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
         if (setting->is_default) continue;
-        if (strcmp(setting->name, "cluster-node-timeout") == 0) {
-            text_append(out, "  node_timeout = \"%sms\",\n", setting->value);
-            continue;
-        }
+        Text name = {0}, value = {0};
+        bool is_timeout = strcmp(setting->name, "cluster-node-timeout") == 0;
+        for (const char *at = is_timeout ? "node-timeout" : setting->name; *at != '\0'; at++)
+            text_append(&name, "%c", *at == '-' ? '_' : *at);
+        text_append(&value, "%s%s", setting->value, is_timeout ? "ms" : "");
         text_append(out, "  ");
-        for (const char *at = setting->name; *at != '\0'; at++)
-            text_append(out, "%c", *at == '-' ? '_' : *at);
-        text_append(out, " = \"%s\",\n", setting->value);
+        quote_lua_key(out, slice_of(text_chars(&name)));
+        text_append(out, " = ");
+        quote_lua(out, slice_of(text_chars(&value)));
+        text_append(out, ",\n");
+        text_deinit(&name);
+        text_deinit(&value);
     }
 }
 
@@ -189,9 +196,10 @@ static void append_zones(const Twin *twin, Text *out)
     text_append(out, "  zones = {\n");
     for (uint32_t z = 0; z < twin->zones.count; z++) {
         const TwinZone *zone = &twin->zones.items[z];
-        bool is_word = !strpbrk(zone->name, ".-") && !strchr("0123456789", zone->name[0]);
-        text_append(out, is_word ? "    %s = " : "    [\"%s\"] = ", zone->name);
-        if (zone->pattern[0]) text_append(out, "\"%s\"", zone->pattern);
+        text_append(out, "    ");
+        quote_lua_key(out, slice_of(zone->name));
+        text_append(out, " = ");
+        if (zone->pattern[0]) quote_lua(out, slice_of(zone->pattern));
         else append_list(twin, zone, out);
         text_append(out, ",\n");
     }
@@ -226,6 +234,18 @@ static void append_keys(const Twin *twin, Text *out)
     text_append(out, " },\n");
 }
 
+void twin_nodes_literal(const Twin *twin, Text *out)
+{
+    Text nodes = {0};
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        twin_node_line(twin, i, &nodes);
+        text_append(&nodes, "\n");
+    }
+    text_append(&nodes, "vars currentEpoch %" PRIu64 " lastVoteEpoch 0\n", twin->epoch);
+    quote_lua_lines(out, (Slice){nodes.chars, nodes.size});
+    text_deinit(&nodes);
+}
+
 void twin_script(const Twin *twin, Text *out)
 {
     say_head(twin, out);
@@ -235,12 +255,9 @@ void twin_script(const Twin *twin, Text *out)
     append_settings(twin, out);
     append_zones(twin, out);
     append_keys(twin, out);
-    text_append(out, "  like = [[\n");
-    for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        twin_node_line(twin, i, out);
-        text_append(out, "\n");
-    }
-    text_append(out, "vars currentEpoch %" PRIu64 " lastVoteEpoch 0\n]] }\n", twin->epoch);
+    text_append(out, "  like = ");
+    twin_nodes_literal(twin, out);
+    text_append(out, " }\n");
     text_append(
         out, "\nwait \"10s\"\n"
              "say(\"%%d nodes run. All agree: %%s.\", #c:running(), c:converged())\n\n"

@@ -107,5 +107,7 @@ uint32_t twin_find(const Twin *twin, const char *id); /* TWIN_NO_NODE when there
 void twin_note(Twin *twin, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* The line of CLUSTER NODES for a node, times 0, its open slots at the end; without line end. */
 void twin_node_line(const Twin *twin, uint32_t index, Text *out);
+/* All of these lines and the current epoch, as a Lua string: the value of the option `like`. */
+void twin_nodes_literal(const Twin *twin, Text *out);
 
 #endif

@@ -1,12 +1,15 @@
 /* replay.c -- running a recorded run again, and putting a run back to where it was. */
 #include "sim/world/world.h"
 
+#include "sim/world/gate.h"
+
 #include <string.h>
 
 bool sim_run_to_command(Sim *sim, const Command *command)
 {
     while (sim->event_count < command->after_event && sim_step(sim, command->time)) continue;
     if (sim->event_count != command->after_event || sim->now > command->time) return false;
+    if (sim_next_time(sim) < command->time) return false; /* the recorded run had no such event */
     sim->now = command->time;
     return true;
 }

@@ -107,7 +107,7 @@ prints " 9610  {trip:42}:rider  (hashed: trip:42)" "$work/out"
 prints " 9610  {trip:42}:driver  (hashed: trip:42)" "$work/out"
 prints " 8363  foo{}{bar}" "$work/out"
 printf 'a\000b\n' | "$program" slot - >"$work/out" || fail "slot - failed"
-prints 'a\x00b\x0a' "$work/out"
+prints 'a\x00b\n' "$work/out"
 
 group "files that cannot be read or written"
 printf '' >"$work/empty.lua"

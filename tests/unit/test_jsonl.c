@@ -170,10 +170,10 @@ static void texts_are_escaped(void)
         {"say \"x\" \\ y", "\"say \\\"x\\\" \\\\ y\""},
         {"two\nlines\tand\x01", "\"two\\nlines\\tand\\u0001\""},
         {"\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80", "\"\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80\""},
-        {"lone \x80", "\"lone \xEF\xBF\xBD\""},
-        {"overlong \xC0\xAF", "\"overlong \xEF\xBF\xBD\xEF\xBF\xBD\""},
-        {"surrogate \xED\xA0\x80", "\"surrogate \xEF\xBF\xBD\xEF\xBF\xBD\xEF\xBF\xBD\""},
-        {"cut short \xE2\x82", "\"cut short \xEF\xBF\xBD\xEF\xBF\xBD\""},
+        {"lone \x80", "\"lone \\uef80\""},
+        {"overlong \xC0\xAF", "\"overlong \\uefc0\\uefaf\""},
+        {"surrogate \xED\xA0\x80", "\"surrogate \\uefed\\uefa0\\uef80\""},
+        {"cut short \xE2\x82", "\"cut short \\uefe2\\uef82\""},
         {"", "\"\""},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
