@@ -366,11 +366,16 @@ Sim *script_sim(Script *script)
     return script->sim;
 }
 
+bool script_uses_setting(const Script *script, uint32_t index)
+{
+    return index >= 64 || (script->settings_used >> index & 1);
+}
+
 const char *script_unused_setting(const Script *script)
 {
     uint32_t count = script->options.setting_count;
-    for (uint32_t i = 0; i < count && i < 64; i++) {
-        if (!(script->settings_used >> i & 1)) return script->options.settings[i].name;
+    for (uint32_t i = 0; i < count; i++) {
+        if (!script_uses_setting(script, i)) return script->options.settings[i].name;
     }
     return NULL;
 }

@@ -105,6 +105,7 @@ const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
 int script_line(const Script *script);
 /* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */
 const char *script_unused_setting(const Script *script);
+bool script_uses_setting(const Script *script, uint32_t index); /* of ScriptOptions.settings */
 /* How many expects held and failed, and what the script reported, are in the trace (EXPECT,
  * REPORT). */
 

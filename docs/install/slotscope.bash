@@ -42,12 +42,12 @@ _slotscope() {
     case $command in
     list | slot) return ;;
     run | sweep | drill | fork | odds | shrink | grade | serve | view | render | plot | page) # also a lesson by its name
-        help=$("$program" list 2>/dev/null | sed -n 's|^.*/\([^/]*\)\.lua  .*|\1|p')
+        help=$("$program" list 2>/dev/null | sed -n 's|^  \([[:alnum:]-]*\)  .*|\1|p')
         mapfile -t COMPREPLY < <(compgen -W "$help" -- "$cur")
         ;;
     esac
-    # --measures and --lua take a trace
-    if [[ $command == run && " ${COMP_WORDS[*]} " != *" --"@(measures|lua)* ]]; then _slotscope_files '*.lua'; else _slotscope_files '*'; fi
+    # --json, --measures and --lua also take a trace
+    if [[ $command == run && " ${COMP_WORDS[*]} " != *" --"@(json|measures|lua)* ]]; then _slotscope_files '*.lua'; else _slotscope_files '*'; fi
 }
 
 complete -F _slotscope slotscope slotscope-view

@@ -3,7 +3,7 @@
 
 _slotscope_file() {
     local -a lessons
-    lessons=(${(f)"$($program list 2>/dev/null | sed -n 's|^.*/\([^/]*\)\.lua  *\(.*\)|\1:\2|p')"})
+    lessons=(${(f)"$($program list 2>/dev/null | sed -n 's|^  \([[:alnum:]-]*\)   *\(.*\)|\1:\2|p')"})
     [[ $command == (run|sweep|drill|fork|odds|shrink|grade|serve|view|render|plot|page) ]] && _describe -t lessons lesson lessons
     _files
 }

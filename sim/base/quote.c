@@ -120,6 +120,15 @@ void quote_shell_path(Text *out, const char *path)
     quote_shell(out, slice_of(path));
 }
 
+void quote_shell_setting(Text *out, const char *name, const char *value)
+{
+    Text word = {0};
+    text_append(&word, "%s=%s", name, value);
+    text_append(out, " --set ");
+    quote_shell(out, slice_of(text_chars(&word)));
+    text_deinit(&word);
+}
+
 /* --- CSV --- */
 
 /* Returns the position after the digits at `at`. */

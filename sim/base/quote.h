@@ -20,6 +20,8 @@ void quote_lua_key(Text *out, Slice text);
 void quote_shell(Text *out, Slice text);
 /* The same for a file name as an operand: a leading "-" cannot be taken for an option. */
 void quote_shell_path(Text *out, const char *path);
+/* " --set name=value", for a command that repeats a run. */
+void quote_shell_setting(Text *out, const char *name, const char *value);
 
 /* One field of a CSV record (RFC 4180), safe with comma, semicolon and tab as the separator.
  * A text that a spreadsheet would evaluate as a formula gets a leading apostrophe. So does one that

@@ -23,8 +23,8 @@ static void print_contents(const Trace *trace)
     }
     Text end = {0};
     text_append_time(&end, trace_end(trace));
-    printf("scenario   %s\n", header->scenario);
-    printf("written by %s, rules %s\n", header->program, header->profile);
+    report_print(stdout, "scenario   %s\n", header->scenario);
+    report_print(stdout, "written by %s, rules %s\n", header->program, header->profile);
     printf("seed       %" PRIu64 ", level %u\n", header->seed, header->level);
     printf("length     %s s, %" PRIu64 " hosts\n", text_chars(&end), hosts);
     printf("holds      %" PRIu64 " records, %" PRIu32 " keyframes, %" PRIu32 " commands\n",
@@ -40,7 +40,9 @@ static int judge(const Trace *trace)
     uint32_t violations = check_trace(check, trace);
     printf("fold       every record follows, every keyframe agrees\n"); /* trace_read saw to it */
     if (violations == 0) printf("rules      none broken\n");
-    else printf("rules      broken %" PRIu32 " times:\n%s", violations, check_text(check));
+    else
+        report_print(stdout, "rules      broken %" PRIu32 " times:\n%s", violations,
+                     check_text(check));
     check_destroy(check);
     return violations == 0 ? EXIT_FINE : EXIT_NOT_HELD;
 }

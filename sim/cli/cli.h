@@ -192,6 +192,12 @@ bool cli_own_folder(Text *folder);
 #define cli_interrupted  interrupt_signal
 #define cli_heed_signals interrupt_catch
 
+/* The value of --jobs; for 0, the number of cores that this process may use. */
+uint32_t cli_jobs(uint32_t asked);
+/* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell. */
+void cli_command(Text *out, const char *command, const char *path, uint64_t seed,
+                 const ScriptSetting *settings, uint32_t count);
+
 /* Colour is for terminals only, and not with NO_COLOR or TERM=dumb. */
 bool cli_wants_colour(void);
 /* Columns of the terminal on standard output, from 40 to 120; 80 when it is none. */

@@ -1,11 +1,16 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "sim/cli/cli.h"
 
+#include "sim/base/quote.h"
 #include "sim/cli/scenarios.h"
+#include "sim/cli/wrong_file.h"
 #include "sim/gateway/import.h"
 #include "viz/os/output.h"
 
+#include <uv.h>
+
 #include <errno.h>
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,7 +54,7 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path)
     if (line->operands.count == 1) {
         bool found = scenario_find(line->operands.items[0], path, &err);
         if (found) output_protect(text_chars(path));
-        found = found && output_check_stdout(&err);
+        found = found && output_check_stdout(&err) && wrong_file_check(text_chars(path), &err);
         if (!found) cli_refuse("%s", err.text);
         return found;
     }
@@ -68,6 +73,21 @@ bool cli_own_folder(Text *folder)
     if (!slash) return false;
     text_append_bytes(folder, path, (uint32_t)(slash - path));
     return true;
+}
+
+uint32_t cli_jobs(uint32_t asked)
+{
+    return asked > 0 ? asked : uv_available_parallelism();
+}
+
+void cli_command(Text *out, const char *command, const char *path, uint64_t seed,
+                 const ScriptSetting *settings, uint32_t count)
+{
+    text_append(out, "slotscope %s ", command);
+    quote_shell_path(out, path);
+    text_append(out, " --seed %" PRIu64, seed);
+    for (uint32_t i = 0; i < count; i++)
+        quote_shell_setting(out, settings[i].name, settings[i].value);
 }
 
 bool cli_wants_colour(void)

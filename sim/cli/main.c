@@ -13,8 +13,9 @@
 typedef struct CommandRow {
     const char *name;
     const char *operands;
-    const char *summary; /* one line */
-    const char *text;    /* what the help says besides; full lines */
+    const char *summary;  /* one line */
+    const char *text;     /* what the help says besides; full lines */
+    const char *examples; /* full lines; tests/e2e/help.sh runs them */
     int (*run)(const CommandLine *line);
     uint32_t option_count;
     Option options[OPTIONS_MAX];
@@ -26,7 +27,7 @@ typedef struct CommandRow {
     {"--profile", OPTION_PROFILE, 0, "NAME", "the version whose rules the nodes follow (redis-7.0)"}, OPTION_SET
 #define OPTION_SET    {"--set", OPTION_SETTING, 0, "name=value", "a setting that the scenario reads; may be repeated"}
 #define OPTION_RDB    {"--rdb", OPTION_FILES, 0, "FILE", "begin with the keys of this dump.rdb; may be repeated"}
-#define OPTION_JOBS   {"--jobs", OPTION_NUMBER, 250, "N", "processes at the same time (one for each core)"}
+#define OPTION_JOBS   {"--jobs", OPTION_NUMBER, 250, "N", "processes at the same time (one for each usable core)"}
 #define OPTION_LEVEL  {"--level", OPTION_NUMBER, 2, "N", "what the trace keeps: 0 faults, 1 decisions, 2 messages"}
 #define OPTIONS_VIEW \
     {"--select", OPTION_TEXT, 0, "NODE", "show this node in the inspector"}, \
@@ -39,10 +40,12 @@ typedef struct CommandRow {
 
 static const CommandRow commands[] = {
     {"run", "FILE", "run a scenario and print what happens",
-     "FILE is a scenario in Lua, or a trace: then the same run is repeated. - reads a scenario from standard input.\n"
-     "The text goes to standard output.\n"
+     "FILE is a scenario in Lua, or a trace, which is printed or converted from its stored records.\n"
+     "- reads a scenario from standard input. The text goes to standard output.\n"
      "Exit status: 0 every expect is true, 1 an expect is false, 2 bad input, 130 stopped by Ctrl-C (the\n"
      "trace and JSON files then hold the run so far).\n",
+     "  slotscope run 9\n"
+     "  slotscope run my.lua --seed 7 --set T=15s --trace my.trace\n",
      cmd_run, RUN_OPTIONS,
      {OPTION_SEED,
       {"--until", OPTION_TIME, 0, "T", "stop at this virtual time: 12.5, 800ms, 2min"},
@@ -60,6 +63,7 @@ static const CommandRow commands[] = {
      "Prints median, p10, p90, p99, minimum and maximum of each report() and each measure. -o keeps all\n"
      "results as JSON lines and CSV. The command for each run that failed is printed, too. Ctrl-C keeps\n"
      "the runs that are finished.\n",
+     "  slotscope sweep 9 --seeds 1..100 --vary T=2s,5s -o timeouts\n",
      cmd_sweep, SWEEP_OPTIONS,
      {{"--seeds", OPTION_TEXT, 0, "A..B", "the seeds (1..1000)"},
       OPTION_JOBS,
@@ -75,6 +79,7 @@ static const CommandRow commands[] = {
      "Each failure happens at the end of the scenario, with every seed. Survived means: all slots are\n"
      "served within a minute, and no acknowledged write is lost. See docs/drill.md.\n"
      "Exit status: 0 the cluster survives all failures, 1 it does not.\n",
+     "  slotscope drill whole --faults nodes --seeds 1..3\n",
      cmd_drill, DRILL_OPTIONS,
      {{"--faults", OPTION_TEXT, 0, "LIST", "zones,nodes,restart,rolling,pairs; also addresses,power"},
       {"--seeds", OPTION_TEXT, 0, "A..B", "the seeds (1..20)"},
@@ -87,6 +92,7 @@ static const CommandRow commands[] = {
     {"fork", "FILE", "compare two futures of one run",
      "Both have the same past up to --at. Then the second one goes another way. Prints the first difference, and\n"
      "every number that differs. See docs/futures.md.\n",
+     "  slotscope fork 9 --at 12s --do 'c.n2:kill()'\n",
      cmd_fork, FORK_OPTIONS,
      {{"--at", OPTION_TIME, 0, "T", "the moment from which on there are two: 12.5, 800ms"},
       {"--do", OPTION_TEXT, 0, "LUA", "what happens then in the second future: 'c.n1:kill()'"},
@@ -107,6 +113,7 @@ static const CommandRow commands[] = {
     {"odds", "FILE", "find the moment that decided how a run ended",
      "Goes back to many moments of the run. From each of them, many futures go on with other random numbers.\n"
      "Prints how many of them end as --when says, and where that share jumps. See docs/futures.md.\n",
+     "  slotscope odds outage --when 'failover > 7s' --runs 20\n",
      cmd_odds, ODDS_OPTIONS,
      {{"--when", OPTION_TEXT, 0, "CONDITION", "the end that is asked for: 'lost > 0', 'failover > 5s'"},
       OPTION_SEED, OPTION_PROFILE_AND_SET,
@@ -118,6 +125,7 @@ static const CommandRow commands[] = {
     {"exam", "[RECORD]", "find and repair a fault at three in the morning",
      "Six nodes, one hidden fault. You see only what the nodes say, and each look costs points. See docs/exam.md.\n"
      "RECORD is an exam that was recorded with -o: it is played again. - reads the commands from standard input.\n",
+     "  slotscope exam --seed 7 -o exam.txt\n",
      cmd_exam, EXAM_OPTIONS,
      {{"--seed", OPTION_NUMBER, UINT32_MAX, "N", "which night it is (1)"},
       {"-o", OPTION_TEXT, 0, "FILE", "record what you do, for slotscope grade"},
@@ -126,6 +134,8 @@ static const CommandRow commands[] = {
      "FILE is a scenario with exercises or predictions, and --answers has a line for each student. Without\n"
      "--answers, each FILE is a recorded exam. See docs/exam.md.\n"
      "Exit status: 0 all is marked, 2 there was a mistake; the others are marked all the same.\n",
+     "  slotscope grade 10 --answers class.csv -o marks\n"
+     "  slotscope grade submissions/*/exam.txt --seed 7\n",
      cmd_grade, GRADE_OPTIONS,
      {{"--answers", OPTION_TEXT, 0, "CSV", "name and answers of each student"},
       {"-o", OPTION_TEXT, 0, "DIR", "write the marks to this folder (marks); with --zip the archive"},
@@ -138,6 +148,7 @@ static const CommandRow commands[] = {
      "An expect or an invariant that does not hold is a failure, or what --when asks for. Statements, faults, nodes,\n"
      "clients and waits are left out as long as the run fails in the same way. Prints the scenario that is left, the\n"
      "command that plays it, and where it leaves the good run. See docs/futures.md.\n",
+     "  slotscope shrink outage --when 'failover > 1s' --runs 100 -o small.lua\n",
      cmd_shrink, SHRINK_OPTIONS,
      {{"--when", OPTION_TEXT, 0, "CONDITION", "the end that counts as a failure: 'lost > 0', 'broken > 0'"},
       {"-o", OPTION_TEXT, 0, "LUA", "write the scenario to this file; otherwise it is printed"},
@@ -147,12 +158,15 @@ static const CommandRow commands[] = {
       OPTION_JOBS,
       {"--patience", OPTION_NUMBER, 86400, "S", "seconds that one run may take (60)"}}},
     {"merge", "DIR...", "combine the parts of a sweep",
-     "Each DIR has a part that `slotscope sweep --shard K/N -o DIR` made.\n", cmd_merge, 1,
+     "Each DIR has a part that `slotscope sweep --shard K/N -o DIR` made.\n",
+     "  slotscope merge part1 part2 -o whole\n",
+     cmd_merge, 1,
      {{"-o", OPTION_TEXT, 0, "DIR", "a new folder for the whole"}}},
     {"serve", "[FILE]", "start virtual nodes on real ports, for redis-cli and any other client",
      "n1 listens on port 7000, n2 on 7001, and so on. FILE is a scenario; without one there are six fresh nodes,\n"
      "or with --rdb a whole cluster.\n"
      "SLOTSCOPE KILL n2, sent to any port, kills a node. See docs/gateway.md.\n",
+     "  slotscope serve whole --port 7000 --record day.trace\n",
      cmd_serve, SERVE_OPTIONS,
      {{"--port", OPTION_NUMBER, 55535, "N", "the port of n1 (7000)"},
       {"--bind", OPTION_TEXT, 0, "IP", "listen at this address (127.0.0.1)"},
@@ -162,17 +176,20 @@ static const CommandRow commands[] = {
     {"view", "FILE", "show a scenario or a trace in a window",
      "FILE is a scenario in Lua, a trace that `slotscope run --trace` wrote, or the folder of a sweep,\n"
      "of a drill, or of odds.\n",
+     "  slotscope view 9 --from 12s --theme light\n",
      cmd_view, 12,
      {OPTION_SEED, OPTION_PROFILE_AND_SET, OPTION_LEVEL,
       {"--from", OPTION_TIME, 0, "T", "begin at this virtual time: 12.5, 800ms, end"}, OPTIONS_VIEW}},
     {"render", "FILE", "draw moments of a scenario or a trace as pictures",
      "Needs no display. With several times, the pictures are numbered: out-1.png, out-2.png.\n",
+     "  slotscope render 9 --at 12.5,end -o failover.png\n",
      cmd_render, 13,
      {{"--at", OPTION_TEXT, 0, "T[,T...]", "the moments: 12.5, 800ms, end"},
       {"-o", OPTION_TEXT, 0, "PNG", "write the picture to this file"},
       OPTION_SEED, OPTION_PROFILE_AND_SET, OPTION_LEVEL, OPTIONS_VIEW}},
     {"plot", "FILE...", "draw operations, latency and errors of clients over time",
      "FILE is a scenario or a trace. Up to four files can be compared in one picture. No display is needed.\n",
+     "  slotscope plot 11 -o split-brain.png\n",
      cmd_plot, 11,
      {{"-o", OPTION_TEXT, 0, "PNG", "write the picture to this file"},
       {"--client", OPTION_TEXT, 0, "NAME", "only this client"},
@@ -184,6 +201,7 @@ static const CommandRow commands[] = {
       {"--theme", OPTION_TEXT, 0, "NAME", "dark, light or contrast"}}},
     {"page", "FILE", "write a scenario or a trace as one HTML file, which plays in any browser",
      "The file needs no server, no network and no installation. `make web` builds its player.\n",
+     "  slotscope page 9 -o failover.html\n",
      cmd_page, PAGE_OPTIONS,
      {{"-o", OPTION_TEXT, 0, "HTML", "write the page to this file (the name of FILE, in this folder)"},
       OPTION_SEED, OPTION_PROFILE_AND_SET,
@@ -193,17 +211,23 @@ static const CommandRow commands[] = {
     {"twin", "FILE...", "write a scenario that starts like a real cluster",
      "FILE is the output of CLUSTER NODES, a nodes.conf, or the output of redis-cli --cluster check; INFO,\n"
      "CONFIG GET and DBSIZE add to it. The scenario never holds passwords. See docs/twin.md.\n",
+     "  slotscope twin nodes.txt -o twin.lua\n",
      cmd_twin, TWIN_OPTIONS,
      {{"-o", OPTION_TEXT, 0, "LUA", "write the scenario to this file; otherwise it is printed"},
       {"--anonymous", OPTION_FLAG, 0, NULL, "with other IDs, addresses and host names"}}},
     {"check", "TRACE", "read a trace and look for broken rules of the protocol",
      "Exit status: 0 nothing is wrong, 1 a rule was broken, 2 the file cannot be read.\n",
+     "  slotscope check my.trace\n",
      cmd_check, 0, {{0}}},
     {"list", "", "list the scenarios",
-     "Looks in the folder scenarios here, or beside the program.\n", cmd_list, 0, {{0}}},
+     "Prints the name to type and the title of each one. Looks in the folder scenarios here, and beside\n"
+     "the program.\n",
+     "  slotscope list\n",
+     cmd_list, 0, {{0}}},
     {"slot", "KEY...", "print the hash slot of each key",
      "A key may hold any bytes; - reads one key from standard input, as it is. Behind -- a key may\n"
      "begin with a dash.\n",
+     "  slotscope slot user:1000 '{user1000}.cart'\n",
      cmd_slot, 0, {{0}}},
 };
 /* clang-format on */
@@ -239,6 +263,7 @@ static int print_help(void)
     }
     puts("  slotscope help COMMAND   the options of a command\n"
          "  slotscope --version\n\n"
+         "Example:\n"
          "  slotscope run 9");
     return EXIT_FINE;
 }
@@ -256,6 +281,7 @@ static int print_command_help(const CommandRow *row)
         printf("  %-18s %s\n", text_chars(&name), row->options[i].help);
         text_deinit(&name);
     }
+    printf("\nExample:\n%s", row->examples);
     return EXIT_FINE;
 }
 

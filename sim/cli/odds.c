@@ -7,17 +7,14 @@
 #include "sim/cli/pool.h"
 #include "sim/cli/printer.h"
 #include "sim/cli/record.h"
+#include "sim/export/json.h"
 #include "sim/future/condition.h"
 #include "sim/future/ending.h"
 #include "sim/future/odds.h"
 
-#include <cjson/cJSON.h>
-
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define RUNS     200u
@@ -35,7 +32,7 @@ typedef struct Search {
     uint32_t hits;   /* of that moment */
     uint32_t played; /* futures so far */
     Error mistake;   /* a future that could not be played */
-    bool is_terminal;
+    Progress progress;
 } Search;
 
 /* --- one future --- */
@@ -87,20 +84,15 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 
 static void show_progress(void *state)
 {
-    const Search *search = state;
-    if (!search->is_terminal) return;
-    fprintf(stderr, "\r\033[K%u futures played", search->played);
-    fflush(stderr);
+    Search *search = state;
+    progress_show(&search->progress, "%u runs done", search->played);
 }
 
 /* --- the moments --- */
 
 static bool play_moment(Search *search, OddsMoment *moment, Error *err)
 {
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    Pool pool = {.jobs = search->jobs > 0 ? search->jobs
-                         : cores > 0      ? (uint32_t)cores
-                                          : 1,
+    Pool pool = {.jobs = cli_jobs(search->jobs),
                  .count = search->odds.runs,
                  .limit = search->patience + 2,
                  .state = search,
@@ -150,7 +142,7 @@ static bool find_moment(Search *search, Error *err)
     while (fine && !cli_interrupted && odds_wanted(&search->odds, &wanted) > 0)
         fine = look(search, &wanted, err);
     array_deinit(NULL, &wanted);
-    if (search->is_terminal) fputs("\r\033[K", stderr);
+    progress_clear(&search->progress);
     odds_find_steps(&search->odds);
     return fine;
 }
@@ -210,7 +202,7 @@ static cJSON *add_seconds(cJSON *to, const char *name, SimTime time)
     return cJSON_AddNumberToObject(to, name, (double)time / 1e9);
 }
 
-static char *write_curve(const Search *search, bool holds)
+static void write_curve(const Search *search, bool holds, Text *out)
 {
     char digits[24];
     const Odds *odds = &search->odds;
@@ -241,9 +233,8 @@ static char *write_curve(const Search *search, bool holds)
         cJSON_AddNumberToObject(item, "record", (double)odds->moments.items[step->at].seq);
         cJSON_AddItemToArray(steps, item);
     }
-    char *chars = cJSON_Print(root);
+    json_print(root, JSON_INDENTED, out);
     cJSON_Delete(root);
-    return chars;
 }
 
 /* Checked before the work begins. */
@@ -260,11 +251,12 @@ static bool open_folder(const char *folder, Error *err)
 static bool write_folder(const Search *search, const char *folder, bool holds, Error *err)
 {
     ByteWriter run = {0};
-    char *curve = write_curve(search, holds);
+    Text curve = {0};
+    write_curve(search, holds, &curve);
     trace_write(sim_trace(script_sim(search->run)), &run);
     bool fine = file_write_in(folder, "run.trace", NULL, run.bytes, run.size, err) &&
-                file_write_in(folder, "odds.json", NULL, curve, strlen(curve), err);
-    cJSON_free(curve);
+                file_write_in(folder, "odds.json", NULL, curve.chars, curve.size, err);
+    text_deinit(&curve);
     bytes_deinit(&run);
     return fine;
 }
@@ -297,7 +289,7 @@ int cmd_odds(const CommandLine *line)
                      .jobs = (uint32_t)values[ODDS_JOBS].number,
                      .patience = values[ODDS_PATIENCE].given ? (double)values[ODDS_PATIENCE].number
                                                              : PATIENCE,
-                     .is_terminal = isatty(STDERR_FILENO)};
+                     .progress = progress_begin()};
     uint32_t runs = values[ODDS_RUNS].given ? (uint32_t)values[ODDS_RUNS].number : RUNS;
     bool holds = false;
     if (!origin_read(&search.origin, line, options)) return EXIT_BAD_INPUT;

@@ -5,7 +5,6 @@
 #include "sim/cli/replay.h"
 #include "sim/retell/retell.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define LONGEST ((SimTime)3600 * SIM_SEC) /* of virtual time, when nothing is said */
@@ -79,11 +78,8 @@ void origin_set_seed(Origin *origin, uint64_t seed)
 {
     origin->seed = seed;
     text_clear(&origin->reproduce);
-    text_append(&origin->reproduce, "slotscope run %s --seed %" PRIu64, text_chars(&origin->path),
-                seed);
-    for (uint32_t i = 0; i < origin->setting_count; i++)
-        text_append(&origin->reproduce, " --set %s=%s", origin->settings[i].name,
-                    origin->settings[i].value);
+    cli_command(&origin->reproduce, "run", text_chars(&origin->path), seed, origin->settings,
+                origin->setting_count);
 }
 
 void origin_deinit(Origin *origin)

@@ -4,11 +4,11 @@
  * scenario stand in JSON or are escaped, so that they stay texts. */
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
+#include "sim/export/json.h"
 
 #include "lua/script.h"
 #include "sim/trace/trace.h"
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -161,12 +161,13 @@ static void write_escaped(const char *chars, FILE *out)
 /* Nothing in it can end the element: a "<" is written by its number, which JSON allows. */
 static void write_json(const cJSON *run, FILE *out)
 {
-    char *json = cJSON_PrintUnformatted(run);
-    for (const char *at = json; at && *at != '\0'; at++) {
+    Text json = {0};
+    json_print(run, JSON_ONE_LINE, &json);
+    for (const char *at = text_chars(&json); *at != '\0'; at++) {
         if (*at == '<') fputs("\\u003c", out);
         else fputc(*at, out);
     }
-    cJSON_free(json);
+    text_deinit(&json);
 }
 
 static bool write_page(const Page *page, const char *player, const Text *folder, FILE *out,
@@ -239,7 +240,8 @@ static int make_page(Page *page, const CommandLine *line)
     if (fine) fine = outfile_finish(&file, &err);
     else outfile_abandon(&file);
     if (!fine && status == EXIT_FINE) status = cli_refuse("%s", err.text);
-    if (fine && strcmp(text_chars(&output), "-") != 0) printf("%s\n", text_chars(&output));
+    if (fine && strcmp(text_chars(&output), "-") != 0)
+        report_print(stdout, "%s\n", text_chars(&output));
     text_deinit(&folder);
     text_deinit(&output);
     return status;

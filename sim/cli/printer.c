@@ -1,6 +1,8 @@
 /* printer.c -- see printer.h. */
 #include "sim/cli/printer.h"
 
+#include "sim/base/quote.h"
+
 #include <string.h>
 
 static const char *const escapes[STYLE_COUNT] = {
@@ -45,17 +47,17 @@ static void put(Printer *printer, const char *chars, size_t size, Style style)
     }
 }
 
-/* Appends a character of somebody's text; control characters become "?". */
-static void append_harmless(Text *out, char c)
+/* Redis ends lines with a carriage return as well; in prose it is dropped, and a tab is a space. */
+static void append_quoted(Text *out, const char *text)
 {
-    bool is_control = ((unsigned char)c < 32 && c != '\n') || c == 127;
-    text_append_bytes(out, is_control ? "?" : &c, 1);
-}
-
-/* Redis ends lines with a carriage return as well; in what a script says it is nothing. */
-static bool ends_line(const char *at)
-{
-    return *at == '\r' && (at[1] == '\n' || at[1] == '\0');
+    for (const char *at = text; *at != '\0'; at += *at != '\0') {
+        size_t size = strcspn(at, "\r\t");
+        quote_terminal(out, (Slice){at, (uint32_t)size}, TERMINAL_LINES);
+        at += size;
+        bool ends_line = *at == '\r' && (at[1] == '\n' || at[1] == '\0');
+        if (*at == '\t') text_append(out, " ");
+        else if (*at == '\r' && !ends_line) quote_terminal(out, (Slice){at, 1}, TERMINAL_LINES);
+    }
 }
 
 static void put_spaces(Printer *printer, uint32_t count)
@@ -96,7 +98,7 @@ static void wrap(Printer *printer, const char *first, Style first_style, const c
 {
     uint32_t indent = columns(first, strlen(first));
     begin(printer, first_style);
-    text_append(&printer->out, "%s", first);
+    quote_terminal(&printer->out, slice_of(first), TERMINAL_LINE);
     end(printer, first_style);
     begin(printer, style);
     for (;;) {
@@ -115,9 +117,7 @@ void printer_wrap(Printer *printer, const char *first, Style first_style, const 
                   Style style)
 {
     Text ready = {0};
-    for (; *text != '\0'; text++) {
-        if (!ends_line(text)) append_harmless(&ready, *text);
-    }
+    append_quoted(&ready, text);
     wrap(printer, first, first_style, text_chars(&ready), style);
     text_deinit(&ready);
 }
@@ -139,34 +139,45 @@ void printer_prose(Printer *printer, const char *first, Style first_style, const
 {
     static const char bold[] = {MARK_BOLD}, end[] = {MARK_END};
     static const char code[] = {MARK_CODE, '`'}, code_end[] = {'`', MARK_CODE_END};
-    Text ready = {0};
+    Text ready = {0}, plain = {0}; /* plain: the text since the last mark */
     const char *close = NULL;
     for (const char *at = text; *at != '\0'; at++) {
         bool is_mark = *at == '*' || *at == '`';
         uint32_t size = *at == '`' && !printer->colour ? 2 : 1;
-        if (ends_line(at)) continue;
+        const char *mark = NULL;
         if (*at == '\\' && at[1] != '\0') {
-            append_harmless(&ready, *++at);
+            at++;
         } else if (close && at == close) {
-            text_append_bytes(&ready, *at == '*' ? end : code_end + 2 - size, size);
+            mark = *at == '*' ? end : code_end + 2 - size;
             close = NULL;
         } else if (is_mark && !close && (close = partner(at))) {
-            text_append_bytes(&ready, *at == '*' ? bold : code, size);
-        } else {
-            append_harmless(&ready, *at);
+            mark = *at == '*' ? bold : code;
         }
+        if (!mark) {
+            text_append_bytes(&plain, at, 1);
+            continue;
+        }
+        append_quoted(&ready, text_chars(&plain));
+        text_clear(&plain);
+        text_append_bytes(&ready, mark, size);
     }
+    append_quoted(&ready, text_chars(&plain));
+    text_deinit(&plain);
     wrap(printer, first, first_style, text_chars(&ready), style);
     text_deinit(&ready);
 }
 
 void printer_verbatim(Printer *printer, const char *chars, uint32_t size)
 {
-    for (uint32_t i = 0; i < size; i++) {
-        bool is_end = chars[i] == '\r' && i + 1 < size && chars[i + 1] == '\n';
-        if (is_end || chars[i] == '\t') text_append_bytes(&printer->out, &chars[i], 1);
-        else append_harmless(&printer->out, chars[i]);
+    uint32_t from = 0;
+    for (uint32_t i = 0; i + 1 < size; i++) {
+        if (chars[i] != '\r' || chars[i + 1] != '\n') continue;
+        quote_terminal(&printer->out, (Slice){chars + from, i - from}, TERMINAL_LINES);
+        text_append(&printer->out, "\r");
+        from = i + 1;
     }
+    if (from < size)
+        quote_terminal(&printer->out, (Slice){chars + from, size - from}, TERMINAL_LINES);
     text_append(&printer->out, "\n");
 }
 
@@ -175,7 +186,7 @@ void printer_rule(Printer *printer, const char *text)
     uint32_t used = 5 + columns(text, strlen(text));
     begin(printer, STYLE_HEADING);
     text_append(&printer->out, "--- ");
-    for (; *text != '\0'; text++) append_harmless(&printer->out, *text == '\n' ? ' ' : *text);
+    quote_terminal(&printer->out, slice_of(text), TERMINAL_LINE);
     text_append(&printer->out, " ");
     for (; used < printer->width; used++) text_append(&printer->out, "-");
     end(printer, STYLE_HEADING);

@@ -12,6 +12,7 @@
 #include "sim/export/jsonl.h"
 
 #include "lua/script.h"
+#include "sim/base/quote.h"
 #include "viz/os/report.h"
 
 #include <errno.h>
@@ -72,14 +73,14 @@ static bool start(Run *run, const CommandLine *line, Error *err)
                              .level = (uint8_t)values[RUN_LEVEL].number,
                              .settings = run->settings,
                              .setting_count = line->settings.count};
-    text_append(&run->reproduce, "slotscope run %s --seed %" PRIu64, run->path, options.seed);
-    for (uint32_t i = 0; i < line->settings.count; i++)
-        text_append(&run->reproduce, " --set %s=%s", line->settings.items[i].name,
-                    line->settings.items[i].value);
-    for (uint32_t i = 0; i < line->files.count; i++)
-        text_append(&run->reproduce, " --rdb %s", line->files.items[i]);
-    options.reproduce = text_chars(&run->reproduce);
     if (!cli_settings(line, run->settings, err)) return false;
+    cli_command(&run->reproduce, "run", run->path, options.seed, run->settings,
+                options.setting_count);
+    for (uint32_t i = 0; i < line->files.count; i++) {
+        text_append(&run->reproduce, " --rdb ");
+        quote_shell_path(&run->reproduce, line->files.items[i]);
+    }
+    options.reproduce = text_chars(&run->reproduce);
     if (!file_read(run->path, SCRIPT_SIZE_MAX, &source, err)) {
         bytes_deinit(&source);
         return false;
@@ -112,7 +113,7 @@ static void print_warnings(Run *run)
         text_append(&message, "%s", warning->summary.text);
         if (is_shown) text_append(&message, "; the output of the run has the reason");
         else text_append(&message, ": %s", warning->reason.text);
-        erase_progress(run);
+        progress_clear(&run->progress);
         report_error("slotscope", text_chars(&message));
         text_deinit(&message);
     }

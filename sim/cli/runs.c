@@ -11,7 +11,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #define COUNT_MOST 100000000u
 
@@ -70,13 +69,10 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 
 static void show_progress(void *state)
 {
-    const Runs *runs = state;
-    double took = cli_wall_seconds() - runs->begun;
-    if (!runs->is_terminal || runs->done == 0) return;
-    double rate = runs->done / took;
-    fprintf(stderr, "\r\033[K%u of %u runs, %u not held, %.0f a second, %.0f s to go", runs->done,
-            runs->todo.count, runs->bad, rate, (runs->todo.count - runs->done) / rate);
-    fflush(stderr);
+    Runs *runs = state;
+    char failed[32];
+    snprintf(failed, sizeof(failed), "%u failed", runs->bad);
+    progress_count(&runs->progress, runs->done, runs->todo.count, "runs", runs->bad ? failed : "");
 }
 
 /* --- what is asked for --- */
@@ -133,10 +129,7 @@ static bool open_folder(Runs *runs, bool resume, Error *err)
 
 static bool run_all(Runs *runs, Error *err)
 {
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    Pool pool = {.jobs = runs->jobs > 0 ? runs->jobs
-                         : cores > 0    ? (uint32_t)cores
-                                        : 1,
+    Pool pool = {.jobs = cli_jobs(runs->jobs),
                  .count = runs->todo.count,
                  .limit = runs->patience,
                  .state = runs,
@@ -145,8 +138,10 @@ static bool run_all(Runs *runs, Error *err)
                  .tick = show_progress,
                  .stop = &cli_interrupted};
     cli_heed_signals();
-    runs->begun = cli_wall_seconds();
-    return runs->todo.count == 0 || pool_run(&pool, err);
+    runs->progress = progress_begin();
+    bool ok = runs->todo.count == 0 || pool_run(&pool, err);
+    progress_clear(&runs->progress);
+    return ok;
 }
 
 bool runs_carry_out(Runs *runs, bool resume, Error *err)
@@ -159,9 +154,7 @@ bool runs_carry_out(Runs *runs, bool resume, Error *err)
                          COUNT_MOST);
     if (runs->folder && !open_folder(runs, resume, err)) return false;
     list_runs(runs);
-    runs->is_terminal = isatty(STDERR_FILENO);
     if (!run_all(runs, err)) return false;
-    if (runs->is_terminal) fputs("\r\033[K", stderr);
     results_sort(&runs->results);
     if (runs->journal) fclose(runs->journal);
     runs->journal = NULL;

@@ -10,9 +10,10 @@
 #include "sim/cli/files.h"
 #include "sim/cli/options.h"
 #include "sim/sweep/drill.h"
+#include "viz/os/progress.h"
 
-#define RUNS_LONGEST  (3600 * SIM_SEC) /* of virtual time, when nothing is said */
-#define RUNS_PATIENCE 60.0             /* seconds on the wall for one run */
+#define RUNS_LONGEST  PLAN_LONGEST
+#define RUNS_PATIENCE 60.0 /* seconds on the wall for one run */
 
 typedef struct Runs {
     const char *path, *folder; /* folder NULL: nothing is kept */
@@ -33,8 +34,7 @@ typedef struct Runs {
     ARRAY_OF(uint64_t) todo; /* number of the group times number of the seed */
     FILE *journal;
     uint32_t done, bad;
-    bool is_terminal;
-    double begun;
+    Progress progress;
 } Runs;
 
 /* "1..1000", or "1000" for the same. */

@@ -1,10 +1,12 @@
 /* scenarios.c -- see scenarios.h. */
 #include "sim/cli/scenarios.h"
 
+#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
 
 #include <dirent.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -80,6 +82,11 @@ static bool read_place(Scenarios *scenarios, Place place)
     Text folder = {0};
     bool found = place_folder(place, &folder) && add_folder(scenarios, text_chars(&folder), 0);
     if (scenarios->count > 1) qsort(scenarios->items, scenarios->count, sizeof(Scenario), compare);
+    for (uint32_t i = 0; i < scenarios->count; i++) {
+        const char *below = text_chars(&scenarios->items[i].path) + folder.size + 1;
+        const char *slash = strrchr(below, '/');
+        if (slash) text_append_bytes(&scenarios->items[i].group, below, (uint32_t)(slash - below));
+    }
     text_deinit(&folder);
     return found;
 }
@@ -89,6 +96,8 @@ void scenarios_deinit(Scenarios *scenarios)
     for (uint32_t i = 0; i < scenarios->count; i++) {
         text_deinit(&scenarios->items[i].path);
         text_deinit(&scenarios->items[i].title);
+        text_deinit(&scenarios->items[i].group);
+        text_deinit(&scenarios->items[i].name);
     }
     array_deinit(NULL, scenarios);
 }
@@ -126,15 +135,6 @@ static void read_titles(Scenarios *scenarios)
         }
         bytes_deinit(&bytes);
     }
-}
-
-bool scenarios_list(Scenarios *scenarios)
-{
-    bool found = false;
-    for (Place place = PLACE_HERE; place < PLACE_COUNT && scenarios->count == 0; place++)
-        found = read_place(scenarios, place) || found;
-    read_titles(scenarios);
-    return found;
 }
 
 /* --- what a user calls them --- */
@@ -307,5 +307,69 @@ bool scenario_find(const char *name, Text *path, Error *err)
     append_stem(&wanted.plain, name);
     bool found = find(&wanted, path, err);
     text_deinit(&wanted.plain);
+    return found;
+}
+
+/* --- all of them --- */
+
+static bool leads_to(const char *name, const Scenario *scenario)
+{
+    Text path = {0};
+    bool leads =
+        scenario_find(name, &path, NULL) && strcmp(text_chars(&path), scenario->path.chars) == 0;
+    text_deinit(&path);
+    return leads;
+}
+
+/* The shortest name that leads to this file: its number, its stem, or else its path. */
+static void choose_name(Scenario *scenario)
+{
+    Text stem = {0};
+    char digits[24];
+    uint64_t number;
+    append_stem(&stem, scenario->path.chars);
+    behind_number(text_chars(&stem), &number);
+    snprintf(digits, sizeof(digits), "%" PRIu64, number);
+    const char *name = number != UINT64_MAX && leads_to(digits, scenario) ? digits
+                       : leads_to(text_chars(&stem), scenario)            ? text_chars(&stem)
+                                                                          : scenario->path.chars;
+    quote_shell_path(&scenario->name, name);
+    text_deinit(&stem);
+}
+
+/* By group and file name; 0 for copies of one scenario in two places. */
+static int compare_listed(const void *left, const void *right)
+{
+    static const char *const first[] = {"lessons", "incidents"};
+    const Scenario *a = left, *b = right;
+    int order = strcmp(text_chars(&a->group), text_chars(&b->group));
+    if (order == 0) return strcmp(text_file_name(a->path.chars), text_file_name(b->path.chars));
+    for (size_t i = 0; i < ARRAY_LENGTH(first); i++) {
+        if (strcmp(text_chars(&a->group), first[i]) == 0) return -1;
+        if (strcmp(text_chars(&b->group), first[i]) == 0) return 1;
+    }
+    return order;
+}
+
+bool scenarios_list(Scenarios *scenarios)
+{
+    bool found = false;
+    for (Place place = PLACE_HERE; place < PLACE_COUNT; place++) {
+        Scenarios more = {0};
+        found = read_place(&more, place) || found;
+        for (uint32_t i = 0; i < more.count; i++) {
+            uint32_t at = 0;
+            while (at < scenarios->count && compare_listed(&scenarios->items[at], &more.items[i]))
+                at++;
+            if (at < scenarios->count) continue;
+            array_push(NULL, scenarios, more.items[i]);
+            more.items[i] = (Scenario){.path = {0}};
+        }
+        scenarios_deinit(&more);
+    }
+    if (scenarios->count > 1)
+        qsort(scenarios->items, scenarios->count, sizeof(Scenario), compare_listed);
+    read_titles(scenarios);
+    for (uint32_t i = 0; i < scenarios->count; i++) choose_name(&scenarios->items[i]);
     return found;
 }

@@ -11,12 +11,14 @@
 
 typedef struct Scenario {
     Text path, title;
+    Text group; /* its folder below `scenarios`: "lessons" */
+    Text name;  /* set by scenarios_list: what to type in a shell, such as 9 or big-key */
 } Scenario;
 
 typedef ARRAY_OF(Scenario) Scenarios;
 
-/* Adds the scenarios of the first folder that has any, in the order of their paths. False when no
- * folder can be read. */
+/* Adds the scenarios of all three folders, each once: lessons, incidents, then the other groups.
+ * False when no folder can be read. */
 bool scenarios_list(Scenarios *scenarios);
 void scenarios_deinit(Scenarios *scenarios);
 

@@ -6,7 +6,6 @@
 #include "sim/gateway/control.h"
 #include "sim/gateway/gateway.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -103,9 +102,10 @@ static bool start(Serving *serving, const CommandLine *line, Error *err)
         .real_ip = announced_ip(address),
         .real_port = values[SERVE_PORT].given ? (uint16_t)values[SERVE_PORT].number : PORT,
         .unix_ms = (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
-    text_append(&serving->reproduce, "slotscope serve %s --seed %" PRIu64, path, options.seed);
-    options.reproduce = text_chars(&serving->reproduce);
     if (!cli_settings(line, serving->settings, err)) return false;
+    cli_command(&serving->reproduce, "serve", path, options.seed, serving->settings,
+                options.setting_count);
+    options.reproduce = text_chars(&serving->reproduce);
     if (!file_read(path, SCRIPT_SIZE_MAX, &source, err)) return false;
     if (file_is_trace(&source))
         return error_set(err, "%s is a trace; real clients need a scenario", path);

@@ -9,6 +9,7 @@
 #include "sim/cli/trial.h"
 
 #include "lua/smaller.h"
+#include "sim/base/quote.h"
 #include "sim/check/check.h"
 #include "sim/future/condition.h"
 
@@ -16,7 +17,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define RUNS     10000u
 #define PATIENCE 60.0
@@ -34,7 +34,7 @@ typedef struct Shrink {
     uint32_t seeds; /* that each change is tried with */
     uint32_t jobs, runs, runs_max;
     double patience;
-    bool is_terminal;
+    Progress progress;
     /* of the changes that are played now */
     const Smallers *changes;
     uint32_t first, best; /* numbers of runs */
@@ -92,10 +92,9 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 
 static void show_progress(void *state)
 {
-    const Shrink *shrink = state;
-    if (!shrink->is_terminal) return;
-    fprintf(stderr, "\r\033[K%u runs played", shrink->runs);
-    fflush(stderr);
+    Shrink *shrink = state;
+    progress_show(&shrink->progress, "%u runs done; the smallest scenario has %u bytes",
+                  shrink->runs, shrink->text.size);
 }
 
 static void accept(Shrink *shrink, const Smaller *change, uint64_t seed)
@@ -382,6 +381,13 @@ static void append_counts(const Weight *weight, Text *out)
     text_append(out, " s");
 }
 
+/* Ends a comment line with a text that may contain anything. */
+static void end_comment(const Text *text, Text *out)
+{
+    quote_terminal(out, (Slice){text->chars, text->size}, TERMINAL_LINE);
+    text_append(out, "\n");
+}
+
 /* Of the two records in which the runs part, the earlier one. */
 static void tell_difference(const Trace *bad, const Trace *good, const char *what, Text *out)
 {
@@ -395,8 +401,10 @@ static void tell_difference(const Trace *bad, const Trace *good, const char *wha
     int earlier = records[1].time < records[0].time;
     text_append(out, "-- %s it holds. The first difference%s: ", what,
                 earlier ? ", in that run" : "");
-    record_tell(traces[earlier], seqs[earlier], out);
-    text_append(out, "\n");
+    Text record = {0};
+    record_tell(traces[earlier], seqs[earlier], &record);
+    end_comment(&record, out);
+    text_deinit(&record);
 }
 
 /* The same scenario as it should be: with the rules of Redis, or without the fault that makes the difference. */
@@ -424,6 +432,16 @@ static void tell_good_run(const Shrink *shrink, const Trace *bad, Text *out)
     }
 }
 
+/* With the settings that the reduced scenario still reads: `run` refuses the others. */
+static void append_command(const Shrink *shrink, const Script *script, const char *path, Text *out)
+{
+    ScriptSetting used[CLI_SETTINGS_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < shrink->origin.setting_count; i++)
+        if (script_uses_setting(script, i)) used[count++] = shrink->origin.settings[i];
+    cli_command(out, "run", path, shrink->seed, used, count);
+}
+
 /* The scenario, with what it shows in comments: so it can be run as it is. */
 static bool write_result(const Shrink *shrink, const Weight *before, const char *path, Text *out,
                          Error *err)
@@ -433,12 +451,14 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
                                 &failure, err);
     if (!script) return false;
     Weight after = weigh(sim_trace(script_sim(script)));
-    Text time = {0};
-    text_append_time(&time, failure.at);
-    text_append(out, "-- The smallest scenario that was found for: %s\n",
-                text_chars(&failure.what));
-    text_append(out, "-- It fails at %s s with: slotscope run %s --seed %" PRIu64 "\n",
-                text_chars(&time), path ? path : "FILE", shrink->seed);
+    Text command = {0};
+    append_command(shrink, script, path && strcmp(path, "-") != 0 ? path : "FILE", &command);
+    text_append(out, "-- The smallest scenario that was found for: ");
+    end_comment(&failure.what, out);
+    text_append(out, "-- It fails at ");
+    text_append_time(out, failure.at);
+    text_append(out, " s with: ");
+    end_comment(&command, out);
     text_append(out, "-- It has ");
     append_counts(&after, out);
     text_append(out, "; the run had ");
@@ -448,7 +468,7 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
         text_append(out, "-- It fails without any fault, too.\n");
     else tell_good_run(shrink, sim_trace(script_sim(script)), out);
     text_append(out, "\n%s", text_chars(&shrink->text));
-    text_deinit(&time);
+    text_deinit(&command);
     script_destroy(script);
     trial_forget(&failure);
     return true;
@@ -483,7 +503,7 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
         begin(shrink, &source);
         reduce_nemesis(shrink, &trouble);
         search(shrink, &trouble);
-        if (shrink->is_terminal) fputs("\r\033[K", stderr);
+        progress_clear(&shrink->progress);
         fine = write_result(shrink, &before, path, &result, err) && put_out(&result, &file, err);
     }
     outfile_abandon(&file);
@@ -497,15 +517,12 @@ int cmd_shrink(const CommandLine *line)
     Error err = {{0}};
     const OptionValue *values = line->values;
     OriginOptions options = {.seed = SHRINK_SEED, .until = SHRINK_UNTIL, .set = SHRINK_SET};
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
     Shrink shrink = {
-        .jobs = values[SHRINK_JOBS].number > 0 ? (uint32_t)values[SHRINK_JOBS].number
-                : cores > 0                    ? (uint32_t)cores
-                                               : 1,
+        .jobs = cli_jobs((uint32_t)values[SHRINK_JOBS].number),
         .runs_max = values[SHRINK_RUNS].given ? (uint32_t)values[SHRINK_RUNS].number : RUNS,
         .patience =
             values[SHRINK_PATIENCE].given ? (double)values[SHRINK_PATIENCE].number : PATIENCE,
-        .is_terminal = isatty(STDERR_FILENO)};
+        .progress = progress_begin()};
     if (!origin_read(&shrink.origin, line, options)) return EXIT_BAD_INPUT;
     cli_heed_signals();
     shrink.seed = shrink.origin.seed;

@@ -165,9 +165,13 @@ int cmd_merge(const CommandLine *line)
         return cli_refuse("merge wants the folders of the parts and a new one: merge a b -o all");
     if (!folder_read_plan(line->operands.items[0], &plan, &err)) return cli_refuse("%s", err.text);
     int status = EXIT_FINE;
+    Text scenario = {0};
+    text_append(&scenario, "%s/scenario.lua", folder->text);
     if (merge(line, folder->text, &plan, &results, &err))
-        status = sweep_tell(&plan, plan.scenario, &results, NULL) > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+        status = sweep_tell(&plan, text_chars(&scenario), &results, NULL) > 0 ? EXIT_NOT_HELD
+                                                                              : EXIT_FINE;
     else status = cli_refuse("%s", err.text);
+    text_deinit(&scenario);
     results_deinit(&results);
     plan_deinit(&plan);
     return status;

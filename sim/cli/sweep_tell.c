@@ -1,19 +1,13 @@
 /* sweep_tell.c -- see sweep_tell.h. */
 #include "sim/cli/sweep_tell.h"
 
-#include <cjson/cJSON.h>
+#include "sim/base/quote.h"
+#include "sim/export/json.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #define SHOWN_MOST 5u
-
-static void tell_settings(const SweepGroup *group)
-{
-    for (uint32_t i = 0; i < group->count; i++)
-        printf(" --set %s=%s", group->items[i].name, group->items[i].value);
-}
 
 static const char *text_of(const cJSON *root, const char *name)
 {
@@ -35,14 +29,17 @@ uint32_t sweep_tell(const SweepPlan *plan, const char *path, const SweepResults 
     text_deinit(&table);
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         const SweepLine *line = &sorted->lines.items[i];
-        cJSON *root = cJSON_Parse(line->chars);
+        cJSON *root = json_parse(line->chars);
         bool held = strcmp(text_of(root, "end"), "held") == 0;
         if (!held && bad++ < SHOWN_MOST) {
-            printf("%s%s: %s\n    slotscope run %s --seed %" PRIu64, bad == 1 ? "\n" : "",
-                   text_of(root, "end"), text_of(root, "why"), path, line->seed);
-            tell_settings(&plan->fixed);
-            tell_settings(&plan->groups.items[line->group]);
-            printf("\n");
+            Text text = {0};
+            quote_terminal(&text, slice_of(text_of(root, "end")), TERMINAL_LINE);
+            text_append(&text, ": ");
+            quote_terminal(&text, slice_of(text_of(root, "why")), TERMINAL_LINE);
+            text_append(&text, "\n    ");
+            plan_command(plan, line->group, path, line->seed, &text);
+            printf("%s%s\n", bad == 1 ? "\n" : "", text_chars(&text));
+            text_deinit(&text);
         }
         cJSON_Delete(root);
     }

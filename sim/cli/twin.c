@@ -2,6 +2,7 @@
 #include "sim/twin/twin.h"
 
 #include "lua/source_text.h"
+#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
 
@@ -59,8 +60,13 @@ int cmd_twin(const CommandLine *line)
     fine = fine && twin_finish(twin, &err);
     if (fine && line->values[TWIN_ANONYMOUS].given) twin_hide(twin);
     fine = fine && write_script(twin, output, &err);
-    if (fine && strcmp(output, "-") != 0)
-        printf("%s: %" PRIu32 " nodes; slotscope run %s\n", output, twin->nodes.count, output);
+    if (fine && strcmp(output, "-") != 0) {
+        Text word = {0};
+        quote_shell_path(&word, output);
+        report_print(stdout, "%s: %" PRIu32 " nodes; slotscope run %s\n", output, twin->nodes.count,
+                     text_chars(&word));
+        text_deinit(&word);
+    }
     twin_deinit(twin);
     mem_free(NULL, twin, sizeof(*twin));
     return fine ? EXIT_FINE : cli_refuse("%s", err.text);

@@ -4,7 +4,16 @@
 #include "sim/base/quote.h"
 #include "sim/base/utf8.h"
 
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
 /* --- writing --- */
+
+bool json_is_exact_integer(double number)
+{
+    return fabs(number) <= (double)JSON_INTEGER_MAX && number == floor(number);
+}
 
 static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, Text *out);
 
@@ -47,11 +56,21 @@ static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, T
         print_array(value, layout, depth, out);
     } else if (cJSON_IsString(value)) {
         quote_json(out, slice_of(value->valuestring));
+    } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
+        text_append(out, "%" PRId64, (int64_t)value->valuedouble); /* cJSON keeps 15 digits */
     } else {
         char *literal = cJSON_PrintUnformatted(value);
         text_append(out, "%s", literal);
         cJSON_free(literal);
     }
+}
+
+void json_add_bytes(cJSON *object, const char *name, Slice bytes)
+{
+    Text quoted = {0};
+    quote_json(&quoted, bytes);
+    cJSON_AddRawToObject(object, name, text_chars(&quoted));
+    text_deinit(&quoted);
 }
 
 void json_print(const cJSON *root, JsonLayout layout, Text *out)
@@ -90,7 +109,16 @@ static void restore_strings(cJSON *first)
 
 cJSON *json_parse(const char *text)
 {
-    cJSON *root = cJSON_Parse(text);
+    /* A string of cJSON would end at \u0000, so it becomes \uef00. */
+    Text copy = {0};
+    text_append(&copy, "%s", text);
+    for (uint32_t at = 0; at < copy.size; at++) {
+        if (copy.chars[at] != '\\' || strncmp(&copy.chars[++at], "u0000", 5) != 0) continue;
+        copy.chars[at + 1] = 'e';
+        copy.chars[at + 2] = 'f';
+    }
+    cJSON *root = cJSON_Parse(text_chars(&copy));
     restore_strings(root);
+    text_deinit(&copy);
     return root;
 }

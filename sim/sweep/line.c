@@ -25,9 +25,7 @@ static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, con
 
 static void finish(cJSON *root, Text *out)
 {
-    char *chars = cJSON_PrintUnformatted(root);
-    text_append(out, "%s", chars);
-    cJSON_free(chars);
+    json_print(root, JSON_ONE_LINE, out);
     cJSON_Delete(root);
 }
 
@@ -37,7 +35,8 @@ static void add_numbers(cJSON *to, const RunNumbers *numbers, bool are_reports)
     for (uint32_t i = 0; i < numbers->items.count; i++) {
         const RunNumber *number = &numbers->items.items[i];
         if (number->is_report != are_reports) continue;
-        if (number->text) cJSON_AddStringToObject(to, number->name, number->text);
+        if (number->text)
+            json_add_bytes(to, number->name, (Slice){number->text, number->text_size});
         else cJSON_AddNumberToObject(to, number->name, number->value);
     }
 }

@@ -2,11 +2,10 @@
 #ifndef SWEEP_LINE_H
 #define SWEEP_LINE_H
 
+#include "sim/export/json.h"
 #include "sim/sweep/numbers.h"
 #include "sim/sweep/results.h"
 #include "sim/trace/trace.h"
-
-#include <cjson/cJSON.h>
 
 /* A run that came to its end. `why`: the script's mistake, "" none; the expects that failed are told. */
 void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,

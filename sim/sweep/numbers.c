@@ -2,6 +2,7 @@
 #include "sim/sweep/numbers.h"
 
 #include "sim/base/mem.h"
+#include "sim/export/json.h"
 #include "sim/measure/measure.h"
 #include "sim/sweep/outcome.h"
 
@@ -23,7 +24,7 @@ static void free_chars(char *chars)
 static void free_number(const RunNumber *number)
 {
     free_chars(number->name);
-    free_chars(number->text);
+    if (number->text) mem_free(NULL, number->text, number->text_size + 1);
 }
 
 /* What is told twice counts the last time, and stands where that was told. */
@@ -38,18 +39,22 @@ static void forget(RunNumbers *numbers, const char *name, bool is_report)
     }
 }
 
-static void add(RunNumbers *numbers, const char *name, double value, const char *text,
+static void add(RunNumbers *numbers, const char *name, double value, const Text *text,
                 bool is_report)
 {
     RunNumber number = {.name = copy_chars(name),
-                        .value = round(value * 1e6) / 1e6,
-                        .text = text ? copy_chars(text) : NULL,
+                        .value = fabs(value) < 1e9 ? round(value * 1e6) / 1e6 : value,
                         .is_report = is_report};
+    if (text) {
+        number.text = memcpy(mem_alloc(NULL, text->size + 1), text_chars(text), text->size + 1);
+        number.text_size = text->size;
+    }
     forget(numbers, name, is_report);
     array_push(NULL, &numbers->items, number);
 }
 
-/* "1.62 s" is 1.62, "7" is 7, anything else stays a text. */
+/* "1.62 s" is 1.62, "7" is 7, anything else stays a text. So does an integer that a JSON number
+ * cannot hold. */
 static void add_report(RunNumbers *numbers, const TraceREPORT *report)
 {
     Text name = {0}, value = {0};
@@ -59,11 +64,16 @@ static void add_report(RunNumbers *numbers, const TraceREPORT *report)
     text_append_bytes(&name, report->name.chars, report->name.size);
     text_append_bytes(&value, report->value.chars, report->value.size);
     double number = strtod(text_chars(&value), &rest);
-    if (value.size > 0 && *rest == '\0' && isfinite(number))
+    int64_t integer;
+    bool is_inexact = slice_integer((Slice){value.chars, value.size}, &integer) &&
+                      (integer > JSON_INTEGER_MAX || integer < -JSON_INTEGER_MAX);
+    if (is_inexact || strlen(text_chars(&value)) < value.size)
+        add(numbers, text_chars(&name), number, &value, true);
+    else if (value.size > 0 && *rest == '\0' && isfinite(number))
         add(numbers, text_chars(&name), number, NULL, true);
     else if (text_parse_span(text_chars(&value), &span, &err))
         add(numbers, text_chars(&name), (double)span / 1e9, NULL, true);
-    else add(numbers, text_chars(&name), 0, text_chars(&value), true);
+    else add(numbers, text_chars(&name), 0, &value, true);
     text_deinit(&name);
     text_deinit(&value);
 }

@@ -11,7 +11,8 @@
 typedef struct RunNumber {
     char *name;
     double value;
-    char *text; /* what was reported and is no number; else NULL */
+    char *text;         /* what was reported and is no number; else NULL */
+    uint32_t text_size; /* it may contain NUL */
     bool is_report;
 } RunNumber;
 

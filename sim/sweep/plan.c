@@ -1,7 +1,8 @@
 /* plan.c -- see plan.h. */
 #include "sim/sweep/plan.h"
 
-#include <cjson/cJSON.h>
+#include "sim/base/quote.h"
+#include "sim/export/json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -109,6 +110,19 @@ bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index
     return true;
 }
 
+void plan_command(const SweepPlan *plan, uint32_t group, const char *path, uint64_t seed, Text *out)
+{
+    SweepSetting setting;
+    text_append(out, "slotscope run ");
+    quote_shell_path(out, path);
+    text_append(out, " --seed %" PRIu64, seed);
+    for (uint32_t i = 0; plan_setting(plan, &plan->groups.items[group], i, &setting); i++)
+        quote_shell_setting(out, setting.name, setting.value);
+    if (plan->until == PLAN_LONGEST) return;
+    if (plan->until % SIM_MS == 0) text_append(out, " --until %" PRIu64 "ms", plan->until / SIM_MS);
+    else if (plan->until != SIM_TIME_MAX) text_append(out, " --until %" PRIu64 "ns", plan->until);
+}
+
 void plan_write(const SweepPlan *plan, Text *out)
 {
     cJSON *root = cJSON_CreateObject();
@@ -123,9 +137,8 @@ void plan_write(const SweepPlan *plan, Text *out)
     cJSON *groups = cJSON_AddArrayToObject(root, "groups");
     for (uint32_t i = 0; i < plan->groups.count; i++)
         cJSON_AddItemToArray(groups, settings_of(&plan->groups.items[i]));
-    char *chars = cJSON_Print(root);
-    text_append(out, "%s\n", chars);
-    cJSON_free(chars);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
     cJSON_Delete(root);
 }
 
@@ -151,7 +164,7 @@ static bool read_settings(const cJSON *object, SweepGroup *group)
 
 bool plan_read(SweepPlan *plan, const char *text, Error *err)
 {
-    cJSON *root = cJSON_Parse(text);
+    cJSON *root = json_parse(text);
     const char *format = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "format"));
     const char *scenario = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "scenario"));
     const cJSON *groups = cJSON_GetObjectItemCaseSensitive(root, "groups"), *each;

@@ -6,6 +6,8 @@
 
 #include "sim/base/time.h"
 
+#define PLAN_LONGEST (3600 * SIM_SEC) /* `until` when the user gives none */
+
 typedef struct SweepPlan {
     char *scenario;       /* name of its file */
     uint64_t hash;        /* of its text */
@@ -25,6 +27,10 @@ void plan_vary(SweepPlan *plan, const char *name, const char *values);
 /* The settings of a run, those of all runs first; false behind the last one. */
 bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
                   SweepSetting *setting);
+
+/* The shell command that repeats one run; `path` is where the scenario is. */
+void plan_command(const SweepPlan *plan, uint32_t group, const char *path, uint64_t seed,
+                  Text *out);
 
 void plan_write(const SweepPlan *plan, Text *out);
 /* False and *err when the text is none; *plan is then empty. */

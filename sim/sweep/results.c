@@ -30,7 +30,7 @@ static uint32_t group_of(const cJSON *line, const SweepGroup *groups, uint32_t c
 
 bool results_add(SweepResults *results, const char *line, const SweepGroup *groups, uint32_t count)
 {
-    cJSON *root = cJSON_Parse(line);
+    cJSON *root = json_parse(line);
     const cJSON *seed = cJSON_GetObjectItemCaseSensitive(root, "seed");
     uint32_t group = root ? group_of(root, groups, count) : count;
     bool fits = cJSON_IsString(seed) && group < count;

@@ -58,7 +58,7 @@ void series_read(SeriesList *list, const SweepResults *sorted, uint32_t groups)
     for (int turn = 1; turn >= 0; turn--) { /* reports, then the measures of all runs */
         for (uint32_t i = 0; i < sorted->lines.count; i++) {
             const SweepLine *line = &sorted->lines.items[i];
-            cJSON *root = cJSON_Parse(line->chars);
+            cJSON *root = json_parse(line->chars);
             const char *field = turn ? "reports" : "measures";
             take(list, cJSON_GetObjectItemCaseSensitive(root, field), turn, line->group, groups);
             cJSON_Delete(root);

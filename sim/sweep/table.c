@@ -1,4 +1,6 @@
 /* table.c -- the results of a sweep for people and for spreadsheets. */
+#include "sim/base/quote.h"
+#include "sim/base/utf8.h"
 #include "sim/sweep/line.h"
 #include "sim/sweep/series.h"
 
@@ -6,27 +8,20 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAME_WIDTH 22
+#define NAME_WIDTH 22u /* at least; a longer name makes the column wider */
 #define BINS       56u
 #define HIGH       8u /* steps of a bar in one line of text */
 
 /* --- for spreadsheets --- */
 
-/* In quotes when a comma, a quote or a line feed is in it. */
 static void put_cell(Text *out, const char *chars)
 {
-    if (!strpbrk(chars, ",\"\r\n")) {
-        text_append(out, "%s", chars);
-        return;
-    }
-    text_append(out, "\"");
-    for (; *chars != '\0'; chars++) text_append(out, *chars == '"' ? "\"\"" : "%c", *chars);
-    text_append(out, "\"");
+    quote_csv(out, slice_of(chars));
 }
 
 static void put_value(Text *out, const cJSON *value)
 {
-    if (cJSON_IsNumber(value)) text_append(out, "%.15g", value->valuedouble);
+    if (cJSON_IsNumber(value)) json_print(value, JSON_ONE_LINE, out);
     else if (cJSON_IsString(value)) put_cell(out, value->valuestring);
 }
 
@@ -39,7 +34,7 @@ static const char *const fields[2] = {"reports", "measures"};
 static void find_columns(Columns *columns, const SweepResults *sorted)
 {
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
-        cJSON *root = cJSON_Parse(sorted->lines.items[i].chars);
+        cJSON *root = json_parse(sorted->lines.items[i].chars);
         for (int kind = 0; kind < 2; kind++) {
             const cJSON *value;
             cJSON_ArrayForEach(value, cJSON_GetObjectItemCaseSensitive(root, fields[kind]))
@@ -88,7 +83,7 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
     text_append(out, "\n");
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         const SweepLine *line = &sorted->lines.items[i];
-        cJSON *root = cJSON_Parse(line->chars);
+        cJSON *root = json_parse(line->chars);
         for (uint32_t k = 0; k < groups[line->group].count; k++) {
             put_cell(out, groups[line->group].items[k].value);
             text_append(out, ",");
@@ -114,10 +109,33 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
 
 /* --- for people --- */
 
-static void put_name(Text *out, const char *indent, const char *name)
+typedef struct Table {
+    const SweepGroup *groups;
+    uint32_t count; /* of groups */
+    uint32_t width; /* of the first column */
+} Table;
+
+/* The first cell of a row: the settings of the group, or without --vary the name of the series. */
+static void row_name(const Table *table, const Series *series, uint32_t group, Text *out)
 {
-    int width = NAME_WIDTH - (int)strlen(indent);
-    text_append(out, "%s%-*.*s", indent, width, width, name);
+    Text name = {0};
+    if (table->groups[0].count > 0) text_append(&name, "  ");
+    else text_append(&name, "%s", series->name);
+    sweep_group_text(&table->groups[group], &name);
+    quote_terminal(out, slice_of(text_chars(&name)), TERMINAL_LINE);
+    text_deinit(&name);
+}
+
+static void put_padded(Text *out, const Text *name, uint32_t width)
+{
+    uint32_t length = utf8_length(slice_of(text_chars(name)));
+    text_append(out, "%s%*s", text_chars(name), length < width ? (int)(width - length) : 0, "");
+}
+
+static void put_heading(Text *out, const char *name)
+{
+    quote_terminal(out, slice_of(name), TERMINAL_LINE);
+    text_append(out, "\n");
 }
 
 static void put_number(Text *out, double value)
@@ -128,17 +146,16 @@ static void put_number(Text *out, double value)
     text_deinit(&digits);
 }
 
-static void put_rows(const Series *series, const SweepGroup *groups, uint32_t count, Text *out)
+static void put_rows(const Table *table, const Series *series, Text *out)
 {
     static const double parts[] = {0.5, 0.1, 0.9, 0.99};
-    if (groups[0].count > 0) text_append(out, "%s\n", series->name);
-    for (uint32_t i = 0; i < count; i++) {
+    if (table->groups[0].count > 0) put_heading(out, series->name);
+    for (uint32_t i = 0; i < table->count; i++) {
         uint32_t n;
         const double *values = series_values(series, i, &n);
         Text name = {0};
-        sweep_group_text(&groups[i], &name);
-        put_name(out, groups[0].count > 0 ? "  " : "",
-                 groups[0].count > 0 ? text_chars(&name) : series->name);
+        row_name(table, series, i, &name);
+        put_padded(out, &name, table->width);
         text_deinit(&name);
         text_append(out, " %7u", n);
         for (uint32_t k = 0; n > 0 && k < ARRAY_LENGTH(parts); k++)
@@ -150,8 +167,9 @@ static void put_rows(const Series *series, const SweepGroup *groups, uint32_t co
 }
 
 /* One line of bars for each group, all on one scale. */
-static void put_histogram(const Series *series, const SweepGroup *groups, uint32_t count, Text *out)
+static void put_histogram(const Table *table, const Series *series, Text *out)
 {
+    uint32_t count = table->count;
     static const char *const bars[HIGH + 1] = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
     double low = (double)INFINITY, high = -(double)INFINITY;
     for (uint32_t i = 0; i < series->values.count; i++) {
@@ -169,11 +187,13 @@ static void put_histogram(const Series *series, const SweepGroup *groups, uint32
             if (++*here > most) most = *here;
         }
     }
-    text_append(out, "\n%s\n", series->name);
+    text_append(out, "\n");
+    put_heading(out, series->name);
+    uint32_t width = table->groups[0].count > 0 ? table->width : NAME_WIDTH;
     for (uint32_t i = 0; i < count; i++) {
         Text name = {0};
-        sweep_group_text(&groups[i], &name);
-        put_name(out, "  ", text_chars(&name));
+        if (table->groups[0].count > 0) row_name(table, series, i, &name);
+        put_padded(out, &name, width);
         text_deinit(&name);
         for (uint32_t k = 0; k < BINS; k++)
             text_append(out, "%s", bars[(bins[i * BINS + k] * HIGH + most - 1) / most]);
@@ -182,7 +202,7 @@ static void put_histogram(const Series *series, const SweepGroup *groups, uint32
     char left[32], right[32];
     snprintf(left, sizeof(left), "%.4g", low);
     snprintf(right, sizeof(right), "%.4g", high);
-    text_append(out, "%*s%s%*s\n", NAME_WIDTH, "", left, (int)(BINS - strlen(left)), right);
+    text_append(out, "%*s%s%*s\n", (int)width, "", left, (int)(BINS - strlen(left)), right);
     mem_free(NULL, bins, count * BINS * sizeof(*bins));
 }
 
@@ -209,11 +229,30 @@ static void put_constants(const SeriesList *list, Text *out)
     for (uint32_t i = 0; i < list->items.count; i++) {
         const Series *series = &list->items.items[i];
         if (!is_constant(series)) continue;
-        text_append(out, "%s%s %.6g", any ? ", " : "\nthe same in all runs: ", series->name,
-                    series->values.items[0]);
+        double value = series->values.items[0];
+        text_append(out, any ? ", " : "\nthe same in all runs: ");
+        quote_terminal(out, slice_of(series->name), TERMINAL_LINE);
+        text_append(out, json_is_exact_integer(value) ? " %.0f" : " %.6g", value);
         any = true;
     }
     if (any) text_append(out, "\n");
+}
+
+static uint32_t name_width(const Table *table, const SeriesList *list)
+{
+    uint32_t width = NAME_WIDTH;
+    Text name = {0};
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        if (is_constant(&list->items.items[i])) continue;
+        for (uint32_t group = 0; group < table->count; group++) {
+            text_clear(&name);
+            row_name(table, &list->items.items[i], group, &name);
+            uint32_t length = utf8_length(slice_of(text_chars(&name))) + 1;
+            if (length > width) width = length;
+        }
+    }
+    text_deinit(&name);
+    return width;
 }
 
 void results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
@@ -222,14 +261,16 @@ void results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_
     static const char *const heads[] = {"median", "p10", "p90", "p99", "min", "max"};
     SeriesList list = {0};
     series_read(&list, sorted, count);
-    text_append(out, "%-*s %7s", NAME_WIDTH, "", "n");
+    Table table = {groups, count, 0};
+    table.width = name_width(&table, &list);
+    text_append(out, "%*s %7s", (int)table.width, "", "n");
     for (uint32_t i = 0; i < ARRAY_LENGTH(heads); i++) text_append(out, " %9s", heads[i]);
     text_append(out, "\n");
     for (uint32_t i = 0; i < list.items.count; i++) {
-        if (!is_constant(&list.items.items[i])) put_rows(&list.items.items[i], groups, count, out);
+        if (!is_constant(&list.items.items[i])) put_rows(&table, &list.items.items[i], out);
     }
     put_constants(&list, out);
     const Series *drawn = series_called(&list, measure);
-    if (drawn) put_histogram(drawn, groups, count, out);
+    if (drawn) put_histogram(&table, drawn, out);
     series_deinit(&list);
 }

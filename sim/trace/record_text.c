@@ -12,6 +12,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
+#include "sim/base/quote.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -137,13 +138,15 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
 /* A text on one line: control characters and quotes are escaped. */
 static void append_text(Text *out, TraceText text)
 {
+    uint32_t from = 0;
     for (uint32_t i = 0; i < text.size; i++) {
-        char c = text.chars[i];
-        if (c == '\n') text_append(out, "\\n");
-        else if (c == '"' || c == '\\') text_append(out, "\\%c", c);
-        else if ((unsigned char)c < 32 || c == 127) text_append(out, "\\x%02x", (unsigned)c);
-        else text_append_bytes(out, &c, 1);
+        if (text.chars[i] != '"') continue;
+        quote_terminal(out, (Slice){text.chars + from, i - from}, TERMINAL_VALUE);
+        text_append(out, "\\\"");
+        from = i + 1;
     }
+    if (from < text.size)
+        quote_terminal(out, (Slice){text.chars + from, text.size - from}, TERMINAL_VALUE);
 }
 
 static void append_host(Text *out, const TraceState *state, HostId host)

@@ -48,7 +48,7 @@ umask 077 # what a careful administrator has; others must be able to read all th
 check "make install fails" make_ install PREFIX="$prefix"
 umask 022
 
-prints "$prefix/share/slotscope/scenarios/lessons/09-anatomy-of-a-failover.lua  " as_user slotscope list
+prints "  9   Anatomy of a failover" as_user slotscope list
 for name in 4 04 hash-slots 04-hash-slots 04-hash-slots.lua "Hash slots" scenarios/lessons/04-hash-slots.lua; do
     prints "Hash slots" as_user slotscope run "$name" --until 1s
 done
@@ -96,7 +96,7 @@ END
     completes slotscope re = render
     completes slotscope run --se = --seed --set
     completes slotscope view --theme "" = dark light contrast
-    completes slotscope run 13 = 13-a-slot-moves
+    completes slotscope run 2 = 2 20
     completes slotscope run two = two-in-one-zone
     completes slotscope check nine.t = nine.trace
     completes slotscope-view --lens n = node
