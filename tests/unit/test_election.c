@@ -165,6 +165,30 @@ static void election_is_scheduled_with_a_delay_by_rank(void)
     CU_ASSERT_TRUE(most < 2000 && most >= 1980);
 }
 
+/* §6.3, Valkey: of several failed shards the one with the smaller ID goes first. Mine is that of 6. */
+static void failed_shards_take_turns_by_id(void)
+{
+    static const struct {
+        const char *row;
+        NodeId failed;
+        uint16_t shard_rank;
+    } rows[] = {{"a smaller ID comes before mine", 3, 1}, {"a larger one after it", 9, 0}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        LoneNode *lone = orphan();
+        lone->rules.on |= UINT64_C(1) << RULE_SHARDS_IN_TURN;
+        lone_primary(lone, rows[i].failed, 2, "16383");
+        lone_replica(lone, 1, rows[i].failed, 10);
+        lone_flag(lone, rows[i].failed, FLAG_FAIL, true);
+        lone->node->peers[rows[i].failed].fail_ms = lone->env.now_ms;
+
+        step(lone);
+
+        EXPECT_EQ_IN(rows[i].row, lone_notes(lone, TRACE_ELECTION_DELAYED), 1);
+        EXPECT_EQ_IN(rows[i].row, lone->node->election.shard_rank, rows[i].shard_rank);
+        lone_destroy(lone);
+    }
+}
+
 /* Step 2: a rank that grows adds 1000 ms for each step; one that shrinks takes nothing back. */
 static void election_rank_only_grows(void)
 {
@@ -502,6 +526,7 @@ void test_election_suite(void)
                 election_rank_counts_better_siblings);
     CU_add_test(suite, "election is scheduled with a delay by rank",
                 election_is_scheduled_with_a_delay_by_rank);
+    CU_add_test(suite, "failed shards take turns by ID", failed_shards_take_turns_by_id);
     CU_add_test(suite, "election rank only grows", election_rank_only_grows);
     CU_add_test(suite, "election is won by a majority of votes",
                 election_is_won_by_a_majority_of_votes);

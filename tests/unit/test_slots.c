@@ -26,6 +26,29 @@ static void hear(LoneNode *lone, MsgKind kind, NodeId sender, const char *ranges
     slots_on_header(lone->node, sender, &header, &lone->env);
 }
 
+/* 6 is a primary with epoch 5, and its header says that it follows 7. */
+static void only_a_current_demotion_hands_slots_over(void)
+{
+    static const struct {
+        const char *row;
+        uint64_t epoch;
+        bool hands_over;
+    } rows[] = {{"an old header", 4, false}, {"the same epoch", 5, true}, {"a newer one", 6, true}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        LoneNode *lone = lone_create();
+        lone->rules.on |= UINT64_C(1) << RULE_DEMOTED_HANDS_OVER;
+        lone_be_primary(lone, 1, "0");
+        lone_primary(lone, 6, 5, "100-199");
+        lone_replica(lone, 7, 6, 0);
+
+        bool moved = slots_on_demotion(lone->node, 6, 7, rows[i].epoch, &lone->env);
+
+        EXPECT_EQ_IN(rows[i].row, moved, rows[i].hands_over);
+        EXPECT_EQ_IN(rows[i].row, lone->node->owner[100], rows[i].hands_over ? 7 : 6);
+        lone_destroy(lone);
+    }
+}
+
 /* The table of §6.10: slot 100, claimed or not by node 6 with epoch 5. */
 static void claim_of_one_slot_follows_the_table(void)
 {
@@ -415,6 +438,8 @@ void test_slots_suite(void)
     CU_add_test(suite, "claim without the rule never sets the bit",
                 claim_without_the_rule_never_sets_the_bit);
     CU_add_test(suite, "claim of the last slot demotes", claim_of_the_last_slot_demotes);
+    CU_add_test(suite, "only a current demotion hands slots over",
+                only_a_current_demotion_hands_slots_over);
     CU_add_test(suite, "claim repairs a chain", claim_repairs_a_chain);
     CU_add_test(suite, "claim of some slots drops their keys",
                 claim_of_some_slots_drops_their_keys);

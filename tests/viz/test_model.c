@@ -54,6 +54,26 @@ static void islands_are_who_reach_each_other_both_ways(void)
     }
 }
 
+static void half_of_the_voters_are_no_majority(void)
+{
+    static const char *const slots[] = {"0-4095", "4096-8191", "8192-12287", "12288-16383"};
+    Story story = story_open(4, 5000);
+    for (NodeId i = 0; i < 4; i++) story_owner(&story, i, slots[i], i + 1u);
+    story_states(&story, STATE_OK);
+    story_cut(&story, 1, "0-1", "2-3", false);
+
+    Model model = story_model(&story, 0);
+
+    CU_ASSERT_EQUAL_FATAL(model.islands.count, 2);
+    for (uint32_t i = 0; i < 2; i++) {
+        CU_ASSERT_EQUAL(model.islands.items[i].size, 4);
+        CU_ASSERT_EQUAL(model.islands.items[i].voters, 2);
+        CU_ASSERT_FALSE(model.islands.items[i].has_majority);
+    }
+    model_deinit(&model);
+    story_close(&story);
+}
+
 /* Against the plain definition: the closure of pairs that reach each other both ways. */
 static uint32_t slow_islands(const Model *model, uint16_t *island_of)
 {
@@ -438,6 +458,7 @@ static void model_equal_sees_every_difference(void)
 void test_model_suite(void)
 {
     CU_pSuite suite = CU_add_suite("model", NULL, NULL);
+    CU_add_test(suite, "half of the voters are no majority", half_of_the_voters_are_no_majority);
     CU_add_test(suite, "islands are who reach each other both ways",
                 islands_are_who_reach_each_other_both_ways);
     CU_add_test(suite, "islands of random walls are those of the definition",
