@@ -2,8 +2,9 @@
 #include "sim/cli/drill_tell.h"
 
 #include "sim/cli/cli.h"
+#include "sim/sweep/run_command.h"
+#include "viz/os/report.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -45,7 +46,7 @@ static void print_text(const char *before, void (*write)(const Drill *, const We
 {
     Text text = {0};
     write(drill, place, &text);
-    if (text.size > 0) printf("%s%s", before, text_chars(&text));
+    if (text.size > 0) report_print(stdout, "%s%s", before, text_chars(&text));
     text_deinit(&text);
 }
 
@@ -59,10 +60,10 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const char *pa
     print_text("\n   ", place_what, drill, place);
     print_text("\n   What helps: ", place_help, drill, place);
     print_text("   ", place_command, drill, place);
-    printf("\n   Look: slotscope view %s --seed %" PRIu64, path, fault->seed);
-    for (uint32_t i = 0; i < plan->fixed.count; i++)
-        printf(" --set '%s=%s'", plan->fixed.items[i].name, plan->fixed.items[i].value);
-    printf(" --set 'fault=%s'\n", plan->groups.items[place->fault].items[0].value);
+    Text command = {0};
+    run_command_append("view", path, fault->seed, plan, place->fault, &command);
+    report_print(stdout, "\n   Look: %s\n", text_chars(&command));
+    text_deinit(&command);
 }
 
 /* What no cluster of this form survives is told in one line each. */
@@ -87,8 +88,9 @@ bool drill_tell(const Drill *drill, const SweepPlan *plan, const char *path)
     }
     tell_cluster(drill->cluster);
     if (drill->broken > 0)
-        printf("%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
-               strncmp(drill->broken_why, "no end", 6) == 0 ? "; --patience gives them more" : "");
+        report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
+                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; --patience gives them more"
+                                                                  : "");
     if (tried == 0) {
         printf("no failure was tried to its end\n");
         return false;

@@ -2,12 +2,14 @@
  *
  * Both are whole runs of the scenario with the same seed; one of them gets a line of Lua at the moment of the fork. So
  * each can be played again by itself. */
+#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/fork_rules.h"
 #include "sim/cli/origin.h"
 #include "sim/cli/printer.h"
 #include "sim/cli/record.h"
 #include "sim/future/parting.h"
+#include "viz/os/output.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -38,8 +40,9 @@ static bool add_rule(const Setting *rule, bool is_first, Text *change, Error *er
     }
     if (is_on < 0)
         return error_set(err, "--rule %s=%s: a rule is on or off", rule->name, rule->value);
-    text_append(change, "%s[\"%s\"] = %s", is_first ? "rules = { " : ", ", rule->name,
-                is_on ? "true" : "false");
+    text_append(change, "%s[", is_first ? "rules = { " : ", ");
+    quote_lua(change, slice_of(rule->name));
+    text_append(change, "] = %s", is_on ? "true" : "false");
     return true;
 }
 
@@ -58,10 +61,13 @@ static bool read_profile(Fork *fork, const CommandLine *line, Error *err)
         has_rules = true;
     }
     if (has_rules) text_append(&text, " }");
-    if (profile->given)
-        text_append(&fork->change, "profile { name = \"%s\"%s%s }", profile->text,
-                    has_rules ? ", " : "", text_chars(&text));
-    else if (has_rules) text_append(&fork->change, "profile { %s }", text_chars(&text));
+    if (profile->given) {
+        text_append(&fork->change, "profile { name = ");
+        quote_lua(&fork->change, slice_of(profile->text));
+        text_append(&fork->change, "%s%s }", has_rules ? ", " : "", text_chars(&text));
+    } else if (has_rules) {
+        text_append(&fork->change, "profile { %s }", text_chars(&text));
+    }
     text_deinit(&text);
     return true;
 }
@@ -258,6 +264,24 @@ static bool tell(const Fork *fork, const CommandLine *line, Error *err)
     return fine;
 }
 
+static bool is_trace(const char *head)
+{
+    return strcmp(head, "SLSCOPE") == 0; /* the magic of a trace file ends in a NUL */
+}
+
+/* Before anything is played or written. */
+static bool check_traces(const char *name, Error *err)
+{
+    bool ok = true;
+    for (int i = 0; ok && i < 2; i++) {
+        Text path = {0};
+        text_append(&path, "%s-%d.trace", name, i + 1);
+        ok = output_check_own(text_chars(&path), is_trace, err);
+        text_deinit(&path);
+    }
+    return ok;
+}
+
 static bool write_traces(const Fork *fork, const char *name, Error *err)
 {
     bool fine = true;
@@ -283,6 +307,9 @@ int cmd_fork(const CommandLine *line)
     bool fine = line->values[FORK_AT].given || error_set(&err, "at which moment? --at 12s says it");
     bool is_shown = line->values[FORK_VIEW].given || line->values[FORK_PICTURE].given;
     fine = fine && read_change(&fork, line, &err);
+    fine = fine && (!trace->given || check_traces(trace->text, &err));
+    if (fine && line->values[FORK_PICTURE].given)
+        fine = output_check(line->values[FORK_PICTURE].text, &err);
     if (fine && (!is_shown || trace->given || line->values[FORK_BY_RULE].given)) {
         fine = play(&fork, 0, &err) && play(&fork, 1, &err);
         if (fine) level_out(&fork);

@@ -4,6 +4,7 @@
 #include "sim/cli/aside.h"
 #include "sim/cli/pool.h"
 #include "sim/future/ending.h"
+#include "viz/os/progress.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -29,7 +30,7 @@ typedef struct Search {
     Script *script;  /* stands at the fork */
     double *values;  /* by row of the parting, variant, draw; NAN: that run has none */
     uint32_t played; /* futures */
-    bool is_terminal;
+    Progress progress;
     Error mistake;
 } Search;
 
@@ -121,10 +122,8 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 
 static void show_progress(void *state)
 {
-    const Search *search = state;
-    if (!search->is_terminal) return;
-    fprintf(stderr, "\r\033[K%u of %u futures played", search->played, search->variants * DRAWS);
-    fflush(stderr);
+    Search *search = state;
+    progress_count(&search->progress, search->played, search->variants * DRAWS, "futures", "");
 }
 
 static bool play_all(Search *search, Error *err)
@@ -143,7 +142,7 @@ static bool play_all(Search *search, Error *err)
     bool fine = search->script && script_run(search->script, question->at, err) != SCRIPT_FAILED;
     fine = fine && pool_run(&pool, err);
     script_destroy(search->script);
-    if (search->is_terminal) fprintf(stderr, "\r\033[K");
+    progress_clear(&search->progress);
     if (fine && search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
     return fine;
 }
@@ -250,7 +249,7 @@ static void tell(const Search *search, Printer *printer)
 
 bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err)
 {
-    Search search = {.question = question, .is_terminal = isatty(STDERR_FILENO)};
+    Search search = {.question = question, .progress = progress_begin()};
     for (uint32_t i = 0; i < RULE_COUNT; i++) {
         if (rule_on(&question->first, (Rule)i) != rule_on(&question->second, (Rule)i))
             search.rules[search.count++] = (Rule)i;

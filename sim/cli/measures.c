@@ -2,6 +2,7 @@
 #include "sim/cli/measures.h"
 
 #include "sim/base/array.h"
+#include "sim/export/json.h"
 
 #include <cjson/cJSON.h>
 
@@ -119,9 +120,10 @@ static void drop_zeros(cJSON *row)
 
 static void put(FILE *stream, cJSON *item)
 {
-    char *chars = cJSON_PrintUnformatted(item);
-    fputs(chars, stream);
-    cJSON_free(chars);
+    Text text = {0};
+    json_print(item, JSON_ONE_LINE, &text);
+    fputs(text_chars(&text), stream);
+    text_deinit(&text);
     cJSON_Delete(item);
 }
 
@@ -221,9 +223,11 @@ bool measures_write(const Measure *measure, const Trace *trace, FILE *stream, Er
 {
     SimSpan span = measure_tick(measure) > SIM_SEC ? measure_tick(measure) : SIM_SEC;
     cJSON *root = header_of(measure, trace, span);
-    char *header = cJSON_PrintUnformatted(root);
-    fprintf(stream, "%.*s,\n", (int)strlen(header) - 1, header); /* without its last brace */
-    cJSON_free(header);
+    Text header = {0};
+    json_print(root, JSON_ONE_LINE, &header);
+    fprintf(stream, "%.*s,\n", (int)header.size - 1,
+            text_chars(&header)); /* without its last brace */
+    text_deinit(&header);
     cJSON_Delete(root);
     put_tables(stream, measure, 0, SIM_TIME_NEVER, false);
     put_events(stream, measure);

@@ -1,6 +1,8 @@
 /* odds_file.c -- see odds_file.h. */
 #include "sim/future/odds_file.h"
 
+#include "sim/export/json.h"
+
 #include <cjson/cJSON.h>
 
 #include <math.h>
@@ -79,7 +81,7 @@ static bool read_steps(OddsFile *file, const cJSON *list)
 bool odds_file_read(OddsFile *file, const char *json, Error *err)
 {
     double runs, version;
-    cJSON *root = cJSON_Parse(json);
+    cJSON *root = json_parse(json);
     *file = (OddsFile){0};
     bool fits = strcmp(text_of(root, "format"), "slotscope-odds") == 0 &&
                 number_of(root, "version", 1, &version) && number_of(root, "runs", 1e9, &runs) &&

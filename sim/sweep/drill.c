@@ -1,6 +1,8 @@
 /* drill.c -- see drill.h: the runs of a drill summed up by failure, and by weak place. */
 #include "sim/sweep/drill.h"
 
+#include "sim/export/json.h"
+
 #include <cjson/cJSON.h>
 
 #include <stdio.h>
@@ -157,7 +159,7 @@ static void join_causes(Drill *drill, uint32_t number, const cJSON *reports)
 
 static void take_run(Drill *drill, const SweepLine *line)
 {
-    cJSON *root = cJSON_Parse(line->chars);
+    cJSON *root = json_parse(line->chars);
     const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
     const char *end = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "end"));
     const char *back = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(reports, "back"));

@@ -1,6 +1,8 @@
 /* drill_cluster.c -- the cluster of a drill as JSON, and the failures that it has (drill.h). */
 #include "sim/sweep/drill.h"
 
+#include "sim/export/json.h"
+
 #include <cjson/cJSON.h>
 
 #include <stdio.h>
@@ -76,9 +78,8 @@ void cluster_write(const DrillCluster *cluster, Text *out)
         cJSON_AddNumberToObject(item, "keys", node->keys);
         cJSON_AddItemToArray(nodes, item);
     }
-    char *chars = cJSON_Print(root);
-    text_append(out, "%s\n", chars);
-    cJSON_free(chars);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
     cJSON_Delete(root);
 }
 
@@ -109,7 +110,7 @@ static bool read_node(const cJSON *item, DrillNode *node)
 
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err)
 {
-    cJSON *root = cJSON_Parse(text);
+    cJSON *root = json_parse(text);
     const cJSON *nodes = cJSON_GetObjectItemCaseSensitive(root, "nodes"), *item;
     *cluster = (DrillCluster){0};
     bool fine = cJSON_GetArraySize(nodes) > 0;

@@ -2,6 +2,8 @@
  * at that step. */
 #include "viz/app/app.h"
 
+#include "sim/base/quote.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,8 +35,14 @@ bool curve_read(Curve *curve, const char *folder, Error *err)
 /* Another program makes a run smaller, and it takes its time: the command is shown, and C copies it. */
 static void tell_smaller(Curve *curve, const char *folder)
 {
-    snprintf(curve->message, sizeof(curve->message), "`slotscope shrink %s/run.trace --when '%s'`",
-             folder, curve->file.when);
+    Text path = {0}, command = {0};
+    text_append(&path, "%s/run.trace", folder);
+    quote_shell_path(&command, text_chars(&path));
+    text_append(&command, " --when ");
+    quote_shell(&command, slice_of(curve->file.when));
+    snprintf(curve->message, sizeof(curve->message), "`slotscope shrink %s`", text_chars(&command));
+    text_deinit(&path);
+    text_deinit(&command);
     curve->dirty = true;
 }
 

@@ -1,7 +1,7 @@
 /* remark.c -- a remark that somebody types while a run goes on: it stands in the trace, and the card shows it. */
 #include "viz/app/app.h"
 
-#include <string.h>
+#include "sim/base/quote.h"
 
 void remark_begin(App *app)
 {
@@ -10,19 +10,11 @@ void remark_begin(App *app)
     app->ui.remark = &app->remark;
 }
 
-/* As Lua writes a text. */
-static void append_quoted(const char *chars, Text *line)
-{
-    text_append(line, "\"");
-    for (; *chars; chars++) text_append(line, strchr("\"\\", *chars) ? "\\%c" : "%c", *chars);
-    text_append(line, "\"");
-}
-
 static void say(App *app)
 {
     Text line = {0};
     text_append(&line, "say ");
-    append_quoted(app->remark.chars, &line);
+    quote_lua(&line, slice_of(app->remark.chars));
     hand_do(app, text_chars(&line));
     text_deinit(&line);
 }

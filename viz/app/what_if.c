@@ -1,5 +1,6 @@
 /* what_if.c -- F: what shall be different from here on? A fault, a fault that comes later, another rule, other luck,
  * or a line of Lua. The answer makes another future (branch.c). */
+#include "sim/base/quote.h"
 #include "sim/cluster/rules.h"
 #include "viz/app/app.h"
 #include "viz/scene/panel.h"
@@ -67,7 +68,7 @@ static const Script *script_of(const App *app)
                               : NULL;
 }
 
-/* "c.n3:kill()", by the names of the script; a trace has been retold, and there the first cluster is c. */
+/* "c.n3:kill()", by the names of the script; a trace has only the names of its nodes. */
 static void write_command(const App *app, const Command *command, char *lua, size_t size)
 {
     Text line = {0};
@@ -76,7 +77,11 @@ static void write_command(const App *app, const Command *command, char *lua, siz
                        : command->kind == CMD_START ? "restart"
                                                     : "freeze";
     if (script_of(app)) script_command_lua(script_of(app), command, &line);
-    else text_append(&line, "c.%s:%s()", model->state.hosts.items[command->host].name, verb);
+    else {
+        text_append(&line, "find(");
+        quote_lua(&line, slice_of(model->state.hosts.items[command->host].name));
+        text_append(&line, "):%s()", verb);
+    }
     write(lua, size, "%s", text_chars(&line));
     text_deinit(&line);
 }
@@ -90,7 +95,8 @@ static void add_node_faults(App *app, HostId host)
                   sizeof(lua));
     add_line(&app->what_if, lua, is_dead ? "its process is started" : "its process ends");
     if (is_dead) return;
-    write(node, sizeof(node), "%.*s", (int)strcspn(lua, ":"), lua);
+    const char *call = strrchr(lua, ':');
+    write(node, sizeof(node), "%.*s", (int)(call ? call - lua : 0), lua);
     write(lua, sizeof(lua), "isolate(%s)", node);
     add_line(&app->what_if, lua, "no packet passes to and from it");
 }

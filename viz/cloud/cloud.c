@@ -1,6 +1,7 @@
 /* cloud.c -- see cloud.h. */
 #include "viz/cloud/cloud.h"
 
+#include "sim/sweep/run_command.h"
 #include "sim/sweep/line.h"
 #include "viz/ui/rect.h"
 
@@ -381,10 +382,5 @@ void cloud_choose_measure(Cloud *cloud, uint32_t measure)
 void cloud_command(const Cloud *cloud, Text *out)
 {
     const CloudRun *run = &cloud->runs.items[cloud->chosen];
-    const SweepGroup *groups[2] = {&cloud->plan.fixed, &cloud->plan.groups.items[run->group]};
-    text_append(out, "slotscope run %s --seed %" PRIu64, cloud->plan.scenario, run->seed);
-    for (int k = 0; k < 2; k++) {
-        for (uint32_t i = 0; i < groups[k]->count; i++)
-            text_append(out, " --set %s=%s", groups[k]->items[i].name, groups[k]->items[i].value);
-    }
+    run_command_append("run", cloud->plan.scenario, run->seed, &cloud->plan, run->group, out);
 }

@@ -1,6 +1,7 @@
 /* board.c -- see board.h: what is on it and where, and what is chosen. */
 #include "viz/drill/board.h"
 
+#include "sim/sweep/run_command.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -355,10 +356,6 @@ void board_command(const Board *board, Text *out)
 {
     uint32_t chosen = board_chosen(board);
     if (chosen == DRILL_NONE) return;
-    text_append(out, "slotscope run %s --seed %" PRIu64, board->plan.scenario,
-                board->drill.faults.items[chosen].seed);
-    SweepSetting setting;
-    for (uint32_t i = 0; plan_setting(&board->plan, &board->plan.groups.items[chosen], i, &setting);
-         i++)
-        text_append(out, " --set '%s=%s'", setting.name, setting.value);
+    run_command_append("run", board->plan.scenario, board->drill.faults.items[chosen].seed,
+                       &board->plan, chosen, out);
 }

@@ -52,7 +52,11 @@ void change_words(const char *lua, char *out, size_t size)
                  place + 2);
         return;
     }
-    if (sscanf(lua, "isolate(%*[a-z].%39[a-z0-9_])%n", name, &end) == 1 && end > 0 && !lua[end])
+    if (sscanf(lua, "isolate(find(\"%39[A-Za-z0-9_.-]\"))%n", name, &end) == 1 && end > 0 &&
+        !lua[end])
+        snprintf(out, size, "%s is cut off", name);
+    else if (sscanf(lua, "isolate(%*[a-z].%39[a-z0-9_])%n", name, &end) == 1 && end > 0 &&
+             !lua[end])
         snprintf(out, size, "%s is cut off", name);
     else if (sscanf(lua, "reseed(%u)%n", &number, &end) == 1 && end > 0 && !lua[end])
         snprintf(out, size, "other random numbers");

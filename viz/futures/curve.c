@@ -1,6 +1,7 @@
 /* curve.c -- see curve.h. */
 #include "viz/futures/curve.h"
 
+#include "sim/base/quote.h"
 #include "sim/measure/measure.h"
 #include "viz/futures/spans.h"
 
@@ -245,5 +246,7 @@ void curve_step(Curve *curve, int direction)
 
 void curve_command(const Curve *curve, Text *out)
 {
-    text_append(out, "slotscope run %s --seed %" PRIu64, curve->file.scenario, curve->file.seed);
+    text_append(out, "slotscope run ");
+    quote_shell_path(out, curve->file.scenario);
+    text_append(out, " --seed %" PRIu64, curve->file.seed);
 }
