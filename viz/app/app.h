@@ -15,7 +15,7 @@
  *   question.c predictions and the counting of hands       serve.c    nodes with real clients
  *   overview.c folders of many runs                        sweep.c    the dots of a sweep
  *   drill.c    the weak places of a drill                  curve.c    the point of no return
- *   exam.c     the exam "3 a.m."
+ *   exam.c     the exam "3 a.m."                           paste.c    text from the clipboard
  *   branch.c   another future of the run, beside it        what_if.c  what is different in it
  *   branch_keys.c  keys and mouse while two futures are shown */
 #ifndef APP_APP_H
@@ -64,7 +64,8 @@ typedef struct Source {
     Trace *file;        /* NULL: live */
     const Trace *trace; /* of either; another one after source_again */
     ScriptStatus status;
-    Error failure; /* of the script, once status is SCRIPT_FAILED; the run goes on without it */
+    bool has_begun; /* the script has done what it does at time 0 */
+    Error failure;  /* of the script, once status is SCRIPT_FAILED; the run goes on without it */
     char name[256];
     char *text; /* the script's source, kept for the Source tab and for source_again */
     size_t text_size;
@@ -360,6 +361,7 @@ void console_take_focus(App *app);
 void console_drop_focus(App *app);
 bool console_key(App *app, const Input *input); /* false: not a key of the prompt */
 bool console_text(App *app, const char *chars); /* false: no prompt is open for it */
+EditLine *console_line(App *app);               /* that takes text now; NULL: none does */
 void console_click(App *app, Point at);
 void console_scroll(App *app, int rows); /* > 0: back */
 /* Before a frame: what is shown of it; while a reply is waited for also what follows from it. */
@@ -373,6 +375,10 @@ bool console_edit_op(const Input *input, EditOp *op); /* what a key does in a li
 void remark_begin(App *app);
 bool remark_key(App *app, const Input *input); /* false: nothing is being typed */
 bool remark_text(App *app, const char *chars);
+
+/* --- paste.c --- */
+/* Text from the clipboard, for the line that is being typed. */
+void app_paste(App *app, const char *text);
 
 /* --- fault.c: each submits a Command --- */
 void fault_process(App *app, CommandKind kind, HostId host);

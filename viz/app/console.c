@@ -359,10 +359,17 @@ bool console_key(App *app, const Input *input)
     return true;
 }
 
+EditLine *console_line(App *app)
+{
+    if (!console_has_focus(app) || mode_now(app) != CONSOLE_READY) return NULL;
+    return &present_host(app)->line;
+}
+
 bool console_text(App *app, const char *chars)
 {
-    if (!console_has_focus(app) || mode_now(app) != CONSOLE_READY) return false;
-    edit_insert(&present_host(app)->line, chars);
+    EditLine *line = console_line(app);
+    if (!line) return false;
+    edit_insert(line, chars);
     app->ui.message[0] = '\0';
     app->ui.dock_first = 0;
     app->dirty = true;

@@ -5,13 +5,18 @@
  * does the same without it. */
 #include "viz/app/app.h"
 
+#include "sim/base/quote.h"
+
 #include <stdio.h>
 
 static void log_line(const App *app, SimTime time, const char *line)
 {
+    Text shown = {0};
     if (!app->log) return;
-    fprintf(app->log, "%.3f  %s\n", (double)time / 1e9, line);
+    quote_terminal(&shown, slice_of(line), TERMINAL_LINES);
+    fprintf(app->log, "%.3f  %s\n", (double)time / 1e9, text_chars(&shown));
     fflush(app->log);
+    text_deinit(&shown);
 }
 
 /* The Lua line that does the same; a connection made has the number that it got. */
@@ -66,7 +71,10 @@ bool hand_stand_here(App *app)
         app_message(app, "First your prediction: press its number.");
         return false;
     }
-    if (app->time >= source_end(&app->source)) return true;
+    if (app->time >= source_end(&app->source)) {
+        source_run(&app->source, app->time); /* at time 0 the script comes first, as in a replay */
+        return true;
+    }
     if (app->ui.is_served) {
         app_message(
             app, "Real clients have seen what came after this. The End key leads to the present.");

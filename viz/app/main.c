@@ -3,11 +3,13 @@
  * Nothing is drawn when nothing has changed: paused, the loop waits for input. */
 #include "viz/app/app.h"
 
+#include "viz/os/interrupt.h"
 #include "viz/os/output.h"
 #include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 #include "viz/sdl/window.h"
 
+#include <math.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +25,19 @@ static int refuse(const char *sentence)
     return 2;
 }
 
+static void present(Window *window, Painter *painter, const DrawList *list, ThemeName theme)
+{
+    if (window_is_minimized(window)) return;
+    painter_paint(painter, list, theme_get(theme)->stage);
+    window_present(window, painter);
+    window_set_caret(window, list->caret);
+}
+
+static bool is_paste(const Input *input)
+{
+    return input->kind == INPUT_KEY && input->key == KEY_PASTE;
+}
+
 static void show(App *app, Window *window, Painter *painter)
 {
     int width, height;
@@ -32,8 +47,7 @@ static void show(App *app, Window *window, Painter *painter)
     app_resize(app, width, height, scale);
     TextMetrics metrics = painter_metrics(painter);
     app_frame(app, &metrics);
-    painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
-    window_present(window, painter);
+    present(window, painter, &app->list, app->ui.theme);
     app->dirty = false;
 }
 
@@ -47,9 +61,17 @@ static void take_next_size(App *app, Window *window)
     app_message(app, "Type is drawn %.2g times as large. F10 changes the colours.", (double)next);
 }
 
-/* F9 and F11 belong to the window, not to the picture. */
-static void window_key(App *app, Window *window, const Input *input)
+/* Pasting, F9 and F11 belong to the window, not to the picture. */
+static void give_input(App *app, Window *window, const Input *input)
 {
+    if (is_paste(input)) {
+        Text text = {0};
+        window_paste(&text);
+        app_paste(app, text_chars(&text));
+        text_deinit(&text);
+        return;
+    }
+    app_input(app, input);
     if (app->wants_size) take_next_size(app, window);
     if (input->kind == INPUT_KEY && input->key == KEY_F11)
         window_set_fullscreen(window, !window_is_fullscreen(window));
@@ -77,10 +99,7 @@ static void take_input(App *app, Window *window)
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
     bool idle = stands && !app->dirty && !branch_works(app);
     bool more = window_wait(window, idle ? -1 : app->dirty ? 0 : FRAME_MS, &input);
-    for (; more; more = window_wait(window, 0, &input)) {
-        app_input(app, &input);
-        window_key(app, window, &input);
-    }
+    for (; more; more = window_wait(window, 0, &input)) give_input(app, window, &input);
 }
 
 static uint64_t milliseconds(void *window)
@@ -100,10 +119,7 @@ static void serve(App *app, Gateway *gateway, Window *window, Painter *painter)
             refuse(err.text);
             return;
         }
-        while (window_wait(window, 0, &input)) {
-            app_input(app, &input);
-            window_key(app, window, &input);
-        }
+        while (window_wait(window, 0, &input)) give_input(app, window, &input);
         uint64_t begun = window_milliseconds(window);
         if (app->dirty) show(app, window, painter);
         drawing = window_milliseconds(window) - begun;
@@ -140,8 +156,7 @@ static void show_overview(Overview *overview, Window *window, Painter *painter)
     TextMetrics metrics = painter_metrics(painter);
     const DrawList *list =
         overview_frame(overview, (float)width / scale, (float)height / scale, &metrics);
-    painter_paint(painter, list, theme_get(overview_theme(overview))->stage);
-    window_present(window, painter);
+    present(window, painter, list, overview_theme(overview));
 }
 
 /* The chosen run in the same window, until Esc or its end. */
@@ -170,7 +185,7 @@ static void overview_loop(Overview *overview, Window *window, Painter *painter)
 {
     OverviewWish wish = WISH_NONE;
     *overview_dirty(overview) = true;
-    while (wish != WISH_CLOSE) {
+    while (wish != WISH_CLOSE && interrupt_signal == 0) {
         Input input = {0};
         Error err = {{0}};
         if (*overview_dirty(overview)) show_overview(overview, window, painter);
@@ -244,6 +259,25 @@ static int open_screen(Screen *screen, const Options *options)
  * the cluster. */
 #define BEAT_MS 500
 
+/* The exam has no smaller form: a small window shows it smaller. */
+static void fit_exam(Window *window, float chosen)
+{
+    int width, height;
+    window_desktop_size(window, &width, &height);
+    float fits = fminf((float)width / DESK_WIDTH_MIN, (float)height / DESK_HEIGHT_MIN);
+    window_set_scale(window, fminf(chosen, fmaxf(fits, 0.5f)));
+}
+
+static bool give_exam_input(Desk *desk, const Input *input)
+{
+    Text text = {0};
+    if (!is_paste(input)) return exam_input(desk, input);
+    window_paste(&text);
+    desk_paste(desk, text_chars(&text));
+    text_deinit(&text);
+    return true;
+}
+
 static void exam_loop(Desk *desk, const Options *options, Window *window, Painter *painter)
 {
     Error err = {{0}};
@@ -251,17 +285,17 @@ static void exam_loop(Desk *desk, const Options *options, Window *window, Painte
         Input input = {0};
         int width, height;
         float scale;
+        fit_exam(window, options->scale > 0 ? options->scale : 1); /* a student sits near */
         window_size(window, &width, &height, &scale);
         painter_resize(painter, width, height, scale);
         desk_resize(desk, (float)width / scale, (float)height / scale);
         TextMetrics metrics = painter_metrics(painter);
         desk_frame(desk, &metrics);
-        painter_paint(painter, &desk->list, theme_get(desk->theme)->stage);
-        window_present(window, painter);
+        present(window, painter, &desk->list, desk->theme);
         uint32_t recorded = desk->record.size;
-        while (!desk->dirty && window_wait(window, -1, &input)) {
+        while (goes_on && !desk->dirty && window_wait(window, -1, &input)) {
             uint64_t begun = window_milliseconds(window);
-            goes_on = exam_input(desk, &input);
+            goes_on = give_exam_input(desk, &input);
             if (desk->record.size == recorded) continue;
             uint64_t took = window_milliseconds(window) - begun;
             window_pause((uint32_t)(BEAT_MS - took % BEAT_MS));
@@ -279,7 +313,6 @@ static int run_exam(const Options *options)
     if (!exam_open(&desk, options, &err)) return refuse(err.text);
     int status = open_screen(&screen, options);
     if (status == 0) {
-        if (options->scale <= 0) window_set_scale(screen.window, 1); /* a student sits near */
         exam_loop(&desk, options, screen.window, screen.painter);
         painter_destroy(screen.painter);
         window_destroy(screen.window);
@@ -332,6 +365,7 @@ int main(int argc, char **argv)
         return 0;
     }
     options.fork.ends_with_scripts = true; /* the numbers are those of `slotscope fork` */
+    if (options.record && !output_check(options.record, &err)) return refuse(err.text);
     if (options.plot) return plot_pictures(&options);
     if (options.exam) return options.render ? render_exam(&options) : run_exam(&options);
     if (overview_is_folder(options.file))

@@ -91,6 +91,7 @@ static bool start_script(Source *source, Error *err)
     source->script = script;
     source->trace = sim_trace(script_sim(script));
     source->status = SCRIPT_RUNNING;
+    source->has_begun = false;
     return true;
 }
 
@@ -163,7 +164,8 @@ void source_close(Source *source)
 static void run_script(Source *source, SimTime time)
 {
     Error failure;
-    if (!source->script || time <= source_end(source)) return;
+    if (!source->script || (source->has_begun && time <= source_end(source))) return;
+    source->has_begun = true;
     /* What was begun by hand goes on after the end of the script. */
     ScriptStatus status = script_run(source->script, time, &failure);
     if (source->status == SCRIPT_RUNNING) {

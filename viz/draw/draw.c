@@ -50,6 +50,7 @@ void draw_clear(DrawList *list)
     array_clear(&list->points);
     array_clear(&list->chars);
     array_clear(&list->colors);
+    list->caret = (Rect){0};
 }
 
 void draw_deinit(DrawList *list)

@@ -103,6 +103,8 @@ typedef struct DrawList {
     ARRAY_OF(Point) points;
     ARRAY_OF(char) chars;
     ARRAY_OF(Color) colors;
+    Rect
+        caret; /* where typed text appears, for input methods; its height is 0 if nothing takes text */
 } DrawList;
 
 void draw_clear(DrawList *list); /* keeps the capacity */

@@ -4,6 +4,7 @@
  *   desk_frame.c    the whole picture, and where its parts are
  *   desk_nodes.c    the nodes, what they have said, and what is broken
  *   desk_repair.c   the script, tries, points
+ *   desk_paste.c    text from the clipboard
  *   desk_night.c    the night as a line of time
  *
  * It knows what lua/exam tells a student, and nothing else. */
@@ -25,6 +26,9 @@ enum {
     DESK_TRY,
     DESK_REPAIR
 };
+
+#define DESK_WIDTH_MIN  1100 /* logical px in which every part has room */
+#define DESK_HEIGHT_MIN 680
 
 typedef struct Desk {
     Session session;
@@ -55,8 +59,9 @@ bool desk_do(Desk *desk, const char *line);
 /* The action of a click or a key. The caller waits until every answer has taken the same time. */
 void desk_act(Desk *desk, uint32_t action, int64_t argument);
 void desk_choose(Desk *desk, uint32_t host);
-void desk_look(Desk *desk, ExamLook look);    /* at the chosen node */
-void desk_place_cursor(Desk *desk, Point at); /* in the script */
+void desk_look(Desk *desk, ExamLook look);     /* at the chosen node */
+void desk_place_cursor(Desk *desk, Point at);  /* in the script */
+void desk_paste(Desk *desk, const char *text); /* into the script */
 
 void desk_resize(Desk *desk, float width, float height);
 void desk_frame(Desk *desk, const TextMetrics *metrics);

@@ -16,7 +16,7 @@ void desk_resize(Desk *desk, float width, float height)
     desk->width = width;
     desk->height = height;
     desk->small = small;
-    Rect all = {0, HEADER, width, height - HEADER};
+    Rect all = {0, HEADER, width, height > HEADER ? height - HEADER : 0};
     desk->night = rect_take_bottom(&all, small ? 100 : 168);
     all = rect_inset(all, side, 0);
     Rect right = rect_take_right(&all, all.w * 0.44f);

@@ -189,7 +189,9 @@ static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
     for (const char *at = words; *at; at++) lines += *at == '\n';
     float high = rest.h / (float)lines;
     high = high > 20 ? 20 : high < 15.5f ? 15.5f : high;
-    uint32_t room = (uint32_t)(rest.h / high), skip = is_log && lines > room ? lines - room : 0;
+    if (rest.h < high) return;
+    uint32_t room = (uint32_t)(rest.h / high + 0.01f),
+             skip = is_log && lines > room ? lines - room : 0;
     float width = lines > room && !is_log ? rest.w / 2 : rest.w;
     for (uint32_t i = 0; i < lines; i++) {
         Text line = {0};

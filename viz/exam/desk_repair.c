@@ -28,14 +28,15 @@ static void draw_code(const Desk *desk, const Ui *ui, uint32_t number, Point at,
     text_append_bytes(&before, line->chars, line->cursor);
     float x = at.x + 38 + text_width(ui->metrics, style.face, style.size, text_chars(&before));
     if (x > at.x + width - 4) x = at.x + width - 4;
-    draw_rect(ui->list, (Rect){x, at.y - 13, 1.5f, 17}, 0, theme->text, STROKE_NONE);
+    ui->list->caret = (Rect){x, at.y - 13, 1.5f, 17};
+    draw_rect(ui->list, ui->list->caret, 0, theme->text, STROKE_NONE);
     text_deinit(&before);
 }
 
 static void draw_editor(Desk *desk, const Ui *ui, Rect rect)
 {
     const Theme *theme = ui->theme;
-    uint32_t room = (uint32_t)((rect.h - 12) / LINE);
+    uint32_t room = rect.h > 12 + LINE ? (uint32_t)((rect.h - 12) / LINE) : 1;
     uint32_t first = desk->editor.at >= room ? desk->editor.at - room + 1 : 0;
     bool is_empty = desk->editor.lines.count == 1 && desk->editor.lines.items[0].size == 0;
     desk->lines = (Rect){rect.x, rect.y + 6 - (float)first * LINE, rect.w, rect.h};

@@ -289,6 +289,7 @@ static void draw_remark(const Ui *draw, const UiState *ui, const Layout *layout)
     } while (from < line->chars + line->cursor);
     Rect rect = draw_line_of_words(draw, ui, layout, 0, TYPE_BODY_STRONG, words);
     float x = rect.x + 16 + label_width(draw, TYPE_BODY_STRONG, before) + 1;
+    draw->list->caret = (Rect){x, rect.y, 1, rect.h};
     draw_line(draw->list, (Point){x, rect.y + 6}, (Point){x, rect_bottom(rect) - 6},
               stroke_solid(draw->theme->ink, 1.5f));
 }

@@ -89,6 +89,9 @@ static bool on_window(EventState *state, const SDL_WindowEvent *event, Input *in
 {
     switch (event->event) {
     case SDL_WINDOWEVENT_SIZE_CHANGED: input->kind = INPUT_RESIZE; return true;
+    case SDL_WINDOWEVENT_SHOWN:
+    case SDL_WINDOWEVENT_RESTORED:
+    case SDL_WINDOWEVENT_MAXIMIZED:
     case SDL_WINDOWEVENT_EXPOSED: input->kind = INPUT_EXPOSE; return true;
     case SDL_WINDOWEVENT_FOCUS_LOST:
         state->buttons = 0;
@@ -157,6 +160,9 @@ static bool is_command(void)
 static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *input)
 {
     uint32_t key = key_of(event->keysym.sym);
+    bool is_insert = event->keysym.sym == SDLK_INSERT && (SDL_GetModState() & KMOD_SHIFT) != 0;
+    bool is_v = key == 'v' || (key >= 0x80 && event->keysym.scancode == SDL_SCANCODE_V);
+    if (is_insert || (is_v && is_command()) || event->keysym.sym == SDLK_PASTE) key = KEY_PASTE;
     state->key = key;
     state->is_keypad = key < KEY_FIRST && (event->keysym.sym & SDLK_SCANCODE_MASK) != 0;
     bool is_character = key >= ' ' && key < KEY_FIRST;

@@ -49,7 +49,8 @@ typedef enum InputKey {
     KEY_F9,
     KEY_F10,
     KEY_F11,
-    KEY_F12
+    KEY_F12,
+    KEY_PASTE /* Ctrl+V or Shift+Insert */
 } InputKey;
 
 enum { MODIFIER_SHIFT = 1, MODIFIER_CTRL = 2, MODIFIER_ALT = 4 };

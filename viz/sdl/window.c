@@ -1,11 +1,13 @@
 /* window.c -- see window.h.
  *
  * Pixels go to SDL's window surface: memory shared with the X server, or a texture where there is a
- * GPU. */
+ * GPU. On Wayland they go through a texture of our own, because SDL before 2.28 gives the surface the
+ * logical size of the window, not its size in pixels. */
 #include "viz/sdl/window.h"
 
 #include "sim/base/assert.h"
 #include "sim/base/mem.h"
+#include "viz/os/interrupt.h"
 #include "viz/sdl/events.h"
 
 #include <SDL.h>
@@ -15,13 +17,18 @@
 
 #define WIDTH_MIN  640
 #define HEIGHT_MIN 400
+#define SIGNAL_MS  200 /* a wait looks for a signal so often */
 
 struct Window {
     SDL_Window *window;
+    SDL_Renderer *renderer; /* NULL: the window surface is used */
+    SDL_Texture *texture;
     float scale;   /* the person's: logical px to px of the desktop */
     float density; /* px of the desktop to device px */
     EventState events;
     bool was_rescaled; /* a resize is still to be reported */
+    bool has_quit;     /* a signal has been reported */
+    SDL_Rect caret;
     uint64_t started_ms;
 };
 
@@ -39,14 +46,25 @@ static bool has_gpu(void)
     return found;
 }
 
+static bool is_driver(const char *name)
+{
+    const char *driver = SDL_GetCurrentVideoDriver();
+    return driver != NULL && strcmp(driver, name) == 0;
+}
+
+/* SDL reads these when its video subsystem starts. */
+static void set_early_hints(void)
+{
+    SDL_SetHint(SDL_HINT_NO_SIGNAL_HANDLERS, "1"); /* interrupt.h has them */
+    SDL_SetHint(SDL_HINT_VIDEO_ALLOW_SCREENSAVER, "1");
+    SDL_SetHint(SDL_HINT_IME_INTERNAL_EDITING, "1"); /* the input method draws unfinished text */
+}
+
 static void set_hints(void)
 {
     /* Only X11 has a window surface without textures; elsewhere the hint would leave us without
      * any. A setting of the environment wins over a hint. */
-    const char *driver = SDL_GetCurrentVideoDriver();
-    bool is_x11 = driver != NULL && strcmp(driver, "x11") == 0;
-    if (is_x11 && !has_gpu()) SDL_SetHint(SDL_HINT_FRAMEBUFFER_ACCELERATION, "0");
-    SDL_SetHint(SDL_HINT_VIDEO_ALLOW_SCREENSAVER, "1");
+    if (is_driver("x11") && !has_gpu()) SDL_SetHint(SDL_HINT_FRAMEBUFFER_ACCELERATION, "0");
 }
 
 static void measure_density(Window *window)
@@ -76,9 +94,7 @@ static SDL_Window *open_window(const char *title, int width, int height)
  * asks for it by SDL_VIDEODRIVER. */
 static bool is_visible(void)
 {
-    const char *driver = SDL_GetCurrentVideoDriver();
-    bool is_memory = driver != NULL && strcmp(driver, "offscreen") == 0;
-    return !is_memory || SDL_getenv("SDL_VIDEODRIVER") != NULL;
+    return !is_driver("offscreen") || SDL_getenv("SDL_VIDEODRIVER") != NULL;
 }
 
 static Window *no_window(Error *err, const char *reason)
@@ -90,7 +106,7 @@ static Window *no_window(Error *err, const char *reason)
 Window *window_create(const char *title, int width, int height, float scale, Error *err)
 {
     SIM_ASSERT(scale > 0);
-    SDL_SetHint(SDL_HINT_NO_SIGNAL_HANDLERS, "1"); /* Ctrl+C in the terminal stays the terminal's */
+    set_early_hints();
     if (SDL_InitSubSystem(SDL_INIT_VIDEO) != 0) return no_window(err, SDL_GetError());
     if (!is_visible()) {
         SDL_QuitSubSystem(SDL_INIT_VIDEO);
@@ -106,18 +122,27 @@ Window *window_create(const char *title, int width, int height, float scale, Err
     }
     Window *window = mem_alloc(NULL, sizeof(*window));
     window->window = sdl_window;
+    if (is_driver("wayland")) window->renderer = SDL_CreateRenderer(sdl_window, -1, 0);
     window->scale = scale;
     window->density = 1;
     window->events = (EventState){.scale = scale, .at = {-1, -1}};
     window->started_ms = SDL_GetTicks64();
     measure_density(window);
     SDL_StartTextInput(); /* all keys that type something are read as text */
+    interrupt_catch();
     return window;
 }
 
 void window_copy(const char *text)
 {
     SDL_SetClipboardText(text);
+}
+
+void window_paste(Text *out)
+{
+    char *text = SDL_GetClipboardText();
+    if (text != NULL) text_append(out, "%s", text);
+    SDL_free(text);
 }
 
 void window_tell(const char *title, const char *sentence)
@@ -128,6 +153,7 @@ void window_tell(const char *title, const char *sentence)
 void window_destroy(Window *window)
 {
     if (window == NULL) return;
+    if (window->renderer != NULL) SDL_DestroyRenderer(window->renderer); /* with its texture */
     SDL_DestroyWindow(window->window);
     SDL_QuitSubSystem(SDL_INIT_VIDEO);
     mem_free(NULL, window, sizeof(*window));
@@ -175,6 +201,21 @@ bool window_is_fullscreen(const Window *window)
     return (SDL_GetWindowFlags(window->window) & SDL_WINDOW_FULLSCREEN_DESKTOP) != 0;
 }
 
+bool window_is_minimized(const Window *window)
+{
+    return (SDL_GetWindowFlags(window->window) & (SDL_WINDOW_MINIMIZED | SDL_WINDOW_HIDDEN)) != 0;
+}
+
+void window_set_caret(Window *window, Rect caret)
+{
+    float scale = window->scale;
+    SDL_Rect rect = {(int)(caret.x * scale), (int)(caret.y * scale), (int)(caret.w * scale) + 1,
+                     (int)(caret.h * scale)};
+    if (rect.h <= 0 || SDL_RectEquals(&rect, &window->caret)) return;
+    window->caret = rect;
+    SDL_SetTextInputRect(&rect);
+}
+
 /* ---- input ---- */
 
 /* Moves of the mouse that wait in the queue become one: only where it is now matters. */
@@ -198,9 +239,18 @@ bool window_wait(Window *window, int timeout_ms, Input *input)
     uint64_t until = SDL_GetTicks64() + (timeout_ms > 0 ? (uint64_t)timeout_ms : 0);
     SDL_Event event;
     for (;;) {
+        if (interrupt_signal != 0 && !window->has_quit) {
+            window->has_quit = true;
+            *input = (Input){.kind = INPUT_QUIT, .at = window->events.at};
+            return true;
+        }
         uint64_t now = SDL_GetTicks64();
-        int left = timeout_ms < 0 ? -1 : until > now ? (int)(until - now) : 0;
-        if (SDL_WaitEventTimeout(&event, left) == 0) break;
+        int left = until > now ? (int)(until - now) : 0;
+        bool is_last = timeout_ms >= 0 && left <= SIGNAL_MS;
+        if (SDL_WaitEventTimeout(&event, is_last ? left : SIGNAL_MS) == 0) {
+            if (is_last) break;
+            continue;
+        }
         if (event.type == SDL_MOUSEMOTION) merge_motion(&event);
         if (!events_translate(&window->events, &event, input)) continue;
         if (input->kind == INPUT_RESIZE) measure_density(window);
@@ -217,8 +267,29 @@ static int least(int a, int b)
     return a < b ? a : b;
 }
 
+static void present_texture(Window *window, const Painter *painter)
+{
+    int width = 0, height = 0, pitch = 0, had_width = 0, had_height = 0;
+    const uint32_t *pixels = painter_pixels(painter, &width, &height, &pitch);
+    if (window->texture != NULL)
+        SDL_QueryTexture(window->texture, NULL, NULL, &had_width, &had_height);
+    if (width != had_width || height != had_height) {
+        if (window->texture != NULL) SDL_DestroyTexture(window->texture);
+        window->texture = SDL_CreateTexture(window->renderer, SDL_PIXELFORMAT_RGB888,
+                                            SDL_TEXTUREACCESS_STREAMING, width, height);
+    }
+    if (window->texture == NULL) return;
+    SDL_UpdateTexture(window->texture, NULL, pixels, pitch);
+    SDL_RenderCopy(window->renderer, window->texture, NULL, NULL);
+    SDL_RenderPresent(window->renderer);
+}
+
 void window_present(Window *window, const Painter *painter)
 {
+    if (window->renderer != NULL) {
+        present_texture(window, painter);
+        return;
+    }
     SDL_Surface *surface = SDL_GetWindowSurface(window->window);
     if (surface == NULL) return; /* between two sizes; a resize follows */
     int width = 0, height = 0, pitch = 0;

@@ -7,6 +7,7 @@
 #define SDL_WINDOW_H
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "viz/sdl/painter.h"
 #include "viz/sdl/input.h"
 
@@ -18,6 +19,8 @@ typedef struct Window Window; /* opaque; viz/sdl/window.c */
 Window *window_create(const char *title, int width, int height, float scale, Error *err);
 /* Into the clipboard. */
 void window_copy(const char *text);
+/* Appends the text of the clipboard. */
+void window_paste(Text *out);
 /* A sentence in a window of its own, until somebody closes it. */
 void window_tell(const char *title, const char *sentence);
 void window_destroy(Window *window); /* NULL is allowed */
@@ -31,9 +34,13 @@ void window_set_scale(Window *window, float scale); /* F9; a resize event follow
 void window_set_title(Window *window, const char *title);
 void window_set_fullscreen(Window *window, bool on);
 bool window_is_fullscreen(const Window *window);
+/* Nobody sees it, so nothing need be painted; INPUT_EXPOSE follows when it is back. */
+bool window_is_minimized(const Window *window);
+/* An input method shows its text and candidates there (DrawList.caret). */
+void window_set_caret(Window *window, Rect caret);
 
 /* Waits for the next input, at most timeout_ms (0: only looks; negative: for ever). Returns false
- * and INPUT_NOTHING when the time is up. */
+ * and INPUT_NOTHING when the time is up. SIGINT, SIGTERM and SIGHUP arrive as one INPUT_QUIT. */
 bool window_wait(Window *window, int timeout_ms, Input *input);
 
 /* Shows what the painter last painted; its size should be that of window_size, else it is cut. */

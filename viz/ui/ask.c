@@ -101,6 +101,7 @@ static void draw_line_typed(const Ui *ui, const Ask *ask, Rect rect)
     draw_clip(ui->list, well);
     label_draw(ui, at, ALIGN_LEFT, TYPE_TABLE, ui->theme->text, from);
     float x = at.x + label_width(ui, TYPE_TABLE, before) + 1;
+    ui->list->caret = (Rect){x, well.y, 1, well.h};
     draw_line(ui->list, (Point){x, well.y + 7}, (Point){x, rect_bottom(well) - 7},
               stroke_solid(ui->theme->text, 1.5f));
     draw_unclip(ui->list);

@@ -150,6 +150,7 @@ static void draw_cursor(const Terminal *terminal, float x, float y, const char *
         draw_rect(draw->list, box, 1, COLOR_NONE, stroke_solid(draw->theme->text3, 1));
         return;
     }
+    draw->list->caret = box;
     draw_rect(draw->list, box, 1, draw->theme->invert, STROKE_NONE);
     char one[8] = {0};
     uint32_t size = transcript_wrap(under, (uint32_t)strlen(under), 1);

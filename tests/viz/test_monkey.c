@@ -1,0 +1,354 @@
+/* test_monkey.c -- random input on every screen of the window: nothing crashes, and every picture can
+ * be drawn. It is meant for the sanitizers (docs/hacking.md).
+ *
+ *   MONKEY_SEEDS=200      seeds 1 to 200; also plays the shipped scenarios
+ *   MONKEY_SEEDS=17..17   one seed again
+ *   MONKEY_SCREEN=exam    one screen only
+ *   MONKEY_LOG=1          prints each input */
+#include "tests/viz/app_bench.h"
+#include "tests/viz/monkey.h"
+
+#include <CUnit/CUnit.h>
+
+#include <glob.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+void test_monkey_suite(void);
+
+#define INPUTS 250 /* for each screen and seed */
+
+/* Clients, zones, a moving slot, a failover, a picture's worth of steps and a question. */
+static const char busy[] =
+    "title 'Busy'\n"
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true,\n"
+    "                    zones = { 'a', 'b', 'c' } }\n"
+    "c:client { name = 'shop', rate = 20, keys = 'k:{1..50}', mix = { set = 1, get = 1 } }\n"
+    "step 'A reshard' wait '500ms' c:reshard { slots = 3, to = c.n2 }\n"
+    "step 'A failover' c.n1:kill() wait '1s'\n"
+    "predict { 'Who?', choices = { 'n4', 'nobody' }, answer = 1 }\n"
+    "wait '2s' c.n1:restart() say 'Back.' c:add_node(node {}) wait '1s'\n";
+
+typedef struct MonkeyTest {
+    Monkey monkey;
+    const char *screen;
+    uint64_t seed, clock_ms;
+    uint32_t bad_frames;
+} MonkeyTest;
+
+static void each_seed(const char *screen, void (*play)(MonkeyTest *test))
+{
+    const char *wanted = getenv("MONKEY_SEEDS");
+    const char *only = getenv("MONKEY_SCREEN");
+    uint64_t first = 1, last = 1;
+    if (only && strcmp(only, screen) != 0) return;
+    if (wanted && sscanf(wanted, "%" SCNu64 "..%" SCNu64, &first, &last) == 1) {
+        last = first;
+        first = 1;
+    }
+    for (uint64_t seed = first; seed <= last; seed++) {
+        MonkeyTest test = {.monkey = monkey_begin(seed, screen), .screen = screen, .seed = seed};
+        if (wanted) fprintf(stderr, "monkey: %s, seed %" PRIu64 "\n", screen, seed);
+        play(&test);
+        CU_ASSERT_EQUAL(test.bad_frames, 0);
+        monkey_end(&test.monkey);
+    }
+}
+
+static void check_frame(MonkeyTest *test, const DrawList *list)
+{
+    if (monkey_is_drawable(list) || test->bad_frames++ > 0) return;
+    fprintf(stderr, "monkey: %s, seed %" PRIu64 ": the picture cannot be drawn at %dx%d\n",
+            test->screen, test->seed, test->monkey.width, test->monkey.height);
+}
+
+/* Several inputs may come between two frames; a resize is drawn at once, as in the window. */
+static bool wants_frame(MonkeyTest *test, const Input *input)
+{
+    return input->kind == INPUT_RESIZE || rng_below(&test->monkey.rng, 4) > 0;
+}
+
+/* --- a run --- */
+
+static uint64_t read_clock(void *state)
+{
+    MonkeyTest *test = state;
+    return test->clock_ms += 1 + rng_below(&test->monkey.rng, 14);
+}
+
+static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
+{
+    Monkey *monkey = &test->monkey;
+    TextMetrics metrics = draw_metrics_plain();
+    Wall wall = {.milliseconds = read_clock, .state = test};
+    wall_start(&wall, app);
+    app_resize(app, monkey->width, monkey->height, monkey->scale);
+    app_frame(app, &metrics);
+    for (uint32_t i = 0; i < inputs; i++) {
+        Input input = monkey_next(monkey, app->branches ? &app->branches->picture.hits : NULL);
+        if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
+        else app_input(app, &input);
+        app->quit = false;
+        if (!wants_frame(test, &input)) continue;
+        if (rng_below(&monkey->rng, 8) == 0) test->clock_ms += 400;
+        play_turn(app, &wall);
+        app_resize(app, monkey->width, monkey->height, monkey->scale);
+        app_frame(app, &metrics);
+        check_frame(test, &app->list);
+    }
+}
+
+static void play_script(MonkeyTest *test, const char *source, SimTime time)
+{
+    Bench bench;
+    bench_open_at(&bench, source, time);
+    play_app(test, &bench.app, INPUTS);
+    bench_close(&bench);
+}
+
+static void play_run(MonkeyTest *test)
+{
+    play_script(test, test->seed % 2 ? busy : bench_lesson, test->seed % 5 * SIM_SEC);
+}
+
+static void play_empty_run(MonkeyTest *test)
+{
+    static const char *const sources[] = {"error 'at once'", "", "wait '1s' node {}",
+                                          "client { name = 'alone' }"};
+    play_script(test, sources[test->seed % ARRAY_LENGTH(sources)], 0);
+}
+
+static void write_trace(const char *source, SimTime time, ByteWriter *bytes)
+{
+    Bench bench;
+    bench_open_at(&bench, source, time);
+    trace_write(bench.app.source.trace, bytes);
+    bench_close(&bench);
+}
+
+static void play_trace(MonkeyTest *test)
+{
+    static App app;
+    ByteWriter bytes = {0};
+    Error err = {{0}};
+    write_trace(busy, 6 * SIM_SEC, &bytes);
+    memset(&app, 0, sizeof(app));
+    CU_ASSERT_TRUE_FATAL(
+        source_open_trace(&app.source, "busy.trace", (const char *)bytes.bytes, bytes.size, &err));
+    app_start(&app, &(AppOptions){0});
+    play_app(test, &app, INPUTS);
+    app_close(&app);
+    bytes_deinit(&bytes);
+}
+
+/* Esc leaves the two futures, so they are opened again and again. */
+static void play_two_futures(MonkeyTest *test)
+{
+    static const char *const lines[] = {"c.n2:kill()", "node {}", "error 'no'", "reseed(2)"};
+    Bench bench;
+    Error err = {{0}};
+    bench_open_at(&bench, busy, SIM_SEC);
+    for (uint32_t round = 0; round < 3; round++) {
+        FutureChange change = {.at = round * SIM_SEC};
+        snprintf(change.lua, sizeof(change.lua), "%s",
+                 lines[(test->seed + round) % ARRAY_LENGTH(lines)]);
+        if (!bench.app.branches)
+            CU_ASSERT_TRUE(branch_open(&bench.app, &change, 6 * SIM_SEC, &err));
+        while (round != 1 && branch_works(&bench.app) && bench.app.branches->until < SIM_TIME_MAX)
+            branch_work(&bench.app);
+        play_app(test, &bench.app, INPUTS / 3);
+    }
+    bench_close(&bench);
+}
+
+static void play_shipped_scenario(MonkeyTest *test)
+{
+    static App app;
+    glob_t found;
+    Error err = {{0}};
+    CU_ASSERT_EQUAL_FATAL(glob("scenarios/*/*.lua", 0, NULL, &found), 0);
+    const char *path = found.gl_pathv[test->seed % found.gl_pathc];
+    fprintf(stderr, "monkey: %s\n", path);
+    CU_ASSERT_TRUE_FATAL(app_open(&app, path, &(AppOptions){.source.seed = 1}, &err));
+    SimTime time = rng_below(&test->monkey.rng, 90) * SIM_SEC;
+    for (uint32_t i = 0; source_end(&app.source) < time && trace_count(app.source.trace) < 30000;
+         i++)
+        source_run(&app.source, i * 100 * SIM_MS);
+    play_jump(&app, source_end(&app.source));
+    play_app(test, &app, INPUTS);
+    app_close(&app);
+    globfree(&found);
+}
+
+/* --- folders --- */
+
+static const HitList *hits_of(const Overview *overview)
+{
+    return overview->kind == OVERVIEW_SWEEP   ? &overview->cloud.hits
+           : overview->kind == OVERVIEW_DRILL ? &overview->board.hits
+                                              : &overview->curve.hits;
+}
+
+static void play_folder(MonkeyTest *test, const char *folder)
+{
+    static Overview overview;
+    static App app;
+    Monkey *monkey = &test->monkey;
+    TextMetrics metrics = draw_metrics_plain();
+    Error err = {{0}};
+    uint32_t runs = 0;
+    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder, 0, &err));
+    overview_frame(&overview, 1920, 1080, &metrics);
+    for (uint32_t i = 0; i < INPUTS; i++) {
+        Input input = monkey_next(monkey, hits_of(&overview));
+        OverviewWish wish = overview_input(&overview, &input);
+        Text command = {0};
+        if (wish == WISH_COPY) overview_command(&overview, &command);
+        text_deinit(&command);
+        bool opens = (wish == WISH_OPEN || wish == WISH_WITHOUT) && runs++ % 16 == 0;
+        if (opens && overview_open_run(&overview, wish, &app, &err)) {
+            play_app(test, &app, 10);
+            app_close(&app);
+        }
+        if (i % 100 == 99) overview_reload(&overview);
+        if (!wants_frame(test, &input)) continue;
+        check_frame(test, overview_frame(&overview, (float)monkey->width / monkey->scale,
+                                         (float)monkey->height / monkey->scale, &metrics));
+    }
+    overview_close(&overview);
+}
+
+static void play_sweep(MonkeyTest *test)
+{
+    play_folder(test, "tests/viz/folders/sweep");
+}
+
+static void play_drill(MonkeyTest *test)
+{
+    play_folder(test, "tests/viz/folders/drill");
+}
+
+static void write_file(const char *path, const void *bytes, size_t size)
+{
+    FILE *file = fopen(path, "wb");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(file);
+    CU_ASSERT_EQUAL(fwrite(bytes, 1, size, file), size);
+    fclose(file);
+}
+
+/* A real run, whose curve rises where n1 dies; with even seeds it has no step. */
+static void play_odds(MonkeyTest *test)
+{
+    char folder[] = "/tmp/slotscope-monkey-XXXXXX", json[64], run[64];
+    ByteWriter bytes = {0};
+    Text odds = {0};
+    Error err = {{0}};
+    TraceRecord death = {0};
+    CU_ASSERT_PTR_NOT_NULL_FATAL(mkdtemp(folder));
+    write_trace(busy, 4 * SIM_SEC, &bytes);
+    Trace *trace = trace_read(bytes.bytes, bytes.size, &err);
+    while (death.type != TRACE_PROCESS_EXITED) trace_get(trace, death.seq + 1, &death);
+    double at = (double)death.time / 1e9;
+    text_append(&odds,
+                "{\"format\":\"slotscope-odds\",\"version\":1,\"scenario\":\"busy.lua\","
+                "\"seed\":\"3\",\"when\":\"lost > 0\",\"holds\":true,\"runs\":100,\"moments\":["
+                "{\"at\":0,\"hits\":20},{\"at\":%.9f,\"hits\":90},{\"at\":4,\"hits\":100}],"
+                "\"steps\":[",
+                at);
+    if (test->seed % 2)
+        text_append(&odds, "{\"after\":0,\"at\":%.9f,\"record\":%" PRIu64 "}", at, death.seq);
+    text_append(&odds, "]}");
+    snprintf(json, sizeof(json), "%s/odds.json", folder);
+    snprintf(run, sizeof(run), "%s/run.trace", folder);
+    write_file(json, text_chars(&odds), odds.size);
+    write_file(run, bytes.bytes, bytes.size);
+    play_folder(test, folder);
+    unlink(json);
+    unlink(run);
+    rmdir(folder);
+    trace_destroy(trace);
+    text_deinit(&odds);
+    bytes_deinit(&bytes);
+}
+
+/* --- the exam --- */
+
+static void play_exam(MonkeyTest *test)
+{
+    static Desk desk;
+    Monkey *monkey = &test->monkey;
+    TextMetrics metrics = draw_metrics_plain();
+    Error err = {{0}};
+    CU_ASSERT_TRUE_FATAL(desk_open(&desk, test->seed, &err));
+    for (uint32_t i = 0; i < INPUTS; i++) {
+        desk_resize(&desk, (float)monkey->width / monkey->scale,
+                    (float)monkey->height / monkey->scale);
+        desk_frame(&desk, &metrics);
+        check_frame(test, &desk.list);
+        Input input = monkey_next(monkey, &desk.hits);
+        if (input.key == KEY_PASTE) desk_paste(&desk, monkey_clipboard(monkey));
+        else exam_input(&desk, &input);
+    }
+    desk_close(&desk);
+}
+
+/* --- crashes that users have met --- */
+
+static void a_fault_key_works_at_time_0(void)
+{
+    for (const char *key = "ldkrpcg"; *key; key++) {
+        Bench bench;
+        bench_open_at(&bench, "local c = cluster { primaries = 3, formed = true }", SIM_SEC);
+        press(&bench, KEY_TAB);
+        press(&bench, KEY_HOME);
+        press(&bench, (uint32_t)*key);
+        CU_ASSERT_EQUAL(bench.app.model.state.hosts.count, 3);
+        CU_ASSERT_EQUAL(bench.app.source.by_hand.count, *key != 'r' && *key != 'g');
+        bench_close(&bench);
+    }
+}
+
+static void a_low_exam_window_can_be_drawn(void)
+{
+    static Desk desk;
+    TextMetrics metrics = draw_metrics_plain();
+    Error err = {{0}};
+    CU_ASSERT_TRUE_FATAL(desk_open(&desk, 1, &err));
+    exam_input(&desk, &(Input){.kind = INPUT_TEXT, .key = '1', .text = "1"});
+    for (int height = 1; height <= 720; height += 7) {
+        desk_resize(&desk, 1280, (float)height);
+        desk_frame(&desk, &metrics);
+        CU_ASSERT_TRUE(monkey_is_drawable(&desk.list));
+    }
+    desk_close(&desk);
+}
+
+/* clang-format off */
+static void on_a_run(void)          { each_seed("run", play_run); }
+static void on_an_empty_run(void)   { each_seed("empty run", play_empty_run); }
+static void on_a_trace(void)        { each_seed("trace", play_trace); }
+static void on_two_futures(void)    { each_seed("two futures", play_two_futures); }
+static void on_a_sweep(void)        { each_seed("sweep", play_sweep); }
+static void on_a_drill(void)        { each_seed("drill", play_drill); }
+static void on_odds(void)           { each_seed("odds", play_odds); }
+static void on_an_exam(void)        { each_seed("exam", play_exam); }
+static void on_shipped_scenarios(void) { each_seed("scenario", play_shipped_scenario); }
+/* clang-format on */
+
+void test_monkey_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("monkey", NULL, NULL);
+    CU_add_test(suite, "a fault key works at time 0", a_fault_key_works_at_time_0);
+    CU_add_test(suite, "a low exam window can be drawn", a_low_exam_window_can_be_drawn);
+    CU_add_test(suite, "on a run", on_a_run);
+    CU_add_test(suite, "on an empty run", on_an_empty_run);
+    CU_add_test(suite, "on a trace", on_a_trace);
+    CU_add_test(suite, "on two futures", on_two_futures);
+    CU_add_test(suite, "on a sweep", on_a_sweep);
+    CU_add_test(suite, "on a drill", on_a_drill);
+    CU_add_test(suite, "on odds", on_odds);
+    CU_add_test(suite, "on an exam", on_an_exam);
+    if (getenv("MONKEY_SEEDS")) CU_add_test(suite, "on shipped scenarios", on_shipped_scenarios);
+}

@@ -1,0 +1,34 @@
+/* paste.c -- text from the clipboard, for the console, a remark or a what-if line.
+ * Pasting never sends anything, and never acts as keys. */
+#include "viz/app/app.h"
+
+#include "viz/ui/pasted.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* NULL: it can be pasted. */
+static const char *refusal(const EditLine *line, const Text *text)
+{
+    if (strchr(text_chars(text), '\n')) return "Nothing was pasted: paste one line at a time.";
+    if (line->size + text->size >= EDIT_SIZE) return "Nothing was pasted: the line is too long.";
+    return NULL;
+}
+
+void app_paste(App *app, const char *text)
+{
+    Ask *ask = &app->what_if.ask;
+    Text plain = {0};
+    EditLine *line = app->what_if.is_open ? (ask->is_typing ? &ask->line : NULL)
+                     : app->branches      ? NULL
+                     : app->ui.remark     ? &app->remark
+                                          : console_line(app);
+    if (!line) return;
+    pasted_normalize(text, &plain);
+    const char *why = refusal(line, &plain);
+    if (!why) edit_insert(line, text_chars(&plain));
+    else if (app->what_if.is_open) snprintf(ask->wrong, sizeof(ask->wrong), "%s", why);
+    else app_message(app, "%s", why);
+    app->dirty = true;
+    text_deinit(&plain);
+}
