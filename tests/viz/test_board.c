@@ -181,8 +181,7 @@ static void mouse_and_keys_choose(void)
     board_step(&board, 1);
     CU_ASSERT_EQUAL(board.place, 1);
     board_command(&board, &command);
-    CU_ASSERT_STRING_EQUAL(text_chars(&command),
-                           "slotscope run twin.lua --seed 2 --set 'fault=n1'");
+    CU_ASSERT_STRING_EQUAL(text_chars(&command), "slotscope run twin.lua --seed 2 --set fault=n1");
     /* The square of n3 and n9: column 2, and row 8 of those that begin with the second node. */
     float cell = board.cell;
     board_point(&board, (Point){board.cells.x + 2.5f * cell, board.cells.y + 7.5f * cell});

@@ -69,8 +69,8 @@ float app_next_scale(int width, int height, float scale)
 
 void app_resize(App *app, int width, int height, float scale)
 {
-    app->ui.width = (float)width / scale;
-    app->ui.height = (float)height / scale;
+    app->ui.width = fmaxf((float)width / scale, LAYOUT_WIDTH_MIN);
+    app->ui.height = fmaxf((float)height / scale, LAYOUT_HEIGHT_MIN);
     app->ui.scale = scale;
     app->ui.projector = app->ui.width < FULL_WIDTH || app->ui.height < FULL_HEIGHT;
     app->dirty = true;

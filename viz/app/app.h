@@ -245,6 +245,9 @@ typedef struct AppOptions { /* what the command line says of the first picture *
 bool app_open(App *app, const char *path, const AppOptions *options, Error *err);
 void app_start(App *app, const AppOptions *options);
 void app_close(App *app);
+/* No screen is laid out for fewer logical px; a smaller window shows a part of it. */
+#define LAYOUT_WIDTH_MIN  420
+#define LAYOUT_HEIGHT_MIN 260
 /* A window or picture of so many device px. */
 void app_resize(App *app, int width, int height, float scale);
 /* The scale that suits a window of this size: 1 for 1920 x 1080, 2 for 3840 x 2160, and larger than

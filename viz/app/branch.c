@@ -238,9 +238,30 @@ static void tell_progress(Branches *branches, SimTime goal)
     else snprintf(picture->progress, sizeof(picture->progress), "Played up to %.0f s.", at);
 }
 
-/* Of a large cluster each part takes a good part of a second, so the window looks up between them. */
-static bool read_part(Branches *branches)
+/* Another version may play the commands of a recorded run differently. */
+static void report_divergence(App *app)
 {
+    Branches *branches = app->branches;
+    const Trace *recorded = app->source.file;
+    TraceDifference found;
+    TraceRecord record;
+    char time[40];
+    if (!recorded || !trace_difference(recorded, branches->runs[0].source.trace, 1, &found)) return;
+    if (found.first > trace_count(recorded)) return; /* future 1 only goes on for longer */
+    trace_get(recorded, found.first, &record);
+    if (record.time > branches->picture.end) return;
+    panel_time(record.time, 3, time, sizeof(time));
+    snprintf(branches->picture.sides[0].under, sizeof(branches->picture.sides[0].under),
+             "simulated again; differs from the recording from %s s on", time);
+    futures_say(&branches->picture,
+                "The recorded run was simulated again, and diverges from the recording at %s s.",
+                time);
+}
+
+/* Of a large cluster each part takes a good part of a second, so the window looks up between them. */
+static bool read_part(App *app)
+{
+    Branches *branches = app->branches;
     uint32_t part = branches->read++, side = part % 2;
     Parting *parting = &branches->parting;
     if (part < 2) {
@@ -251,6 +272,7 @@ static bool read_part(Branches *branches)
     } else {
         parting_compare(parting);
         futures_compare(&branches->picture, parting);
+        report_divergence(app);
     }
     return part < 4;
 }
@@ -273,7 +295,7 @@ bool branch_work(App *app)
     app->dirty = true;
     if (end_of(&branches->runs[side]) < goal || !branches->is_changed)
         return play_on(app, side, goal);
-    return read_part(branches);
+    return read_part(app);
 }
 
 static void show_grown(Branches *branches)

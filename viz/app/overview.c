@@ -85,6 +85,8 @@ const DrawList *overview_frame(Overview *overview, float width, float height,
     Cloud *cloud = &overview->cloud;
     Board *board = &overview->board;
     Curve *curve = &overview->curve;
+    if (width < LAYOUT_WIDTH_MIN) width = LAYOUT_WIDTH_MIN;
+    if (height < LAYOUT_HEIGHT_MIN) height = LAYOUT_HEIGHT_MIN;
     bool projector = width < 1600 || height < 900;
     switch (overview->kind) {
     case OVERVIEW_SWEEP:
