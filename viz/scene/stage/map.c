@@ -48,6 +48,7 @@ static void find_zones(StageMap *map, const Model *model)
 {
     bool too_many = false;
     for (uint32_t i = 0; i < map->hosts; i++) {
+        map->zone_of[i] = 0;
         if (stage_is_seatless(map, i)) continue;
         uint16_t zone = zone_index(map, model->state.hosts.items[i].zone);
         too_many = too_many || zone == ZONES_MAX;

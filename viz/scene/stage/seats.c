@@ -251,8 +251,9 @@ static void keep_apart(const StageMap *map, HostPlace *places)
 static void line_up(const StageMap *map, HostPlace *places)
 {
     uint32_t counts[ZONES_MAX] = {0}, next[ZONES_MAX] = {0};
-    for (uint32_t i = 0; i < map->hosts; i++) counts[map->zone_of[i]]++;
+    for (uint32_t i = 0; i < map->hosts; i++) counts[map->zone_of[i]] += !stage_is_seatless(map, i);
     for (uint32_t i = 0; i < map->hosts; i++) {
+        if (stage_is_seatless(map, i)) continue;
         Rect band = map->zones[map->zone_of[i]];
         rect_take_top(&band, ZONE_NAME);
         float pitch = band.w / (float)counts[map->zone_of[i]];
