@@ -23,6 +23,9 @@ end)
 claim("*%s* no longer owns the slot, so it deleted its %s keys. They are lost.", function(node, count)
   return dropped[#dropped].node == node and count == 6 and keys_at(node) == 0
 end)
+claim("first made *%s* the owner, because it had most of the keys. Then it moved the others. All %s keys are there.", function(node, count)
+  return node == the_cluster:owner(SLOT) and keys_at(node) == count
+end)
 claim("*%s* still has all 1000 keys, because they are in one slot.", function(node) return node:call "DBSIZE" == 1000 end)
 claim("*%s* and *%s* finished the move by themselves. All %s keys are there.", function(from, to, count)
   local last = atomic[#atomic]
