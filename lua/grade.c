@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#define ANSWER_SIZE_MAX 1000
+
 uint32_t script_exercise_count(const Script *script)
 {
     return script->exercises.count;
@@ -38,28 +40,85 @@ static bool refuse_answer(Script *script, Error *err)
     return error_set(err, "%s", text);
 }
 
-bool script_grade(Script *script, uint32_t number, const char *answer, uint32_t *points,
-                  Text *sentence, Text *why, Error *err)
+/* Calls grader[name] of the prelude with the `arguments` on top of the stack. */
+static bool call_grader(Script *script, const char *name, int arguments, int results)
+{
+    lua_State *L = script->L;
+    lua_rawgeti(L, LUA_REGISTRYINDEX, script->grader);
+    lua_getfield(L, -1, name);
+    lua_remove(L, -2);
+    lua_insert(L, -1 - arguments);
+    script->steps = 0;
+    script->is_inside = true;
+    bool ok = lua_pcall(L, arguments, results, 0) == LUA_OK;
+    script->is_inside = false;
+    return ok;
+}
+
+void script_begin_grading(Script *script)
+{
+    bool ok = call_grader(script, "begin", 0, 0);
+    SIM_ASSERT(ok);
+}
+
+bool script_reads_answers(Script *script)
+{
+    bool reads = !call_grader(script, "reads_answers", 0, 1) || lua_toboolean(script->L, -1);
+    lua_pop(script->L, 1);
+    return reads;
+}
+
+bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err)
 {
     lua_State *L = script->L;
     SIM_ASSERT(number < script->exercises.count);
     int top = lua_gettop(L);
-    script->steps = 0;
-    script->is_inside = true;
-    lua_rawgeti(L, LUA_REGISTRYINDEX, script->grader);
     lua_pushinteger(L, (lua_Integer)number + 1);
-    lua_pushstring(L, answer);
-    bool is_judged = lua_pcall(L, 2, 3, 0) == LUA_OK;
-    script->is_inside = false;
-    if (is_judged) {
-        *points = (uint32_t)lua_tointeger(L, -3);
-        text_append(sentence, "%s", lua_tostring(L, -2));
-        text_append(why, "%s", lua_tostring(L, -1));
-    } else {
-        refuse_answer(script, err);
+    bool ok = call_grader(script, "describe", 1, 4) || refuse_answer(script, err);
+    if (ok) {
+        text_append(&key->key, "%s", lua_tostring(L, -4));
+        text_append(&key->right, "%s", lua_tostring(L, -3));
+        text_append(&key->other, "%s", lua_tostring(L, -2));
+        key->predictions_before = (uint32_t)lua_tointeger(L, -1);
     }
     lua_settop(L, top);
-    return is_judged;
+    return ok;
+}
+
+void answer_key_deinit(AnswerKey *key)
+{
+    text_deinit(&key->key);
+    text_deinit(&key->right);
+    text_deinit(&key->other);
+}
+
+bool script_grade(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
+                  Error *err)
+{
+    lua_State *L = script->L;
+    SIM_ASSERT(number < script->exercises.count);
+    if (strlen(answer) > ANSWER_SIZE_MAX)
+        return error_set(err, "%s: the answer has more than %d characters",
+                         script_exercise(script, number).name, ANSWER_SIZE_MAX);
+    int top = lua_gettop(L);
+    lua_pushinteger(L, (lua_Integer)number + 1);
+    lua_pushstring(L, answer);
+    bool ok = call_grader(script, "judge", 2, 4) || refuse_answer(script, err);
+    if (ok) {
+        grade->points = (uint32_t)lua_tointeger(L, -4);
+        text_append(&grade->sentence, "%s", lua_tostring(L, -3));
+        text_append(&grade->why, "%s", lua_tostring(L, -2));
+        text_append(&grade->plainest, "%s", lua_tostring(L, -1));
+    }
+    lua_settop(L, top);
+    return ok;
+}
+
+void answer_grade_deinit(AnswerGrade *grade)
+{
+    text_deinit(&grade->sentence);
+    text_deinit(&grade->why);
+    text_deinit(&grade->plainest);
 }
 
 /* --- for the prelude --- */
@@ -77,10 +136,10 @@ static int l_exercise(lua_State *L)
     return 0;
 }
 
-/* core.grader(fn): fn(number, answer) -> points, a sentence, why it is wrong */
+/* core.grader(functions): what call_grader calls */
 static int l_grader(lua_State *L)
 {
-    luaL_checktype(L, 1, LUA_TFUNCTION);
+    luaL_checktype(L, 1, LUA_TTABLE);
     lua_settop(L, 1);
     host_of(L)->grader = luaL_ref(L, LUA_REGISTRYINDEX);
     return 0;

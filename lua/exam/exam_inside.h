@@ -3,6 +3,7 @@
  *   night.lua  the cluster, its faults, what a look shows, the words of a repair
  *   exam.c     the steps of a student, and copies of the night
  *   marks.c    prices and marks
+ *   record.c   the syntax of a line and of a recorded exam
  *   session.c  the exam as lines of text */
 #ifndef EXAM_INSIDE_H
 #define EXAM_INSIDE_H

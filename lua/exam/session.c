@@ -1,9 +1,9 @@
 /* session.c -- see session.h. */
 #include "lua/exam/session.h"
 
+#include "lua/exam/record.h"
 #include "sim/base/array.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 static void append_state(const Exam *exam, Text *out)
@@ -106,31 +106,11 @@ void session_end(Session *session, Text *out)
 
 /* --- lines --- */
 
-/* The first word, and what follows it. */
-static const char *split(const char *line, Text *word)
+static bool do_look(Session *session, ExamLook look, uint32_t host, Text *out, Error *err)
 {
-    line += strspn(line, " \t");
-    size_t size = strcspn(line, " \t");
-    text_append_bytes(word, line, (uint32_t)size);
-    line += size;
-    return line + strspn(line, " \t");
-}
-
-static bool read_host(const char *word, uint32_t *host, Error *err)
-{
-    bool fine = (word[0] == 'n' || word[0] == 'N') && word[1] >= '1' &&
-                word[1] < '1' + EXAM_HOSTS && word[2 + strspn(word + 2, " \t")] == '\0' &&
-                word[1] != '\0';
-    if (fine) *host = (uint32_t)(word[1] - '1');
-    return fine || error_set(err, "which node? n1 to n%d are there, as in info n1", EXAM_HOSTS);
-}
-
-static bool do_look(Session *session, ExamLook look, const char *rest, Text *out, Error *err)
-{
-    uint32_t host = 0;
     Text reply = {0};
     SimTime time = exam_now(session->exam);
-    bool fine = read_host(rest, &host, err) && exam_look(session->exam, host, look, &reply, err);
+    bool fine = exam_look(session->exam, host, look, &reply, err);
     if (fine) {
         SessionLook looked = {.host = host, .look = look, .time = time};
         text_append(&looked.reply, "%s", text_chars(&reply));
@@ -146,19 +126,15 @@ static bool do_look(Session *session, ExamLook look, const char *rest, Text *out
     return fine;
 }
 
-static bool do_cause(Session *session, const char *rest, Text *out, Error *err)
+/* `number` 0 lists the causes. */
+static bool do_cause(Session *session, uint32_t number, Text *out, Error *err)
 {
-    char *end;
-    unsigned long number = strtoul(rest, &end, 10);
-    if (*rest == '\0') {
+    if (number == 0) {
         append_causes(session->exam, out);
         return true;
     }
-    if (end == rest || *end != '\0' || number < 1 || number > EXAM_CAUSES)
-        return error_set(err, "a number from 1 to %d is wanted, as in cause 1", EXAM_CAUSES);
-    if (!exam_choose_cause(session->exam, (uint32_t)number - 1, err)) return false;
-    text_append(out, "You say: %s. The end will show it.\n",
-                exam_cause(session->exam, (uint32_t)number - 1));
+    if (!exam_choose_cause(session->exam, number - 1, err)) return false;
+    text_append(out, "You say: %s. The end will show it.\n", exam_cause(session->exam, number - 1));
     return true;
 }
 
@@ -186,7 +162,7 @@ static bool do_script(Session *session, SessionScript kind, const char *text, Te
 /* A script of several lines ends with a dot. */
 static bool gather(Session *session, const char *line, Text *out, Error *err)
 {
-    if (strcmp(line, ".") != 0) {
+    if (!exam_line_ends_script(line)) {
         text_append(&session->script, "%s\n", line);
         return true;
     }
@@ -199,48 +175,32 @@ static bool gather(Session *session, const char *line, Text *out, Error *err)
     return fine;
 }
 
-static bool do_word(Session *session, const char *word, const char *rest, Text *out, Error *err)
+static bool begin_script(Session *session, SessionScript kind, const char *text, Text *out,
+                         Error *err)
 {
-    static const char *const words[] = {"info", "nodes",  "log",    "cause",
-                                        "try",  "repair", "points", "help"};
-    uint32_t i = 0;
-    while (i < ARRAY_LENGTH(words) && strcmp(words[i], word) != 0) i++;
-    if (i < EXAM_LOOKS) return do_look(session, (ExamLook)i, rest, out, err);
-    if (i == 3) return do_cause(session, rest, out, err);
-    if (i == 4 || i == 5) {
-        SessionScript kind = i == 4 ? SESSION_TRY : SESSION_REPAIR;
-        if (*rest != '\0') return do_script(session, kind, rest, out, err);
-        if (exam_is_over(session->exam)) return error_set(err, "the exam is over");
-        session->reads = kind;
-        return true;
-    }
-    if (i == 6) session_points(session->exam, out);
-    if (i == 7) append_help(out);
-    if (i < ARRAY_LENGTH(words)) return true;
-    const char *near = text_nearest(word, words, ARRAY_LENGTH(words));
-    return near ? error_set(err, "there is no command \"%s\"; did you mean %s?", word, near)
-                : error_set(err, "there is no command \"%s\"; help lists those there are", word);
+    if (*text != '\0') return do_script(session, kind, text, out, err);
+    if (exam_is_over(session->exam)) return error_set(err, "the exam is over");
+    session->reads = kind;
+    return true;
 }
 
 bool session_line(Session *session, const char *line, Text *out, Error *err)
 {
-    Text word = {0};
+    ExamLine read;
     if (session->reads != SESSION_NONE) return gather(session, line, out, err);
-    const char *rest = split(line, &word);
-    bool fine = word.size == 0 || word.chars[0] == '#' ||
-                do_word(session, text_chars(&word), rest, out, err);
-    text_deinit(&word);
-    return fine;
-}
-
-bool session_read_seed(const char *text, uint64_t *seed)
-{
-    while (*text == '#' || *text == '\n')
-        text += strcspn(text, "\n") + (text[strcspn(text, "\n")] != '\0');
-    char *end;
-    if (strncmp(text, "seed ", 5) != 0 || text[5] < '0' || text[5] > '9') return false;
-    *seed = strtoull(text + 5, &end, 10);
-    return *end == '\n' || *end == '\0';
+    if (!exam_line_read(line, &read, err)) return false;
+    switch (read.kind) {
+    case EXAM_LINE_LOOK: return do_look(session, read.look, (uint32_t)read.number, out, err);
+    case EXAM_LINE_CAUSE: return do_cause(session, (uint32_t)read.number, out, err);
+    case EXAM_LINE_TRY: return begin_script(session, SESSION_TRY, read.script, out, err);
+    case EXAM_LINE_REPAIR: return begin_script(session, SESSION_REPAIR, read.script, out, err);
+    case EXAM_LINE_POINTS: session_points(session->exam, out); break;
+    case EXAM_LINE_HELP: append_help(out); break;
+    case EXAM_LINE_EMPTY:
+    case EXAM_LINE_SEED:
+    case EXAM_LINE_QUIT: break;
+    }
+    return true;
 }
 
 void session_deinit(Session *session)

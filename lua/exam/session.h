@@ -40,8 +40,6 @@ void session_greet(const Session *session, Text *out);
 bool session_line(Session *session, const char *line, Text *out, Error *err);
 /* Nothing more comes: the errors go on if they were not repaired. Appends truth and marks. */
 void session_end(Session *session, Text *out);
-/* The seed in the first line of a recorded exam, "seed 7"; false when it has none: then it is something else. */
-bool session_read_seed(const char *text, uint64_t *seed);
 void session_deinit(Session *session);
 
 /* "Points: 75 of 100" and a line for each item. */

@@ -47,6 +47,10 @@ function print(...)
   until text == ""
 end
 
+-- What grading must know about the answer keys (31-exercises.lua): how many are fixed, how many predictions were asked, and how many keys
+-- were fixed when each setting was first read.
+core.keys = { fixed = 0, predictions = 0, fixed_at_read = {} }
+
 -- Questions. A script that never calls reveal tells each answer at the next step that begins later, or at the end; only what a function has
 -- to judge needs a record then. In a script that does, an answer waits for its own reveal, or for the end.
 local Question = { __name = "question", __metatable = "question", __tostring = function() return "question" end }
@@ -57,7 +61,10 @@ local function judge(self)
   if question.told then return end
   question.told = true
   local answer = question.answer
-  if type(answer) == "function" then answer = answer() end
+  if type(answer) == "function" then
+    answer = answer()
+    core.keys.fixed = core.keys.fixed + 1
+  end
   if answer ~= nil then answer = whole(answer, 1, question.count, "predict " .. shown(question.text) .. ": what answer() returns") end
   core.note("outcome", answer or 0, "", "", question.number, true)
 end
@@ -108,6 +115,7 @@ function predict(question)
   local judged = type(answer) == "function"
   if not judged then answer = whole(answer, 1, #choices, "predict: answer") end
   local number = core.note("predict", judged and 0 or answer, question[1], text_of("predict", concat(choices, "\n")))
+  core.keys.fixed, core.keys.predictions = core.keys.fixed + 1, core.keys.predictions + 1
   local self = new_handle(Question)
   asked[self] = { text = question[1], number = number, answer = answer, count = #choices, time = core.now() }
   if judged or core.reveals() then
@@ -137,6 +145,7 @@ seed = core.seed()
 
 function setting(name, default)
   if type(name) ~= "string" then fail("setting wants a name, not %s", shown(name)) end
+  core.keys.fixed_at_read[name] = core.keys.fixed_at_read[name] or core.keys.fixed
   local value = core.setting(name)
   if value == nil then return default end
   if type(default) == "number" then

@@ -1,7 +1,9 @@
 /* exam.c -- `slotscope exam`: the exam "3 a.m." in a terminal, or from a file (docs/exam.md).
  *
  * Rules and marks are in lua/exam. Here is where lines come from and where they go. */
+#include "lua/exam/record.h"
 #include "lua/exam/session.h"
+#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
 #include "sim/cli/grade.h"
@@ -19,11 +21,56 @@
 
 typedef struct Sitting {
     Session session;
-    OutFile record;
+    const char *output;        /* -o, or NULL */
+    OutFile stream;            /* open if the output is a pipe or a device */
+    Text record;               /* all lines that have had an effect */
+    uint32_t saved;            /* so many bytes of it are in the output */
+    bool has_lost_lines;       /* the last attempt to save failed */
     Text pending;              /* the lines of a script that has not ended */
     bool is_terminal, is_live; /* live: somebody waits for each answer */
     double asked;
 } Sitting;
+
+/* --- the record --- */
+
+/* The record is saved after each command and before its reply is shown, so the program may end at any moment. */
+static void save_record(Sitting *sitting)
+{
+    Error err = {{0}};
+    const Text *record = &sitting->record;
+    FILE *stream = sitting->stream.stream;
+    if (!sitting->output || sitting->saved == record->size) return;
+    sigset_t all, before;
+    sigfillset(&all);
+    bool ok;
+    if (stream) {
+        fwrite(record->chars + sitting->saved, 1, record->size - sitting->saved, stream);
+        ok = true; /* outfile_finish reports an error */
+        fflush(stream);
+    } else {
+        sigprocmask(SIG_BLOCK, &all, &before);
+        ok = file_write(sitting->output, record->chars, record->size, &err);
+        sigprocmask(SIG_SETMASK, &before, NULL);
+    }
+    if (ok) sitting->saved = record->size;
+    else cli_refuse("%s", err.text);
+    sitting->has_lost_lines = !ok;
+}
+
+/* An earlier exam in the same file stays until the first command of this one. */
+static bool begin_record(Sitting *sitting, uint64_t seed, Error *err)
+{
+    text_append(&sitting->record, "seed %" PRIu64 "\n", seed);
+    if (!sitting->output) return true;
+    if (!outfile_open(&sitting->stream, sitting->output, err)) return false;
+    if (sitting->stream.temporary.size > 0) outfile_abandon(&sitting->stream);
+    if (sitting->stream.stream || output_check_own(sitting->output, NULL, NULL))
+        save_record(sitting);
+    else sitting->saved = sitting->record.size;
+    return true;
+}
+
+/* --- lines --- */
 
 static void wait_for_beat(const Sitting *sitting)
 {
@@ -37,8 +84,11 @@ static void wait_for_beat(const Sitting *sitting)
 
 static void show(Text *text)
 {
-    fwrite(text_chars(text), 1, text->size, stdout);
+    Text safe = {0};
+    quote_terminal(&safe, (Slice){text_chars(text), text->size}, TERMINAL_LINES);
+    fputs(text_chars(&safe), stdout);
     fflush(stdout);
+    text_deinit(&safe);
     text_clear(text);
 }
 
@@ -55,12 +105,15 @@ static bool carry_out(Sitting *sitting, const char *line)
     Text out = {0};
     Error err;
     sitting->asked = cli_wall_seconds();
-    if (!sitting->is_terminal && *line) printf("> %s\n", line);
+    if (!sitting->is_terminal && *line) text_append(&out, "> %s\n", line);
+    show(&out);
     bool fine = session_line(&sitting->session, line, &out, &err);
     bool is_open = sitting->session.reads != SESSION_NONE;
     text_append(&sitting->pending, "%s\n", line);
-    if (!is_open && fine && sitting->record.stream)
-        fwrite(text_chars(&sitting->pending), 1, sitting->pending.size, sitting->record.stream);
+    if (!is_open && fine && sitting->pending.size > 1) {
+        text_append(&sitting->record, "%s", text_chars(&sitting->pending));
+        save_record(sitting);
+    }
     if (!is_open) text_clear(&sitting->pending);
     if (!is_open) wait_for_beat(sitting);
     show(&out);
@@ -88,92 +141,101 @@ static bool carry_out_file(Sitting *sitting, const char *command, const char *pa
     return fine && carry_out(sitting, ".");
 }
 
-static bool take_line(Sitting *sitting, char *line)
+/* *ok becomes false if the line is refused. Returns false for "quit". */
+static bool take_line(Sitting *sitting, const char *line, bool *ok)
 {
-    char *sign = strchr(line, '<');
-    const char *command = strncmp(line, "try", 3) == 0      ? "try"
-                          : strncmp(line, "repair", 6) == 0 ? "repair"
-                                                            : NULL;
-    bool is_file = sitting->session.reads == SESSION_NONE && command && sign &&
-                   strspn(line + strlen(command), " \t") == (size_t)(sign - line) - strlen(command);
-    if (!is_file) return carry_out(sitting, line);
-    return carry_out_file(sitting, command, sign + 1 + strspn(sign + 1, " \t"));
+    ExamLine read = {EXAM_LINE_EMPTY};
+    if (sitting->session.reads != SESSION_NONE || !exam_line_read(line, &read, NULL))
+        read.kind = EXAM_LINE_EMPTY;
+    if (read.kind == EXAM_LINE_QUIT) return false;
+    bool is_script = read.kind == EXAM_LINE_TRY || read.kind == EXAM_LINE_REPAIR;
+    if (is_script && read.script[0] == '<')
+        *ok &= carry_out_file(sitting, read.kind == EXAM_LINE_TRY ? "try" : "repair",
+                              read.script + 1 + strspn(read.script + 1, " \t"));
+    else if (read.kind != EXAM_LINE_SEED) *ok &= carry_out(sitting, line);
+    return !exam_is_over(sitting->session.exam);
 }
 
-static bool read_lines(Sitting *sitting, FILE *input)
+static bool read_input(Sitting *sitting)
 {
     char *line = NULL;
     size_t capacity = 0;
-    bool fine = true;
-    for (;;) {
+    bool ok = true;
+    for (bool goes_on = true; goes_on;) {
         prompt(sitting);
-        ssize_t size = getline(&line, &capacity, input);
+        ssize_t size = getline(&line, &capacity, stdin);
         if (size < 0) break;
         while (size > 0 && (line[size - 1] == '\n' || line[size - 1] == '\r')) line[--size] = '\0';
-        if (sitting->session.reads == SESSION_NONE &&
-            (strcmp(line, "quit") == 0 || strcmp(line, "exit") == 0))
-            break;
-        if (sitting->session.reads == SESSION_NONE && strncmp(line, "seed ", 5) == 0)
-            continue; /* of a record */
-        fine &= take_line(sitting, line);
-        if (exam_is_over(sitting->session.exam)) break;
+        goes_on = take_line(sitting, line, &ok);
     }
     free(line);
-    return fine;
+    return ok;
 }
 
-/* --- where the lines come from --- */
-
-/* A recorded exam has its seed in the first line. */
-static bool read_record(const char *path, const OptionValue *seed, Text *text, uint64_t *found,
-                        Error *err)
+static bool replay(Sitting *sitting, const ExamRecord *record)
 {
-    if (!grade_read_text(path, text, err)) return false;
-    if (!session_read_seed(text_chars(text), found))
+    bool ok = true;
+    for (uint32_t i = 0; i < record->lines.count; i++) {
+        if (!take_line(sitting, text_chars(&record->lines.items[i].text), &ok)) break;
+    }
+    return ok;
+}
+
+/* --- the command --- */
+
+static bool read_record(const char *path, const OptionValue *seed, ExamRecord *record, Error *err)
+{
+    Text text = {0};
+    bool ok = grade_read_text(path, &text, err);
+    exam_record_read(record, text_chars(&text));
+    text_deinit(&text);
+    if (!ok) return false;
+    if (record->seed_line == 0)
         return error_set(err, "%s is no recorded exam: its first line says no seed, as in seed 7",
                          path);
-    return !seed->given || seed->number == *found ||
-           error_set(err, "%s has seed %" PRIu64 "; leave --seed out", path, *found);
+    return !seed->given || seed->number == record->seed ||
+           error_set(err, "%s has seed %" PRIu64 "; leave --seed out", path, record->seed);
 }
 
-static int sit(Sitting *sitting, FILE *input)
+static int sit(Sitting *sitting, const ExamRecord *record)
 {
     Text out = {0};
     session_greet(&sitting->session, &out);
     show(&out);
-    bool fine = read_lines(sitting, input);
+    bool ok = sitting->is_live ? read_input(sitting) : replay(sitting, record);
+    if (sitting->session.reads != SESSION_NONE) cli_refuse(EXAM_OPEN_SCRIPT);
+    ok &= sitting->session.reads == SESSION_NONE;
     session_end(&sitting->session, &out);
     show(&out);
     text_deinit(&out);
-    if (!fine && !sitting->is_terminal) return EXIT_BAD_INPUT;
+    if (sitting->has_lost_lines) save_record(sitting);
+    if (sitting->has_lost_lines || (!ok && !sitting->is_terminal)) return EXIT_BAD_INPUT;
     return exam_points(sitting->session.exam) >= EXAM_PASS ? EXIT_FINE : EXIT_NOT_HELD;
 }
 
 int cmd_exam(const CommandLine *line)
 {
     Error err = {{0}};
-    Text text = {0};
     if (line->values[EXAM_VIEW].given) return view_exam(line);
     const OptionValue *seed = &line->values[EXAM_SEED], *output = &line->values[EXAM_OUTPUT];
-    uint64_t number = seed->given ? seed->number : 1;
-    const char *record = line->operands.count > 0 && strcmp(line->operands.items[0], "-") != 0
-                             ? line->operands.items[0]
-                             : NULL;
-    Sitting sitting = {.is_terminal = !record && isatty(STDIN_FILENO), .is_live = !record};
-    bool fine = line->operands.count <= 1 || error_set(&err, "one recorded exam at a time");
-    fine = fine && (!record || read_record(record, seed, &text, &number, &err));
-    FILE *input = fine && record ? fmemopen(text.chars, text.size, "r") : stdin;
-    fine = fine && (!output->given || outfile_open(&sitting.record, output->text, &err));
-    if (fine) fine = (sitting.session.exam = exam_create(number, &err)) != NULL;
-    int status = EXIT_BAD_INPUT;
-    if (fine && sitting.record.stream) fprintf(sitting.record.stream, "seed %" PRIu64 "\n", number);
-    if (fine) status = sit(&sitting, input);
-    if (fine && sitting.record.stream) fine = outfile_finish(&sitting.record, &err);
-    outfile_abandon(&sitting.record);
-    if (input && input != stdin) fclose(input);
+    ExamRecord record = {.seed = seed->given ? seed->number : 1};
+    const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
+    bool is_live = strcmp(path, "-") == 0;
+    Sitting sitting = {.output = output->given ? output->text : NULL,
+                       .is_terminal = is_live && isatty(STDIN_FILENO),
+                       .is_live = is_live};
+    output_protect(path);
+    bool ok = line->operands.count <= 1 || error_set(&err, "one recorded exam at a time");
+    ok = ok && (is_live || read_record(path, seed, &record, &err)) &&
+         begin_record(&sitting, record.seed, &err) &&
+         (sitting.session.exam = exam_create(record.seed, &err)) != NULL;
+    int status = ok ? sit(&sitting, &record) : EXIT_BAD_INPUT;
+    if (ok && sitting.stream.stream) ok = outfile_finish(&sitting.stream, &err);
+    outfile_abandon(&sitting.stream);
     exam_destroy(sitting.session.exam);
     session_deinit(&sitting.session);
+    exam_record_deinit(&record);
     text_deinit(&sitting.pending);
-    text_deinit(&text);
-    return fine ? status : cli_refuse("%s", err.text);
+    text_deinit(&sitting.record);
+    return ok ? status : cli_refuse("%s", err.text);
 }

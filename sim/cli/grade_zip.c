@@ -4,6 +4,7 @@
  * results/results.json. The archive brings this very program with the libraries that it runs with, so that the
  * container needs no package and no network. */
 #define _GNU_SOURCE 1 /* dl_iterate_phdr */
+#include "sim/base/quote.h"
 #include "sim/cli/grade.h"
 #include "sim/marks/zip.h"
 
@@ -60,14 +61,6 @@ static bool add_program(Zip *zip, Error *err)
 
 /* --- the scripts --- */
 
-static void append_quoted(Text *out, const char *word)
-{
-    text_append(out, " '");
-    for (; *word; word++)
-        text_append_bytes(out, *word == '\'' ? "'\\''" : word, *word == '\'' ? 4 : 1);
-    text_append(out, "'");
-}
-
 static void add_script(Zip *zip, const char *name, const Text *text)
 {
     zip_add(zip, name, text_chars(text), text->size, true);
@@ -102,11 +95,15 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
                        "    --hand-in submission -o results/results.json");
     if (line->values[GRADE_SEED].given)
         text_append(&text, " --seed %" PRIu64, line->values[GRADE_SEED].number);
+    if (line->values[GRADE_UNTIL].given) {
+        text_append(&text, " --until ");
+        quote_shell(&text, slice_of(line->values[GRADE_UNTIL].text));
+    }
     for (uint32_t i = 0; i < line->settings.count; i++) {
         Text setting = {0};
         text_append(&setting, "%s=%s", line->settings.items[i].name, line->settings.items[i].value);
-        text_append(&text, " --set");
-        append_quoted(&text, text_chars(&setting));
+        text_append(&text, " --set ");
+        quote_shell(&text, slice_of(text_chars(&setting)));
         text_deinit(&setting);
     }
     text_append(&text, "%s\n", has_scenario ? " source/scenario.lua" : "");
@@ -124,11 +121,15 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
     const ByteWriter *source = &grading.origin.source;
     if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size - 1, false);
     if (fine) {
-        printf("It grades %s:", text_chars(&grading.title));
-        for (uint32_t i = 0; i < grading.exercises; i++)
-            printf(" %s=...", text_chars(&grading.questions.items[i].name));
-        if (grading.exercises == 0) printf(" predictions=...");
-        printf("\nStudents hand in a file answers.txt with such lines.\n");
+        Text summary = {0};
+        const Questions *questions = grading_questions(&grading);
+        uint32_t exercises = questions_exercise_count(questions);
+        text_append(&summary, "It grades %s:", text_chars(&grading.title));
+        for (uint32_t i = 0; i < exercises; i++)
+            text_append(&summary, " %s=...", text_chars(&questions->items[i].name));
+        grade_print("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
+        grade_print("Students hand in a file answers.txt with such lines.");
+        text_deinit(&summary);
     }
     grading_deinit(&grading);
     return fine;
@@ -144,12 +145,13 @@ int grade_make_zip(const CommandLine *line)
     if (line->values[GRADE_ANSWERS].given || line->values[GRADE_HAND_IN].given)
         return cli_refuse("--zip makes an autograder, which gets its answers later; leave %s out",
                           line->values[GRADE_ANSWERS].given ? "--answers" : "--hand-in");
+    if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
     add_setup(&zip);
     add_run(&zip, line, has_scenario);
     bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);
     if (fine) zip_finish(&zip);
     fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
-    if (fine) printf("%s is ready to be uploaded (%zu MB)\n", path, (zip.bytes.size >> 20) + 1);
+    if (fine) grade_print("%s is ready to be uploaded (%zu MB)", path, (zip.bytes.size >> 20) + 1);
     zip_deinit(&zip);
     if (fine) return EXIT_FINE;
     return err.text[0] ? cli_refuse("%s", err.text) : EXIT_BAD_INPUT;

@@ -1,33 +1,25 @@
-/* grading.h -- a scenario that has been played once, and judges the answers of a whole class. */
+/* grading.h -- a scenario that has been played, and grades the answers of a whole class. */
 #ifndef CLI_GRADING_H
 #define CLI_GRADING_H
 
-#include "lua/grade.h"
-#include "sim/cli/origin.h"
-#include "sim/marks/paper.h"
-#include "sim/marks/sheet.h"
+#include "sim/cli/answer_keys.h"
+#include "sim/marks/answers.h"
 
 typedef struct Grading {
-    Origin origin; /* of the caller */
-    Script *script;
-    Questions questions; /* the exercises in their order, then the predictions */
-    uint32_t exercises;
+    Origin origin; /* filled by the caller */
+    AnswerKeys keys;
     Text title;
+    uint32_t cpu_seconds; /* that grading one student may take */
 } Grading;
 
-/* Plays the run of `grading->origin`. */
 bool grading_play(Grading *grading, Error *err);
 void grading_deinit(Grading *grading);
+const Questions *grading_questions(const Grading *grading);
+SheetQuiz grading_quiz(Grading *grading);
 
-/* What somebody has answered, and where that stands: "class.csv:7". */
-typedef struct Answers {
-    const Sheet *sheet;
-    const Cells *cells;
-    uint32_t row;
-    const char *file;
-} Answers;
-
-/* Marks one student. Each mistake is told on standard error and noted in the paper; returns how many there were. */
-uint32_t grading_mark(Grading *grading, const Answers *answers, Paper *paper);
+/* Gives the paper its title, and a mark of 0 points for each question that counts. */
+void grading_begin_paper(const Grading *grading, const Answers *answers, Paper *paper);
+/* Gives these marks their points. False and *err if the scenario's keys turn out to depend on the answers. */
+bool grading_mark(const Grading *grading, const Answers *answers, Paper *paper, Error *err);
 
 #endif

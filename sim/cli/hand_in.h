@@ -1,4 +1,4 @@
-/* hand_in.h -- the texts in the folder of what one student has handed in, in the order of their names. */
+/* hand_in.h -- the files in a folder of submissions. */
 #ifndef CLI_HAND_IN_H
 #define CLI_HAND_IN_H
 
@@ -6,13 +6,11 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 
-typedef struct HandedIn {
-    Text name, text; /* UTF-8 with line feeds */
-} HandedIn;
-typedef ARRAY_OF(HandedIn) HandIn;
+typedef ARRAY_OF(Text) HandIn; /* paths */
 
-/* Files that are no texts are left out. False and *err when the folder cannot be read. */
-bool hand_in_read(HandIn *files, const char *folder, Error *err);
+/* Adds the regular files of a folder and of its subfolders, in the order of their paths, without hidden ones. No output
+ * can replace them afterwards. False and *err when the folder cannot be read. */
+bool hand_in_list(HandIn *files, const char *folder, Error *err);
 void hand_in_deinit(HandIn *files);
 
 #endif

@@ -10,7 +10,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -18,6 +20,19 @@
 #define TICK_MS   200
 #define BEGINS    UINT32_MAX /* size of a frame that tells that a task begins */
 #define READ_SIZE 65536
+
+#if defined(__has_feature)
+#if __has_feature(address_sanitizer)
+#define HAS_ASAN 1
+#endif
+#endif
+#if defined(__SANITIZE_ADDRESS__) && !defined(HAS_ASAN)
+#define HAS_ASAN 1
+#endif
+#ifndef HAS_ASAN
+#define HAS_ASAN 0
+#endif
+#define ASAN_SLOWDOWN 10
 
 typedef struct Frame {
     uint32_t task, size;
@@ -27,6 +42,7 @@ typedef struct Worker {
     pid_t process; /* 0: none */
     int pipe;
     bool is_busy, is_late; /* late: it was ended for that */
+    bool has_worked;
     uint32_t task;
     double since;
     Text heard; /* frames that are not whole yet */
@@ -67,9 +83,38 @@ static void work(const Run *run, int pipe)
         bool sent =
             send(pipe, &frame, sizeof(frame)) && send(pipe, text_chars(&result), result.size);
         text_deinit(&result);
-        if (!sent) break;
+        if (!sent || run->pool->is_isolated) break;
     }
     _exit(0);
+}
+
+static void lower_limit(int resource, rlim_t value)
+{
+    struct rlimit limit;
+    if (getrlimit(resource, &limit) != 0) return;
+    /* At the hard limit the kernel sends SIGKILL, which does not say why. */
+    if (resource == RLIMIT_CPU && limit.rlim_max > 1 && value >= limit.rlim_max)
+        value = limit.rlim_max - 1;
+    if (value < limit.rlim_cur) limit.rlim_cur = value;
+    setrlimit(resource, &limit);
+}
+
+static size_t address_space_size(void)
+{
+    char pages[32] = "0";
+    FILE *file = fopen("/proc/self/statm", "r");
+    if (file && !fgets(pages, sizeof(pages), file)) pages[0] = '\0';
+    if (file) fclose(file);
+    return strtoul(pages, NULL, 10) * (size_t)sysconf(_SC_PAGESIZE);
+}
+
+void pool_limit_task(uint32_t cpu_seconds, size_t more_memory)
+{
+    signal(SIGXCPU, SIG_DFL);
+    lower_limit(RLIMIT_CORE, 0);
+    lower_limit(RLIMIT_CPU, (rlim_t)cpu_seconds * (HAS_ASAN ? ASAN_SLOWDOWN : 1));
+    /* AddressSanitizer reserves terabytes of address space. */
+    if (!HAS_ASAN) lower_limit(RLIMIT_AS, address_space_size() + more_memory);
 }
 
 /* --- here --- */
@@ -79,6 +124,8 @@ static bool start(Run *run, Worker *worker, Error *err)
     int ends[2];
     *worker = (Worker){.pipe = -1};
     if (pipe(ends) != 0) return error_set(err, "no process can be started: %s", strerror(errno));
+    fflush(
+        NULL); /* a process that runs out of memory calls exit, and would write the buffers again */
     pid_t process = fork();
     if (process < 0) {
         close(ends[0]);
@@ -119,7 +166,7 @@ static void take_frames(const Run *run, Worker *worker)
     while (worker->heard.size - at >= sizeof(frame)) {
         memcpy(&frame, worker->heard.chars + at, sizeof(frame));
         if (frame.size == BEGINS) {
-            worker->is_busy = true;
+            worker->is_busy = worker->has_worked = true;
             worker->task = frame.task;
             worker->since = cli_wall_seconds();
             at += (uint32_t)sizeof(frame);
@@ -148,7 +195,8 @@ static bool bury(Run *run, Worker *worker, Error *err)
     }
     worker->process = 0;
     text_deinit(&worker->heard);
-    if (!worker->is_busy) return true;
+    if (!worker->is_busy)
+        return !(run->pool->is_isolated && worker->has_worked) || start(run, worker, err);
     PoolEnd end = worker->is_late ? POOL_TOO_SLOW : POOL_CRASHED;
     run->pool->take(run->pool->state, worker->task, end, WIFSIGNALED(status) ? WTERMSIG(status) : 0,
                     "");
@@ -222,7 +270,7 @@ bool pool_run(const Pool *pool, Error *err)
         Worker *worker = &run.workers.items[i];
         if (!worker->process) continue;
         kill(worker->process, SIGKILL);
-        worker->is_busy = false; /* it will be done again */
+        worker->is_busy = worker->has_worked = false; /* it will be done again */
         bury(&run, worker, err);
     }
     close(run.tasks[0]);

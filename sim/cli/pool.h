@@ -21,9 +21,14 @@ typedef struct Pool {
     void (*take)(void *state, uint32_t task, PoolEnd end, int signal, const char *result);
     void (*tick)(void *state);         /* some times a second; may be NULL */
     const volatile sig_atomic_t *stop; /* set: all processes are ended, and what is done is done */
+    bool is_isolated;                  /* each task gets a new process */
 } Pool;
 
 /* False and *err when no process can be started. */
 bool pool_run(const Pool *pool, Error *err);
+
+/* Limits the calling task of an isolated pool. A task that exceeds its CPU time is POOL_CRASHED with the signal
+ * SIGXCPU; one that exceeds its memory, with the signal 0. Lower limits that the process has inherited stay. */
+void pool_limit_task(uint32_t cpu_seconds, size_t more_memory);
 
 #endif

@@ -1,9 +1,10 @@
 /* book.c -- see book.h. */
 #include "sim/marks/book.h"
 
-#include "sim/marks/cells.h"
+#include "sim/base/quote.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define NAME_MAX_SIZE 120 /* bytes of a folder's name; file systems take 255 */
 
@@ -17,13 +18,9 @@ void book_deinit(Book *book)
 
 /* --- the table --- */
 
-static const Mark *find_mark(const Paper *paper, const char *name)
+static void append_cell(Text *table, const Text *cell)
 {
-    for (uint32_t i = 0; i < paper->marks.count; i++) {
-        if (strcmp(text_chars(&paper->marks.items[i].name), name) == 0)
-            return &paper->marks.items[i];
-    }
-    return NULL;
+    quote_csv(table, (Slice){text_chars(cell), cell->size});
 }
 
 /* Excel takes a table for UTF-8 only with a mark in front. Without other letters it needs none, and older programs
@@ -43,34 +40,45 @@ void book_table(const Book *book, Text *out)
     char separator = book->separator ? book->separator : ',';
     Text table = {0};
     for (uint32_t i = 0; i < book->headings.count; i++) {
-        cell_append(&table, text_chars(&book->headings.items[i]), separator);
+        append_cell(&table, &book->headings.items[i]);
         text_append(&table, "%c", separator);
     }
     for (uint32_t i = 0; i < first->marks.count; i++) {
-        cell_append(&table, text_chars(&first->marks.items[i].name), separator);
+        append_cell(&table, &first->marks.items[i].name);
         text_append(&table, "%c", separator);
     }
     text_append(&table, "points%cof%cnote\n", separator, separator);
     for (uint32_t i = 0; i < book->papers.count; i++) {
         const Paper *paper = &book->papers.items[i];
         for (uint32_t k = 0; k < book->headings.count; k++) {
-            if (k < paper->about.count)
-                cell_append(&table, text_chars(&paper->about.items[k]), separator);
+            if (k < paper->about.count) append_cell(&table, &paper->about.items[k]);
             text_append(&table, "%c", separator);
         }
         for (uint32_t k = 0; k < first->marks.count; k++) {
-            const Mark *mark = find_mark(paper, text_chars(&first->marks.items[k].name));
-            if (mark) text_append(&table, "%u", mark->points);
+            if (k < paper->marks.count) text_append(&table, "%u", paper->marks.items[k].points);
             text_append(&table, "%c", separator);
         }
         text_append(&table, "%u%c%u%c", paper_points(paper), separator, paper_most(paper),
                     separator);
-        cell_append(&table, text_chars(&paper->note), separator);
+        append_cell(&table, &paper->note);
         text_append(&table, "\n");
     }
     if (has_other_letters(&table)) text_append(out, "\xef\xbb\xbf");
     text_append_bytes(out, text_chars(&table), table.size);
     text_deinit(&table);
+}
+
+/* Its headings end with "points,of,note". A heading may have several lines. */
+bool book_is_table(const char *head)
+{
+    bool is_quoted = false;
+    const char *end = head;
+    for (; *end && (is_quoted || (*end != '\n' && *end != '\r')); end++) is_quoted ^= *end == '"';
+    const size_t size = sizeof(",points,of,note") - 1;
+    if ((size_t)(end - head) < size) return false;
+    const char *at = end - size;
+    return at[0] == at[7] && at[0] == at[10] && memcmp(at + 1, "points", 6) == 0 &&
+           memcmp(at + 8, "of", 2) == 0 && memcmp(at + 11, "note", 4) == 0;
 }
 
 /* --- folders --- */
@@ -93,10 +101,12 @@ static void clean_name(const Paper *paper, Text *out)
     if (out->size == 0) text_append(out, "_");
 }
 
+/* Some file systems ignore case. */
 static bool is_taken(const FolderNames *names, const Text *name)
 {
+    if (strcasecmp(text_chars(name), BOOK_TABLE_NAME) == 0) return true;
     for (uint32_t i = 0; i < names->count; i++) {
-        if (strcmp(text_chars(&names->items[i]), text_chars(name)) == 0) return true;
+        if (strcasecmp(text_chars(&names->items[i]), text_chars(name)) == 0) return true;
     }
     return false;
 }

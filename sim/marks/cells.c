@@ -3,50 +3,7 @@
 
 #include <string.h>
 
-/* --- which separator --- */
-
-#define LOOKED_AT 10 /* lines */
-
-/* How often the sign stands in each of the first lines, outside quotes: the number when it is the same in all of
- * them, else 0. */
-static uint32_t count_alike(const char *at, const char *end, char sign)
-{
-    uint32_t alike = 0, lines = 0;
-    while (at < end && lines < LOOKED_AT) {
-        const char *start = at;
-        uint32_t count = 0;
-        bool is_quoted = false;
-        for (; at < end && (is_quoted || *at != '\n'); at++) {
-            if (*at == '"') is_quoted = !is_quoted;
-            count += !is_quoted && *at == sign;
-        }
-        bool is_empty = at == start;
-        at++;
-        if (is_empty) continue;
-        if (lines++ > 0 && count != alike) return 0;
-        alike = count;
-    }
-    return alike;
-}
-
-/* The one that makes equal columns. A comma comes last: names and answers have some. */
-static char find_separator(const char *at, const char *end)
-{
-    static const char signs[] = {'\t', ';', ','};
-    for (size_t i = 0; i < sizeof(signs); i++) {
-        if (count_alike(at, end, signs[i]) > 0) return signs[i];
-    }
-    for (size_t i = 0; i < sizeof(signs); i++) {
-        if (at < end && memchr(at, signs[i], (size_t)(end - at))) return signs[i];
-    }
-    return ',';
-}
-
-/* Excel writes "sep=;" as a line of its own. */
-static bool says_separator(const char *at, const char *end)
-{
-    return end - at >= 5 && memcmp(at, "sep=", 4) == 0 && (end - at == 5 || at[5] == '\n');
-}
+#define SAMPLE_ROWS 50 /* that decide which separator a table has */
 
 /* --- cells --- */
 
@@ -76,13 +33,16 @@ static void trim(Text *cell)
     if (cell->size > 0) text_cut(cell, length);
 }
 
-/* What stands between two quotes, with "" for one of them. NULL when there is no second one. */
-static const char *read_quoted(const char *at, const char *end, Text *cell, uint32_t *lines)
+/* What stands between two quotes, with "" for one of them. NULL when there is no second one: a quote in the middle of
+ * a later line belongs to that line. */
+static const char *read_quoted(const char *at, const char *end, char separator, Text *cell,
+                               uint32_t *lines)
 {
     uint32_t passed = 0;
     for (at++; at < end; at++) {
         if (*at == '"' && at + 1 < end && at[1] == '"') at++;
         else if (*at == '"') {
+            if (passed > 0 && at + 1 < end && at[1] != separator && at[1] != '\n') return NULL;
             *lines += passed;
             return at + 1;
         }
@@ -99,8 +59,10 @@ static const char *read_cell(Cells *cells, const char *at, const char *end, Cell
     const char *start = at;
     uint32_t size;
     while (at < end && *at != cells->separator && (size = blank_size(at, end)) > 0) at += size;
+    if (end - at > 1 && at[0] == '=' && at[1] == '"')
+        at++; /* ="3-12" keeps Excel from making a date */
     if (at < end && *at == '"') {
-        const char *after = read_quoted(at, end, &cell, line);
+        const char *after = read_quoted(at, end, cells->separator, &cell, line);
         if (!after) {
             row->has_open_quote = true;
             text_clear(&cell);
@@ -115,36 +77,98 @@ static const char *read_cell(Cells *cells, const char *at, const char *end, Cell
     return at;
 }
 
-static bool is_empty(const Cells *cells, const CellRow *row)
+static void read_rows(Cells *cells, const char *at, const char *end, uint32_t line, uint32_t most)
 {
-    for (uint32_t i = 0; i < row->count; i++) {
-        if (cells->cells.items[row->first + i].size > 0) return false;
+    while (at < end && cells->rows.count < most) {
+        CellRow row = {.line = line, .first = cells->cells.count};
+        for (;; at++) {
+            at = read_cell(cells, at, end, &row, &line);
+            if (cells->cells.items[cells->cells.count - 1].size > 0) row.used = row.count;
+            if (at == end || *at == '\n') break;
+        }
+        if (row.used > 0) array_push(NULL, &cells->rows, row);
+        if (at < end) at++;
+        line++;
     }
-    return true;
+}
+
+/* --- the separator --- */
+
+/* The largest number of rows that this separator splits into equally many cells. */
+static uint32_t count_alike(const char *at, const char *end, char separator)
+{
+    Cells sample = {.separator = separator};
+    uint32_t best = 0;
+    read_rows(&sample, at, end, 1, SAMPLE_ROWS);
+    for (uint32_t i = 0; i < sample.rows.count; i++) {
+        uint32_t alike = 0, width = sample.rows.items[i].count;
+        for (uint32_t k = 0; k < sample.rows.count; k++)
+            alike += width > 1 && sample.rows.items[k].count == width;
+        if (alike > best) best = alike;
+    }
+    cells_deinit(&sample);
+    return best;
+}
+
+/* A comma loses a tie: names and numbers contain commas. */
+static char find_separator(const char *at, const char *end)
+{
+    char found = ',';
+    uint32_t best = 0;
+    for (const char *separator = "\t;,|"; *separator; separator++) {
+        uint32_t alike = count_alike(at, end, *separator);
+        if (alike > best) best = alike, found = *separator;
+    }
+    return found;
+}
+
+/* Excel's first line "sep=;", also in quotes or padded to the table's width. Returns its size; 0 if there is none. */
+static size_t read_separator_line(const char *at, const char *end, char *separator)
+{
+    const char *start = at;
+    if (at < end && *at == '"') at++;
+    if (end - at < 5 || memcmp(at, "sep=", 4) != 0 || at[4] == '\n') return 0;
+    char named = at[4];
+    for (at += 5; at < end && *at != '\n'; at++) {
+        if (*at != named && *at != '"' && *at != ' ') return 0;
+    }
+    *separator = named;
+    return (size_t)(at - start);
+}
+
+static void read_table(Cells *cells, const char *at, const char *end)
+{
+    *cells = (Cells){0};
+    at += read_separator_line(at, end, &cells->separator);
+    if (cells->separator == '\0') cells->separator = find_separator(at, end);
+    read_rows(cells, at, end, 1, UINT32_MAX);
+}
+
+/* A spreadsheet that expects another separator opens each line as one cell, and saves it so. */
+static void unwrap(Cells *cells)
+{
+    Text inner = {0};
+    uint32_t line = 1;
+    for (uint32_t i = 0; i < cells->rows.count; i++) {
+        if (cells->rows.items[i].used > 1) return;
+    }
+    for (uint32_t i = 0; i < cells->rows.count; i++) {
+        for (; line < cells->rows.items[i].line; line++) text_append(&inner, "\n");
+        for (const char *at = cells_at(cells, i, 0); *at; at++) line += *at == '\n';
+        text_append(&inner, "%s", cells_at(cells, i, 0));
+    }
+    const char *start = text_chars(&inner), *end = start + inner.size;
+    if (count_alike(start, end, find_separator(start, end)) > 0) {
+        cells_deinit(cells);
+        read_table(cells, start, end);
+    }
+    text_deinit(&inner);
 }
 
 void cells_read(Cells *cells, const char *chars, uint32_t size)
 {
-    const char *at = chars, *end = chars + size;
-    uint32_t line = 1;
-    *cells = (Cells){0};
-    if (says_separator(at, end)) {
-        cells->separator = at[4];
-        at += end - at == 5 ? 5 : 6;
-        line++;
-    }
-    while (at < end && *at == '\n') at++, line++;
-    if (cells->separator == '\0') cells->separator = find_separator(at, end);
-    while (at < end) {
-        CellRow row = {.line = line, .first = cells->cells.count};
-        for (;; at++) {
-            at = read_cell(cells, at, end, &row, &line);
-            if (at == end || *at == '\n') break;
-        }
-        if (!is_empty(cells, &row)) array_push(NULL, &cells->rows, row);
-        if (at < end) at++;
-        line++;
-    }
+    read_table(cells, chars, chars + size);
+    unwrap(cells);
 }
 
 void cells_deinit(Cells *cells)
@@ -158,25 +182,4 @@ const char *cells_at(const Cells *cells, uint32_t row, uint32_t column)
 {
     const CellRow *found = &cells->rows.items[row];
     return column < found->count ? text_chars(&cells->cells.items[found->first + column]) : "";
-}
-
-/* --- writing --- */
-
-/* "-3.5" is a number in a spreadsheet, and harmless. */
-static bool is_number(const char *text)
-{
-    if (*text == '-' || *text == '+') text++;
-    return *text != '\0' && text[strspn(text, "0123456789.")] == '\0';
-}
-
-void cell_append(Text *out, const char *text, char separator)
-{
-    const char special[] = {'"', '\n', '\r', '\t', separator, '\0'};
-    bool is_formula = *text != '\0' && strchr("=+-@\t\r|", *text) && !is_number(text);
-    bool is_quoted = text[strcspn(text, special)] != '\0' || is_formula;
-    if (is_quoted) text_append(out, "\"");
-    if (is_formula) text_append(out, "'");
-    for (const char *at = text; *at; at++)
-        text_append_bytes(out, *at == '"' ? "\"\"" : at, *at == '"' ? 2 : 1);
-    if (is_quoted) text_append(out, "\"");
 }

@@ -10,6 +10,7 @@
 typedef struct CellRow {
     uint32_t line;         /* of the file, from 1 on */
     uint32_t first, count; /* in Cells.cells */
+    uint32_t used;         /* cells up to the last one that is not empty */
     bool has_open_quote;   /* a quotation mark without its second one: it is taken as a letter */
 } CellRow;
 
@@ -23,8 +24,5 @@ void cells_read(Cells *cells, const char *chars, uint32_t size);
 void cells_deinit(Cells *cells);
 /* Cell `column` of a row; "" where the row is shorter. */
 const char *cells_at(const Cells *cells, uint32_t row, uint32_t column);
-
-/* Appends a text as a cell that every spreadsheet takes as a text: what begins like a formula gets an apostrophe. */
-void cell_append(Text *out, const char *text, char separator);
 
 #endif

@@ -1,7 +1,10 @@
 /* paper.c -- see paper.h. */
 #include "sim/marks/paper.h"
 
-#include <cjson/cJSON.h>
+#include "sim/base/quote.h"
+#include "sim/export/json.h"
+
+#include <stdio.h>
 #include <string.h>
 
 void paper_deinit(Paper *paper)
@@ -20,6 +23,34 @@ void paper_deinit(Paper *paper)
     text_deinit(&paper->student);
     text_deinit(&paper->title);
     text_deinit(&paper->note);
+    text_deinit(&paper->errors);
+}
+
+static void append_line(Text *lines, const char *line)
+{
+    if (lines->size > 0) text_append(lines, "\n");
+    quote_terminal(lines, slice_of(line), TERMINAL_LINE);
+}
+
+void paper_add_note(Paper *paper, const char *format, ...)
+{
+    va_list args;
+    Error line;
+    va_start(args, format);
+    error_vset(&line, format, args);
+    va_end(args);
+    append_line(&paper->note, line.text);
+}
+
+void paper_add_error(Paper *paper, const char *format, ...)
+{
+    va_list args;
+    Error line;
+    va_start(args, format);
+    error_vset(&line, format, args);
+    va_end(args);
+    append_line(&paper->note, line.text);
+    append_line(&paper->errors, line.text);
 }
 
 uint32_t paper_points(const Paper *paper)
@@ -53,11 +84,12 @@ static void append_lines(Text *out, const char *text)
     }
 }
 
-void paper_text(const Paper *paper, Text *out)
+static void append_report(const Paper *paper, Text *out)
 {
     uint32_t most = paper_most(paper);
-    text_append(out, "%s\n%s: %u of %u point%s\n", text_chars(&paper->student),
-                text_chars(&paper->title), paper_points(paper), most, plural(most));
+    append_line(out, text_chars(&paper->student));
+    append_line(out, text_chars(&paper->title));
+    text_append(out, ": %u of %u point%s\n", paper_points(paper), most, plural(most));
     if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));
     for (uint32_t i = 0; i < paper->marks.count; i++) {
         const Mark *mark = &paper->marks.items[i];
@@ -69,6 +101,26 @@ void paper_text(const Paper *paper, Text *out)
         append_lines(out, text_chars(&mark->sentence));
         append_lines(out, text_chars(&mark->why));
     }
+}
+
+void paper_text(const Paper *paper, Text *out)
+{
+    Text report = {0};
+    append_report(paper, &report);
+    quote_terminal(out, (Slice){text_chars(&report), report.size}, TERMINAL_LINES);
+    text_deinit(&report);
+}
+
+/* The first paragraph ends with ": 3 of 4 points", and at least one line comes before that. */
+bool paper_is_text(const char *head)
+{
+    const char *first = strchr(head, '\n'), *last = strstr(head, "\n\n");
+    for (const char *at = first;
+         at && (at = strchr(at + 1, ':')) != NULL && (!last || at < last);) {
+        int size = 0;
+        if (sscanf(at, ": %*[0-9] of %*[0-9] point%n", &size) == 0 && size > 0) return true;
+    }
+    return false;
 }
 
 /* --- results.json --- */
@@ -106,9 +158,65 @@ void paper_results(const Paper *paper, uint32_t seconds, Text *out)
     cJSON_AddStringToObject(root, "visibility", "visible");
     cJSON *tests = cJSON_AddArrayToObject(root, "tests");
     for (uint32_t i = 0; i < paper->marks.count; i++) add_test(tests, &paper->marks.items[i]);
-    char *chars = cJSON_Print(root);
-    text_append(out, "%s\n", chars);
-    cJSON_free(chars);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
     cJSON_Delete(root);
     text_deinit(&output);
+}
+
+bool paper_is_results(const char *head)
+{
+    return strncmp(head, "{\n\t\"score\":\t", 12) == 0 && strstr(head, "\n\t\"output\":\t\"");
+}
+
+/* --- between processes: one array of the values in a fixed order --- */
+
+static void pack_text(cJSON *values, const Text *text)
+{
+    cJSON_AddItemToArray(values, cJSON_CreateString(text_chars(text)));
+}
+
+void paper_pack(const Paper *paper, Text *out)
+{
+    cJSON *values = cJSON_CreateArray();
+    cJSON_AddItemToArray(values, cJSON_CreateBool(paper->is_ungraded));
+    pack_text(values, &paper->note);
+    pack_text(values, &paper->errors);
+    for (uint32_t i = 0; i < paper->marks.count; i++) {
+        const Mark *mark = &paper->marks.items[i];
+        const Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence,
+                               &mark->why};
+        cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->points));
+        cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->most));
+        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) pack_text(values, texts[k]);
+    }
+    json_print(values, JSON_ONE_LINE, out);
+    cJSON_Delete(values);
+}
+
+static const cJSON *unpack_text(const cJSON *value, Text *text)
+{
+    text_clear(text);
+    text_append(text, "%s", value->valuestring);
+    return value->next;
+}
+
+bool paper_unpack(Paper *paper, const char *packed)
+{
+    cJSON *values = json_parse(packed);
+    if (!values) return false;
+    paper->is_ungraded = cJSON_IsTrue(values->child);
+    const cJSON *value =
+        unpack_text(unpack_text(values->child->next, &paper->note), &paper->errors);
+    for (uint32_t i = 0; value; i++) {
+        if (i == paper->marks.count) array_push(NULL, &paper->marks, (Mark){.most = 0});
+        Mark *mark = &paper->marks.items[i];
+        Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence, &mark->why};
+        mark->points = (uint32_t)value->valueint;
+        mark->most = (uint32_t)value->next->valueint;
+        value = value->next->next;
+        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) value = unpack_text(value, texts[k]);
+    }
+    cJSON_Delete(values);
+    return true;
 }

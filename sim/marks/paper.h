@@ -18,12 +18,15 @@ typedef struct Paper {
     Text student;
     Text title;           /* of the scenario */
     ARRAY_OF(Text) about; /* what the class's file says about the student, as it stands there */
-    Text
-        note; /* what is wrong with the file or with an answer, for student and teacher; "" nothing */
+    Text note;            /* for student and teacher, a sentence a line; "" nothing */
+    Text errors;          /* the lines of the note that are errors */
+    bool is_ungraded;     /* the submission could not be graded: its 0 points are no result */
     ARRAY_OF(Mark) marks;
 } Paper;
 
 void paper_deinit(Paper *paper);
+void paper_add_note(Paper *paper, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void paper_add_error(Paper *paper, const char *format, ...) __attribute__((format(printf, 2, 3)));
 uint32_t paper_points(const Paper *paper);
 uint32_t paper_most(const Paper *paper);
 
@@ -32,5 +35,12 @@ void paper_text(const Paper *paper, Text *out);
 /* Without them: a student may hand in again. `seconds`: how long it took to grade; 0: not said. The fields are those of
  * Gradescope's description; each text is declared to be plain. */
 void paper_results(const Paper *paper, uint32_t seconds, Text *out);
+/* Is this the start of a file that paper_text or paper_results wrote, in any release? */
+bool paper_is_text(const char *head);
+bool paper_is_results(const char *head);
+
+/* Carries grades and notes from the process that computed them; paper_unpack replaces those of *paper. */
+void paper_pack(const Paper *paper, Text *out);
+bool paper_unpack(Paper *paper, const char *packed);
 
 #endif

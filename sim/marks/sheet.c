@@ -1,216 +1,284 @@
-/* sheet.c -- see sheet.h. */
+/* sheet.c -- finds the headings and the students of a class table (sheet.h). */
 #include "sim/marks/sheet.h"
+
+#include "sim/marks/words.h"
 
 #include <string.h>
 
-/* --- words --- */
+#define TITLE_ROWS_MAX 30
+#define COLUMNS_MAX    2000
 
-static const char *next_letter(const char *at)
+bool sheet_is_blank(const char *cell)
 {
-    while (*at == ' ' || *at == '\t' || *at == '\n' || *at == '*' || *at == '`' || *at == '\\')
-        at++;
-    return at;
+    return *cell == '\0' || strcmp(cell, "-") == 0;
 }
 
-static char lower(char c)
+const char *sheet_heading(const Sheet *sheet, uint32_t column)
 {
-    return c >= 'A' && c <= 'Z' ? (char)(c + 32) : c;
-}
-
-bool sheet_same_words(const char *a, const char *b)
-{
-    for (a = next_letter(a), b = next_letter(b); *a && lower(*a) == lower(*b);)
-        a = next_letter(a + 1), b = next_letter(b + 1);
-    return *a == '\0' && *b == '\0';
-}
-
-/* "First name", "Vorname", "student", "Matr.-Nr." are different things; a name is the best of them. */
-static bool is_name(const char *heading)
-{
-    Text text = {0};
-    for (; *heading; heading++) text_append(&text, "%c", lower(*heading));
-    bool found = strstr(text_chars(&text), "name") || strstr(text_chars(&text), "student");
-    text_deinit(&text);
-    return found;
-}
-
-/* --- questions --- */
-
-void questions_add_predictions(Questions *questions, const Trace *trace)
-{
-    TraceRecord record;
-    ARRAY_OF(uint64_t) seqs = {0};
-    uint32_t first = questions->count;
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        trace_get(trace, seq, &record);
-        if (record.type == TRACE_PREDICT) {
-            Question question = {.answer = record.u.PREDICT.answer};
-            const TracePREDICT *predict = &record.u.PREDICT;
-            text_append_bytes(&question.question, predict->question.chars, predict->question.size);
-            text_append_bytes(&question.choices, predict->choices.chars, predict->choices.size);
-            array_push(NULL, questions, question);
-            array_push(NULL, &seqs, seq);
-        } else if (record.type == TRACE_OUTCOME && record.u.OUTCOME.known) {
-            for (uint32_t i = 0; i < seqs.count; i++) {
-                if (seqs.items[i] == record.u.OUTCOME.question && record.u.OUTCOME.answer > 0)
-                    questions->items[first + i].answer = record.u.OUTCOME.answer;
-            }
-        }
-    }
-    for (uint32_t i = first; i < questions->count; i++) {
-        Question *question = &questions->items[i];
-        text_append(&question->name, "prediction %u", i - first + 1);
-        question->most = question->answer > 0;
-    }
-    array_deinit(NULL, &seqs);
-}
-
-void questions_deinit(Questions *questions)
-{
-    for (uint32_t i = 0; i < questions->count; i++) {
-        text_deinit(&questions->items[i].name);
-        text_deinit(&questions->items[i].question);
-        text_deinit(&questions->items[i].choices);
-    }
-    array_deinit(NULL, questions);
-}
-
-uint32_t question_choice(const Question *question, const char *given)
-{
-    const char *choices = text_chars(&question->choices);
-    uint32_t count = 1, found = 0;
-    for (const char *at = choices; *at; at++) count += *at == '\n';
-    for (uint32_t i = 1; i <= count; i++) {
-        Text choice = {0};
-        size_t size = strcspn(choices, "\n");
-        text_append_bytes(&choice, choices, (uint32_t)size);
-        if (sheet_same_words(text_chars(&choice), given)) found = i;
-        choices += size + (choices[size] == '\n');
-        text_deinit(&choice);
-    }
-    char letter = lower(given[0]);
-    bool is_sign = letter != '\0' && given[1 + strspn(given + 1, " ).")] == '\0';
-    if (found == 0 && is_sign && letter >= 'a' && letter < 'a' + (char)count)
-        found = (uint32_t)(letter - 'a') + 1;
-    if (found == 0 && is_sign && letter >= '1' && letter < '1' + (char)count)
-        found = (uint32_t)(letter - '0');
-    return found;
-}
-
-/* --- columns --- */
-
-static bool find_question(const Questions *questions, const char *heading, Column *column)
-{
-    if (sheet_same_words(heading, "predictions")) {
-        column->kind = COLUMN_PREDICTIONS;
-        return true;
-    }
-    for (uint32_t i = 0; i < questions->count; i++) {
-        const Question *question = &questions->items[i];
-        if (*heading == '\0' || (!sheet_same_words(heading, text_chars(&question->name)) &&
-                                 !sheet_same_words(heading, text_chars(&question->question))))
-            continue;
-        *column = (Column){COLUMN_ANSWER, i};
-        return true;
-    }
-    return false;
-}
-
-static void append_names(const Questions *questions, char separator, Text *out)
-{
-    bool has_predictions = false;
-    for (uint32_t i = 0; i < questions->count; i++) {
-        const Question *question = &questions->items[i];
-        if (question->choices.size > 0) has_predictions = true;
-        else text_append(out, "%c%s", separator, text_chars(&question->name));
-    }
-    if (has_predictions) text_append(out, "%cpredictions", separator);
-}
-
-/* A heading that is nearly the name of an exercise. */
-static const char *near_name(const Questions *questions, const char *heading)
-{
-    const char *names[65] = {"predictions"};
-    uint32_t count = 1;
-    for (uint32_t i = 0; i < questions->count && count < ARRAY_LENGTH(names); i++) {
-        if (questions->items[i].choices.size == 0)
-            names[count++] = text_chars(&questions->items[i].name);
-    }
-    return *heading ? text_nearest(heading, names, count) : NULL;
-}
-
-static bool read_heading(Sheet *sheet, const Cells *cells, const Questions *questions, Error *err)
-{
-    const CellRow *row = &cells->rows.items[0];
-    bool has_name = false;
-    uint32_t first_other = row->count;
-    for (uint32_t i = 0; i < row->count; i++) {
-        const char *heading = cells_at(cells, 0, i);
-        Column column = {COLUMN_ABOUT, 0};
-        bool is_known = find_question(questions, heading, &column);
-        const char *near = is_known || is_name(heading) ? NULL : near_name(questions, heading);
-        if (near)
-            return error_set(err, "%u: the heading \"%s\" is no exercise; did you mean \"%s\"?",
-                             row->line, heading, near);
-        if (!is_known && is_name(heading)) column.kind = COLUMN_NAME, has_name = true;
-        if (!is_known && first_other == row->count) first_other = i;
-        array_push(NULL, &sheet->columns, column);
-    }
-    if (!has_name && first_other < row->count) sheet->columns.items[first_other].kind = COLUMN_NAME;
-    sheet->has_heading = true;
-    return true;
-}
-
-/* Without headings: the student, then the exercises in their order. */
-static bool guess_columns(Sheet *sheet, const Cells *cells, const Questions *questions, Error *err)
-{
-    uint32_t exercises = 0;
-    for (uint32_t i = 0; i < questions->count; i++)
-        exercises += questions->items[i].choices.size == 0;
-    uint32_t line = cells->rows.items[0].line, width = cells->rows.items[0].count;
-    Text names = {0};
-    append_names(questions, cells->separator, &names);
-    bool fits = width >= 2 && width <= exercises + 1;
-    if (width < 2)
-        error_set(err, "%u: one column; a line wants a student and answers, as in Anna;nyn", line);
-    else if (!fits)
-        error_set(
-            err,
-            "%u: %u columns, but there are %u exercises; a first line with headings says what "
-            "each column is, as in name%s",
-            line, width, exercises, text_chars(&names));
-    text_deinit(&names);
-    for (uint32_t i = 0; fits && i < exercises + 1; i++)
-        array_push(NULL, &sheet->columns,
-                   (Column){i == 0 ? COLUMN_NAME : COLUMN_ANSWER, i == 0 ? 0 : i - 1});
-    return fits;
-}
-
-bool sheet_read(Sheet *sheet, const Cells *cells, const Questions *questions, Error *err)
-{
-    *sheet = (Sheet){0};
-    if (cells->rows.count == 0) return error_set(err, "1: no student is in this file");
-    bool is_heading = false;
-    for (uint32_t i = 0; i < cells->rows.items[0].count; i++) {
-        Column column;
-        const char *cell = cells_at(cells, 0, i);
-        is_heading |=
-            find_question(questions, cell, &column) || (i > 0 && near_name(questions, cell));
-    }
-    return is_heading ? read_heading(sheet, cells, questions, err)
-                      : guess_columns(sheet, cells, questions, err);
+    return sheet->has_heading ? cells_at(sheet->cells, sheet->heading_row, column) : "";
 }
 
 void sheet_deinit(Sheet *sheet)
 {
     array_deinit(NULL, &sheet->columns);
+    array_deinit(NULL, &sheet->students);
+    array_deinit(NULL, &sheet->remarks);
 }
 
-void sheet_student(const Sheet *sheet, const Cells *cells, uint32_t row, Text *out)
+static bool is_name_role(HeadingRole role)
+{
+    return role == ROLE_NAME || role == ROLE_FIRST_NAME || role == ROLE_LAST_NAME;
+}
+
+/* --- the row of headings --- */
+
+/* Takes a row for the headings. Returns how much speaks for that: most if it names questions; 0 if nothing does. */
+static uint32_t try_heading(Sheet *sheet, const Questions *questions, uint32_t row)
+{
+    const CellRow *found = &sheet->cells->rows.items[row];
+    uint32_t known = 0, filled = 0;
+    bool has_student = false;
+    sheet->has_heading = true;
+    sheet->heading_row = row;
+    array_clear(&sheet->columns);
+    for (uint32_t i = 0; i < found->count && i < COLUMNS_MAX; i++) {
+        Column column = {COLUMN_ABOUT};
+        const char *heading = sheet_heading(sheet, i);
+        column.role = heading_role(heading, &column.number);
+        filled += *heading != '\0';
+        known += column.role != ROLE_UNKNOWN;
+        has_student |= is_name_role(column.role) || column.role == ROLE_EMAIL ||
+                       column.role == ROLE_LOGIN || column.role == ROLE_RESPONSE;
+        array_push(NULL, &sheet->columns, column);
+    }
+    uint32_t matched = sheet_match_headings(sheet, questions);
+    if (matched > 0) return filled > 1 ? 4 * matched + known + 2 : 1;
+    return has_student && filled > 1 ? known + 1 : 0;
+}
+
+/* A row that names no question holds headings only if it holds no answer: a student may be called "Student One". */
+static bool holds_an_answer(const Sheet *sheet, const SheetQuiz *quiz, uint32_t row)
+{
+    const Cells *cells = sheet->cells;
+    uint32_t exercises = questions_exercise_count(quiz->questions), number;
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        if (sheet->columns.items[i].kind != COLUMN_ABOUT) return false;
+    }
+    for (uint32_t i = 1; i < cells->rows.items[row].used && i <= exercises; i++) {
+        const char *cell = cells_at(cells, row, i);
+        AnswerFit fit = quiz->fit(quiz->state, i - 1, cell);
+        bool has_form = quiz->fit(quiz->state, i - 1, "?") == FIT_MALFORMED;
+        if (fit == FIT_RIGHT) return true;
+        if (fit == FIT_WRONG && has_form && heading_role(cell, &number) == ROLE_UNKNOWN)
+            return true;
+    }
+    return false;
+}
+
+/* Below a row of data, only a row that names a question can hold the headings. */
+static void find_heading(Sheet *sheet, const SheetQuiz *quiz)
+{
+    const Cells *cells = sheet->cells;
+    uint32_t best = 0, best_row = 0;
+    bool is_below_data = false;
+    for (uint32_t row = 0; row < cells->rows.count && row <= TITLE_ROWS_MAX; row++) {
+        uint32_t score = try_heading(sheet, quiz->questions, row);
+        bool names_question = false;
+        for (uint32_t i = 0; i < sheet->columns.count; i++)
+            names_question |= sheet->columns.items[i].kind != COLUMN_ABOUT;
+        is_below_data |= holds_an_answer(sheet, quiz, row);
+        if (row == 0 && score == 0 && sheet_near_name(quiz->questions, cells_at(cells, 0, 1)))
+            score = 1;
+        if (score > best && (names_question || !is_below_data)) best = score, best_row = row;
+    }
+    try_heading(sheet, quiz->questions, best_row);
+    sheet->has_heading = best > 0;
+}
+
+/* Without headings: the student, then the exercises in their order. */
+static bool guess_columns(Sheet *sheet, const Questions *questions, Error *err)
+{
+    const Cells *cells = sheet->cells;
+    const CellRow *first = &cells->rows.items[0];
+    while (first->count < 2 && first + 1 < cells->rows.items + cells->rows.count) first++;
+    if (first->count < 2)
+        return error_set(err, "%u: one column; a line wants a student and answers, as in Anna;nyn",
+                         cells->rows.items[0].line);
+    uint32_t exercises = questions_exercise_count(questions);
+    if (first->used > exercises + 1 || exercises == 0) {
+        Text names = {0};
+        questions_append_names(questions, (const char[]){cells->separator, '\0'}, &names);
+        error_set(
+            err,
+            "%u: %u columns, but there are %u exercises; a first line with headings says what "
+            "each column is, as in name%c%s",
+            first->line, first->used, exercises, cells->separator, text_chars(&names));
+        text_deinit(&names);
+        return false;
+    }
+    sheet->heading_row = (uint32_t)(first - cells->rows.items);
+    array_clear(&sheet->columns);
+    array_push(NULL, &sheet->columns, (Column){.kind = COLUMN_NAME, .role = ROLE_NAME});
+    for (uint32_t i = 0; i < exercises; i++)
+        array_push(NULL, &sheet->columns, (Column){.kind = COLUMN_ANSWER, .question = i});
+    return true;
+}
+
+/* --- the rows of students --- */
+
+/* Tables of several groups, one below the other, repeat their headings. */
+static bool repeats_heading(const Sheet *sheet, uint32_t row)
 {
     for (uint32_t i = 0; i < sheet->columns.count; i++) {
-        const char *cell = cells_at(cells, row, i);
-        if (sheet->columns.items[i].kind != COLUMN_NAME || *cell == '\0') continue;
-        text_append(out, "%s%s", out->size > 0 ? " " : "", cell);
+        if (!words_same(cells_at(sheet->cells, row, i), sheet_heading(sheet, i))) return false;
     }
+    return true;
+}
+
+static const char *first_cell(const Sheet *sheet, uint32_t row, uint32_t *column)
+{
+    for (*column = 0; *cells_at(sheet->cells, row, *column) == '\0';) ++*column;
+    return cells_at(sheet->cells, row, *column);
+}
+
+/* A student whose surname is Mean has a first name or an address, too. */
+static bool is_summary(const Sheet *sheet, uint32_t row)
+{
+    uint32_t first;
+    if (!heading_is_summary(first_cell(sheet, row, &first))) return false;
+    for (uint32_t i = first + 1; i < sheet->columns.count; i++) {
+        HeadingRole role = sheet->columns.items[i].role;
+        if ((is_name_role(role) || role == ROLE_EMAIL) &&
+            !sheet_is_blank(cells_at(sheet->cells, row, i)))
+            return false;
+    }
+    return true;
+}
+
+static void find_students(Sheet *sheet)
+{
+    for (uint32_t row = 0; row < sheet->cells->rows.count; row++) {
+        uint32_t column;
+        bool is_above = row < sheet->heading_row;
+        if (sheet->has_heading && repeats_heading(sheet, row)) continue;
+        if (!is_above && !is_summary(sheet, row)) {
+            array_push(NULL, &sheet->students, row);
+            continue;
+        }
+        SheetRemark remark = {.line = sheet->cells->rows.items[row].line};
+        error_set(&remark.text, "\"%.80s\" is read as %s, not as a student",
+                  first_cell(sheet, row, &column), is_above ? "a title" : "a summary");
+        array_push(NULL, &sheet->remarks, remark);
+    }
+}
+
+/* --- who the student is --- */
+
+static bool is_address(const char *cell)
+{
+    const char *at = strchr(cell, '@');
+    return at && at > cell && strchr(at, '.') && !strchr(cell, ' ');
+}
+
+/* "2026-03-02", "2.3.2026 9:15", "2 March 2026 9:15 AM" */
+static bool is_time(const char *cell)
+{
+    uint32_t joints = 0;
+    for (const char *at = cell; *at; at++) {
+        if (at == cell || at[-1] < '0' || at[-1] > '9' || at[1] < '0' || at[1] > '9') continue;
+        joints += *at == ':' ? 2 : *at == '/' || *at == '-' || *at == '.';
+    }
+    return joints >= 2;
+}
+
+static bool is_no_number(const char *cell)
+{
+    return cell[strspn(cell, "0123456789 .,")] != '\0';
+}
+
+static bool mostly(const Sheet *sheet, uint32_t column, bool (*test)(const char *))
+{
+    uint32_t filled = 0, passed = 0;
+    for (uint32_t i = 0; i < sheet->students.count; i++) {
+        const char *cell = cells_at(sheet->cells, sheet->students.items[i], column);
+        filled += *cell != '\0';
+        passed += *cell != '\0' && test(cell);
+    }
+    return 2 * passed > filled;
+}
+
+/* Cells show addresses and times in any language. If no heading says who the student is, the first column of texts
+ * does, or else the first of numbers. */
+static void find_names(Sheet *sheet)
+{
+    Column *fallback = NULL;
+    bool has_name = false, is_text = false;
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        Column *column = &sheet->columns.items[i];
+        if (column->kind != COLUMN_ABOUT) continue;
+        if (column->role == ROLE_UNKNOWN && mostly(sheet, i, is_address)) column->role = ROLE_EMAIL;
+        if (column->role == ROLE_UNKNOWN && mostly(sheet, i, is_time)) column->role = ROLE_TIME;
+        if (is_name_role(column->role) || column->role == ROLE_EMAIL || column->role == ROLE_LOGIN)
+            column->kind = COLUMN_NAME, has_name = true;
+        bool is_candidate = column->role == ROLE_ID ||
+                            (column->role == ROLE_UNKNOWN && !strchr(sheet_heading(sheet, i), '?'));
+        if (!is_candidate || is_text) continue;
+        is_text = mostly(sheet, i, is_no_number);
+        if (!fallback || is_text) fallback = column;
+    }
+    if (!has_name && fallback) *fallback = (Column){.kind = COLUMN_NAME, .role = ROLE_NAME};
+}
+
+/* The first cell of this role that says something; Microsoft Forms writes "anonymous" for an address. */
+static uint32_t find_cell(const Sheet *sheet, uint32_t row, HeadingRole role)
+{
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        const Column *column = &sheet->columns.items[i];
+        const char *cell = cells_at(sheet->cells, row, i);
+        if (column->kind >= COLUMN_ANSWER || column->role != role || sheet_is_blank(cell)) continue;
+        if (role != ROLE_EMAIL || strchr(cell, '@')) return i;
+    }
+    return UINT32_MAX;
+}
+
+void sheet_student(const Sheet *sheet, uint32_t row, Text *out)
+{
+    const Cells *cells = sheet->cells;
+    uint32_t name = find_cell(sheet, row, ROLE_NAME),
+             first = find_cell(sheet, row, ROLE_FIRST_NAME),
+             last = find_cell(sheet, row, ROLE_LAST_NAME);
+    /* Beside "Vorname", "Name" is the surname; beside "Apellidos", "Nombre" is the first name. */
+    if (first != UINT32_MAX && last != UINT32_MAX) name = UINT32_MAX;
+    if (strstr(cells_at(cells, row, name), cells_at(cells, row, first))) first = UINT32_MAX;
+    if (strstr(cells_at(cells, row, name), cells_at(cells, row, last))) last = UINT32_MAX;
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        if (i == name || i == first || i == last)
+            text_append(out, "%s%s", out->size > 0 ? " " : "", cells_at(cells, row, i));
+    }
+    for (HeadingRole role = ROLE_EMAIL; role <= ROLE_ID && out->size == 0; role++)
+        text_append(out, "%s", cells_at(cells, row, find_cell(sheet, row, role)));
+}
+
+void sheet_identity(const Sheet *sheet, uint32_t row, Text *out)
+{
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        if (sheet->columns.items[i].kind != COLUMN_NAME) continue;
+        words_fold(cells_at(sheet->cells, row, i), out);
+        text_append(out, "\n");
+    }
+}
+
+bool sheet_read(Sheet *sheet, const Cells *cells, const SheetQuiz *quiz, Error *err)
+{
+    *sheet = (Sheet){.cells = cells};
+    if (cells->rows.count == 0) return error_set(err, "1: no student is in this file");
+    find_heading(sheet, quiz);
+    if (!sheet->has_heading && !guess_columns(sheet, quiz->questions, err)) return false;
+    find_students(sheet);
+    if (sheet->students.count == 0)
+        return error_set(err, "%u: no student is in this file",
+                         cells->rows.items[sheet->heading_row].line);
+    if (!sheet->has_heading) return true;
+    find_names(sheet);
+    return sheet_match_others(sheet, quiz, err);
 }

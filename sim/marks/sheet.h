@@ -1,34 +1,21 @@
-/* sheet.h -- what the columns of a class's file are: who it is about, and answers to what was asked.
+/* sheet.h -- what the rows and columns of a class table are: who the student is, and which question a column answers.
  *
  *     name;answers             Anna;nnyyyynn            headings name the exercises of the scenario
  *     Anna;nnyyyynn                                     without: the student, then the exercises in their order
  *     name;predictions;lost    Anna;bab-c;33            a letter for each question of the run, - for none
  *
- * A heading may also be the question itself, and a cell the choice itself: so forms on the web write them. */
+ * A heading may also be the question itself, or its number (headings.h). sheet.c finds the rows and the students,
+ * sheet_answers.c the columns with answers. */
 #ifndef MARKS_SHEET_H
 #define MARKS_SHEET_H
 
 #include "sim/base/error.h"
 #include "sim/marks/cells.h"
-#include "sim/trace/trace.h"
-
-typedef struct Question {
-    Text name, question;
-    Text choices;    /* of a prediction, one a line; "" for an exercise */
-    uint32_t most;   /* points; 0 for a prediction of which nothing came true */
-    uint32_t answer; /* of a prediction: the choice that came true, 1.. */
-} Question;
-typedef ARRAY_OF(Question) Questions;
-
-/* Adds the predictions of a run that is over. */
-void questions_add_predictions(Questions *questions, const Trace *trace);
-void questions_deinit(Questions *questions);
-/* The choice that a student means: its letter, its number or its words. 0: none of them. */
-uint32_t question_choice(const Question *question, const char *given);
+#include "sim/marks/headings.h"
 
 typedef enum ColumnKind {
-    COLUMN_ABOUT,      /* about the student */
-    COLUMN_NAME,       /* who it is */
+    COLUMN_ABOUT,      /* about the student; copied to the table of grades */
+    COLUMN_NAME,       /* the same, and it names the student */
     COLUMN_ANSWER,     /* to one question */
     COLUMN_PREDICTIONS /* to all predictions, a letter each */
 } ColumnKind;
@@ -36,19 +23,55 @@ typedef enum ColumnKind {
 typedef struct Column {
     ColumnKind kind;
     uint32_t question;
+    bool is_shared; /* it also answers the other exercises of that name */
+    HeadingRole role;
+    uint32_t number; /* of "Response 2" */
 } Column;
 
+/* What the teacher must know about the table. */
+typedef struct SheetRemark {
+    uint32_t line;
+    bool is_error; /* answers were not graded; else it only says how the table was read */
+    Error text;
+} SheetRemark;
+
 typedef struct Sheet {
+    const Cells *cells;
     ARRAY_OF(Column) columns;
-    bool has_heading; /* the first row is no student */
+    ARRAY_OF(uint32_t) students; /* their rows */
+    bool has_heading;
+    uint32_t heading_row;
+    ARRAY_OF(SheetRemark) remarks;
 } Sheet;
 
-/* False and *err, which begins with the line, when the columns cannot be told. */
-bool sheet_read(Sheet *sheet, const Cells *cells, const Questions *questions, Error *err);
+typedef enum AnswerFit { FIT_MALFORMED, FIT_WRONG, FIT_RIGHT } AnswerFit;
+
+/* The questions, and how a cell fits one of the exercises among them. */
+typedef struct SheetQuiz {
+    const Questions *questions;
+    AnswerFit (*fit)(void *state, uint32_t exercise, const char *cell);
+    void *state;
+} SheetQuiz;
+
+/* False and *err, which begins with the line, when the table has no student or no column with answers. */
+bool sheet_read(Sheet *sheet, const Cells *cells, const SheetQuiz *quiz, Error *err);
 void sheet_deinit(Sheet *sheet);
-/* "Anna Müller"; "" when the row does not say it. */
-void sheet_student(const Sheet *sheet, const Cells *cells, uint32_t row, Text *out);
-/* Equal but for capital letters, blanks and the signs that mark words. */
-bool sheet_same_words(const char *a, const char *b);
+const char *sheet_heading(const Sheet *sheet, uint32_t column); /* "" without headings */
+/* The name, or else the e-mail address or number; "" when the row has none. */
+void sheet_student(const Sheet *sheet, uint32_t row, Text *out);
+/* The same with the e-mail address and number: equal for two submissions of one student. */
+void sheet_identity(const Sheet *sheet, uint32_t row, Text *out);
+bool sheet_column_answers(const Column *column, const Questions *questions, uint32_t question);
+/* An empty cell, or the "-" that Moodle writes for it. */
+bool sheet_is_blank(const char *cell);
+
+/* --- between sheet.c and sheet_answers.c --- */
+
+/* Gives columns to the questions that their headings name; returns how many. */
+uint32_t sheet_match_headings(Sheet *sheet, const Questions *questions);
+/* Gives columns to questions by their position, and reports each column that looks like an answer and has none. */
+bool sheet_match_others(Sheet *sheet, const SheetQuiz *quiz, Error *err);
+/* The exercise of which this heading may be a misspelling; NULL if there is none. */
+const char *sheet_near_name(const Questions *questions, const char *heading);
 
 #endif

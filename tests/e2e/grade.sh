@@ -4,6 +4,8 @@
 set -u
 suite=grade
 exams=$PWD/tests/exams
+root=$PWD
+build=$1
 . tests/e2e/wants.sh
 
 cat >quiz.lua <<'END'
@@ -39,11 +41,72 @@ printf 'name,answrs\nAnna,yn\n' >class.csv
 wants 2 grade quiz.lua --answers class.csv -o none
 holds "no hint" grep -q 'did you mean "answers"?$' err
 holds "marks without a column" test ! -e none
-printf 'name,predictions,Who wins?\nAnna,b,n1\n' >class.csv
+printf 'name,predictions,Who wins?\nAnna,b,n2\n' >class.csv
 wants 0 grade quiz.lua --answers class.csv -o guessed
 holds "a prediction is not marked" grep -q '^Anna,1,1,1,' guessed/marks.csv
 wants 2 grade quiz.lua --answers missing.csv
 wants 2 grade
+printf 'name,answers,How many were gone?\nAnna,yn,33\n' >class.csv
+wants 2 grade quiz.lua --answers class.csv -o partly
+holds "a column is dropped silently" grep -q 'column 3, "How many were gone?", is not graded' err
+holds "the other column is not graded" grep -q '^Anna,33,2,2,2,' partly/marks.csv
+printf 'PK\003\004\024\000' >class.xlsx
+wants 2 grade quiz.lua --answers class.xlsx
+holds "no remedy for a workbook" grep -q 'save the sheet as CSV' err
+
+# Grades are never replaced by a run that grades nobody, and no other file is replaced at all.
+cp marks/marks.csv before.csv
+wants 2 grade 10
+holds "no remedy without --answers" grep -q 'slotscope grade 10 --answers class.csv' err
+wants 2 grade quiz.lua class.csv
+wants 2 grade missing.txt
+printf 'name,answers\nAnna,\n' >class.csv
+wants 2 grade quiz.lua --answers class.csv
+wants 2 grade quiz.lua --answers before.csv
+holds "the grades of the class were replaced" cmp before.csv marks/marks.csv
+printf 'name,answers\nAnna,yn\n' >class.csv
+mkdir -p mine/Anna
+cp class.csv mine/marks.csv
+wants 2 grade quiz.lua --answers mine/marks.csv -o mine
+wants 2 grade quiz.lua --answers class.csv -o mine
+holds "a teacher's table was replaced" cmp class.csv mine/marks.csv
+rm mine/marks.csv
+echo 'my notes' >mine/Anna/marks.txt
+wants 2 grade quiz.lua --answers class.csv -o mine
+holds "half of a folder was written" test ! -e mine/marks.csv
+mv mine/Anna/marks.txt mine/Anna/notes.txt
+wants 0 grade quiz.lua --answers class.csv -o mine
+wants 0 grade quiz.lua --answers class.csv -o mine
+wants 2 grade --zip quiz.lua -o quiz.lua
+
+# A scenario that computes its keys only when there is an answer has the same keys for everyone.
+cat >lazy.lua <<'END'
+local moved, letters = 0, "??"
+if setting("grow", 0) > 0 then moved = 2731 end
+if setting("answers", "") ~= "" then letters = "yn" end
+exercise { "grow", question = "How many?", low = moved - 5, high = moved + 5 }
+local tried = exercise { "answers", question = "Which?", answer = letters } ~= nil
+exercise { "last", question = "And then?", answer = tried and 7 or 0 }
+END
+printf 'name,grow,answers,last\nAnna,"2,731",yn,7\nBen,0,yy,0\nCleo,,,7\n' >class.csv
+wants 0 grade lazy.lua --answers class.csv -o lazy
+holds "a key depends on the answers" test "$(cut -d, -f1-5 lazy/marks.csv | tr '\n' ' ')" = \
+    "name,grow,answers,last,points Anna,1,2,1,4 Ben,0,1,0,1 Cleo,0,0,1,1 "
+echo 'exercise { "grow", question = "?", answer = setting("grow", 0) == 2731 and 2731 or 1 }' >moving.lua
+wants 2 grade moving.lua --answers class.csv -o moving
+holds "a key that follows the answer is not refused" grep -q 'answer key of "grow" depends' err
+holds "grades from such a key" test ! -e moving
+
+# Two exercises of one name have their own points.
+printf 'exercise { "n", question = "First?", answer = 1 }\nexercise { "n", question = "Second?", answer = 2 }\n' >twice.lua
+printf 'name,First?,Second?\nAnna,2,2\n' >class.csv
+wants 0 grade twice.lua --answers class.csv -o twice
+holds "exercises of one name are confused" grep -q '^Anna,0,1,1,2,' twice/marks.csv
+
+# The lessons that take long to play are included with GRADE_ALL=1.
+[ -n "${GRADE_ALL:-}" ] && set -- || set -- --skip 01-one-box-many-boxes 03-sharding 19-millions-and-the-bill
+checks=$((checks + 1))
+python3 "$root/tests/e2e/exercises.py" "$program" "$root/scenarios" "$@" || fail "run, grade and the autograder disagree"
 
 # The container's part: the archive in source, the student's files in submission, the marks in results.
 wants 0 grade --zip quiz.lua -o autograder.zip
@@ -83,9 +146,47 @@ holds "an exam of another night counts" grep -q '^hasty,0,0,100,' exams/marks.cs
 wants 0 grade --zip --seed 107 -o autograder.zip
 container
 cp careful.txt box/submission/
+printf 'seed 1\n' >box/submission/a-practice.txt
 holds "an exam in the container" test "$(score)" = "93 of 100"
 wants 2 exam quiz.lua
 printf 'info n1\ncause 2\n' | "$program" exam --seed 3 -o record.txt >out 2>err
 holds "nothing is recorded" test "$(tr '\n' ' ' <record.txt)" = "seed 3 info n1 cause 2 "
+wants 2 exam record.txt -o record.txt
+
+# A folder for each student, as course systems make them.
+mkdir -p 'in/Student One' 'in/Student Two'
+printf 'Seed 3 \r\ncause 2 \r\n' >'in/Student One/exam.txt'
+printf 'seed 3\nrepair\nc:fix()\n' >'in/Student Two/exam.txt'
+echo 'Dear teacher' >'in/Student Two/letter.txt'
+wants 2 grade in -o folders
+holds "the folders do not name the students" test "$(cut -d, -f1 folders/marks.csv | tr '\n' ' ')" = "student Student One Student Two "
+holds "a script without its end is dropped silently" grep -q 'Student Two/exam.txt: the last script was not run' err
+
+# A record survives every end of the program, and an earlier one stays until the first command.
+mkfifo typed
+for signal in TERM HUP KILL; do
+    "$program" exam --seed 3 -o "$signal.txt" <typed >"$signal.out" 2>&1 &
+    exec 3>typed
+    echo 'cause 2' >&3
+    while ! grep -qs 'You say' "$signal.out" && kill -0 $!; do sleep 0.05; done
+    kill -s $signal $!
+    wait $! 2>/dev/null
+    exec 3>&-
+    holds "SIG$signal loses the record" test "$(tr '\n' ' ' <"$signal.txt")" = "seed 3 cause 2 "
+done
+wants 1 exam --seed 3 -o KILL.txt
+holds "an exam without a command replaces a record" grep -q cause KILL.txt
+
+# A submission that exceeds a limit is named, and the others are graded. AddressSanitizer allows no limit of memory.
+case $build in *asan*) ;; *)
+    printf 'seed 7\nrepair while c.n1:call "PING" do end\n' >loop.txt
+    printf 'seed 7\nrepair for i = 1, 9 do for _, n in ipairs(c.nodes) do n:call("SETRANGE", i, 500000000, "x") end end\n' >large.txt
+    # shellcheck disable=SC3045
+    (ulimit -t 3 && "$program" grade loop.txt large.txt record.txt -o limits) >out 2>err
+    holds "an endless loop is not named" grep -q '^slotscope: loop.txt: not graded: .* CPU time' err
+    holds "a large value is not named" grep -q '^slotscope: large.txt: not graded: .* memory' err
+    holds "the other student is not graded" grep -q '^record,[1-9]' limits/marks.csv
+    ;;
+esac
 
 verdict "grade"

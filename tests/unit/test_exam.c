@@ -1,6 +1,7 @@
 /* test_exam.c -- the exam "3 a.m.": every night can be repaired, three students get their marks, and nobody learns the
  * truth before the end (lua/exam). */
 #include "lua/exam/exam_inside.h"
+#include "lua/exam/record.h"
 #include "lua/exam/session.h"
 #include "tests/unit/script_run.h"
 
@@ -189,13 +190,14 @@ static void a_look_takes_the_same_time_everywhere(void)
 static uint32_t play(const char *path, Text *out)
 {
     size_t size;
-    uint64_t seed = 0;
+    ExamRecord record;
     char *text = script_read_file(path, &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(text);
-    CU_ASSERT_TRUE_FATAL(session_read_seed(text, &seed));
-    Session session = {.exam = begin(seed)};
-    for (char *line = strtok(strchr(text, '\n'), "\n"); line; line = strtok(NULL, "\n")) {
+    exam_record_read(&record, text);
+    Session session = {.exam = begin(record.seed)};
+    for (uint32_t i = 0; i < record.lines.count; i++) {
         Error err = {{0}};
+        const char *line = text_chars(&record.lines.items[i].text);
         bool fine = session_line(&session, line, out, &err);
         if (!fine) fprintf(stderr, "%s: %s: %s\n", path, line, err.text);
         CU_ASSERT_TRUE(fine);
@@ -204,6 +206,7 @@ static uint32_t play(const char *path, Text *out)
     uint32_t points = exam_points(session.exam);
     exam_destroy(session.exam);
     session_deinit(&session);
+    exam_record_deinit(&record);
     free(text);
     return points;
 }
@@ -230,6 +233,73 @@ static void students_get_the_marks_that_they_deserve(void)
     }
 }
 
+/* --- limits of the marks (docs/exam.md) --- */
+
+static void lost_writes_cost_by_their_order_of_magnitude(void)
+{
+    static const struct {
+        uint32_t lost;
+        int points;
+    } rows[] = {{0, 0},    {1, -5},    {9, -5},    {10, -20},
+                {99, -20}, {100, -40}, {999, -40}, {1000, -50}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        uint32_t count;
+        Exam exam = {.is_over = true, .outcome = {.lost = rows[i].lost}};
+        CU_ASSERT_EQUAL(exam_item(&exam, EXAM_LOST, &count), rows[i].points);
+    }
+}
+
+static void sixty_points_are_enough_to_pass(void)
+{
+    static const struct {
+        uint32_t looks;
+        const char *want;
+    } rows[] = {{40, "Points: 60 of 100, passed\n"}, {41, "Points: 59 of 100, not passed\n"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text out = {0};
+        Exam exam = {.is_over = true,
+                     .looks = {[EXAM_INFO] = rows[i].looks},
+                     .chosen = EXAM_CAUSES,
+                     .outcome = {.is_served = true}};
+        session_points(&exam, &out);
+        CU_ASSERT_EQUAL(strncmp(text_chars(&out), rows[i].want, strlen(rows[i].want)), 0);
+        text_deinit(&out);
+    }
+}
+
+/* --- records --- */
+
+static void a_record_is_read_as_editors_leave_it(void)
+{
+    static const struct {
+        const char *text;
+        uint32_t seed_line, lines, scripts;
+    } rows[] = {
+        {"seed 7\ninfo n1\n", 1, 1, 0},
+        {"  Seed\t7\xc2\xa0\n Info N1 \ncause 1 \n", 1, 2, 0},
+        {"Student One\n\n# exam\nseed: 7\ntry c:fix()\n", 4, 1, 1},
+        {"seed 7\nrepair \ntry = 1\nquit = 2\n. \ntry\n.\n", 1, 6, 2},
+        {"info n1\nseed 7\n", 0, 2, 0},
+        {"seed 18446744073709551623\n", 0, 1, 0},
+        {"seed 7\nquit\nrepair c:fix()\n", 1, 1, 0},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        ExamRecord record;
+        exam_record_read(&record, rows[i].text);
+        CU_ASSERT_EQUAL(record.seed_line, rows[i].seed_line);
+        CU_ASSERT_EQUAL(record.seed, rows[i].seed_line > 0 ? 7 : 0);
+        CU_ASSERT_EQUAL(record.lines.count, rows[i].lines);
+        CU_ASSERT_EQUAL(record.scripts, rows[i].scripts);
+        exam_record_deinit(&record);
+    }
+    ExamLine line;
+    CU_ASSERT_TRUE(exam_line_read(" Log N6 ", &line, NULL) && line.look == EXAM_LOG &&
+                   line.number == 5);
+    CU_ASSERT_TRUE(exam_line_read("cause 4 ", &line, NULL) && line.number == 4);
+    CU_ASSERT_FALSE(exam_line_read("cause 5", &line, NULL) ||
+                    exam_line_read("info n7", &line, NULL));
+}
+
 void test_exam_suite(void)
 {
     CU_pSuite suite = CU_add_suite("exam", NULL, NULL);
@@ -241,4 +311,9 @@ void test_exam_suite(void)
                 a_look_takes_the_same_time_everywhere);
     CU_add_test(suite, "students get the marks that they deserve",
                 students_get_the_marks_that_they_deserve);
+    CU_add_test(suite, "lost writes cost by their order of magnitude",
+                lost_writes_cost_by_their_order_of_magnitude);
+    CU_add_test(suite, "sixty points are enough to pass", sixty_points_are_enough_to_pass);
+    CU_add_test(suite, "a record is read as editors leave it",
+                a_record_is_read_as_editors_leave_it);
 }

@@ -2,6 +2,8 @@
  * one. */
 #include "viz/app/app.h"
 
+#include "lua/exam/record.h"
+#include "lua/source_text.h"
 #include "viz/os/output.h"
 
 #include <stdlib.h>
@@ -11,18 +13,16 @@
 
 bool exam_play_record(Desk *desk, const char *text, Error *err)
 {
-    bool has_seed = false;
-    for (uint32_t number = 1; *text != '\0'; number++) {
-        Text line = {0};
-        size_t size = strcspn(text, "\n");
-        text_append_bytes(&line, text, (uint32_t)size);
-        text += size + (text[size] == '\n');
-        bool is_seed = !has_seed && strncmp(text_chars(&line), "seed ", 5) == 0;
-        bool fine = is_seed || desk_do(desk, text_chars(&line));
-        has_seed |= is_seed;
-        text_deinit(&line);
-        if (!fine) return error_set(err, "line %u: %s", number, desk->message.text);
+    ExamRecord record;
+    bool ok = true;
+    exam_record_read(&record, text);
+    for (uint32_t i = 0; ok && i < record.lines.count; i++) {
+        const RecordLine *line = &record.lines.items[i];
+        ok = desk_do(desk, text_chars(&line->text)) ||
+             error_set(err, "line %u: %s", line->number, desk->message.text);
     }
+    exam_record_deinit(&record);
+    if (!ok) return false;
     const SessionRepair *last = desk->session.repairs.count > 0
                                     ? &desk->session.repairs.items[desk->session.repairs.count - 1]
                                     : NULL;
@@ -32,29 +32,46 @@ bool exam_play_record(Desk *desk, const char *text, Error *err)
 
 static uint64_t seed_of(const char *text, const Options *options)
 {
-    uint64_t seed = options->app.source.seed;
-    if (text) session_read_seed(text, &seed);
+    ExamRecord record;
+    exam_record_read(&record, text);
+    uint64_t seed = record.seed_line > 0 ? record.seed : options->app.source.seed;
+    exam_record_deinit(&record);
     return seed;
+}
+
+static bool read_record(const char *path, Text *text, Error *err)
+{
+    size_t size;
+    SourceProblem problem = {0};
+    char *bytes = source_read_file(path, &size, err);
+    bool ok = bytes && (source_text_read((Slice){bytes, (uint32_t)size}, text, &problem) ||
+                        error_set(err, "%s: %s", path, problem.what.text));
+    free(bytes);
+    return ok;
 }
 
 bool exam_open(Desk *desk, const Options *options, Error *err)
 {
-    size_t size;
-    char *text = options->file ? source_read_file(options->file, &size, err) : NULL;
-    if (options->file && !text) return false;
-    bool fine = desk_open(desk, seed_of(text, options), err);
+    Text text = {0};
+    bool ok = (!options->file || read_record(options->file, &text, err)) &&
+              (!options->record || output_check(options->record, err)) &&
+              desk_open(desk, seed_of(text_chars(&text), options), err);
     desk->theme = options->app.theme;
-    if (fine && text && !exam_play_record(desk, text, err)) {
+    if (ok && !exam_play_record(desk, text_chars(&text), err)) {
         desk_close(desk);
-        fine = false;
+        ok = false;
     }
-    free(text);
-    return fine;
+    text_deinit(&text);
+    return ok;
 }
 
+/* A record with nothing but its seed does not replace an earlier exam. */
 bool exam_write_record(const Desk *desk, const char *path, Error *err)
 {
-    return file_write(path, text_chars(&desk->record), desk->record.size, err);
+    const char *record = text_chars(&desk->record);
+    bool is_empty = strchr(record, '\n') == strrchr(record, '\n');
+    if (is_empty && !output_check_own(path, NULL, NULL)) return true;
+    return file_write(path, record, desk->record.size, err);
 }
 
 /* --- keys and clicks --- */
