@@ -27,7 +27,8 @@ typedef struct AnswerKeys {
 } AnswerKeys;
 
 bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
-/* False and *err if these answers change a key. answers[i] is the plainest form of the answer to exercise i, or empty. */
+/* False and *err if these answers change a key. answers[i] is the plainest form of the answer to
+ * exercise i, or empty. */
 bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
                          Error *err);
 void answer_keys_deinit(AnswerKeys *keys);

@@ -1,12 +1,12 @@
 /* grade.h -- the inside of `slotscope grade` (docs/exam.md).
  *
- *   grade.c          chooses the form of the command, and reads files
- *   grade_table.c    answers to a scenario, in a class table
- *   grade_hand_in.c  answers to a scenario, in the folder of one student
- *   grade_exams.c    recorded exams, of a class or of one student
- *   grade_jobs.c     runs each submission in a process of its own
- *   grade_output.c   writes and prints the grades
- *   grade_zip.c      makes an autograder */
+ * - grade.c          chooses the form of the command, and reads files
+ * - grade_table.c    answers to a scenario, in a class table
+ * - grade_hand_in.c  answers to a scenario, in the folder of one student
+ * - grade_exams.c    recorded exams, of a class or of one student
+ * - grade_jobs.c     runs each submission in a process of its own
+ * - grade_output.c   writes and prints the grades
+ * - grade_zip.c      makes an autograder */
 #ifndef CLI_GRADE_H
 #define CLI_GRADE_H
 

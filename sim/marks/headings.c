@@ -19,7 +19,8 @@ static const struct {
     {ROLE_TIME, "timestamp|time|date|started|completed|submitted|duration|modified|zeitstempel|"
                 "datum|startzeit|fertigstellungszeit|zeit|zeitpunkt|begonnen|beendet|dauer|"
                 "horodateur|heure|commencé|terminé|marca temporal|fecha|hora|tijdstempel|"
-                "informazioni cronologiche|sygnatura czasowa|времени|время|タイムスタンプ|时间戳记|"
+                "informazioni cronologiche|sygnatura czasowa|времени|время|"
+                "タイムスタンプ|时间戳记|"
                 "타임스탬프"},
     {ROLE_OTHER, "class|group|section|course|quiz|team|room|seat|semester|year|institution|"
                  "department|state|status|grade|score|points|earnedpoints|total|attempt|correct|"
