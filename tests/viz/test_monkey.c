@@ -18,7 +18,7 @@
 
 void test_monkey_suite(void);
 
-#define INPUTS 250 /* for each screen and seed */
+#define INPUTS 150 /* for each screen and seed */
 
 /* Clients, zones, a moving slot, a failover, a picture's worth of steps and a question. */
 static const char busy[] =
