@@ -135,6 +135,13 @@ static bool repeats_heading(const Sheet *sheet, uint32_t row)
     return true;
 }
 
+/* A line of dashes, or the fence around a table that was pasted from a message. */
+static bool is_rule(const Sheet *sheet, uint32_t row)
+{
+    const char *cell = cells_at(sheet->cells, row, 0);
+    return sheet->cells->rows.items[row].used == 1 && cell[strspn(cell, "`-=_")] == '\0';
+}
+
 static const char *first_cell(const Sheet *sheet, uint32_t row, uint32_t *column)
 {
     for (*column = 0; *cells_at(sheet->cells, row, *column) == '\0';) ++*column;
@@ -161,6 +168,7 @@ static void find_students(Sheet *sheet)
         uint32_t column;
         bool is_above = row < sheet->heading_row;
         if (sheet->has_heading && repeats_heading(sheet, row)) continue;
+        if (is_rule(sheet, row)) continue;
         if (!is_above && !is_summary(sheet, row)) {
             array_push(NULL, &sheet->students, row);
             continue;

@@ -138,6 +138,7 @@ static const struct {
     {"Matr.,Vorname,Nachname,LAYOUTS\n1,A,B,nyn", "A B:nyn|?|?"},
     {"Nr;Name;Vorname;lost\n1;B;A;5", "B A:?|5|?"},
     {"Nr;Kandidat;lost\n1;Anna;5", "Anna:?|5|?"},
+    {"```csv\nname,lost\nA,5\n```", "A:?|5|?"},
     {"number,layouts\n7,nyn", "7:nyn|?|?"},
     {"First,Last,layouts\nA,B,nyn", "A B:nyn|?|?"},
     {"Group name,Student ID,Student name,lost\nG1,77,Anna,5", "Anna:?|5|?"},
