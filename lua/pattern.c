@@ -55,6 +55,12 @@ static void charge(const Match *m, uint64_t steps)
     m->host->charge(m->L, steps);
 }
 
+/* For bytes that one step of the search passes over. The few of a usual pattern are free. */
+static void charge_bytes(const Match *m, ptrdiff_t size)
+{
+    if (size >= 32) charge(m, (uint64_t)size / 4);
+}
+
 /* --- one item: a letter, a class such as %d, a set such as [a-z] --- */
 
 static bool is_in(int c, int low, int high)
@@ -111,13 +117,14 @@ static const char *item_end(Match *m, const char *p)
         return p + 2;
     }
     if (*p != '[') return p + 1;
-    p++;
+    const char *start = p++;
     if (p < m->pattern_end && *p == '^') p++;
     for (bool first = true; first || p == m->pattern_end || *p != ']'; first = false) {
         if (p == m->pattern_end)
             fail(m, "malformed pattern (missing ']')", "the pattern is malformed: ']' is missing");
         p += *p == '%' && p + 1 < m->pattern_end ? 2 : 1;
     }
+    charge_bytes(m, p - start);
     return p + 1;
 }
 
@@ -125,6 +132,7 @@ static const char *item_end(Match *m, const char *p)
 static bool set_has(const Match *m, int c, const char *p, const char *end)
 {
     bool wanted = true;
+    charge_bytes(m, end - p);
     p++;
     end--;
     if (*p == '^') {
@@ -212,7 +220,9 @@ static const char *match_balance(Match *m, const char *s, const char *p)
     const char *start = s;
     for (int depth = 1; ++s < m->text_end;) {
         if (*s == p[1]) {
-            if (--depth == 0) return s + 1;
+            if (--depth > 0) continue;
+            charge_bytes(m, s - start);
+            return s + 1;
         } else if (*s == p[0]) {
             depth++;
         }
@@ -236,6 +246,7 @@ static const char *match_back_reference(const Match *m, const char *s, int digit
         fail(m, "invalid capture index", "the pattern names capture %%%d, which is not there",
              i + 1);
     ptrdiff_t size = m->captures[i].size < 0 ? 0 : m->captures[i].size;
+    charge_bytes(m, size / 16);
     if (m->text_end - s < size || memcmp(m->captures[i].start, s, (size_t)size) != 0) return NULL;
     return s + size;
 }
@@ -374,6 +385,7 @@ static Match check_match(lua_State *L)
 /* In Lua 5.1 a NUL ends a pattern: there %z matches it. */
 static void cut_old_pattern(Match *m)
 {
+    charge_bytes(m, (m->pattern_end - m->pattern) / 16);
     const char *nul = memchr(m->pattern, '\0', (size_t)(m->pattern_end - m->pattern));
     if (m->is_old && nul) m->pattern_end = nul;
 }
@@ -405,6 +417,7 @@ static const char *find_plain(const Match *m, const char *s)
             size == 0 ? s : memchr(s, *m->pattern, (size_t)(m->text_end - s) - size + 1);
         if (!at) return NULL;
         if (memcmp(at, m->pattern, size) == 0) return at;
+        charge(m, size / 64 + (at - s < 8)); /* the charge above has one step for eight bytes */
         s = at;
     }
     return NULL;
@@ -494,12 +507,14 @@ static void add_text(const Match *m, luaL_Buffer *out, const char *s, const char
 {
     size_t size;
     const char *with = lua_tolstring(m->L, 3, &size);
+    charge_bytes(m, (ptrdiff_t)size);
     for (const char *at = with; at < with + size; at++) {
         if (*at != '%') {
             luaL_addchar(out, *at);
             continue;
         }
         at++;
+        if (size >= 32) charge(m, 8);
         if (at < with + size && *at == '%') {
             luaL_addchar(out, '%');
         } else if (at < with + size && *at == '0') {

@@ -25,8 +25,9 @@
 #include <lua.h>
 #include <lualib.h>
 
-#define REDIS_MEMORY_MAX ((size_t)64 << 20) /* bytes of one interpreter */
-#define REDIS_STEPS_EACH 100                /* instructions between two looks at the count */
+#define REDIS_MEMORY_MAX    ((size_t)64 << 20) /* bytes of one interpreter */
+#define REDIS_STEPS_EACH    100                /* instructions between two looks at the count */
+#define REDIS_STEPS_COLLECT 10000 /* of a full collection; the memory in use differs between runs */
 /* What Lua's own C code calls back (a comparison of sort, a replacement of gsub, __tostring) cannot
  * be suspended. It may run over the end of its slice, so far. */
 #define REDIS_STEPS_OVER UINT64_C(50000000)
@@ -43,18 +44,25 @@ struct ScriptState {
     bool is_inside;  /* Lua code runs: its limits hold */
     bool suspending; /* the hook yields, not the script */
     bool killed, late;
-    uint32_t library;     /* being loaded, or of the function that runs; 0: none */
-    uint64_t steps;       /* of this slice */
-    uint64_t steps_end;   /* where it ends */
-    uint64_t steps_limit; /* FUNCTION LOAD: an error behind it; 0: none */
-    uint64_t random;      /* 48 bits: redisLrand48 */
-    RespValues values;    /* of the reply being pushed */
-    Text scratch;         /* for bytes under way: an error may jump, and it is freed all the same */
+    uint32_t reply_depth;   /* tables around the value that is written as a reply */
+    uint32_t library;       /* being loaded, or of the function that runs; 0: none */
+    uint64_t steps;         /* of this slice */
+    uint64_t steps_bounded; /* those of them from redis_charge_bounded */
+    uint64_t steps_end;     /* where it ends */
+    uint64_t steps_limit;   /* FUNCTION LOAD: an error behind it; 0: none */
+    uint64_t random;        /* 48 bits: redisLrand48 */
+    RespValues values;      /* of the reply being pushed */
+    Text scratch; /* for bytes under way: an error may jump, and it is freed all the same */
 };
 
 ScriptState *redis_state(lua_State *L);
-/* Work worth so many instructions was done. */
+/* Counts work worth so many instructions. A C function cannot be suspended, so this raises an error
+ * when the script is REDIS_STEPS_OVER beyond the end of its slice. */
 void redis_charge(lua_State *L, uint64_t steps);
+/* The same without a limit, for work that the size of the data bounds: a command, or sorting. */
+void redis_charge_bounded(lua_State *L, uint64_t steps);
+/* Raises an error when a text that is built outside Lua's memory has become too large. */
+void redis_check_size(lua_State *L, const Text *text);
 /* An empty text that may be left behind by a Lua error. */
 Text *redis_scratch(lua_State *L);
 /* Pushes {err = "ERR text"}; "-CODE text" keeps its code (luaPushError). */

@@ -51,7 +51,7 @@ static int call(lua_State *L, bool raise)
     Slice *words = take_words(L, count);
     if (!words) return raise ? lua_error(L) : 1;
     bool answered = script_call(state->server, words, (uint32_t)count, &reply, &steps);
-    redis_charge(L, steps);
+    redis_charge_bounded(L, steps);
     lua_settop(L, 0);
     if (!answered) {
         redis_push_error(L, reply);

@@ -127,6 +127,7 @@ static void encode_object(lua_State *L, const Settings *settings, int depth, Tex
 static void encode_value(lua_State *L, const Settings *settings, int depth, Text *out)
 {
     redis_charge(L, 1);
+    redis_check_size(L, out);
     switch (lua_type(L, -1)) {
     case LUA_TSTRING: encode_text(L, -1, out); return;
     case LUA_TNUMBER: encode_number(L, settings, -1, out); return;

@@ -27,6 +27,7 @@ static int l_loadstring(lua_State *L)
     size_t size;
     const char *source = redis_check_text(L, 1, &size);
     const char *name = luaL_optstring(L, 2, source);
+    redis_charge(L, size / 4);
     return finish_load(L, redis_compile(L, (Slice){source, (uint32_t)size}, name));
 }
 
@@ -52,6 +53,7 @@ static int l_load(lua_State *L)
     luaL_pushresult(&all);
     size_t size;
     const char *source = lua_tolstring(L, -1, &size);
+    redis_charge(L, size / 4);
     return finish_load(L, redis_compile(L, (Slice){source, (uint32_t)size}, name));
 }
 
@@ -189,6 +191,7 @@ static int l_maxn(lua_State *L)
     luaL_checktype(L, 1, LUA_TTABLE);
     lua_pushnil(L);
     while (lua_next(L, 1)) {
+        redis_charge(L, 1);
         lua_pop(L, 1);
         if (lua_type(L, -1) == LUA_TNUMBER && lua_tonumber(L, -1) > most)
             most = lua_tonumber(L, -1);
@@ -202,6 +205,7 @@ static int l_foreachi(lua_State *L)
     luaL_checktype(L, 1, LUA_TTABLE);
     luaL_checktype(L, 2, LUA_TFUNCTION);
     for (lua_Integer i = 1; i <= (lua_Integer)lua_rawlen(L, 1); i++) {
+        redis_charge(L, 1);
         lua_pushvalue(L, 2);
         lua_pushinteger(L, i);
         lua_rawgeti(L, 1, i);
@@ -295,7 +299,10 @@ static int l_collectgarbage(lua_State *L)
     static const char *const words[] = {"collect", "count",    "step",       "stop",
                                         "restart", "setpause", "setstepmul", NULL};
     int word = luaL_checkoption(L, 1, "collect", words);
-    if (word == 0) lua_gc(L, LUA_GCCOLLECT);
+    if (word == 0) {
+        redis_charge(L, REDIS_STEPS_COLLECT);
+        lua_gc(L, LUA_GCCOLLECT);
+    }
     lua_pushinteger(L, word == 1 ? KIBIBYTES_TOLD : 0);
     return 1;
 }

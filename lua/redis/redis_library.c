@@ -3,6 +3,7 @@
  * written without ".0", tables may be filled beyond their end, unpack knows a limit. */
 #include "lua/redis/redis.h"
 #include "sim/base/array.h"
+#include "sim/base/elementary.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -234,6 +235,7 @@ static int l_format(lua_State *L)
         }
         at++;
         if (++arg > top) luaL_argerror(L, arg, "no value");
+        redis_check_size(L, out);
         take_option(L, &at, option);
         char letter = *at++;
         if (letter && strchr("dioxXueEfgG", letter)) add_number(L, arg, letter, option, out);
@@ -261,7 +263,7 @@ static int l_insert(lua_State *L)
     if (lua_gettop(L) == 3) {
         at = redis_check_integer(L, 2);
         if (at > end) end = at;
-        redis_charge(L, (uint64_t)(end - at) / 4);
+        redis_charge(L, ((uint64_t)end - (uint64_t)at) / 4);
         for (lua_Integer i = end; i > at; i--) {
             lua_rawgeti(L, 1, i - 1);
             lua_rawseti(L, 1, i);
@@ -315,7 +317,8 @@ static int l_concat(lua_State *L)
         const char *text = lua_tolstring(L, -1, &size);
         text_append_bytes(out, text, (uint32_t)size);
         if (i < last) text_append_bytes(out, between, (uint32_t)between_size);
-        redis_charge(L, 1 + size / 64);
+        redis_charge(L, 1 + (size + between_size) / 64);
+        redis_check_size(L, out);
         lua_pop(L, 1);
     }
     lua_pushlstring(L, text_chars(out), out->size);
@@ -339,11 +342,24 @@ static double to_radians(double x)
 static const struct {
     const char *name;
     double (*compute)(double);
-} of_one[] = {{"abs", fabs},       {"acos", acos},     {"asin", asin},   {"atan", atan},
-              {"ceil", ceil},      {"cos", cos},       {"cosh", cosh},   {"exp", exp},
-              {"floor", floor},    {"log", log},       {"log10", log10}, {"sin", sin},
-              {"sinh", sinh},      {"sqrt", sqrt},     {"tan", tan},     {"tanh", tanh},
-              {"deg", to_degrees}, {"rad", to_radians}};
+} of_one[] = {{"abs", fabs},
+              {"acos", elementary_acos},
+              {"asin", elementary_asin},
+              {"atan", elementary_atan},
+              {"ceil", ceil},
+              {"cos", elementary_cos},
+              {"cosh", elementary_cosh},
+              {"exp", elementary_exp},
+              {"floor", floor},
+              {"log", elementary_log},
+              {"log10", elementary_log10},
+              {"sin", elementary_sin},
+              {"sinh", elementary_sinh},
+              {"sqrt", sqrt},
+              {"tan", elementary_tan},
+              {"tanh", elementary_tanh},
+              {"deg", to_degrees},
+              {"rad", to_radians}};
 
 /* The upvalue: which of them. */
 static int l_of_one(lua_State *L)
@@ -355,7 +371,7 @@ static int l_of_one(lua_State *L)
 
 static int l_pow(lua_State *L)
 {
-    lua_pushnumber(L, pow(luaL_checknumber(L, 1), luaL_checknumber(L, 2)));
+    lua_pushnumber(L, elementary_pow(luaL_checknumber(L, 1), luaL_checknumber(L, 2)));
     return 1;
 }
 
@@ -367,7 +383,7 @@ static int l_fmod(lua_State *L)
 
 static int l_atan2(lua_State *L)
 {
-    lua_pushnumber(L, atan2(luaL_checknumber(L, 1), luaL_checknumber(L, 2)));
+    lua_pushnumber(L, elementary_atan2(luaL_checknumber(L, 1), luaL_checknumber(L, 2)));
     return 1;
 }
 

@@ -133,6 +133,7 @@ static void pack_value(lua_State *L, Text *out, int level)
     int type = lua_type(L, -1);
     if (type == LUA_TTABLE && level == NESTING_MAX) type = LUA_TNIL;
     redis_charge(L, 1);
+    redis_check_size(L, out);
     if (type == LUA_TSTRING) pack_text(L, out);
     else if (type == LUA_TBOOLEAN) put_head(out, lua_toboolean(L, -1) ? 0xC3 : 0xC2, 0, 0);
     else if (type == LUA_TNUMBER) pack_number(L, out);

@@ -69,7 +69,7 @@ static void charge_sort(lua_State *L, lua_Integer count)
 {
     uint64_t depth = 1;
     while (count >> depth) depth++;
-    redis_charge(L, (uint64_t)count * depth * 2);
+    redis_charge_bounded(L, (uint64_t)count * depth * 2);
 }
 
 static void sort(lua_State *L, int array, lua_Integer count)
@@ -106,6 +106,7 @@ int redis_sorted_keys(lua_State *L, int table)
 /* The comparison is at index 2 of the running function; nil: "<". */
 static bool is_less(lua_State *L, int a, int b)
 {
+    if (lua_type(L, a) == LUA_TSTRING) redis_charge(L, lua_rawlen(L, a) / 1024);
     if (lua_isnil(L, 2)) return lua_compare(L, a, b, LUA_OPLT);
     a = lua_absindex(L, a);
     b = lua_absindex(L, b);
@@ -158,10 +159,12 @@ static lua_Integer divide(lua_State *L, lua_Integer low, lua_Integer high)
     return i;
 }
 
-static void quicksort(lua_State *L, lua_Integer low, lua_Integer high)
+/* `depth`: the divisions so far. charge_sort has counted the usual ones, but not those of bad pivots. */
+static void quicksort(lua_State *L, lua_Integer low, lua_Integer high, int depth)
 {
     luaL_checkstack(L, 8, "too many elements to sort");
     while (low < high) {
+        if (++depth > 64) redis_charge(L, (uint64_t)(high - low));
         put_in_order(L, low, high);
         if (high - low == 1) return;
         lua_Integer middle = (low + high) / 2;
@@ -172,10 +175,10 @@ static void quicksort(lua_State *L, lua_Integer low, lua_Integer high)
         middle = divide(L, low, high);
         lua_pop(L, 1);
         if (middle - low < high - middle) { /* the smaller part by a call */
-            quicksort(L, low, middle - 1);
+            quicksort(L, low, middle - 1, depth);
             low = middle + 1;
         } else {
-            quicksort(L, middle + 1, high);
+            quicksort(L, middle + 1, high, depth);
             high = middle - 1;
         }
     }
@@ -187,8 +190,10 @@ static int l_sort(lua_State *L)
     if (!lua_isnoneornil(L, 2)) luaL_checktype(L, 2, LUA_TFUNCTION);
     lua_settop(L, 2);
     lua_Integer count = (lua_Integer)lua_rawlen(L, 1);
+    /* The length of a table with holes can be far more than its elements. */
+    if ((uint64_t)count > REDIS_MEMORY_MAX / 16) return luaL_error(L, "too many elements to sort");
     charge_sort(L, count);
-    quicksort(L, 1, count);
+    quicksort(L, 1, count, 0);
     return 0;
 }
 

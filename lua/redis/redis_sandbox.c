@@ -9,6 +9,7 @@
  * could search for ever (pattern.c); next, pairs and table.sort depend on the process
  * (redis_order.c); pcall hands on the text of Redis's errors, and must let a script be suspended
  * inside; setmetatable takes no finalizer, which would run at the collector's pleasure. */
+#include "lua/meter.h"
 #include "lua/pattern.h"
 #include "lua/redis/redis.h"
 #include "sim/base/assert.h"
@@ -202,15 +203,29 @@ static int l_pcall(lua_State *L)
     return finish_pcall(L, lua_pcallk(L, lua_gettop(L) - 2, LUA_MULTRET, 0, 0, finish_pcall), 0);
 }
 
-/* --- strings --- */
-
-static void charge(lua_State *L, uint64_t steps)
+/* Lua calls the handler of an error that the hook raises with hooks switched off, where no limit
+ * holds. So the script's handler, the upvalue, is skipped for the errors that end a script. */
+static int call_handler(lua_State *L)
 {
-    redis_charge(L, steps);
-    ScriptState *state = redis_state(L);
-    bool endless = state->steps_end > 0 && state->steps > state->steps_end + REDIS_STEPS_OVER;
-    if (endless) luaL_error(L, "pattern too complex");
+    const ScriptState *state = redis_state(L);
+    if (state->killed || state->late) return 1;
+    lua_pushvalue(L, lua_upvalueindex(1));
+    lua_insert(L, 1);
+    lua_call(L, 1, 1);
+    return 1;
 }
+
+/* The upvalue is Lua's own xpcall. */
+static int l_xpcall(lua_State *L)
+{
+    luaL_checktype(L, 2, LUA_TFUNCTION);
+    lua_pushvalue(L, 2);
+    lua_pushcclosure(L, call_handler, 1);
+    lua_replace(L, 2);
+    return lua_tocfunction(L, lua_upvalueindex(1))(L);
+}
+
+/* --- strings --- */
 
 static int fail(lua_State *L, const char *text)
 {
@@ -250,8 +265,11 @@ static void replace_base(lua_State *L)
                                     {NULL, NULL}};
     static const char *const gone[] = {"dofile", "loadfile", "print", "warn", "rawlen", NULL};
     static const char *const gone_strings[] = {"dump", "pack", "unpack", "packsize", NULL};
-    static const PatternHost patterns = {charge, fail, redis_number_to_text};
+    static const PatternHost patterns = {redis_charge, fail, redis_number_to_text};
     luaL_setfuncs(L, base, 0);
+    lua_getfield(L, -1, "xpcall");
+    lua_pushcclosure(L, l_xpcall, 1);
+    lua_setfield(L, -2, "xpcall");
     remove_all(L, gone);
     lua_getfield(L, -1, "string");
     pattern_open(L, &patterns);
@@ -260,14 +278,22 @@ static void replace_base(lua_State *L)
 }
 
 /* Every table among the globals on top becomes readonly; methods of texts come from the real one.
- */
+ * The functions are metered coarsely, so that those with small arguments cost one step. */
 static void protect_libraries(lua_State *L)
 {
     static const char *const names[] = {"string", "table",    "math",   "coroutine", "redis",
                                         "cjson",  "cmsgpack", "struct", "bit"};
+    static const Meter meter = {
+        .charge = redis_charge, .values_per_step = 32, .bytes_per_step = 256};
+    meter_functions(L, &meter);
+    lua_pushliteral(L, "");
+    lua_getmetatable(L, -1);
+    meter_functions(L, &meter);
+    lua_pop(L, 2);
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         lua_getfield(L, -1, names[i]);
         SIM_ASSERT(lua_istable(L, -1));
+        meter_functions(L, &meter);
         redis_protect(L);
         lua_setfield(L, -2, names[i]);
     }

@@ -22,7 +22,26 @@ ScriptState *redis_state(lua_State *L)
 
 void redis_charge(lua_State *L, uint64_t steps)
 {
+    ScriptState *state = redis_state(L);
+    state->steps += steps < REDIS_STEPS_OVER * 2 ? steps : REDIS_STEPS_OVER * 2;
+    if (state->steps_limit > 0 && state->steps > state->steps_limit) {
+        state->late = true;
+        redis_raise(L, "FUNCTION LOAD timeout");
+    }
+    if (state->steps_end > 0 &&
+        state->steps - state->steps_bounded > state->steps_end + REDIS_STEPS_OVER)
+        luaL_error(L, "a library function runs for too long: it cannot be suspended");
+}
+
+void redis_charge_bounded(lua_State *L, uint64_t steps)
+{
     redis_state(L)->steps += steps;
+    redis_state(L)->steps_bounded += steps;
+}
+
+void redis_check_size(lua_State *L, const Text *text)
+{
+    if (text->size > 2 * REDIS_MEMORY_MAX) luaL_error(L, "resulting string too large");
 }
 
 Text *redis_scratch(lua_State *L)
@@ -43,7 +62,10 @@ static void *allocate(void *owner, void *block, size_t old_size, size_t new_size
         return NULL;
     }
     bool too_much = new_size > old && state->memory - old + new_size > REDIS_MEMORY_MAX;
-    if (state->is_inside && too_much) return NULL;
+    if (state->is_inside && too_much) {
+        state->steps += REDIS_STEPS_COLLECT; /* Lua collects all garbage now */
+        return NULL;
+    }
     /* Texts alone: when a table grows may depend on its hash, which differs in every run. */
     bool is_text = !block && old_size == LUA_TSTRING;
     if (is_text && new_size > 1024) state->steps += new_size / 256;
@@ -121,7 +143,7 @@ static void on_count(lua_State *L, lua_Debug *where)
 
 static void begin(ScriptState *state, lua_State *L, uint64_t end, uint64_t limit)
 {
-    state->steps = 0;
+    state->steps = state->steps_bounded = 0;
     state->steps_end = end;
     state->steps_limit = limit;
     state->is_inside = true;
@@ -317,6 +339,7 @@ static int l_reply(lua_State *L)
 {
     Reply *reply = lua_touserdata(L, 1);
     lua_remove(L, 1);
+    redis_state(L)->reply_depth = 0;
     redis_reply_value(L, reply, script_protocol(redis_state(L)->server));
     return 0;
 }

@@ -134,6 +134,7 @@ static int l_pack(lua_State *L)
         for (size_t pad = padding(&layout, out->size, option, size); pad > 0; pad--)
             text_append_bytes(out, "", 1);
         redis_charge(L, 1);
+        redis_check_size(L, out);
         if (is_integer(option))
             put_bytes(&layout, out, redis_unsigned(luaL_checknumber(L, arg++)), size);
         else if (option == 'x') text_append_bytes(out, "", 1);

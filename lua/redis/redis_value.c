@@ -184,7 +184,7 @@ void redis_push_reply(lua_State *L, Slice resp, uint8_t protocol)
     uint32_t used;
     RespStatus status = resp_read(resp, &state->values, &used, &err, state->mem);
     SIM_ASSERT(status == RESP_DONE); /* the server wrote it; what has no reply is no script's */
-    redis_charge(L, state->values.count);
+    redis_charge_bounded(L, state->values.count);
     push_value(L, &state->values, 0, protocol);
 }
 
@@ -362,15 +362,22 @@ static bool reply_special(lua_State *L, Reply *reply, uint8_t script_protocol)
     return done;
 }
 
+/* Simplified: redis-server nests a reply until Lua's stack is full. Here it must stay readable for
+ * resp_read, also inside the reply of EXEC. */
+#define REPLY_DEPTH_MAX (RESP_DEPTH_MAX - 2)
+
 void redis_reply_value(lua_State *L, Reply *reply, uint8_t script_protocol)
 {
     size_t size;
-    if (!lua_checkstack(L, 8)) {
+    ScriptState *state = redis_state(L);
+    bool is_too_deep = lua_istable(L, -1) && state->reply_depth >= REPLY_DEPTH_MAX;
+    if (is_too_deep || !lua_checkstack(L, 8)) {
         redis_reply_error(reply, slice_of("ERR reached lua stack limit"));
         lua_pop(L, 1);
         return;
     }
     redis_charge(L, 1);
+    redis_check_size(L, &reply->out);
     switch (lua_type(L, -1)) {
     case LUA_TSTRING: {
         const char *text = lua_tolstring(L, -1, &size);
@@ -384,7 +391,9 @@ void redis_reply_value(lua_State *L, Reply *reply, uint8_t script_protocol)
         break;
     case LUA_TNUMBER: reply_integer(reply, redis_truncated(lua_tonumber(L, -1))); break;
     case LUA_TTABLE:
+        state->reply_depth++;
         if (!reply_special(L, reply, script_protocol)) reply_array_of(L, reply, script_protocol);
+        state->reply_depth--;
         break;
     default: reply_null(reply);
     }
