@@ -1,0 +1,53 @@
+/* fuzz_typed.c -- any bytes as a scenario that Lua refuses (lua/typed.h).
+ *
+ * A refusal has a sentence, and a correction keeps the number of lines. */
+#include "tests/fuzz/targets.h"
+
+#include "lua/typed.h"
+#include "sim/base/assert.h"
+
+#include <lauxlib.h>
+
+static int count_lines(const Text *text)
+{
+    int count = 1;
+    for (uint32_t i = 0; i < text->size; i++) count += text->chars[i] == '\n';
+    return count;
+}
+
+static void correct(const Text *source)
+{
+    Text corrected = {0};
+    SourceProblem problem = {0};
+    lua_State *L = luaL_newstate();
+    int lines = count_lines(source);
+    if (typed_repair(L, (Slice){text_chars(source), source->size}, &corrected, &problem)) {
+        SIM_ASSERT(count_lines(&corrected) == lines);
+        for (int line = 1; line <= lines && line <= 20; line++) {
+            if (typed_hint((Slice){text_chars(&corrected), corrected.size}, line, &problem))
+                SIM_ASSERT(problem.what.text[0] != '\0');
+        }
+    } else {
+        SIM_ASSERT(problem.what.text[0] != '\0');
+    }
+    SIM_ASSERT(lua_gettop(L) == 0);
+    lua_close(L);
+    text_deinit(&corrected);
+}
+
+int fuzz_typed(const uint8_t *bytes, size_t size)
+{
+    Text source = {0};
+    SourceProblem problem = {0};
+    if (size > 1 << 20) return 0;
+    if (source_text_read((Slice){(const char *)bytes, (uint32_t)size}, &source, &problem))
+        correct(&source);
+    else SIM_ASSERT(problem.what.text[0] != '\0');
+    text_deinit(&source);
+    return 0;
+}
+
+__attribute__((weak)) int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+{
+    return fuzz_typed(bytes, size);
+}
