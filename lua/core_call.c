@@ -218,6 +218,7 @@ static int l_ledger(lua_State *L)
 {
     Sim *sim = host_of(L)->sim;
     SimSpan margin = host_check_span(L, 1);
+    host_charge_query(L, 4 * trace_count(sim_trace(sim)), STEPS_MAX / 100);
     ledger_destroy(host_of(L)->ledger);
     Ledger *ledger = host_of(L)->ledger = ledger_create(NULL, margin);
     uint64_t hosts[BITSET_WORDS_HOSTS], clients[BITSET_WORDS_HOSTS] = {0};

@@ -20,6 +20,7 @@ static int l_measure(lua_State *L)
     bool is_one = host_check_cluster(L, 2, hosts);
     measure_limit(measure, is_one ? hosts : NULL);
     measure_read(measure, trace);
+    host_charge_query(L, 100 + sim_now(host_of(L)->sim) / SIM_SEC * 10, STEPS_MAX / 4 / HOSTS_MAX);
     lua_pushinteger(L, trace_header(trace)->level);
     lua_pushboolean(L, sim_tells_lag(host_of(L)->sim));
     return 2;

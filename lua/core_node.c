@@ -516,6 +516,8 @@ static int l_converged(lua_State *L)
     Text *why = host_scratch(L);
     uint64_t hosts[BITSET_WORDS_HOSTS];
     bool is_one = host_check_cluster(L, 1, hosts);
+    uint64_t count = sim_host_count(host_of(L)->sim);
+    host_charge_query(L, count * count / 8, STEPS_MAX / 4 / HOSTS_MAX);
     lua_pushboolean(L, sim_converged_among(host_of(L)->sim, is_one ? hosts : NULL, why));
     lua_pushstring(L, text_chars(why));
     return 2;
@@ -532,6 +534,7 @@ static int l_text(lua_State *L)
     if (what == 0) sim_nodes_text(sim, host, text);
     if (what == 1) sim_info_text(sim, host, text);
     if (what == 2) sim_conf_text(sim, host, text);
+    host_charge_query(L, text->size, STEPS_MAX / 4 / HOSTS_MAX);
     lua_pushlstring(L, text_chars(text), text->size);
     return 1;
 }

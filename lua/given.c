@@ -31,6 +31,7 @@ bool script_give(Script *script, const char *taker, const char *words, Slice tex
     Text source = {0};
     Error later; /* of the script itself, which tells it when it runs on */
     int top = lua_gettop(L);
+    script->has_given_text = true;
     bool fine = host_compile(script, "=repair", text, &source);
     if (!fine) {
         refuse(script, err);

@@ -2,6 +2,7 @@
  *
  *   script.c     life of a Script, errors      tasks.c     its tasks, and the loop
  *   sandbox.c    what a script may see of Lua  pattern.c   text patterns in bounded work
+ *   meter.c      work of C functions as steps
  *   core.c       time, story, calls            core_node.c hosts, faults, beliefs
  *   core_event.c records for on(...)           core_call.c  connections, calls, replies
  *   core_client.c workloads                    core_measure.c what clients got
@@ -33,17 +34,18 @@
 #include <lua.h>
 #include <lualib.h>
 
-#define MEMORY_MAX    ((size_t)64 << 20) /* bytes of one script */
-#define STEPS_MAX     20000000           /* Lua instructions between two waits */
-#define STEPS_EACH    1000               /* how often they are counted */
-#define BYTES_A_STEP  32 /* of a large block: allocating it is worth so many steps */
-#define SOURCE_MAX    (1 << 20)
-#define TASKS_MAX     10000
-#define TURNS_MAX     100000 /* of tasks at one virtual time */
-#define WAITS_MOST    500000 /* of one task within a virtual second */
-#define ARGUMENTS_MAX 15     /* of a spawned function: a fresh stack has room for them */
-#define SERVICES      2
-#define COMMAND_STEPS 200 /* a command is worth so many steps, and one for each of its letters */
+#define MEMORY_MAX       ((size_t)64 << 20) /* bytes of one script */
+#define STEPS_MAX        20000000           /* Lua instructions between two waits */
+#define MOMENT_STEPS_MAX 100000000          /* of all tasks at one virtual time */
+#define STEPS_EACH       1000               /* how often they are counted */
+#define BYTES_A_STEP     32 /* of a large block: allocating it is worth so many steps */
+#define SOURCE_MAX       (1 << 20)
+#define TASKS_MAX        10000
+#define TURNS_MAX        100000 /* of tasks at one virtual time */
+#define WAITS_MOST       500000 /* of one task within a virtual second */
+#define ARGUMENTS_MAX    15     /* of a spawned function: a fresh stack has room for them */
+#define SERVICES         2
+#define COMMAND_STEPS    200 /* a command is worth so many steps, and one for each of its letters */
 
 typedef enum WaitKind {
     WAIT_READY,  /* runs as soon as its turn comes */
@@ -112,8 +114,10 @@ struct Script {
     bool failed, has_hosts;
     bool is_spared, is_mended; /* spared.c: the fault has not happened; the script has mended it */
     uint32_t spared_rule;
-    bool reveals; /* the source calls reveal: no answer is told by itself before the end */
-    int at_end;   /* reference: a function to call when every task has ended; 0 none */
+    bool has_given_text; /* given.c: its author must not see the contents of tables in messages */
+    int table_text;      /* reference: the prelude's function that shows a table */
+    bool reveals;        /* the source calls reveal: no answer is told by itself before the end */
+    int at_end;          /* reference: a function to call when every task has ended; 0 none */
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/drill.md) */
     ARRAY_OF(Exercise) exercises;
@@ -146,6 +150,11 @@ void host_fail(Script *script, int line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Work worth so many Lua instructions was done; raises an error past the limit. */
 void host_charge(lua_State *L, uint64_t steps);
+/* The same for a question to the simulator, whose work grows with the cluster or the run. It counts at
+ * most `most`, so that a script can still ask it in a large run. */
+void host_charge_query(lua_State *L, uint64_t steps, uint64_t most);
+/* From now on the instructions of L count as steps. */
+void host_count_steps(lua_State *L);
 /* Lets the running task wait; to be returned from a C function. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* An empty text that may be left behind by a Lua error. */
@@ -183,6 +192,7 @@ bool event_concerns(const TraceRecord *record);
 
 /* Each adds to the globals, or to the table `core` on top of the stack. */
 void sandbox_open(lua_State *L);
+void sandbox_meter_core(lua_State *L); /* when `core` is complete */
 void core_open(lua_State *L);
 void core_node_open(lua_State *L);
 void core_event_open(lua_State *L);

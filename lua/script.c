@@ -25,8 +25,10 @@ static void *allocate(void *state, void *block, size_t old_size, size_t new_size
         mem_free(NULL, block, old);
         return NULL;
     }
-    if (script->is_inside && new_size > old && script->memory - old + new_size > MEMORY_MAX)
+    if (script->is_inside && new_size > old && script->memory - old + new_size > MEMORY_MAX) {
+        script->steps += script->memory / BYTES_A_STEP; /* Lua collects all garbage now */
         return NULL;
+    }
     if (new_size > 1024) script->steps += new_size / BYTES_A_STEP;
     script->memory = script->memory - old + new_size;
     return mem_resize(NULL, block, old, new_size);
@@ -54,7 +56,7 @@ int host_caller_line(lua_State *L)
 
 int host_error(lua_State *L, const char *format, ...)
 {
-    char text[400];
+    char text[sizeof(Error)];
     va_list args;
     va_start(args, format);
     vsnprintf(text, sizeof(text), format, args);
@@ -312,6 +314,7 @@ Script *script_create(const char *name, const char *source, size_t size,
     SIM_ASSERT(script->L != NULL);
     lua_atpanic(script->L, panic);
     *(Script **)lua_getextraspace(script->L) = script;
+    host_count_steps(script->L); /* lines given by hand run on it */
     lua_newtable(script->L);
     sandbox_open(script->L);
     core_open(script->L);
@@ -327,6 +330,7 @@ Script *script_create(const char *name, const char *source, size_t size,
     core_nemesis_open(script->L);
     core_warnings_open(script->L);
     reply_open(script->L);
+    sandbox_meter_core(script->L);
     if (prelude_run(script->L, &script->error)) load(script, source, size);
     else script->failed = true;
     if (!script->failed) return script;

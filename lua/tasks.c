@@ -11,6 +11,12 @@ static void count_steps(lua_State *L, lua_Debug *where)
 {
     (void)where;
     host_charge(L, STEPS_EACH);
+    if (lua_gethookcount(L) != STEPS_EACH) host_count_steps(L); /* that was an earlier call */
+}
+
+void host_count_steps(lua_State *L)
+{
+    lua_sethook(L, count_steps, LUA_MASKCOUNT, STEPS_EACH);
 }
 
 void host_charge(lua_State *L, uint64_t steps)
@@ -21,6 +27,11 @@ void host_charge(lua_State *L, uint64_t steps)
     lua_sethook(L, count_steps, LUA_MASKCOUNT, 1);
     host_error(L, "more than %d million steps without waiting; an endless loop needs a wait in it",
                STEPS_MAX / 1000000);
+}
+
+void host_charge_query(lua_State *L, uint64_t steps, uint64_t most)
+{
+    host_charge(L, steps < most ? steps : most);
 }
 
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
@@ -47,7 +58,7 @@ bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, i
     if (script->tasks.count >= TASKS_MAX) return false;
     lua_State *thread = lua_newthread(from);
     int reference = luaL_ref(from, LUA_REGISTRYINDEX);
-    lua_sethook(thread, count_steps, LUA_MASKCOUNT, STEPS_EACH);
+    host_count_steps(thread);
     lua_xmove(from, thread, arguments + 1);
     Task task = {.thread = thread,
                  .reference = reference,
@@ -102,6 +113,24 @@ const char *host_after_place(const Script *script, const char *text, int *line)
     return rest ? rest + 2 : text;
 }
 
+/* The error on top of `thread` is no text. Showing a table may run code of the script. */
+static void fail_with_value(Script *script, lua_State *thread, int line)
+{
+    lua_State *L = script->L;
+    int top = lua_gettop(L);
+    const char *type = luaL_typename(thread, -1), *contents = "";
+    if (lua_istable(thread, -1) && !script->has_given_text) {
+        lua_rawgeti(L, LUA_REGISTRYINDEX, script->table_text);
+        lua_xmove(thread, L, 1);
+        script->is_inside = true;
+        if (lua_pcall(L, 1, 1, 0) == LUA_OK) contents = lua_tostring(L, -1);
+        script->is_inside = false;
+    }
+    host_fail(script, line, "error was called with a %s; it wants a text%s%s", type,
+              contents[0] ? ", not " : "", contents);
+    lua_settop(L, top);
+}
+
 /* Whatever ended the task becomes one sentence with file and line. */
 static void fail(Script *script, const Task *task, int status)
 {
@@ -121,8 +150,7 @@ static void fail(Script *script, const Task *task, int status)
         return;
     }
     if (!lua_isstring(thread, -1)) {
-        host_fail(script, line, "error was called with a %s; it wants a text",
-                  luaL_typename(thread, -1));
+        fail_with_value(script, thread, line);
         return;
     }
     const char *text = host_after_place(script, lua_tostring(thread, -1), &line);
@@ -205,7 +233,7 @@ static void call_handlers(Script *script)
 /* Runs what is due now. Who begins to wait for a notice now waits for the next one. */
 static void run_due(Script *script, bool noticed)
 {
-    uint64_t before = script->orders;
+    uint64_t before = script->orders, steps = 0;
     call_handlers(script);
     for (uint32_t turns = 0; !script->failed; turns++) {
         uint32_t index = next_due(script, noticed, before);
@@ -214,16 +242,18 @@ static void run_due(Script *script, bool noticed)
             index = next_due(script, false, UINT64_MAX);
         }
         if (index == UINT32_MAX) return;
-        if (turns >= TURNS_MAX) {
+        if (turns >= TURNS_MAX || steps > MOMENT_STEPS_MAX) {
             const Task *task = &script->tasks.items[index];
             int line = host_line(task->thread);
             host_fail(script, line ? line : task->line,
-                      "more than %d turns at one moment; a loop needs a wait that is longer than "
+                      "more than %d %s at one moment; a loop needs a wait that is longer than "
                       "nothing",
-                      TURNS_MAX);
+                      turns >= TURNS_MAX ? TURNS_MAX : MOMENT_STEPS_MAX / 1000000,
+                      turns >= TURNS_MAX ? "turns" : "million steps");
             return;
         }
         resume(script, index);
+        steps += script->steps + script->tasks.count / 4; /* and the search for the task */
         if (!script->failed) call_handlers(script);
     }
 }

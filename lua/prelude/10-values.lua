@@ -16,14 +16,28 @@ local function fail(text, ...)
   core.fail(select("#", ...) > 0 and format(text, ...) or text)
 end
 
+---At most so many bytes of a text, without cutting a letter in two.
+---@param text string
+---@param most integer
+---@return string
+local function shortened(text, most)
+  if #text <= most then return text end
+  local stop = most
+  while stop > most - 3 and text:byte(stop + 1) & 0xC0 == 0x80 do stop = stop - 1 end
+  return text:sub(1, stop) .. "..."
+end
+
+local contents_of -- 21-contents
+
 -- A value as a message shows it.
 local function shown(value)
-  if type(value) == "string" then return "\"" .. (#value > 40 and value:sub(1, 40) .. "..." or value) .. "\"" end
+  if type(value) == "string" then return "\"" .. shortened(value, 40) .. "\"" end
   if value == nil then return "nothing" end
   if type(value) == "number" or type(value) == "boolean" then return tostring(value) end
   local meta = meta_of(value)
   local name = type(meta) == "table" and rawget(meta, "__name")
-  return "a " .. (name or type(value))
+  local contents = type(value) == "table" and not name and contents_of(value, 80)
+  return contents and "the table " .. contents or "a " .. (name or type(value))
 end
 
 local function check_function(value, what, example)
@@ -32,11 +46,7 @@ local function check_function(value, what, example)
   end
 end
 
--- "; did you mean "kill"?" when one of the names is near.
-local function hint(word, names)
-  local near = type(word) == "string" and core.nearest(word, names)
-  return near and format("; did you mean \"%s\"?", near) or ""
-end
+local hint -- 22-hints
 
 local function whole(value, low, high, what)
   if type(value) ~= "number" or value ~= floor(value) or value < low or value > high then
@@ -48,7 +58,10 @@ end
 -- Durations -----------------------------------------------------------------------------------------------------
 
 local Span = { __name = "duration", __metatable = "duration" }
-Span.__index = Span
+Span.__index = function(_, key)
+  if Span[key] ~= nil or type(key) ~= "string" then return Span[key] end
+  fail("a duration has no %s%s", shown(key), hint(key, { "ms", "seconds" }))
+end
 local SPAN_MAX = 1 << 62
 
 local function is_span(value) return type(value) == "table" and meta_of(value) == Span end
@@ -69,7 +82,10 @@ local function ns_of(value, what)
     fail("%s: %s", what, wrong)
   end
   if type(value) == "number" then
-    fail("%s is %s; write a duration with its unit, as in \"%ss\" or \"500ms\"", what, value, value)
+    if not (value >= 0 and value < 1e12) then fail("%s must be a duration such as \"5s\", not %s", what, shown(value)) end
+    -- Redis and its client libraries count timeouts and latencies in milliseconds.
+    local is_ms = what:find "latency$" or what:find "jitter$" or value >= 100 and what:find "timeout$" or value >= 1000 and value % 500 == 0
+    fail("%s is %s; write a duration with its unit, as in " .. (is_ms and "\"%sms\"" or "\"%ss\" or \"%sms\""), what, value, value, value < 100 and 500 or value)
   end
   fail("%s must be a duration such as \"5s\", not %s", what, shown(value))
 end

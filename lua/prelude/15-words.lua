@@ -53,6 +53,21 @@ local instead = {
   operation = {
     count = "slots = 1000", number = "slots = 1000", amount = "slots = 1000", target = "to = c.n2", dest = "to = c.n2", destination = "to = c.n2",
     source = "from = c.n1", src = "from = c.n1", node = "to = c.n2", speed = "pace = \"10ms\"", delay = "pace = \"10ms\"",
+    masters = "primaries = 6", shards = "primaries = 6", nodes = "primaries = 6", slaves = "replicas = 1", cluster_replicas = "replicas = 1",
+    master = "replica_of = c.n1", primary = "replica_of = c.n1", slave = "replica_of = true", replica = "replica_of = true", slaveof = "replica_of = c.n1",
+    auth = "password = \"secret\"", pass = "password = \"secret\"", a = "password = \"secret\"", requirepass = "password = \"secret\"",
+    username = "user = \"admin\"", version = "profile = \"valkey-9.1\"", use_empty_masters = "use_empty = true", async = "background = true",
+  },
+  ["server option"] = { -- of cluster {} and node {}
+    masters = "primaries = 3", master = "primaries = 3", primary = "primaries = 3", shards = "primaries = 3", leaders = "primaries = 3",
+    size = "primaries = 3", count = "primaries = 3", num_masters = "primaries = 3", num_shards = "primaries = 3", partitions = "primaries = 3",
+    slaves = "replicas = 1", slave = "replicas = 1", followers = "replicas = 1", secondaries = "replicas = 1", cluster_replicas = "replicas = 1",
+    replicas_per_master = "replicas = 1", replicas_per_primary = "replicas = 1", replicas_per_shard = "replicas = 1",
+    replication_factor = "replicas = 1", password = "requirepass = \"secret\", masterauth = \"secret\"",
+    auth = "requirepass = \"secret\", masterauth = \"secret\"", pass = "requirepass = \"secret\", masterauth = \"secret\"",
+    version = "profile = \"valkey-9.1\"", engine = "profile = \"valkey-9.1\"", cluster_timeout = "node_timeout = \"5s\"",
+    node_timeout_ms = "node_timeout = \"5s\"", timeout_ms = "node_timeout = \"5s\"", latency = "link = { latency = \"1ms\" }", azs = "zones = 3",
+    az = "zone = \"a\"", config = "conf = \"maxmemory 1gb\"", memory = "machine = { memory = \"16GB\" }", cores = "machine = { cores = 4 }",
   },
   event = {
     failover = "on(\"election_won\", function(e) ... end)", promoted = "on(\"role_changed\", function(e) ... end)",
@@ -88,8 +103,11 @@ local function no_time(what, example, ...)
   if select("#", ...) > 0 then fail("%s takes no time; write %s", what, example) end
 end
 
--- The word that works, with an example; else the nearest of the names that there are.
+-- The word that works, with an example; else a hint. An option is suggested only where it is valid.
 better = function(kind, word, names)
   local example = type(word) == "string" and instead[kind][word:lower()]
-  return example and "; write " .. example or hint(word, names)
+  local option = example and example:match "^([%w_]+) = "
+  local is_valid = example and not option
+  for _, name in ipairs(names) do is_valid = is_valid or name == option end
+  return is_valid and "; write " .. example or hint(word, names)
 end

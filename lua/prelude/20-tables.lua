@@ -65,7 +65,7 @@ local function rank(key)
   if kind == "boolean" then return 3, key and 1 or 0 end
   if orders[key] then return 4, orders[key] end
   if is_span(key) then return 5, key.ns end
-  fail("pairs cannot put keys in order that are %s; use numbers, texts or nodes as keys", shown(key))
+  fail("pairs cannot put keys in order that are a %s; use numbers, texts or nodes as keys", kind)
 end
 
 local function before(a, b)

@@ -109,10 +109,14 @@ local function conf_of(options, what, known)
       value = directive_value(name, value, place)
       local wrong = core.directive(name, value)
       if wrong and wrong:find("^there is no directive") then
-        local names = names_of(known)
-        names[#names + 1] = "node_timeout"
-        local near = core.nearest(tostring(key), names)
-        if near then fail("%s does not know %s; did you mean \"%s\"?", what, shown(key), near) end
+        local names, directive = { "node_timeout", "requirepass", unpack(names_of(known)) }, wrong:match "did you mean '(.*)'"
+        local advice = better("server option", key, names)
+        if advice:find "^; valid" then
+          -- A directive is suggested only for a slip of the pen, not for another word that begins alike.
+          local is_slip = directive and math.abs(#directive - #key) <= 1 + #key // 10
+          advice = is_slip and format("; did you mean \"%s\"?", (directive:gsub("-", "_"))) or advice .. ", and the directives of redis.conf"
+        end
+        fail("%s does not know %s%s", what, shown(key), advice)
       end
       if wrong then fail("%s: %s", what, wrong) end
       lines[#lines + 1] = name .. " " .. (value == "" and '""' or value)

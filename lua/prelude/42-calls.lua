@@ -39,12 +39,14 @@ do
   Reply.__tostring = function(self) return lines_of(self, 0) end
   Reply.__concat = function(a, b) return tostring(a) .. tostring(b) end
 
-  -- What is said may mark words with stars; those of a reply are its own.
+  -- What is said may mark words with stars; those of a reply or another table are its own.
   local function said(say)
     return function(...)
       local values, count = { ... }, select("#", ...)
       for i = 1, count do
-        if is_reply(values[i]) then values[i] = tostring(values[i]):gsub("[\\*`]", "\\%0") end
+        local meta = meta_of(values[i])
+        local has_contents = type(values[i]) == "table" and not (meta and rawget(meta, "__tostring"))
+        if has_contents or is_reply(values[i]) then values[i] = tostring(values[i]):gsub("[\\*`]", "\\%0") end
       end
       return say(unpack(values, 1, count))
     end

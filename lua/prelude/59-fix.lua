@@ -302,7 +302,7 @@ function cluster_methods.fix(self, options)
     manager.load(state, nodes)
     manager.info(state)
     manager.check(state, false, { open_slot = fix_open, holes = fix_holes })
-    return state.fixed
+    return strict(state.fixed, "what fix returns")
   end)
 end
 end)()

@@ -47,7 +47,7 @@ local function check_action(action)
   if type(action) ~= "table" or orders[action] or type(action[1]) ~= "string" then
     fail("reconcile: the function returns an action such as { \"restart\", node }, or nil, not %s", shown(action))
   end
-  if not actions[action[1]] and action[1] ~= "replace" then fail("reconcile: there is no action %s%s; there are %s", shown(action[1]), hint(action[1], names), concat(names, ", ")) end
+  if not actions[action[1]] and action[1] ~= "replace" then fail("reconcile: there is no action %s%s", shown(action[1]), hint(action[1], names)) end
   host_of(action[2], "reconcile: the node of the action")
 end
 
@@ -121,7 +121,7 @@ function cluster_methods.reconcile(self, desired, options)
   if type(desired) ~= "table" or orders[desired] then
     fail("reconcile wants what is desired, as in { primaries = 6, replicas = 1, zones = true }, or a function, not %s", shown(desired))
   end
-  check_options(desired, { primaries = "number", replicas = "number", zones = "boolean" }, "reconcile")
+  check_options(desired, { primaries = "number", replicas = "number", zones = "boolean" }, "reconcile", "operation")
   if (desired.primaries == nil) ~= (desired.replicas == nil) then fail "reconcile wants primaries and replicas together, as in { primaries = 6, replicas = 1 }" end
   if desired.primaries then
     whole(desired.primaries, 1, 1000, "reconcile: primaries")

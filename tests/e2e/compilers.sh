@@ -4,6 +4,7 @@
 set -u
 out=$1
 scenario=${2:-scenarios/lessons/09-anatomy-of-a-failover.lua}
+arithmetic=tests/scripts/good/arithmetic.lua
 folder=build/same
 status=0
 unset MAKEFLAGS MFLAGS MAKELEVEL MODE CC CFLAGS
@@ -14,7 +15,8 @@ say() { echo "compilers: $*"; }
 
 # trace NAME PROGRAM SEED
 trace() {
-    "$2" run "$scenario" --seed "$3" --trace "$folder/$1.trace" --quiet >"$folder/$1.log" 2>&1 && return
+    "$2" run "$scenario" --seed "$3" --trace "$folder/$1.trace" --quiet >"$folder/$1.log" 2>&1 &&
+        "$2" run "$arithmetic" --trace "$folder/$1-arithmetic.trace" --quiet >"$folder/$1.log" 2>&1 && return
     say "$1: the run failed: $(head -c 300 "$folder/$1.log")"
     status=1
 }
@@ -28,6 +30,10 @@ compare() {
         return
     fi
     trace "$name" "$program" 7
+    if ! cmp -s "$folder/gcc-O2-arithmetic.trace" "$folder/$name-arithmetic.trace"; then
+        say "gcc-O2 and $name: different traces of $arithmetic"
+        status=1
+    fi
     if cmp -s "$folder/gcc-O2.trace" "$folder/$name.trace"; then
         say "gcc-O2 and $name: the same trace, $(wc -c <"$folder/$name.trace") bytes"
     else

@@ -19,6 +19,7 @@ const paths = ["scenarios/lessons", "scenarios/incidents"].flatMap((folder) =>
     .sort()
     .map((name) => join(folder, name)),
 );
+paths.push("tests/scripts/good/arithmetic.lua"); // data commands, EVAL and the functions of math
 
 /** The whole run in the module, as the bytes of its trace. */
 function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {

@@ -38,3 +38,10 @@ for _, try in ipairs {
 end
 c.nodes[1] = nil
 expect(c.nodes[1] == c.n1, "c.nodes is a copy")
+
+expect((""):rep(1e15) == "", "nothing, however often")
+local late = {}
+local strong = setmetatable({ {} }, late)
+late.__mode = "v"
+for _ = 1, 100 do local _ = ("x"):rep(1e6) end
+expect(strong[1] ~= nil and late.__mode == "v", "__mode after setmetatable makes no weak table")

@@ -1,0 +1,2 @@
+-- expect: profile does not know "banana"; valid names: name, node, rules
+profile { banana = true }
