@@ -2,7 +2,7 @@
 #include "lua/arithmetic.h"
 
 #include "lua/host.h"
-#include "sim/base/elementary.h"
+#include "lua/elementary.h"
 
 #include <math.h>
 

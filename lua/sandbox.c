@@ -109,7 +109,6 @@ static int l_rep(lua_State *L)
         lua_pushliteral(L, "");
         return 1;
     }
-    if (count > 0) host_charge(L, (uint64_t)count / 8);
     return call_wrapped(L, "rep");
 }
 

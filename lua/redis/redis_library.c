@@ -3,7 +3,7 @@
  * written without ".0", tables may be filled beyond their end, unpack knows a limit. */
 #include "lua/redis/redis.h"
 #include "sim/base/array.h"
-#include "sim/base/elementary.h"
+#include "lua/elementary.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
  *
  * For elementary.c. Magnitudes must stay between 2^-900 and 2^900, or be 0. The compiler must not fuse
  * multiplications and additions (-ffp-contract=off). */
-#ifndef BASE_WIDE_H
-#define BASE_WIDE_H
+#ifndef LUA_WIDE_H
+#define LUA_WIDE_H
 
 #include <math.h>
 

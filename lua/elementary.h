@@ -4,8 +4,8 @@
  * functions use only operations whose results IEEE 754 prescribes, and compute with about 70 bits. So
  * a result is nearly always the correctly rounded one, as that of glibc is. Special values are as in
  * C; a NaN has its sign bit set. */
-#ifndef BASE_ELEMENTARY_H
-#define BASE_ELEMENTARY_H
+#ifndef LUA_ELEMENTARY_H
+#define LUA_ELEMENTARY_H
 
 double elementary_exp(double x);
 double elementary_log(double x);

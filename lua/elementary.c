@@ -2,10 +2,10 @@
  *
  * Each function reduces its argument to a small range and sums a Taylor series there. Of the C library
  * it uses only exact functions: sqrt, floor, fmod, frexp and ldexp. */
-#include "sim/base/elementary.h"
+#include "lua/elementary.h"
 
 #include "sim/base/array.h"
-#include "sim/base/wide.h"
+#include "lua/wide.h"
 
 #include <stdbool.h>
 #include <stdint.h>
