@@ -14,6 +14,8 @@ if [ "$out" = build ]; then # it mostly waits
 fi
 "$out/fuzz-corpus" tests/fuzz/corpus
 tests/e2e/cli.sh "$out"
+tests/e2e/help.sh "$out"
+tests/e2e/user_text.sh "$out"
 tests/e2e/sweep.sh "$out"
 tests/e2e/futures.sh "$out"
 tests/e2e/shrink.sh "$out"

@@ -185,7 +185,9 @@ static bool is_path_of(const char *name, const char *path)
            path[strlen(path) - strlen(name) - 1] == '/';
 }
 
-static bool is_file_of(const Wanted *wanted, const char *path)
+typedef enum StemPart { STEM_WHOLE, STEM_WITHOUT_NUMBER } StemPart;
+
+static bool is_file_of(const Wanted *wanted, const char *path, StemPart part)
 {
     Text stem = {0};
     uint64_t number;
@@ -194,7 +196,7 @@ static bool is_file_of(const Wanted *wanted, const char *path)
     const char *plain = text_chars(&wanted->plain);
     bool same = wanted->is_number
                     ? number == wanted->number
-                    : strcmp(plain, text_chars(&stem)) == 0 || strcmp(plain, rest) == 0;
+                    : strcmp(plain, part == STEM_WHOLE ? text_chars(&stem) : rest) == 0;
     text_deinit(&stem);
     return same;
 }
@@ -213,11 +215,15 @@ static const Scenario *find_in(Scenarios *scenarios, const Wanted *wanted, const
 {
     const Scenario *first = NULL;
     *second = NULL;
+    bool is_whole = false; /* a whole stem comes before a stem without its number */
+    for (uint32_t i = 0; i < scenarios->count && !is_whole; i++)
+        is_whole = is_file_of(wanted, text_chars(&scenarios->items[i].path), STEM_WHOLE);
     for (uint32_t i = 0; i < scenarios->count; i++) {
         const Scenario *each = &scenarios->items[i];
         const char *path = text_chars(&each->path);
-        bool same =
-            strchr(wanted->name, '/') ? is_path_of(wanted->name, path) : is_file_of(wanted, path);
+        bool same = strchr(wanted->name, '/')
+                        ? is_path_of(wanted->name, path)
+                        : is_file_of(wanted, path, is_whole ? STEM_WHOLE : STEM_WITHOUT_NUMBER);
         if (same && first && !*second) *second = each;
         if (same && !first) first = each;
     }

@@ -9,6 +9,7 @@
 
 #include "lua/script.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 /* --- one run, in a process of its own --- */
@@ -171,6 +172,12 @@ int cmd_merge(const CommandLine *line)
         status = sweep_tell(&plan, text_chars(&scenario), &results, NULL) > 0 ? EXIT_NOT_HELD
                                                                               : EXIT_FINE;
     else status = cli_refuse("%s", err.text);
+    uint64_t planned = (plan.last - plan.first + 1) * plan.groups.count;
+    if (status != EXIT_BAD_INPUT && results.lines.count < planned)
+        report_print(stderr,
+                     "slotscope: %" PRIu64 " of %" PRIu64
+                     " runs are missing; give the folders of all parts\n",
+                     planned - results.lines.count, planned);
     text_deinit(&scenario);
     results_deinit(&results);
     plan_deinit(&plan);

@@ -3,6 +3,7 @@
 
 #include "sim/base/quote.h"
 #include "sim/export/json.h"
+#include "viz/os/report.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -24,9 +25,14 @@ uint32_t sweep_tell(const SweepPlan *plan, const char *path, const SweepResults 
         printf("no run has ended\n");
         return 0;
     }
-    results_table(sorted, plan->groups.items, plan->groups.count, measure, &table);
+    bool is_known = results_table(sorted, plan->groups.items, plan->groups.count, measure, &table);
     fputs(text_chars(&table), stdout);
     text_deinit(&table);
+    if (!is_known)
+        report_print(
+            stderr,
+            "slotscope: --measure: no run has a number called \"%s\"; the table has the names\n",
+            measure);
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         const SweepLine *line = &sorted->lines.items[i];
         cJSON *root = json_parse(line->chars);

@@ -46,8 +46,8 @@ void results_deinit(SweepResults *results);
 /* The same as a table for spreadsheets. */
 void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out);
 /* For people: how the runs ended; for each measure and group n, median, p10, p90, p99, min and max; a
- * histogram of `measure`, or of the first one that the script reports. */
-void results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
+ * histogram of `measure`, or of the first one that the script reports. False if `measure` is given and unknown. */
+bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
                    const char *measure, Text *out);
 
 #endif

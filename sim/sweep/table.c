@@ -255,7 +255,7 @@ static uint32_t name_width(const Table *table, const SeriesList *list)
     return width;
 }
 
-void results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
+bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
                    const char *measure, Text *out)
 {
     static const char *const heads[] = {"median", "p10", "p90", "p99", "min", "max"};
@@ -272,5 +272,7 @@ void results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_
     put_constants(&list, out);
     const Series *drawn = series_called(&list, measure);
     if (drawn) put_histogram(&table, drawn, out);
+    bool is_known = !measure || (drawn && strcmp(drawn->name, measure) == 0);
     series_deinit(&list);
+    return is_known;
 }

@@ -97,9 +97,6 @@ for command in run sweep merge view render plot check list slot; do
     wants 0 $command --help
     prints "slotscope $command" "$work/out"
 done
-wants 0 list
-prints "scenarios/lessons/09-anatomy-of-a-failover.lua  " "$work/out"
-prints "  Anatomy of a failover" "$work/out"
 wants 0 slot foo hello '{trip:42}:rider' '{trip:42}:driver' 'foo{}{bar}' -- --dash
 prints "12182  foo" "$work/out"
 prints "  866  hello" "$work/out"
@@ -141,7 +138,7 @@ prints "1 of 1 expects held" "$work/out"
 wants 1 run "$work/fails.lua"
 prints "FAILED" "$work/out"
 wants 1 run "$work/fails.lua" --quiet
-[ "$(cat "$work/out")" = "  FAILED  at 0.000 s: the moon is?[31m a cheese" ] || fail "--quiet prints: $(cat "$work/out")"
+[ "$(cat "$work/out")" = "  FAILED  at 0.000 s: the moon is\\x1b[31m a cheese" ] || fail "--quiet prints: $(cat "$work/out")"
 wants 0 run "$story" --quiet
 [ -s "$work/out" ] || [ -s "$work/err" ] && fail "--quiet is not quiet: $(cat "$work/out" "$work/err")"
 printf 'local c = clustr {}\n' >"$work/mistake.lua"

@@ -50,7 +50,7 @@ viz/scene/dock: sim/base sim/trace sim/cluster sim/measure viz/draw viz/ui viz/m
 viz/scene/pictures: sim/base sim/trace sim/cluster viz/draw viz/ui viz/model viz/scene
 viz/sdl: sim/base viz/os viz/draw
 viz/plot: sim/base sim/trace sim/measure viz/draw viz/ui
-viz/cloud: sim/base sim/sweep viz/draw viz/ui
+viz/cloud: sim/export sim/base sim/sweep viz/draw viz/ui
 viz/drill: sim/base sim/sweep viz/draw viz/ui
 viz/exam: sim/base lua lua/exam viz/draw viz/ui
 viz/futures: sim/base sim/trace sim/measure sim/sweep sim/future viz/draw viz/ui viz/model viz/scene
@@ -138,7 +138,7 @@ words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h
 # shellcheck disable=SC2086
 words 'T''ODO|F''IXME|X''XX' "unfinished work without an issue" $sources
 # shellcheck disable=SC2086
-words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in tests/lint/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/cli/|^sim/sweep/|^sim/future/|^sim/store/(zset|geohash|hll|number|dict|cmd_z|cmd_geo|cmd_sort|rdb|image|timeout|geo_|angle)|^sim/server/debug|^sim/plan/' | sort)
+words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in tests/lint/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/cli/|^sim/export/json\.|^sim/sweep/|^sim/future/|^sim/store/(zset|geohash|hll|number|dict|cmd_z|cmd_geo|cmd_sort|rdb|image|timeout|geo_|angle)|^sim/server/debug|^sim/plan/' | sort)
 
 [ "$found" = 0 ] && echo "lint: layers, symbols, comments, width and words are as they should be"
 exit $found

@@ -145,7 +145,7 @@ static void text_of_redis_cli_is_left_alone(void)
          "127.0.0.1:30004@31004,hostname4 slave e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 0 1 4 "
          "connected\n"},
         {"but nothing that moves the cursor", "10.0.0.1:6379> ECHO x\n\033[2Ja\rb\tc",
-         "10.0.0.1:6379> ECHO x\n?[2Ja?b\tc\n"},
+         "10.0.0.1:6379> ECHO x\n\\x1b[2Ja\\x0db\tc\n"},
         {"a node of CLUSTER NODES that is said",
          "Look:\n07c37dfeb235213a872192d90877d0cd55635b91 127.0.0.1:30004@31004,hostname4 slave "
          "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 0 1 4 connected\n",
@@ -220,7 +220,7 @@ static void printer_marks_words_only_in_colour(void)
     } rows[] = {
         {false, "*n1* says `PING` and 2 * 3", "n1 says `PING` and 2 * 3\n"},
         {false, "\\*n1\\* and a lone ` stay", "*n1* and a lone ` stay\n"},
-        {false, "bell \a and escape \033[1m", "bell ? and escape ?[1m\n"},
+        {false, "bell \a and escape \033[1m", "bell \\x07 and escape \\x1b[1m\n"},
         {true, "*n1* says `PING`", "\033[1mn1\033[0m says \033[36mPING\033[0m\n"},
         {true, "", "\n"},
     };

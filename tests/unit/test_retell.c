@@ -133,6 +133,80 @@ static void what_a_script_did_comes_again_bit_for_bit(void)
     }
 }
 
+/* With another seed in its header, a trace is one that this simulator does not reproduce. */
+static Trace *with_other_seed(const Trace *trace)
+{
+    TraceHeader header = *trace_header(trace);
+    header.seed++;
+    Trace *copy = trace_create(NULL, &header);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        trace_append(copy, &record);
+    }
+    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
+        uint32_t size;
+        const uint8_t *bytes = trace_command(trace, i, &size);
+        trace_append_command(copy, bytes, size);
+    }
+    trace_set_end(copy, trace_end(trace));
+    return copy;
+}
+
+/* Without the comments at its head. */
+static void retell_body(const Trace *trace, Text *text, const char **body)
+{
+    CU_ASSERT_TRUE_FATAL(retell(trace, "test.trace", redis_script_engine(), text, NULL));
+    *body = strstr(text_chars(text), "\n\n");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(*body);
+}
+
+static void the_scenario_does_not_depend_on_the_simulator(void)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        Text same = {0}, other = {0};
+        const char *want, *got;
+        ScriptRun run = script_run_whole(scripts[i].source, 5);
+        Trace *copy = with_other_seed(sim_trace(script_sim(run.script)));
+
+        retell_body(sim_trace(script_sim(run.script)), &same, &want);
+        retell_body(copy, &other, &got);
+
+        CU_ASSERT_STRING_EQUAL(got, want);
+        trace_destroy(copy);
+        script_run_close(&run);
+        text_deinit(&same);
+        text_deinit(&other);
+    }
+}
+
+/* Level 0 does not store when calls end, so it is simulated again. */
+static void a_divergence_at_level_0_is_reported(void)
+{
+    static const char source[] = CLUSTER "c:client { rate = 50 } wait '1s'\n"
+                                         "c:move_slot(5, c.n3) c.n1:kill() wait '1s'";
+    Text text = {0};
+    const char *body;
+    ScriptOptions options = {.seed = 5, .has_level = true, .level = 0};
+    Script *script = script_create("test.lua", source, strlen(source), &options, NULL);
+    CU_ASSERT_EQUAL_FATAL(script_run(script, SIM_TIME_MAX, &(Error){{0}}), SCRIPT_FINISHED);
+    retell_body(sim_trace(script_sim(script)), &text, &body);
+    CU_ASSERT_PTR_NULL(strstr(text_chars(&text), "does not reproduce"));
+    Trace *copy = with_other_seed(sim_trace(script_sim(script)));
+    text_clear(&text);
+
+    retell_body(copy, &text, &body);
+
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&text), "does not reproduce"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(body, "c:create()\n"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(body, "c:move_slot(5, c.n3"));
+    ScriptRun again = script_run_whole(text_chars(&text), 5);
+    script_run_close(&again);
+    trace_destroy(copy);
+    script_destroy(script);
+    text_deinit(&text);
+}
+
 /* --- clients outside --- */
 
 typedef struct Outside {
@@ -266,6 +340,8 @@ void test_retell_suite(void)
     CU_pSuite suite = CU_add_suite("recorded runs as scenarios", NULL, NULL);
     CU_add_test(suite, "what_a_script_did_comes_again_bit_for_bit",
                 what_a_script_did_comes_again_bit_for_bit);
+    CU_ADD_TEST(suite, the_scenario_does_not_depend_on_the_simulator);
+    CU_ADD_TEST(suite, a_divergence_at_level_0_is_reported);
     CU_add_test(suite, "requests_of_clients_are_calls", requests_of_clients_are_calls);
     CU_add_test(suite, "an_application_is_one_workload", an_application_is_one_workload);
     CU_add_test(suite, "faults_by_mouse_are_lines_of_the_script",

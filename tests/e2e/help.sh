@@ -1,0 +1,34 @@
+#!/bin/sh
+# Every command's help has an example that works, and `list` shows names that work.
+#   tests/e2e/help.sh BUILD
+set -u
+suite=help
+. tests/e2e/wants.sh
+
+wants 0 --help
+for command in $(sed -n 's/^  slotscope \([a-z][a-z]*\) .*  .*/\1/p' out | grep -vx help); do
+    wants 0 "$command" --help
+    sed -n '/^Example:$/,$s/^  slotscope //p' out >examples
+    holds "the help of $command has no example" grep -q "^$command\\b" examples
+    # The options are parsed before any work begins. The extra one is the last, so it must be the
+    # one that is refused.
+    while read -r example; do
+        eval "wants 2 $example --no-such-option"
+        holds "slotscope $example: $(cat err)" grep -q '"--no-such-option" is unknown' err
+    done <examples
+done
+
+mkdir scenarios
+echo 'title "My own"' >"scenarios/my own.lua"
+wants 0 list
+cp out listed
+holds "list does not begin with the lessons" test "$(head -n 1 listed)" = lessons:
+holds "list is wider than a terminal" test "$(wc -L <listed)" -le 80
+holds "list lacks a scenario of this folder" grep -q '^  my-own  *My own$' listed
+sed -n 's/^  //p' listed >rows
+while read -r name title; do
+    wants 0 run "$name" --until 0s --story
+    holds "$name is not \"$title\"" grep -qxF "$title" out
+done <rows
+
+verdict "help and list"
