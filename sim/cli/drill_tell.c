@@ -99,6 +99,12 @@ bool drill_tell(const Drill *drill, const SweepPlan *plan, const char *path)
     printf("\n%u weak place%s\n", drill->weak, drill->weak == 1 ? "" : "s");
     for (uint32_t i = 0; i < drill->weak; i++) tell_place(drill, plan, path, i);
     tell_usual(drill);
+    if (drill->pending > 0)
+        printf(
+            "\nIn %u runs all slots were served again, but requests of a client were still pending "
+            "at the end.\nTheir time without service counts as the return; give the client a "
+            "timeout.\n",
+            drill->pending);
     if (drill->last_writes > 0)
         printf("\nIn %u runs a primary had confirmed a write that no replica had yet when it died. "
                "Every Redis "

@@ -354,7 +354,7 @@ void measure_read(Measure *measure, const Trace *trace)
         take(measure, &record);
     }
     measure->end = trace_end(trace);
-    if (has_grown) pending_read(measure);
+    if (has_grown) pending_read(measure, trace);
     if (measure->level >= 2 && measure->lag_until > 0) {
         SimTime now = measure->end < measure->lag_until ? measure->end : measure->lag_until - 1;
         note_lags(measure, now);
@@ -467,6 +467,11 @@ void measure_missing(const Measure *measure, Text *lines)
         text_append(
             lines, "A trace of level 1 does not tell how far replicas are behind, and bytes on the "
                    "bus; --level 2 keeps them.\n");
+    }
+    if (!measure->lists_pending && measure->workload_since != SIM_TIME_NEVER) {
+        text_append(lines,
+                    "This old trace does not list pending operations: a client that fell silent "
+                    "counts with one. Run the scenario again to count them all.\n");
     }
     if (measure->level >= 1 && measure->expects_reads && !measure->has_reads) {
         text_append(lines,

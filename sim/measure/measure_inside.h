@@ -82,6 +82,7 @@ struct Measure {
     SimTime end;
     uint8_t level;
     bool has_clients, has_reads, expects_reads;
+    bool lists_pending; /* the trace has the requests that workloads still wait for */
     bool is_limited;
     uint64_t only[BITSET_WORDS_HOSTS]; /* is_limited: whose records count */
     SimTime first, last; /* operations of workloads ended between; first > last: none */
@@ -112,7 +113,7 @@ struct Measure {
 void pending_begin_call(Measure *measure, const TraceRecord *record);
 SimSpan pending_end_call(Measure *measure, const TraceRecord *record); /* how long it has taken */
 void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended);
-void pending_read(Measure *measure); /* after the records */
+void pending_read(Measure *measure, const Trace *trace); /* after the records */
 /* Appends the counts of the clients or slots from `first` to before `end`, keyed by their numbers; ALL
  * has the number 0. */
 void pending_take(const Measure *measure, MeasureKind kind, uint32_t first, uint32_t end,

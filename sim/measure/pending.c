@@ -7,6 +7,7 @@
 #include "sim/measure/measure_inside.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/pending.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -77,6 +78,24 @@ static void add_calls(Measure *measure)
     }
 }
 
+/* Each operation of a client with a weight is in the list, so each counts once. */
+static void add_workloads(Measure *measure, const Trace *trace)
+{
+    PendingRequests requests = {0};
+    measure->lists_pending = trace_pending(trace, &requests);
+    for (uint32_t i = 0; i < requests.count; i++) {
+        const PendingRequest *request = &requests.items[i];
+        add(measure, (Pending){.begun = request->begun,
+                               .client = request->client,
+                               .slot = request->slot,
+                               .what = request->is_read ? WHAT_unanswered : WHAT_unknown,
+                               .weight = 1,
+                               .is_workload = true,
+                               .is_part = request->is_part});
+    }
+    array_deinit(NULL, &requests);
+}
+
 void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended)
 {
     if (rhythm->has_begun && begun > rhythm->begun && begun - rhythm->begun > rhythm->gap)
@@ -86,7 +105,7 @@ void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended)
     rhythm->ended = ended;
 }
 
-/* A workload that does not rest and has fallen silent for longer than ever before waits for at least
+/* In an old trace, a workload that does not rest and has fallen silent for longer than ever before waits for at least
  * one operation. */
 static void add_silent_workloads(Measure *measure)
 {
@@ -124,12 +143,13 @@ static int compare_begun(const void *first, const void *second)
     return (a->begun > b->begun) - (a->begun < b->begun);
 }
 
-void pending_read(Measure *measure)
+void pending_read(Measure *measure, const Trace *trace)
 {
     forget(measure);
     if (!measure_has_operations(measure)) return;
     add_calls(measure);
-    add_silent_workloads(measure);
+    add_workloads(measure, trace);
+    if (!measure->lists_pending) add_silent_workloads(measure);
     if (measure->pending.count == 0) return;
     qsort(measure->pending.items, measure->pending.count, sizeof(Pending), compare_begun);
     for (uint32_t i = measure->pending.count; i-- > 0;) { /* the oldest one stays */

@@ -174,6 +174,12 @@ static void take_run(Drill *drill, const SweepLine *line)
     double longest = number_in(reports, "without service");
     bool is_back = back && strcmp(back, "yes") == 0;
     bool has_failed = strcmp(end, "held") != 0;
+    const cJSON *measures = cJSON_GetObjectItemCaseSensitive(root, "measures");
+    if (!has_failed && number_in(measures, "operations_pending") > 0) {
+        double waited = number_in(measures, "without_service_s");
+        if (waited > longest) longest = waited;
+        drill->pending++;
+    }
     if (fault->runs == 0 || (has_failed && fault->failed == 0)) {
         fault->seed = line->seed;
         fault->at = number_in(root, "at");

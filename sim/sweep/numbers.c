@@ -91,6 +91,7 @@ static void add_clients(RunNumbers *numbers, const Measure *measure, const RunEn
     if (!measure_active(measure, &from, &active)) return;
     add_measure(numbers, "operations", (double)all.operations);
     add_measure(numbers, "operations_failed", (double)all.failed);
+    add_measure(numbers, "operations_pending", (double)all.pending);
     add_measure(numbers, "p50_ms", (double)all.p50 / 1e6);
     add_measure(numbers, "p99_ms", (double)all.p99 / 1e6);
     add_measure(numbers, "without_service_s", (double)all.without_service / 1e9);
@@ -147,6 +148,7 @@ bool numbers_is_measure(const char *name)
                                         "broken",
                                         "operations",
                                         "operations_failed",
+                                        "operations_pending",
                                         "p50_ms",
                                         "p99_ms",
                                         "without_service_s",

@@ -27,6 +27,7 @@ typedef enum SectionKind {
     SECTION_DEFINITIONS,
     SECTION_KEYFRAMES,
     SECTION_COMMANDS,
+    SECTION_PENDING, /* the only one that may be missing */
     SECTION_END,
     SECTION_COUNT
 } SectionKind;
@@ -36,7 +37,8 @@ static const struct {
     const char *name;
 } sections[] = {
     {"HEAD", "header"},    {"RECS", "records"},  {"DEFS", "definitions"},
-    {"KEYS", "keyframes"}, {"CMDS", "commands"}, {"END.", "end"},
+    {"KEYS", "keyframes"}, {"CMDS", "commands"}, {"PEND", "pending requests"},
+    {"END.", "end"},
 };
 
 _Static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each section");
@@ -102,22 +104,27 @@ static void write_commands(const Trace *trace, ByteWriter *out)
 
 void trace_write(const Trace *trace, ByteWriter *out)
 {
+    PendingRequests pending = {0};
+    bool has_pending = trace_pending(trace, &pending);
     bytes_put_raw(out, magic, sizeof(magic));
     bytes_put_u32(out, FILE_VERSION);
     for (SectionKind kind = 0; kind < SECTION_COUNT; kind++) {
         ByteWriter payload = {.mem = out->mem};
+        if (kind == SECTION_PENDING && !has_pending) continue;
         switch (kind) {
         case SECTION_HEADER: write_header(trace, &payload); break;
         case SECTION_RECORDS: write_records(trace, &payload); break;
         case SECTION_DEFINITIONS: definitions_write(&trace->definitions, &payload); break;
         case SECTION_KEYFRAMES: write_keyframes(trace, &payload); break;
         case SECTION_COMMANDS: write_commands(trace, &payload); break;
+        case SECTION_PENDING: pending_encode(&pending, &payload); break;
         case SECTION_END:
         case SECTION_COUNT: break;
         }
         put_section(out, kind, &payload);
         bytes_deinit(&payload);
     }
+    array_deinit(NULL, &pending);
 }
 
 /* --- finding the sections --- */
@@ -188,6 +195,9 @@ static bool find_sections(FileReader *file)
                          sizeof(magic), version, FILE_VERSION);
     }
     for (SectionKind kind = 0; kind < SECTION_COUNT; kind++) {
+        bool is_there = file->size - at >= TAG_SIZE &&
+                        memcmp(file->bytes + at, sections[kind].tag, TAG_SIZE) == 0;
+        if (kind == SECTION_PENDING && !is_there) continue;
         if (!find_section(file, kind, &at)) return false;
     }
     if (file->sections[SECTION_END].size != 0) {
@@ -394,6 +404,14 @@ static bool read_commands(const FileReader *file, Trace *trace)
     return close_section(file, SECTION_COMMANDS, &reader);
 }
 
+static bool read_pending(const FileReader *file, Trace *trace)
+{
+    if (file->sections[SECTION_PENDING].start == 0) return true;
+    ByteReader reader = open_section(file, SECTION_PENDING);
+    pending_decode(trace, &reader);
+    return close_section(file, SECTION_PENDING, &reader);
+}
+
 Trace *trace_read(const uint8_t *bytes, size_t size, Error *err)
 {
     FileReader file = {.bytes = bytes, .size = size, .err = err};
@@ -402,7 +420,7 @@ Trace *trace_read(const uint8_t *bytes, size_t size, Error *err)
 
     Trace *trace = trace_create(NULL, &header);
     if (read_definitions(&file, trace) && read_records(&file, trace) &&
-        read_commands(&file, trace)) {
+        read_commands(&file, trace) && read_pending(&file, trace)) {
         return trace;
     }
     trace_destroy(trace);

@@ -484,6 +484,42 @@ static void a_client_that_hangs_is_without_service(void)
     script_run_close(&run);
 }
 
+/* Also when only a part hangs, with several keys, in a closed loop, with a weight, and from a file. */
+static void every_pending_operation_is_counted(void)
+{
+    static const char *const clients[] = {
+        "rate = 60, keys = 'k:{1..500}', mix = { set = 1, get = 1 }",
+        "rate = 20, keys = '{06S}:{1..9}', mix = { mset = 1, mget = 1 }",
+        "loops = 3, keys = '{06S}:{1..9}', weight = 1000", "rate = 300, weight = 50"};
+    for (size_t i = 0; i < ARRAY_LENGTH(clients); i++) {
+        ScriptRun run = run_hanging(
+            clients[i], "shop:stop() wait '2s' local all = c:measures()\n"
+                        "expect(all.pending == shop.under_way and all.pending > 0, 'all')\n"
+                        "expect(all.without_service > '11s', 'time')\n"
+                        "local slots = 0\n"
+                        "for _, row in ipairs(all.slots) do slots = slots + row.pending end\n"
+                        "expect(slots == all.pending, 'slots')");
+        ByteWriter bytes = {0};
+        Error err = {{0}};
+        Measure *live = measure_create(), *stored = measure_create();
+        CU_ASSERT_TRUE(script_is_well(&run));
+        trace_write(sim_trace(script_sim(run.script)), &bytes);
+        Trace *file = trace_read(bytes.bytes, bytes.size, &err);
+        CU_ASSERT_PTR_NOT_NULL_FATAL(file);
+        measure_read(live, sim_trace(script_sim(run.script)));
+        measure_read(stored, file);
+        MeasureRow a = measure_row(live, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
+        MeasureRow b = measure_row(stored, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
+        CU_ASSERT_TRUE(a.pending == b.pending && a.unknown == b.unknown && a.failed == b.failed);
+        CU_ASSERT_EQUAL(a.without_service, b.without_service);
+        measure_destroy(live);
+        measure_destroy(stored);
+        trace_destroy(file);
+        bytes_deinit(&bytes);
+        script_run_close(&run);
+    }
+}
+
 static void a_command_is_pending_until_it_completes(void)
 {
     ScriptRun run = script_run_whole(
@@ -524,6 +560,7 @@ void test_measure_suite(void)
     CU_add_test(suite, "a script counts the same", a_script_counts_the_same);
     CU_add_test(suite, "a client that hangs is without service",
                 a_client_that_hangs_is_without_service);
+    CU_add_test(suite, "every pending operation is counted", every_pending_operation_is_counted);
     CU_add_test(suite, "a command is pending until it completes",
                 a_command_is_pending_until_it_completes);
     CU_add_test(suite, "clusters are measured apart", clusters_are_measured_apart);
