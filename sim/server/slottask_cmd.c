@@ -196,9 +196,8 @@ bool slottask_refuses_setslot(const Request *request)
                     (int)slot);
     else if (slottrim_has(server, slots))
         reply_error(&request->client->reply,
-                    "ERR There is a pending trim job for slot %d. Most probably, this is due to a "
-                    "failed atomic slot migration. CLUSTER SETSLOT cannot be used at this time. "
-                    "Please retry later once the trim job is completed.",
+                    "ERR The keys of slot %d are still being deleted after a migration; retry "
+                    "CLUSTER SETSLOT when that has finished",
                     (int)slot);
     else return false;
     return true;

@@ -12,7 +12,7 @@
 #include <string.h>
 
 static const char MAIN_FAILED[] = "Main channel - Failed to sync with source node: %.*s",
-                  RDB_FAILED[] = "RDB channel - Failed to sync with the source node: %.*s";
+                  RDB_FAILED[] = "cannot get the snapshot from the source: %.*s";
 
 static Slice all_of(const Text *text)
 {
@@ -91,7 +91,7 @@ static void take_over(Server *server, SlotTask *task, NodeEnv *env)
 static void end_rdb_channel(Server *server, SlotTask *task, NodeEnv *env)
 {
     if (slottask_fails_at(server, POINT_IMPORT_RDB, TASK_RDBCHANNEL_TRANSFER)) {
-        slottask_fail(server, task, env, "RDB channel - Connection is closed");
+        slottask_fail(server, task, env, "the source closed the snapshot connection");
         return;
     }
     outbound_close(server, task->rdb.conn);
@@ -195,7 +195,7 @@ static void on_rdb_reply(Server *server, SlotTask *task, Slice line, NodeEnv *en
     bool asks = task->rdb.state == TASK_RDBCHANNEL_REPLY;
     if (line.size == 0 || line.chars[0] != '+') {
         slottask_fail(server, task, env,
-                      "RDB channel - Failed to sync with the source node: Error reply to %s from "
+                      "cannot get the snapshot: error reply to %s from "
                       "%ssource: %.*s",
                       asks ? "CLUSTER SYNCSLOTS RDBCHANNEL" : "AUTH", asks ? "the " : "",
                       (int)line.size, line.chars);
@@ -261,7 +261,7 @@ static void on_main_news(Server *server, const OutboundNews *news, NodeEnv *env)
     } else if (task->state >= TASK_STREAMING_BUFFER) {
         slottask_fail(server, task, env, "Main channel - Connection is closed");
     } else if (task->state >= TASK_ACCUMULATE_BUFFER) {
-        slottask_fail(server, task, env, "Main channel - Read error: %s", reason_of(news).chars);
+        slottask_fail(server, task, env, "cannot read from the source: %s", reason_of(news).chars);
     } else {
         Slice why = reason_of(news);
         slottask_fail(server, task, env, MAIN_FAILED, (int)why.size, why.chars);
@@ -287,7 +287,7 @@ static void on_rdb_news(Server *server, const OutboundNews *news, NodeEnv *env)
         if (goes_on && server->slottasks.active == task && task->rdb.conn == news->id)
             carry_out(server, task, &task->rdb, env);
     } else if (transfers) {
-        slottask_fail(server, task, env, "RDB channel - Connection is closed");
+        slottask_fail(server, task, env, "the source closed the snapshot connection");
     } else {
         Slice why = reason_of(news);
         slottask_fail(server, task, env, RDB_FAILED, (int)why.size, why.chars);
@@ -305,7 +305,8 @@ void slottask_start_import(Server *server, SlotTask *task, NodeEnv *env)
                  slottrim_has(server, task->slots);
     if (waits) return;
     NodeId source = slottask_check(server, task->slots, task, &why);
-    if (source == server->parts.node->self) text_append(&why, "slots owned by myself now");
+    if (source == server->parts.node->self)
+        text_append(&why, "this node has become the owner of the slots");
     if (why.size > 0) {
         slottask_cancel(server, task, text_chars(&why), env);
     } else {
@@ -376,8 +377,8 @@ void slottask_cron_import(Server *server, SlotTask *task, NodeEnv *env)
         slottask_start_import(server, task, env);
     } else if (task->state == TASK_WAIT_STREAM_EOF) {
         acknowledge(server, task);
-        if (is_late) slottask_fail(server, task, env, "Main channel - Connection timeout");
+        if (is_late) slottask_fail(server, task, env, "timeout on the main connection");
     } else if (task->state == TASK_ACCUMULATE_BUFFER && is_late) {
-        slottask_fail(server, task, env, "RDB channel - Connection timeout");
+        slottask_fail(server, task, env, "timeout on the snapshot connection");
     }
 }

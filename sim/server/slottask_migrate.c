@@ -118,7 +118,7 @@ static void take_name(Request *request)
     Slice id = request->argv[4];
     NodeId node = slotmove_find_node(request->server, id, request->env);
     if (id.size != NODE_ID_SIZE)
-        reply_error(&request->client->reply, "ERR Invalid node id length %u", id.size);
+        reply_error(&request->client->reply, "ERR a node ID has 40 characters, not %u", id.size);
     else if (node == NODE_NONE)
         reply_error(&request->client->reply, "ERR Node %.*s not found in cluster", (int)id.size,
                     id.chars);
@@ -146,7 +146,7 @@ static bool check_sync(const Request *request, const uint64_t *slots)
     NodeId dest = request->client->stands_for, source = slottask_check(server, slots, NULL, &why);
     const SlotTask *task = server->slottasks.active;
     if (source != NODE_NONE && source != node->self)
-        text_append(&why, "This node is not the owner of the slots");
+        text_append(&why, "another node owns these slots");
     else if (source != NODE_NONE && !is_primary(node, dest))
         text_append(&why, "Destination node %.40s is not a master",
                     dest == NODE_NONE ? "" : request->env->directory->nodes.items[dest].id);
@@ -196,10 +196,10 @@ static void open_rdb_channel(Request *request)
     SlotTask *task = server->slottasks.active;
     Slice id = request->argv[3];
     if (!task) {
-        refuse(request, "No slot migration task in progress");
+        refuse(request, "this node is not migrating slots");
     } else if (task->is_import || task->state != TASK_WAIT_RDBCHANNEL ||
                !slice_equal(id, (Slice){task->id, NODE_ID_SIZE})) {
-        refuse(request, "Another migration task is already in progress");
+        refuse(request, "this node is migrating other slots");
     } else {
         task->rdb_client = request->client->id;
         task->rdb_state = TASK_WAIT_BGSAVE_START;
@@ -351,9 +351,9 @@ void slottask_cron_migrate(Server *server, SlotTask *task, NodeEnv *env)
         slottask_enter(server, task, TASK_SEND_STREAM, env);
     }
     if (task->state == TASK_SEND_STREAM && clock_since(now_ms, task->heard_ms) > limit_ms)
-        slottask_fail(server, task, env, "Main channel - Connection timeout");
+        slottask_fail(server, task, env, "timeout on the main connection");
     else if (task->state == TASK_SEND_STREAM && lags_for_ever(server, task, now_ms))
-        slottask_fail(server, task, env, "Sync buffer drain timeout");
+        slottask_fail(server, task, env, "the target did not apply the buffered writes in time");
     else if (is_paused && clock_since(now_ms, task->paused_ms) >= pause_ms)
         slottask_fail(server, task, env, "Server paused timeout");
 }
