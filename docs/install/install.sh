@@ -85,7 +85,13 @@ put_all() {
         esac
     done
     for picture in docs/pictures/*.png; do put 644 "$picture" "share/doc/slotscope/${picture#docs/}"; done
-    put 644 LICENSE share/doc/slotscope/copyright
+    # The notices of the player begin with the license and with the notices of the programs.
+    if [ -f "$out/web/notices.txt" ]; then
+        cp "$out/web/notices.txt" "$work/page"
+    else
+        { cat LICENSE && echo && cat docs/notices/program.txt; } >"$work/page"
+    fi
+    put 644 "$work/page" share/doc/slotscope/copyright
     put 644 docs/install/slotscope.bash share/bash-completion/completions/slotscope
     put 644 docs/install/slotscope.zsh "share/$zsh/_slotscope"
     put 644 docs/install/slotscope.desktop share/applications/slotscope.desktop

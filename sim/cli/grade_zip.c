@@ -59,6 +59,30 @@ static bool add_program(Zip *zip, Error *err)
                            "needs a program that was linked as Debian does it"));
 }
 
+/* --- notices --- */
+
+static void add_notices(Zip *zip)
+{
+    static const char *const lines[] = {
+#include "notices.inc"
+    };
+    static const char *const of_system[][2] = {
+        {"/usr/share/common-licenses/LGPL-2.1", "licenses/LGPL-2.1.txt"},
+        {"/usr/share/doc/libc6/copyright", "licenses/glibc.txt"},
+        {"/usr/share/doc/libuv1/copyright", "licenses/libuv.txt"},
+    };
+    Text text = {0};
+    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s", lines[i]);
+    zip_add(zip, "NOTICES.txt", text_chars(&text), text.size, false);
+    text_deinit(&text);
+    for (size_t i = 0; i < ARRAY_LENGTH(of_system); i++) {
+        ByteWriter bytes = {0};
+        if (file_read(of_system[i][0], PROGRAM_MOST, &bytes, NULL))
+            zip_add(zip, of_system[i][1], bytes.bytes, (uint32_t)bytes.size, false);
+        bytes_deinit(&bytes);
+    }
+}
+
 /* --- the scripts --- */
 
 static void add_script(Zip *zip, const char *name, const Text *text)
@@ -146,6 +170,7 @@ int grade_make_zip(const CommandLine *line)
         return cli_refuse("--zip makes an autograder, which gets its answers later; leave %s out",
                           line->values[GRADE_ANSWERS].given ? "--answers" : "--hand-in");
     if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
+    add_notices(&zip);
     add_setup(&zip);
     add_run(&zip, line, has_scenario);
     bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);

@@ -145,6 +145,10 @@ holds "the marks of exams" test "$(cut -d, -f1,2 exams/marks.csv | tr '\n' ' ')"
 wants 2 grade careful.txt hasty.txt --seed 107 -o exams
 holds "an exam of another night counts" grep -q '^hasty,0,0,100,' exams/marks.csv
 wants 0 grade --zip --seed 107 -o autograder.zip
+python3 -m zipfile -e autograder.zip unpacked
+for name in "Lesser General Public License" PUC-Rio "cJSON contributors" libuv "Marc Alexander Lehmann" "Valkey contributors"; do
+    holds "the notices of the archive lack $name" grep -q "$name" unpacked/NOTICES.txt
+done
 container
 cp careful.txt box/submission/
 printf 'seed 1\n' >box/submission/a-practice.txt

@@ -73,6 +73,10 @@ for file in doc/slotscope/copyright doc/slotscope/guide/README.md doc/slotscope/
     check "$file is missing" test -s "$share/$file"
 done
 
+for name in "the Slotscope authors" "Marc Alexander Lehmann" "Valkey contributors"; do
+    check "the copyright file lacks $name" grep -q "$name" "$share/doc/slotscope/copyright"
+done
+
 # The pages lead only to pages that are there.
 grep -IoE '\]\([^)#:]+' -r "$share/doc/slotscope" | while IFS= read -r link; do
     page=${link%%:*}

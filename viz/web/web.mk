@@ -16,6 +16,7 @@ WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 
 WEB_SRC := $(SIM_SRC) $(filter-out viz/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/%,$(LUA_SRC)) viz/web/page.c \
   $(filter-out viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no folders, and no exam
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
+NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player
 PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json $(PLAYER)/*.mjs tests/web/*.ts))
 
@@ -44,10 +45,10 @@ $(WEB)/module.js: $(WEB_OBJ) $(WEB)/lua.a
 	@echo "link $@"
 	$(Q)NODE_PATH=/usr/share/nodejs emcc $(WEB_LINK) -o $@ $^
 
-$(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css
+$(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	@echo "bundle $@"
 	$(Q)mkdir -p $(WEB)/player && cp $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
-	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && npx tsc && node build.mjs ..
+	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && npx tsc && node build.mjs .. $(addprefix ../../../,$(NOTICES))
 
 $(WEB)/fonts.css: viz/web/fonts.sh
 	@viz/web/fonts.sh $@

@@ -1,11 +1,12 @@
-// build.mjs -- bundles the player: node build.mjs FOLDER. FOLDER has module.js, module.wasm and fonts.css, and gets player.js and player.css.
+// build.mjs -- bundles the player: node build.mjs FOLDER NOTICE...
+// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css and notices.txt.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 const folder = process.argv[2];
-if (!folder) throw new Error("usage: node build.mjs FOLDER");
+if (!folder) throw new Error("usage: node build.mjs FOLDER NOTICE...");
 const result = await build({
   entryPoints: ["page.ts"],
   bundle: true,
@@ -13,14 +14,30 @@ const result = await build({
   format: "iife",
   target: "es2022",
   write: false,
+  metafile: true,
 });
+// The given notices, then the license of each npm package that is in the bundle.
+const packages = new Set(
+  Object.keys(result.metafile.inputs).flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []),
+);
+const notices = [
+  ...process.argv.slice(3).map((path) => readFileSync(path, "utf8")),
+  ...[...packages].sort().map((name) => {
+    const license = readFileSync(join("node_modules", name, "LICENSE"), "utf8");
+    return `${name}\n${"-".repeat(name.length)}\n\n${license}`;
+  }),
+].join("\n\n");
+writeFileSync(join(folder, "notices.txt"), notices);
 const wasm = gzipSync(readFileSync(join(folder, "module.wasm")), { level: 9 }).toString("base64");
 // The text stands inside <script> when a page has its own player.
-const player =
-  `${readFileSync(join(folder, "module.js"), "utf8")}\nconst slotscopeWasm="${wasm}";\n${result.outputFiles[0]?.text}`.replaceAll(
-    "</script",
-    "<\\/script",
-  );
+const player = [
+  `const slotscopeNotices=${JSON.stringify(notices)};`,
+  readFileSync(join(folder, "module.js"), "utf8"),
+  `const slotscopeWasm="${wasm}";`,
+  result.outputFiles[0]?.text,
+]
+  .join("\n")
+  .replaceAll("</script", "<\\/script");
 writeFileSync(join(folder, "player.js"), player);
 // What runs in Node.js: the site, and the tests of the player.
 await build({

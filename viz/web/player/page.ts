@@ -12,6 +12,7 @@ import { Painter } from "./painter";
 import { Phone } from "./phone";
 
 declare global {
+  const slotscopeNotices: string; // build.mjs puts it before the bundle
   interface Window {
     /** For whoever looks behind the page, as its test does. */
     slotscope: Slotscope & {
@@ -112,9 +113,11 @@ class Page {
     if (this.data.text !== undefined) this.buildScript(this.data.text);
     const panel = element("section", "panel words-panel");
     panel.id = "in-words";
+    const notices = element("details", "notices");
+    notices.append(element("summary", "", "Licenses"), element("pre", "", slotscopeNotices));
     panel.append(element("h2", "", "The same in words"), this.words);
     this.status.setAttribute("role", "status");
-    this.left.append(panel);
+    this.left.append(panel, notices);
     main.append(this.left, right);
     document.body.append(header, this.phone.head, main, this.phone.side, this.phone.bar);
   }

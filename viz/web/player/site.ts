@@ -92,7 +92,7 @@ function guideOf(path: string): string {
 
 rmSync(site, { recursive: true, force: true });
 mkdirSync(site, { recursive: true });
-for (const file of ["player.js", "player.css"]) copyFileSync(join(out, "web", file), join(site, file));
+for (const file of ["player.js", "player.css", "notices.txt"]) copyFileSync(join(out, "web", file), join(site, file));
 /** Writes the page of a scenario; returns what the index has of it. */
 function row(scenario: Scenario): string {
   const lesson = readLesson(scenario);
@@ -113,6 +113,7 @@ Below the lessons you find <a href="#incidents">incidents</a>: what goes wrong a
 <div class="lessons">\n${lessons.map(row).join("\n")}\n</div>
 <h1 id="incidents">What goes wrong at night</h1>
 <p>Incidents: what people saw first, what caused it, and what helps.</p>
-<div class="lessons">\n${incidents.map(row).join("\n")}\n</div>`,
+<div class="lessons">\n${incidents.map(row).join("\n")}\n</div>
+<p><a href="notices.txt">Licenses and third-party notices</a></p>`,
   ),
 );
