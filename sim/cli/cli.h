@@ -188,10 +188,6 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path);
 /* Folder of this program's own file, without the last slash. */
 bool cli_own_folder(Text *folder);
 
-#define cli_wall_seconds progress_clock
-#define cli_interrupted  interrupt_signal
-#define cli_heed_signals interrupt_catch
-
 /* The value of --jobs; for 0, the number of cores that this process may use. */
 uint32_t cli_jobs(uint32_t asked);
 /* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell. */

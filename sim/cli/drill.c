@@ -146,7 +146,7 @@ static int tell(const Drilling *drilling, const DrillCluster *cluster)
     bool survived = drill_tell(&drill, &drilling->runs.plan, drilling->runs.path);
     drill_deinit(&drill);
     if (drilling->runs.folder) printf("slotscope view %s\n", drilling->runs.folder);
-    return cli_interrupted ? 128 + cli_interrupted : survived ? EXIT_FINE : EXIT_NOT_HELD;
+    return interrupt_signal ? 128 + interrupt_signal : survived ? EXIT_FINE : EXIT_NOT_HELD;
 }
 
 int cmd_drill(const CommandLine *line)

@@ -2,7 +2,6 @@
 #include "sim/cli/drill_tell.h"
 
 #include "sim/cli/cli.h"
-#include "sim/sweep/run_command.h"
 #include "viz/os/report.h"
 
 #include <stdio.h>
@@ -61,7 +60,7 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const char *pa
     print_text("\n   What helps: ", place_help, drill, place);
     print_text("   ", place_command, drill, place);
     Text command = {0};
-    run_command_append("view", path, fault->seed, plan, place->fault, &command);
+    plan_command(plan, place->fault, "view", path, fault->seed, &command);
     report_print(stdout, "\n   Look: %s\n", text_chars(&command));
     text_deinit(&command);
 }

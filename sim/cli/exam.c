@@ -75,7 +75,7 @@ static bool begin_record(Sitting *sitting, uint64_t seed, Error *err)
 static void wait_for_beat(const Sitting *sitting)
 {
     if (!sitting->is_live) return;
-    double took = cli_wall_seconds() - sitting->asked, rest = BEAT;
+    double took = progress_clock() - sitting->asked, rest = BEAT;
     while (rest < took) rest += BEAT;
     rest -= took;
     struct timespec time = {0, (long)(rest * 1e9)};
@@ -104,7 +104,7 @@ static bool carry_out(Sitting *sitting, const char *line)
 {
     Text out = {0};
     Error err;
-    sitting->asked = cli_wall_seconds();
+    sitting->asked = progress_clock();
     if (!sitting->is_terminal && *line) text_append(&out, "> %s\n", line);
     show(&out);
     bool fine = session_line(&sitting->session, line, &out, &err);

@@ -129,15 +129,14 @@ static void show_progress(void *state)
 static bool play_all(Search *search, Error *err)
 {
     const RulesQuestion *question = search->question;
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    Pool pool = {.jobs = cores > 0 ? (uint32_t)cores : 1,
+    Pool pool = {.jobs = cli_jobs(0),
                  .count = search->variants * DRAWS,
                  .limit = PATIENCE + 2.0,
                  .state = search,
                  .work = work,
                  .take = take,
                  .tick = show_progress,
-                 .stop = &cli_interrupted};
+                 .stop = &interrupt_signal};
     search->script = origin_begin(question->origin, 1, err);
     bool fine = search->script && script_run(search->script, question->at, err) != SCRIPT_FAILED;
     fine = fine && pool_run(&pool, err);
@@ -262,7 +261,7 @@ bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err
     search.values = mem_alloc(NULL, room * sizeof(double));
     for (size_t i = 0; i < room; i++) search.values[i] = NAN;
     bool fine = play_all(&search, err);
-    if (fine && !cli_interrupted) tell(&search, printer);
+    if (fine && !interrupt_signal) tell(&search, printer);
     mem_free(NULL, search.values, room * sizeof(double));
     return fine;
 }

@@ -49,7 +49,7 @@ void grade_note_repeats(Book *book, const Text *identities, const Text *places);
 /* Writes the folder that -o names, and prints a summary. Writes nothing if no student was graded, or if one of the
  * files must not be replaced. */
 bool grade_write_book(const CommandLine *line, const Book *book, Error *err);
-/* The results.json of one student; `begun`: when the work on it began (cli_wall_seconds). */
+/* The results.json of one student; `begun`: when the work on it began (progress_clock). */
 bool grade_write_results(const CommandLine *line, const Paper *paper, double begun, Error *err);
 
 #endif

@@ -315,7 +315,7 @@ static int mark_folder(const CommandLine *line)
     Submission none = {
         .unusable = {"No recorded exam was handed in. slotscope exam -o exam.txt records one."}};
     Paper paper = {0};
-    double begun = cli_wall_seconds();
+    double begun = progress_clock();
     bool ok =
         read_folder(&files, line->values[GRADE_HAND_IN].text, &line->values[GRADE_SEED], &err);
     Submission *chosen = choose_record(&files);

@@ -68,7 +68,7 @@ int grade_hand_in(Grading *grading, const CommandLine *line)
     HandIn files = {0};
     Paper paper = {0};
     Submission submission = {.grading = grading};
-    double begun = cli_wall_seconds();
+    double begun = progress_clock();
     const char *folder = line->values[GRADE_HAND_IN].text;
     bool ok = hand_in_list(&files, folder, &err) && grading_play(grading, &err);
     if (ok) {

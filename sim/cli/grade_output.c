@@ -125,7 +125,7 @@ bool grade_write_results(const CommandLine *line, const Paper *paper, double beg
 {
     Text results = {0};
     const OptionValue *output = &line->values[GRADE_OUTPUT];
-    paper_results(paper, (uint32_t)(cli_wall_seconds() - begun) + 1, &results);
+    paper_results(paper, (uint32_t)(progress_clock() - begun) + 1, &results);
     bool ok =
         file_write(output->given ? output->text : "-", text_chars(&results), results.size, err);
     text_deinit(&results);

@@ -99,13 +99,13 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
                  .work = work,
                  .take = take,
                  .tick = show_progress,
-                 .stop = &cli_interrupted};
+                 .stop = &interrupt_signal};
     search->hits = 0;
     if (script_run(search->script, moment->time, err) == SCRIPT_FAILED) return false;
     if (!pool_run(&pool, err)) return false;
     if (search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
     moment->hits = search->hits;
-    moment->is_known = !cli_interrupted;
+    moment->is_known = !interrupt_signal;
     return true;
 }
 
@@ -114,7 +114,7 @@ static bool look(Search *search, const OddsNumbers *wanted, Error *err)
     bool fine = true;
     search->script = origin_begin(&search->origin, 1, err);
     if (!search->script) return false;
-    for (uint32_t i = 0; fine && i < wanted->count && !cli_interrupted; i++)
+    for (uint32_t i = 0; fine && i < wanted->count && !interrupt_signal; i++)
         fine = play_moment(search, &search->odds.moments.items[wanted->items[i]], err);
     script_destroy(search->script);
     search->script = NULL;
@@ -139,7 +139,7 @@ static bool find_moment(Search *search, Error *err)
 {
     OddsNumbers wanted = {0};
     bool fine = true;
-    while (fine && !cli_interrupted && odds_wanted(&search->odds, &wanted) > 0)
+    while (fine && !interrupt_signal && odds_wanted(&search->odds, &wanted) > 0)
         fine = look(search, &wanted, err);
     array_deinit(NULL, &wanted);
     progress_clear(&search->progress);
@@ -293,7 +293,7 @@ int cmd_odds(const CommandLine *line)
     uint32_t runs = values[ODDS_RUNS].given ? (uint32_t)values[ODDS_RUNS].number : RUNS;
     bool holds = false;
     if (!origin_read(&search.origin, line, options)) return EXIT_BAD_INPUT;
-    cli_heed_signals();
+    interrupt_catch();
     bool fine = values[ODDS_WHEN].given || error_set(&err, "which end? --when 'lost > 0' says it");
     fine = fine && (runs >= 10 || error_set(&err, "--runs %u: fewer than 10 say nothing", runs));
     const char *folder = values[ODDS_FOLDER].given ? values[ODDS_FOLDER].text : NULL;
@@ -305,5 +305,5 @@ int cmd_odds(const CommandLine *line)
     odds_deinit(&search.odds);
     origin_deinit(&search.origin);
     if (!fine) return cli_refuse("%s", err.text);
-    return cli_interrupted ? 128 + cli_interrupted : EXIT_FINE;
+    return interrupt_signal ? 128 + interrupt_signal : EXIT_FINE;
 }

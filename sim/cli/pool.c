@@ -168,7 +168,7 @@ static void take_frames(const Run *run, Worker *worker)
         if (frame.size == BEGINS) {
             worker->is_busy = worker->has_worked = true;
             worker->task = frame.task;
-            worker->since = cli_wall_seconds();
+            worker->since = progress_clock();
             at += (uint32_t)sizeof(frame);
             continue;
         }
@@ -222,7 +222,7 @@ static bool listen_to(Run *run, Worker *worker, Error *err)
 
 static void end_slow_ones(const Run *run)
 {
-    double now = cli_wall_seconds();
+    double now = progress_clock();
     for (uint32_t i = 0; i < run->workers.count; i++) {
         Worker *worker = &run->workers.items[i];
         if (!worker->process || !worker->is_busy || worker->is_late) continue;

@@ -133,8 +133,8 @@ static ScriptStatus run_script(Run *run, Error *err)
         print_warnings(run);
         /* Nobody reads the text any more: go on only if a file is wanted. */
         if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
-            cli_interrupted = SIGPIPE;
-        if (status != SCRIPT_RUNNING || cli_interrupted || sim_now(sim) >= run->until)
+            interrupt_signal = SIGPIPE;
+        if (status != SCRIPT_RUNNING || interrupt_signal || sim_now(sim) >= run->until)
             return status;
         draw_progress(run);
     }
@@ -184,7 +184,7 @@ static int finish(Run *run, bool ended, Error *err)
     summary_read(&summary, sim_trace(sim));
     summary.events = sim_event_count(sim);
     summary.bus_bytes = sim_bus_bytes(sim);
-    summary.interrupted = cli_interrupted != 0;
+    summary.interrupted = interrupt_signal != 0;
     summary.chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
     sim_idle_settings(sim, &idle);
     summary.idle_settings = text_chars(&idle);
@@ -197,7 +197,7 @@ static int finish(Run *run, bool ended, Error *err)
     }
     write_text(run);
     int status = summary.failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
-    if (cli_interrupted) status = 128 + cli_interrupted;
+    if (interrupt_signal) status = 128 + interrupt_signal;
     summary_deinit(&summary);
     text_deinit(&idle);
     bool written = write_files(run, sim_trace(sim), measure, err);
@@ -232,7 +232,7 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
         return cli_refuse("%s", err->text);
     run->narrator = narrator_create(sim_trace(script_sim(run->script)), &run->printer);
     if (run->tells_story) narrator_leave_out_events(run->narrator);
-    cli_heed_signals();
+    interrupt_catch();
     ScriptStatus status = run_script(run, err);
     progress_clear(&run->progress);
     if (status != SCRIPT_FAILED) return finish(run, status == SCRIPT_FINISHED, err);

@@ -136,8 +136,8 @@ static bool run_all(Runs *runs, Error *err)
                  .work = run_one,
                  .take = take,
                  .tick = show_progress,
-                 .stop = &cli_interrupted};
-    cli_heed_signals();
+                 .stop = &interrupt_signal};
+    interrupt_catch();
     runs->progress = progress_begin();
     bool ok = runs->todo.count == 0 || pool_run(&pool, err);
     progress_clear(&runs->progress);

@@ -42,7 +42,7 @@ bool runs_read_seeds(Runs *runs, const char *text, Error *err);
 /* Reads the file, and notes its hash in the plan. */
 bool runs_read_scenario(Runs *runs, Error *err);
 uint64_t runs_count(const Runs *runs); /* all that the plan has */
-/* Opens the folder, does what is not done yet, and writes the results. Ctrl-C keeps what is done: cli_interrupted. */
+/* Opens the folder, does what is not done yet, and writes the results. Ctrl-C keeps what is done: interrupt_signal. */
 bool runs_carry_out(Runs *runs, bool resume, Error *err);
 void runs_deinit(Runs *runs);
 

@@ -64,7 +64,7 @@ static void tell(Serving *serving)
 
 static bool serve(Serving *serving, Error *err)
 {
-    while (!cli_interrupted) {
+    while (!interrupt_signal) {
         if (!gateway_turn(serving->gateway, WAIT_MOST, err)) return false;
         tell(serving);
     }
@@ -184,7 +184,7 @@ int cmd_serve(const CommandLine *line)
     if (line->values[SERVE_VIEW].given) return view_serve(line, text_chars(&serving.found));
     output_protect(text_chars(&serving.found));
     bool fine = !record->given || outfile_open(&serving.record, record->text, &err);
-    cli_heed_signals();
+    interrupt_catch();
     if (fine && start(&serving, line, &err)) {
         say_hello(&serving, port->given ? (uint16_t)port->number : PORT,
                   line->operands.count + line->files.count == 0);

@@ -114,7 +114,7 @@ static uint32_t try_changes(Shrink *shrink, const Smallers *changes, uint32_t fr
     shrink->changes = changes;
     shrink->best = UINT32_MAX;
     shrink->lightest = UINT64_MAX;
-    for (shrink->first = from * shrink->seeds; shrink->first < all && !cli_interrupted;
+    for (shrink->first = from * shrink->seeds; shrink->first < all && !interrupt_signal;
          shrink->first += TOGETHER) {
         uint32_t count = all - shrink->first < TOGETHER ? all - shrink->first : TOGETHER;
         if (shrink->runs + count > shrink->runs_max) break;
@@ -125,8 +125,8 @@ static uint32_t try_changes(Shrink *shrink, const Smallers *changes, uint32_t fr
                      .work = work,
                      .take = take,
                      .tick = show_progress,
-                     .stop = &cli_interrupted};
-        if (!pool_run(&pool, err) || cli_interrupted) break;
+                     .stop = &interrupt_signal};
+        if (!pool_run(&pool, err) || interrupt_signal) break;
         shrink->runs += count;
         bool is_last = shrink->first + TOGETHER >= all;
         if (shrink->best == UINT32_MAX || (shrink->weighs && !is_last)) continue;
@@ -188,7 +188,7 @@ static void reduce_lines(Shrink *shrink, Error *err)
 {
     bool has_changed = true;
     shrink->seeds = 1;
-    while (has_changed && !cli_interrupted) {
+    while (has_changed && !interrupt_signal) {
         has_changed = leave_out(shrink, err);
         has_changed |= reduce(shrink, smaller_straight, false, err);
         has_changed |= reduce(shrink, smaller_hoisted, false, err);
@@ -207,11 +207,11 @@ static void search(Shrink *shrink, Error *err)
     reduce_lines(shrink, err);
     shrink->seeds = SEEDS;
     reduce(shrink, smaller_formed, true, err);
-    for (uint32_t round = 0; round < ROUNDS && !cli_interrupted; round++) {
+    for (uint32_t round = 0; round < ROUNDS && !interrupt_signal; round++) {
         shrink->seeds = SEEDS;
         bool has_changed = reduce(shrink, smaller_nodes, true, err);
         shrink->seeds = DRAWS;
-        while (reduce(shrink, one_less, true, err) && !cli_interrupted) {
+        while (reduce(shrink, one_less, true, err) && !interrupt_signal) {
             has_changed = true;
             reduce_lines(shrink, err);
             shrink->seeds = DRAWS;
@@ -524,7 +524,7 @@ int cmd_shrink(const CommandLine *line)
             values[SHRINK_PATIENCE].given ? (double)values[SHRINK_PATIENCE].number : PATIENCE,
         .progress = progress_begin()};
     if (!origin_read(&shrink.origin, line, options)) return EXIT_BAD_INPUT;
-    cli_heed_signals();
+    interrupt_catch();
     shrink.seed = shrink.origin.seed;
     shrink.trial = (Trial){.origin = &shrink.origin,
                            .condition = values[SHRINK_WHEN].given ? values[SHRINK_WHEN].text : NULL,
@@ -537,5 +537,5 @@ int cmd_shrink(const CommandLine *line)
     trial_forget(&shrink.trial.wanted);
     origin_deinit(&shrink.origin);
     if (!fine) return cli_refuse("%s", err.text);
-    return cli_interrupted ? 128 + cli_interrupted : EXIT_FINE;
+    return interrupt_signal ? 128 + interrupt_signal : EXIT_FINE;
 }

@@ -111,7 +111,7 @@ int cmd_sweep(const CommandLine *line)
     if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[SWEEP_RESUME].given, &err)) {
         const char *measure = values[SWEEP_MEASURE].given ? values[SWEEP_MEASURE].text : NULL;
         uint32_t bad = sweep_tell(&runs.plan, runs.path, &runs.results, measure);
-        status = cli_interrupted ? 128 + cli_interrupted : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+        status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     } else cli_refuse("%s", err.text);
     runs_deinit(&runs);
     text_deinit(&path);

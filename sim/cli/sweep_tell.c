@@ -43,7 +43,7 @@ uint32_t sweep_tell(const SweepPlan *plan, const char *path, const SweepResults 
             text_append(&text, ": ");
             quote_terminal(&text, slice_of(text_of(root, "why")), TERMINAL_LINE);
             text_append(&text, "\n    ");
-            plan_command(plan, line->group, path, line->seed, &text);
+            plan_command(plan, line->group, "run", path, line->seed, &text);
             printf("%s%s\n", bad == 1 ? "\n" : "", text_chars(&text));
             text_deinit(&text);
         }

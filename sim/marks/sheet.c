@@ -42,7 +42,7 @@ static uint32_t try_heading(Sheet *sheet, const Questions *questions, uint32_t r
     sheet->heading_row = row;
     array_clear(&sheet->columns);
     for (uint32_t i = 0; i < found->count && i < COLUMNS_MAX; i++) {
-        Column column = {COLUMN_ABOUT};
+        Column column = {.kind = COLUMN_ABOUT};
         const char *heading = sheet_heading(sheet, i);
         column.role = heading_role(heading, &column.number);
         filled += *heading != '\0';

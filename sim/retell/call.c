@@ -132,6 +132,65 @@ static bool append_method(const Draft *draft, Slice line, bool is_error, Text *t
     return false;
 }
 
+/* "CLUSTER SETSLOT 5 NODE id" */
+static bool append_setslot(const Draft *draft, const Slices *words, Text *text)
+{
+    const Slice *word = words->items;
+    if (words->count < 4 || !slice_is(word[0], "cluster") || !slice_is(word[1], "setslot"))
+        return false;
+    HostId other = words->count > 4 ? draft_host_with_id(draft, word[4]) : HOST_NONE;
+    if (words->count > 4 && other == HOST_NONE) return false;
+    text_append(text, "setslot(");
+    line_number(word[2], text);
+    text_append(text, ", ");
+    quote_lua(text, word[3]);
+    if (other != HOST_NONE) {
+        text_append(text, ", ");
+        line_host(&draft->names, other, text);
+    }
+    text_append(text, ")");
+    return true;
+}
+
+/* MIGRATE ip port "" 0 timeout [AUTH password | AUTH2 user password] KEYS key... */
+static bool append_migrate(const Draft *draft, Slice line, const Slices *words, Text *text)
+{
+    const Slice *word = words->items;
+    if (words->count < 8 || !slice_is(word[0], "migrate")) return false;
+    uint32_t keys = slice_is(word[6], "auth") ? 8 : slice_is(word[6], "auth2") ? 9 : 6;
+    uint32_t skipped = word[0].size + 1;
+    HostId to = host_at(draft, (Slice){line.chars + skipped, line.size - skipped});
+    if (to == HOST_NONE || keys + 1 >= words->count || !slice_is(word[keys], "keys")) return false;
+    text_append(text, "migrate(");
+    line_host(&draft->names, to, text);
+    for (uint32_t i = keys + 1; i < words->count; i++) {
+        text_append(text, ", ");
+        quote_lua(text, word[i]);
+    }
+    if (keys > 6) {
+        text_append(text, keys == 9 ? ", { user = " : ", { ");
+        if (keys == 9) quote_lua(text, word[7]);
+        text_append(text, keys == 9 ? ", password = " : "password = ");
+        quote_lua(text, word[keys - 1]);
+        text_append(text, " }");
+    }
+    text_append(text, ")");
+    return true;
+}
+
+/* These methods need no password, and `call` does. */
+static bool append_slot_method(const Draft *draft, Slice line, Text *text)
+{
+    Slices words = {0};
+    Text scratch = {0};
+    bool is_method =
+        resp_split_line(line, &words, &scratch, NULL) &&
+        (append_setslot(draft, &words, text) || append_migrate(draft, line, &words, text));
+    array_deinit(NULL, &words);
+    text_deinit(&scratch);
+    return is_method;
+}
+
 /* --- cli: the script has shown what redis-cli prints --- */
 
 /* "10.0.0.1:6379> GET foo" and the reply, said when the answer had come. */
@@ -175,9 +234,12 @@ void tell_call(Draft *draft, uint32_t index, const Command *command)
     if (take_shown(draft, index, command->text)) {
         text_append(&draft->text, "cli ");
         quote_lua(&draft->text, command->text);
-    } else if (!is_trusted ||
-               !append_method(draft, command->text, outcome->is_error, &draft->text)) {
-        line_call(draft, command->text, &draft->text);
+    } else {
+        bool is_method =
+            is_trusted &&
+            (append_method(draft, command->text, outcome->is_error, &draft->text) ||
+             (!outcome->is_error && append_slot_method(draft, command->text, &draft->text)));
+        if (!is_method) line_call(draft, command->text, &draft->text);
     }
     draft_end(draft);
 }

@@ -110,10 +110,11 @@ bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index
     return true;
 }
 
-void plan_command(const SweepPlan *plan, uint32_t group, const char *path, uint64_t seed, Text *out)
+void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const char *path,
+                  uint64_t seed, Text *out)
 {
     SweepSetting setting;
-    text_append(out, "slotscope run ");
+    text_append(out, "slotscope %s ", verb);
     quote_shell_path(out, path);
     text_append(out, " --seed %" PRIu64, seed);
     for (uint32_t i = 0; plan_setting(plan, &plan->groups.items[group], i, &setting); i++)

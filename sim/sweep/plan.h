@@ -28,9 +28,9 @@ void plan_vary(SweepPlan *plan, const char *name, const char *values);
 bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
                   SweepSetting *setting);
 
-/* The shell command that repeats one run; `path` is where the scenario is. */
-void plan_command(const SweepPlan *plan, uint32_t group, const char *path, uint64_t seed,
-                  Text *out);
+/* The shell command that repeats one run with `verb` (run or view); `path` is where the scenario is. */
+void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const char *path,
+                  uint64_t seed, Text *out);
 
 void plan_write(const SweepPlan *plan, Text *out);
 /* False and *err when the text is none; *plan is then empty. */

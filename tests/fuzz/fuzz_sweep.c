@@ -54,7 +54,7 @@ static void use_sweep(const SweepPlan *plan, char *lines, const char *cluster)
     results_sort(&results);
     results_csv(&results, plan->groups.items, &text);
     results_table(&results, plan->groups.items, plan->groups.count, NULL, &text);
-    plan_command(plan, 0, plan->scenario, plan->first, &text);
+    plan_command(plan, 0, "run", plan->scenario, plan->first, &text);
     use_drill(cluster, plan, &results);
     results_deinit(&results);
     text_deinit(&text);

@@ -87,12 +87,18 @@ done
 
 # --- symbols the libraries must not need ---
 forbidden='^(time|clock|clock_gettime|gettimeofday|localtime|gmtime|rand|srand|random|drand48|getenv|open|openat|fopen|fopen64|freopen|socket|connect|bind|read|write|recv|send|fork|pthread_create|nanosleep|usleep|sleep|lua_.*|luaL_.*|SDL_.*|TTF_.*|cairo_.*)$'
-inexact='^(sin|cos|tan|asin|acos|atan|atan2|pow|exp|log|log10)$' # their last digit differs between C libraries
+inexact='^(a?sinh?|a?cosh?|a?tanh?|atan2|sincos|pow|exp|exp2|expm1|log|log2|log10|log1p|cbrt|hypot)[fl]?$' # their last digit differs between C libraries
 for archive in "$viz" "$lib"; do
     [ -f "$archive" ] || continue
     [ "$archive" = "$viz" ] || forbidden="$forbidden|$inexact"
     for symbol in $(nm -u "$archive" 2>/dev/null | awk '{print $2}' | grep -E "$forbidden" | sort -u); do
         say "$archive calls $symbol, which a run must not depend on"
+    done
+done
+
+for source in $(find lua -name '*.c' | sort); do
+    for symbol in $(nm -u "${lib%/*}/obj/${source%.c}.o" | awk '{print $2}' | grep -E "$inexact"); do
+        say "$source calls $symbol, whose result depends on the C library; lua/elementary.h has exact functions"
     done
 done
 

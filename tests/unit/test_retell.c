@@ -101,6 +101,10 @@ static const struct {
      "c:move_slot(5, c.n3, { pace = '5ms' }) local n8 = node {} c:add_node(n8, { replica_of = "
      "n7 })\n"
      "wait '3s' c:del_node(n8) wait '1s'"},
+    {"a slot moves step by step, with a password",
+     "local c = cluster { formed = true, requirepass = 'se cret', masterauth = 'se cret' }\n"
+     "c:set('{06S}a', 1) c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)\n"
+     "c.n1:migrate(c.n2, '{06S}a') c.n2:setslot(0, 'node', c.n2) c.n1:setslot(0, 'stable')"},
     {"a cluster like a real one",
      "local c = cluster { zones = { paris = 'n1', rome = { 'n2', 'n3' } }, keys = { n1 = 100 },\n"
      "  like = [[\n"

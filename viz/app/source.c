@@ -5,6 +5,7 @@
 #include "lua/source_text.h"
 #include "sim/retell/retell.h"
 #include "viz/os/output.h"
+#include "viz/os/progress.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -185,13 +186,17 @@ void source_run(Source *source, SimTime time)
 
 SimTime source_reach(Source *source, SimTime time)
 {
-    if (time < SIM_TIME_MAX) {
-        source_run(source, time);
-        return time;
+    Progress progress = progress_begin();
+    SimTime limit = time < SIM_TIME_MAX ? time : SCRIPT_END;
+    while (source->status == SCRIPT_RUNNING && source_end(source) < limit) {
+        SimTime next = source_end(source) + SCRIPT_STEP;
+        source_run(source, next < time ? next : time);
+        progress_show(&progress, "%.0f s simulated", (double)source_end(source) / 1e9);
     }
-    while (source->status == SCRIPT_RUNNING && source_end(source) < SCRIPT_END)
-        source_run(source, source_end(source) + SCRIPT_STEP);
-    return source_end(source);
+    progress_clear(&progress);
+    if (time == SIM_TIME_MAX) return source_end(source);
+    source_run(source, time);
+    return time;
 }
 
 SimTime source_end(const Source *source)

@@ -1,7 +1,7 @@
 /* cloud.c -- see cloud.h. */
 #include "viz/cloud/cloud.h"
 
-#include "sim/sweep/run_command.h"
+#include "sim/export/json.h"
 #include "sim/sweep/line.h"
 #include "viz/ui/rect.h"
 
@@ -47,7 +47,7 @@ static void read_runs(Cloud *cloud)
     array_clear(&cloud->runs);
     for (uint32_t i = 0; i < cloud->results.lines.count; i++) {
         const SweepLine *line = &cloud->results.lines.items[i];
-        cJSON *root = cJSON_Parse(line->chars);
+        cJSON *root = json_parse(line->chars);
         CloudRun run = {.group = line->group, .seed = line->seed};
         const char *end = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "end"));
         bool has_moment;
@@ -63,7 +63,7 @@ static void read_runs(Cloud *cloud)
 
 static void read_why(Cloud *cloud)
 {
-    cJSON *root = cJSON_Parse(cloud->results.lines.items[cloud->chosen].chars);
+    cJSON *root = json_parse(cloud->results.lines.items[cloud->chosen].chars);
     const char *why = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "why"));
     snprintf(cloud->why, sizeof(cloud->why), "%s", why ? why : "");
     cJSON_Delete(root);
@@ -382,5 +382,5 @@ void cloud_choose_measure(Cloud *cloud, uint32_t measure)
 void cloud_command(const Cloud *cloud, Text *out)
 {
     const CloudRun *run = &cloud->runs.items[cloud->chosen];
-    run_command_append("run", cloud->plan.scenario, run->seed, &cloud->plan, run->group, out);
+    plan_command(&cloud->plan, run->group, "run", cloud->plan.scenario, run->seed, out);
 }

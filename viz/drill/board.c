@@ -1,7 +1,6 @@
 /* board.c -- see board.h: what is on it and where, and what is chosen. */
 #include "viz/drill/board.h"
 
-#include "sim/sweep/run_command.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -356,6 +355,6 @@ void board_command(const Board *board, Text *out)
 {
     uint32_t chosen = board_chosen(board);
     if (chosen == DRILL_NONE) return;
-    run_command_append("run", board->plan.scenario, board->drill.faults.items[chosen].seed,
-                       &board->plan, chosen, out);
+    plan_command(&board->plan, chosen, "run", board->plan.scenario,
+                 board->drill.faults.items[chosen].seed, out);
 }

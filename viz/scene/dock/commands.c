@@ -66,11 +66,12 @@ static void tell_migrate(const Model *model, TraceText command, Text *out)
     if (name) text_append(out, "%s", name);
     else text_append_bytes(out, host.chars, host.size);
     uint32_t first = key.size > 0 ? 3 : 6;
-    if (key.size == 0 && request_is_word(request_word(command, first), "REPLACE")) first++;
+    /* Options such as REPLACE and AUTH with its password come before KEYS. */
+    while (key.size == 0 && request_word(command, first).size > 0)
+        if (request_is_word(request_word(command, first++), "KEYS")) break;
     for (uint32_t i = first; out->size < LINE_SIZE; i++) {
         TraceText word = request_word(command, i);
         if (word.size == 0) break;
-        if (request_is_word(word, "KEYS")) continue;
         text_append(out, " ");
         text_append_bytes(out, word.chars, word.size);
         if (key.size > 0) break;
