@@ -156,8 +156,8 @@ static bool read_beyond_ascii(Reader *r)
     if (sign && sign->meaning != MEANS_TEXT)
         return typed_read_curly(r, sign->meaning, size, letter);
     if (sign) {
-        bool is_blank_or_none = strchr(" \n", sign->text[0]) != NULL && !sign->text[1];
-        if (is_blank_or_none || !sign->text[0]) typed_put(r, sign->text, strlen(sign->text));
+        bool is_blank_or_none = !sign->text[0] || (strchr(" \n", sign->text[0]) && !sign->text[1]);
+        if (is_blank_or_none) typed_put(r, sign->text, strlen(sign->text));
         else typed_put_token(r, sign->text, strlen(sign->text), BEFORE_OPERATOR);
         r->at += size;
         return true;
