@@ -34,7 +34,7 @@ web)
     want="$want clang emscripten dpkg-dev fonttools python3-brotli"
     command -v npm >/dev/null 2>&1 || want="$want nodejs npm"
     ;;
-machines) want="$want parallel openssh-client openssh-server netcat-openbsd" ;;
+machines) want="$want parallel rsync openssh-client openssh-server netcat-openbsd" ;;
 clients)
     want="$want redis-tools python3-redis iproute2 nftables"
     command -v npm >/dev/null 2>&1 || want="$want nodejs npm" # some have Node.js from elsewhere

@@ -132,7 +132,7 @@ static const CommandRow commands[] = {
       {"--view", OPTION_FLAG, 0, NULL, "in a window"}}},
     {"grade", "FILE", "mark the answers of a class, or recorded exams",
      "FILE is a scenario with exercises or predictions, and --answers has a line for each student. Without\n"
-     "--answers, each FILE is a recorded exam. See docs/exam.md.\n"
+     "--answers, each FILE is a recorded exam or a folder of them. See docs/exam.md.\n"
      "Exit status: 0 all is marked, 2 there was a mistake; the others are marked all the same.\n",
      "  slotscope grade 10 --answers class.csv -o marks\n"
      "  slotscope grade submissions/*/exam.txt --seed 7\n",
