@@ -56,7 +56,7 @@ __attribute__((format(printf, 3, 4))) static bool refuse(Words *words, uint32_t 
 
 /* Where the variable that ends at `index` begins: "i", "t.x", "t[i + 1]"; NO_TOKEN when it is
  * none, or when a call in it would happen twice. */
-static uint32_t variable_begin(const Words *words, uint32_t index)
+static uint32_t find_variable(const Words *words, uint32_t index)
 {
     for (;;) {
         if (token_is(&words->tokens, index, "]")) {
@@ -78,6 +78,17 @@ static uint32_t variable_begin(const Words *words, uint32_t index)
         if (!token_is(&words->tokens, dot, ".")) return index;
         index = token_before(&words->tokens, dot);
     }
+}
+
+/* The same for a variable that a correction can repeat: a short one, on one line. */
+static uint32_t variable_begin(const Words *words, uint32_t index)
+{
+    uint32_t first = find_variable(words, index);
+    if (first == NO_TOKEN) return first;
+    const char *chars = words->tokens.items[first].chars;
+    size_t size =
+        (size_t)(words->tokens.items[index].chars - chars) + words->tokens.items[index].size;
+    return size <= 200 && !memchr(chars, '\n', size) ? first : NO_TOKEN;
 }
 
 /* Can a statement begin at `index`? */
@@ -129,7 +140,7 @@ static bool change_assignment(Words *words, uint32_t index)
              stop = tokens_pass_expression(&words->tokens, value);
     uint32_t end = stop == NO_TOKEN ? words->tokens.count : stop;
     end = token_before(&words->tokens, end);
-    if (value == NO_TOKEN || end < value || size > 200) return true; /* Lua tells */
+    if (value == NO_TOKEN || end < value) return true; /* Lua tells */
     change(words, token->chars, token->size, "= %.*s %.*s (", size, name, operator_size,
            token->chars);
     change(words, words->tokens.items[end].chars + words->tokens.items[end].size, 0, ")");
@@ -198,9 +209,12 @@ static void change_word(Words *words, uint32_t index, bool joins_else_if)
              !token_is(&words->tokens, next, "."))
         change(words, token->chars, token->size, "elseif");
     else if (joins_else_if && token_is(&words->tokens, index, "else") &&
-             token_is(&words->tokens, next, "if") && token->line == words->tokens.items[next].line)
-        change(words, token->chars, (uint32_t)(words->tokens.items[next].chars + 2 - token->chars),
-               "elseif");
+             token_is(&words->tokens, next, "if") &&
+             token->line == words->tokens.items[next].line) {
+        /* Two changes, because another one may lie between the words. */
+        change(words, token->chars, token->size, "elseif");
+        change(words, words->tokens.items[next].chars, 2, "%s", "");
+    }
 }
 
 static bool change_sign(Words *words, uint32_t index)

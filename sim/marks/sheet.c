@@ -144,7 +144,8 @@ static bool is_rule(const Sheet *sheet, uint32_t row)
 
 static const char *first_cell(const Sheet *sheet, uint32_t row, uint32_t *column)
 {
-    for (*column = 0; *cells_at(sheet->cells, row, *column) == '\0';) ++*column;
+    uint32_t count = sheet->cells->rows.items[row].count; /* a cell may begin with NUL */
+    for (*column = 0; *column < count && *cells_at(sheet->cells, row, *column) == '\0';) ++*column;
     return cells_at(sheet->cells, row, *column);
 }
 
