@@ -271,7 +271,10 @@ function cluster_methods.reshard(self, options)
   local slots, first, last = read_slots(options)
   host_of(options.to, "reshard: to")
   local from = options.from
-  if from ~= nil and host_numbers[from] then from = { from } end
+  if from ~= nil and (type(from) ~= "table" or host_numbers[from]) then
+    host_of(from, "reshard: from")
+    from = { from }
+  end
   for i, each in ipairs(from or {}) do host_of(each, "reshard: from, entry " .. i) end
   return manager.operate("reshard", options, function(state)
     manager.load_sound(state, nodes, "resharding")

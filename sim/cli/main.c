@@ -43,7 +43,7 @@ static const CommandRow commands[] = {
      "FILE is a scenario in Lua, or a trace, which is printed or converted from its stored records.\n"
      "- reads a scenario from standard input. The text goes to standard output.\n"
      "Exit status: 0 every expect is true, 1 an expect is false, 2 bad input, 130 stopped by Ctrl-C (the\n"
-     "trace and JSON files then hold the run so far).\n",
+     "trace and JSON files then hold the run so far). A trace that can be read gives 0.\n",
      "  slotscope run 9\n"
      "  slotscope run my.lua --seed 7 --set T=15s --trace my.trace\n",
      cmd_run, RUN_OPTIONS,
@@ -57,7 +57,7 @@ static const CommandRow commands[] = {
       {"--quiet", OPTION_FLAG, 0, NULL, "print only the expects that are false"},
       {"--story", OPTION_FLAG, 0, NULL, "print only the texts of the scenario; this is the default on a terminal"},
       {"--log", OPTION_FLAG, 0, NULL, "also print what the nodes do"},
-      {"--lua", OPTION_FLAG, 0, NULL, "FILE is a trace: print its run as a scenario"},
+      {"--lua", OPTION_FLAG, 0, NULL, "FILE is a trace: print its run as a scenario; > my.lua saves it"},
       OPTION_RDB}},
     {"sweep", "FILE", "run a scenario with many seeds and settings, and compare",
      "Prints median, p10, p90, p99, minimum and maximum of each report() and each measure. -o keeps all\n"

@@ -118,6 +118,14 @@ static bool take_value(const Option *option, uint32_t index, const char *value, 
     return true;
 }
 
+/* In `--json --quiet` the value is missing; no file is meant to be called --quiet. */
+static bool is_long_option(const Option *options, uint32_t option_count, const char *word)
+{
+    for (uint32_t i = 0; i < option_count; i++)
+        if (word[0] == '-' && word[1] == '-' && strcmp(options[i].name, word) == 0) return true;
+    return false;
+}
+
 bool options_read(const Option *options, uint32_t option_count, int count, char *const *words,
                   CommandLine *line, Error *err)
 {
@@ -145,7 +153,7 @@ bool options_read(const Option *options, uint32_t option_count, int count, char 
             line->values[at].given = true;
             continue;
         }
-        if (!equals && i + 1 >= count)
+        if (!equals && (i + 1 >= count || is_long_option(options, option_count, words[i + 1])))
             return error_set(err, "option %s wants a value: %s", option->name, option->value);
         const char *value = equals ? equals + 1 : words[++i];
         bool fine = option->kind == OPTION_PROFILE ? add_profile(line, options, value, err)

@@ -55,6 +55,7 @@ refused "--help lists" run "$story" --frobnicate
 refused "unknown" run "$story" -x
 refused "wants a value: N" run "$story" --seed
 refused "wants a value: FILE" run "$story" --trace
+refused "wants a value: FILE" run "$story" --json --quiet
 refused "a whole number" run "$story" --seed x
 refused "a whole number" run "$story" --seed -1
 refused "a whole number" run "$story" --seed 1.5
