@@ -27,7 +27,7 @@ case $task in
 test) want="$want redis-tools python3" ;;
 compare) want="$want redis-tools strace" ;;
 addresses) want="$want redis-tools iproute2" ;;
-lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck mypy node-typescript" ;;
+lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck mypy node-typescript shellcheck lua-check pyflakes3" ;;
 deb) want="$want dpkg-dev" ;;
 browser) want="$want chromium" ;;
 web)

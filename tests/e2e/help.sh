@@ -6,7 +6,9 @@ suite=help
 . tests/e2e/wants.sh
 
 wants 0 --help
-for command in $(sed -n 's/^  slotscope \([a-z][a-z]*\) .*  .*/\1/p' out | grep -vx help); do
+sed -n 's/^  slotscope \([a-z][a-z]*\) .*  .*/\1/p' out | grep -vx help >commands
+holds "the help lists no commands" test -s commands
+while read -r command; do
     wants 0 "$command" --help
     sed -n '/^Example:$/,$s/^  slotscope //p' out >examples
     holds "the help of $command has no example" grep -q "^$command\\b" examples
@@ -16,7 +18,7 @@ for command in $(sed -n 's/^  slotscope \([a-z][a-z]*\) .*  .*/\1/p' out | grep 
         eval "wants 2 $example --no-such-option"
         holds "slotscope $example: $(cat err)" grep -q '"--no-such-option" is unknown' err
     done <examples
-done
+done <commands
 
 mkdir scenarios
 echo 'title "My own"' >"scenarios/my own.lua"
