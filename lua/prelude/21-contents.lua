@@ -1,5 +1,5 @@
 -- The contents of a table as text, for tostring, %s and error messages: { 1, 2, name = "n1" }.
-;(function() -- names of its own: Lua allows 200 in the whole prelude -- luacheck: ignore 551
+;(function() -- names of its own: Lua allows 200 in the whole prelude
 local DEPTH_MAX = 4
 local SORTED_MAX = 1000 -- sorting more keys would use too many of the script's steps
 local STRING_MAX = 100 -- bytes of one string

@@ -91,7 +91,7 @@ function invariant(name, holds, ...)
     self.rules = name == "protocol" and {} or { numbers[name] }
     for i = 1, name == "protocol" and #rules or 0 do self.rules[i] = i end
     if #self.rules == 0 then
-      fail("there is no rule of the protocol called %s. The rules are %s; for an invariant of your own, give a function, too", shown(name), concat(rules, ", "))
+      fail("there is no rule of the protocol called %s (an invariant of your own needs a function, too)%s", shown(name), hint(name, rules))
     end
     core.broken(self.rules[1]) -- tells whether this run records enough
   else

@@ -170,7 +170,6 @@ int cmd_drill(const CommandLine *line)
     runs->state = &drilling;
     runs->cluster = &cluster;
     plan_init(&runs->plan, text_file_name(runs->path));
-    runs->plan.until = RUNS_LONGEST;
     const OptionValue *seeds = &values[DRILL_OPTION_SEEDS], *faults = &values[DRILL_OPTION_FAULTS];
     bool fine = runs_read_seeds(runs, seeds->given ? seeds->text : "1..20", &err) &&
                 runs_read_scenario(runs, &err) && take_settings(&drilling, line, &err) &&

@@ -46,7 +46,7 @@ void plan_set(SweepGroup *group, const char *name, const char *value, size_t val
 
 void plan_init(SweepPlan *plan, const char *scenario)
 {
-    *plan = (SweepPlan){.scenario = copy_text(scenario, strlen(scenario))};
+    *plan = (SweepPlan){.scenario = copy_text(scenario, strlen(scenario)), .until = PLAN_LONGEST};
     array_push(NULL, &plan->groups, (SweepGroup){0});
 }
 

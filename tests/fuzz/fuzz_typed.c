@@ -8,10 +8,22 @@
 
 #include <lauxlib.h>
 
+#include <string.h>
+
 static int count_lines(const Text *text)
 {
     int count = 1;
     for (uint32_t i = 0; i < text->size; i++) count += text->chars[i] == '\n';
+    return count;
+}
+
+/* NEL, LINE SEPARATOR and PARAGRAPH SEPARATOR end a line, unless they are in a string or comment. */
+static int count_separators(const Text *text)
+{
+    int count = 0;
+    for (const char *at = text_chars(text), *end = at + text->size; at < end; at++)
+        count += strncmp(at, "\xC2\x85", 2) == 0 || strncmp(at, "\xE2\x80\xA8", 3) == 0 ||
+                 strncmp(at, "\xE2\x80\xA9", 3) == 0;
     return count;
 }
 
@@ -22,7 +34,8 @@ static void correct(const Text *source)
     lua_State *L = luaL_newstate();
     int lines = count_lines(source);
     if (typed_repair(L, (Slice){text_chars(source), source->size}, &corrected, &problem)) {
-        SIM_ASSERT(count_lines(&corrected) == lines);
+        SIM_ASSERT(count_lines(&corrected) >= lines);
+        SIM_ASSERT(count_lines(&corrected) <= lines + count_separators(source));
         for (int line = 1; line <= lines && line <= 20; line++) {
             if (typed_hint((Slice){text_chars(&corrected), corrected.size}, line, &problem))
                 SIM_ASSERT(problem.what.text[0] != '\0');

@@ -23,10 +23,9 @@ static Slices slices_of(const char *const *words, Slice *items)
     return (Slices){.items = items, .count = count};
 }
 
-/* Texts of clients are written as numbers: no byte of them can end a text of Lua. */
-#define N1 "\"\\110\\049\""
-#define N2 "\"\\110\\050\""
-#define A  "\"\\097\""
+#define N1 "\"n1\""
+#define N2 "\"n2\""
+#define A  "\"a\""
 
 static void requests_become_lua(void)
 {
@@ -36,6 +35,7 @@ static void requests_become_lua(void)
          false},
         {{"slotscope", "heal"}, "heal()", false},
         {{"SLOTSCOPE", "SAY", "a"}, "say(\"%s\", " A ")", false},
+        {{"SLOTSCOPE", "SAY", "\") error(\"\n"}, "say(\"%s\", \"\\\") error(\\\"\\n\")", false},
         {{"SLOTSCOPE", "ADDNODE"}, "node { conf = \"\" }", false},
         {{"SLOTSCOPE", "ADDNODE", "7100"}, "node { real_port = 7100, conf = \"\" }", false},
         {{"SLOTSCOPE", "ADDNODE", "7100", "a", "a"},

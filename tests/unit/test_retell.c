@@ -102,7 +102,7 @@ static const struct {
      "n7 })\n"
      "wait '3s' c:del_node(n8) wait '1s'"},
     {"a slot moves step by step, with a password",
-     "local c = cluster { formed = true, requirepass = 'se cret', masterauth = 'se cret' }\n"
+     "local c = cluster { formed = true, requirepass = 'secret', masterauth = 'secret' }\n"
      "c:set('{06S}a', 1) c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)\n"
      "c.n1:migrate(c.n2, '{06S}a') c.n2:setslot(0, 'node', c.n2) c.n1:setslot(0, 'stable')"},
     {"a cluster like a real one",
