@@ -16,5 +16,5 @@ new sh | xargs -r shellcheck --external-sources || status=1
 new py | xargs -r pyflakes3 || status=1
 # Scenarios use the globals of the sandbox. The files of the prelude are parts of one chunk and share their locals;
 # one may begin with a semicolon (551).
-new lua | xargs -r luacheck --quiet --no-color --std lua54 --no-global --no-unused --no-max-line-length --ignore 551 || status=1
+new lua | xargs -r luacheck --quiet --no-color --std lua54 --no-global --no-unused --ignore 551 --no-max-line-length || status=1
 exit $status

@@ -130,10 +130,14 @@ await page.locator(".question button").first().click();
 await page.waitForFunction(() => document.querySelector(".question button:disabled"));
 await picture("phone");
 await isAccessible("the page on a phone");
-for (const size of await page
-  .locator("button:visible")
-  .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().height)))
-  assert.ok(size >= 44, `a button of ${size} px is too small for a thumb`);
+// Found and measured in one step: the page replaces its buttons while the run plays.
+const sizes = await page.evaluate(() =>
+  Array.from(document.querySelectorAll("button"))
+    .filter((each) => each.getClientRects().length > 0)
+    .map((each) => each.getBoundingClientRect().height),
+);
+assert.ok(sizes.length > 0, "a phone has buttons");
+for (const size of sizes) assert.ok(size >= 44, `a button of ${size} px is too small for a thumb`);
 assert.deepEqual(problems, []);
 console.log("page: all is as in the window");
 await browser.close();
