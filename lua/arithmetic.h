@@ -1,4 +1,4 @@
-/* arithmetic.h -- Lua's inexact functions and `^` with the same bits everywhere (docs/determinism.md). */
+/* arithmetic.h -- Lua's inexact functions and `^` with the same bits everywhere (docs/internals/determinism.md). */
 #ifndef LUA_ARITHMETIC_H
 #define LUA_ARITHMETIC_H
 

@@ -194,7 +194,7 @@ static int l_fields(lua_State *L)
 }
 
 /* core.record(seq) -> {type, text, host, hosts = {peer = 3, ...}, spans = {time = ns, ...}, and the
- * other fields by their names in docs/trace.md} */
+ * other fields by their names in docs/reference/trace.md} */
 static int l_record(lua_State *L)
 {
     TraceRecord record;

@@ -1,4 +1,4 @@
-/* grade.h -- the exercises of a run, answered by a whole class (docs/scenarios.md, exercise).
+/* grade.h -- the exercises of a run, answered by a whole class (docs/reference/lua.md, exercise).
  *
  * A run that has ended grades any number of answers against its keys. sim/cli/answer_keys.h makes sure that these
  * keys do not depend on the answers. */

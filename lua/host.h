@@ -119,7 +119,7 @@ struct Script {
     bool reveals;        /* the source calls reveal: no answer is told by itself before the end */
     int at_end;          /* reference: a function to call when every task has ended; 0 none */
     int after
-        [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/drill.md) */
+        [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
     ARRAY_OF(Exercise) exercises;
     int grader;   /* reference: the prelude's function that judges an answer */
     Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */

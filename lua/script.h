@@ -1,4 +1,4 @@
-/* script.h -- the scenario host: a Lua script drives a simulator (docs/scenarios.md).
+/* script.h -- the scenario host: a Lua script drives a simulator (docs/reference/lua.md).
  *
  * The script runs as coroutines woken at virtual times; bindings check, convert and submit
  * commands. The host reads no file and prints nothing: sources come in as text, what the script

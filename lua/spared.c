@@ -1,4 +1,4 @@
-/* spared.c -- a fault that this future does not have (docs/futures.md): its script may cause it, and nothing happens.
+/* spared.c -- a fault that this future does not have (docs/howto/branches.md): its script may cause it, and nothing happens.
  *
  * The script goes on as if it had: what it does to mend the fault must not break anything either. */
 #include "lua/host.h"

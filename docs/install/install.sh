@@ -70,20 +70,14 @@ put_all() {
     for program in slotscope slotscope-view; do
         strip -o "$work/program" -- "$out/$program"
         put 755 "$work/program" "bin/$program"
-        gzip -9n <"docs/$program.1" >"$work/page"
+        gzip -9n <"docs/man/$program.1" >"$work/page"
         put 644 "$work/page" "share/man/man1/$program.1.gz"
     done
     for file in player.js player.css; do # of `slotscope page`; `make web` builds them
         [ ! -f "$out/web/$file" ] || put 644 "$out/web/$file" "share/slotscope/player/$file"
     done
-    for file in scenarios/*/*.lua; do put 644 "$file" "share/slotscope/$file"; done
-    for page in docs/guide/*.md docs/guide/incidents/*.md; do put_page "${page#docs/}"; done
-    for page in docs/*.md; do
-        case $page in
-        */architecture.md | */hacking.md | */model.md | */performance.md | */view.md) ;; # about the sources
-        *) put_page "${page#docs/}" ;;
-        esac
-    done
+    for file in scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
+    for page in $(find docs -name '*.md' | sort); do put_page "${page#docs/}"; done
     for picture in docs/pictures/*.png; do put 644 "$picture" "share/doc/slotscope/${picture#docs/}"; done
     # The notices of the player begin with the license and with the notices of the programs.
     if [ -f "$out/web/notices.txt" ]; then

@@ -3,7 +3,7 @@
   <mime-type type="application/x-slotscope-trace">
     <comment>Slotscope trace</comment>
     <icon name="slotscope"/>
-    <!-- docs/trace.md: a trace begins with these letters, whatever its file is called -->
+    <!-- docs/reference/trace.md: a trace begins with these letters, whatever its file is called -->
     <magic priority="80">
       <match type="string" offset="0" value="SLSCOPE"/>
     </magic>

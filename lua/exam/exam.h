@@ -1,4 +1,4 @@
-/* exam.h -- the exam "3 a.m.": rules, prices and marks, for every form of it (docs/exam.md).
+/* exam.h -- the exam "3 a.m.": rules, prices and marks, for every form of it (docs/howto/exam.md).
  *
  *     Exam *exam = exam_create(7, &err);
  *     exam_look(exam, 2, EXAM_NODES, &reply, &err);        what n3 says of the others: costs points and half a minute

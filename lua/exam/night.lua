@@ -1,4 +1,4 @@
--- The night of the exam "3 a.m." (docs/exam.md): a cluster, a hidden fault, and what an administrator can see and do.
+-- The night of the exam "3 a.m." (docs/howto/exam.md): a cluster, a hidden fault, and what an administrator can see and do.
 --
 -- exam.c plays it as a scenario of its own. It calls look, repair and stopped, and reads the globals that are set here. Nothing that a
 -- student gets may come from the truth of the simulator: a look shows what a process answers or what its log file says, and a repair has

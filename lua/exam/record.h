@@ -1,4 +1,4 @@
-/* record.h -- the syntax of the exam: one line as a student types it, and a whole recorded exam (docs/exam.md).
+/* record.h -- the syntax of the exam: one line as a student types it, and a whole recorded exam (docs/howto/exam.md).
  *
  * Records come back from mail programs and editors, so spaces around a line and the case of a command do not count. */
 #ifndef EXAM_RECORD_H

@@ -1,4 +1,4 @@
-/* session.h -- the exam as lines of text: typed in a terminal, or recorded in a file (docs/exam.md).
+/* session.h -- the exam as lines of text: typed in a terminal, or recorded in a file (docs/howto/exam.md).
  *
  *     info n3        nodes n3       log n3         looks
  *     cause 2                                      what is broken

@@ -1,4 +1,4 @@
-/* exam.c -- `slotscope exam`: the exam "3 a.m." in a terminal, or from a file (docs/exam.md).
+/* exam.c -- `slotscope exam`: the exam "3 a.m." in a terminal, or from a file (docs/howto/exam.md).
  *
  * Rules and marks are in lua/exam. Here is where lines come from and where they go. */
 #include "lua/exam/record.h"

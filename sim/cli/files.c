@@ -69,7 +69,7 @@ bool file_read(const char *name, size_t max, ByteWriter *bytes, Error *err)
 
 bool file_is_trace(const ByteWriter *bytes)
 {
-    static const char magic[8] = "SLSCOPE"; /* docs/trace.md §6 */
+    static const char magic[8] = "SLSCOPE"; /* docs/reference/trace.md §6 */
     return bytes->size >= sizeof(magic) && memcmp(bytes->bytes, magic, sizeof(magic)) == 0;
 }
 

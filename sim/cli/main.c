@@ -77,7 +77,7 @@ static const CommandRow commands[] = {
       {"--patience", OPTION_NUMBER, 86400, "S", "seconds that one run may take (60)"}}},
     {"drill", "FILE", "test which failures the cluster of a scenario survives",
      "Each failure happens at the end of the scenario, with every seed. Survived means: all slots are\n"
-     "served within a minute, and no acknowledged write is lost. See docs/drill.md.\n"
+     "served within a minute, and no acknowledged write is lost. See docs/howto/drill.md.\n"
      "Exit status: 0 the cluster survives all failures, 1 it does not.\n",
      "  slotscope drill whole --faults nodes --seeds 1..3\n",
      cmd_drill, DRILL_OPTIONS,
@@ -91,12 +91,12 @@ static const CommandRow commands[] = {
       {"--repair", OPTION_FLAG, 0, NULL, "repair the cluster first, and compare"}}},
     {"fork", "FILE", "compare two futures of one run",
      "Both have the same past up to --at. Then the second one goes another way. Prints the first difference, and\n"
-     "every number that differs. See docs/futures.md.\n",
+     "every number that differs. See docs/howto/branches.md.\n",
      "  slotscope fork 9 --at 12s --do 'c.n2:kill()'\n",
      cmd_fork, FORK_OPTIONS,
      {{"--at", OPTION_TIME, 0, "T", "the moment from which on there are two: 12.5, 800ms"},
       {"--do", OPTION_TEXT, 0, "LUA", "what happens then in the second future: 'c.n1:kill()'"},
-      {"--rule", OPTION_SETTING, 0, "name=off", "a rule of docs/fidelity.md that is switched there; may be repeated"},
+      {"--rule", OPTION_SETTING, 0, "name=off", "a rule of docs/reference/fidelity.md that is switched there; may be repeated"},
       {"--profile", OPTION_TEXT, 0, "NAME", "the version whose rules the nodes follow there: valkey-9.1"},
       {"--by-rule", OPTION_FLAG, 0, NULL, "which rules make the difference: changes them one at a time"},
       {"--reseed", OPTION_NUMBER, UINT32_MAX, "N", "other random numbers there"},
@@ -112,7 +112,7 @@ static const CommandRow commands[] = {
       {"--theme", OPTION_TEXT, 0, "NAME", "dark, light or contrast"}}},
     {"odds", "FILE", "find the moment that decided how a run ended",
      "Goes back to many moments of the run. From each of them, many futures go on with other random numbers.\n"
-     "Prints how many of them end as --when says, and where that share jumps. See docs/futures.md.\n",
+     "Prints how many of them end as --when says, and where that share jumps. See docs/howto/branches.md.\n",
      "  slotscope odds outage --when 'failover > 7s' --runs 20\n",
      cmd_odds, ODDS_OPTIONS,
      {{"--when", OPTION_TEXT, 0, "CONDITION", "the end that is asked for: 'lost > 0', 'failover > 5s'"},
@@ -123,7 +123,7 @@ static const CommandRow commands[] = {
       {"--patience", OPTION_NUMBER, 86400, "S", "seconds that one run may take (60)"},
       {"-o", OPTION_TEXT, 0, "DIR", "keep the curve and the run in this folder, which slotscope view shows"}}},
     {"exam", "[RECORD]", "find and repair a fault at three in the morning",
-     "Six nodes, one hidden fault. You see only what the nodes say, and each look costs points. See docs/exam.md.\n"
+     "Six nodes, one hidden fault. You see only what the nodes say, and each look costs points. See docs/howto/exam.md.\n"
      "RECORD is an exam that was recorded with -o: it is played again. - reads the commands from standard input.\n",
      "  slotscope exam --seed 7 -o exam.txt\n",
      cmd_exam, EXAM_OPTIONS,
@@ -132,7 +132,7 @@ static const CommandRow commands[] = {
       {"--view", OPTION_FLAG, 0, NULL, "in a window"}}},
     {"grade", "FILE", "mark the answers of a class, or recorded exams",
      "FILE is a scenario with exercises or predictions, and --answers has a line for each student. Without\n"
-     "--answers, each FILE is a recorded exam or a folder of them. See docs/exam.md.\n"
+     "--answers, each FILE is a recorded exam or a folder of them. See docs/howto/exam.md.\n"
      "Exit status: 0 all is marked, 2 there was a mistake; the others are marked all the same.\n",
      "  slotscope grade 10 --answers class.csv -o marks\n"
      "  slotscope grade submissions/*/exam.txt --seed 7\n",
@@ -147,7 +147,7 @@ static const CommandRow commands[] = {
     {"shrink", "FILE", "reduce a run that fails to the smallest scenario that still fails",
      "An expect or an invariant that does not hold is a failure, or what --when asks for. Statements, faults, nodes,\n"
      "clients and waits are left out as long as the run fails in the same way. Prints the scenario that is left, the\n"
-     "command that plays it, and where it leaves the good run. See docs/futures.md.\n",
+     "command that plays it, and where it leaves the good run. See docs/howto/branches.md.\n",
      "  slotscope shrink outage --when 'failover > 1s' --runs 100 -o small.lua\n",
      cmd_shrink, SHRINK_OPTIONS,
      {{"--when", OPTION_TEXT, 0, "CONDITION", "the end that counts as a failure: 'lost > 0', 'broken > 0'"},
@@ -165,7 +165,7 @@ static const CommandRow commands[] = {
     {"serve", "[FILE]", "start virtual nodes on real ports, for redis-cli and any other client",
      "n1 listens on port 7000, n2 on 7001, and so on. FILE is a scenario; without one there are six fresh nodes,\n"
      "or with --rdb a whole cluster.\n"
-     "SLOTSCOPE KILL n2, sent to any port, kills a node. See docs/gateway.md.\n",
+     "SLOTSCOPE KILL n2, sent to any port, kills a node. See docs/howto/gateway.md.\n",
      "  slotscope serve whole --port 7000 --record day.trace\n",
      cmd_serve, SERVE_OPTIONS,
      {{"--port", OPTION_NUMBER, 55535, "N", "the port of n1 (7000)"},
@@ -210,7 +210,7 @@ static const CommandRow commands[] = {
       {"--guide", OPTION_TEXT, 0, "URL", "address of a page about it; a button opens it"}}},
     {"twin", "FILE...", "write a scenario that starts like a real cluster",
      "FILE is the output of CLUSTER NODES, a nodes.conf, or the output of redis-cli --cluster check; INFO,\n"
-     "CONFIG GET and DBSIZE add to it. The scenario never holds passwords. See docs/twin.md.\n",
+     "CONFIG GET and DBSIZE add to it. The scenario never holds passwords. See docs/howto/twin.md.\n",
      "  slotscope twin nodes.txt -o twin.lua\n",
      cmd_twin, TWIN_OPTIONS,
      {{"-o", OPTION_TEXT, 0, "LUA", "write the scenario to this file; otherwise it is printed"},

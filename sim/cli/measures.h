@@ -1,4 +1,4 @@
-/* measures.h -- the measures of a run (sim/measure) as lines at its end, and as JSON (docs/measures.md). */
+/* measures.h -- the measures of a run (sim/measure) as lines at its end, and as JSON (docs/reference/metrics.md). */
 #ifndef CLI_MEASURES_H
 #define CLI_MEASURES_H
 

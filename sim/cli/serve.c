@@ -1,4 +1,4 @@
-/* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/gateway.md). */
+/* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/gateway.md). */
 #include "sim/cli/cli.h"
 #include "sim/cli/files.h"
 #include "sim/cli/narrate.h"

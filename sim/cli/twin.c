@@ -1,4 +1,4 @@
-/* twin.c -- `slotscope twin FILE...`: the texts of a real cluster become a scenario (docs/twin.md). */
+/* twin.c -- `slotscope twin FILE...`: the texts of a real cluster become a scenario (docs/howto/twin.md). */
 #include "sim/twin/twin.h"
 
 #include "lua/source_text.h"

@@ -1,4 +1,4 @@
-/* jsonl.h -- a trace as JSON lines: a header, then one object a record (docs/trace.md §8).
+/* jsonl.h -- a trace as JSON lines: a header, then one object a record (docs/reference/trace.md §8).
  *
  *     {"format":"slotscope-trace","version":1,"seed":"7","level":2,...}
  *     {"seq":812,"time":12460000000,"cause":790,"host":"n2","type":"SUSPECTED","peer":"n1","silence":"5100000000"}

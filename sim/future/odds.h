@@ -1,5 +1,5 @@
 /* odds.h -- the point of no return: how likely an outcome was by each moment of a run, and where that jumped
- * (docs/futures.md).
+ * (docs/howto/branches.md).
  *
  * From each moment many futures go on with other random numbers. This file decides at which moments to look, and what
  * their results say; sim/cli/odds.c plays them.

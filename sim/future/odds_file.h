@@ -1,5 +1,5 @@
 /* odds_file.h -- odds.json, which `slotscope odds -o FOLDER` writes: read again, for the picture of it
- * (docs/futures.md). */
+ * (docs/howto/branches.md). */
 #ifndef FUTURE_ODDS_FILE_H
 #define FUTURE_ODDS_FILE_H
 

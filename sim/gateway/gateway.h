@@ -1,4 +1,4 @@
-/* gateway.h -- virtual nodes behind real TCP ports (docs/gateway.md). The only folder with sockets.
+/* gateway.h -- virtual nodes behind real TCP ports (docs/howto/gateway.md). The only folder with sockets.
  *
  *     Gateway *gateway = gateway_create(sim, &config, &err);
  *     while (gateway_turn(gateway, 100, &err)) ...

@@ -1,4 +1,4 @@
-/* like.h -- clusters that start as a real one was (docs/twin.md): cluster { like = text } from what a trace has of
+/* like.h -- clusters that start as a real one was (docs/howto/twin.md): cluster { like = text } from what a trace has of
  * them. */
 #ifndef RETELL_LIKE_H
 #define RETELL_LIKE_H

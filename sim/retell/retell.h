@@ -1,5 +1,5 @@
 /* retell.h -- a recorded run as a scenario: what came into it, as lines of Lua that do the same
- * (`slotscope run TRACE --lua`, docs/gateway.md).
+ * (`slotscope run TRACE --lua`, docs/howto/gateway.md).
  *
  * A run without clients from outside is the same again, bit for bit, as far as the language can say it. What
  * thousands of requests of an application were is told as one workload. What no line can say is named in

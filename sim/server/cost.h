@@ -3,7 +3,7 @@
  *
  * Measured on one core of an ordinary machine, redis-server 7.0 answers 100,000 to 150,000 small
  * GETs and SETs a second without pipelining and about 500,000 with it: a command itself takes some
- * 2 us, reading the socket and writing the reply about 5 us. docs/fidelity.md says what one sees.
+ * 2 us, reading the socket and writing the reply about 5 us. docs/reference/fidelity.md says what one sees.
  */
 #ifndef SERVER_COST_H
 #define SERVER_COST_H

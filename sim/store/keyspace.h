@@ -76,7 +76,7 @@ typedef struct Forks {
     SimSpan latest;
     uint64_t count;
 } Forks;
-#define FORK_MIB ((SimSpan)10000) /* usual: 10 ms for a GB (docs/fidelity.md) */
+#define FORK_MIB ((SimSpan)10000) /* usual: 10 ms for a GB (docs/reference/fidelity.md) */
 Forks *keyspace_forks(Keyspace *keyspace);
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data);
 void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* deletes its keys */
@@ -119,7 +119,7 @@ uint64_t keyspace_libraries_version(const Keyspace *keyspace);
 Slice keyspace_open_slots(const Keyspace *keyspace);
 void keyspace_set_open_slots(Keyspace *keyspace, Slice open_slots);
 
-/* About what the keys take in a redis-server's memory (docs/fidelity.md); kept up to date by
+/* About what the keys take in a redis-server's memory (docs/reference/fidelity.md); kept up to date by
  * keyspace_touch. */
 uint64_t keyspace_memory(const Keyspace *keyspace);
 /* Some neighbours in the table of keys, from a random place on; with an expiry only if is_volatile.

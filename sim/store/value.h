@@ -73,7 +73,7 @@ void value_free(Mem *mem, Value *value); /* becomes VALUE_NONE */
 Value value_copy(Mem *mem, const Value *value);
 bool value_equal(const Value *a, const Value *b); /* sets and hashes in any order */
 const char *value_type_word(ValueType type);      /* "string", "list", ...; "none" */
-/* Rough bytes in a real server's memory and in an RDB: documented in docs/fidelity.md. */
+/* Rough bytes in a real server's memory and in an RDB: documented in docs/reference/fidelity.md. */
 uint64_t value_bytes(const Value *value);
 /* The same with what its elements need beside their bytes. */
 uint64_t value_memory(const Value *value);

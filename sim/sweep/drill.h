@@ -1,4 +1,4 @@
-/* drill.h -- a drill (docs/drill.md): one failure after the other, each with many seeds, and which weak places of the
+/* drill.h -- a drill (docs/howto/drill.md): one failure after the other, each with many seeds, and which weak places of the
  * cluster explain what was not survived. A drill is a sweep whose groups are the failures: setting `fault`.
  *
  * The runs tell their causes as words (lua/prelude/71-drill.lua); here they are joined to places. */

@@ -83,7 +83,7 @@ static void add_measure(RunNumbers *numbers, const char *name, double value)
     add(numbers, name, value, NULL, false);
 }
 
-/* What clients got, if there were some that worked; names and meaning as in docs/measures.md. */
+/* What clients got, if there were some that worked; names and meaning as in docs/reference/metrics.md. */
 static void add_clients(RunNumbers *numbers, const Measure *measure, const RunEnd *end)
 {
     SimTime from, active;

@@ -1,5 +1,5 @@
 /* numbers.h -- what a run came to, as numbers with names: what its script has reported, and the measures that every
- * run has (docs/sweeps.md). A sweep writes them as JSON, two futures are compared by them, and a condition such as
+ * run has (docs/howto/sweeps.md). A sweep writes them as JSON, two futures are compared by them, and a condition such as
  * "lost > 0" asks for them. */
 #ifndef SWEEP_NUMBERS_H
 #define SWEEP_NUMBERS_H

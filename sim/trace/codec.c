@@ -1,4 +1,4 @@
-/* codec.c -- records as bytes, generated from trace_events.def (docs/trace.md §3).
+/* codec.c -- records as bytes, generated from trace_events.def (docs/reference/trace.md §3).
  *
  * One PUT, GET and BOUND per field kind; the switch over the types is the table. What is read is
  * checked for range here (a BOOL is 0 or 1, a NODE below NODES_MAX, an enum has that value);

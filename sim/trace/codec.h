@@ -2,7 +2,7 @@
  * table.
  *
  * A record is: type, host + 1 (0: the run), time since the record before, distance to its cause (0:
- * none), then its fields in the order of the table (docs/trace.md §3). All numbers are LEB128 in
+ * none), then its fields in the order of the table (docs/reference/trace.md §3). All numbers are LEB128 in
  * their shortest form. Used by the log, by the file reader, to compare runs, and by nobody outside sim/trace. */
 #ifndef TRACE_CODEC_H
 #define TRACE_CODEC_H

@@ -1,4 +1,4 @@
-/* equal.c -- compares two states and names the first difference (docs/determinism.md).
+/* equal.c -- compares two states and names the first difference (docs/internals/determinism.md).
  *
  * One line a field; the functions stop at the first that differs. `Compare` says where we are. */
 #include "sim/trace/state.h"

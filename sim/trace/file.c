@@ -1,4 +1,4 @@
-/* file.c -- the file form of a trace (docs/trace.md §6).
+/* file.c -- the file form of a trace (docs/reference/trace.md §6).
  *
  *     magic  version  section...      each section: tag, length, payload, checksum
  *

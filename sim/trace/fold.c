@@ -1,4 +1,4 @@
-/* fold.c -- a state and a record make the next state (docs/trace.md §4).
+/* fold.c -- a state and a record make the next state (docs/reference/trace.md §4).
  *
  * Called by the view for every record it passes, by trace_state_at, and by trace_read to check a
  * file. Two steps: the ids a record names must be defined (generated from the table), then its row

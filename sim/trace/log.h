@@ -1,4 +1,4 @@
-/* log.h -- the encoded records of a trace: append at the end, read anywhere (docs/trace.md §3).
+/* log.h -- the encoded records of a trace: append at the end, read anywhere (docs/reference/trace.md §3).
  *
  * Records lie one after the other in chunks; none straddles two. Every LOG_INDEX_STEP-th has an
  * entry in the index, so that reaching any record decodes at most LOG_INDEX_STEP - 1 others; a few

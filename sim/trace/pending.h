@@ -1,7 +1,7 @@
 /* pending.h -- the requests of workloads that have not ended at the end of a trace.
  *
  * An operation gets its record when it ends, so the records do not show one that hangs. A growing trace
- * asks its simulator for them; a file has them in the section PEND (docs/trace.md). */
+ * asks its simulator for them; a file has them in the section PEND (docs/reference/trace.md). */
 #ifndef TRACE_PENDING_H
 #define TRACE_PENDING_H
 

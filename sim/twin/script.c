@@ -1,4 +1,4 @@
-/* script.c -- twin_script: the scenario that starts as the cluster is (docs/twin.md).
+/* script.c -- twin_script: the scenario that starts as the cluster is (docs/howto/twin.md).
  *
  * The ordinary is one call with the text of CLUSTER NODES, whose lines stand in the order of the
  * names n1, n2, ...; what is odd stands above it in words. */

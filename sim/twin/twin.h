@@ -3,7 +3,7 @@
  *     Twin twin = {0};
  *     twin_read(&twin, "nodes.txt", text, &err);   once for each text
  *     twin_finish(&twin, &err);                    sorts, and fills in what no text says
- *     twin_script(&twin, &out);                    the scenario (docs/twin.md)
+ *     twin_script(&twin, &out);                    the scenario (docs/howto/twin.md)
  *     twin_deinit(&twin);
  *
  *   paste.c    a copied text as lines: without prompts, quotes, colours, marks of mails

@@ -1,7 +1,7 @@
 /* command.h -- everything that comes into a run from outside: a Lua line, a click, a RESP request.
  *
  * A Command is stamped with virtual time and the number of events run before it, and kept in the
- * trace: config + seed + commands = the run (docs/determinism.md). */
+ * trace: config + seed + commands = the run (docs/internals/determinism.md). */
 #ifndef WORLD_COMMAND_H
 #define WORLD_COMMAND_H
 

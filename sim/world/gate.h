@@ -1,4 +1,4 @@
-/* gate.h -- clients outside the simulator: bytes in, bytes out (docs/gateway.md).
+/* gate.h -- clients outside the simulator: bytes in, bytes out (docs/howto/gateway.md).
  *
  * What comes from a client are commands, GATE_OPEN to GATE_CLOSE, recorded as all others: so a run
  * with real clients can be played again without them. Such a client sits on the machine of its

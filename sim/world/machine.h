@@ -1,4 +1,4 @@
-/* machine.h -- what the machine of a node can do, and what it costs (docs/machines.md).
+/* machine.h -- what the machine of a node can do, and what it costs (docs/reference/machines.md).
  *
  * A machine of which nothing is said has cores of the usual speed, as many as redis-server can use,
  * and memory and network without a limit. */

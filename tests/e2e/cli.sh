@@ -260,7 +260,7 @@ fi
 . tests/e2e/measures.sh
 
 group "the man page"
-page=docs/slotscope.1
+page=docs/man/slotscope.1
 checks=$((checks + 1))
 [ -f $page ] || fail "there is no $page"
 if command -v groff >/dev/null 2>&1; then

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The lints of this project, one sentence a finding; exit status 1 when there is one.
-#   layers      which folder may include which (the arrows of docs/architecture.md)
+#   layers      which folder may include which (the arrows of docs/internals/architecture.md)
 #   symbols     the library calls no clock, file, socket, random number or environment
 #   width       lines of at most 120 columns
 #   comments    documents that comments cite exist; the list of a folder's files is complete

@@ -1,6 +1,6 @@
 /* test_running.c -- operators of a running cluster: the drill in which thirty nodes restart under load.
  *
- * `slotscope sweep` plays it with many seeds; docs/operators.md has the numbers. */
+ * `slotscope sweep` plays it with many seeds; docs/reference/operations.md has the numbers. */
 #include "tests/unit/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -1,4 +1,4 @@
-/* test_control.c -- requests to the gateway, and the line of Lua that each becomes (docs/gateway.md). */
+/* test_control.c -- requests to the gateway, and the line of Lua that each becomes (docs/howto/gateway.md). */
 #include "sim/gateway/control.h"
 
 #include <CUnit/CUnit.h>

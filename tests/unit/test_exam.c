@@ -233,7 +233,7 @@ static void students_get_the_marks_that_they_deserve(void)
     }
 }
 
-/* --- limits of the marks (docs/exam.md) --- */
+/* --- limits of the marks (docs/howto/exam.md) --- */
 
 static void lost_writes_cost_by_their_order_of_magnitude(void)
 {

@@ -1,4 +1,4 @@
-/* test_fidelity_doc.c -- docs/fidelity.md says what is so: it has a row for every section of
+/* test_fidelity_doc.c -- docs/reference/fidelity.md says what is so: it has a row for every section of
  * docs/protocol.md and for every rule, and names exactly the commands of redis-server 7.0.15 that
  * are not modelled. */
 #include "sim/base/array.h"
@@ -85,7 +85,7 @@ static const char *read_doc(const char *path, char *text)
 static const char *fidelity(void)
 {
     static char text[FILE_MAX];
-    return read_doc("docs/fidelity.md", text);
+    return read_doc("docs/reference/fidelity.md", text);
 }
 
 /* --- sections --- */
@@ -285,7 +285,7 @@ static void directives_without_effect_are_named(void)
 
 void test_fidelity_doc_suite(void)
 {
-    CU_pSuite suite = CU_add_suite("docs/fidelity.md", NULL, NULL);
+    CU_pSuite suite = CU_add_suite("docs/reference/fidelity.md", NULL, NULL);
     CU_add_test(suite, "every section has one row", every_section_has_one_row);
     CU_add_test(suite, "every rule has its row", every_rule_has_its_row);
     CU_add_test(suite, "every command is modelled or named", every_command_is_modelled_or_named);

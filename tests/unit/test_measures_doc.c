@@ -1,4 +1,4 @@
-/* test_measures_doc.c -- the measures as JSON: docs/measures.md names each field, and no other. */
+/* test_measures_doc.c -- the measures as JSON: docs/reference/metrics.md names each field, and no other. */
 #include "sim/cli/measures.h"
 #include "tests/unit/script_run.h"
 
@@ -46,7 +46,7 @@ static void add_fields(Names *names, const cJSON *value)
 static void add_documented(Names *names)
 {
     size_t size;
-    char *page = script_read_file("docs/measures.md", &size);
+    char *page = script_read_file("docs/reference/metrics.md", &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(page);
     char *end_of_fields =
         strstr(page, "\n## In a scenario"); /* options of Lua stand in tables, too */
@@ -98,7 +98,7 @@ static void the_page_has_the_fields(void)
     add_documented(&documented);
     for (uint32_t i = 0; i < fields.count; i++) {
         bool found = has_name(&documented, fields.items[i]);
-        if (!found) fprintf(stderr, "docs/measures.md has no field %s\n", fields.items[i]);
+        if (!found) fprintf(stderr, "docs/reference/metrics.md has no field %s\n", fields.items[i]);
         CU_ASSERT_TRUE(found);
     }
     for (uint32_t i = 0; i < documented.count; i++) {
@@ -106,7 +106,7 @@ static void the_page_has_the_fields(void)
         bool is_kind = strcmp(name, "fault") == 0 || strcmp(name, "takeover") == 0 ||
                        strcmp(name, "operation") == 0;
         bool found = is_kind || has_name(&fields, name);
-        if (!found) fprintf(stderr, "docs/measures.md explains %s, which is not there\n", name);
+        if (!found) fprintf(stderr, "docs/reference/metrics.md explains %s, which is not there\n", name);
         CU_ASSERT_TRUE(found);
     }
     CU_ASSERT_TRUE(fields.count > 30);

@@ -13,9 +13,9 @@
 
 void test_script_docs_suite(void);
 
-static const char *const pages[] = {"docs/scenarios.md", "docs/clients.md",  "docs/operators.md",
-                                    "docs/measures.md",  "docs/machines.md", "docs/twin.md"};
-#define EVENTS_PAGE "docs/scenarios.md"
+static const char *const pages[] = {"docs/reference/lua.md", "docs/reference/clients.md",  "docs/reference/operations.md",
+                                    "docs/reference/metrics.md",  "docs/reference/machines.md", "docs/howto/twin.md"};
+#define EVENTS_PAGE "docs/reference/lua.md"
 
 /* What the pages say `c` is where an example does not make it. */
 static const char setup[] =

@@ -1,5 +1,5 @@
 /* test_split.c -- requests for the gateway are found among those for servers, however the bytes are cut
- * (docs/gateway.md). */
+ * (docs/howto/gateway.md). */
 #include "sim/gateway/split.h"
 
 #include <CUnit/CUnit.h>

@@ -1,4 +1,4 @@
-/* test_trace_docs.c -- docs/trace.md lists every row of the table with its number, level and
+/* test_trace_docs.c -- docs/reference/trace.md lists every row of the table with its number, level and
  * fields. */
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
@@ -22,7 +22,7 @@ static const char *const fields_of[] = {
 
 static char *read_page(void)
 {
-    FILE *file = fopen("docs/trace.md", "rb");
+    FILE *file = fopen("docs/reference/trace.md", "rb");
     if (!file) return NULL;
     enum { PAGE_MAX = 200000 };
     char *page = calloc(1, PAGE_MAX);
@@ -55,7 +55,7 @@ static void every_row_of_the_table_is_documented(void)
     for (uint32_t type = 0; type < TRACE_TYPE_COUNT; type++) {
         bool found = page_has_row(page, (TraceType)type);
         if (!found) {
-            fprintf(stderr, "docs/trace.md has no row \"| %u | `%s` | %d | %s|\"\n", (unsigned)type,
+            fprintf(stderr, "docs/reference/trace.md has no row \"| %u | `%s` | %d | %s|\"\n", (unsigned)type,
                     trace_type_name((TraceType)type), trace_type_level((TraceType)type),
                     fields_of[type]);
         }

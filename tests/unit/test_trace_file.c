@@ -1,5 +1,5 @@
 /* test_trace_file.c -- the file form: what is written comes back whole, and nothing else is
- * accepted (docs/trace.md §6). */
+ * accepted (docs/reference/trace.md §6). */
 #include "sim/trace/state.h"
 #include "sim/trace/trace.h"
 

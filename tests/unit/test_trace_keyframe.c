@@ -1,5 +1,5 @@
 /* test_trace_keyframe.c -- keyframes: what is stored comes back, folding from any of them is the
- * same as folding from the start, and they stay within their budget (docs/trace.md §5). */
+ * same as folding from the start, and they stay within their budget (docs/reference/trace.md §5). */
 #include "sim/trace/keyframe.h"
 
 #include "sim/trace/trace.h"
@@ -50,7 +50,7 @@ static void keyframe_returns_the_state(void)
     state_deinit(&decoded);
 }
 
-/* docs/trace.md §1: the fold of the records between two keyframes is exactly the later one. */
+/* docs/reference/trace.md §1: the fold of the records between two keyframes is exactly the later one. */
 static void folding_between_keyframes_gives_the_next_one(void)
 {
     Trace *trace = trace_random_make(7, 5000, 250);

@@ -1,5 +1,5 @@
 /* test_trace_state.c -- folding: what each row does to a state, and which records cannot follow
- * (docs/trace.md §4). */
+ * (docs/reference/trace.md §4). */
 #include "sim/trace/state.h"
 
 #include "sim/base/bitset.h"

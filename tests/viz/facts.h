@@ -1,7 +1,7 @@
 /* facts.h -- what is true at a moment of a run, worked out from the folded state and the records
  * alone. test_claims.c holds the sentences of the view against it, so nothing here asks viz/model.
  *
- * Words are those of docs/model.md. A process "lives" when it runs or is frozen. */
+ * Words are those of docs/internals/model.md. A process "lives" when it runs or is frozen. */
 #ifndef TESTS_FACTS_H
 #define TESTS_FACTS_H
 

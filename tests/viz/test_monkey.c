@@ -1,5 +1,5 @@
 /* test_monkey.c -- random input on every screen of the window: nothing crashes, and every picture can
- * be drawn. It is meant for the sanitizers (docs/hacking.md).
+ * be drawn. It is meant for the sanitizers (docs/internals/hacking.md).
  *
  *   MONKEY_SEEDS=200      seeds 1 to 200; also plays the shipped scenarios
  *   MONKEY_SEEDS=17..17   one seed again

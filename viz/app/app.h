@@ -104,7 +104,7 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
  * stops; the next call goes on from there. */
 void source_follow(Source *source, SimTime time, uint32_t *done);
 
-/* --- branch.c: another future of the run that is shown, beside it (docs/futures.md) --- */
+/* --- branch.c: another future of the run that is shown, beside it (docs/howto/branches.md) --- */
 
 typedef struct FutureChange { /* what is different in it */
     SimTime at;

@@ -1,4 +1,4 @@
-/* exam.c -- the exam "3 a.m." in the window (docs/exam.md): what keys and clicks do, and the picture of a recorded
+/* exam.c -- the exam "3 a.m." in the window (docs/howto/exam.md): what keys and clicks do, and the picture of a recorded
  * one. */
 #include "viz/app/app.h"
 

@@ -1,4 +1,4 @@
-/* sweep.c -- the folder of a sweep (docs/sweeps.md) as dots: reading it, choosing a run. */
+/* sweep.c -- the folder of a sweep (docs/howto/sweeps.md) as dots: reading it, choosing a run. */
 #include "viz/app/app.h"
 
 bool sweep_open(Cloud *cloud, const char *folder, Error *err)

@@ -1,4 +1,4 @@
-/* board.h -- a drill as a picture (docs/view.md §18): the shards in their zones, the weak places
+/* board.h -- a drill as a picture (docs/internals/view.md §18): the shards in their zones, the weak places
  * with what helps, what was tried, and every pair of nodes.
  *
  *   board.c         what is on it and where, and what is chosen

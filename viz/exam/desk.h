@@ -1,4 +1,4 @@
-/* desk.h -- the exam "3 a.m." as a picture: the desk of somebody who is on duty (docs/exam.md).
+/* desk.h -- the exam "3 a.m." as a picture: the desk of somebody who is on duty (docs/howto/exam.md).
  *
  *   desk.c          what is done, and what is chosen
  *   desk_frame.c    the whole picture, and where its parts are

@@ -223,7 +223,7 @@ static void add_service(Futures *futures, const Parting *parting, const Outages 
     add_measure(futures, parting, "without_service_s", "Clients are without service", " s");
 }
 
-/* What every run has (docs/sweeps.md), in the words of this screen. */
+/* What every run has (docs/howto/sweeps.md), in the words of this screen. */
 static void add_measures(Futures *futures, const Parting *parting)
 {
     static const struct {

@@ -1,5 +1,5 @@
 /* curve.h -- the point of no return: how likely an end was by each moment of a run, and where that jumped
- * (docs/view.md §21).
+ * (docs/internals/view.md §21).
  *
  *   curve.c       the run and its steps, in words; which one is chosen
  *   curve_draw.c  the curve, the steps, and below them the run on the same scale */

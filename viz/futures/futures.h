@@ -1,4 +1,4 @@
-/* futures.h -- two futures of one past, side by side (docs/view.md §20).
+/* futures.h -- two futures of one past, side by side (docs/internals/view.md §20).
  *
  * Each is a run of its own, with the same records up to the fork. The caller makes them, and may let them grow while
  * they are shown; when both are whole it says so (futures_compare), and then it is told what differs.

@@ -1,4 +1,4 @@
-/* reason.c -- why two futures end differently, in a sentence or two (docs/view.md §20).
+/* reason.c -- why two futures end differently, in a sentence or two (docs/internals/view.md §20).
  *
  * It is said only when the state at the end leaves no other way: a majority that cannot come together, a shard
  * without a node that could take over. Otherwise the sentence says what is different, and no more. */

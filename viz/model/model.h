@@ -220,7 +220,7 @@ typedef struct Model {
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* by slot, source, target: the union of all marks */
     uint16_t owner_shard[SLOT_COUNT];   /* shard of holder_host; SHARD_NONE uncovered */
-    HostId holder_host[SLOT_COUNT];     /* whose claim counts (docs/model.md); HOST_NONE */
+    HostId holder_host[SLOT_COUNT];     /* whose claim counts (docs/internals/model.md); HOST_NONE */
     HostId owner_host[SLOT_COUNT];      /* would accept a write now; HOST_NONE */
     HostId second_host[SLOT_COUNT];     /* another one that would (contested), HOST_NONE */
     uint32_t covered;                   /* slots whose holder runs */

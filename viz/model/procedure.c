@@ -1,4 +1,4 @@
-/* procedure.c -- an operation that has told its steps (docs/trace.md, OPERATION_STEPS): where it is,
+/* procedure.c -- an operation that has told its steps (docs/reference/trace.md, OPERATION_STEPS): where it is,
  * and how long it will take by the steps that are done. */
 #include "viz/model/inside.h"
 

@@ -2,7 +2,7 @@
  *
  * One slot that moves has a picture of its own. Above MANY_A_SECOND slots a second, as they are
  * played, that would flicker: then the map, the list of owners and the stage show all slots that an
- * operation moves (docs/view.md §14). */
+ * operation moves (docs/internals/view.md §14). */
 #ifndef SCENE_MANY_H
 #define SCENE_MANY_H
 

@@ -1,4 +1,4 @@
-/* real.h -- real clients at a moment: programs outside the simulator that use served nodes (docs/gateway.md).
+/* real.h -- real clients at a moment: programs outside the simulator that use served nodes (docs/howto/gateway.md).
  *
  * The trace tells of a program and a node when something changes (TRACE_REAL_CLIENTS), and that holds until the
  * next time. On the stage a program has a place like a machine of clients. Its number is a HostId behind those of
