@@ -1,5 +1,5 @@
 /* test_fidelity_doc.c -- docs/reference/fidelity.md says what is so: it has a row for every section of
- * docs/protocol.md and for every rule, and names exactly the commands of redis-server 7.0.15 that
+ * docs/protocol and for every rule, and names exactly the commands of redis-server 7.0.15 that
  * are not modelled. */
 #include "sim/base/array.h"
 #include "sim/base/text.h"
@@ -8,6 +8,7 @@
 #include "sim/server/server_inside.h"
 
 #include <CUnit/CUnit.h>
+#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -98,11 +99,11 @@ static size_t heading_number(const char *line)
     return strspn(at + 1, "0123456789.");
 }
 
-/* Sections of the protocol sheet; a chapter counts when it has no sections of its own. */
-static void read_sections(Names *names)
+/* Adds the sections of a chapter, or the chapter itself if it has none. */
+static void read_chapter(const char *path, Names *names)
 {
     static char text[FILE_MAX];
-    for (const char *line = read_doc("docs/protocol.md", text); *line;) {
+    for (const char *line = read_doc(path, text); *line;) {
         size_t size = heading_number(line), length = strcspn(line, "\n");
         const char *number = line + strspn(line, "#") + 1;
         while (size > 0 && number[size - 1] == '.') size--;
@@ -116,6 +117,14 @@ static void read_sections(Names *names)
         if (size > 0) add_name(names, number, size);
         line += length + (line[length] == '\n');
     }
+}
+
+static void read_sections(Names *names)
+{
+    glob_t chapters;
+    CU_ASSERT_EQUAL_FATAL(glob("docs/protocol/[0-9][0-9]-*.md", 0, NULL, &chapters), 0);
+    for (size_t i = 0; i < chapters.gl_pathc; i++) read_chapter(chapters.gl_pathv[i], names);
+    globfree(&chapters);
 }
 
 typedef struct DocRow {
@@ -169,10 +178,8 @@ static void every_section_has_one_row(void)
         line += strcspn(line, "\n");
         line += *line == '\n';
     }
-    for (uint32_t i = 0; i < sections.count; i++) {
-        bool introduction = strcmp(sections.items[i], "0") == 0; /* how to read the sheet */
-        expect(introduction || has_name(&rows, sections.items[i]), sections.items[i], "has no row");
-    }
+    for (uint32_t i = 0; i < sections.count; i++)
+        expect(has_name(&rows, sections.items[i]), sections.items[i], "has no row");
 }
 
 /* --- rules --- */
