@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+"""Checks the manual: tests/e2e/manual.py BUILD, from the root of the project.
+
+Every relative link and anchor must resolve, the README must stay short, and every command of
+the README and the tutorial must work. Those two pages follow these conventions:
+
+- Each line of a `sh` block is a command, and so is inline code that starts with `make ` or
+  `build/slotscope `. It must exit with 0, or with N if it ends in `# exit status N`.
+- A `lua` block starts with `-- FILE`. It is saved as FILE, or must equal FILE if that exists.
+- Each line of a `text` block must occur in the output of the command before it, spacing aside.
+"""
+
+import contextlib
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+ROOT = Path.cwd()
+README_WORDS_MAX = 500
+FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+INLINE_COMMAND = re.compile(r"`((?:make|build/slotscope) [^`\n]+)`")
+LINK = re.compile(r"\]\(([^)\s]+)\)")
+
+Check = tuple[bool, str]  # whether it passed, and the message if it did not
+
+
+def anchors(page: Path) -> set[str]:
+    """Returns the anchors of a page, as GitHub derives them from its headings."""
+    text = FENCE.sub("", page.read_text(encoding="utf-8"))
+    found = set(re.findall(r'<a id="([^"]+)"', text))
+    for heading in re.findall(r"^#+ (.*)$", text, re.MULTILINE):
+        slug = re.sub(r"[^\w -]", "", heading.strip().lower()).replace(" ", "-")
+        anchor, number = slug, 0
+        while anchor in found:
+            number += 1
+            anchor = f"{slug}-{number}"
+        found.add(anchor)
+    return found
+
+
+def check_links(page: Path) -> Iterator[Check]:
+    prose = re.sub(r"`[^`\n]*`", "", FENCE.sub("", page.read_text(encoding="utf-8")))
+    for link in LINK.findall(prose):
+        if re.match(r"[a-z]+:", link):
+            continue
+        path, _, anchor = link.partition("#")
+        target = page.parent / path if path else page
+        resolves = target.exists() and (not anchor or anchor in anchors(target))
+        yield resolves, f"the link {link} does not resolve"
+
+
+def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
+    """Returns the exit status and the output of a command of the manual."""
+    hidden = ("DISPLAY", "WAYLAND_DISPLAY", "MAKEFLAGS", "MAKELEVEL")
+    env = {name: value for name, value in os.environ.items() if name not in hidden}
+    argv = command.partition("#")[0].split()
+    if argv[0] == "make":
+        # Build and install nothing. The other targets have tests of their own, or run this one.
+        dry_run = "" if argv[1] == "run" else "--dry-run"
+        out = os.path.relpath(build, ROOT)
+        command = f"make {dry_run} -o packages MAKE=true OUT='{out}' {' '.join(argv[1:])}"
+        work = ROOT
+    is_window = argv[1] == "view"
+    if is_window:
+        env["SDL_VIDEODRIVER"] = "dummy"
+    with subprocess.Popen(
+        f"exec {command}", shell=True, cwd=work, env=env, text=True, start_new_session=is_window,
+        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+    ) as process:
+        try:
+            output, _ = process.communicate(timeout=1 if is_window else None)
+        except subprocess.TimeoutExpired:  # a window that works stays open
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)
+            return 0, ""
+        return process.returncode, output
+
+
+def steps(page: Path) -> Iterator[tuple[str, str]]:
+    """Yields the commands and the other code blocks of a page in order, each with its language."""
+    parts = FENCE.split(page.read_text(encoding="utf-8")) + ["sh", ""]
+    for prose, language, body in zip(parts[0::3], parts[1::3], parts[2::3], strict=True):
+        yield from (("sh", command) for command in INLINE_COMMAND.findall(prose))
+        if language == "sh":
+            yield from (("sh", command) for command in body.splitlines())
+        else:
+            yield language, body
+
+
+def check_commands(page: Path, build: Path, work: Path) -> Iterator[Check]:
+    (work / "build").symlink_to(build)
+    (work / "scenarios").symlink_to(ROOT / "scenarios")
+    output, count = "", 0
+    for language, body in steps(page):
+        if language == "sh":
+            stated = re.search(r"# exit status (\d+)$", body)
+            wanted = int(stated[1]) if stated else 0
+            status, output = run_command(body, build, work)
+            count += 1
+            yield status == wanted, f"{body}: exit status {status}, not {wanted}: {output[-300:]}"
+        elif language == "lua":
+            comment, _, source = body.partition("\n")
+            file = work / comment.removeprefix("-- ")
+            if file.parent == work:
+                file.write_text(body, encoding="utf-8")
+            else:
+                yield file.read_text(encoding="utf-8") == source, f"{comment}: the file differs"
+        elif language == "text":
+            for line in body.splitlines():
+                printed = " ".join(line.split()) in " ".join(output.split())
+                yield printed, f"the command does not print: {line}"
+        else:
+            yield False, f"a code block must be sh, lua or text: {body[:40]}"
+    yield count >= 5, f"only {count} commands were found"
+
+
+def check_page(page: Path, build: Path) -> Iterator[Check]:
+    yield from check_links(page)
+    if page == ROOT / "README.md":
+        words = len(page.read_text(encoding="utf-8").split())
+        yield words <= README_WORDS_MAX, f"{words} words, more than {README_WORDS_MAX}"
+    if page in (ROOT / "README.md", ROOT / "docs/tutorial.md"):
+        with tempfile.TemporaryDirectory() as work:
+            yield from check_commands(page, build, Path(work))
+
+
+def main() -> int:
+    build = ROOT / sys.argv[1]
+    pages = [ROOT / "README.md", *sorted(ROOT.glob(".github/*.md")), *sorted(ROOT.glob("docs/**/*.md"))]
+    checks = failures = 0
+    for page in pages:
+        for passed, message in check_page(page, build):
+            checks += 1
+            if not passed:
+                failures += 1
+                print(f"manual: {page.relative_to(ROOT)}: {message}")
+    if failures:
+        print(f"manual: {failures} of {checks} checks failed")
+        return 1
+    print(f"manual: {checks} checks of links and commands passed")
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
