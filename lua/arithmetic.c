@@ -11,7 +11,7 @@
 /* Lua's interpreter and its constant folding compute `^` with pow, and have no hook for it. This
  * definition takes the place of the C library's, for scenarios and for the scripts of Redis. It does so
  * when Lua is linked statically, and for a shared Lua with ELF; on macOS Lua must be linked statically.
- * tests/scripts/good/arithmetic.lua fails if it does not. */
+ * tests/scenarios/scripts/good/arithmetic.lua fails if it does not. */
 double pow(double x, double y)
 {
     return elementary_pow(x, y);

@@ -324,7 +324,7 @@ static void open_utf8(lua_State *L)
 /* A script can add __mode to a metatable after setmetatable, and Lua has no way to intercept that. But
  * the collector looks the field up by the address of one interned string, which lives as long as the
  * state. With its bytes changed, every "__mode" that a script makes is another string, and no table
- * becomes weak. tests/scripts/good/sandbox.lua checks this with the Lua that is linked. */
+ * becomes weak. tests/scenarios/scripts/good/sandbox.lua checks this with the Lua that is linked. */
 static void disable_weak_tables(lua_State *L)
 {
     char *name = (char *)(uintptr_t)lua_pushliteral(L, "__mode");

@@ -1,7 +1,7 @@
 /* quote.h -- a user's text inside Lua, a shell command, CSV, JSON or terminal output.
  *
  * Each function appends any bytes so that the reader of that language takes them as data, never as
- * code, and can recover them exactly (tests/unit/test_quote.c). Every writer uses these functions;
+ * code, and can recover them exactly (tests/unit/base/test_quote.c). Every writer uses these functions;
  * documents built with cJSON go through sim/export/json.h. */
 #ifndef BASE_QUOTE_H
 #define BASE_QUOTE_H

@@ -469,7 +469,7 @@ static void run(Request *request, Text *stream, uint32_t *commands)
     ServerFunction *own = request_function(request->row);
     request->stream = stream;
     request->streamed = commands;
-    SIM_ASSERT(own); /* every row has a function: tests/unit/test_commands.c */
+    SIM_ASSERT(own); /* every row has a function: tests/unit/commands/test_commands.c */
     own(request);
     server->persist.dirty += *commands;
 }

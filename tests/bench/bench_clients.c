@@ -3,7 +3,7 @@
  *
  *     build/bench_clients */
 #include "tests/bench/measure.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <stdlib.h>
 

@@ -12,7 +12,7 @@
  * --turns (measure.h), press return up to that part, and attach `perf record -p`. */
 #include "sim/base/bitset.h"
 #include "tests/bench/measure.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <stdlib.h>
 

@@ -23,7 +23,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
 #include "tests/bench/measure.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 #include "viz/app/app.h"
 #include "viz/sdl/painter.h"
 

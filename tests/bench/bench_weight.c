@@ -3,7 +3,7 @@
  *
  *     build/bench_weight */
 #include "tests/bench/measure.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #define PRIMARIES 100
 #define MILLION   1e6

@@ -40,7 +40,7 @@ static inline void figure(const char *name, double value, double target)
 }
 
 /* With the argument --turns a program says "." when a piece of work is done and waits for a line
- * before the next one: tests/bench.sh lets two programs work in turn, so that the noise of
+ * before the next one: .ci/bench.sh lets two programs work in turn, so that the noise of
  * the machine hits both. */
 static bool has_turns;
 

@@ -1,8 +1,8 @@
 /* test_clients.c -- what the trace tells of clients that follow the cluster: where they are sent on,
  * and where they believe the slots to be (protocol.md §12.1). */
 #include "sim/trace/state.h"
-#include "tests/fixture/fixture.h"
-#include "tests/unit/lone_node.h"
+#include "tests/support/fixture.h"
+#include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>
 

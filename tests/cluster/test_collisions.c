@@ -1,5 +1,5 @@
 /* test_collisions.c -- primaries with equal config epochs (protocol.md §4.8, §4.9, §6.10). */
-#include "tests/fixture/watch.h"
+#include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
  * snapshot. */
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

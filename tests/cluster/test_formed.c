@@ -1,6 +1,6 @@
 /* test_formed.c -- a cluster that starts formed (CMD_FORM) is the one that `redis-cli --cluster
  * create` leads to (protocol.md §9.11). */
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,5 +1,5 @@
 /* test_full_copy.c -- a replica that loads the copy of a full synchronisation (protocol.md §10.2). */
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

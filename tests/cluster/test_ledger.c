@@ -1,5 +1,5 @@
 /* test_ledger.c -- which acknowledged writes the ledger calls lost, and why (protocol.md §10.5). */
-#include "tests/unit/script_run.h"
+#include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,7 +1,7 @@
 /* test_long_way.c -- short cuts change nothing: whole runs with and without them give the same
  * trace. What the long way leaves out, NodeEnv.long_way and Sim.long_way say. */
 #include "sim/world/world.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

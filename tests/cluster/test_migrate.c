@@ -1,7 +1,7 @@
 /* test_migrate.c -- MIGRATE between servers of a cluster (protocol.md §9.6), what happens when one
  * of them fails meanwhile (§9.8, §10.5 window 10), and a whole slot moved as redis-cli does it
  * (§9.7). */
-#include "tests/unit/dialog.h"
+#include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>
 

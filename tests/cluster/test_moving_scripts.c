@@ -1,8 +1,8 @@
 /* test_moving_scripts.c -- scripts while the slot of their keys moves (protocol.md §1.7, §9.4). Job
  * queues name only some of the keys that their scripts use. All replies are those of redis-server
  * 7.0.15. */
-#include "tests/unit/dialog.h"
-#include "tests/unit/listener.h"
+#include "tests/support/dialog.h"
+#include "tests/support/listener.h"
 
 #include <CUnit/CUnit.h>
 

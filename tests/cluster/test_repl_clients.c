@@ -2,7 +2,7 @@
  * LIST shows them, CLIENT KILL closes them, and while clients are paused no replica comes back.
  *
  * Hosts 0..2 are the primaries; each has two replicas. */
-#include "tests/unit/dialog.h"
+#include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,6 @@
 /* test_resharding.c -- what a slot under migration looks like when the order of its end is wrong,
  * or a node fails or restarts in the middle (protocol.md §9.5, §9.7, §9.8). */
-#include "tests/unit/dialog.h"
+#include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>
 

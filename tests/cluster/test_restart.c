@@ -1,7 +1,7 @@
 /* test_restart.c -- what a process that starts again has: its identity, its beliefs, its data
  * (protocol.md §2.5-2.8, §10.3, §10.5). Hosts 0..2 are primaries, 3..5 their replicas. */
-#include "tests/fixture/fixture.h"
-#include "tests/unit/lone_node.h"
+#include "tests/support/fixture.h"
+#include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>
 

@@ -3,7 +3,7 @@
  * rule is. */
 #include "sim/base/hash.h"
 #include "sim/cluster/rules.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,7 +1,7 @@
 /* test_slotmove_faults.c -- an atomic slot migration has the fates that it had in Valkey 9. `make fidelity` tries more
  * seeds, and the faults that were measured more than once. */
-#include "tests/replay/oracle.h"
-#include "tests/replay/slotmove.h"
+#include "tests/real/replay/oracle.h"
+#include "tests/real/replay/slotmove.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* test_slotmove_replies.c -- atomic slot migration: every reply of Valkey 9 in
- * tests/fidelity/oracle/valkey9/atomic_replies.json is ours, row by row. */
+ * tests/real/fidelity/oracle/valkey9/atomic_replies.json is ours, row by row. */
 #include "sim/base/array.h"
-#include "tests/replay/slotmove.h"
-#include "tests/replay/text.h"
+#include "tests/real/replay/slotmove.h"
+#include "tests/real/replay/text.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* test_slottask.c -- atomic slot migration of Redis: CLUSTER MIGRATION IMPORT brings slots with every key and write. */
-#include "tests/fixture/fixture.h"
-#include "tests/fixture/watch.h"
+#include "tests/support/fixture.h"
+#include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

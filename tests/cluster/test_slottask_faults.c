@@ -1,10 +1,10 @@
 /* test_slottask_faults.c -- what becomes of a slot migration of Redis when one side dies, hangs, fails over, is
- * flushed or paused: the fates that Redis 8.6.2 had in tests/fidelity/oracle/redis8/task_faults.json.
+ * flushed or paused: the fates that Redis 8.6.2 had in tests/real/fidelity/oracle/redis8/task_faults.json.
  *
  * The phases are held as they were there. A target that is busy stands still here. */
-#include "tests/fixture/fixture.h"
-#include "tests/fixture/watch.h"
-#include "tests/replay/oracle.h"
+#include "tests/support/fixture.h"
+#include "tests/support/watch.h"
+#include "tests/real/replay/oracle.h"
 
 #include <CUnit/CUnit.h>
 #include <cjson/cJSON.h>

@@ -1,7 +1,7 @@
 /* test_slottask_replies.c -- atomic slot migration of Redis: every reply of Redis 8.6.2 in
- * tests/fidelity/oracle/redis8/task_replies.json is ours, row by row. */
-#include "tests/replay/oracle.h"
-#include "tests/replay/replay.h"
+ * tests/real/fidelity/oracle/redis8/task_replies.json is ours, row by row. */
+#include "tests/real/replay/oracle.h"
+#include "tests/real/replay/replay.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

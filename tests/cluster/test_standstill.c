@@ -1,5 +1,5 @@
 /* test_standstill.c -- what lies in the kernels while a process stands still (protocol.md §17.4). */
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

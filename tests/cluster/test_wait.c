@@ -1,6 +1,6 @@
 /* test_wait.c -- what WAIT costs and tells (protocol.md §10.1, §10.4). Hosts 0..2 are the
  * primaries, 3..5 the replicas; `hello` is in a slot of host 0. */
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,8 +1,8 @@
 /* test_weight.c -- a client with a weight gets the same figures as one that sends every request in
  * full: throughput, percentiles and redirections within 2 per cent (docs/reference/clients.md). */
 #include "sim/world/world.h"
-#include "tests/fixture/fixture.h"
-#include "tests/unit/script_run.h"
+#include "tests/support/fixture.h"
+#include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
 #include "sim/base/text.h"

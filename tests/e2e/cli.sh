@@ -7,7 +7,7 @@ out=$1
 program=$out/slotscope
 helper=$out/e2e-helper
 work=$out/e2e
-story=tests/scripts/told/primary-dies.lua
+story=tests/scenarios/scripts/narrated/primary-dies.lua
 suite=e2e
 . tests/e2e/count.sh
 rm -rf "$work"
@@ -159,7 +159,7 @@ cmp -s "$work/a" "$work/b" || fail "--quiet changes the trace"
 wants 0 run "$story" --seed 8 --trace "$work/b"
 cmp -s "$work/a" "$work/b" && fail "another seed gives the same trace"
 wants 0 run "$story"
-cmp -s "$work/out" tests/golden/primary-dies.txt || fail "the program does not print the golden transcript"
+cmp -s "$work/out" tests/scenarios/golden/primary-dies.txt || fail "the program does not print the golden transcript"
 wants 0 run "$story" --seed 7 --trace -
 cmp -s "$work/out" "$work/a" || fail "--trace - writes something else"
 lines=$("$helper" json "$work/a.json") || fail "the JSON lines cannot be parsed: $lines"
@@ -254,10 +254,10 @@ if [ -x "$out/slotscope-view" ]; then
 fi
 
 . tests/e2e/outputs.sh
-. tests/e2e/typed.sh
+. tests/e2e/autocorrect.sh
 . tests/e2e/story.sh
-. tests/e2e/retell.sh
-. tests/e2e/measures.sh
+. tests/e2e/codegen.sh
+. tests/e2e/metrics.sh
 
 group "the man page"
 page=docs/man/slotscope.1

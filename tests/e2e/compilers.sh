@@ -4,7 +4,7 @@
 set -u
 out=$1
 scenario=${2:-scenarios/lessons/09-anatomy-of-a-failover.lua}
-arithmetic=tests/scripts/good/arithmetic.lua
+arithmetic=tests/scenarios/scripts/good/arithmetic.lua
 folder=build/same
 status=0
 unset MAKEFLAGS MFLAGS MAKELEVEL MODE CC CFLAGS
@@ -47,7 +47,7 @@ compare gcc-O0 build/same/gcc-O0/slotscope OUT=build/same/gcc-O0 OPT_release=-O0
 if command -v clang >/dev/null 2>&1; then
     compare clang-O2 build/same/clang-O2/slotscope OUT=build/same/clang-O2 WARN=-w CC="${cache}clang"
 else
-    say "there is no clang here (tests/packages.sh lint installs it): not compared"
+    say "there is no clang here (.ci/packages.sh lint installs it): not compared"
 fi
 compare asan build/asan/slotscope MODE=asan CC="${cache}gcc"
 trace other "$out/slotscope" 8

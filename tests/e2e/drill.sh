@@ -3,7 +3,7 @@
 # the one that `slotscope run --set fault=...` plays.
 #   tests/e2e/drill.sh BUILD
 set -u
-text=$PWD/tests/unit/twin/sixty-nodes.txt
+text=$PWD/tests/unit/twin/samples/sixty-nodes.txt
 suite=drill
 . tests/e2e/wants.sh
 

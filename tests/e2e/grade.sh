@@ -3,7 +3,7 @@
 #   tests/e2e/grade.sh BUILD
 set -u
 suite=grade
-exams=$PWD/tests/exams
+exams=$PWD/tests/scenarios/exams
 root=$PWD
 build=$1
 . tests/e2e/wants.sh

@@ -105,8 +105,8 @@ END
     completes slotscope check nine.t = nine.trace
     completes slotscope-view --lens n = node
 fi
-if command -v xmllint >/dev/null 2>&1; then check "the XML is broken" xmllint --noout docs/install/slotscope.xml docs/install/slotscope.svg; fi
-if command -v desktop-file-validate >/dev/null 2>&1; then check "the desktop file" desktop-file-validate docs/install/slotscope.desktop; fi
+if command -v xmllint >/dev/null 2>&1; then check "the XML is broken" xmllint --noout .packaging/slotscope.xml .packaging/slotscope.svg; fi
+if command -v desktop-file-validate >/dev/null 2>&1; then check "the desktop file" desktop-file-validate .packaging/slotscope.desktop; fi
 
 # A second time over the first; what a user has put there stays when all is removed.
 export XDG_DATA_DIRS="$share" # as a folder where desktops look, so that their summaries are made, too
@@ -115,10 +115,10 @@ echo mine >"$share/slotscope/scenarios/mine.lua"
 check "make uninstall fails" make_ uninstall PREFIX="$prefix"
 [ "$(cd "$prefix" && find . | tail -n +2 | tr '\n' ' ')" = "./share ./share/slotscope ./share/slotscope/scenarios ./share/slotscope/scenarios/mine.lua " ] ||
     fail "make uninstall leaves: $(find "$prefix")"
-prints "has put nothing below" sh -c '! PREFIX=$1 docs/install/install.sh uninstall' sh "$prefix"
+prints "has put nothing below" sh -c '! PREFIX=$1 .packaging/install.sh uninstall' sh "$prefix"
 
 # DESTDIR: for those who make packages
-check "DESTDIR" env PREFIX=/usr DESTDIR="$work/stage" docs/install/install.sh install "$out"
+check "DESTDIR" env PREFIX=/usr DESTDIR="$work/stage" .packaging/install.sh install "$out"
 check "DESTDIR: no program" test -x "$work/stage/usr/bin/slotscope"
 check "DESTDIR: no completion for zsh" test -f "$work/stage/usr/share/zsh/vendor-completions/_slotscope"
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# tests/packages.sh beside a dpkg-query and an apt-get that only play: what counts as installed, what is asked for, and what a
+# .ci/packages.sh beside a dpkg-query and an apt-get that only play: what counts as installed, what is asked for, and what a
 # user is told when apt-get cannot do it. Nothing is installed.
 #   tests/e2e/packages.sh
 set -u
@@ -31,7 +31,7 @@ looks() {
     wanted=$1
     shift
     : >"$work/asked"
-    PATH=$work:$PATH tests/packages.sh "$@" >"$work/out" 2>&1
+    PATH=$work:$PATH .ci/packages.sh "$@" >"$work/out" 2>&1
     status=$?
     [ $status = "$wanted" ] || fail "$*: status $status, not $wanted: $(cat "$work/out")"
 }

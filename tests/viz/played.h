@@ -2,8 +2,8 @@
 #ifndef TESTS_PLAYED_H
 #define TESTS_PLAYED_H
 
-#include "tests/fixture/fixture.h"
-#include "tests/unit/script_run.h"
+#include "tests/support/fixture.h"
+#include "tests/support/script_run.h"
 #include "tests/viz/story.h"
 
 /* A script, run to its end with seed 1; the view stands there. */

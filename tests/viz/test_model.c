@@ -2,7 +2,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
 #include "sim/cluster/node.h"
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 #include "tests/viz/story.h"
 #include "viz/model/inside.h"
 

@@ -1,5 +1,5 @@
 /* test_operation.c -- the model of a reshard: planned, moved, left to go, broken off, mended. */
-#include "tests/unit/script_run.h"
+#include "tests/support/script_run.h"
 #include "viz/model/model.h"
 
 #include <CUnit/CUnit.h>

@@ -1,6 +1,6 @@
 /* test_plot.c -- the measures of runs as a picture: all words have room, whatever the size, and the figures
  * are those of the run. */
-#include "tests/unit/script_run.h"
+#include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/plot/plot.h"
 

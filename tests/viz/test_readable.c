@@ -101,14 +101,14 @@ static void sixty_nodes_can_be_read_on_every_screen(void)
 
 static void narrow_zones_and_slots_that_move_can_be_read(void)
 {
-    look_through_all("tests/scripts/good/zones.lua", ARRAY_LENGTH(screens));
-    look_through_all("tests/scripts/good/network.lua", ARRAY_LENGTH(screens));
-    look_through_all("tests/scripts/good/moves.lua", ARRAY_LENGTH(screens));
+    look_through_all("tests/scenarios/scripts/good/zones.lua", ARRAY_LENGTH(screens));
+    look_through_all("tests/scenarios/scripts/good/network.lua", ARRAY_LENGTH(screens));
+    look_through_all("tests/scenarios/scripts/good/moves.lua", ARRAY_LENGTH(screens));
 }
 
 static void operations_in_steps_can_be_read(void)
 {
-    look_through_all("tests/scripts/good/restart_and_scale.lua", ARRAY_LENGTH(screens));
+    look_through_all("tests/scenarios/scripts/good/restart_and_scale.lua", ARRAY_LENGTH(screens));
     look_through_all("scenarios/drills/upgrade.lua", ARRAY_LENGTH(screens));
 }
 

@@ -168,7 +168,7 @@ static void own_letters_need_no_other_font(void)
 /* Names, story, question: the whole frame, with and without fonts. */
 static void a_story_has_letters_everywhere(void)
 {
-    static const char story[] = "tests/scripts/good/story_of_the_world.lua";
+    static const char story[] = "tests/scenarios/scripts/good/story_of_the_world.lua";
     static const char *const moments[] = {"3.5", "4.5", "end"};
     Studio studio;
     if (!studio_open(&studio)) return;

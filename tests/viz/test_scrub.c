@@ -1,8 +1,8 @@
 /* test_scrub.c -- however a moment is reached, the Model is the same: every keyframe boundary and a
  * thousand random times, backwards and in any order, against playing forward from the start. */
 #include "sim/base/rng.h"
-#include "tests/fixture/fixture.h"
-#include "tests/unit/trace_random.h"
+#include "tests/support/fixture.h"
+#include "tests/support/trace_random.h"
 #include "viz/model/model.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,5 @@
 /* test_versions_view.c -- while nodes run different versions, the view says which node runs which. */
-#include "tests/unit/script_run.h"
+#include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/scene/scene.h"
 

@@ -3,7 +3,7 @@
 #ifndef TESTS_VIEW_RUN_H
 #define TESTS_VIEW_RUN_H
 
-#include "tests/fixture/fixture.h"
+#include "tests/support/fixture.h"
 #include "viz/scene/scene.h"
 
 typedef struct ViewRun {

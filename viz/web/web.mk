@@ -18,11 +18,11 @@ WEB_SRC := $(SIM_SRC) $(filter-out viz/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player
-PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json $(PLAYER)/*.mjs tests/web/*.ts))
+PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json $(PLAYER)/*.mjs tests/e2e/web/*.ts))
 
 .PHONY: web
 web: packages
-	@tests/packages.sh web
+	@.ci/packages.sh web
 	@$(MAKE) $(SUB) $(WEB)/player.js
 
 $(WEB)/obj/%.o: %.c
@@ -58,11 +58,11 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 # Beside the native programs: every trace in Node.js, byte for byte, and a page in Chromium.
 .PHONY: test-web
 test-web: web
-	@tests/packages.sh browser
+	@.ci/packages.sh browser
 	@$(MAKE) $(SUB) programs
 	@cd $(WEB)/player && npx biome ci --colors=off --max-diagnostics=10
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
-	@tests/web/browser.sh $(OUT)
+	@tests/e2e/web/browser.sh $(OUT)
 
 .PHONY: site
 site: web
@@ -73,7 +73,7 @@ site: web
 # How fast pages open and draw, beside the window's frames.
 .PHONY: bench-web
 bench-web: web
-	@tests/packages.sh browser
+	@.ci/packages.sh browser
 	@$(MAKE) $(SUB) programs $(OUT)/$(BENCH_VIEW)
 	@$(OUT)/slotscope page 9 -o $(WEB)/nine.html >/dev/null
 	@$(OUT)/slotscope page big-300 -o $(WEB)/big.html >/dev/null

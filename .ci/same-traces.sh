@@ -1,0 +1,69 @@
+#!/bin/sh
+# `make same-traces`: runs scenarios with the program of an older commit and with today's, and compares the trace files byte
+# for byte. Exit status 1 when one differs; its two traces stay in OUT/same.
+#   .ci/same-traces.sh OUT COMMIT
+# Lessons, incidents, drills and random scripts are those of the older commit, which both programs understand; tests/scenarios/same has more trouble.
+set -eu
+out=$1
+base=$2
+tree=$(.ci/base.sh "$out" "$base" slotscope)
+old=$tree/slotscope
+new=$out/slotscope
+tree=${tree%/"$out"}
+work=$out/same
+rm -rf "$work"
+mkdir -p "$work"
+equal=0
+different=0
+without=0
+
+# The first section of a trace, HEAD, names the program. If the names differ, the comparison begins behind it.
+named=yes
+if [ "$("$old" --version)" != "$("$new" --version)" ]; then
+    named=no
+    echo "the programs call themselves \"$("$old" --version)\" and \"$("$new" --version)\": the headers of the traces are not compared"
+fi
+head_end() { # magic 8, version 4, tag 4, length 8, the payload, checksum 8
+    echo $((24 + $(od -A n -t u8 -j 16 -N 8 "$1") + 8))
+}
+same_bytes() {
+    if [ $named = yes ]; then cmp -s "$1" "$2"; else cmp -s -i "$(head_end "$1"):$(head_end "$2")" "$1" "$2"; fi
+}
+
+compare() { # SCENARIO OPTIONS...
+    old_status=0
+    new_status=0
+    rm -f "$work/old" "$work/new"
+    "$old" run "$@" --quiet --trace "$work/old" >"$work/old.text" 2>&1 || old_status=$?
+    "$new" run "$@" --quiet --trace "$work/new" >"$work/new.text" 2>&1 || new_status=$?
+    if [ $old_status != $new_status ]; then
+        different=$((different + 1))
+        echo "different: $*: exit status $old_status, now $new_status: $(head -n 1 "$work/new.text")"
+    elif [ ! -e "$work/old" ] && [ ! -e "$work/new" ]; then
+        without=$((without + 1))
+        echo "no trace from either program: $*: $(head -n 1 "$work/new.text")"
+    elif same_bytes "$work/old" "$work/new"; then
+        equal=$((equal + 1))
+    else
+        different=$((different + 1))
+        mv "$work/old" "$work/$different.old.trace"
+        mv "$work/new" "$work/$different.new.trace"
+        echo "different: $*: $work/$different.old.trace, $work/$different.new.trace"
+    fi
+}
+
+for seed in 1 2 3; do
+    for level in 1 2; do
+        for scenario in "$tree"/scenarios/lessons/*.lua "$tree"/scenarios/incidents/*.lua tests/scenarios/same/*.lua; do
+            [ ! -f "$scenario" ] || compare "$scenario" --seed $seed --level $level
+        done
+    done
+    compare tests/scenarios/same/trouble.lua --seed $seed --set primaries=12
+    compare "$tree/scenarios/drills/zones-60.lua" --seed $seed
+done
+for seed in 1 2 3 4 5 6 7 8; do compare "$tree/tests/scenarios/scripts/chaos.lua" --seed $seed; done
+rm -f "$work/old" "$work/new" "$work/old.text" "$work/new.text"
+
+echo "$equal traces are equal byte for byte, $different differ"
+[ $without = 0 ] || echo "$without runs gave no trace with either program"
+[ $different = 0 ] && [ $equal -gt 0 ]

@@ -1,0 +1,94 @@
+#!/bin/sh
+# `slotscope fork`: the same past, another future, and what differs.
+#   tests/e2e/branches.sh BUILD
+set -u
+suite=futures
+. tests/e2e/wants.sh
+
+cat >shop.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = setting("T", "2s") }
+c:client { rate = 50 }
+wait "5s"
+c.n1:kill()
+report("took", wait_until(function() return c:owner(0) end, "60s"))
+wait "5s"
+END
+
+wants 0 fork shop.lua --at 6s --do 'c.n2:kill()'
+holds "the change is not named" grep -q '^future 2  the same until 6.000 s; there c.n2:kill()$' out
+holds "no first difference" grep -q '^First difference, in future 2:  6.000 n2 dies (killed)$' out
+holds "without a majority somebody took over" grep -Eq '^failovers +1 +0$' out
+holds "what is equal is not told" grep -q '^the same in both: ' out
+
+# Nothing happens otherwise: no number may differ.
+wants 0 fork shop.lua --at 6s --do 'say "hello"'
+holds "a word has changed the run" grep -q '^In both futures the same happens.$' out
+holds "numbers differ all the same" test "$(grep -c 'future 1 .*future 2' out)" = 0
+
+wants 0 fork shop.lua --at 3s --seed 4
+holds "the seed alone is no change" grep -q 'there reseed(4)$' out
+holds "the first future has another seed" grep -q '^future 1  slotscope run shop.lua --seed 1$' out
+wants 0 fork shop.lua --at 3s --seed 4 --set T=1s --rule election-jitter=off --do 'wait "1s" c.n3:freeze()'
+tr -s ' \n' ' ' <out >line
+holds "not all changes are named" grep -q 'profile { rules = { \["election-jitter"\] = false } } wait "1s" c.n3:freeze()' line
+
+# Valkey 9 serves again sooner, since its best replica asks for votes at once. A client does not matter.
+wants 0 fork shop.lua --at 3s --rule best-replica-at-once=on --rule light-publish=on --by-rule
+sed '1,/^Which rules/d' out >rules
+holds "the rule that shortens the outage is not named" sh -c "sed -n '/^down /,/^[a-z]/p' rules | grep -q '^  best-replica-at-once '"
+holds "a rule without effect is named" test "$(grep -c '^  light-publish' rules)" = 0
+# The rules at the fork count, also if both futures end with the same ones.
+{ cat shop.lua; echo 'profile "valkey-9.1"'; } >later.lua
+wants 0 fork later.lua --at 3s --rule best-replica-at-once=on --by-rule
+wants 2 fork shop.lua --at 3s --do 'c.n2:kill()' --by-rule
+holds "no word about equal rules" grep -q 'both futures follow the same rules' err
+
+# Both futures can be played again, and a recorded run can have another one.
+wants 0 fork shop.lua --at 6s --do 'c.n2:kill()' --trace two
+wants 0 run two-2.trace --quiet
+wants 0 fork two-1.trace --at 6s --do 'c.n2:kill()'
+holds "a recorded run goes another way" grep -Eq '^failovers +1 +0$' out
+
+# Both as a picture, also of a recorded run, and the curve of odds.
+wants 0 fork shop.lua --at 6s --do 'c.n2:kill()' -o two.png --size 1280x720
+holds "there is no picture of two futures" test "$(head -c 4 two.png | tail -c 3)" = PNG
+wants 0 fork two-1.trace --at 6s --rule rank-delay=off -o three.png --show 8s --theme light
+holds "there is no picture of a recorded run" test -s three.png
+wants 2 fork shop.lua --at 6s --do 'c.n22:kill()' -o four.png
+holds "no hint beside the picture" grep -q 'did you mean "n2"' err
+holds "a picture of a mistake" test ! -e four.png
+wants 0 odds shop.lua --when 'took > 2' --runs 10 -o curve
+wants 0 render curve -o curve.png
+holds "there is no picture of the curve" test -s curve.png
+
+wants 2 fork shop.lua --do 'c.n2:kill()'
+holds "no word about the moment" grep -q -e '--at 12s says it' err
+wants 2 fork shop.lua --at 5s
+wants 2 fork shop.lua --at 9min --do 'c.n2:kill()'
+holds "no end of the run" grep -q 'this run ends at' err
+wants 2 fork shop.lua --at 5s --do 'c.n22:kill()'
+holds "no hint" grep -q '^slotscope: --do: the cluster has no "n22"; did you mean "n2"?$' err
+wants 2 fork shop.lua --at 5s --rule rank-dela=off
+holds "no hint for a rule" grep -q 'rank-delay' err
+wants 2 fork shop.lua --at 5s --rule rank-delay=maybe
+
+# --- odds: which of two replicas takes over is decided when the second one chooses its delay ---
+cat >race.lua <<'END'
+local c = cluster { primaries = 3, replicas = 2, formed = true, node_timeout = "1s" }
+wait "1s"
+c.n1:kill()
+wait "5s"
+report("winner", c:owner(0))
+END
+wants 0 odds race.lua --when 'winner = n5' --runs 40 --jobs 2 -o odds
+holds "no moment" grep -Eq '^decided .* n[56] schedules an election' out
+grep -E '^ +[0-9.]+ s +[0-9]+%' out | tail -1 >last
+holds "the curve does not end at 0 or 100 %" grep -Eq ' (0|100)%' last
+wants 0 odds race.lua --when 'winner = n5' --runs 40 --jobs 1 -o alone
+holds "one process finds something else" cmp odds/odds.json alone/odds.json
+wants 2 odds race.lua --when 'winner = n5' -o odds
+wants 2 odds race.lua --when 'winer = n5'
+holds "no hint" grep -q 'did you mean "winner"' err
+wants 2 odds race.lua
+
+verdict "futures"

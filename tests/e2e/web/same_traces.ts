@@ -1,0 +1,63 @@
+// same_traces.ts -- every lesson and incident gives the same trace in a browser's engine as in the native program, byte for byte.
+//   node same_traces.mjs BUILD [SEEDS]      BUILD has slotscope and web/module.js
+import { execFile } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+import type { Host, Slotscope } from "./module";
+
+const out = resolve(process.argv[2] ?? "build");
+const seeds = Number(process.argv[3] ?? 3);
+const create: (host: Host) => Promise<Slotscope> = createRequire(import.meta.url)(join(out, "web/module.js"));
+const wasmBinary = new Uint8Array(readFileSync(join(out, "web/module.wasm"))).buffer;
+const work = mkdtempSync(join(tmpdir(), "slotscope-web-"));
+const paths = ["scenarios/lessons", "scenarios/incidents"].flatMap((folder) =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith(".lua"))
+    .sort()
+    .map((name) => join(folder, name)),
+);
+paths.push("tests/scenarios/scripts/good/arithmetic.lua"); // data commands, EVAL and the functions of math
+
+/** The whole run in the module, as the bytes of its trace. */
+function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {
+  const source = readFileSync(path);
+  const room = slotscope._malloc(source.length + 64),
+    name = slotscope._malloc(256);
+  slotscope.HEAPU8.set(source, room);
+  slotscope.stringToUTF8("", name, 256);
+  slotscope._page_set_options(seed, 0, name);
+  slotscope.stringToUTF8(path, name, 256);
+  if (!slotscope._page_open(name, room, source.length))
+    throw new Error(slotscope.UTF8ToString(slotscope._page_problem()));
+  const at = slotscope._page_trace(name),
+    size = new DataView(slotscope.HEAPU8.buffer).getUint32(name, true);
+  const trace = Buffer.from(slotscope.HEAPU8.slice(at, at + size));
+  slotscope._free(room);
+  slotscope._free(name);
+  return trace;
+}
+
+let differ = 0,
+  same = 0;
+for (const path of paths) {
+  const slotscope = await create({ textWidth: () => 0, wasmBinary });
+  for (let seed = 1; seed <= seeds; seed++) {
+    const file = join(work, "native.trace");
+    // The native program runs beside the module, on another core.
+    const words = ["run", path, "--seed", String(seed), "--quiet", "--level", "2", "--trace", file];
+    const native = promisify(execFile)(join(out, "slotscope"), words);
+    const trace = traceOf(slotscope, path, seed);
+    await native;
+    if (readFileSync(file).equals(trace)) same++;
+    else {
+      differ++;
+      console.error(`${path}, seed ${seed}: the traces differ`);
+    }
+  }
+}
+rmSync(work, { recursive: true });
+console.log(`web: ${same} traces equal, ${differ} differ`);
+process.exit(differ > 0 ? 1 : 0);

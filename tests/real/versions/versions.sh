@@ -1,0 +1,43 @@
+#!/bin/sh
+# Upgrades, the way back, and what differs: virtual nodes do what real servers of three versions did in tests/real/versions/cases.
+#   tests/real/versions/versions.sh BUILD
+set -u
+here=$PWD/tests/real/versions
+suite=versions
+. tests/e2e/wants.sh
+
+for story in "$here"/cases/*.txt; do
+    name=$(basename "$story" .txt)
+    { printf 'local story = [==[\n%s]==]\n' "$(cat "$story")"; cat "$here/virtual.lua"; } >"$name.lua"
+    holds "$name has no record of real servers" grep -q '^= ' "$story"
+    wants 0 run "$name.lua" --quiet
+    [ "$status" = 0 ] || cat out
+done
+
+# The files are dump.rdb of Redis 8.6.2 and Valkey 9.1.0. Those servers gave these replies.
+cat >data.lua <<'END'
+local c = cluster { primaries = 3, formed = true }
+wait "1s"
+local function flat(reply)
+  if type(reply) ~= "table" then return tostring(reply) end
+  local words = {}
+  for i, part in ipairs(reply) do words[i] = flat(part) end
+  return table.concat(words, " ")
+end
+for _, row in ipairs {
+  { "text", "GET", "string" }, { "a b c", "SMEMBERS", "set" }, { "1 2", "SMEMBERS", "numbers" }, { "a 1", "HGETALL", "hash" },
+  { "a b", "LRANGE", "list", 0, -1 }, { "a 1", "ZRANGE", "zset", 0, -1, "WITHSCORES" },
+  { "1-1 a 1 2-1 a 2", "XRANGE", "stream", "-", "+" }, { "1 1-1 1-1 c 1", "XPENDING", "stream", "g" },
+} do
+  local reply = flat(c:owner(slot_of(row[3])):call(table.unpack(row, 2)))
+  expect(reply == row[1], "%s %s: %s", row[2], row[3], reply)
+end
+expect(c:owner(slot_of "later"):call("TTL", "later") > 0, "a key keeps its time to live")
+END
+for version in redis-8.6 valkey-9.1; do
+    wants 0 run data.lua --rdb "$here/files/$version.rdb"
+    wants 2 run data.lua --rdb "$here/files/$version-hexpire.rdb"
+    holds "$version: the hash whose fields expire is not named" grep -q 'key "fields" is a hash whose fields expire' err
+done
+
+verdict "versions and upgrades beside real servers"

@@ -1,0 +1,319 @@
+/* test_exam.c -- the exam "3 a.m.": every night can be repaired, three students get their marks, and nobody learns the
+ * truth before the end (lua/exam). */
+#include "lua/exam/exam_inside.h"
+#include "lua/exam/record.h"
+#include "lua/exam/session.h"
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+void test_exam_suite(void);
+
+static Exam *begin(uint64_t seed)
+{
+    Error err = {{0}};
+    Exam *exam = exam_create(seed, &err);
+    if (!exam) fprintf(stderr, "seed %u: %s\n", (unsigned)seed, err.text);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(exam);
+    return exam;
+}
+
+/* --- every night --- */
+
+/* What helps, by the story of the night. The names in it are those of the nodes: the first, the second. */
+static const struct {
+    const char *story, *repair;
+} repairs[] = {
+    {"The machine of %2s is dead. Its replica %2s could",
+     "c.%2$s:firewall { bus = 'open' } wait '20s' c.%2$s:failover { force = true }"},
+    {"The disk of %2s is full", "c.%1$s:free_disk()"},
+    {"The machine of %2s is dead. The clock of %2s jumped",
+     "c.%2$s:set_clock() wait '15s' for _, n in ipairs(c.nodes) do if n:role() == 'replica' and "
+     "n:replication() ~= 'connected' then n:failover { force = true } end end"},
+    {"The network of %2s and %2s has", "c.%1$s:plug_in() c.%2$s:plug_in()"},
+    {"The process of %2s hangs", "c.%1$s:thaw()"},
+    {"Somebody began to move slot %*d from %2s to", "c:fix()"},
+    {"The process of %2s has crashed", "c.%1$s:restart()"},
+    {"%2s tells everybody an address", "c.%1$s:call('CONFIG SET cluster-announce-ip \"\"')"},
+    {"The memory of %2s is limited", "c.%1$s:call 'CONFIG SET maxmemory 0'"},
+};
+
+/* Which of them it is; its repair, with the names put in. */
+static size_t find_repair(const char *story, Text *repair)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(repairs); i++) {
+        char first[3] = "", second[3] = "";
+        const char *places = repairs[i].story;
+        int wanted = 0;
+        for (const char *at = places; (at = strstr(at, "%2s")) != NULL; at++) wanted++;
+        /* A story with two names is told from one with the same beginning by its end. */
+        const char *end = strrchr(places, '%') + 3;
+        if (!strstr(story, end)) continue;
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+        if (sscanf(story, places, first, second) != wanted) continue;
+#pragma GCC diagnostic pop
+        for (const char *at = repairs[i].repair; *at; at++) {
+            bool is_place = strncmp(at, "%1$s", 4) == 0 || strncmp(at, "%2$s", 4) == 0;
+            if (is_place) text_append(repair, "%s", at[1] == '1' ? first : second);
+            else text_append_bytes(repair, at, 1);
+            if (is_place) at += 3;
+        }
+        return i;
+    }
+    return ARRAY_LENGTH(repairs);
+}
+
+static void every_night_has_an_alarm_and_a_repair(void)
+{
+    uint32_t seen[ARRAY_LENGTH(repairs)] = {0};
+    for (uint64_t seed = 1; seed <= 40; seed++) {
+        Exam *exam = begin(seed);
+        ExamOutcome outcome;
+        Error err = {{0}};
+        Text repair = {0};
+        CU_ASSERT_TRUE(exam_failing(exam) > 0);
+        for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+            CU_ASSERT_TRUE(strlen(exam_cause(exam, i)) > 0);
+            for (uint32_t k = 0; k < i; k++)
+                CU_ASSERT_STRING_NOT_EQUAL(exam_cause(exam, i), exam_cause(exam, k));
+        }
+        size_t found = find_repair(text_chars(&exam->truth), &repair);
+        CU_ASSERT_FATAL(found < ARRAY_LENGTH(repairs));
+        seen[found]++;
+
+        bool fine = exam_choose_cause(exam, exam->right, &err) &&
+                    exam_repair(exam, text_chars(&repair), &outcome, &err);
+
+        fine = fine && outcome.is_served && outcome.lost == 0 && outcome.trouble.text[0] == '\0' &&
+               exam_points(exam) > 90;
+        if (!fine)
+            fprintf(stderr, "seed %u, %s: %s%s, served %d, lost %u, %u points\n  %s\n",
+                    (unsigned)seed, text_chars(&repair), err.text, outcome.trouble.text,
+                    outcome.is_served, outcome.lost, exam_points(exam), exam_truth(exam));
+        CU_ASSERT_TRUE(fine);
+        text_deinit(&repair);
+        exam_destroy(exam);
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(seen); i++) CU_ASSERT_TRUE(seen[i] > 0);
+}
+
+/* --- what a script of a student may not see --- */
+
+static void a_repair_has_no_word_for_the_truth(void)
+{
+    static const char *const scripts[] = {"heal()",
+                                          "fault(1):heal()",
+                                          "c:owner(0)",
+                                          "c:converged()",
+                                          "c:ledger()",
+                                          "c.n1:status()",
+                                          "c.n1:sees(c.n2)",
+                                          "c.n1:conf()",
+                                          "find 'n1'",
+                                          "print(truth)",
+                                          "print(_G)",
+                                          "print(words)",
+                                          "getmetatable(c.n1)",
+                                          "on('failed', print)",
+                                          "c.n1.zone = 1",
+                                          "c.n7:restart()",
+                                          "error 'x'",
+                                          "pcall(print)",
+                                          "spawn(print)",
+                                          "look(1, 'info')",
+                                          "judge()",
+                                          "string.format = function() end c.nothing()"};
+    Exam *exam = begin(1);
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        ExamOutcome outcome;
+        Error err = {{0}};
+
+        bool fine = exam_try(exam, scripts[i], &outcome, &err);
+
+        if (!fine || strncmp(outcome.trouble.text, "line 1: ", 8) != 0)
+            fprintf(stderr, "%s: %s%s\n", scripts[i], err.text, fine ? outcome.trouble.text : "");
+        CU_ASSERT_TRUE(fine);
+        CU_ASSERT_EQUAL(strncmp(outcome.trouble.text, "line 1: ", 8), 0);
+        CU_ASSERT_FALSE(outcome.is_served);
+    }
+    exam_destroy(exam);
+}
+
+/* What a node has answered does not come out in a message either. */
+static void a_mistake_tells_nothing_of_a_reply(void)
+{
+    ExamOutcome outcome;
+    Error err = {{0}};
+    Exam *exam = begin(1);
+    CU_ASSERT_TRUE_FATAL(exam_try(exam, "wait(c.n1:call 'CLUSTER MYID')", &outcome, &err));
+    CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "\"...\""));
+    CU_ASSERT_TRUE_FATAL(exam_try(exam, "wait 'soon'", &outcome, &err));
+    CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "\"soon\""));
+    CU_ASSERT_TRUE_FATAL(exam_try(exam, "while true do end", &outcome, &err));
+    CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "endless loop"));
+
+    uint32_t points = exam_points(exam);
+    CU_ASSERT_FALSE(
+        exam_try(exam, "c.n1:restart(", &outcome, &err)); /* nothing has run: it is free */
+    CU_ASSERT_EQUAL(strncmp(err.text, "line 1: ", 8), 0);
+    CU_ASSERT_EQUAL(exam_points(exam), points);
+    exam_destroy(exam);
+}
+
+/* A look takes half a minute whether the node answers or not, and the marks say nothing about the cause. */
+static void a_look_takes_the_same_time_everywhere(void)
+{
+    for (uint64_t seed = 1; seed <= 6; seed++) {
+        Text reply = {0}, clock = {0};
+        Error err = {{0}};
+        Exam *exam = begin(seed), *other = begin(seed);
+        for (uint32_t host = 0; host < EXAM_HOSTS; host++)
+            CU_ASSERT_TRUE(exam_look(exam, host, (ExamLook)(host % EXAM_LOOKS), &reply, &err));
+        exam_clock_text(exam_now(exam), &clock);
+        CU_ASSERT_STRING_EQUAL(text_chars(&clock), "03:05:00");
+        CU_ASSERT_TRUE(exam_choose_cause(exam, 0, &err) && exam_choose_cause(other, 1, &err));
+        CU_ASSERT_EQUAL(exam_points(exam) + 12 + 3, exam_points(other));
+        text_deinit(&reply);
+        text_deinit(&clock);
+        exam_destroy(exam);
+        exam_destroy(other);
+    }
+}
+
+/* --- three students --- */
+
+static uint32_t play(const char *path, Text *out)
+{
+    size_t size;
+    ExamRecord record;
+    char *text = script_read_file(path, &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(text);
+    exam_record_read(&record, text);
+    Session session = {.exam = begin(record.seed)};
+    for (uint32_t i = 0; i < record.lines.count; i++) {
+        Error err = {{0}};
+        const char *line = text_chars(&record.lines.items[i].text);
+        bool fine = session_line(&session, line, out, &err);
+        if (!fine) fprintf(stderr, "%s: %s: %s\n", path, line, err.text);
+        CU_ASSERT_TRUE(fine);
+    }
+    session_end(&session, out);
+    uint32_t points = exam_points(session.exam);
+    exam_destroy(session.exam);
+    session_deinit(&session);
+    exam_record_deinit(&record);
+    free(text);
+    return points;
+}
+
+/* One looks, tries and repairs; one needs two looks; one looks at everything but the log that matters, and makes an
+ * empty replica a primary. */
+static void students_get_the_marks_that_they_deserve(void)
+{
+    static const struct {
+        const char *path;
+        uint32_t points;
+        const char *part;
+    } rows[] = {{"tests/scenarios/exams/careful.txt", 93, "1 try on a copy          -5"},
+                {"tests/scenarios/exams/quick.txt", 100, "lost writes: 0"},
+                {"tests/scenarios/exams/hasty.txt", 36, " lost writes         -40"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text out = {0};
+        uint32_t points = play(rows[i].path, &out);
+        CU_ASSERT_EQUAL(points, rows[i].points);
+        CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&out), rows[i].part));
+        if (points != rows[i].points)
+            fprintf(stderr, "%s: %u points\n%s\n", rows[i].path, points, text_chars(&out));
+        text_deinit(&out);
+    }
+}
+
+/* --- limits of the marks (docs/howto/exam.md) --- */
+
+static void lost_writes_cost_by_their_order_of_magnitude(void)
+{
+    static const struct {
+        uint32_t lost;
+        int points;
+    } rows[] = {{0, 0},    {1, -5},    {9, -5},    {10, -20},
+                {99, -20}, {100, -40}, {999, -40}, {1000, -50}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        uint32_t count;
+        Exam exam = {.is_over = true, .outcome = {.lost = rows[i].lost}};
+        CU_ASSERT_EQUAL(exam_item(&exam, EXAM_LOST, &count), rows[i].points);
+    }
+}
+
+static void sixty_points_are_enough_to_pass(void)
+{
+    static const struct {
+        uint32_t looks;
+        const char *want;
+    } rows[] = {{40, "Points: 60 of 100, passed\n"}, {41, "Points: 59 of 100, not passed\n"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text out = {0};
+        Exam exam = {.is_over = true,
+                     .looks = {[EXAM_INFO] = rows[i].looks},
+                     .chosen = EXAM_CAUSES,
+                     .outcome = {.is_served = true}};
+        session_points(&exam, &out);
+        CU_ASSERT_EQUAL(strncmp(text_chars(&out), rows[i].want, strlen(rows[i].want)), 0);
+        text_deinit(&out);
+    }
+}
+
+/* --- records --- */
+
+static void a_record_is_read_as_editors_leave_it(void)
+{
+    static const struct {
+        const char *text;
+        uint32_t seed_line, lines, scripts;
+    } rows[] = {
+        {"seed 7\ninfo n1\n", 1, 1, 0},
+        {"  Seed\t7\xc2\xa0\n Info N1 \ncause 1 \n", 1, 2, 0},
+        {"Student One\n\n# exam\nseed: 7\ntry c:fix()\n", 4, 1, 1},
+        {"seed 7\nrepair \ntry = 1\nquit = 2\n. \ntry\n.\n", 1, 6, 2},
+        {"info n1\nseed 7\n", 0, 2, 0},
+        {"seed 18446744073709551623\n", 0, 1, 0},
+        {"seed 7\nquit\nrepair c:fix()\n", 1, 1, 0},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        ExamRecord record;
+        exam_record_read(&record, rows[i].text);
+        CU_ASSERT_EQUAL(record.seed_line, rows[i].seed_line);
+        CU_ASSERT_EQUAL(record.seed, rows[i].seed_line > 0 ? 7 : 0);
+        CU_ASSERT_EQUAL(record.lines.count, rows[i].lines);
+        CU_ASSERT_EQUAL(record.scripts, rows[i].scripts);
+        exam_record_deinit(&record);
+    }
+    ExamLine line;
+    CU_ASSERT_TRUE(exam_line_read(" Log N6 ", &line, NULL) && line.look == EXAM_LOG &&
+                   line.number == 5);
+    CU_ASSERT_TRUE(exam_line_read("cause 4 ", &line, NULL) && line.number == 4);
+    CU_ASSERT_FALSE(exam_line_read("cause 5", &line, NULL) ||
+                    exam_line_read("info n7", &line, NULL));
+}
+
+void test_exam_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("exam", NULL, NULL);
+    CU_add_test(suite, "every night has an alarm and a repair",
+                every_night_has_an_alarm_and_a_repair);
+    CU_add_test(suite, "a repair has no word for the truth", a_repair_has_no_word_for_the_truth);
+    CU_add_test(suite, "a mistake tells nothing of a reply", a_mistake_tells_nothing_of_a_reply);
+    CU_add_test(suite, "a look takes the same time everywhere",
+                a_look_takes_the_same_time_everywhere);
+    CU_add_test(suite, "students get the marks that they deserve",
+                students_get_the_marks_that_they_deserve);
+    CU_add_test(suite, "lost writes cost by their order of magnitude",
+                lost_writes_cost_by_their_order_of_magnitude);
+    CU_add_test(suite, "sixty points are enough to pass", sixty_points_are_enough_to_pass);
+    CU_add_test(suite, "a record is read as editors leave it",
+                a_record_is_read_as_editors_leave_it);
+}

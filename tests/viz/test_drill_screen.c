@@ -1,0 +1,206 @@
+/* test_drill_screen.c -- the outcome of a drill: causes become weak places, the worst first; the picture has everything in
+ * its place. */
+#include "tests/viz/draw_expect.h"
+#include "tests/viz/legible.h"
+#include "viz/drill/board.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <string.h>
+
+void test_drill_screen_suite(void);
+
+/* `shards` with a replica each, in three zones; the replica of the first one does not run. */
+static void make_cluster(DrillCluster *cluster, uint32_t shards)
+{
+    static const char *const zones[] = {"a", "b", "c"};
+    *cluster = (DrillCluster){.shards = shards};
+    for (uint32_t i = 0; i < 2 * shards; i++) {
+        DrillNode node = {.shard = i % shards, .is_primary = i < shards, .runs = i != shards};
+        snprintf(node.name, sizeof(node.name), "n%u", i + 1);
+        snprintf(node.zone, sizeof(node.zone), "%s", zones[(i % shards + i / shards) % 3]);
+        if (i < shards) node.slots = 16384 / shards;
+        array_push(NULL, &cluster->nodes, node);
+    }
+}
+
+typedef struct Outcome {
+    const char *fault, *causes; /* causes "": it was survived */
+    double without;
+} Outcome;
+
+static void add_runs(const SweepPlan *plan, SweepResults *results, const Outcome *outcomes,
+                     size_t count)
+{
+    for (uint32_t i = 0; i < plan->groups.count; i++) {
+        const char *fault = plan->groups.items[i].items[0].value;
+        Outcome outcome = {fault, "", 3};
+        for (size_t k = 0; k < count; k++)
+            if (strcmp(outcomes[k].fault, fault) == 0) outcome = outcomes[k];
+        bool held = outcome.causes[0] == '\0';
+        for (uint32_t seed = 1; seed <= 2; seed++) {
+            char line[500];
+            snprintf(
+                line, sizeof(line),
+                "{\"set\":{\"fault\":\"%s\"},\"seed\":\"%u\",\"end\":\"%s\",\"why\":\"\",\"at\":%u,"
+                "\"reports\":{"
+                "\"without service\":%.1f,\"back\":\"%s\",\"slots lost\":%u,\"causes\":\"%s\"}}",
+                fault, seed, held || seed == 1 ? "held" : "failed", 10 + seed, outcome.without,
+                held || seed == 1 ? "yes" : "no", held ? 0 : 546, seed == 1 ? "" : outcome.causes);
+            CU_ASSERT_TRUE(results_add(results, line, plan->groups.items, plan->groups.count));
+        }
+    }
+}
+
+static const Outcome weak[] = {{"zone a", "zone n4; alone n1 n7", 60},
+                               {"n1", "alone n1 n7", 60},
+                               {"n2", "open 866 n2 n3", 60},
+                               {"n1 n2", "alone n1 n7; open 866 n2 n3", 60},
+                               {"n3 n9", "shard n3", 60},
+                               {"n5 n11", "shard n5", 60}};
+
+static void open_made_up(Board *board, uint32_t shards, const Outcome *outcomes, size_t count)
+{
+    DrillCluster cluster;
+    SweepPlan plan;
+    SweepResults results = {0};
+    uint32_t kinds;
+    Error err = {{0}};
+    make_cluster(&cluster, shards);
+    plan_init(&plan, "twin.lua");
+    plan.first = 1;
+    plan.last = 2;
+    CU_ASSERT_TRUE(drill_read_kinds(shards > 50 ? "zones,nodes" : NULL, &kinds, &err));
+    drill_plan(&cluster, kinds, &plan);
+    add_runs(&plan, &results, outcomes, count);
+    board_open(board, &plan, &results, &cluster);
+    board->drill.cluster = &board->cluster;
+}
+
+static void causes_become_places(void)
+{
+    Board board;
+    open_made_up(&board, 6, weak, ARRAY_LENGTH(weak));
+    const Drill *drill = &board.drill;
+    CU_ASSERT_EQUAL_FATAL(drill->places.count, 4);
+    CU_ASSERT_EQUAL(drill->weak, 3);
+    CU_ASSERT_EQUAL(drill->places.items[0].kind, PLACE_ZONE);
+    CU_ASSERT_EQUAL(drill->places.items[1].kind, PLACE_ALONE);
+    CU_ASSERT_EQUAL(drill->places.items[2].kind, PLACE_OPEN);
+    CU_ASSERT_EQUAL(drill->places.items[3].kind, PLACE_SHARD);
+    CU_ASSERT_EQUAL(drill->places.items[3].faults, 2); /* both shards are one kind of failure */
+    CU_ASSERT_EQUAL(drill->places.items[1].faults, 3);
+    /* One node is the plainest example, and the seed is that of the run that failed. */
+    const DrillFault *example = &drill->faults.items[drill->places.items[1].fault];
+    CU_ASSERT_EQUAL(example->kind, DRILL_NODES);
+    CU_ASSERT_EQUAL(example->seed, 2);
+    CU_ASSERT_DOUBLE_EQUAL(example->at, 12, 0.001);
+    CU_ASSERT_EQUAL(drill->rows[DRILL_NODES].tried, 11); /* n7 is dead already */
+    CU_ASSERT_EQUAL(drill->rows[DRILL_NODES].survived, 9);
+    CU_ASSERT_EQUAL(drill->rows[DRILL_PAIRS].tried, 55);
+    CU_ASSERT_EQUAL(drill->rows[DRILL_PAIRS].survived, 52);
+    Text text = {0};
+    place_what(drill, &drill->places.items[1], &text);
+    CU_ASSERT_STRING_EQUAL(
+        text_chars(&text),
+        "If n1 dies, 546 slots have no owner. n7 should copy it, but does not run.");
+    text_deinit(&text);
+    board_close(&board);
+}
+
+static void cluster_survives_its_file(void)
+{
+    DrillCluster cluster, again;
+    Text text = {0}, twice = {0};
+    Error err = {{0}};
+    make_cluster(&cluster, 6);
+    cluster_write(&cluster, &text);
+    CU_ASSERT_TRUE_FATAL(cluster_read(&again, text_chars(&text), &err));
+    cluster_write(&again, &twice);
+    CU_ASSERT_STRING_EQUAL(text_chars(&text), text_chars(&twice));
+    CU_ASSERT_EQUAL(again.shards, 6);
+    cluster_deinit(&again);
+    static const char *const broken[] = {
+        "", "[]", "{\"nodes\":[]}", "{\"nodes\":[{\"name\":\"n1\"}]}",
+        "{\"nodes\":[{\"name\":\"n1\",\"zone\":\"\",\"shard\":7,\"slots\":1,\"keys\":0}]}"};
+    for (size_t i = 0; i < ARRAY_LENGTH(broken); i++)
+        CU_ASSERT_FALSE(cluster_read(&again, broken[i], &err));
+    cluster_deinit(&cluster);
+    text_deinit(&text);
+    text_deinit(&twice);
+}
+
+static const struct {
+    float width, height;
+    bool projector;
+} screens[] = {{1920, 1080, false}, {1600, 900, false}, {853, 480, true}};
+
+static void everything_has_its_place(void)
+{
+    TextMetrics metrics = draw_metrics_plain();
+    static const uint32_t sizes[] = {3, 6, 30, 300};
+    for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
+        Board board;
+        open_made_up(&board, sizes[i], weak, sizes[i] >= 6 ? ARRAY_LENGTH(weak) : 0);
+        for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
+            board_resize(&board, screens[k].width, screens[k].height, screens[k].projector);
+            board_frame(&board, &metrics);
+            uint32_t outside = 0, touching = 0;
+            for (uint32_t n = 0; n < board.nodes.count; n++) {
+                Point at = board.nodes.items[n];
+                outside += !rect_contains(rect_inset(board.stage, board.radius, board.radius), at);
+                for (uint32_t m = 0; m < n; m++) {
+                    float x = board.nodes.items[m].x - at.x, y = board.nodes.items[m].y - at.y;
+                    touching += x * x + y * y < 4 * board.radius * board.radius;
+                }
+            }
+            CU_ASSERT_EQUAL(outside, 0);
+            CU_ASSERT_EQUAL(touching, 0);
+            CU_ASSERT_TRUE(rect_bottom(board.stage) <= board.cards.y);
+            CU_ASSERT_TRUE(rect_bottom(board.cards) <=
+                           (screens[k].projector ? screens[k].height : board.tried.y));
+            Legible frame = {.row = "a drill",
+                             .list = &board.list,
+                             .metrics = &metrics,
+                             .size_least = type_least(screens[k].projector)};
+            CU_ASSERT_EQUAL(legible_small(&frame), 0);
+        }
+        board_close(&board);
+    }
+}
+
+static void mouse_and_keys_choose(void)
+{
+    Board board;
+    Text command = {0};
+    TextMetrics metrics = draw_metrics_plain();
+    open_made_up(&board, 6, weak, ARRAY_LENGTH(weak));
+    board_resize(&board, 1920, 1080, false);
+    board_frame(&board, &metrics);
+    board_step(&board, 1);
+    CU_ASSERT_EQUAL(board.place, 1);
+    board_command(&board, &command);
+    CU_ASSERT_STRING_EQUAL(text_chars(&command), "slotscope run twin.lua --seed 2 --set fault=n1");
+    /* The square of n3 and n9: column 2, and row 8 of those that begin with the second node. */
+    float cell = board.cell;
+    board_point(&board, (Point){board.cells.x + 2.5f * cell, board.cells.y + 7.5f * cell});
+    text_clear(&command);
+    board_command(&board, &command);
+    CU_ASSERT_STRING_EQUAL(text_chars(&command),
+                           "slotscope run twin.lua --seed 2 --set 'fault=n3 n9'");
+    CU_ASSERT_TRUE(board_is_marked(&board, 2));
+    CU_ASSERT_TRUE(board_is_marked(&board, 8));
+    CU_ASSERT_FALSE(board_is_marked(&board, 3));
+    text_deinit(&command);
+    board_close(&board);
+}
+
+void test_drill_screen_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("view: a drill and its weak places", NULL, NULL);
+    CU_ADD_TEST(suite, causes_become_places);
+    CU_ADD_TEST(suite, cluster_survives_its_file);
+    CU_ADD_TEST(suite, everything_has_its_place);
+    CU_ADD_TEST(suite, mouse_and_keys_choose);
+}
