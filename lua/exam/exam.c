@@ -1,7 +1,7 @@
 /* exam.c -- see exam.h. */
 #include "lua/exam/exam_inside.h"
 
-#include "lua/given.h"
+#include "lua/host/guest_script.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -10,7 +10,7 @@
 #ifndef EXAM_EXAM_H
 #define EXAM_EXAM_H
 
-#include "lua/script.h"
+#include "lua/host/script.h"
 
 #define EXAM_HOSTS  6 /* n1 to n6 */
 #define EXAM_CAUSES 4 /* to choose from */

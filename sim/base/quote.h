@@ -2,7 +2,7 @@
  *
  * Each function appends any bytes so that the reader of that language takes them as data, never as
  * code, and can recover them exactly (tests/unit/base/test_quote.c). Every writer uses these functions;
- * documents built with cJSON go through sim/export/json.h. */
+ * documents built with cJSON go through sim/analysis/export/json.h. */
 #ifndef BASE_QUOTE_H
 #define BASE_QUOTE_H
 

@@ -4,8 +4,8 @@
  * The kind and the key of a light operation come from the same draws as those of a full one, so that
  * every node and every slot gets its share. */
 #include "sim/base/assert.h"
+#include "sim/base/bins.h"
 #include "sim/client/workload_inside.h"
-#include "sim/measure/bins.h"
 
 #define SLOTS_KEPT (1u << 20) /* keys whose slots are remembered */
 

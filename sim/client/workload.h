@@ -8,7 +8,7 @@
  * one connection, one behind the other.
  *
  * Every write has a value of its own, so that what became of it can be judged afterwards
- * (sim/check/ledger.h): each ends in one record WRITE_ENDED. A read ends in one READ_ENDED.
+ * (sim/analysis/check/ledger.h): each ends in one record WRITE_ENDED. A read ends in one READ_ENDED.
  *
  * With a weight only one of so many operations is sent in full. The others are *light*: each has its
  * key, its node and its place in the queue there, but no bytes. The world carries them

@@ -13,9 +13,9 @@
 
 #include "sim/base/idpool.h"
 #include "sim/base/ids.h"
+#include "sim/base/keyslot.h"
 #include "sim/base/resp.h"
 #include "sim/client/workload.h"
-#include "sim/cluster/keyslot.h"
 
 typedef enum OpKind { OP_SET, OP_GET, OP_MSET, OP_MGET, OP_DEL, OP_CALL } OpKind;
 

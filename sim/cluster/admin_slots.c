@@ -1,6 +1,6 @@
 /* admin_slots.c -- CLUSTER sub-commands about slots: ADDSLOTS ... FLUSHSLOTS (§9.1). */
+#include "sim/base/keyslot.h"
 #include "sim/cluster/admin_call.h"
-#include "sim/cluster/keyslot.h"
 #include "sim/cluster/slots.h"
 
 typedef struct ChosenSlots {

@@ -17,9 +17,9 @@
 #ifndef REPL_H
 #define REPL_H
 
-#include "sim/cluster/config.h"
 #include "sim/base/slice.h"
 #include "sim/cluster/effect.h"
+#include "sim/config/config.h"
 #include "sim/store/keyspace.h"
 #include "sim/trace/state.h"
 

@@ -3,8 +3,8 @@
  *
  * A replica can be followed too, by the replicas it had before it was demoted: it passes on what it
  * receives. */
+#include "sim/rdb/rdb_version.h"
 #include "sim/repl/repl_state.h"
-#include "sim/store/rdb_version.h"
 
 /* The backlog is kept in blocks: 16 KiB, and what the allocator adds to them. */
 #define BACKLOG_BLOCK 20440

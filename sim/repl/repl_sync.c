@@ -5,10 +5,10 @@
  *
  * A child process makes the copy, and a server has one child at a time: nothing starts while BGSAVE
  * or a rewrite of the append-only file runs. */
+#include "sim/rdb/image.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
-#include "sim/store/image.h"
 #include "sim/repl/repl_state.h"
-#include "sim/store/rdb_version.h"
 
 #define RDB_EMPTY_BYTES 175 /* magic, auxiliary fields, end of file, checksum */
 #define RDB_MARK_BYTES  87  /* $EOF:<40> before and <40> after a diskless transfer */

@@ -1,7 +1,7 @@
 /* acl.c -- users and their rules (acl.h; redis-server 7.0: ACLSetUser, ACLSetSelector). */
 #include "sim/server/acl.h"
 
-#include "sim/store/command_about.h"
+#include "sim/commands/command_about.h"
 
 #include <string.h>
 

@@ -15,7 +15,7 @@
 #include "sim/base/array.h"
 #include "sim/base/sha256.h"
 #include "sim/base/text.h"
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 
 typedef struct AclPattern { /* of keys or channels */
     Blob glob;

@@ -1,6 +1,6 @@
 /* acl_cmd.c -- ACL and its sub-commands, but for LOG (acl.h; redis-server 7.0: aclCommand). */
+#include "sim/commands/command_about.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/command_about.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* acl_may.c -- may this user run this command (acl.h; redis-server 7.0: ACLCheckAllUserCommandPerm)? */
+#include "sim/commands/command_about.h"
 #include "sim/server/acl.h"
-#include "sim/store/command_about.h"
 #include "sim/store/glob.h"
 
 #include <string.h>

@@ -3,8 +3,8 @@
  *
  * redis-server does not keep the rules that it was given. It looks at what the user may run, names the
  * categories that come nearest, and then the single commands that are left. */
+#include "sim/commands/command_about.h"
 #include "sim/server/acl.h"
-#include "sim/store/command_about.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  * `requirepass` is the password of the user `default`. A connection that was made while there was
  * none stays authenticated. */
 #include "sim/base/hash.h"
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>

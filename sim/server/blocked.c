@@ -2,9 +2,9 @@
  * the end of a pause (manual failover, CLIENT PAUSE); and who is sent away when slots move
  * (protocol.md §7, §9.5, §10.4; Redis: blocked.c, t_list.c, cluster.c). */
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
+#include "sim/commands/cmd_stream.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/cmd_stream.h"
 
 #include <string.h>
 

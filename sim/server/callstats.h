@@ -6,7 +6,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/time.h"
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 
 /* Durations that two digits cannot tell apart, as redis-server's histograms keep them. */
 typedef struct CallBucket {

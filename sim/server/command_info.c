@@ -2,8 +2,8 @@
  *
  * Simplified: no notes of key specifications; COMMAND DOCS tells group and sub-commands only. */
 #include "sim/base/assert.h"
+#include "sim/commands/command_about.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/command_about.h"
 #include "sim/store/glob.h"
 
 #include <string.h>

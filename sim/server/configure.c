@@ -1,12 +1,12 @@
 /* configure.c -- CONFIG GET, SET, RESETSTAT, REWRITE (protocol.md §11.8; redis-server 7.0:
  * config.c).
  *
- * A virtual node obeys the directives of sim/cluster/config.def, changed while it runs. All others
+ * A virtual node obeys the directives of sim/config/config.def, changed while it runs. All others
  * of settings.def are checked, kept here and told again; the passwords among them act (auth.c). */
 #include "sim/base/assert.h"
 #include "sim/cluster/announce.h"
-#include "sim/cluster/conffile.h"
-#include "sim/cluster/settings.h"
+#include "sim/config/conffile.h"
+#include "sim/config/settings.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
 
@@ -21,7 +21,7 @@
 
 /* --- values --- */
 
-/* The row of sim/cluster/config.def; false: it is only kept. */
+/* The row of sim/config/config.def; false: it is only kept. */
 static bool obeyed(const char *name, uint32_t *index)
 {
     for (*index = 0; *index < config_count(); ++*index) {

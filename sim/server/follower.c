@@ -4,8 +4,8 @@
  *
  * A follower gets an RDB file of this moment, and then the stream of commands. Simplified: the file
  * is there at once, and no child process writes it. */
+#include "sim/rdb/rdb_file.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/rdb_file.h"
 
 #include <inttypes.h>
 

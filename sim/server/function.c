@@ -4,10 +4,10 @@
  * What the engine made of them belongs to the process and is made anew when the keyspace has
  * other libraries than those it was made of. */
 #include "sim/base/assert.h"
+#include "sim/rdb/rdb_code.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/server/scripting_inside.h"
 #include "sim/store/glob.h"
-#include "sim/store/rdb_code.h"
-#include "sim/store/rdb_version.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* function_tell.c -- what FUNCTION tells: LIST and STATS, and KILL; and the payload of DUMP. */
 #include "sim/base/assert.h"
+#include "sim/rdb/rdb.h"
 #include "sim/server/scripting_inside.h"
 #include "sim/store/glob.h"
-#include "sim/store/rdb.h"
 
 /* --- LIST --- */
 

@@ -3,9 +3,9 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/text.h"
+#include "sim/rdb/rdb.h"
 #include "sim/server/cost.h"
 #include "sim/server/scripting_inside.h"
-#include "sim/store/rdb.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #define SERVER_PENDING_H
 
 #include "sim/base/time.h"
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 
 typedef struct Pending { /* all 0: there is none */
     const CommandRow *row;

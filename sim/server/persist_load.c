@@ -2,12 +2,12 @@
  * (persist.h; redis-server 7.0: loadDataFromDisk; protocol.md §2.7, §2.8). */
 #include "sim/base/assert.h"
 #include "sim/cluster/verify.h"
+#include "sim/commands/expiry.h"
+#include "sim/rdb/image.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/server/cost.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/expiry.h"
-#include "sim/store/image.h"
-#include "sim/store/rdb_version.h"
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {

@@ -5,7 +5,7 @@
  * for a sharded channel to the nodes of the shard. The reply of PUBLISH counts this node's
  * receivers. */
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/cluster/link.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"

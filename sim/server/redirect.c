@@ -2,7 +2,7 @@
 #include "sim/server/redirect.h"
 
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/cluster/openslots.h"
 
 #include <string.h>

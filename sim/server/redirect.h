@@ -5,7 +5,7 @@
 #define SERVER_REDIRECT_H
 
 #include "sim/cluster/node.h"
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 
 typedef enum Redirect {
     REDIRECT_LOCAL,

@@ -1,7 +1,7 @@
 /* rename.c -- `rename-command` of redis.conf: a command has another name, or none.
  *
  * Simplified: scripts, and what a primary sends to its replicas, keep the old names. */
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 #include "sim/server/server_inside.h"
 
 #include <string.h>

@@ -20,7 +20,7 @@ void reply_arity(Reply *reply, const char *name)
 static ServerFunction *const functions[] = {
 #define COMMAND(NAME, name, arity, flags, first, last, step, group, categories, function) function,
 #define SUBCOMMAND(name, arity, flags, first, last, step, categories, function)           function,
-#include "sim/store/all_commands.def"
+#include "sim/commands/all_commands.def"
 };
 
 ServerFunction *request_function(const CommandRow *row)

@@ -1,7 +1,7 @@
 /* restore.c -- DUMP and RESTORE (protocol.md §9.6; redis-server 7.0: cluster.c). */
 #include "sim/base/assert.h"
+#include "sim/rdb/rdb.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/rdb.h"
 
 #include <inttypes.h>
 #include <stdio.h>

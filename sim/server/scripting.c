@@ -1,7 +1,7 @@
 /* scripting.c -- the run of a script: the checks before it, its slices, what redis.call may do, its
  * end (redis-server 7.0: script.c). */
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/server/cost.h"
 #include "sim/server/scripting_inside.h"
 

@@ -1,6 +1,6 @@
 /* scripting.h -- between a server and the engine that runs its scripts (protocol.md §1.7).
  *
- * The simulator knows no Lua. A ScriptEngine (lua/redis/redis_script.c) compiles and runs; the server
+ * The simulator knows no Lua. A ScriptEngine (lua/eval/redis_script.c) compiles and runs; the server
  * decides what may run, answers what a script asks with redis.call, and propagates what it did.
  *
  * A script runs in slices of SCRIPT_SLICE steps, so that virtual time goes on while it runs, even

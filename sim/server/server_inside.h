@@ -2,6 +2,7 @@
 #ifndef SERVER_INSIDE_H
 #define SERVER_INSIDE_H
 
+#include "sim/commands/newer.h"
 #include "sim/server/acl_log.h"
 #include "sim/server/callstats.h"
 #include "sim/server/migrate.h"
@@ -15,7 +16,6 @@
 #include "sim/server/slowlog.h"
 #include "sim/server/usage.h"
 #include "sim/store/eviction.h"
-#include "sim/store/newer.h"
 
 typedef struct Output { /* bytes for a client, waiting to be taken */
     ClientId client;
@@ -125,7 +125,7 @@ typedef void ServerFunction(Request *request);
 #define BY_SUBCOMMANDS
 #define COMMAND(NAME, name, arity, flags, first, last, step, group, categories, function) function
 #define SUBCOMMAND(name, arity, flags, first, last, step, categories, function)           function
-#include "sim/store/all_commands.def"
+#include "sim/commands/all_commands.def"
 
 /* absent.c: is it modelled in cluster mode only (where it is refused)? */
 bool absent_without_cluster(const Request *request);

@@ -2,10 +2,10 @@
 #include "sim/server/slotkeys.h"
 
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/cluster/slots.h"
+#include "sim/rdb/rdb.h"
 #include "sim/server/server_inside.h"
-#include "sim/store/rdb.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,10 +1,10 @@
 /* slottask_migrate.c -- the source of a slot migration: CLUSTER SYNCSLOTS, in which the destination speaks to it, the
  * keys and their changes, and the pause before the slots change hands (slottask.h). */
 #include "sim/base/assert.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/server/scripting_inside.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotmove_words.h"
-#include "sim/store/rdb_version.h"
 
 #include <string.h>
 

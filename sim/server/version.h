@@ -2,7 +2,7 @@
 #ifndef SERVER_VERSION_H
 #define SERVER_VERSION_H
 
-#include "sim/cluster/rules.h"
+#include "sim/config/rules.h"
 
 typedef struct ServerVersion {
     const char *name, *number; /* "valkey", "9.1.0" */

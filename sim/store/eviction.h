@@ -6,7 +6,7 @@
 #define STORE_EVICTION_H
 
 #include "sim/base/rng.h"
-#include "sim/cluster/config.h"
+#include "sim/config/config.h"
 #include "sim/store/keyspace.h"
 
 #define EVICTION_POOL 16

@@ -8,7 +8,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -7,7 +7,7 @@
  * key.
  *
  *   keyspace.c  keys            value.h    the five types of values
- *   expiry.c    the expiry cycle          events.h   what is told of keys */
+ *   events.h    what is told of keys */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
 

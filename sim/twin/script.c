@@ -5,7 +5,7 @@
 #include "sim/twin/twin.h"
 
 #include "sim/base/quote.h"
-#include "sim/cluster/rules.h"
+#include "sim/config/rules.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* settings.c -- see settings.h. */
 #include "sim/twin/settings.h"
 
-#include "sim/cluster/config.h"
+#include "sim/config/config.h"
 #include "sim/twin/lines.h"
 
 #include <string.h>

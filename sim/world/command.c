@@ -78,7 +78,7 @@ static uint32_t later_values(const NodeConfig *config, uint64_t *values)
         values[count++] = config->output[i].soft;
         values[count++] = config->output[i].soft_s;
     }
-#include "sim/cluster/config.def"
+#include "sim/config/config.def"
 #undef DIRECTIVE
     SIM_ASSERT(count <= LATER_MAX);
     return count;
@@ -98,7 +98,7 @@ static void put_config(ByteWriter *out, const NodeConfig *config)
 {
 #define DIRECTIVE(field, KIND, name, old, value, min, max) bytes_put_varint(out, config->field);
 #define ADDED(field, KIND, name, old, value, min, max)
-#include "sim/cluster/config.def"
+#include "sim/config/config.def"
 #undef DIRECTIVE
     bytes_put_varint(out, config->save.count);
     for (uint32_t i = 0; i < config->save.count; i++) {
@@ -338,7 +338,7 @@ static bool get_all_later(ByteReader *in, NodeConfig *config)
     value = config->field;                                                                         \
     if (!get_later(in, min, max, &value)) return false;                                            \
     config->field = (CONFIG_TYPE_##KIND)value;
-#include "sim/cluster/config.def"
+#include "sim/config/config.def"
 #undef DIRECTIVE
     return true;
 }
@@ -351,7 +351,7 @@ static bool get_config(ByteReader *in, NodeConfig *config)
     if (!get_directive(in, min, max, &value)) return false;                                        \
     config->field = (CONFIG_TYPE_##KIND)value;
 #define ADDED(field, KIND, name, old, standard, min, max)
-#include "sim/cluster/config.def"
+#include "sim/config/config.def"
 #undef DIRECTIVE
     if (config->node_timeout_ms > NODE_TIMEOUT_MAX_MS) return false;
     return get_save(in, &config->save) && get_all_later(in, config);

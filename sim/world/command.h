@@ -8,7 +8,7 @@
 #include "sim/base/bytes.h"
 #include "sim/base/slice.h"
 #include "sim/client/workload.h"
-#include "sim/cluster/config.h"
+#include "sim/config/config.h"
 #include "sim/net/net.h"
 #include "sim/trace/state.h"
 #include "sim/trace/trace.h"

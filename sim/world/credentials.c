@@ -1,4 +1,4 @@
-/* credentials.c -- see credentials.h; lua/core_call.c calls it. */
+/* credentials.c -- see credentials.h; lua/host/core_call.c calls it. */
 #include "sim/world/credentials.h"
 
 #include "sim/server/server_inside.h"

@@ -8,7 +8,7 @@
  * The plan is a text (form_plan.h). One that describes a real cluster also says which nodes are dead,
  * what the others believe of them, which slots are half-moved, and how many keys there are. Dead nodes
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
 

@@ -1,6 +1,6 @@
 /* hosts.c -- machines come into a run: nodes and clients, their addresses, identities and zones. */
 #include "sim/cluster/announce.h"
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 #include "sim/world/carry.h"
 
 #include <string.h>

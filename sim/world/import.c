@@ -1,7 +1,7 @@
 /* import.c -- the keys of a real dump.rdb come into the run: each goes to the node that owns its
  * slot, as RESTORE, and so to the replicas of that node, too. It takes the nodes no time. */
-#include "sim/cluster/keyslot.h"
-#include "sim/store/rdb_file.h"
+#include "sim/base/keyslot.h"
+#include "sim/rdb/rdb_file.h"
 #include "sim/world/carry.h"
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 /* workloads.c -- workloads in the world: what a client wishes is carried out, what happens to its
  * connections is told to it (sim/client/workload.h). */
 #include "sim/base/bitset.h"
-#include "sim/cluster/keyslot.h"
-#include "sim/store/command.h"
+#include "sim/base/keyslot.h"
+#include "sim/commands/command.h"
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
 #include "sim/world/nat.h"

@@ -4,8 +4,8 @@
  */
 #include "sim/base/rng.h"
 #include "sim/engine/queue.h"
-#include "sim/engine/queue_heap.h"
 #include "tests/bench/measure.h"
+#include "tests/support/queue_heap.h"
 
 #define EVENTS 6000000
 

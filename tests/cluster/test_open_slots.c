@@ -1,6 +1,6 @@
 /* test_open_slots.c -- what the trace says of slots under migration and of the keys in them
  * (protocol.md §9.2) is what the processes have, at every moment of a move. */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

@@ -3,7 +3,7 @@
  *
  * PARTITION_SEEDS=N runs N seeds of each instead of a few (100 shows what issue and protocol ask).
  */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

@@ -1,7 +1,7 @@
 /* test_reset.c -- CLUSTER RESET in a cluster (protocol.md §4.7). */
 #include "sim/trace/state.h"
-#include "tests/support/watch.h"
 #include "tests/support/dialog.h"
+#include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>
 

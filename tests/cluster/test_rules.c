@@ -2,7 +2,7 @@
  * another life (rules.def, protocol.md as cited there). What exactly changes is tested where the
  * rule is. */
 #include "sim/base/hash.h"
-#include "sim/cluster/rules.h"
+#include "sim/config/rules.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

@@ -1,8 +1,8 @@
 /* test_slotmove.c -- atomic slot migration without faults: how long each part takes beside Valkey 9
  * (tests/real/fidelity/oracle/valkey9/move_atomic_*.json), and that every key and write arrives. */
+#include "tests/real/replay/oracle.h"
 #include "tests/support/fixture.h"
 #include "tests/support/watch.h"
-#include "tests/real/replay/oracle.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

@@ -2,9 +2,9 @@
  * flushed or paused: the fates that Redis 8.6.2 had in tests/real/fidelity/oracle/redis8/task_faults.json.
  *
  * The phases are held as they were there. A target that is busy stands still here. */
+#include "tests/real/replay/oracle.h"
 #include "tests/support/fixture.h"
 #include "tests/support/watch.h"
-#include "tests/real/replay/oracle.h"
 
 #include <CUnit/CUnit.h>
 #include <cjson/cJSON.h>

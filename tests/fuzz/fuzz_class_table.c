@@ -4,10 +4,10 @@
  * written for them is recognized as Slotscope's own. */
 #include "tests/fuzz/targets.h"
 
-#include "lua/source_text.h"
+#include "lua/grading/answers.h"
+#include "lua/grading/gradebook.h"
+#include "lua/syntax/source_text.h"
 #include "sim/base/assert.h"
-#include "sim/marks/answers.h"
-#include "sim/marks/book.h"
 
 #include <string.h>
 
@@ -31,56 +31,56 @@ static AnswerFit fit(void *state, uint32_t exercise, const char *cell)
     return strlen(cell) == 3 - exercise ? FIT_WRONG : FIT_MALFORMED;
 }
 
-static void write_grades(const Sheet *sheet, const Questions *questions)
+static void write_grades(const AnswerColumns *sheet, const Questions *questions)
 {
-    Book book = {.separator = ';'};
+    Gradebook book = {.separator = ';'};
     Text heading = {0}, table = {0};
     FolderNames names = {0};
-    text_append(&heading, "%s", sheet_heading(sheet, 0));
+    text_append(&heading, "%s", columns_heading(sheet, 0));
     array_push(NULL, &book.headings, heading);
     for (uint32_t i = 0; i < sheet->students.count && i < 50; i++) {
-        Paper paper = {0};
+        GradeReport paper = {0};
         Answers answers = {0};
-        sheet_student(sheet, sheet->students.items[i], &paper.student);
+        columns_student(sheet, sheet->students.items[i], &paper.student);
         answers_from_row(&answers, questions, sheet, sheet->students.items[i], &paper);
         SIM_ASSERT(answer_choice(&answers.items[2], &questions->items[2]) <= 2);
         text_clear(&table);
-        paper_text(&paper, &table);
-        SIM_ASSERT(paper_is_text(text_chars(&table)));
+        grade_report_text(&paper, &table);
+        SIM_ASSERT(grade_report_is_text(text_chars(&table)));
         answers_deinit(&answers);
         array_push(NULL, &book.papers, paper);
     }
     text_clear(&table);
-    book_table(&book, &table);
-    SIM_ASSERT(book.papers.count > 0 && book_is_table(text_chars(&table)));
-    book_folders(&book, &names);
+    gradebook_table(&book, &table);
+    SIM_ASSERT(book.papers.count > 0 && gradebook_is_table(text_chars(&table)));
+    gradebook_folders(&book, &names);
     for (uint32_t i = 0; i < names.count; i++)
         SIM_ASSERT(names.items[i].chars[0] != '.' && !strchr(names.items[i].chars, '/'));
     folder_names_deinit(&names);
     text_deinit(&table);
-    book_deinit(&book);
+    gradebook_deinit(&book);
 }
 
 static void read_text(const Text *text)
 {
-    Cells cells;
-    Sheet sheet;
+    CsvTable cells;
+    AnswerColumns sheet;
     Error err = {{0}};
-    Paper paper = {0};
+    GradeReport paper = {0};
     Answers answers = {0};
     Questions questions = {0};
-    SheetQuiz quiz = {&questions, fit, NULL};
+    ColumnQuiz quiz = {&questions, fit, NULL};
     add_question(&questions, "layouts", "Which layouts survive? A letter for each: y or n.", "");
     add_question(&questions, "lost", "How many writes are lost?", "");
     add_question(&questions, "prediction 1", "Who wins the vote?", "n1\nn2");
-    cells_read(&cells, text_chars(text), text->size);
-    if (sheet_read(&sheet, &cells, &quiz, &err)) write_grades(&sheet, &questions);
+    csv_read(&cells, text_chars(text), text->size);
+    if (columns_read(&sheet, &cells, &quiz, &err)) write_grades(&sheet, &questions);
     else SIM_ASSERT(err.text[0] != '\0');
     answers_from_text(&answers, &quiz, text_chars(text), &paper);
     answers_deinit(&answers);
-    paper_deinit(&paper);
-    sheet_deinit(&sheet);
-    cells_deinit(&cells);
+    grade_report_deinit(&paper);
+    columns_deinit(&sheet);
+    csv_deinit(&cells);
     questions_deinit(&questions);
 }
 

@@ -3,9 +3,9 @@
 #include "tests/fuzz/targets.h"
 
 #include "lua/exam/record.h"
-#include "lua/source_text.h"
+#include "lua/grading/students.h"
+#include "lua/syntax/source_text.h"
 #include "sim/base/assert.h"
-#include "sim/marks/students.h"
 
 #define INPUT_MAX 65536
 #define PATHS_MAX 4

@@ -2,7 +2,7 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/store/rdb_file.h"
+#include "sim/rdb/rdb_file.h"
 
 static bool take_key(void *state, const RdbKey *key, Error *err)
 {

@@ -6,7 +6,7 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 
 #include <string.h>
 

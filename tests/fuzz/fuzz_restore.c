@@ -7,8 +7,8 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/store/command.h"
-#include "sim/store/rdb.h"
+#include "sim/commands/command.h"
+#include "sim/rdb/rdb.h"
 
 #define COMMANDS_MAX 8 /* in one input */
 #define ARGS_MAX     12

@@ -4,9 +4,9 @@
  * accepted goes through everything that prints or rewrites it. */
 #include "tests/fuzz/targets.h"
 
+#include "sim/analysis/branch/odds_file.h"
+#include "sim/analysis/sweep/drill.h"
 #include "sim/base/assert.h"
-#include "sim/future/odds_file.h"
-#include "sim/sweep/drill.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
-/* fuzz_typed.c -- any bytes as a scenario that Lua refuses (lua/typed.h).
+/* fuzz_typed.c -- any bytes as a scenario that Lua refuses (lua/syntax/autocorrect.h).
  *
  * A refusal has a sentence, and a correction keeps the number of lines. */
 #include "tests/fuzz/targets.h"
 
-#include "lua/typed.h"
+#include "lua/syntax/autocorrect.h"
 #include "sim/base/assert.h"
 
 #include <lauxlib.h>
@@ -33,11 +33,11 @@ static void correct(const Text *source)
     SourceProblem problem = {0};
     lua_State *L = luaL_newstate();
     int lines = count_lines(source);
-    if (typed_repair(L, (Slice){text_chars(source), source->size}, &corrected, &problem)) {
+    if (autocorrect_repair(L, (Slice){text_chars(source), source->size}, &corrected, &problem)) {
         SIM_ASSERT(count_lines(&corrected) >= lines);
         SIM_ASSERT(count_lines(&corrected) <= lines + count_separators(source));
         for (int line = 1; line <= lines && line <= 20; line++) {
-            if (typed_hint((Slice){text_chars(&corrected), corrected.size}, line, &problem))
+            if (autocorrect_hint((Slice){text_chars(&corrected), corrected.size}, line, &problem))
                 SIM_ASSERT(problem.what.text[0] != '\0');
         }
     } else {

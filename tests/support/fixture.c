@@ -1,7 +1,7 @@
 /* fixture.c -- a simulated cluster for tests. */
 #include "tests/support/fixture.h"
 
-#include "lua/redis/redis_script.h"
+#include "lua/eval/redis_script.h"
 #include "sim/base/assert.h"
 
 #include <stdarg.h>

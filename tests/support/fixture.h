@@ -3,7 +3,7 @@
 #ifndef SUPPORT_FIXTURE_H
 #define SUPPORT_FIXTURE_H
 
-#include "sim/check/ledger.h"
+#include "sim/analysis/check/ledger.h"
 #include "sim/world/sim.h"
 
 typedef struct FixtureConfig {

@@ -2,7 +2,7 @@
 #ifndef SUPPORT_SCRIPT_RUN_H
 #define SUPPORT_SCRIPT_RUN_H
 
-#include "lua/script.h"
+#include "lua/host/script.h"
 
 typedef struct ScriptRun {
     Script *script; /* NULL when it did not compile */

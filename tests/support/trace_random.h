@@ -1,4 +1,4 @@
-/* trace_random.h -- random but valid traces for the tests of sim/trace and sim/export. */
+/* trace_random.h -- random but valid traces for the tests of sim/trace and sim/analysis/export. */
 #ifndef SUPPORT_TRACE_RANDOM_H
 #define SUPPORT_TRACE_RANDOM_H
 

@@ -43,7 +43,7 @@ static void fork_by_keys(Bench *bench, const char *keys)
     finish(bench);
 }
 
-static const char *value_of(const Futures *picture, const char *name, uint32_t side)
+static const char *value_of(const BranchScreen *picture, const char *name, uint32_t side)
 {
     for (uint32_t i = 0; i < picture->rows.count; i++)
         if (strcmp(picture->rows.items[i].name, name) == 0)
@@ -55,14 +55,14 @@ static void one_past_has_two_futures(void)
 {
     Bench bench;
     fork_by_keys(&bench, "1");
-    const Futures *picture = &bench.app.branches->picture;
+    const BranchScreen *picture = &bench.app.branches->picture;
     Text words = {0};
     CU_ASSERT_TRUE(picture->is_whole);
     CU_ASSERT_EQUAL(picture->fork, 5 * SIM_SEC);
     CU_ASSERT_TRUE_FATAL(picture->differences.count > 1);
     CU_ASSERT_EQUAL(picture->differences.items[0].time, 5 * SIM_SEC);
     CU_ASSERT_EQUAL(picture->differences.items[0].side, 1);
-    futures_difference_words(picture, 0, &words);
+    branch_screen_difference_words(picture, 0, &words);
     CU_ASSERT_STRING_EQUAL(text_chars(&words), "n2 dies (killed)");
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Slots served at the end", 0), "100%");
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Failovers", 0), "1");
@@ -94,8 +94,8 @@ static void the_picture_has_the_numbers_of_fork(void)
     bench_open(&bench, source);
     CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
     finish(&bench);
-    const Futures *picture = &bench.app.branches->picture;
-    const Parting *parting = &bench.app.branches->parting;
+    const BranchScreen *picture = &bench.app.branches->picture;
+    const BranchDiff *parting = &bench.app.branches->parting;
     Text without = {0};
     number_append(numbers_find(&parting->second, "without_service_s")->value, &without);
     text_append(&without, " s");
@@ -120,7 +120,7 @@ static void a_lost_majority_is_the_reason(void)
     press(&bench, KEY_RETURN);
     CU_ASSERT_PTR_NOT_NULL_FATAL(bench.app.branches);
     finish(&bench);
-    const Futures *picture = &bench.app.branches->picture;
+    const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_TRUE(picture->is_reason);
     CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*2 of 3* votes"));
     CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*n1* and *n2* dead"));
@@ -135,7 +135,7 @@ static void nothing_differs_when_nothing_is_changed(void)
     FutureChange change = {.at = 5 * SIM_SEC, .lua = "say 'hello'"};
     branch_try(&bench.app, &change);
     finish(&bench);
-    const Futures *picture = &bench.app.branches->picture;
+    const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_EQUAL(picture->differences.count, 0);
     for (uint32_t i = 0; i < picture->rows.count; i++)
         CU_ASSERT_FALSE(picture->rows.items[i].differs);
@@ -148,15 +148,15 @@ static void a_fault_comes_later(void)
 {
     Bench bench;
     fork_by_keys(&bench, "3");
-    const Futures *picture = &bench.app.branches->picture;
+    const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 dies 1 s later");
     CU_ASSERT_EQUAL(picture->fork, 4 * SIM_SEC);
-    futures_seek(&bench.app.branches->picture, 4500 * SIM_MS);
+    branch_screen_seek(&bench.app.branches->picture, 4500 * SIM_MS);
     CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[0].status, PROCESS_DEAD);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[0].status, PROCESS_RUNNING);
-    futures_seek(&bench.app.branches->picture, 5500 * SIM_MS);
+    branch_screen_seek(&bench.app.branches->picture, 5500 * SIM_MS);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[0].status, PROCESS_DEAD);
-    futures_seek(&bench.app.branches->picture, 11 * SIM_SEC);
+    branch_screen_seek(&bench.app.branches->picture, 11 * SIM_SEC);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[0].status, PROCESS_RUNNING);
     CU_ASSERT_EQUAL(bench.app.branches->runs[1].source.status, SCRIPT_FINISHED);
     bench_close(&bench);
@@ -166,7 +166,7 @@ static void keys_lead_through_both(void)
 {
     Bench bench;
     fork_by_keys(&bench, "1");
-    Futures *picture = &bench.app.branches->picture;
+    BranchScreen *picture = &bench.app.branches->picture;
     press(&bench, KEY_HOME);
     type(&bench, "d");
     CU_ASSERT_TRUE(picture->time > picture->fork);
@@ -207,7 +207,7 @@ static void one_future_is_kept(void)
 {
     Bench bench;
     fork_by_keys(&bench, "1");
-    FuturesLayout layout = futures_layout(&bench.app.branches->picture);
+    BranchScreenLayout layout = branch_screen_layout(&bench.app.branches->picture);
     Input move = {.kind = INPUT_MOUSE_MOVE};
     move.at = (Point){layout.panels[1].x + 20, layout.panels[1].y + 20};
     app_input(&bench.app, &move);
@@ -229,7 +229,7 @@ static void two_futures_can_come_first(void)
     bench_open(&bench, one_dies);
     CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
     finish(&bench);
-    futures_seek(&bench.app.branches->picture, 6 * SIM_SEC);
+    branch_screen_seek(&bench.app.branches->picture, 6 * SIM_SEC);
     press(&bench, KEY_ESCAPE);
     CU_ASSERT_EQUAL(bench.app.time, 6 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
@@ -271,7 +271,7 @@ static void a_trace_has_other_futures_too(void)
     FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 dies"};
     CU_ASSERT_TRUE_FATAL(branch_open(&app, &change, 20 * SIM_SEC, &err));
     while (branch_works(&app)) branch_work(&app);
-    const Future *sides = app.branches->picture.sides;
+    const Branch *sides = app.branches->picture.sides;
     CU_ASSERT_EQUAL(trace_count(sides[0].trace), records);
     CU_ASSERT_EQUAL(sides[1].last.state.hosts.items[1].status, PROCESS_DEAD);
     app_close(&app);
@@ -293,7 +293,7 @@ static void look_at(App *app, const char *row)
         app_resize(app, width, height, app_natural_scale(width, height));
         app_frame(app, &metrics);
         snprintf(name, sizeof(name), "%s, %dx%d", row, width, height);
-        FuturesLayout layout = futures_layout(&app->branches->picture);
+        BranchScreenLayout layout = branch_screen_layout(&app->branches->picture);
         Legible frame = {.row = name,
                          .list = &app->list,
                          .metrics = &metrics,
@@ -306,9 +306,9 @@ static void look_at(App *app, const char *row)
 }
 
 /* The same node stands at the same place of both stages. */
-static void expect_equal_places(const Futures *picture)
+static void expect_equal_places(const BranchScreen *picture)
 {
-    FuturesLayout layout = futures_layout(picture);
+    BranchScreenLayout layout = branch_screen_layout(picture);
     const StagePlan *first = &picture->sides[0].plan, *second = &picture->sides[1].plan;
     float shift = layout.stages[1].x - layout.stages[0].x;
     for (uint32_t i = 0; i < first->places.count && i < second->places.count; i++) {
@@ -336,7 +336,7 @@ static void look_at_futures(const char *primaries, const char *lua)
     for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
         char row[80];
         snprintf(row, sizeof(row), "%s: %s at %.1f s", primaries, lua, (double)moments[i] / 1e3);
-        futures_seek(&app.branches->picture, moments[i] * SIM_MS);
+        branch_screen_seek(&app.branches->picture, moments[i] * SIM_MS);
         look_at(&app, row);
         expect_equal_places(&app.branches->picture);
     }

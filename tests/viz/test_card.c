@@ -1,8 +1,9 @@
 /* test_card.c -- the card: what it tells, what it asks, which choice lies under the mouse. */
-#include "viz/scene/card.h"
+#include "viz/panels/card/card.h"
 
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
+#include "viz/scene/markup.h"
 
 #include <CUnit/CUnit.h>
 
@@ -223,7 +224,7 @@ static void markup_of_the_script_is_kept(void)
     told_open(&told, 1920, 1080);
     story_view_seek(&told.view, 0);
 
-    card_markup(&told.view.model, trace_text("*n1* hears n2's `n1` twice"), &text);
+    markup_narration(&told.view.model, trace_text("*n1* hears n2's `n1` twice"), &text);
 
     CU_ASSERT_STRING_EQUAL(text_chars(&text), "*n1* hears *n2*'s `n1` twice");
     text_deinit(&text);

@@ -6,10 +6,10 @@
  * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
  * nodes. A new sentence of that kind gets
  * a row in claims.c; a row whose sentence never occurs fails, so none can fall asleep. */
-#include "sim/cli/narrate.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/claims.h"
 #include "viz/scene/film.h"
+#include "viz/text/narrate.h"
 
 #include <CUnit/CUnit.h>
 
@@ -280,8 +280,10 @@ static void what_lessons_show_is_true(void)
 {
     /* Slots move; an operation goes step by step; two candidates ask in one epoch. */
     static const char *const others[] = {
-        "tests/scenarios/scripts/good/reshard.lua", "tests/scenarios/scripts/good/restart_and_scale.lua",
-        "tests/scenarios/scripts/narrated/firewall.lua", "tests/scenarios/scripts/narrated/double-failure-of-five.lua"};
+        "tests/scenarios/scripts/good/reshard.lua",
+        "tests/scenarios/scripts/good/restart_and_scale.lua",
+        "tests/scenarios/scripts/narrated/firewall.lua",
+        "tests/scenarios/scripts/narrated/double-failure-of-five.lua"};
     static Claims claims = {.reading.observer = HOST_NONE};
     glob_t lessons;
     uint64_t first = setting("CLAIMS_FIRST", 1), count = setting("CLAIMS_SEEDS", SEEDS);
@@ -329,7 +331,8 @@ static void ordinary_moves_are_played_at_their_pace(void)
     App app = {0};
     Error err = {{0}};
     uint32_t moving = 0, firsts = 0, slow = 0;
-    CU_ASSERT_TRUE_FATAL(app_open(&app, "tests/scenarios/scripts/good/reshard.lua", &options, &err));
+    CU_ASSERT_TRUE_FATAL(
+        app_open(&app, "tests/scenarios/scripts/good/reshard.lua", &options, &err));
     app_resize(&app, 1920, 1080, 1);
     for (uint32_t i = 0; i < 4000 && !app.ended; i++) {
         play_passed(&app, 20, false);
@@ -462,7 +465,8 @@ static void who_learns_of_slots_is_told_how_many(void)
     App app = {0};
     Error err = {{0}};
     uint32_t lines = 0;
-    CU_ASSERT_TRUE_FATAL(app_open(&app, "tests/scenarios/scripts/good/reshard.lua", &options, &err));
+    CU_ASSERT_TRUE_FATAL(
+        app_open(&app, "tests/scenarios/scripts/good/reshard.lua", &options, &err));
     source_run(&app.source, 60 * SIM_SEC);
     Narrator *narrator = narrator_create(app.source.trace, &printer);
     narrator_finish(narrator);

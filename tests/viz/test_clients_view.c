@@ -3,7 +3,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
-#include "viz/scene/stage/stage.h"
+#include "viz/panels/stage/stage.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

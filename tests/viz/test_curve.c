@@ -156,7 +156,7 @@ static void the_run_goes_on_without_its_fault(void)
     CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
     CU_ASSERT_PTR_NOT_NULL_FATAL(app.branches);
     while (branch_works(&app)) branch_work(&app);
-    const Future *sides = app.branches->picture.sides;
+    const Branch *sides = app.branches->picture.sides;
     CU_ASSERT_EQUAL(sides[0].last.state.hosts.items[0].status, PROCESS_DEAD);
     CU_ASSERT_EQUAL(sides[1].last.state.hosts.items[0].status, PROCESS_RUNNING);
     CU_ASSERT_EQUAL(sides[1].last.time, 16 * SIM_SEC);
@@ -165,7 +165,7 @@ static void the_run_goes_on_without_its_fault(void)
     press_at(&overview, KEY_RIGHT); /* n4 stands still; its thaw must not break the script */
     CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
     while (branch_works(&app)) branch_work(&app);
-    futures_seek(&app.branches->picture, 5 * SIM_SEC);
+    branch_screen_seek(&app.branches->picture, 5 * SIM_SEC);
     sides = app.branches->picture.sides;
     CU_ASSERT_EQUAL(sides[0].model.state.hosts.items[3].status, PROCESS_IS_FROZEN);
     CU_ASSERT_EQUAL(sides[1].model.state.hosts.items[3].status, PROCESS_RUNNING);

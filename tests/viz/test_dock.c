@@ -1,7 +1,7 @@
 /* test_dock.c -- the tabs of the dock on a real run: a failover, and a cluster cut in two. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
-#include "viz/scene/dock/dock.h"
+#include "viz/panels/dock/dock.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,8 +1,8 @@
-/* test_drill_screen.c -- the outcome of a drill: causes become weak places, the worst first; the picture has everything in
- * its place. */
+/* test_drill_screen.c -- the outcome of a drill: causes become weak places, the worst first; the picture has
+ * everything in its place. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
-#include "viz/drill/board.h"
+#include "viz/screens/drill/screen.h"
 
 #include <CUnit/CUnit.h>
 
@@ -60,7 +60,7 @@ static const Outcome weak[] = {{"zone a", "zone n4; alone n1 n7", 60},
                                {"n3 n9", "shard n3", 60},
                                {"n5 n11", "shard n5", 60}};
 
-static void open_made_up(Board *board, uint32_t shards, const Outcome *outcomes, size_t count)
+static void open_made_up(DrillScreen *board, uint32_t shards, const Outcome *outcomes, size_t count)
 {
     DrillCluster cluster;
     SweepPlan plan;
@@ -74,13 +74,13 @@ static void open_made_up(Board *board, uint32_t shards, const Outcome *outcomes,
     CU_ASSERT_TRUE(drill_read_kinds(shards > 50 ? "zones,nodes" : NULL, &kinds, &err));
     drill_plan(&cluster, kinds, &plan);
     add_runs(&plan, &results, outcomes, count);
-    board_open(board, &plan, &results, &cluster);
+    drill_screen_open(board, &plan, &results, &cluster);
     board->drill.cluster = &board->cluster;
 }
 
 static void causes_become_places(void)
 {
-    Board board;
+    DrillScreen board;
     open_made_up(&board, 6, weak, ARRAY_LENGTH(weak));
     const Drill *drill = &board.drill;
     CU_ASSERT_EQUAL_FATAL(drill->places.count, 4);
@@ -106,7 +106,7 @@ static void causes_become_places(void)
         text_chars(&text),
         "If n1 dies, 546 slots have no owner. n7 should copy it, but does not run.");
     text_deinit(&text);
-    board_close(&board);
+    drill_screen_close(&board);
 }
 
 static void cluster_survives_its_file(void)
@@ -141,11 +141,11 @@ static void everything_has_its_place(void)
     TextMetrics metrics = draw_metrics_plain();
     static const uint32_t sizes[] = {3, 6, 30, 300};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
-        Board board;
+        DrillScreen board;
         open_made_up(&board, sizes[i], weak, sizes[i] >= 6 ? ARRAY_LENGTH(weak) : 0);
         for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
-            board_resize(&board, screens[k].width, screens[k].height, screens[k].projector);
-            board_frame(&board, &metrics);
+            drill_screen_resize(&board, screens[k].width, screens[k].height, screens[k].projector);
+            drill_screen_frame(&board, &metrics);
             uint32_t outside = 0, touching = 0;
             for (uint32_t n = 0; n < board.nodes.count; n++) {
                 Point at = board.nodes.items[n];
@@ -166,34 +166,34 @@ static void everything_has_its_place(void)
                              .size_least = type_least(screens[k].projector)};
             CU_ASSERT_EQUAL(legible_small(&frame), 0);
         }
-        board_close(&board);
+        drill_screen_close(&board);
     }
 }
 
 static void mouse_and_keys_choose(void)
 {
-    Board board;
+    DrillScreen board;
     Text command = {0};
     TextMetrics metrics = draw_metrics_plain();
     open_made_up(&board, 6, weak, ARRAY_LENGTH(weak));
-    board_resize(&board, 1920, 1080, false);
-    board_frame(&board, &metrics);
-    board_step(&board, 1);
+    drill_screen_resize(&board, 1920, 1080, false);
+    drill_screen_frame(&board, &metrics);
+    drill_screen_step(&board, 1);
     CU_ASSERT_EQUAL(board.place, 1);
-    board_command(&board, &command);
+    drill_screen_command(&board, &command);
     CU_ASSERT_STRING_EQUAL(text_chars(&command), "slotscope run twin.lua --seed 2 --set fault=n1");
     /* The square of n3 and n9: column 2, and row 8 of those that begin with the second node. */
     float cell = board.cell;
-    board_point(&board, (Point){board.cells.x + 2.5f * cell, board.cells.y + 7.5f * cell});
+    drill_screen_point(&board, (Point){board.cells.x + 2.5f * cell, board.cells.y + 7.5f * cell});
     text_clear(&command);
-    board_command(&board, &command);
+    drill_screen_command(&board, &command);
     CU_ASSERT_STRING_EQUAL(text_chars(&command),
                            "slotscope run twin.lua --seed 2 --set 'fault=n3 n9'");
-    CU_ASSERT_TRUE(board_is_marked(&board, 2));
-    CU_ASSERT_TRUE(board_is_marked(&board, 8));
-    CU_ASSERT_FALSE(board_is_marked(&board, 3));
+    CU_ASSERT_TRUE(drill_screen_is_marked(&board, 2));
+    CU_ASSERT_TRUE(drill_screen_is_marked(&board, 8));
+    CU_ASSERT_FALSE(drill_screen_is_marked(&board, 3));
     text_deinit(&command);
-    board_close(&board);
+    drill_screen_close(&board);
 }
 
 void test_drill_screen_suite(void)

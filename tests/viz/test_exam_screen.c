@@ -1,5 +1,5 @@
 /* test_exam_screen.c -- the exam in the window: what clicks and keys do, and that the picture does not tell the truth
- * (viz/exam, viz/app/exam.c). */
+ * (viz/screens/exam, viz/app/exam.c). */
 #include "viz/app/app.h"
 
 #include <CUnit/CUnit.h>
@@ -8,21 +8,21 @@
 
 void test_exam_screen_suite(void);
 
-static void open_desk(Desk *desk, uint64_t seed)
+static void open_desk(ExamScreen *desk, uint64_t seed)
 {
     Options options = {.app.source.seed = seed};
     Error err = {{0}};
     CU_ASSERT_TRUE_FATAL(exam_open(desk, &options, &err));
-    desk_resize(desk, 1280, 720);
+    exam_screen_resize(desk, 1280, 720);
 }
 
-static void show(Desk *desk)
+static void show(ExamScreen *desk)
 {
     TextMetrics metrics = draw_metrics_plain();
-    desk_frame(desk, &metrics);
+    exam_screen_frame(desk, &metrics);
 }
 
-static void click(Desk *desk, uint32_t action, int64_t argument)
+static void click(ExamScreen *desk, uint32_t action, int64_t argument)
 {
     show(desk);
     const Hit *hit = hit_find(&desk->hits, action, argument);
@@ -31,13 +31,13 @@ static void click(Desk *desk, uint32_t action, int64_t argument)
     CU_ASSERT_TRUE(exam_input(desk, &input));
 }
 
-static void press(Desk *desk, uint32_t key)
+static void press(ExamScreen *desk, uint32_t key)
 {
     Input input = {.kind = INPUT_KEY, .key = key};
     CU_ASSERT_TRUE(exam_input(desk, &input));
 }
 
-static void type(Desk *desk, const char *text)
+static void type(ExamScreen *desk, const char *text)
 {
     for (; *text; text++) {
         Input input = {.kind = INPUT_TEXT, .key = (uint32_t)*text, .text = {*text}};
@@ -49,21 +49,21 @@ static void type(Desk *desk, const char *text)
 /* The same lines as those of the exam in a terminal: slotscope grade marks both. */
 static void the_window_records_what_is_done(void)
 {
-    Desk desk;
+    ExamScreen desk;
     open_desk(&desk, 107);
-    click(&desk, DESK_LOOK, 0 * EXAM_LOOKS + EXAM_NODES);
+    click(&desk, EXAM_SCREEN_LOOK, 0 * EXAM_LOOKS + EXAM_NODES);
     press(&desk, KEY_TAB); /* n2 */
     type(&desk, "1");
-    click(&desk, DESK_CAUSE, 1);
-    click(&desk, DESK_SCRIPT, 0);
+    click(&desk, EXAM_SCREEN_CAUSE, 1);
+    click(&desk, EXAM_SCREEN_SCRIPT, 0);
     type(&desk, "c.n5:plug_in()\nc.n6:plugin()");
     for (int i = 0; i < 4; i++) press(&desk, KEY_BACKSPACE);
     type(&desk, "_in()");
-    click(&desk, DESK_TRY, 0);
+    click(&desk, EXAM_SCREEN_TRY, 0);
     CU_ASSERT_FALSE(exam_is_over(desk.session.exam));
-    click(&desk, DESK_REPAIR, 0); /* asks */
+    click(&desk, EXAM_SCREEN_REPAIR, 0); /* asks */
     CU_ASSERT_FALSE(exam_is_over(desk.session.exam));
-    click(&desk, DESK_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
     CU_ASSERT_TRUE(exam_is_over(desk.session.exam));
 
     CU_ASSERT_STRING_EQUAL(
@@ -72,10 +72,10 @@ static void the_window_records_what_is_done(void)
         "repair\nc.n5:plug_in()\nc.n6:plug_in()\n.\n");
     CU_ASSERT_TRUE(exam_points(desk.session.exam) > 90);
     show(&desk);
-    desk_close(&desk);
+    exam_screen_close(&desk);
 }
 
-static bool shows(Desk *desk, const char *words)
+static bool shows(ExamScreen *desk, const char *words)
 {
     Text dump = {0};
     show(desk);
@@ -88,38 +88,38 @@ static bool shows(Desk *desk, const char *words)
 /* Nights with different faults begin with the same picture, but for the alarm and the words of the causes. */
 static void the_picture_tells_nothing_before_the_end(void)
 {
-    Desk desk;
+    ExamScreen desk;
     open_desk(&desk, 107);
-    desk_resize(&desk, 1920, 1080);
+    exam_screen_resize(&desk, 1920, 1080);
     CU_ASSERT_FALSE(shows(&desk, "The network of"));
     CU_ASSERT_TRUE(shows(&desk, "hidden until the end"));
     uint32_t items = desk.list.items.count;
     for (uint64_t seed = 1; seed <= 5; seed++) {
-        Desk other;
+        ExamScreen other;
         open_desk(&other, seed);
-        desk_resize(&other, 1920, 1080);
+        exam_screen_resize(&other, 1920, 1080);
         show(&other);
         CU_ASSERT_EQUAL(other.list.items.count, items);
-        desk_close(&other);
+        exam_screen_close(&other);
     }
     exam_give_up(desk.session.exam);
     CU_ASSERT_TRUE(shows(&desk, "The network of"));
-    desk_close(&desk);
+    exam_screen_close(&desk);
 }
 
 /* What was paid for can be read again. */
 static void an_earlier_reply_is_free(void)
 {
-    Desk desk;
+    ExamScreen desk;
     open_desk(&desk, 107);
-    click(&desk, DESK_LOOK, EXAM_INFO);
-    click(&desk, DESK_LOOK, EXAM_LOG);
+    click(&desk, EXAM_SCREEN_LOOK, EXAM_INFO);
+    click(&desk, EXAM_SCREEN_LOOK, EXAM_LOG);
     uint32_t points = exam_points(desk.session.exam);
     CU_ASSERT_FALSE(shows(&desk, "role:slave"));
-    click(&desk, DESK_READ, EXAM_INFO);
+    click(&desk, EXAM_SCREEN_READ, EXAM_INFO);
     CU_ASSERT_TRUE(shows(&desk, "role:slave"));
     CU_ASSERT_EQUAL(exam_points(desk.session.exam), points);
-    desk_close(&desk);
+    exam_screen_close(&desk);
 }
 
 void test_exam_screen_suite(void)

@@ -1,11 +1,11 @@
 /* test_heat.c -- which slots get the requests: keys in command lines, and the slot map. */
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "tests/viz/view_run.h"
+#include "viz/panels/slots/slots.h"
 #include "viz/scene/request.h"
-#include "viz/scene/slots/slots.h"
 
 #include <CUnit/CUnit.h>
 

@@ -4,7 +4,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 
-#include "viz/scene/card.h"
+#include "viz/panels/card/card.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,7 +1,7 @@
 /* test_many_slots.c -- how a reshard of many slots is shown: together, and not one by one. */
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
-#include "viz/scene/slots/slots.h"
+#include "viz/panels/slots/slots.h"
 
 #include <CUnit/CUnit.h>
 

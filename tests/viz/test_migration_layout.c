@@ -1,6 +1,6 @@
 /* test_migration_layout.c -- while slots move, sources sit left and targets right, and nobody changes places. */
 #include "tests/viz/story.h"
-#include "viz/scene/stage/seats.h"
+#include "viz/panels/stage/migration_layout.h"
 
 #include <CUnit/CUnit.h>
 

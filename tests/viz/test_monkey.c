@@ -277,21 +277,21 @@ static void play_odds(MonkeyTest *test)
 
 static void play_exam(MonkeyTest *test)
 {
-    static Desk desk;
+    static ExamScreen desk;
     Monkey *monkey = &test->monkey;
     TextMetrics metrics = draw_metrics_plain();
     Error err = {{0}};
-    CU_ASSERT_TRUE_FATAL(desk_open(&desk, test->seed, &err));
+    CU_ASSERT_TRUE_FATAL(exam_screen_open(&desk, test->seed, &err));
     for (uint32_t i = 0; i < INPUTS; i++) {
-        desk_resize(&desk, (float)monkey->width / monkey->scale,
-                    (float)monkey->height / monkey->scale);
-        desk_frame(&desk, &metrics);
+        exam_screen_resize(&desk, (float)monkey->width / monkey->scale,
+                           (float)monkey->height / monkey->scale);
+        exam_screen_frame(&desk, &metrics);
         check_frame(test, &desk.list);
         Input input = monkey_next(monkey, &desk.hits);
-        if (input.key == KEY_PASTE) desk_paste(&desk, monkey_clipboard(monkey));
+        if (input.key == KEY_PASTE) exam_screen_paste(&desk, monkey_clipboard(monkey));
         else exam_input(&desk, &input);
     }
-    desk_close(&desk);
+    exam_screen_close(&desk);
 }
 
 /* --- crashes that users have met --- */
@@ -312,17 +312,17 @@ static void a_fault_key_works_at_time_0(void)
 
 static void a_low_exam_window_can_be_drawn(void)
 {
-    static Desk desk;
+    static ExamScreen desk;
     TextMetrics metrics = draw_metrics_plain();
     Error err = {{0}};
-    CU_ASSERT_TRUE_FATAL(desk_open(&desk, 1, &err));
+    CU_ASSERT_TRUE_FATAL(exam_screen_open(&desk, 1, &err));
     exam_input(&desk, &(Input){.kind = INPUT_TEXT, .key = '1', .text = "1"});
     for (int height = 1; height <= 720; height += 7) {
-        desk_resize(&desk, 1280, (float)height);
-        desk_frame(&desk, &metrics);
+        exam_screen_resize(&desk, 1280, (float)height);
+        exam_screen_frame(&desk, &metrics);
         CU_ASSERT_TRUE(monkey_is_drawable(&desk.list));
     }
-    desk_close(&desk);
+    exam_screen_close(&desk);
 }
 
 /* clang-format off */

@@ -3,7 +3,7 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "tests/viz/view_run.h"
-#include "viz/scene/slots/slots.h"
+#include "viz/panels/slots/slots.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
-#include "viz/scene/pictures/pictures.h"
+#include "viz/panels/pictures/pictures.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
  * are those of the run. */
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
-#include "viz/plot/plot.h"
+#include "viz/screens/plot/plot.h"
 
 #include <CUnit/CUnit.h>
 
@@ -19,7 +19,7 @@ static const struct {
 
 typedef struct Run {
     ScriptRun script;
-    Measure *measure;
+    Metrics *measure;
 } Run;
 
 static Run make_run(const char *what)
@@ -30,22 +30,22 @@ static Run make_run(const char *what)
         "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
         "wait '1s' c:client { name = 'shop', rate = 200 } wait '3s' %s wait '4s'",
         what);
-    Run run = {.script = script_run_text(text_chars(&source), 1), .measure = measure_create()};
+    Run run = {.script = script_run_text(text_chars(&source), 1), .measure = metrics_create()};
     CU_ASSERT_EQUAL_FATAL(run.script.status, SCRIPT_FINISHED);
-    measure_read(run.measure, sim_trace(script_sim(run.script.script)));
+    metrics_read(run.measure, sim_trace(script_sim(run.script.script)));
     text_deinit(&source);
     return run;
 }
 
 static void close_run(Run *run)
 {
-    measure_destroy(run->measure);
+    metrics_destroy(run->measure);
     script_run_close(&run->script);
 }
 
 static PlotRun plot_run(const Run *run, const char *name)
 {
-    PlotRun plotted = {.measure = run->measure, .kind = MEASURE_ALL};
+    PlotRun plotted = {.measure = run->measure, .kind = METRIC_ALL};
     plotted.end = trace_end(sim_trace(script_sim(run->script.script)));
     snprintf(plotted.name, sizeof(plotted.name), "%s", name);
     return plotted;
@@ -118,7 +118,7 @@ static void figures_are_those_of_the_run(void)
     Plot plot = {.width = 1920, .height = 1080, .run_count = 1};
     plot.runs[0] = plot_run(&run, "one");
     plot_draw(&plot, &metrics, &list);
-    MeasureRow all = measure_row(run.measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
+    MetricsRow all = metrics_row(run.measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
     CU_ASSERT_TRUE(all.failed > 0);
     snprintf(words, sizeof(words), "\"%llu\"", (unsigned long long)all.failed);
     CU_ASSERT_EQUAL(draw_occurs(&list, words), 1);

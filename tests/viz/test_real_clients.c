@@ -4,7 +4,7 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "tests/viz/view_run.h"
-#include "viz/scene/dock/dock.h"
+#include "viz/panels/dock/dock.h"
 #include "viz/scene/real.h"
 
 #include <CUnit/CUnit.h>

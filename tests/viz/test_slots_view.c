@@ -2,7 +2,7 @@
 #include "sim/base/rng.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
-#include "viz/scene/slots/slots.h"
+#include "viz/panels/slots/slots.h"
 
 #include <CUnit/CUnit.h>
 

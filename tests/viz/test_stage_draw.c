@@ -2,7 +2,7 @@
  * covers a node or another word. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/stage_bench.h"
-#include "viz/scene/stage/stage.h"
+#include "viz/panels/stage/stage.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

@@ -1,6 +1,6 @@
 /* test_sweep_screen.c -- a sweep as dots: all runs have a place of their own, and keys lead to the right ones. */
 #include "tests/viz/draw_expect.h"
-#include "viz/cloud/cloud.h"
+#include "viz/screens/sweep/screen.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -16,7 +16,7 @@ static const struct {
 } screens[] = {{1920, 1080, false}, {853, 480, true}, {683, 512, true}};
 
 /* Hills at three places; every 50th run did not hold, and every 100th has no number. */
-static void open_made_up(Cloud *cloud, uint32_t seeds)
+static void open_made_up(SweepScreen *cloud, uint32_t seeds)
 {
     static const char *const sets[] = {"1s", "5s", "15s"};
     SweepPlan plan;
@@ -38,7 +38,7 @@ static void open_made_up(Cloud *cloud, uint32_t seeds)
             CU_ASSERT_TRUE(results_add(&results, line, plan.groups.items, 3));
         }
     }
-    CU_ASSERT_TRUE_FATAL(cloud_open(cloud, &plan, &results));
+    CU_ASSERT_TRUE_FATAL(sweep_screen_open(cloud, &plan, &results));
 }
 
 static void every_run_has_its_dot(void)
@@ -46,86 +46,86 @@ static void every_run_has_its_dot(void)
     TextMetrics metrics = draw_metrics_plain();
     static const uint32_t sizes[] = {100, 1000, 5000};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
-        Cloud cloud;
+        SweepScreen cloud;
         open_made_up(&cloud, sizes[i]);
         for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
-            cloud_resize(&cloud, screens[k].width, screens[k].height, screens[k].projector);
-            Rect card = cloud_card(&cloud);
+            sweep_screen_resize(&cloud, screens[k].width, screens[k].height, screens[k].projector);
+            Rect card = sweep_screen_card(&cloud);
             uint32_t outside = 0, covered = 0;
             for (uint32_t n = 0; n < cloud.runs.count; n++) {
-                const CloudRun *run = &cloud.runs.items[n];
+                const SweepScreenRun *run = &cloud.runs.items[n];
                 if (!run->has_value) continue;
                 outside += !rect_contains(rect_inset(cloud.plot, -cloud.pitch, 0), run->dot);
                 covered += rect_contains(card, run->dot);
-                float away = fabsf(run->dot.x - cloud_x(&cloud, run->value));
+                float away = fabsf(run->dot.x - sweep_screen_x(&cloud, run->value));
                 CU_ASSERT_TRUE(away <= cloud.pitch);
             }
             CU_ASSERT_EQUAL(outside, 0);
             CU_ASSERT_EQUAL(covered, 0);
             CU_ASSERT_EQUAL(cloud.rows.items[1].missing, sizes[i] / 100);
-            cloud_frame(&cloud, &metrics);
+            sweep_screen_frame(&cloud, &metrics);
             CU_ASSERT_EQUAL(draw_occurs(&cloud.list, " without it\""), 3);
         }
         CU_ASSERT_EQUAL(cloud.runs_a_dot == 1, sizes[i] < 1000);
-        cloud_close(&cloud);
+        sweep_screen_close(&cloud);
     }
 }
 
 static void keys_go_from_run_to_run(void)
 {
-    Cloud cloud;
+    SweepScreen cloud;
     Text command = {0};
     open_made_up(&cloud, 200);
-    cloud_resize(&cloud, 1920, 1080, false);
+    sweep_screen_resize(&cloud, 1920, 1080, false);
     CU_ASSERT_FALSE(cloud.runs.items[cloud.chosen].held); /* the first to look at */
-    cloud_next_failed(&cloud);
+    sweep_screen_next_failed(&cloud);
     CU_ASSERT_FALSE(cloud.runs.items[cloud.chosen].held);
-    cloud_point(&cloud, cloud.runs.items[416].dot);
-    const CloudRun *chosen = &cloud.runs.items[cloud.chosen];
+    sweep_screen_point(&cloud, cloud.runs.items[416].dot);
+    const SweepScreenRun *chosen = &cloud.runs.items[cloud.chosen];
     CU_ASSERT_EQUAL(chosen->group, 2);
     double value = chosen->value;
     for (int i = 0; i < 20; i++) {
-        cloud_step(&cloud, 1);
+        sweep_screen_step(&cloud, 1);
         CU_ASSERT_TRUE(cloud.runs.items[cloud.chosen].value >= value);
         value = cloud.runs.items[cloud.chosen].value;
     }
     uint32_t there = cloud.chosen;
-    cloud_step(&cloud, 1);
-    cloud_step(&cloud, -1);
+    sweep_screen_step(&cloud, 1);
+    sweep_screen_step(&cloud, -1);
     CU_ASSERT_EQUAL(cloud.chosen, there);
     char wanted[80];
     snprintf(wanted, sizeof(wanted), "slotscope run made-up.lua --seed %u --set T=15s",
              (unsigned)cloud.runs.items[there].seed);
-    cloud_command(&cloud, &command);
+    sweep_screen_command(&cloud, &command);
     CU_ASSERT_STRING_EQUAL(text_chars(&command), wanted);
     text_deinit(&command);
-    cloud_close(&cloud);
+    sweep_screen_close(&cloud);
 }
 
 /* A part of the dots is chosen, and more runs come in: both stay. */
 static void choice_lasts_while_runs_come_in(void)
 {
-    Cloud cloud, fresh;
+    SweepScreen cloud, fresh;
     uint32_t all, some, again;
     open_made_up(&cloud, 100);
-    cloud_resize(&cloud, 1920, 1080, false);
-    cloud_values(&cloud, 1, &all);
-    float middle = cloud_x(&cloud, 9);
-    cloud_choose_range(&cloud, (Point){middle, 300}, (Point){middle + 400, 600});
-    const double *values = cloud_values(&cloud, 1, &some);
+    sweep_screen_resize(&cloud, 1920, 1080, false);
+    sweep_screen_values(&cloud, 1, &all);
+    float middle = sweep_screen_x(&cloud, 9);
+    sweep_screen_choose_range(&cloud, (Point){middle, 300}, (Point){middle + 400, 600});
+    const double *values = sweep_screen_values(&cloud, 1, &some);
     CU_ASSERT_TRUE(some > 10 && some < all && values[0] >= cloud.range_from);
-    cloud_point(&cloud, cloud.runs.items[150].dot);
+    sweep_screen_point(&cloud, cloud.runs.items[150].dot);
     uint64_t seed = cloud.runs.items[cloud.chosen].seed;
     open_made_up(&fresh, 200);
-    cloud_follow(&fresh, &cloud);
+    sweep_screen_follow(&fresh, &cloud);
     CU_ASSERT_EQUAL(fresh.runs.items[fresh.chosen].seed, seed);
-    cloud_values(&fresh, 1, &again);
+    sweep_screen_values(&fresh, 1, &again);
     CU_ASSERT_TRUE(again > some);
-    cloud_choose_range(&fresh, (Point){middle, 300}, (Point){middle, 300});
-    cloud_values(&fresh, 1, &again);
+    sweep_screen_choose_range(&fresh, (Point){middle, 300}, (Point){middle, 300});
+    sweep_screen_values(&fresh, 1, &again);
     CU_ASSERT_EQUAL(again, 198);
-    cloud_close(&fresh);
-    cloud_close(&cloud);
+    sweep_screen_close(&fresh);
+    sweep_screen_close(&cloud);
 }
 
 void test_sweep_screen_suite(void)

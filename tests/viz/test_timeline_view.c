@@ -1,7 +1,7 @@
 /* test_timeline_view.c -- axis, lanes, handle and veil. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
-#include "viz/scene/timeline.h"
+#include "viz/panels/timeline/timeline.h"
 
 #include <CUnit/CUnit.h>
 

@@ -21,17 +21,17 @@
 #ifndef APP_APP_H
 #define APP_APP_H
 
-#include "lua/script.h"
-#include "viz/model/model.h"
+#include "lua/host/script.h"
 #include "sim/gateway/gateway.h"
-#include "viz/cloud/cloud.h"
-#include "viz/drill/board.h"
-#include "viz/exam/desk.h"
-#include "viz/futures/curve.h"
-#include "viz/futures/futures.h"
-#include "viz/scene/dock/console.h"
+#include "viz/model/model.h"
+#include "viz/panels/dock/console.h"
 #include "viz/scene/run_index.h"
 #include "viz/scene/scene.h"
+#include "viz/screens/branch/curve.h"
+#include "viz/screens/branch/screen.h"
+#include "viz/screens/drill/screen.h"
+#include "viz/screens/exam/screen.h"
+#include "viz/screens/sweep/screen.h"
 #include "viz/sdl/input.h"
 
 #include <stdio.h>
@@ -47,7 +47,7 @@ typedef struct SourceOptions {
     uint32_t real_ip; /* this and the next two: as ScriptOptions have them */
     uint16_t real_port;
     uint64_t unix_ms;
-    ScriptSpared spared; /* a fault that this future does not have */
+    ScriptSkippedFault spared; /* a fault that this future does not have */
 } SourceOptions;
 
 /* A command given by hand, kept so that the run can be done again without the last one. */
@@ -92,13 +92,13 @@ SimTime source_reach(Source *source, SimTime time);
 SimTime source_end(const Source *source); /* how far it can be shown now */
 /* Submits a command now and remembers it; *number (may be NULL) as sim_submit gives it. */
 bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err);
-/* Runs a line of Lua as a process of the script (lua/hand.c) and remembers it. */
+/* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */
 bool source_do(Source *source, const char *line, Error *err);
 /* Runs the script again from the start up to `time`, with the first `kept` commands by hand. */
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 
 /* A copy that has not been run yet, with the commands by hand up to `time`; of a trace what came into its run, as a
- * scenario (sim/retell). */
+ * scenario (lua/codegen). */
 bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
 /* Runs a copy on, and gives it its commands by hand when their time comes; `done` counts them. Where its script ends it
  * stops; the next call goes on from there. */
@@ -110,9 +110,9 @@ typedef struct FutureChange { /* what is different in it */
     SimTime at;
     char lua[EDIT_SIZE]; /* "": nothing is added */
     char words[120];
-    char label[40];         /* the same on a button, among others like it */
-    ScriptSpared spared;    /* a fault that the run had */
-    bool ends_with_scripts; /* as in `slotscope fork`; else there are at least 30 s to see */
+    char label[40];            /* the same on a button, among others like it */
+    ScriptSkippedFault spared; /* a fault that the run had */
+    bool ends_with_scripts;    /* as in `slotscope fork`; else there are at least 30 s to see */
 } FutureChange;
 
 typedef struct BranchRun {
@@ -121,15 +121,15 @@ typedef struct BranchRun {
     SimTime stopped; /* its script met something that it had not reckoned with; 0: it did not */
 } BranchRun;
 
-#define BRANCH_VARIANTS (FUTURES_OTHERS + 1)
+#define BRANCH_VARIANTS (BRANCH_SCREEN_OTHERS + 1)
 typedef struct Branches {
-    Futures picture;
+    BranchScreen picture;
     BranchRun runs[2];
     SimTime until;   /* both are played up to here; SIM_TIME_MAX: until their scripts have ended */
     SimSpan stride;  /* of virtual time, between two looks at the wall */
     bool is_changed; /* the second one has got its change */
     uint32_t read;   /* of what they came to: the end of each, then the numbers of each */
-    Parting parting;
+    BranchDiff parting;
     FutureChange change;
     FutureChange variants[BRANCH_VARIANTS]; /* the first one, and others like it */
     uint32_t variant;                       /* that is shown */
@@ -458,9 +458,9 @@ typedef enum OverviewKind { OVERVIEW_SWEEP, OVERVIEW_DRILL, OVERVIEW_CURVE } Ove
 typedef struct Overview {
     const char *folder;
     OverviewKind kind;
-    Cloud cloud; /* of a sweep */
-    Board board; /* of a drill */
-    Curve curve; /* of odds */
+    SweepScreen cloud; /* of a sweep */
+    DrillScreen board; /* of a drill */
+    Curve curve;       /* of odds */
 } Overview;
 bool overview_is_folder(const char *path);
 bool overview_open(Overview *overview, const char *folder, ThemeName theme, Error *err);
@@ -484,24 +484,24 @@ char *overview_read_text(const char *folder, const char *name, Error *err); /* t
 
 /* --- exam.c: the exam "3 a.m." --- */
 /* Does what a recorded exam says; false and *err at the first line that cannot be done. */
-bool exam_play_record(Desk *desk, const char *text, Error *err);
+bool exam_play_record(ExamScreen *desk, const char *text, Error *err);
 /* Opens the exam of the options, with what is recorded of it. */
-bool exam_open(Desk *desk, const Options *options, Error *err);
+bool exam_open(ExamScreen *desk, const Options *options, Error *err);
 /* False: the window closes. */
-bool exam_input(Desk *desk, const Input *input);
-bool exam_write_record(const Desk *desk, const char *path, Error *err);
+bool exam_input(ExamScreen *desk, const Input *input);
+bool exam_write_record(const ExamScreen *desk, const char *path, Error *err);
 
 /* --- sweep.c: the dots --- */
-bool sweep_open(Cloud *cloud, const char *folder, Error *err);
-OverviewWish sweep_input(Cloud *cloud, const Input *input);
-void sweep_reload(Cloud *cloud, const char *folder);
+bool sweep_open(SweepScreen *cloud, const char *folder, Error *err);
+OverviewWish sweep_input(SweepScreen *cloud, const Input *input);
+void sweep_reload(SweepScreen *cloud, const char *folder);
 
 /* --- drill.c: the weak places --- */
-bool drill_open(Board *board, const char *folder, Error *err);
-OverviewWish drill_input(Board *board, const Input *input);
-void drill_reload(Board *board, const char *folder);
+bool drill_open(DrillScreen *board, const char *folder, Error *err);
+OverviewWish drill_input(DrillScreen *board, const Input *input);
+void drill_reload(DrillScreen *board, const char *folder);
 /* Starts the drill of the repaired twin, in a process of its own. */
-bool drill_repair(Board *board, const char *folder, Error *err);
+bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 
 /* --- curve.c: the point of no return --- */
 bool curve_read(Curve *curve, const char *folder, Error *err);

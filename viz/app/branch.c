@@ -4,7 +4,7 @@
  * that nobody has seen of it yet. They are played in strides, so that the window never stands still for long. */
 #include "viz/app/app.h"
 
-#include "sim/future/ending.h"
+#include "sim/analysis/branch/ending.h"
 #include "viz/scene/panel.h"
 
 #include <stdio.h>
@@ -38,9 +38,9 @@ static bool open_run(const App *app, BranchRun *run, const FutureChange *change,
 static void name_sides(App *app)
 {
     Branches *branches = app->branches;
-    Futures *picture = &branches->picture;
+    BranchScreen *picture = &branches->picture;
     const FutureChange *change = &branches->change;
-    Future *sides = picture->sides;
+    Branch *sides = picture->sides;
     char time[40];
     snprintf(sides[0].title, sizeof(sides[0].title), "As it was");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
@@ -51,7 +51,7 @@ static void name_sides(App *app)
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     const char *file = text_file_name(app->source.name);
     snprintf(picture->name, sizeof(picture->name), "%.*s", (int)strcspn(file, "."), file);
-    for (uint32_t i = 0; i < FUTURES_OTHERS; i++) {
+    for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
         uint32_t variant = i < branches->variant ? i : i + 1;
         snprintf(picture->others[i], sizeof(picture->others[i]), "%s",
                  branches->variants[variant].label);
@@ -74,12 +74,12 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
         return false;
     }
     app->branches = branches;
-    futures_open(&branches->picture, branches->runs[0].source.trace, branches->runs[1].source.trace,
-                 change->at);
+    branch_screen_open(&branches->picture, branches->runs[0].source.trace,
+                       branches->runs[1].source.trace, change->at);
     branches->picture.ui.theme = app->ui.theme;
     branches->picture.ui.selected = app->ui.selected;
     branches->picture.ui.speed_permille = 1000;
-    futures_resize(&branches->picture, app->ui.width, app->ui.height, app->ui.scale);
+    branch_screen_resize(&branches->picture, app->ui.width, app->ui.height, app->ui.scale);
     name_sides(app);
     app->dirty = true;
     return true;
@@ -87,8 +87,8 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
 
 static void forget_numbers(Branches *branches)
 {
-    parting_deinit(&branches->parting);
-    branches->parting = (Parting){0};
+    diff_deinit(&branches->parting);
+    branches->parting = (BranchDiff){0};
     branches->read = 0;
 }
 
@@ -97,7 +97,7 @@ static void forget(App *app)
     Branches *branches = app->branches;
     app->branches = NULL;
     forget_numbers(branches);
-    futures_close(&branches->picture);
+    branch_screen_close(&branches->picture);
     close_run(&branches->runs[0]);
     close_run(&branches->runs[1]);
     free(branches);
@@ -132,7 +132,7 @@ void branch_try(App *app, const FutureChange *change)
     BranchRun run;
     Error err = {{0}};
     if (!open_run(app, &run, change, &err)) {
-        futures_say(&branches->picture, "%s.", err.text);
+        branch_screen_say(&branches->picture, "%s.", err.text);
         return;
     }
     SimTime shown = branches->picture.time;
@@ -140,7 +140,7 @@ void branch_try(App *app, const FutureChange *change)
     branches->is_changed = false;
     forget_numbers(branches);
     branches->picture.fork = change->at;
-    futures_replace(&branches->picture, run.source.trace);
+    branch_screen_replace(&branches->picture, run.source.trace);
     close_run(&branches->runs[1]);
     branches->runs[1] = run;
     branches->picture.time = shown; /* it comes back there when it has been played so far */
@@ -200,7 +200,7 @@ static SimTime goal_of(const Branches *branches)
 static void tell_stop(Branches *branches, uint32_t side)
 {
     BranchRun *run = &branches->runs[side];
-    Future *future = &branches->picture.sides[side];
+    Branch *future = &branches->picture.sides[side];
     char time[40];
     size_t used = strlen(future->under);
     run->stopped = end_of(run);
@@ -230,8 +230,8 @@ static bool play_on(App *app, uint32_t side, SimTime goal)
 
 static void tell_progress(Branches *branches, SimTime goal)
 {
-    Futures *picture = &branches->picture;
-    double at = (double)futures_known_to(picture) / 1e9;
+    BranchScreen *picture = &branches->picture;
+    double at = (double)branch_screen_known_to(picture) / 1e9;
     if (goal < LONGEST)
         snprintf(picture->progress, sizeof(picture->progress), "Played up to %.0f of %.0f s.", at,
                  (double)goal / 1e9);
@@ -253,9 +253,9 @@ static void report_divergence(App *app)
     panel_time(record.time, 3, time, sizeof(time));
     snprintf(branches->picture.sides[0].under, sizeof(branches->picture.sides[0].under),
              "simulated again; differs from the recording from %s s on", time);
-    futures_say(&branches->picture,
-                "The recorded run was simulated again, and diverges from the recording at %s s.",
-                time);
+    branch_screen_say(
+        &branches->picture,
+        "The recorded run was simulated again, and diverges from the recording at %s s.", time);
 }
 
 /* Of a large cluster each part takes a good part of a second, so the window looks up between them. */
@@ -263,15 +263,15 @@ static bool read_part(App *app)
 {
     Branches *branches = app->branches;
     uint32_t part = branches->read++, side = part % 2;
-    Parting *parting = &branches->parting;
+    BranchDiff *parting = &branches->parting;
     if (part < 2) {
-        futures_read_end(&branches->picture, side);
+        branch_screen_read_end(&branches->picture, side);
     } else if (part < 4) {
         ending_numbers(script_sim(branches->runs[side].source.script),
                        side == 0 ? &parting->first : &parting->second);
     } else {
-        parting_compare(parting);
-        futures_compare(&branches->picture, parting);
+        diff_compare(parting);
+        branch_screen_compare(&branches->picture, parting);
         report_divergence(app);
     }
     return part < 4;
@@ -300,21 +300,22 @@ bool branch_work(App *app)
 
 static void show_grown(Branches *branches)
 {
-    Futures *picture = &branches->picture;
+    BranchScreen *picture = &branches->picture;
     SimTime wanted = picture->time > picture->fork ? picture->time : picture->fork;
-    if (!picture->is_whole) futures_grow(picture);
+    if (!picture->is_whole) branch_screen_grow(picture);
     tell_progress(branches, goal_of(branches));
     if (picture->sides[0].model.time < wanted || picture->sides[1].model.time < wanted)
-        futures_seek(picture, wanted);
+        branch_screen_seek(picture, wanted);
     picture->time = wanted;
 }
 
 static void pass_time(Branches *branches, uint64_t wall_ms)
 {
-    Futures *picture = &branches->picture;
-    SimTime known = futures_known_to(picture);
+    BranchScreen *picture = &branches->picture;
+    SimTime known = branch_screen_known_to(picture);
     if (picture->ui.paused || wall_ms == 0 || known < picture->time) return;
-    futures_seek(picture, picture->time + (SimSpan)picture->ui.speed_permille * 1000 * wall_ms);
+    branch_screen_seek(picture,
+                       picture->time + (SimSpan)picture->ui.speed_permille * 1000 * wall_ms);
     if (picture->time >= known && picture->is_whole) picture->ui.paused = true;
 }
 
@@ -342,21 +343,21 @@ void branch_turn(App *app, uint64_t wall_ms, const Wall *wall)
 
 void branch_frame(App *app, const TextMetrics *metrics)
 {
-    Futures *picture = &app->branches->picture;
+    BranchScreen *picture = &app->branches->picture;
     if (picture->ui.width != app->ui.width || picture->ui.height != app->ui.height ||
         picture->ui.scale != app->ui.scale)
-        futures_resize(picture, app->ui.width, app->ui.height, app->ui.scale);
+        branch_screen_resize(picture, app->ui.width, app->ui.height, app->ui.scale);
     picture->ui.ask = app->what_if.is_open ? &app->what_if.ask : NULL;
     draw_clear(&app->list);
-    futures_frame(picture, &app->list, metrics);
+    branch_screen_frame(picture, &app->list, metrics);
 }
 
 /* Somebody else serves the slots, or nobody does: the first such moment, once the news has settled. */
 SimTime branch_telling_moment(const App *app)
 {
-    const Futures *picture = &app->branches->picture;
+    const BranchScreen *picture = &app->branches->picture;
     for (uint32_t i = 0; i < picture->differences.count; i++) {
-        const FutureDifference *difference = &picture->differences.items[i];
+        const BranchDifference *difference = &picture->differences.items[i];
         TraceRecord record;
         trace_get(picture->sides[difference->side].trace, difference->seq, &record);
         if (record.type != TRACE_ELECTION_WON && record.type != TRACE_ROLE_CHANGED) continue;
@@ -370,9 +371,9 @@ SimTime branch_telling_moment(const App *app)
 
 void branch_keep(App *app, uint32_t side)
 {
-    Futures *picture = &app->branches->picture;
+    BranchScreen *picture = &app->branches->picture;
     if (!picture->is_whole) {
-        futures_say(picture, "It can be kept as soon as it is whole.");
+        branch_screen_say(picture, "It can be kept as soon as it is whole.");
         return;
     }
     app->ui.theme = picture->ui.theme;

@@ -5,24 +5,24 @@
 
 #define STRIDE ((SimSpan)100 * SIM_MS)
 
-static void go_to(Futures *picture, SimTime time)
+static void go_to(BranchScreen *picture, SimTime time)
 {
     picture->ui.paused = true;
-    futures_seek(picture, time);
+    branch_screen_seek(picture, time);
 }
 
-static void next_difference(Futures *picture, int direction)
+static void next_difference(BranchScreen *picture, int direction)
 {
     picture->ui.paused = true;
     if (!picture->is_whole)
-        futures_say(picture, "The differences are known when both futures are whole.");
-    else if (!futures_step(picture, direction))
-        futures_say(picture, "%s",
-                    direction > 0 ? "After this nothing happens in one future only."
-                                  : "Before this both futures are the same.");
+        branch_screen_say(picture, "The differences are known when both futures are whole.");
+    else if (!branch_screen_step(picture, direction))
+        branch_screen_say(picture, "%s",
+                          direction > 0 ? "After this nothing happens in one future only."
+                                        : "Before this both futures are the same.");
 }
 
-static void select_next(Futures *picture, int direction)
+static void select_next(BranchScreen *picture, int direction)
 {
     UiState *ui = &picture->ui;
     uint32_t count = picture->sides[0].model.state.hosts.count, at = ui->selected;
@@ -31,7 +31,7 @@ static void select_next(Futures *picture, int direction)
     ui->selected = (HostId)((at + (direction > 0 ? 1 : count - 1)) % count);
 }
 
-static void set_lens(Futures *picture, Lens lens)
+static void set_lens(BranchScreen *picture, Lens lens)
 {
     if (lens == LENS_NODE && picture->ui.selected == HOST_NONE) select_next(picture, 1);
     picture->ui.lens = lens;
@@ -45,14 +45,14 @@ static void try_other(App *app, uint32_t which)
     branch_try(app, &branches->variants[variant]);
 }
 
-static void scroll(Futures *picture, int rows)
+static void scroll(BranchScreen *picture, int rows)
 {
     uint32_t count = picture->rows.count;
     if (rows < 0) picture->first_row -= picture->first_row > 0;
     else if (picture->first_row + 1 < count) picture->first_row++;
 }
 
-static void set_speed(Futures *picture, int direction)
+static void set_speed(BranchScreen *picture, int direction)
 {
     int64_t *speed = &picture->ui.speed_permille;
     if (direction > 0 && *speed < 1000000) *speed *= 10;
@@ -60,7 +60,7 @@ static void set_speed(Futures *picture, int direction)
 }
 
 /* Keys of time; false: another one. */
-static bool time_key(Futures *picture, uint32_t key, bool shift)
+static bool time_key(BranchScreen *picture, uint32_t key, bool shift)
 {
     SimTime back = picture->time > STRIDE ? picture->time - STRIDE : 0;
     switch (key) {
@@ -79,7 +79,7 @@ static bool time_key(Futures *picture, uint32_t key, bool shift)
 
 static void press(App *app, uint32_t key, bool shift)
 {
-    Futures *picture = &app->branches->picture;
+    BranchScreen *picture = &app->branches->picture;
     picture->ui.message[0] = '\0';
     if (time_key(picture, key, shift)) return;
     switch (key) {
@@ -120,22 +120,22 @@ static void press_typed(App *app, const Input *input)
 
 static void click(App *app, const Input *input)
 {
-    Futures *picture = &app->branches->picture;
+    BranchScreen *picture = &app->branches->picture;
     SimTime time;
     const Hit *hit = hit_at(&picture->hits, input->at);
     picture->ui.message[0] = '\0';
     if (input->button == BUTTON_RIGHT) what_if_list_keys(app);
-    else if (futures_moment_at(picture, input->at, &time)) go_to(picture, time);
+    else if (branch_screen_moment_at(picture, input->at, &time)) go_to(picture, time);
     else if (!hit) return;
-    else if (hit->action == FUTURES_OTHER) try_other(app, (uint32_t)hit->argument);
-    else if (hit->action == FUTURES_PAUSE) picture->ui.paused = !picture->ui.paused;
-    else if (hit->action == FUTURES_LENS) set_lens(picture, (Lens)hit->argument);
-    else if (hit->action == FUTURES_SIDE) picture->ui.selected = picture->ui.hovered;
+    else if (hit->action == BRANCH_SCREEN_OTHER) try_other(app, (uint32_t)hit->argument);
+    else if (hit->action == BRANCH_SCREEN_PAUSE) picture->ui.paused = !picture->ui.paused;
+    else if (hit->action == BRANCH_SCREEN_LENS) set_lens(picture, (Lens)hit->argument);
+    else if (hit->action == BRANCH_SCREEN_SIDE) picture->ui.selected = picture->ui.hovered;
 }
 
 void branch_input(App *app, const Input *input)
 {
-    Futures *picture = &app->branches->picture;
+    BranchScreen *picture = &app->branches->picture;
     SimTime time;
     app->dirty = true;
     switch (input->kind) {
@@ -143,9 +143,10 @@ void branch_input(App *app, const Input *input)
     case INPUT_TEXT: press_typed(app, input); return;
     case INPUT_MOUSE_DOWN: click(app, input); return;
     case INPUT_MOUSE_MOVE:
-        futures_point(picture, input->at);
-        if ((input->buttons & BUTTON_LEFT) && futures_moment_at(picture, input->from, &time)) {
-            futures_moment_at(picture, input->at, &time);
+        branch_screen_point(picture, input->at);
+        if ((input->buttons & BUTTON_LEFT) &&
+            branch_screen_moment_at(picture, input->from, &time)) {
+            branch_screen_moment_at(picture, input->at, &time);
             go_to(picture, time);
         }
         return;

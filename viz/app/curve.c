@@ -1,5 +1,5 @@
-/* curve.c -- the folder of `slotscope odds` (docs/howto/branches.md) as a curve: reading it, choosing a step, and the run
- * at that step. */
+/* curve.c -- the folder of `slotscope odds` (docs/howto/branches.md) as a curve: reading it, choosing a step, and the
+ * run at that step. */
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"

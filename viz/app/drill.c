@@ -1,5 +1,5 @@
-/* drill.c -- the folder of a drill (docs/howto/drill.md) as weak places: reading it, choosing a failure, and drilling the
- * repaired twin beside it. */
+/* drill.c -- the folder of a drill (docs/howto/drill.md) as weak places: reading it, choosing a failure, and drilling
+ * the repaired twin beside it. */
 #include "viz/app/app.h"
 
 #include <errno.h>
@@ -24,7 +24,7 @@ static bool read_folder(const char *folder, SweepPlan *plan, SweepResults *resul
 }
 
 /* A drill that still runs tells what it has so far. */
-static void read_repaired(Board *board, const char *folder)
+static void read_repaired(DrillScreen *board, const char *folder)
 {
     Text path = {0};
     SweepPlan plan;
@@ -37,52 +37,52 @@ static void read_repaired(Board *board, const char *folder)
         uint64_t wanted = (plan.last - plan.first + 1) * plan.groups.count;
         results_sort(&results);
         board->is_repairing = results.lines.count < wanted;
-        board_add_repaired(board, &plan, &results, &cluster);
+        drill_screen_add_repaired(board, &plan, &results, &cluster);
         plan_deinit(&plan);
         results_deinit(&results);
     }
     text_deinit(&path);
 }
 
-bool drill_open(Board *board, const char *folder, Error *err)
+bool drill_open(DrillScreen *board, const char *folder, Error *err)
 {
     SweepPlan plan;
     SweepResults results = {0};
     DrillCluster cluster;
     size_t size;
     if (!read_folder(folder, &plan, &results, &cluster, &size, err)) return false;
-    board_open(board, &plan, &results, &cluster);
+    drill_screen_open(board, &plan, &results, &cluster);
     board->read_size = size;
     read_repaired(board, folder);
     return true;
 }
 
-void drill_reload(Board *board, const char *folder)
+void drill_reload(DrillScreen *board, const char *folder)
 {
-    Board fresh;
+    DrillScreen fresh;
     Error err = {{0}};
     uint64_t wanted = (board->plan.last - board->plan.first + 1) * board->plan.groups.count;
     bool is_whole = board->results.lines.count >= wanted;
     if ((is_whole && !board->is_repairing) || !drill_open(&fresh, folder, &err)) return;
-    board_replace(board, &fresh);
+    drill_screen_replace(board, &fresh);
 }
 
 /* --- what a person does --- */
 
-static OverviewWish clicked(Board *board, const Input *input)
+static OverviewWish clicked(DrillScreen *board, const Input *input)
 {
     const Hit *hit = hit_at(&board->hits, input->at);
     if (!hit) return WISH_NONE;
-    board_point(board, input->at);
-    if (hit->action == BOARD_REPAIR) return WISH_REPAIR;
-    return board_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
+    drill_screen_point(board, input->at);
+    if (hit->action == DRILL_SCREEN_REPAIR) return WISH_REPAIR;
+    return drill_screen_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
 }
 
-OverviewWish drill_input(Board *board, const Input *input)
+OverviewWish drill_input(DrillScreen *board, const Input *input)
 {
     switch ((int)input->kind) {
     case INPUT_QUIT: return WISH_CLOSE;
-    case INPUT_MOUSE_MOVE: board_point(board, input->at); return WISH_NONE;
+    case INPUT_MOUSE_MOVE: drill_screen_point(board, input->at); return WISH_NONE;
     case INPUT_MOUSE_UP: return clicked(board, input);
     case INPUT_RESIZE:
     case INPUT_EXPOSE: board->dirty = true; return WISH_NONE;
@@ -92,13 +92,13 @@ OverviewWish drill_input(Board *board, const Input *input)
     }
     switch (input->key) {
     case KEY_RETURN:
-    case 'o': return board_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
+    case 'o': return drill_screen_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
     case KEY_ESCAPE:
     case 'q': return WISH_CLOSE;
-    case KEY_RIGHT: board_step(board, 1); break;
-    case KEY_LEFT: board_step(board, -1); break;
+    case KEY_RIGHT: drill_screen_step(board, 1); break;
+    case KEY_LEFT: drill_screen_step(board, -1); break;
     case 'c': return WISH_COPY;
-    case 'r': return hit_find(&board->hits, BOARD_REPAIR, 0) ? WISH_REPAIR : WISH_NONE;
+    case 'r': return hit_find(&board->hits, DRILL_SCREEN_REPAIR, 0) ? WISH_REPAIR : WISH_NONE;
     case KEY_F10: board->theme = (board->theme + 1) % THEME_COUNT; break;
     default: return WISH_NONE;
     }
@@ -119,7 +119,7 @@ static void name_program(Text *path)
     text_append(path, "slotscope");
 }
 
-bool drill_repair(Board *board, const char *folder, Error *err)
+bool drill_repair(DrillScreen *board, const char *folder, Error *err)
 {
     Text program = {0}, scenario = {0}, output = {0}, kinds = {0}, seeds = {0};
     name_program(&program);

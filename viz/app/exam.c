@@ -1,9 +1,9 @@
-/* exam.c -- the exam "3 a.m." in the window (docs/howto/exam.md): what keys and clicks do, and the picture of a recorded
- * one. */
+/* exam.c -- the exam "3 a.m." in the window (docs/howto/exam.md): what keys and clicks do, and the picture of a
+ * recorded one. */
 #include "viz/app/app.h"
 
 #include "lua/exam/record.h"
-#include "lua/source_text.h"
+#include "lua/syntax/source_text.h"
 #include "viz/os/output.h"
 
 #include <stdlib.h>
@@ -11,14 +11,14 @@
 
 /* --- a recorded exam, as far as it goes --- */
 
-bool exam_play_record(Desk *desk, const char *text, Error *err)
+bool exam_play_record(ExamScreen *desk, const char *text, Error *err)
 {
     ExamRecord record;
     bool ok = true;
     exam_record_read(&record, text);
     for (uint32_t i = 0; ok && i < record.lines.count; i++) {
         const RecordLine *line = &record.lines.items[i];
-        ok = desk_do(desk, text_chars(&line->text)) ||
+        ok = exam_screen_do(desk, text_chars(&line->text)) ||
              error_set(err, "line %u: %s", line->number, desk->message.text);
     }
     exam_record_deinit(&record);
@@ -50,15 +50,15 @@ static bool read_record(const char *path, Text *text, Error *err)
     return ok;
 }
 
-bool exam_open(Desk *desk, const Options *options, Error *err)
+bool exam_open(ExamScreen *desk, const Options *options, Error *err)
 {
     Text text = {0};
     bool ok = (!options->file || read_record(options->file, &text, err)) &&
               (!options->record || output_check(options->record, err)) &&
-              desk_open(desk, seed_of(text_chars(&text), options), err);
+              exam_screen_open(desk, seed_of(text_chars(&text), options), err);
     desk->theme = options->app.theme;
     if (ok && !exam_play_record(desk, text_chars(&text), err)) {
-        desk_close(desk);
+        exam_screen_close(desk);
         ok = false;
     }
     text_deinit(&text);
@@ -66,7 +66,7 @@ bool exam_open(Desk *desk, const Options *options, Error *err)
 }
 
 /* A record with nothing but its seed does not replace an earlier exam. */
-bool exam_write_record(const Desk *desk, const char *path, Error *err)
+bool exam_write_record(const ExamScreen *desk, const char *path, Error *err)
 {
     const char *record = text_chars(&desk->record);
     bool is_empty = strchr(record, '\n') == strrchr(record, '\n');
@@ -76,7 +76,7 @@ bool exam_write_record(const Desk *desk, const char *path, Error *err)
 
 /* --- keys and clicks --- */
 
-static void type_key(Desk *desk, const Input *input)
+static void type_key(ExamScreen *desk, const Input *input)
 {
     Editor *editor = &desk->editor;
     switch (input->key) {
@@ -95,28 +95,28 @@ static void type_key(Desk *desk, const Input *input)
     }
 }
 
-static void press(Desk *desk, uint32_t key)
+static void press(ExamScreen *desk, uint32_t key)
 {
-    if (key == KEY_TAB || key == KEY_RIGHT) desk_choose(desk, (desk->host + 1) % EXAM_HOSTS);
-    if (key == KEY_LEFT) desk_choose(desk, (desk->host + EXAM_HOSTS - 1) % EXAM_HOSTS);
-    if (key >= '1' && key < '1' + EXAM_LOOKS) desk_look(desk, (ExamLook)(key - '1'));
+    if (key == KEY_TAB || key == KEY_RIGHT) exam_screen_choose(desk, (desk->host + 1) % EXAM_HOSTS);
+    if (key == KEY_LEFT) exam_screen_choose(desk, (desk->host + EXAM_HOSTS - 1) % EXAM_HOSTS);
+    if (key >= '1' && key < '1' + EXAM_LOOKS) exam_screen_look(desk, (ExamLook)(key - '1'));
     if (key == KEY_RETURN) desk->types = true;
     if (key == KEY_ESCAPE) desk->asks = false;
 }
 
-static void click(Desk *desk, const Input *input)
+static void click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->hits, input->at);
     if (!hit) {
         desk->types = desk->asks = false;
         return;
     }
-    if (hit->action == DESK_SCRIPT) desk_place_cursor(desk, input->at);
-    desk_act(desk, hit->action, hit->argument);
+    if (hit->action == EXAM_SCREEN_SCRIPT) exam_screen_place_cursor(desk, input->at);
+    exam_screen_act(desk, hit->action, hit->argument);
 }
 
 /* False: the window closes. Esc does not close it: an exam is not to be lost by a key. */
-bool exam_input(Desk *desk, const Input *input)
+bool exam_input(ExamScreen *desk, const Input *input)
 {
     if (input->kind == INPUT_QUIT) return false;
     if (input->kind == INPUT_MOUSE_MOVE) desk->mouse = input->at;

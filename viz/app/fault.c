@@ -39,7 +39,7 @@ static void add_rule(App *app, Command *command)
 {
     command->kind = CMD_RULE_ADD;
     command->host = HOST_NONE;
-    command->u.rule.id = SCRIPT_GESTURE_FAULTS + app->next_fault++;
+    command->u.rule.id = SCRIPT_INTERACTIVE_FAULTS + app->next_fault++;
     command->u.rule.cut = true;
     hand_act(app, command, NULL);
 }

@@ -1,5 +1,5 @@
 /* keys.c -- what keys do (docs/internals/view.md §13). Every action of the mouse is also on a key. The overlay that
- * F1 opens (viz/scene/overlay.c) lists them. */
+ * F1 opens (viz/screens/run/overlay.c) lists them. */
 #include "viz/app/app.h"
 #include "viz/scene/heat.h"
 #include "viz/scene/panel.h"

@@ -264,21 +264,22 @@ static void fit_exam(Window *window, float chosen)
 {
     int width, height;
     window_desktop_size(window, &width, &height);
-    float fits = fminf((float)width / DESK_WIDTH_MIN, (float)height / DESK_HEIGHT_MIN);
+    float fits =
+        fminf((float)width / EXAM_SCREEN_WIDTH_MIN, (float)height / EXAM_SCREEN_HEIGHT_MIN);
     window_set_scale(window, fminf(chosen, fmaxf(fits, 0.5f)));
 }
 
-static bool give_exam_input(Desk *desk, const Input *input)
+static bool give_exam_input(ExamScreen *desk, const Input *input)
 {
     Text text = {0};
     if (!is_paste(input)) return exam_input(desk, input);
     window_paste(&text);
-    desk_paste(desk, text_chars(&text));
+    exam_screen_paste(desk, text_chars(&text));
     text_deinit(&text);
     return true;
 }
 
-static void exam_loop(Desk *desk, const Options *options, Window *window, Painter *painter)
+static void exam_loop(ExamScreen *desk, const Options *options, Window *window, Painter *painter)
 {
     Error err = {{0}};
     for (bool goes_on = true; goes_on;) {
@@ -288,9 +289,9 @@ static void exam_loop(Desk *desk, const Options *options, Window *window, Painte
         fit_exam(window, options->scale > 0 ? options->scale : 1); /* a student sits near */
         window_size(window, &width, &height, &scale);
         painter_resize(painter, width, height, scale);
-        desk_resize(desk, (float)width / scale, (float)height / scale);
+        exam_screen_resize(desk, (float)width / scale, (float)height / scale);
         TextMetrics metrics = painter_metrics(painter);
-        desk_frame(desk, &metrics);
+        exam_screen_frame(desk, &metrics);
         present(window, painter, &desk->list, desk->theme);
         uint32_t recorded = desk->record.size;
         while (goes_on && !desk->dirty && window_wait(window, -1, &input)) {
@@ -307,7 +308,7 @@ static void exam_loop(Desk *desk, const Options *options, Window *window, Painte
 
 static int run_exam(const Options *options)
 {
-    static Desk desk;
+    static ExamScreen desk;
     Error err = {{0}};
     Screen screen;
     if (!exam_open(&desk, options, &err)) return refuse(err.text);
@@ -319,7 +320,7 @@ static int run_exam(const Options *options)
     }
     if (options->record && !exam_write_record(&desk, options->record, &err))
         status = refuse(err.text);
-    desk_close(&desk);
+    exam_screen_close(&desk);
     return status;
 }
 

@@ -1,5 +1,5 @@
-/* overview.c -- a folder of many runs (docs/howto/sweeps.md, docs/howto/drill.md, docs/howto/branches.md): a sweep as dots, a drill as
- * weak places, odds as a curve, and the way from there to one run and back. */
+/* overview.c -- a folder of many runs (docs/howto/sweeps.md, docs/howto/drill.md, docs/howto/branches.md): a sweep as
+ * dots, a drill as weak places, odds as a curve, and the way from there to one run and back. */
 #include "viz/app/app.h"
 
 #include <stdio.h>
@@ -73,8 +73,8 @@ bool overview_open(Overview *overview, const char *folder, ThemeName theme, Erro
 void overview_close(Overview *overview)
 {
     switch (overview->kind) {
-    case OVERVIEW_SWEEP: cloud_close(&overview->cloud); break;
-    case OVERVIEW_DRILL: board_close(&overview->board); break;
+    case OVERVIEW_SWEEP: sweep_screen_close(&overview->cloud); break;
+    case OVERVIEW_DRILL: drill_screen_close(&overview->board); break;
     case OVERVIEW_CURVE: curve_close(&overview->curve); break;
     }
 }
@@ -82,8 +82,8 @@ void overview_close(Overview *overview)
 const DrawList *overview_frame(Overview *overview, float width, float height,
                                const TextMetrics *metrics)
 {
-    Cloud *cloud = &overview->cloud;
-    Board *board = &overview->board;
+    SweepScreen *cloud = &overview->cloud;
+    DrillScreen *board = &overview->board;
     Curve *curve = &overview->curve;
     if (width < LAYOUT_WIDTH_MIN) width = LAYOUT_WIDTH_MIN;
     if (height < LAYOUT_HEIGHT_MIN) height = LAYOUT_HEIGHT_MIN;
@@ -91,13 +91,13 @@ const DrawList *overview_frame(Overview *overview, float width, float height,
     switch (overview->kind) {
     case OVERVIEW_SWEEP:
         if (width != cloud->width || height != cloud->height)
-            cloud_resize(cloud, width, height, projector);
-        cloud_frame(cloud, metrics);
+            sweep_screen_resize(cloud, width, height, projector);
+        sweep_screen_frame(cloud, metrics);
         return &cloud->list;
     case OVERVIEW_DRILL:
         if (width != board->width || height != board->height)
-            board_resize(board, width, height, projector);
-        board_frame(board, metrics);
+            drill_screen_resize(board, width, height, projector);
+        drill_screen_frame(board, metrics);
         return &board->list;
     case OVERVIEW_CURVE: break;
     }
@@ -146,8 +146,8 @@ void overview_reload(Overview *overview)
 void overview_command(const Overview *overview, Text *out)
 {
     switch (overview->kind) {
-    case OVERVIEW_SWEEP: cloud_command(&overview->cloud, out); break;
-    case OVERVIEW_DRILL: board_command(&overview->board, out); break;
+    case OVERVIEW_SWEEP: sweep_screen_command(&overview->cloud, out); break;
+    case OVERVIEW_DRILL: drill_screen_command(&overview->board, out); break;
     case OVERVIEW_CURVE: curve_command(&overview->curve, out); break;
     }
 }
@@ -161,15 +161,15 @@ typedef struct Chosen { /* a run of the plan */
 
 static Chosen chosen_of(const Overview *overview)
 {
-    const Board *board = &overview->board;
+    const DrillScreen *board = &overview->board;
     bool is_drill = overview->kind == OVERVIEW_DRILL;
-    uint32_t fault = is_drill ? board_chosen(board) : DRILL_NONE;
+    uint32_t fault = is_drill ? drill_screen_chosen(board) : DRILL_NONE;
     if (fault != DRILL_NONE) {
         const DrillFault *row = &board->drill.faults.items[fault];
         return (Chosen){&board->plan, fault, row->seed, row->at};
     }
     if (is_drill) return (Chosen){.plan = &board->plan, .group = DRILL_NONE};
-    const CloudRun *run = &overview->cloud.runs.items[overview->cloud.chosen];
+    const SweepScreenRun *run = &overview->cloud.runs.items[overview->cloud.chosen];
     return (Chosen){&overview->cloud.plan, run->group, run->seed, run->at};
 }
 

@@ -2,7 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/os/report.h"
-#include "viz/plot/plot.h"
+#include "viz/screens/plot/plot.h"
 #include "viz/sdl/painter.h"
 
 #include <inttypes.h>
@@ -11,7 +11,7 @@
 
 typedef struct Opened { /* a file that is part of the picture */
     Source source;
-    Measure *measure;
+    Metrics *measure;
 } Opened;
 
 /* "careful" of "runs/careful.lua" */
@@ -27,14 +27,14 @@ static bool find_subject(const Options *options, const char *path, PlotRun *run,
 {
     bool is_client = options->plots.client != NULL;
     const char *name = is_client ? options->plots.client : options->plots.node;
-    run->kind = MEASURE_ALL;
+    run->kind = METRIC_ALL;
     if (!name) return true;
-    run->kind = is_client ? MEASURE_CLIENT : MEASURE_NODE;
-    HostId host = measure_find(run->measure, run->kind, name);
+    run->kind = is_client ? METRIC_CLIENT : METRIC_NODE;
+    HostId host = metrics_find(run->measure, run->kind, name);
     run->number = host;
     if (host != HOST_NONE) return true;
     Text names = {0};
-    measure_list_names(run->measure, run->kind, &names);
+    metrics_list_names(run->measure, run->kind, &names);
     error_set(err, "%s has no %s \"%s\"; it has %s", path, is_client ? "client" : "node", name,
               names.size > 0 ? text_chars(&names) : "none");
     text_deinit(&names);
@@ -52,17 +52,17 @@ static bool open_run(const Options *options, const char *path, Opened *opened, P
         return false;
     }
     const Trace *trace = opened->source.trace;
-    opened->measure = measure_create();
-    if (opened->source.file) measure_expect_reads(opened->measure, sim_recorded_reads(trace));
-    measure_read(opened->measure, trace);
+    opened->measure = metrics_create();
+    if (opened->source.file) metrics_expect_reads(opened->measure, sim_recorded_reads(trace));
+    metrics_read(opened->measure, trace);
     *run = (PlotRun){.measure = opened->measure, .end = end};
     name_of(path, run->name, sizeof(run->name));
-    if (!measure_has_operations(opened->measure))
+    if (!metrics_has_operations(opened->measure))
         return error_set(
             err,
             "%s has a trace of level 0, which tells nothing of operations; --level 1 keeps them",
             path);
-    if (!measure_active(opened->measure, &from, &to))
+    if (!metrics_active(opened->measure, &from, &to))
         return error_set(err,
                          "%s has no client that works, so there is nothing to plot; c:client { "
                          "rate = 200 } makes one",
@@ -96,7 +96,7 @@ static void set_words(const Options *options, const Opened *opened, Plot *plot)
                                    : "",
              who ? who : "all clients", trace_header(trace)->seed);
     for (uint32_t i = 0; i < plot->run_count && missing.size == 0; i++)
-        measure_missing(opened[i].measure, &missing);
+        metrics_missing(opened[i].measure, &missing);
     /* What replicas and the bus do is not in the picture anyway. */
     if (strstr(text_chars(&missing), "only writes"))
         snprintf(plot->missing, sizeof(plot->missing), "%.*s",
@@ -137,7 +137,7 @@ int plot_pictures(const Options *options)
     }
     ok = ok && paint(options, opened, &plot, &err);
     for (uint32_t i = 0; i < plot.run_count; i++) {
-        measure_destroy(opened[i].measure);
+        metrics_destroy(opened[i].measure);
         source_close(&opened[i].source);
     }
     if (ok) report_print(stdout, "%s\n", options->pictures.output);

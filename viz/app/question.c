@@ -1,5 +1,5 @@
 /* question.c -- predictions: who has answered what, how many hands went up, and whether the answer
- * still holds after a fault by hand. play.c stops time at a question, viz/scene/question.c shows
+ * still holds after a fault by hand. play.c stops time at a question, viz/panels/card/question.c shows
  * it. */
 #include "viz/app/app.h"
 

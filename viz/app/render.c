@@ -66,19 +66,19 @@ int render_overview(const Options *options)
 int render_exam(const Options *options)
 {
     Error err = {{0}};
-    static Desk desk;
+    static ExamScreen desk;
     float scale = options->scale > 0 ? options->scale : 1;
     if (!exam_open(&desk, options, &err)) return fail(&err);
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (painter) {
         TextMetrics metrics = painter_metrics(painter);
-        desk_resize(&desk, (float)options->width / scale, (float)options->height / scale);
-        desk_frame(&desk, &metrics);
+        exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
+        exam_screen_frame(&desk, &metrics);
         painter_paint(painter, &desk.list, theme_get(desk.theme)->stage);
         painter_save_png(painter, options->pictures.output, &err);
         painter_destroy(painter);
     }
-    desk_close(&desk);
+    exam_screen_close(&desk);
     if (err.text[0]) return fail(&err);
     report_print(stdout, "%s\n", options->pictures.output);
     return 0;
@@ -101,7 +101,7 @@ int render_futures(App *app, const Options *options)
     if (ok && !app->branches) ok = error_set(&err, "--do: %s", app->what_if.ask.wrong);
     if (ok) {
         TextMetrics metrics = painter_metrics(painter);
-        futures_seek(&app->branches->picture, is_best ? branch_telling_moment(app) : time);
+        branch_screen_seek(&app->branches->picture, is_best ? branch_telling_moment(app) : time);
         app_frame(app, &metrics);
         painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
         ok = painter_save_png(painter, options->pictures.output, &err);

@@ -1,9 +1,9 @@
 /* source.c -- a script that is run as far as needed, or a trace file that is complete. */
 #include "viz/app/app.h"
 
-#include "lua/redis/redis_script.h"
-#include "lua/source_text.h"
-#include "sim/retell/retell.h"
+#include "lua/codegen/codegen.h"
+#include "lua/eval/redis_script.h"
+#include "lua/syntax/source_text.h"
 #include "viz/os/output.h"
 #include "viz/os/progress.h"
 
@@ -265,7 +265,7 @@ static bool copy_hand(Source *copy, const HandCommand *hand, Error *err)
 /* A fault by hand that this future does not have is simply left out. */
 static bool is_spared(const Source *source, const HandCommand *hand)
 {
-    const ScriptSpared *spared = &source->options.spared;
+    const ScriptSkippedFault *spared = &source->options.spared;
     return spared->is_on && !hand->is_line && hand->command.kind == spared->kind &&
            hand->time == spared->time && hand->command.host == spared->host;
 }
@@ -280,7 +280,8 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err)
         options.has_level = true;
         options.level = trace_header(source->file)->level;
         bool fine =
-            retell(source->file, text_file_name(source->name), redis_script_engine(), &text, err) &&
+            codegen_scenario(source->file, text_file_name(source->name), redis_script_engine(),
+                             &text, err) &&
             source_open_script(copy, source->name, text_chars(&text), text.size, &options, err);
         text_deinit(&text);
         return fine;

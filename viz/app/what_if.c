@@ -1,7 +1,7 @@
 /* what_if.c -- F: what shall be different from here on? A fault, a fault that comes later, another rule, other luck,
  * or a line of Lua. The answer makes another future (branch.c). */
 #include "sim/base/quote.h"
-#include "sim/cluster/rules.h"
+#include "sim/config/rules.h"
 #include "viz/app/app.h"
 #include "viz/scene/panel.h"
 
@@ -134,7 +134,7 @@ static void add_later(App *app)
     ask_add(&app->what_if.ask, "%s 1 s later", words);
     FutureChange *change = add_answer(&app->what_if, WHAT_IF_CHANGE, "than it did");
     change->at = fault.time;
-    change->spared = (ScriptSpared){true, fault.kind, fault.host, fault.time};
+    change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, fault.time};
     write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
     write(change->words, sizeof(change->words), "%s 1 s later", words);
 }
@@ -240,13 +240,13 @@ void what_if_list_keys(App *app)
     WhatIf *what_if = &app->what_if;
     *what_if = (WhatIf){.is_open = true};
     write(what_if->ask.title, sizeof(what_if->ask.title), "Two futures: what can be done");
-    for (uint32_t i = 0; i < FUTURES_OTHERS + ARRAY_LENGTH(rows); i++) {
-        bool is_other = i < FUTURES_OTHERS;
+    for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS + ARRAY_LENGTH(rows); i++) {
+        bool is_other = i < BRANCH_SCREEN_OTHERS;
         const char *words =
-            is_other ? app->branches->picture.others[i] : rows[i - FUTURES_OTHERS].words;
+            is_other ? app->branches->picture.others[i] : rows[i - BRANCH_SCREEN_OTHERS].words;
         ask_add(&what_if->ask, "%s%s", is_other ? "Instead: " : "", words);
-        add_answer(what_if, WHAT_IF_KEY, is_other ? "" : rows[i - FUTURES_OTHERS].about);
-        what_if->keys[i] = is_other ? '1' + i : rows[i - FUTURES_OTHERS].key;
+        add_answer(what_if, WHAT_IF_KEY, is_other ? "" : rows[i - BRANCH_SCREEN_OTHERS].about);
+        what_if->keys[i] = is_other ? '1' + i : rows[i - BRANCH_SCREEN_OTHERS].key;
     }
 }
 
@@ -377,5 +377,5 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
     }
     set_variant(&variants[2], change, lua, words, label);
     set_variant(&variants[3], change, "reseed(2)", "other random numbers", "other random numbers");
-    variants[3].spared = (ScriptSpared){0};
+    variants[3].spared = (ScriptSkippedFault){0};
 }

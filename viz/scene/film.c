@@ -3,7 +3,6 @@
 
 #include "viz/scene/many.h"
 #include "viz/scene/request.h"
-#include "viz/scene/stage/seats.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* heat.c -- see heat.h. A second is summed up once and kept, since no frame has the time for it. */
 #include "viz/scene/heat.h"
 
-#include "sim/measure/measure.h"
+#include "sim/analysis/metrics/metrics.h"
 #include "viz/scene/many.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/procedure.h"
@@ -96,11 +96,11 @@ static void find_key(const Model *model, const RunIndex *index, SimTime from, Si
 
 /* ---- slots and nodes ---- */
 
-static void take_slots(Heat *heat, const MeasureRows *rows)
+static void take_slots(Heat *heat, const MetricsRows *rows)
 {
     uint32_t asked = 0;
     for (uint32_t i = 0; i < rows->count; i++) {
-        const MeasureRow *row = &rows->items[i];
+        const MetricsRow *row = &rows->items[i];
         uint64_t requests = row->operations + row->failed;
         heat->requests[row->number] = requests > UINT32_MAX ? UINT32_MAX : (uint32_t)requests;
         heat->total += requests;
@@ -121,11 +121,11 @@ static void take_slots(Heat *heat, const MeasureRows *rows)
     }
 }
 
-static void take_nodes(const Model *model, Heat *heat, const MeasureRows *rows)
+static void take_nodes(const Model *model, Heat *heat, const MetricsRows *rows)
 {
     heat->busiest = HOST_NONE;
     for (uint32_t i = 0; i < rows->count; i++) {
-        const MeasureRow *row = &rows->items[i];
+        const MetricsRow *row = &rows->items[i];
         uint64_t requests = row->operations + row->failed;
         if (requests <= heat->busiest_requests) continue;
         heat->busiest = (HostId)row->number;
@@ -137,13 +137,13 @@ static void take_nodes(const Model *model, Heat *heat, const MeasureRows *rows)
 
 static void sum_up(const Model *model, const RunIndex *index, SimTime to, Heat *heat)
 {
-    MeasureRows rows = {0};
+    MetricsRows rows = {0};
     SimTime from = to - SIM_SEC;
     memset(heat, 0, sizeof(*heat));
     heat->to = to;
-    measure_table(index->measure, MEASURE_SLOT, from, to, &rows);
+    metrics_table(index->measure, METRIC_SLOT, from, to, &rows);
     take_slots(heat, &rows);
-    measure_table(index->measure, MEASURE_NODE, from, to, &rows);
+    metrics_table(index->measure, METRIC_NODE, from, to, &rows);
     take_nodes(model, heat, &rows);
     array_deinit(NULL, &rows);
     for (uint32_t i = 0; i < heat->count; i++) find_key(model, index, from, to, &heat->hottest[i]);
@@ -166,7 +166,7 @@ const Heat *heat_now(const Model *model, const UiState *ui, const Heat **before)
     SimTime to = model->time / SIM_SEC * SIM_SEC;
     if (before) *before = NULL;
     if (!index || !index->measure || !index->heat || to == 0) return NULL;
-    if (!panel_is_truth(model, ui) || !measure_has_clients(index->measure)) return NULL;
+    if (!panel_is_truth(model, ui) || !metrics_has_clients(index->measure)) return NULL;
     if (before && to > SIM_SEC) *before = second_that_ends(model, index, to - SIM_SEC);
     return second_that_ends(model, index, to);
 }

@@ -1,7 +1,7 @@
 /* heat.h -- which slots and nodes get the requests, and which keys make them hot.
  *
  * All numbers are those of the last whole second, so that they can be read while time runs. They come from
- * sim/measure, as those of the tab Metrics and of the JSON file do: a request of a client with a weight
+ * sim/analysis/metrics, as those of the tab Metrics and of the JSON file do: a request of a client with a weight
  * counts as so many. */
 #ifndef SCENE_HEAT_H
 #define SCENE_HEAT_H

@@ -99,3 +99,13 @@ ManySentOn many_sent_on(const Model *model, const UiState *ui, HostId client)
     }
     return sent;
 }
+
+MoveForm move_form(const Model *model, const UiState *ui)
+{
+    const MigrationModel *migration = &model->migration;
+    if (migration->nodes.count == 0 || ui->beside) return MOVE_NONE;
+    bool goes_on = migration->ended == SIM_TIME_NEVER;
+    if (!goes_on && model->time >= migration->ended + MIGRATION_PAUSE) return MOVE_NONE;
+    bool are_many = many_slots(model, ui) || model->open_slots.count > MANY_SLOTS;
+    return are_many ? MOVE_MANY_SLOTS : MOVE_ONE_SLOT;
+}

@@ -13,6 +13,15 @@
 #define FEW_A_SECOND  5u                     /* of an operation with no more slots than that */
 #define MANY_STAYS    ((SimSpan)5 * SIM_SEC) /* so long the picture stays when all have gone */
 
+typedef enum MoveForm {
+    MOVE_NONE,      /* no slot moves, and none is open */
+    MOVE_ONE_SLOT,  /* so few that a class can follow each */
+    MOVE_MANY_SLOTS /* more */
+} MoveForm;
+
+/* What is drawn of the slots that move now, or have just moved. */
+MoveForm move_form(const Model *model, const UiState *ui);
+
 /* The operation whose slots are shown together; NULL when none is, or a node's belief is shown. */
 const OperationModel *many_slots(const Model *model, const UiState *ui);
 /* Was the slot one of those that the last operation has moved together? Nobody saw it alone. */

@@ -4,11 +4,11 @@
 typedef struct Kept {
     SimTime from, to;
     SimSpan span;
-    MeasureRows rows;
+    MetricsRows rows;
 } Kept;
 
 struct Measured {
-    Kept series, lanes, rates, tables[MEASURE_SLOT + 1];
+    Kept series, lanes, rates, tables[METRIC_SLOT + 1];
 };
 
 void run_index_keep(RunIndex *index)
@@ -22,7 +22,7 @@ void run_index_drop(RunIndex *index)
     array_deinit(NULL, &index->measured->series.rows);
     array_deinit(NULL, &index->measured->lanes.rows);
     array_deinit(NULL, &index->measured->rates.rows);
-    for (uint32_t i = 0; i <= MEASURE_SLOT; i++)
+    for (uint32_t i = 0; i <= METRIC_SLOT; i++)
         array_deinit(NULL, &index->measured->tables[i].rows);
     mem_free(NULL, index->measured, sizeof(*index->measured));
     index->measured = NULL;
@@ -38,24 +38,24 @@ static bool is_new(Kept *kept, SimTime from, SimTime to, SimSpan span)
     return true;
 }
 
-const MeasureRows *measured_series(const UiState *ui, SimTime from, SimTime to, SimSpan span)
+const MetricsRows *measured_series(const UiState *ui, SimTime from, SimTime to, SimSpan span)
 {
     const RunIndex *index = ui->index;
     if (!index || !index->measure || !index->measured || from >= to) return NULL;
     Kept *kept = &index->measured->series;
     if (is_new(kept, from, to, span))
-        measure_series(index->measure, MEASURE_ALL, 0, from, to, span, &kept->rows);
+        metrics_series(index->measure, METRIC_ALL, 0, from, to, span, &kept->rows);
     return &kept->rows;
 }
 
-const MeasureRows *measured_table(const UiState *ui, MeasureKind kind, SimTime from, SimTime to)
+const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime from, SimTime to)
 {
     const RunIndex *index = ui->index;
     if (!index || !index->measure || !index->measured || from >= to) return NULL;
     Kept *kept = &index->measured->tables[kind];
     if (is_new(kept, from, to, 0)) {
-        measure_table(index->measure, kind, from, to, &kept->rows);
-        measure_sort_busiest(&kept->rows);
+        metrics_table(index->measure, kind, from, to, &kept->rows);
+        metrics_sort_busiest(&kept->rows);
     }
     return &kept->rows;
 }
@@ -66,7 +66,7 @@ bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate)
     if (!index || !index->measure || !index->measured || to < SIM_SEC) return false;
     Kept *kept = &index->measured->rates;
     if (is_new(kept, to - SIM_SEC, to, 0))
-        measure_table(index->measure, MEASURE_CLIENT, to - SIM_SEC, to, &kept->rows);
+        metrics_table(index->measure, METRIC_CLIENT, to - SIM_SEC, to, &kept->rows);
     *rate = 0;
     for (uint32_t i = 0; i < kept->rows.count; i++) {
         if (kept->rows.items[i].number == client) *rate = (uint32_t)kept->rows.items[i].operations;
@@ -78,14 +78,14 @@ bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate)
  * the time in which requests are counted. */
 static void fill_lane(Lane *lane, const Kept *kept, const LaneOptions *options)
 {
-    const MeasureRows *rows = &kept->rows;
+    const MetricsRows *rows = &kept->rows;
     SimSpan bin = (options->to - options->from) / options->bins;
     lane->high = 1;
     for (uint32_t i = 0; i < options->bins; i++) {
         SimTime middle = options->from + bin * i + bin / 2;
         uint64_t index = (middle - kept->from) / kept->span;
         if (index >= rows->count || kept->from + (index + 1) * kept->span > kept->to) break;
-        const MeasureRow *row = &rows->items[index];
+        const MetricsRow *row = &rows->items[index];
         uint64_t value = lane->curve == CURVE_REQUESTS ? row->operations + row->failed
                                                        : row->p99 / (10 * SIM_US);
         uint32_t shown = value > UINT32_MAX / 2 ? UINT32_MAX / 2 : (uint32_t)value;
@@ -107,7 +107,7 @@ void measured_lanes(Lanes *lanes, const UiState *ui, const LaneOptions *options,
     SimSpan span = ((options->to - options->from) / options->bins / SIM_SEC + 1) * SIM_SEC;
     Kept *kept = &index->measured->lanes;
     if (is_new(kept, from, until, span))
-        measure_series(index->measure, MEASURE_ALL, 0, from, until, span, &kept->rows);
+        metrics_series(index->measure, METRIC_ALL, 0, from, until, span, &kept->rows);
     for (uint32_t i = 0; i < lanes->lanes.count; i++) {
         Lane *lane = &lanes->lanes.items[i];
         if (lane->curve >= CURVE_REQUESTS) fill_lane(lane, kept, options);

@@ -1,16 +1,16 @@
-/* measured.h -- numbers of sim/measure for a frame: asked for once, and kept while they stay the same.
+/* measured.h -- numbers of sim/analysis/metrics for a frame: asked for once, and kept while they stay the same.
  *
  * A frame has no time to sum up thousands of requests. All numbers are those of whole seconds. */
 #ifndef SCENE_MEASURED_H
 #define SCENE_MEASURED_H
 
-#include "sim/measure/measure.h"
+#include "sim/analysis/metrics/metrics.h"
 #include "viz/scene/scene.h"
 
 /* All clients together, from a time on by spans of whole seconds up to `to`. NULL: nothing is known. */
-const MeasureRows *measured_series(const UiState *ui, SimTime from, SimTime to, SimSpan span);
+const MetricsRows *measured_series(const UiState *ui, SimTime from, SimTime to, SimSpan span);
 /* All clients, nodes or slots, the busiest first. */
-const MeasureRows *measured_table(const UiState *ui, MeasureKind kind, SimTime from, SimTime to);
+const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime from, SimTime to);
 
 /* How many operations of a client ended well in the second before `to`; false: nothing is known. */
 bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate);

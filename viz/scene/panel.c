@@ -85,3 +85,40 @@ VoterState panel_vote(const Model *model, HostId voter)
     bool runs = model->state.hosts.items[voter].status == PROCESS_RUNNING;
     return runs ? VOTER_ASKED : VOTER_LOST;
 }
+
+Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics)
+{
+    Ui draw = panel_ui(list, ui, metrics);
+    draw.hits = hits;
+    if (!ui->mouse_gone) draw.mouse = ui->mouse;
+    return draw;
+}
+
+const char *panel_host_name(const Model *model, HostId host)
+{
+    return host < model->state.hosts.count ? model->state.hosts.items[host].name : "nobody";
+}
+
+void panel_node_name(const Model *model, NodeId node, Text *out)
+{
+    trace_node_name(&model->state, node, out);
+}
+
+HostId panel_node_host(const Model *model, NodeId node)
+{
+    return node < model->state.nodes.count ? model->state.nodes.items[node].host : HOST_NONE;
+}
+
+bool panel_is_running(const Model *model, HostId host)
+{
+    if (host >= model->state.hosts.count) return false;
+    ProcessStatus status = model->state.hosts.items[host].status;
+    return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+}
+
+const Belief *panel_belief(const Model *model, HostId host, NodeId node)
+{
+    static const Belief blank = {.primary = NODE_NONE};
+    if (host >= model->state.host_stride || node >= model->state.node_stride) return &blank;
+    return state_belief(&model->state, host, node);
+}

@@ -12,6 +12,16 @@
  * windows in the small form that are also enlarged; at scale 1 its letters would be too small. */
 Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics);
 
+typedef struct Scene { /* what every panel needs */
+    Ui draw;           /* where to draw, what can be hit */
+    const Model *model;
+    const UiState *ui;
+    const char *reason; /* why a node is shown that nobody selected; NULL */
+} Scene;
+
+/* Everything for drawing in the state's theme and type; `hits` may be NULL. */
+Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics);
+
 /* "19.460", "19.460 700" with six decimals. */
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);
 /* "×1", "×10", "×1/1000". */
@@ -29,5 +39,12 @@ bool panel_is_belief(const Model *model, const UiState *ui);
  * map; HOST_NONE: the lens is elsewhere, or no client has one. */
 HostId panel_client(const Model *model, const UiState *ui);
 bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these */
+
+/* Names for people. */
+const char *panel_host_name(const Model *model, HostId host);     /* "n5"; "nobody" */
+void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
+HostId panel_node_host(const Model *model, NodeId node);          /* where it was born */
+bool panel_is_running(const Model *model, HostId host);           /* or frozen: has beliefs */
+const Belief *panel_belief(const Model *model, HostId host, NodeId node);
 
 #endif

@@ -1,7 +1,7 @@
 /* procedure.c -- see procedure.h. */
 #include "viz/scene/procedure.h"
 
-#include "viz/scene/card.h"
+#include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/shard.h"
 
@@ -316,7 +316,7 @@ void procedure_waits(const Model *model, Text *out)
     TraceRecord record;
     if (model->procedure.waits_seq == 0 || model->procedure.ended) return;
     trace_get(model->trace, model->procedure.waits_seq, &record);
-    card_markup(model, record.u.OPERATION_STEP.waits, out);
+    markup_narration(model, record.u.OPERATION_STEP.waits, out);
 }
 
 void procedure_why(const Model *model, Text *out)
@@ -324,7 +324,7 @@ void procedure_why(const Model *model, Text *out)
     TraceRecord record;
     if (model->procedure.ended_seq == 0) return;
     trace_get(model->trace, model->procedure.ended_seq, &record);
-    card_markup(model, record.u.OPERATION_ENDED.why, out);
+    markup_narration(model, record.u.OPERATION_ENDED.why, out);
 }
 
 /* The words that an operation waits with when somebody has stopped it, or will (56-manager.lua). */

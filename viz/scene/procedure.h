@@ -2,7 +2,7 @@
  * a hue.
  *
  * The shard under way has its hue on the stage, in the map and on the timeline; all others are grey.
- * Rail and boxes stand on the stage (stage/steps.c), the whole plan on the card (procedure_card.c). */
+ * Rail and boxes stand on the stage (stage/steps.c), the whole plan on the card (operation_card.c). */
 #ifndef SCENE_PROCEDURE_H
 #define SCENE_PROCEDURE_H
 
@@ -59,7 +59,7 @@ uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *
                            ProcedureButton out[PROCEDURE_BUTTONS]);
 /* It was told to stop, and waits for somebody to let it go on. */
 bool procedure_stands(const Model *model);
-/* procedure_card.c. The whole plan is on the card, at its right when the script speaks, too: where; false:
+/* operation_card.c. The whole plan is on the card, at its right when the script speaks, too: where; false:
  * it is not there, since a question is, or words. */
 bool procedure_card_rect(const Model *model, const UiState *ui, const Layout *layout, Rect *rect);
 void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,

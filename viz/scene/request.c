@@ -1,7 +1,7 @@
 /* request.c -- see request.h. */
 #include "viz/scene/request.h"
 
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 
 #include <ctype.h>
 #include <string.h>

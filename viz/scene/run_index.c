@@ -1,7 +1,7 @@
 /* run_index.c -- see run_index.h. */
 #include "viz/scene/run_index.h"
 
-#include "sim/measure/measure.h"
+#include "sim/analysis/metrics/metrics.h"
 #include <string.h>
 
 #define ORDERS_BACK 64u /* commands of operators that wait for their replies at once */
@@ -26,7 +26,7 @@ void run_index_deinit(RunIndex *index)
     array_deinit(NULL, &index->written.places);
     array_deinit(NULL, &index->ordered.places);
     array_deinit(NULL, &index->keys);
-    measure_destroy(index->measure);
+    metrics_destroy(index->measure);
     index->measure = NULL;
     run_index_cool(index);
     run_index_drop(index);
@@ -64,7 +64,7 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->ordered.places);
     index->ordered.count = 0;
     array_clear(&index->keys);
-    if (index->measure) measure_clear(index->measure);
+    if (index->measure) metrics_clear(index->measure);
     run_index_cool(index);
     run_index_drop(index);
     array_clear(&index->stream);
@@ -437,10 +437,10 @@ void run_index_update(RunIndex *index, const Trace *trace)
 {
     TraceRecord record;
     if (trace_count(trace) < index->seq) run_index_clear(index);
-    if (!index->measure) index->measure = measure_create();
+    if (!index->measure) index->measure = metrics_create();
     run_index_warm(index);
     run_index_keep(index);
-    measure_read(index->measure, trace);
+    metrics_read(index->measure, trace);
     while (index->seq < trace_count(trace)) {
         trace_get(trace, ++index->seq, &record);
         look_at(index, &record);

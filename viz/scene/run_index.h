@@ -7,8 +7,8 @@
 #define SCENE_RUN_INDEX_H
 
 #include "sim/base/array.h"
-#include "sim/trace/trace.h"
 #include "sim/trace/client_end.h"
+#include "sim/trace/trace.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
 #define STREAM_PING 14u /* bytes of the replication stream while nobody writes, every ten seconds */
@@ -124,13 +124,13 @@ typedef struct RealIndex {
     ARRAY_OF(RealPair) pairs;
 } RealIndex;
 
-typedef struct Measure Measure;     /* sim/measure/measure.h */
+typedef struct Metrics Metrics;     /* sim/analysis/metrics/metrics.h */
 typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
 typedef struct Measured Measured;   /* viz/scene/measured.c */
 
 typedef struct RunIndex {
     uint64_t seq;         /* looked at up to here */
-    Measure *measure;     /* what clients got, in numbers; NULL before the first look */
+    Metrics *measure;     /* what clients got, in numbers; NULL before the first look */
     HeatCache *heat;      /* of the last seconds that were asked for */
     Measured *measured;   /* and other numbers of them */
     IndexEntries steps;   /* STEP */

@@ -35,7 +35,7 @@ typedef struct Film {
     } slow[FILM_SLOW_MAX];
 } Film;
 
-typedef struct ConsoleUi ConsoleUi; /* viz/scene/dock/console.h */
+typedef struct ConsoleUi ConsoleUi; /* viz/panels/dock/console.h */
 
 /* What the person at the screen has chosen; everything else comes from the trace. */
 typedef struct UiState {

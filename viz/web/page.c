@@ -4,7 +4,7 @@
  * player (viz/web/player) paints the draw list, measures texts, and turns what a person does into
  * Input. Texts go in and out as UTF-8 bytes. */
 #include "viz/app/app.h"
-#include "viz/scene/words.h"
+#include "viz/screens/run/describe.h"
 
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
@@ -198,7 +198,7 @@ EXPORT uint32_t page_stage_color(void)
 EXPORT const char *page_words(void)
 {
     text_clear(&words);
-    scene_words(&app.model, &app.ui, &words);
+    scene_describe(&app.model, &app.ui, &words);
     return text_chars(&words);
 }
 

@@ -13,7 +13,9 @@ WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include -I$(WEB_S
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
-WEB_SRC := $(SIM_SRC) $(filter-out viz/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/%,$(LUA_SRC)) viz/web/page.c \
+WEB_OS := interrupt.c output.c place.c progress.c report.c
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/%,$(LUA_SRC)) viz/web/page.c \
+  $(addprefix viz/os/,$(WEB_OS)) \
   $(filter-out viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no folders, and no exam
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
@@ -29,9 +31,9 @@ $(WEB)/obj/%.o: %.c
 	@mkdir -p $(@D)
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
-$(WEB)/obj/lua/prelude.o: build/gen/prelude.inc
-$(WEB)/obj/sim/store/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
-$(WEB)/obj/viz/scene/header.o: build/gen/lessons.inc
+$(WEB)/obj/lua/host/prelude.o: build/gen/prelude.inc
+$(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
+$(WEB)/obj/viz/screens/run/header.o: build/gen/lessons.inc
 
 $(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h
 	@mkdir -p $(WEB)/obj/lua54

@@ -8,10 +8,10 @@
  *
  * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. "mixed" is an upgrade that goes forth and back:
  * each start is one of Redis 7.0 or of a newer version, and at the end all nodes get the newer one. */
+#include "sim/analysis/check/check.h"
 #include "sim/base/rng.h"
-#include "sim/check/check.h"
-#include "tests/support/fixture.h"
 #include "tests/cluster/sweep/operator.h"
+#include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,6 @@
 /* ours.c -- our client library in front of the servers of a story, in virtual time (policies.h). */
 #include "sim/base/assert.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/real/clients/policies.h"
 
 #include <stdio.h>

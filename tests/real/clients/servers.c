@@ -1,6 +1,6 @@
 /* servers.c -- the servers of a story: they answer what the story says, whoever is asked, and write
  * down what reaches them (policies.h). */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/real/clients/policies.h"
 
 #include <inttypes.h>

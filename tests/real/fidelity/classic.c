@@ -2,7 +2,7 @@
  *
  * Each SETSLOT writes nodes.conf, so the real time depends on the disk: runs with the files in memory were three times
  * as fast as those on a busy disk. Ours must lie between them. */
-#include "lua/script.h"
+#include "lua/host/script.h"
 #include "sim/world/sim.h"
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/real/fidelity/series.h"

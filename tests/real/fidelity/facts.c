@@ -1,5 +1,5 @@
 /* facts.c -- what must be equal, not alike: the slot of every key, and what `create` decides. */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "sim/plan/plan.h"
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/support/fixture.h"

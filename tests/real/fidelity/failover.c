@@ -49,7 +49,8 @@ void fidelity_failover(FidelityReport *report, const char *file, uint32_t seeds)
     Trial trial = {.series = series_open(file, "runs"),
                    .has_quick_ack = strstr(file, "quickack") != NULL};
     bool is_valkey = trial.series.is_valkey;
-    /* Two real series of Valkey differ by more than the test of Kolmogorov and Smirnov allows (docs/reference/fidelity.md). */
+    /* Two real series of Valkey differ by more than the test of Kolmogorov and Smirnov allows
+     * (docs/reference/fidelity.md). */
     Verdict times = is_valkey ? VERDICT_CLOSE : VERDICT_TIMES;
     const Figure figures[] = {
         {"first PFAIL", is_valkey ? "suspect_first_poll" : "pfail_first_log", times},

@@ -1,4 +1,5 @@
-/* replies.c -- what must be equal to the letter: replies to commands, and the fates of migrations (tests/real/replay). */
+/* replies.c -- what must be equal to the letter: replies to commands, and the fates of migrations
+ * (tests/real/replay). */
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/real/replay/slotmove.h"
 

@@ -1,8 +1,8 @@
 /* test_histories.c -- what real redis-servers did in the recorded stories, virtual nodes do, too.
  *
  * tests/real/histories/recorded has what `make stories` kept (`build/stories --keep FOLDER`). */
-#include "tests/support/files.h"
 #include "tests/real/histories/histories.h"
+#include "tests/support/files.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,6 @@
 /* test_operators.c -- operators send and print what redis-cli --cluster did when the cases were recorded. */
-#include "tests/support/files.h"
 #include "tests/real/operators/operators.h"
+#include "tests/support/files.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
 #include "tests/real/replay/oracle.h"
 
 #include "sim/base/text.h"
-#include "sim/cluster/rules.h"
+#include "sim/config/rules.h"
 
 #include <stdio.h>
 #include <stdlib.h>

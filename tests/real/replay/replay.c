@@ -1,7 +1,7 @@
 /* replay.c -- plays the rows in order, each on a connection of its own. */
 #include "tests/real/replay/replay.h"
 
-#include "lua/redis/redis_script.h"
+#include "lua/eval/redis_script.h"
 #include "tests/real/replay/oracle.h"
 #include "tests/real/replay/text.h"
 

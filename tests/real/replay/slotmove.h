@@ -1,5 +1,5 @@
-/* slotmove.h -- the atomic slot migration of Valkey 9, played as it was measured (tests/real/fidelity/oracle/valkey9), for
- * `make test` and `make fidelity`. */
+/* slotmove.h -- the atomic slot migration of Valkey 9, played as it was measured
+ * (tests/real/fidelity/oracle/valkey9), for `make test` and `make fidelity`. */
 #ifndef REAL_REPLAY_SLOTMOVE_H
 #define REAL_REPLAY_SLOTMOVE_H
 

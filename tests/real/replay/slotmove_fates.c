@@ -3,9 +3,9 @@
  *
  * A phase is held as it was in the measurement, with DEBUG SLOTMIGRATION; that of the snapshot by a slow network. */
 #include "sim/base/assert.h"
-#include "tests/support/fixture.h"
 #include "tests/real/replay/oracle.h"
 #include "tests/real/replay/slotmove.h"
+#include "tests/support/fixture.h"
 
 #include <stdio.h>
 #include <stdlib.h>

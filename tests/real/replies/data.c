@@ -4,7 +4,7 @@
  * request, for the digests of all keys that requests have named so far. */
 #include "tests/real/replies/compare.h"
 
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* test_golden.c -- transcripts: what `slotscope run FILE --seed 1` prints, byte by byte.
  *
  * A changed transcript is a change of behaviour. `make golden` (GOLDEN=write) rewrites them. */
-#include "lua/script.h"
-#include "sim/cli/narrate.h"
-#include "sim/cli/summary.h"
+#include "lua/host/script.h"
+#include "viz/text/narrate.h"
+#include "viz/text/summary.h"
 
 #include <CUnit/CUnit.h>
 
@@ -99,7 +99,8 @@ static void show_difference(const char *path, const Text *got, const Text *want)
 static void golden_path(const char *scenario, Text *path)
 {
     const char *base = strrchr(scenario, '/') + 1;
-    text_append(path, "tests/scenarios/golden/%.*s.txt", (int)(strlen(base) - strlen(".lua")), base);
+    text_append(path, "tests/scenarios/golden/%.*s.txt", (int)(strlen(base) - strlen(".lua")),
+                base);
 }
 
 static void compare_with_golden(const char *scenario)

@@ -1,6 +1,6 @@
 /* test_jsonl.c -- the JSON lines of a trace: valid JSON whatever the texts hold, names, exact
  * numbers. */
-#include "sim/export/jsonl.h"
+#include "sim/analysis/export/jsonl.h"
 
 #include "tests/support/trace_random.h"
 

@@ -1,11 +1,11 @@
 /* test_metrics.c -- the measures of a run beside counts that are made in another way. */
+#include "sim/analysis/metrics/metrics.h"
+#include "sim/analysis/metrics/stretches.h"
+#include "sim/analysis/metrics/tally.h"
+#include "sim/base/bins.h"
 #include "sim/base/bitset.h"
+#include "sim/base/keyslot.h"
 #include "sim/base/rng.h"
-#include "sim/cluster/keyslot.h"
-#include "sim/measure/bins.h"
-#include "sim/measure/measure.h"
-#include "sim/measure/stretches.h"
-#include "sim/measure/tally.h"
 #include "tests/support/script_run.h"
 #include "tests/support/trace_random.h"
 
@@ -134,13 +134,13 @@ static void clients_are_measured_as_they_count(void)
 {
     ScriptRun run = run_trouble(5);
     const Sim *sim = script_sim(run.script);
-    Measure *measure = measure_create();
-    measure_read(measure, sim_trace(sim));
-    MeasureRow all = measure_row(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
+    Metrics *measure = metrics_create();
+    metrics_read(measure, sim_trace(sim));
+    MetricsRow all = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
     uint64_t operations = 0, failed = 0;
     for (uint32_t i = 0; i < 2; i++) {
         const WorkloadCounts *counts = sim_workload_counts(sim, i + 1);
-        MeasureRow row = measure_row(measure, MEASURE_CLIENT, 6 + i, 0, SIM_TIME_NEVER);
+        MetricsRow row = metrics_row(measure, METRIC_CLIENT, 6 + i, 0, SIM_TIME_NEVER);
         CU_ASSERT_EQUAL(row.operations, counts->well);
         CU_ASSERT_EQUAL(row.failed, counts->failed);
         CU_ASSERT_EQUAL(row.moved, counts->moved);
@@ -156,7 +156,7 @@ static void clients_are_measured_as_they_count(void)
     CU_ASSERT_TRUE(failed > 100);
     CU_ASSERT_TRUE(all.without_service > SIM_SEC && all.without_service < 15 * SIM_SEC);
     CU_ASSERT_EQUAL(all.bus_bytes, sim_bus_bytes(sim));
-    measure_destroy(measure);
+    metrics_destroy(measure);
     script_run_close(&run);
 }
 
@@ -180,7 +180,7 @@ static void percentiles_are_those_of_all_operations(void)
     const SimTime from = 4 * SIM_SEC, to = 12 * SIM_SEC;
     ScriptRun run = run_trouble(6);
     const Trace *trace = sim_trace(script_sim(run.script));
-    Measure *measure = measure_create();
+    Metrics *measure = metrics_create();
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
@@ -191,13 +191,13 @@ static void percentiles_are_those_of_all_operations(void)
             spans[count++] = record.u.WRITE_ENDED.took;
     }
     qsort(spans, count, sizeof(*spans), compare_spans);
-    measure_read(measure, trace);
-    MeasureRow row = measure_row(measure, MEASURE_CLIENT, 6, from, to);
+    metrics_read(measure, trace);
+    MetricsRow row = metrics_row(measure, METRIC_CLIENT, 6, from, to);
     CU_ASSERT_EQUAL_FATAL(row.operations, count);
     CU_ASSERT_TRUE(count > 1000);
     CU_ASSERT_TRUE(is_near(row.p50, spans[(count + 1) / 2 - 1]));
     CU_ASSERT_TRUE(is_near(row.p99, spans[(count * 99 + 99) / 100 - 1]));
-    measure_destroy(measure);
+    metrics_destroy(measure);
     script_run_close(&run);
 }
 
@@ -206,12 +206,12 @@ static void the_parts_are_the_whole(void)
 {
     ScriptRun run = run_trouble(7);
     const Trace *trace = sim_trace(script_sim(run.script));
-    Measure *measure = measure_create();
-    MeasureRows rows = {0};
-    measure_read(measure, trace);
-    MeasureRow all = measure_row(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
-    MeasureRow sum = {0};
-    measure_series(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER, SIM_SEC, &rows);
+    Metrics *measure = metrics_create();
+    MetricsRows rows = {0};
+    metrics_read(measure, trace);
+    MetricsRow all = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    MetricsRow sum = {0};
+    metrics_series(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER, SIM_SEC, &rows);
     CU_ASSERT_EQUAL(rows.count, (trace_end(trace) + SIM_SEC - 1) / SIM_SEC);
     for (uint32_t i = 0; i < rows.count; i++) {
         sum.operations += rows.items[i].operations;
@@ -224,20 +224,20 @@ static void the_parts_are_the_whole(void)
     CU_ASSERT_EQUAL(sum.bus_bytes, all.bus_bytes);
     CU_ASSERT_EQUAL(sum.without_service, all.without_service);
 
-    for (int kind = MEASURE_CLIENT; kind <= MEASURE_SLOT; kind++) {
-        measure_table(measure, (MeasureKind)kind, 5 * SIM_SEC, 9 * SIM_SEC, &rows);
+    for (int kind = METRIC_CLIENT; kind <= METRIC_SLOT; kind++) {
+        metrics_table(measure, (MetricKind)kind, 5 * SIM_SEC, 9 * SIM_SEC, &rows);
         CU_ASSERT_TRUE(rows.count >= 2);
         for (uint32_t i = 0; i < rows.count; i++) {
-            MeasureRow one = measure_row(measure, (MeasureKind)kind, rows.items[i].number,
+            MetricsRow one = metrics_row(measure, (MetricKind)kind, rows.items[i].number,
                                          5 * SIM_SEC, 9 * SIM_SEC);
             CU_ASSERT_EQUAL(memcmp(&one, &rows.items[i], sizeof(one)), 0);
         }
     }
-    measure_sort_busiest(&rows);
+    metrics_sort_busiest(&rows);
     for (uint32_t i = 1; i < rows.count; i++)
         CU_ASSERT_TRUE(rows.items[i - 1].operations >= rows.items[i].operations);
     array_deinit(NULL, &rows);
-    measure_destroy(measure);
+    metrics_destroy(measure);
     script_run_close(&run);
 }
 
@@ -247,7 +247,7 @@ static void an_old_trace_says_what_it_lacks(void)
     ScriptRun run = run_trouble(8);
     const Trace *trace = sim_trace(script_sim(run.script));
     Trace *old = trace_create(NULL, trace_header(trace));
-    Measure *measure = measure_create();
+    Metrics *measure = metrics_create();
     Text missing = {0};
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
@@ -260,19 +260,19 @@ static void an_old_trace_says_what_it_lacks(void)
         const uint8_t *bytes = trace_command(trace, i, &size);
         trace_append_command(old, bytes, size);
     }
-    measure_expect_reads(measure, sim_recorded_reads(trace));
-    measure_read(measure, trace);
-    measure_missing(measure, &missing);
+    metrics_expect_reads(measure, sim_recorded_reads(trace));
+    metrics_read(measure, trace);
+    metrics_missing(measure, &missing);
     CU_ASSERT_EQUAL(missing.size, 0);
 
-    measure_clear(measure);
-    measure_expect_reads(measure, sim_recorded_reads(old));
-    measure_read(measure, old);
-    measure_missing(measure, &missing);
+    metrics_clear(measure);
+    metrics_expect_reads(measure, sim_recorded_reads(old));
+    metrics_read(measure, old);
+    metrics_missing(measure, &missing);
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&missing), "only writes are counted"));
-    CU_ASSERT_TRUE(measure_row(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER).operations > 1000);
+    CU_ASSERT_TRUE(metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER).operations > 1000);
     text_deinit(&missing);
-    measure_destroy(measure);
+    metrics_destroy(measure);
     trace_destroy(old);
     script_run_close(&run);
 }
@@ -357,15 +357,15 @@ static void any_trace_can_be_measured(void)
 {
     for (uint64_t seed = 1; seed <= 60; seed++) {
         Trace *trace = trace_random_make(seed, 3000, 0);
-        Measure *measure = measure_create();
-        MeasureRows rows = {0};
-        measure_read(measure, trace);
-        for (int kind = MEASURE_CLIENT; kind <= MEASURE_SLOT; kind++)
-            measure_table(measure, (MeasureKind)kind, 0, SIM_TIME_NEVER, &rows);
-        measure_series(measure, MEASURE_ALL, 0, 0, 100 * SIM_SEC, SIM_SEC, &rows);
+        Metrics *measure = metrics_create();
+        MetricsRows rows = {0};
+        metrics_read(measure, trace);
+        for (int kind = METRIC_CLIENT; kind <= METRIC_SLOT; kind++)
+            metrics_table(measure, (MetricKind)kind, 0, SIM_TIME_NEVER, &rows);
+        metrics_series(measure, METRIC_ALL, 0, 0, 100 * SIM_SEC, SIM_SEC, &rows);
         CU_ASSERT_TRUE(rows.count <= 100);
         array_deinit(NULL, &rows);
-        measure_destroy(measure);
+        metrics_destroy(measure);
         trace_destroy(trace);
     }
 }
@@ -383,19 +383,19 @@ static void replicas_are_behind_at_every_level(void)
     for (int i = 0; i < 2; i++) {
         ScriptOptions options = {.seed = 4, .has_level = i == 1, .level = 2};
         Error err = {{0}};
-        Measure *measure = measure_create();
+        Metrics *measure = metrics_create();
         Script *script = script_create("test.lua", source, sizeof(source) - 1, &options, &err);
         CU_ASSERT_PTR_NOT_NULL_FATAL(script);
         CU_ASSERT_EQUAL(script_run(script, SIM_TIME_MAX, &err), SCRIPT_FINISHED);
         const Trace *trace = sim_trace(script_sim(script));
         CU_ASSERT_EQUAL(trace_header(trace)->level, i == 1 ? 2 : 1);
-        measure_read(measure, trace);
-        CU_ASSERT_TRUE(measure_has_lag(measure));
-        lags[i] = measure_row(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER).lag;
+        metrics_read(measure, trace);
+        CU_ASSERT_TRUE(metrics_has_lag(measure));
+        lags[i] = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER).lag;
         events[i] = sim_event_count(script_sim(script));
-        SimSpan late = measure_row(measure, MEASURE_ALL, 0, 8 * SIM_SEC, SIM_TIME_NEVER).lag;
+        SimSpan late = metrics_row(measure, METRIC_ALL, 0, 8 * SIM_SEC, SIM_TIME_NEVER).lag;
         CU_ASSERT_TRUE(late < SIM_SEC);
-        measure_destroy(measure);
+        metrics_destroy(measure);
         script_destroy(script);
     }
     CU_ASSERT_EQUAL(lags[0], lags[1]);
@@ -431,18 +431,18 @@ static void a_weight_counts_operations(void)
     }
     trace_set_end(trace, 5 * SIM_SEC);
 
-    Measure *measure = measure_create();
-    measure_read(measure, trace);
-    MeasureRow all = measure_row(measure, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
-    MeasureRow slot = measure_row(measure, MEASURE_SLOT, keyslot_of("foo", 3), 0, SIM_TIME_NEVER);
+    Metrics *measure = metrics_create();
+    metrics_read(measure, trace);
+    MetricsRow all = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    MetricsRow slot = metrics_row(measure, METRIC_SLOT, keyslot_of("foo", 3), 0, SIM_TIME_NEVER);
     CU_ASSERT_EQUAL(all.operations, 300);
     CU_ASSERT_EQUAL(all.unanswered, 100);
     CU_ASSERT_EQUAL(all.moved, 4);
     CU_ASSERT_TRUE(is_near(all.p50, 2 * SIM_MS) && is_near(all.p99, 3 * SIM_MS));
     CU_ASSERT_TRUE(slot.operations == 300 && slot.moved == 4 && slot.p99 == all.p99);
-    CU_ASSERT_EQUAL(measure_row(measure, MEASURE_NODE, 0, 0, SIM_TIME_NEVER).operations, 300);
+    CU_ASSERT_EQUAL(metrics_row(measure, METRIC_NODE, 0, 0, SIM_TIME_NEVER).operations, 300);
     CU_ASSERT_EQUAL(all.without_service, 4 * SIM_MS);
-    measure_destroy(measure);
+    metrics_destroy(measure);
     trace_destroy(trace);
 }
 
@@ -469,18 +469,18 @@ static void a_client_that_hangs_is_without_service(void)
                     "expect(all.pending > 0 and all.failed == all.pending, 'pending')\n"
                     "expect(all.without_service > '9.9s', 'all')\n"
                     "expect(last.without_service == duration '2s', 'the last seconds')");
-    Measure *measure = measure_create();
+    Metrics *measure = metrics_create();
     Stretches gaps = {0};
     SimTime from, to;
     CU_ASSERT_TRUE(script_is_well(&run));
-    measure_read(measure, sim_trace(script_sim(run.script)));
-    measure_gaps(measure, MEASURE_CLIENT, 6, &gaps);
+    metrics_read(measure, sim_trace(script_sim(run.script)));
+    metrics_gaps(measure, METRIC_CLIENT, 6, &gaps);
     CU_ASSERT_EQUAL_FATAL(gaps.count, 1);
     CU_ASSERT_TRUE(gaps.items[0].from < 5100 * SIM_MS && gaps.items[0].to == 15 * SIM_SEC);
-    CU_ASSERT_TRUE(measure_active(measure, &from, &to) && to == 15 * SIM_SEC);
-    CU_ASSERT_EQUAL(measure_row(measure, MEASURE_ALL, 0, 0, 4 * SIM_SEC).without_service, 0);
+    CU_ASSERT_TRUE(metrics_active(measure, &from, &to) && to == 15 * SIM_SEC);
+    CU_ASSERT_EQUAL(metrics_row(measure, METRIC_ALL, 0, 0, 4 * SIM_SEC).without_service, 0);
     array_deinit(NULL, &gaps);
-    measure_destroy(measure);
+    metrics_destroy(measure);
     script_run_close(&run);
 }
 
@@ -501,19 +501,19 @@ static void every_pending_operation_is_counted(void)
                         "expect(slots == all.pending, 'slots')");
         ByteWriter bytes = {0};
         Error err = {{0}};
-        Measure *live = measure_create(), *stored = measure_create();
+        Metrics *live = metrics_create(), *stored = metrics_create();
         CU_ASSERT_TRUE(script_is_well(&run));
         trace_write(sim_trace(script_sim(run.script)), &bytes);
         Trace *file = trace_read(bytes.bytes, bytes.size, &err);
         CU_ASSERT_PTR_NOT_NULL_FATAL(file);
-        measure_read(live, sim_trace(script_sim(run.script)));
-        measure_read(stored, file);
-        MeasureRow a = measure_row(live, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
-        MeasureRow b = measure_row(stored, MEASURE_ALL, 0, 0, SIM_TIME_NEVER);
+        metrics_read(live, sim_trace(script_sim(run.script)));
+        metrics_read(stored, file);
+        MetricsRow a = metrics_row(live, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+        MetricsRow b = metrics_row(stored, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
         CU_ASSERT_TRUE(a.pending == b.pending && a.unknown == b.unknown && a.failed == b.failed);
         CU_ASSERT_EQUAL(a.without_service, b.without_service);
-        measure_destroy(live);
-        measure_destroy(stored);
+        metrics_destroy(live);
+        metrics_destroy(stored);
         trace_destroy(file);
         bytes_deinit(&bytes);
         script_run_close(&run);

@@ -1,6 +1,6 @@
 /* test_metrics_doc.c -- the measures as JSON: docs/reference/metrics.md names each field, and no other. */
-#include "sim/cli/measures.h"
 #include "tests/support/script_run.h"
+#include "viz/text/metrics.h"
 
 #include <cjson/cJSON.h>
 #include <CUnit/CUnit.h>
@@ -69,14 +69,14 @@ static cJSON *measures_of(const Trace *trace)
     size_t size;
     Error err = {{0}};
     FILE *stream = open_memstream(&chars, &size);
-    Measure *measure = measure_create();
-    measure_read(measure, trace);
-    CU_ASSERT_TRUE(measures_write(measure, trace, stream, &err));
+    Metrics *measure = metrics_create();
+    metrics_read(measure, trace);
+    CU_ASSERT_TRUE(metrics_write(measure, trace, stream, &err));
     fclose(stream);
     cJSON *root = cJSON_Parse(chars);
     CU_ASSERT_PTR_NOT_NULL_FATAL(root);
     free(chars);
-    measure_destroy(measure);
+    metrics_destroy(measure);
     return root;
 }
 
@@ -106,7 +106,8 @@ static void the_page_has_the_fields(void)
         bool is_kind = strcmp(name, "fault") == 0 || strcmp(name, "takeover") == 0 ||
                        strcmp(name, "operation") == 0;
         bool found = is_kind || has_name(&fields, name);
-        if (!found) fprintf(stderr, "docs/reference/metrics.md explains %s, which is not there\n", name);
+        if (!found)
+            fprintf(stderr, "docs/reference/metrics.md explains %s, which is not there\n", name);
         CU_ASSERT_TRUE(found);
     }
     CU_ASSERT_TRUE(fields.count > 30);

@@ -1,7 +1,7 @@
-/* test_odds.c -- conditions about the numbers of a run, and the search for the moment that decided (sim/future). The
- * command itself: tests/e2e/branches.sh. */
-#include "sim/future/condition.h"
-#include "sim/future/odds.h"
+/* test_odds.c -- conditions about the numbers of a run, and the search for the moment that decided
+ * (sim/analysis/branch). The command itself: tests/e2e/branches.sh. */
+#include "sim/analysis/branch/condition.h"
+#include "sim/analysis/branch/odds.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -1,7 +1,7 @@
 /* test_sweep_results.c -- plans, lines and figures of a sweep (the processes: tests/e2e/sweep.sh). */
-#include "sim/sweep/line.h"
-#include "sim/sweep/plan.h"
-#include "sim/sweep/series.h"
+#include "sim/analysis/sweep/line.h"
+#include "sim/analysis/sweep/plan.h"
+#include "sim/analysis/sweep/series.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -1,9 +1,9 @@
 /* test_nemesis.c -- random faults, what must hold all the time (lua/prelude/72-nemesis.lua, 73-invariants.lua), and the
- * statements that `slotscope shrink` leaves out (lua/smaller.h). */
-#include "lua/smaller.h"
-#include "lua/statements.h"
+ * statements that `slotscope shrink` leaves out (lua/shrink/shrink.h). */
+#include "lua/shrink/shrink.h"
+#include "lua/syntax/statements.h"
+#include "sim/analysis/check/check.h"
 #include "sim/base/array.h"
-#include "sim/check/check.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
@@ -156,7 +156,7 @@ static void drawn_faults_make_the_same_run(void)
     ScriptRun run = script_run_whole(source, 3);
     const ScriptFault *faults = script_faults(run.script, &count);
     CU_ASSERT_EQUAL(count, 5);
-    CU_ASSERT_TRUE(smaller_drawn(&text, faults, count, sim_now(script_sim(run.script)), &drawn));
+    CU_ASSERT_TRUE(shrink_drawn(&text, faults, count, sim_now(script_sim(run.script)), &drawn));
     CU_ASSERT_PTR_NULL(strstr(text_chars(&drawn), "storm"));
     ScriptRun again = script_run_whole(text_chars(&drawn), 3);
     CU_ASSERT_FALSE(trace_difference(sim_trace(script_sim(run.script)),
@@ -228,50 +228,49 @@ static void statements_are_found_at_every_depth(void)
 }
 
 /* Is one of the changes this text? */
-static bool has_change(void (*find)(const Text *, Smallers *), const char *source,
+static bool has_change(void (*find)(const Text *, ShrinkEdits *), const char *source,
                        const char *wanted)
 {
     Text text = {0};
-    Smallers changes = {0};
+    ShrinkEdits changes = {0};
     bool found = false;
     text_append(&text, "%s", source);
     find(&text, &changes);
     for (uint32_t i = 0; i < changes.count; i++) {
         Text after = {0};
-        smaller_apply(&text, &changes.items[i], &after);
+        shrink_apply(&text, &changes.items[i], &after);
         found |= strcmp(text_chars(&after), wanted) == 0;
         text_deinit(&after);
     }
     if (!found) fprintf(stderr, "\nno change makes \"%s\"\n", wanted);
-    smaller_deinit(&changes);
+    shrink_deinit(&changes);
     text_deinit(&text);
     return found;
 }
 
 static void smaller_texts_are_found(void)
 {
-    CU_ASSERT_TRUE(has_change(smaller_formed,
+    CU_ASSERT_TRUE(has_change(shrink_formed,
                               "local c = cluster { primaries = 3 }\nc:create()\nwait \"1s\"\n",
                               "local c = cluster { primaries = 3, formed = true }\nwait \"1s\"\n"));
     CU_ASSERT_TRUE(has_change(
-        smaller_nodes,
+        shrink_nodes,
         "local c = cluster { primaries = 5, replicas = 2 }\nc.n4:kill()\nc.n13:kill()\n",
         "local c = cluster { primaries = 3, replicas = 1 }\nc.n2:kill()\nc.n6:kill()\n"));
     CU_ASSERT_TRUE(
-        has_change(smaller_straight,
+        has_change(shrink_straight,
                    "spawn(function() wait \"3s\" c.n1:kill() wait \"4s\" c.n1:restart() end)\n"
                    "spawn(function() wait \"5s\" c.n2:kill() end)\nwait \"9s\"\n",
                    "wait \"3s\"\nc.n1:kill()\nwait \"2s\"\nc.n2:kill()\nwait "
                    "\"2s\"\nc.n1:restart()\nwait \"2s\"\n"));
+    CU_ASSERT_TRUE(has_change(shrink_straight, "wait \"1s\"\nwait \"500ms\"\n", "wait \"1.5s\"\n"));
     CU_ASSERT_TRUE(
-        has_change(smaller_straight, "wait \"1s\"\nwait \"500ms\"\n", "wait \"1.5s\"\n"));
+        has_change(shrink_hoisted, "at(\"5s\", function() c.n1:kill() end)\n", "c.n1:kill()\n"));
     CU_ASSERT_TRUE(
-        has_change(smaller_hoisted, "at(\"5s\", function() c.n1:kill() end)\n", "c.n1:kill()\n"));
-    CU_ASSERT_TRUE(
-        has_change(smaller_lists, "cut({ c.n1, c.n2 }, c.n3)\n", "cut({ c.n1 }, c.n3)\n"));
-    CU_ASSERT_TRUE(has_change(smaller_lists, "cut({ c.n1 }, c.n3)\n", "cut(c.n1, c.n3)\n"));
-    CU_ASSERT_TRUE(has_change(smaller_values, "wait \"7.319s\"\n", "wait \"5s\"\n"));
-    CU_ASSERT_TRUE(has_change(smaller_values, "wait \"7.319s\"\n", "wait \"7.4s\"\n"));
+        has_change(shrink_lists, "cut({ c.n1, c.n2 }, c.n3)\n", "cut({ c.n1 }, c.n3)\n"));
+    CU_ASSERT_TRUE(has_change(shrink_lists, "cut({ c.n1 }, c.n3)\n", "cut(c.n1, c.n3)\n"));
+    CU_ASSERT_TRUE(has_change(shrink_values, "wait \"7.319s\"\n", "wait \"5s\"\n"));
+    CU_ASSERT_TRUE(has_change(shrink_values, "wait \"7.319s\"\n", "wait \"7.4s\"\n"));
 }
 
 void test_nemesis_suite(void)

@@ -13,8 +13,9 @@
 
 void test_script_docs_suite(void);
 
-static const char *const pages[] = {"docs/reference/lua.md", "docs/reference/clients.md",  "docs/reference/operations.md",
-                                    "docs/reference/metrics.md",  "docs/reference/machines.md", "docs/howto/twin.md"};
+static const char *const pages[] = {
+    "docs/reference/lua.md",     "docs/reference/clients.md",  "docs/reference/operations.md",
+    "docs/reference/metrics.md", "docs/reference/machines.md", "docs/howto/twin.md"};
 #define EVENTS_PAGE "docs/reference/lua.md"
 
 /* What the pages say `c` is where an example does not make it. */

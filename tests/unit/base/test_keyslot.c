@@ -1,7 +1,7 @@
 /* test_keyslot.c -- from key to slot: every vector of protocol.md §1.3, and the CRC against its
  * definition. */
 #include "sim/base/array.h"
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

@@ -2,9 +2,9 @@
  * terminal text have small reference readers here. QUOTE_SEEDS=1000 tries more seeds. */
 #include "sim/base/quote.h"
 
+#include "sim/analysis/export/json.h"
 #include "sim/base/rng.h"
 #include "sim/base/utf8.h"
-#include "sim/export/json.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

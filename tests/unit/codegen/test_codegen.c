@@ -2,8 +2,8 @@
  * did leads to the same cluster. */
 #include "tests/support/script_run.h"
 
-#include "lua/redis/redis_script.h"
-#include "sim/retell/retell.h"
+#include "lua/codegen/codegen.h"
+#include "lua/eval/redis_script.h"
 #include "sim/world/gate.h"
 
 #include <CUnit/CUnit.h>
@@ -22,7 +22,7 @@ static void retell_run(const ScriptRun *run, Text *text)
 {
     Error err = {{0}};
     const Trace *trace = sim_trace(script_sim(run->script));
-    bool is_told = retell(trace, "test.trace", redis_script_engine(), text, &err);
+    bool is_told = codegen_scenario(trace, "test.trace", redis_script_engine(), text, &err);
     if (!is_told) fprintf(stderr, "%s\n", err.text);
     CU_ASSERT_TRUE(is_told);
 }
@@ -160,7 +160,7 @@ static Trace *with_other_seed(const Trace *trace)
 /* Without the comments at its head. */
 static void retell_body(const Trace *trace, Text *text, const char **body)
 {
-    CU_ASSERT_TRUE_FATAL(retell(trace, "test.trace", redis_script_engine(), text, NULL));
+    CU_ASSERT_TRUE_FATAL(codegen_scenario(trace, "test.trace", redis_script_engine(), text, NULL));
     *body = strstr(text_chars(text), "\n\n");
     CU_ASSERT_PTR_NOT_NULL_FATAL(*body);
 }
@@ -251,7 +251,7 @@ static void outside_end(Outside *outside, Text *text)
     Error err = {{0}};
     const Trace *trace = sim_trace(outside->sim);
     script_run(outside->script, SIM_TIME_MAX, &err);
-    CU_ASSERT_TRUE(retell(trace, "test.trace", redis_script_engine(), text, &err));
+    CU_ASSERT_TRUE(codegen_scenario(trace, "test.trace", redis_script_engine(), text, &err));
     script_destroy(outside->script);
 }
 
@@ -317,7 +317,7 @@ static void faults_by_mouse_are_lines_of_the_script(void)
     Text text = {0};
     Outside outside = outside_begin(CLUSTER "wait '30s'", 0);
     Command add = {.kind = CMD_RULE_ADD, .host = HOST_NONE};
-    add.u.rule = (NetRule){.id = SCRIPT_GESTURE_FAULTS, .cut = true, .from = {1}, .to = {62}};
+    add.u.rule = (NetRule){.id = SCRIPT_INTERACTIVE_FAULTS, .cut = true, .from = {1}, .to = {62}};
     Command heal = {.kind = CMD_RULE_REMOVE, .host = HOST_NONE, .u.rule = {.id = add.u.rule.id}};
     CU_ASSERT_TRUE(sim_submit(outside.sim, &add, NULL, &err));
     wait_ms(&outside, 5000);
@@ -333,7 +333,7 @@ static void a_run_without_commands_is_refused(void)
     Error err = {{0}};
     Text text = {0};
     Trace *trace = trace_create(NULL, &(TraceHeader){.level = 1});
-    CU_ASSERT_FALSE(retell(trace, "x.trace", redis_script_engine(), &text, &err));
+    CU_ASSERT_FALSE(codegen_scenario(trace, "x.trace", redis_script_engine(), &text, &err));
     CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "x.trace does not hold what came into its run"));
     CU_ASSERT_EQUAL(text.size, 0);
     trace_destroy(trace);

@@ -4,7 +4,7 @@
  * A row is one connection: its lines and the replies to them, one a line; elements of arrays in
  * brackets. Nodes are those of tests/real/replay: n0 a primary (slots 0-5460; bar, hello, b), n3 its
  * replica, n6 a fresh node, n7 without cluster mode. */
-#include "sim/store/command.h"
+#include "sim/commands/command.h"
 #include "tests/real/replay/text.h"
 
 #include <CUnit/CUnit.h>

@@ -1,7 +1,7 @@
 /* test_conf.c -- redis.conf as a file: Redis's quoting, its refusals, and what CONFIG REWRITE
  * leaves. */
 #include "sim/base/array.h"
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

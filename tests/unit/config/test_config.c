@@ -1,8 +1,8 @@
 /* test_config.c -- directives of redis.conf, and the rules table. */
 #include "sim/base/array.h"
-#include "sim/cluster/conffile.h"
-#include "sim/cluster/rules.h"
-#include "sim/cluster/settings.h"
+#include "sim/config/conffile.h"
+#include "sim/config/rules.h"
+#include "sim/config/settings.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

@@ -3,8 +3,8 @@
  * are not modelled. */
 #include "sim/base/array.h"
 #include "sim/base/text.h"
-#include "sim/cluster/rules.h"
-#include "sim/cluster/settings.h"
+#include "sim/config/rules.h"
+#include "sim/config/settings.h"
 #include "sim/server/server_inside.h"
 
 #include <CUnit/CUnit.h>

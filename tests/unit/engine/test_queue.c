@@ -1,7 +1,7 @@
 /* test_queue.c -- the event queue against the plain heap, and its promises one by one. */
 #include "sim/base/rng.h"
 #include "sim/engine/queue.h"
-#include "sim/engine/queue_heap.h"
+#include "tests/support/queue_heap.h"
 
 #include <CUnit/CUnit.h>
 

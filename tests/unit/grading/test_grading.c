@@ -1,8 +1,8 @@
-/* test_grading.c -- the files of a class as people bring them, and the marks that come out (sim/marks). */
-#include "sim/marks/answers.h"
-#include "sim/marks/book.h"
-#include "sim/marks/students.h"
-#include "sim/marks/zip.h"
+/* test_grading.c -- the files of a class as people bring them, and the marks that come out (lua/grading). */
+#include "lua/grading/answers.h"
+#include "lua/grading/gradebook.h"
+#include "lua/grading/students.h"
+#include "lua/grading/zip.h"
 
 #include <CUnit/CUnit.h>
 
@@ -13,13 +13,13 @@ void test_grading_suite(void);
 
 /* --- tables --- */
 
-static void write_cells(const Cells *cells, Text *out)
+static void write_cells(const CsvTable *cells, Text *out)
 {
     for (uint32_t i = 0; i < cells->rows.count; i++) {
-        const CellRow *row = &cells->rows.items[i];
+        const CsvRow *row = &cells->rows.items[i];
         text_append(out, "%s%u%s:", i > 0 ? " " : "", row->line, row->has_open_quote ? "!" : "");
         for (uint32_t k = 0; k < row->count; k++)
-            text_append(out, "%s%s", k > 0 ? "|" : "", cells_at(cells, i, k));
+            text_append(out, "%s%s", k > 0 ? "|" : "", csv_at(cells, i, k));
     }
 }
 
@@ -47,15 +47,15 @@ static void tables_are_read_as_people_write_them(void)
         {"\"name,x\";;\n\n\"Anna,1\";;", "1:name|x 3:Anna|1"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Cells cells;
+        CsvTable cells;
         Text got = {0};
 
-        cells_read(&cells, rows[i].text, (uint32_t)strlen(rows[i].text));
+        csv_read(&cells, rows[i].text, (uint32_t)strlen(rows[i].text));
 
         write_cells(&cells, &got);
         CU_ASSERT_STRING_EQUAL(text_chars(&got), rows[i].want);
         text_deinit(&got);
-        cells_deinit(&cells);
+        csv_deinit(&cells);
     }
 }
 
@@ -99,7 +99,7 @@ static AnswerFit fit(void *state, uint32_t exercise, const char *cell)
 }
 
 /* "nyn|?|b": an answer for each question, or ? if it does not count; then "!" if the paper has errors. */
-static void write_answers(const Answers *answers, const Paper *paper, Text *out)
+static void write_answers(const Answers *answers, const GradeReport *paper, Text *out)
 {
     for (uint32_t i = 0; i < answers->count; i++)
         text_append(out, "%s%s", i > 0 ? "|" : "",
@@ -108,17 +108,17 @@ static void write_answers(const Answers *answers, const Paper *paper, Text *out)
 }
 
 /* Each student with the answers, then " reported" for each column that is. */
-static void write_sheet(const Sheet *sheet, const Questions *questions, Text *out)
+static void write_sheet(const AnswerColumns *sheet, const Questions *questions, Text *out)
 {
     for (uint32_t i = 0; i < sheet->students.count; i++) {
-        Paper paper = {0};
+        GradeReport paper = {0};
         Answers answers = {0};
-        sheet_student(sheet, sheet->students.items[i], &paper.student);
+        columns_student(sheet, sheet->students.items[i], &paper.student);
         answers_from_row(&answers, questions, sheet, sheet->students.items[i], &paper);
         text_append(out, "%s%s:", i > 0 ? " " : "", text_chars(&paper.student));
         write_answers(&answers, &paper, out);
         answers_deinit(&answers);
-        paper_deinit(&paper);
+        grade_report_deinit(&paper);
     }
     for (uint32_t i = 0; i < sheet->remarks.count; i++) {
         if (sheet->remarks.items[i].is_error) text_append(out, " reported");
@@ -207,21 +207,21 @@ static const struct {
 static void tables_give_students_and_their_answers(void)
 {
     Questions questions = quiz_questions();
-    SheetQuiz quiz = {&questions, fit, NULL};
+    ColumnQuiz quiz = {&questions, fit, NULL};
     for (size_t i = 0; i < ARRAY_LENGTH(tables); i++) {
-        Cells cells;
-        Sheet sheet;
+        CsvTable cells;
+        AnswerColumns sheet;
         Error err = {{0}};
         Text got = {0};
-        cells_read(&cells, tables[i].text, (uint32_t)strlen(tables[i].text));
+        csv_read(&cells, tables[i].text, (uint32_t)strlen(tables[i].text));
 
-        if (sheet_read(&sheet, &cells, &quiz, &err)) write_sheet(&sheet, &questions, &got);
+        if (columns_read(&sheet, &cells, &quiz, &err)) write_sheet(&sheet, &questions, &got);
         else text_append(&got, "%s", err.text);
 
         expect_text(tables[i].text, &got, tables[i].want);
         text_deinit(&got);
-        sheet_deinit(&sheet);
-        cells_deinit(&cells);
+        columns_deinit(&sheet);
+        csv_deinit(&cells);
     }
     questions_deinit(&questions);
 }
@@ -244,9 +244,9 @@ static void a_submission_gives_its_answers(void)
     Questions all = quiz_questions();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Questions questions = {all.items + rows[i].first, rows[i].count, 0};
-        SheetQuiz quiz = {&questions, fit, NULL};
+        ColumnQuiz quiz = {&questions, fit, NULL};
         Answers answers = {0};
-        Paper paper = {0};
+        GradeReport paper = {0};
         Text got = {0};
 
         answers_from_text(&answers, &quiz, rows[i].text, &paper);
@@ -254,7 +254,7 @@ static void a_submission_gives_its_answers(void)
         write_answers(&answers, &paper, &got);
         expect_text(rows[i].text, &got, rows[i].want);
         text_deinit(&got);
-        paper_deinit(&paper);
+        grade_report_deinit(&paper);
         answers_deinit(&answers);
     }
     questions_deinit(&all);
@@ -331,20 +331,20 @@ static void folders_have_names_of_their_own(void)
         {"marks.csv", "marks.csv (2)"},
         {"", "_"},
         {"\xe5\xbc\xa0\xe4\xbc\x9f", "\xe5\xbc\xa0\xe4\xbc\x9f"}};
-    Book book = {0};
+    Gradebook book = {0};
     FolderNames got = {0};
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
-        Paper paper = {0};
+        GradeReport paper = {0};
         text_append(&paper.student, "%s", names[i][0]);
         array_push(NULL, &book.papers, paper);
     }
 
-    book_folders(&book, &got);
+    gradebook_folders(&book, &got);
 
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
         CU_ASSERT_STRING_EQUAL(text_chars(&got.items[i]), names[i][1]);
     folder_names_deinit(&got);
-    book_deinit(&book);
+    gradebook_deinit(&book);
 }
 
 /* The CRC-32 of "123456789" is known from the standard. */

@@ -185,12 +185,12 @@ static void faults_have_names(void)
     Text line = {0};
     CU_ASSERT_EQUAL(script_run(script, 3 * SIM_SEC, &err), SCRIPT_RUNNING);
     Command mine = rule_command(false, true, 0, 1), heal = {.kind = CMD_RULE_REMOVE};
-    mine.u.rule.id = SCRIPT_GESTURE_FAULTS + 1;
+    mine.u.rule.id = SCRIPT_INTERACTIVE_FAULTS + 1;
     script_command_lua(script, &mine, &line);
     CU_ASSERT_STRING_EQUAL(text_chars(&line),
                            "local fault2 = cut({ shop.n1, find(\"n4\") }, { shop.n2 })");
     text_clear(&line);
-    heal.u.rule.id = SCRIPT_GESTURE_FAULTS + 1;
+    heal.u.rule.id = SCRIPT_INTERACTIVE_FAULTS + 1;
     script_command_lua(script, &heal, &line);
     CU_ASSERT_STRING_EQUAL(text_chars(&line), "fault2:heal()");
     text_clear(&line);

@@ -1,6 +1,6 @@
 /* test_skip_fault.c -- a future without one fault of its past: the script causes it, nothing happens, and what the
  * script does to mend it breaks nothing. */
-#include "lua/script.h"
+#include "lua/host/script.h"
 
 #include <CUnit/CUnit.h>
 
@@ -31,7 +31,7 @@ static const struct {
      TRACE_FAILED},
 };
 
-static Script *start(const char *source, ScriptSpared spared)
+static Script *start(const char *source, ScriptSkippedFault spared)
 {
     Error err = {{0}};
     ScriptOptions options = {.seed = 1, .spared = spared};
@@ -58,7 +58,7 @@ static void the_script_goes_on_without_its_fault(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};
         Script *script =
-            start(rows[i].script, (ScriptSpared){true, rows[i].kind, rows[i].host, SIM_SEC});
+            start(rows[i].script, (ScriptSkippedFault){true, rows[i].kind, rows[i].host, SIM_SEC});
         ScriptStatus status = script_run(script, 60 * SIM_SEC, &err);
         if (status != SCRIPT_FINISHED) printf("\n  %s: %s\n", rows[i].row, err.text);
         CU_ASSERT_EQUAL(status, SCRIPT_FINISHED);
@@ -74,14 +74,14 @@ static void other_faults_happen(void)
         CLUSTER "c.n1:kill() wait '2s' c.n1:restart() wait '2s' c.n1:kill()\n"
                 "wait '5s'";
     Error err = {{0}};
-    Script *script = start(twice, (ScriptSpared){true, CMD_KILL, 0, SIM_SEC});
+    Script *script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, SIM_SEC});
     CU_ASSERT_EQUAL(script_run(script, 4 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_RUNNING);
     CU_ASSERT_EQUAL(script_run(script, 6 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_DEAD);
     script_destroy(script);
 
-    script = start(twice, (ScriptSpared){true, CMD_KILL, 0, SIM_SEC});
+    script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, SIM_SEC});
     CU_ASSERT_EQUAL(script_run(script, 2 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_TRUE(script_do(script, "c.n1:kill()", &err));
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_DEAD);

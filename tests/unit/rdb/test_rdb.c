@@ -2,10 +2,10 @@
 #include "tests/support/lone_node.h"
 
 #include "sim/base/crc64.h"
+#include "sim/rdb/rdb.h"
 #include "sim/store/dict.h"
 #include "sim/store/list.h"
 #include "sim/store/number.h"
-#include "sim/store/rdb.h"
 #include "sim/store/xstream.h"
 #include "sim/store/zset.h"
 

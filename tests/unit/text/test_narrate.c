@@ -1,8 +1,8 @@
 /* test_narrate.c -- how a trace is told: gathering, wrapping, colour, and no dependence on pieces.
  */
-#include "sim/cli/narrate.h"
+#include "viz/text/narrate.h"
 
-#include "sim/cli/phrase.h"
+#include "viz/text/phrase.h"
 
 #include <CUnit/CUnit.h>
 

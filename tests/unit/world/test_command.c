@@ -1,5 +1,5 @@
 /* test_command.c -- commands as a trace file keeps them: those of older releases are read, too. */
-#include "sim/cluster/conffile.h"
+#include "sim/config/conffile.h"
 #include "sim/world/command.h"
 #include "tests/support/lone_node.h"
 

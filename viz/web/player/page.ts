@@ -1,6 +1,6 @@
 // page.ts -- a run in a page: the picture, the script, the same in words.
 //
-// The page is made of one element with the run as JSON (sim/cli/page.c writes it) and this player. Nothing is fetched and
+// The page is made of one element with the run as JSON (viz/cli/page.c writes it) and this player. Nothing is fetched and
 // nothing is sent.
 import { readAddress, writeAddress } from "./address";
 import { button, element } from "./dom";

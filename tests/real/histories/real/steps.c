@@ -1,7 +1,7 @@
 /* steps.c -- a story drawn from a seed. A rough idea of what the steps lead to (who runs, who is a
  * primary, who has which slots) makes most of them sensible; it may be wrong, and some are foolish
  * on purpose: refusals are compared, too. */
-#include "sim/cluster/keyslot.h"
+#include "sim/base/keyslot.h"
 #include "tests/real/histories/real/real.h"
 
 #include <stdio.h>

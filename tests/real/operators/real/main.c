@@ -4,8 +4,8 @@
  *
  * What redis-cli sends is read from its system calls (strace), for redis-servers do not show the
  * commands of administrators to MONITOR. */
-#include "tests/real/replies/compare.h"
 #include "tests/real/operators/operators.h"
+#include "tests/real/replies/compare.h"
 
 #include <poll.h>
 #include <stdio.h>

@@ -1,0 +1,234 @@
+# tests.mk -- tests, lints, benchmarks and comparisons with real servers; included by the Makefile.
+
+$(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
+
+LIBSUPPORT := $(OUT)/libsupport.a
+$(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support)))
+	@rm -f $@
+	@ar qcsD $@ $^
+
+UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
+  $(call find,$(addprefix tests/real/,replay histories operators clients)) \
+  $(addprefix tests/real/,replies/ours.c replies/replies.c calibrate/load.c calibrate/simulated.c)
+
+# One CUnit runner for all tests. tests/<folder>/test_x.c defines `void test_x_suite(void)`, which adds
+# its suite; the list of calls is generated from the file names.
+SUITES := $(sort $(filter test_%,$(basename $(notdir $(UNIT_SRC)))))
+$(OUT)/gen/suites.inc: $(UNIT_SRC) Makefile
+	@mkdir -p $(@D)
+	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; touch $@; else mv $@.new $@; fi
+$(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
+$(OUT)/obj/tests/support/runner.o: EXTRA = -I$(OUT)/gen $(POSIX)
+$(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
+
+# What tests/e2e/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
+$(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
+	$(call link,$(CJSON_PKG))
+
+.PHONY: test
+test: packages
+	@.ci/packages.sh test
+	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper
+	@.ci/test.sh $(OUT)
+
+.PHONY: asan
+asan: packages
+	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper
+	@ASAN_OPTIONS=detect_leaks=1 .ci/test.sh build/asan
+
+# Random input on every screen, with the view under the sanitizers. The simulator and Lua are those of the release build.
+$(OUT)/gen/monkey/suites.inc:
+	@mkdir -p $(@D)
+	@echo 'SUITE(test_monkey)' > $@
+$(OUT)/obj/tests/monkey_runner.o: tests/support/runner.c $(OUT)/gen/monkey/suites.inc
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(CFLAGS_ALL) -I$(OUT)/gen/monkey $(POSIX) -c -o $@ $<
+$(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test_monkey.c monkey.c app_bench.c) $(APP_LOGIC_SRC)) \
+  $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a
+	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
+.PHONY: monkey
+monkey: packages
+	@$(MAKE) $(SUB) programs
+	@$(MAKE) $(SUB) MODE=monkey build/monkey/monkey-test
+	$(if $(N),MONKEY_SEEDS=$(N) )build/monkey/monkey-test
+
+.PHONY: lint
+lint: packages
+	@.ci/packages.sh lint
+	@$(MAKE) $(SUB) $(LIBSIM) $(LIBVIZ) side-programs
+	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
+	@.ci/new_files.sh
+	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests -name '*.py'))
+	@tsc --noEmit --allowJs --checkJs --strict --target es2020 $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
+	@cppcheck -j "$$(nproc)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
+	  --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck \
+	  --suppressions-list=.ci/cppcheck.txt $(SIM_SRC)
+
+FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
+.PHONY: format format-check
+format:
+	@.ci/packages.sh lint
+	clang-format -i $(FORMAT_SRC)
+format-check:
+	@.ci/packages.sh lint
+	clang-format --dry-run --Werror $(FORMAT_SRC)
+
+.PHONY: golden
+golden: packages
+	@$(MAKE) $(SUB) $(OUT)/tests
+	GOLDEN=write $(OUT)/tests test_golden
+
+.PHONY: pictures
+pictures: packages
+	@$(MAKE) $(SUB) programs
+	@.ci/pictures.sh $(OUT) build/pictures
+
+FIDELITY_SRC := $(call find,tests/real/fidelity tests/real/replay)
+$(OUT)/fidelity: $(call obj,$(FIDELITY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+.PHONY: fidelity
+fidelity: packages
+	@$(MAKE) $(SUB) $(OUT)/fidelity
+	$(OUT)/fidelity --seeds $(or $(N),200)
+
+# The same requests to a real redis-server (a package of Debian) and to a virtual node.
+$(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+.PHONY: compare
+compare: packages
+	@.ci/packages.sh compare
+	@$(MAKE) $(SUB) $(OUT)/compare $(OUT)/operators
+	$(OUT)/compare --count $(or $(N),20000) $(sort $(wildcard tests/real/replies/*.grammar))
+	$(OUT)/operators $(sort $(wildcard tests/real/operators/cases/*.txt))
+
+# redis-cli --cluster on real servers, beside what is recorded of it; `make test` has ours beside that.
+OPERATOR_SRC := tests/real/operators/real/main.c tests/real/operators/cases.c tests/real/replies/real.c tests/real/replies/wire.c
+$(OUT)/operators: $(call obj,$(OPERATOR_SRC)) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+
+# What commands cost beside a GET, on a real redis-server and on a virtual node.
+CALIBRATE_SRC := $(call find,tests/real/calibrate) tests/real/replies/real.c tests/real/replies/wire.c tests/real/replies/ours.c
+$(OUT)/calibrate: $(call obj,$(CALIBRATE_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+.PHONY: calibrate
+calibrate: packages
+	@.ci/packages.sh compare
+	@$(MAKE) $(SUB) $(OUT)/calibrate
+	$(OUT)/calibrate tests/real/calibrate/ratios.txt
+
+# Random stories of a small cluster, on real redis-servers and on virtual nodes.
+STORY_SRC := $(call find,tests/real/histories/real) $(filter-out tests/real/histories/test_%,$(call find,tests/real/histories)) \
+  $(filter-out tests/real/replies/main.c,$(call find,tests/real/replies))
+$(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+.PHONY: stories
+stories: packages
+	@.ci/packages.sh compare
+	@$(MAKE) $(SUB) $(OUT)/stories
+	$(OUT)/stories --count $(or $(N),500) --seed $(or $(SEED),1)
+
+# What real client libraries do in trouble, and whether ours can do the same.
+HABIT_SRC := $(call find,tests/real/clients/real) $(filter-out tests/real/clients/test_%,$(call find,tests/real/clients))
+$(OUT)/habits: $(call obj,$(HABIT_SRC)) $(LIBSIM)
+	$(call link)
+.PHONY: compare-clients
+compare-clients: packages
+	@.ci/packages.sh clients
+	@$(MAKE) $(SUB) $(OUT)/habits
+	$(OUT)/habits
+
+# Addresses that change or are wrong, and closed ports: real servers in network namespaces, and virtual nodes. For root.
+.PHONY: compare-addresses
+compare-addresses: packages
+	@.ci/packages.sh addresses
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/addresses/compare.sh $(OUT)
+
+# Upgrades and the way back on real servers of three versions: do they still do what the stories have recorded?
+.PHONY: compare-versions
+compare-versions:
+	@test -n "$(REDIS)" -a -n "$(VALKEY)" || \
+	  { echo "Name the two servers: make compare-versions REDIS=/path/to/redis-server VALKEY=/path/to/valkey-server" >&2; exit 2; }
+	@.ci/packages.sh compare
+	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
+
+# An application on virtual nodes and on redis-servers, in trouble.
+.PHONY: compare-applications
+compare-applications: packages
+	@.ci/packages.sh clients
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/applications/compare.sh $(OUT) $(or $(N),3)
+
+# A sweep on two hosts, both of them here.
+.PHONY: test-machines
+test-machines: packages
+	@.ci/packages.sh machines
+	@$(MAKE) $(SUB) programs
+	tests/e2e/machines.sh $(OUT)
+
+BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
+BENCH_VIEW := bench_frame
+$(OUT)/$(BENCH_VIEW): $(OUT)/obj/tests/bench/$(BENCH_VIEW).o $(call obj,$(APP_LOGIC_SRC) \
+  $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
+$(addprefix $(OUT)/,$(filter-out $(BENCH_VIEW),$(BENCH))): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(LUA_SRC)) $(LIBSUPPORT) $(LIBVIZ) $(LIBSIM)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+# What no other target of every day builds: it shall not rot.
+.PHONY: side-programs
+side-programs: $(addprefix $(OUT)/,$(BENCH)) $(OUT)/fidelity $(OUT)/compare $(OUT)/calibrate $(OUT)/stories $(OUT)/operators $(OUT)/habits
+
+# The programs of the commit BASE come first, so that a name that is no commit is refused at once.
+OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
+.PHONY: bench
+bench: packages
+	@$(if $(BASE),$(OLDER) bench_cluster bench_clients >/dev/null)
+	@$(MAKE) $(SUB) $(addprefix $(OUT)/,$(BENCH))
+	@CC="$(CC)" .ci/bench.sh $(OUT) "$(BASE)" $(BENCH)
+
+# redis-benchmark on virtual nodes and on redis-servers; docs/internals/performance.md has the last figures.
+.PHONY: bench-gateway
+bench-gateway: packages
+	@.ci/packages.sh test
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	@tests/real/gateway/bench.sh $(OUT) $(or $(N),100000)
+
+# Every trace of the commit BASE and of today's program, byte for byte.
+.PHONY: same-traces
+same-traces: packages
+	@$(OLDER) slotscope >/dev/null
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	@CC="$(CC)" .ci/same-traces.sh $(OUT) "$(BASE)"
+
+# Slots that move under load while something goes wrong, for many seeds.
+.PHONY: reshards
+reshards: packages
+	@$(MAKE) $(SUB) $(OUT)/tests
+	RESHARD_SLOTS=4096 RESHARD_SEEDS=$(or $(N),200) $(OUT)/tests test_reshards
+
+.PHONY: sweep
+sweep: packages
+	@$(MAKE) $(SUB) $(OUT)/tests
+	SWEEP_SEEDS=$(or $(N),1000) $(OUT)/tests test_sweep
+
+# Fuzz targets: with libFuzzer (make MODE=fuzz fuzz), and as plain programs that run their corpus in `make test`.
+FUZZ := $(patsubst tests/fuzz/%.c,%,$(filter tests/fuzz/fuzz_%.c,$(call find,tests/fuzz)))
+FUZZ_LINKED := $(call obj,sim/gateway/split.c $(LUA_SRC)) $(LIBSIM)
+$(OUT)/gen/targets.inc: $(addprefix tests/fuzz/,$(addsuffix .c,$(FUZZ)))
+	@mkdir -p $(@D)
+	@printf 'TARGET(%s)\n' $(FUZZ:fuzz_%=%) > $@
+$(call obj,$(call under,tests/fuzz tests/unit)): | $(OUT)/gen/targets.inc
+$(OUT)/fuzz-corpus: $(call obj,$(call find,tests/fuzz)) $(FUZZ_LINKED)
+	$(call link,$(LUA_PKG) $(CJSON_PKG))
+$(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(FUZZ_LINKED)
+	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(call libs,$(LUA_PKG) $(CJSON_PKG)) -lm
+FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))
+.PHONY: fuzz
+fuzz: packages
+	@.ci/packages.sh lint
+	@$(MAKE) $(SUB) MODE=fuzz $(addprefix build/fuzz/,$(FUZZ_CHOSEN))
+	@for target in $(FUZZ_CHOSEN); do mkdir -p build/fuzz/work-$$target; build/fuzz/$$target -max_total_time=$(or $(N),300) \
+	  -max_len=65536 build/fuzz/work-$$target tests/fuzz/corpus/$${target#fuzz_} || exit 1; done
+
+.PHONY: check
+check: lint test asan

@@ -1,0 +1,212 @@
+/* codegen.c -- the whole text: its head, its lines in the order of time, and the waits between them. */
+#include "lua/codegen/codegen.h"
+
+#include "lua/codegen/writer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* What clients outside ask within this time comes one behind the other, without waits. */
+#define BURST (100 * SIM_MS)
+#define LATE  (20 * SIM_MS) /* a longer answer is no short one */
+
+/* --- lines --- */
+
+void writer_begin(ScriptWriter *writer, SimTime time, SimTime ended)
+{
+    WriterLine line = {.time = time, .ended = ended, .at = writer->text.size};
+    array_push(NULL, &writer->lines, line);
+}
+
+void writer_end(ScriptWriter *writer)
+{
+    WriterLine *line = &writer->lines.items[writer->lines.count - 1];
+    line->size = writer->text.size - line->at;
+}
+
+void writer_cluster(const ScriptWriter *writer, HostId host, Text *out)
+{
+    for (uint32_t i = 0; i < writer->clusters.count; i++) {
+        const WriterCluster *cluster = &writer->clusters.items[i];
+        if (host < cluster->first || host >= cluster->first + cluster->count) continue;
+        text_append(out, "c");
+        if (i > 0) text_append(out, "%u", i + 1);
+        return;
+    }
+    text_append(out, "cluster { nodes = { ");
+    line_host(&writer->names, host, out);
+    text_append(out, " } }");
+}
+
+static int compare_lines(const void *a, const void *b)
+{
+    const WriterLine *one = a, *other = b;
+    if (one->time != other->time) return one->time < other->time ? -1 : 1;
+    return one->at < other->at ? -1 : 1;
+}
+
+/* --- the waits between them --- */
+
+static void append_wait(const ScriptWriter *writer, SimTime now, SimTime time, Text *out)
+{
+    text_append(out, writer->by_clock ? "till " : "wait ");
+    line_span(writer->by_clock ? time : time - now, out);
+    text_append(out, "\n");
+}
+
+/* The time for which the line waits. What clients ask one behind the other needs no waits between. */
+static SimTime begin_of(const WriterLine *line, SimTime now)
+{
+    if (!line->is_asked) return line->time;
+    return line->time > now + BURST ? line->time / SIM_MS * SIM_MS : now;
+}
+
+/* A line that waits for an answer while others go on. */
+static void append_aside(const ScriptWriter *writer, const WriterLine *line, Text *out)
+{
+    text_append(out, "spawn(function() ");
+    text_append_bytes(out, writer->text.chars + line->at, line->size);
+    text_append(out, " end)\n");
+}
+
+/* Did something else happen before the line had its answer? Then that must not wait for it. Among
+ * clients outside a short answer kept nobody waiting. */
+static bool is_overtaken(const ScriptWriter *writer, uint32_t index)
+{
+    const WriterLine *line = &writer->lines.items[index];
+    bool is_short = line->is_asked && line->ended <= line->time + LATE;
+    for (uint32_t i = index + 1; i < writer->lines.count; i++) {
+        const WriterLine *next = &writer->lines.items[i];
+        if (next->time >= line->ended) return false;
+        if (!is_short || !next->is_asked) return true;
+    }
+    return line->ended > trace_end(writer->recording.recorded);
+}
+
+static void append_lines(const ScriptWriter *writer, Text *out)
+{
+    SimTime now = 0, end = trace_end(writer->recording.recorded);
+    for (uint32_t i = 0; i < writer->lines.count; i++) {
+        const WriterLine *line = &writer->lines.items[i];
+        SimTime begin = begin_of(line, now);
+        if (begin > now) append_wait(writer, now, begin, out);
+        if (begin > now) now = begin;
+        if (is_overtaken(writer, i)) {
+            append_aside(writer, line, out);
+            /* What is spawned begins at the next wait, and what comes now was later. */
+            bool is_next_now = i + 1 < writer->lines.count && line[1].time == now;
+            if (is_next_now && !writer->by_clock) text_append(out, "wait \"0s\"\n");
+            continue;
+        }
+        text_append_bytes(out, writer->text.chars + line->at, line->size);
+        text_append(out, "\n");
+        if (!writer->by_clock && line->ended > now) now = line->ended;
+    }
+    if (end > now) append_wait(writer, now, end, out);
+}
+
+/* --- the head --- */
+
+/* Requests of clients that have changed nothing. */
+static void append_left_out(const ScriptWriter *writer, Text *out)
+{
+    const struct {
+        uint32_t count;
+        const char *what;
+    } parts[] = {{writer->quiet, "questions such as PING and CLUSTER NODES"},
+                 {writer->elsewhere, "requests that were answered with MOVED or ASK"},
+                 {writer->refused, "requests that were answered with another error"}};
+    const char *separator = "-- Left out, because they changed nothing: ";
+    for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
+        if (parts[i].count == 0) continue;
+        text_append(out, "%s%s (%u)", separator, parts[i].what, parts[i].count);
+        separator = ",\n-- ";
+    }
+    if (separator[0] == ',') text_append(out, ".\n");
+}
+
+static void append_head(const ScriptWriter *writer, const char *name, Text *out)
+{
+    uint64_t seed = trace_header(writer->recording.recorded)->seed;
+    text_append(out, "-- What came into the run of ");
+    quote_terminal(out, slice_of(name), TERMINAL_LINE);
+    text_append(out, ", as a scenario.\n");
+    if (seed != 1)
+        text_append(out, "-- With --seed %llu its nodes draw the same random numbers.\n",
+                    (unsigned long long)seed);
+    append_left_out(writer, out);
+    if (writer->has_expect)
+        text_append(out, "-- The trace knows that an expect held, not what it asked: put your "
+                         "condition in the place of true.\n");
+    text_append(out, "-- With another version of Slotscope than the one that recorded it, the "
+                     "timing may differ.\n");
+    if (writer->recording.has_diverged)
+        text_append(out, "-- This version does not reproduce the recorded run, so the replies that "
+                         "the trace does not store are estimates.\n");
+    if (writer->by_clock)
+        text_append(out, "\n-- Waits until that time of the run.\n"
+                         "local function till(time)\n"
+                         "  if now() < time then wait(duration(time) - now()) end\n"
+                         "end\n");
+    text_append(out, "\n");
+}
+
+/* Rules that the script has switched before the first node. */
+static void tell_first_rules(ScriptWriter *writer)
+{
+    Rules rules, standard;
+    const char *profile = trace_header(writer->recording.recorded)->profile;
+    if (!rules_of_text(profile, &rules) || !rules_profile(PROFILE_DEFAULT, &standard, NULL)) return;
+    if (rules.on == standard.on) return;
+    writer_begin(writer, 0, 0);
+    line_rules(&writer->names, HOST_NONE, slice_of(profile), &writer->text);
+    writer_end(writer);
+}
+
+static void tell_all(ScriptWriter *writer)
+{
+    writer->names = (LineNames){NULL, &writer->recording.state, "", writer->members};
+    tell_first_rules(writer);
+    narration_plan(writer);
+    external_plan(writer);
+    moves_plan(writer);
+    traffic_plan(writer);
+    for (uint32_t i = 0; i < writer->recording.outcomes.count; i++)
+        if (!writer->recording.outcomes.items[i].is_told) emit_command(writer, i);
+    emit_moves(writer);
+    emit_traffic(writer);
+    if (writer->lines.count > 0)
+        qsort(writer->lines.items, writer->lines.count, sizeof(WriterLine), compare_lines);
+}
+
+static void draft_deinit(ScriptWriter *writer)
+{
+    recording_deinit(&writer->recording);
+    text_deinit(&writer->text);
+    array_deinit(NULL, &writer->lines);
+    array_deinit(NULL, &writer->faults);
+    array_deinit(NULL, &writer->clusters);
+    array_deinit(NULL, &writer->moves);
+    array_deinit(NULL, &writer->zone_links);
+    array_deinit(NULL, &writer->zones);
+}
+
+bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,
+                      Text *out, Error *err)
+{
+    if (trace_command_count(recorded) == 0)
+        return error_set(err,
+                         "%s does not hold what came into its run; record it again, with "
+                         "--trace or --record",
+                         name);
+    ScriptWriter *writer = mem_alloc(NULL, sizeof(*writer));
+    bool is_read = recording_read(&writer->recording, recorded, scripts, err);
+    if (is_read) {
+        tell_all(writer);
+        append_head(writer, name, out);
+        append_lines(writer, out);
+    }
+    draft_deinit(writer);
+    mem_free(NULL, writer, sizeof(*writer));
+    return is_read;
+}

@@ -1,0 +1,160 @@
+/* like.c -- see like.h. */
+#include "lua/codegen/like.h"
+
+#include "sim/base/bitset.h"
+#include "sim/twin/twin.h"
+#include "sim/world/form_plan.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* The plan of a cluster that is like a real one names IDs (lua/prelude/51-like.lua). */
+bool like_is_meant(const Recording *recording, uint32_t index)
+{
+    Text texts = {0};
+    Command command = {.kind = CMD_KIND_COUNT};
+    SimTime time = 0;
+    bool is_meant = false;
+    for (uint32_t i = index; i < recording->outcomes.count; i++) {
+        recording_command(recording, i, &command, &texts);
+        if (i == index) time = command.time;
+        if (command.time != time || command.kind == CMD_FORM) break;
+    }
+    if (command.kind == CMD_FORM && command.time == time)
+        is_meant = strstr(command.text.chars, " id ") != NULL;
+    text_deinit(&texts);
+    return is_meant;
+}
+
+void like_read_conf(Slice conf, Text *common, char *host_name)
+{
+    static const char name[] = "cluster-announce-hostname ",
+                      quiet[] = "cluster-replica-no-failover yes";
+    for (const char *at = conf.chars, *end = at + conf.size; at < end;) {
+        const char *stop = memchr(at, '\n', (size_t)(end - at));
+        size_t size = stop ? (size_t)(stop - at) + 1 : (size_t)(end - at);
+        bool is_name = size > sizeof(name) && memcmp(at, name, sizeof(name) - 1) == 0;
+        bool is_quiet = size >= sizeof(quiet) && memcmp(at, quiet, sizeof(quiet) - 1) == 0;
+        if (is_name && host_name)
+            snprintf(host_name, 128, "%.*s", (int)(size - sizeof(name)), at + sizeof(name) - 1);
+        if (!is_name && !is_quiet && common) text_append_bytes(common, at, (uint32_t)size);
+        at += size;
+    }
+}
+
+static Slice name_of(const Recording *recording, HostId host)
+{
+    return slice_of(line_host_name(&(LineNames){.recorded = &recording->state}, host));
+}
+
+/* Begins an option on a line of its own. */
+static void begin_option(const char *name, Text *out)
+{
+    if (out->chars[out->size - 1] != '{') text_append(out, ",");
+    text_append(out, "\n  %s = ", name);
+}
+
+void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out)
+{
+    bool is_first = true;
+    for (uint32_t i = 0; i < nodes->count; i++) {
+        const char *zone = nodes->items[i].zone.name;
+        bool is_new = zone[0] != '\0';
+        for (uint32_t k = 0; k < i; k++)
+            is_new = is_new && strcmp(zone, nodes->items[k].zone.name) != 0;
+        if (!is_new) continue;
+        if (is_first) begin_option("zones", out);
+        text_append(out, is_first ? "{ [" : ",\n    [");
+        is_first = false;
+        quote_lua(out, slice_of(zone));
+        text_append(out, "] = {");
+        for (uint32_t k = i; k < nodes->count; k++) {
+            if (strcmp(zone, nodes->items[k].zone.name) != 0) continue;
+            text_append(out, k > i ? ", " : " ");
+            quote_lua(out, name_of(recording, nodes->items[k].host));
+        }
+        text_append(out, " }");
+    }
+    if (!is_first) text_append(out, " }");
+}
+
+/* --- the text of CLUSTER NODES --- */
+
+static uint32_t place_of(const LikeNodes *nodes, HostId host)
+{
+    uint32_t i = 0;
+    while (i < nodes->count && nodes->items[i].host != host) i++;
+    return i;
+}
+
+static void add_node(Twin *twin, const LikeNode *made, const FormNode *node)
+{
+    AddrState addr = node->is_elsewhere ? node->seen : made->addr;
+    uint16_t role = node->is_replica ? FLAG_REPLICA : FLAG_PRIMARY;
+    if (node->marks & FLAG_REPLICA) role = FLAG_REPLICA;
+    TwinNode line = {.ip = addr.ip,
+                     .port = addr.port,
+                     .bus_port = addr.bus_port,
+                     .flags = (uint16_t)(role | node->marks),
+                     .epoch = node->epoch,
+                     .follows = TWIN_NO_NODE};
+    memcpy(line.id, node->id, NODE_ID_SIZE);
+    memcpy(line.host_name, made->host_name, sizeof(line.host_name));
+    memcpy(line.slots, node->slots, sizeof(line.slots));
+    array_push(NULL, &twin->nodes, line);
+}
+
+static void add_moves(Twin *twin, const LikeNodes *nodes, const FormPlan *plan)
+{
+    for (uint32_t i = 0; i < plan->moves.count; i++) {
+        const FormMove *half = &plan->moves.items[i];
+        TwinMove move = {.node = place_of(nodes, half->host),
+                         .to = place_of(nodes, half->other),
+                         .slot = half->slot,
+                         .importing = half->importing};
+        if (move.node < nodes->count && move.to < nodes->count)
+            array_push(NULL, &twin->moves, move);
+    }
+}
+
+static void append_keys(const Recording *recording, const FormPlan *plan, Text *out)
+{
+    bool is_first = true;
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        const FormNode *node = &plan->nodes.items[i];
+        if (node->keys == 0) continue;
+        if (is_first) begin_option("keys", out);
+        text_append(out, is_first ? "{ " : ", ");
+        quote_lua_key(out, name_of(recording, node->host));
+        text_append(out, " = %u", node->keys);
+        is_first = false;
+    }
+    if (!is_first) text_append(out, " }");
+}
+
+void like_text(const Recording *recording, const LikeNodes *nodes, const Text *text, Text *out)
+{
+    Error err;
+    FormPlan plan = {0};
+    Twin *twin = mem_alloc(NULL, sizeof(*twin));
+    bool is_read = formplan_read((Slice){text_chars(text), text->size}, &plan, &err);
+    for (uint32_t i = 0; i < nodes->count && is_read; i++) {
+        const FormNode *node = formplan_node(&plan, nodes->items[i].host);
+        if (node) add_node(twin, &nodes->items[i], node);
+    }
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const FormNode *node = formplan_node(&plan, nodes->items[i].host);
+        uint32_t primary = node->is_replica ? place_of(nodes, node->follows) : nodes->count;
+        if (primary < twin->nodes.count)
+            memcpy(twin->nodes.items[i].primary, twin->nodes.items[primary].id, NODE_ID_SIZE);
+    }
+    add_moves(twin, nodes, &plan);
+    append_keys(recording, &plan, out);
+    begin_option("like", out);
+    twin->epoch = plan.epoch;
+    twin_nodes_literal(twin, out);
+    formplan_deinit(&plan);
+    twin_deinit(twin);
+    mem_free(NULL, twin, sizeof(*twin));
+}

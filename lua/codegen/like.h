@@ -1,0 +1,26 @@
+/* like.h -- clusters that start as a real one was (docs/howto/twin.md): cluster { like = text } from what a trace has
+ * of them. */
+#ifndef CODEGEN_LIKE_H
+#define CODEGEN_LIKE_H
+
+#include "lua/codegen/writer.h"
+
+typedef struct LikeNode {
+    HostId host;
+    AddrState addr;
+    WriterZone zone;
+    char host_name[128];
+} LikeNode;
+
+typedef ARRAY_OF(LikeNode) LikeNodes;
+
+/* Whether the node that this command adds starts in such a cluster. */
+bool like_is_meant(const Recording *recording, uint32_t index);
+/* Its redis.conf without the lines that the text says, and its host name; each may be NULL. */
+void like_read_conf(Slice conf, Text *common, char *host_name);
+/* "zones = { ["paris"] = { "n1", "n2" } }"; nothing without zones */
+void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out);
+/* "keys = { ... }, like = [[ ... ]]" from the plan of CMD_FORM */
+void like_text(const Recording *recording, const LikeNodes *nodes, const Text *plan, Text *out);
+
+#endif

@@ -1,0 +1,223 @@
+/* grade_report.c -- see grade_report.h. */
+#include "lua/grading/grade_report.h"
+
+#include "sim/analysis/export/json.h"
+#include "sim/base/quote.h"
+
+#include <stdio.h>
+#include <string.h>
+
+void grade_report_deinit(GradeReport *paper)
+{
+    for (uint32_t i = 0; i < paper->marks.count; i++) {
+        QuestionGrade *mark = &paper->marks.items[i];
+        text_deinit(&mark->name);
+        text_deinit(&mark->question);
+        text_deinit(&mark->given);
+        text_deinit(&mark->sentence);
+        text_deinit(&mark->why);
+    }
+    for (uint32_t i = 0; i < paper->about.count; i++) text_deinit(&paper->about.items[i]);
+    array_deinit(NULL, &paper->marks);
+    array_deinit(NULL, &paper->about);
+    text_deinit(&paper->student);
+    text_deinit(&paper->title);
+    text_deinit(&paper->note);
+    text_deinit(&paper->errors);
+}
+
+static void append_line(Text *lines, const char *line)
+{
+    if (lines->size > 0) text_append(lines, "\n");
+    quote_terminal(lines, slice_of(line), TERMINAL_LINE);
+}
+
+void grade_report_add_note(GradeReport *paper, const char *format, ...)
+{
+    va_list args;
+    Error line;
+    va_start(args, format);
+    error_vset(&line, format, args);
+    va_end(args);
+    append_line(&paper->note, line.text);
+}
+
+void grade_report_add_error(GradeReport *paper, const char *format, ...)
+{
+    va_list args;
+    Error line;
+    va_start(args, format);
+    error_vset(&line, format, args);
+    va_end(args);
+    append_line(&paper->note, line.text);
+    append_line(&paper->errors, line.text);
+}
+
+uint32_t grade_report_points(const GradeReport *paper)
+{
+    uint32_t sum = 0;
+    for (uint32_t i = 0; i < paper->marks.count; i++) sum += paper->marks.items[i].points;
+    return sum;
+}
+
+uint32_t grade_report_most(const GradeReport *paper)
+{
+    uint32_t sum = 0;
+    for (uint32_t i = 0; i < paper->marks.count; i++) sum += paper->marks.items[i].most;
+    return sum;
+}
+
+static const char *plural(uint32_t count)
+{
+    return count == 1 ? "" : "s";
+}
+
+/* --- the text --- */
+
+/* Each line of a text, indented. */
+static void append_lines(Text *out, const char *text)
+{
+    while (*text != '\0') {
+        size_t size = strcspn(text, "\n");
+        text_append(out, "  %.*s\n", (int)size, text);
+        text += size + (text[size] == '\n');
+    }
+}
+
+static void append_report(const GradeReport *paper, Text *out)
+{
+    uint32_t most = grade_report_most(paper);
+    append_line(out, text_chars(&paper->student));
+    if (paper->student.size + paper->title.size == 0) append_line(out, "Without a name");
+    append_line(out, text_chars(&paper->title));
+    text_append(out, ": %u of %u point%s\n", grade_report_points(paper), most, plural(most));
+    if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));
+    for (uint32_t i = 0; i < paper->marks.count; i++) {
+        const QuestionGrade *mark = &paper->marks.items[i];
+        text_append(out, "\n%s: %u of %u\n", text_chars(&mark->name), mark->points, mark->most);
+        append_lines(out, text_chars(&mark->question));
+        if (mark->given.size == 0) text_append(out, "  No answer.\n");
+        else text_append(out, "  Your answer: %s\n", text_chars(&mark->given));
+        if (mark->points == mark->most) continue;
+        append_lines(out, text_chars(&mark->sentence));
+        append_lines(out, text_chars(&mark->why));
+    }
+}
+
+void grade_report_text(const GradeReport *paper, Text *out)
+{
+    Text report = {0};
+    append_report(paper, &report);
+    quote_terminal(out, (Slice){text_chars(&report), report.size}, TERMINAL_LINES);
+    text_deinit(&report);
+}
+
+/* The first paragraph ends with ": 3 of 4 points", and at least one line comes before that. */
+bool grade_report_is_text(const char *head)
+{
+    const char *first = strchr(head, '\n'), *last = strstr(head, "\n\n");
+    for (const char *at = first;
+         at && (at = strchr(at + 1, ':')) != NULL && (!last || at < last);) {
+        int size = 0;
+        if (sscanf(at, ": %*[0-9] of %*[0-9] point%n", &size) == 0 && size > 0) return true;
+    }
+    return false;
+}
+
+/* --- results.json --- */
+
+static void add_test(cJSON *tests, const QuestionGrade *mark)
+{
+    Text output = {0};
+    cJSON *test = cJSON_CreateObject();
+    text_append(&output, "%s%s", text_chars(&mark->question), mark->question.size > 0 ? "\n" : "");
+    if (mark->given.size == 0) text_append(&output, "No answer.");
+    else text_append(&output, "Your answer: %s", text_chars(&mark->given));
+    cJSON_AddStringToObject(test, "name", text_chars(&mark->name));
+    cJSON_AddNumberToObject(test, "score", mark->points);
+    cJSON_AddNumberToObject(test, "max_score", mark->most);
+    cJSON_AddStringToObject(test, "status", mark->points == mark->most ? "passed" : "failed");
+    cJSON_AddStringToObject(test, "output", text_chars(&output));
+    cJSON_AddStringToObject(test, "visibility", "visible");
+    cJSON_AddItemToArray(tests, test);
+    text_deinit(&output);
+}
+
+void grade_report_results(const GradeReport *paper, uint32_t seconds, Text *out)
+{
+    Text output = {0};
+    cJSON *root = cJSON_CreateObject();
+    text_append(&output, "%s: %u of %u points", text_chars(&paper->title),
+                grade_report_points(paper), grade_report_most(paper));
+    if (paper->note.size > 0) text_append(&output, "\n%s", text_chars(&paper->note));
+    cJSON_AddNumberToObject(root, "score", grade_report_points(paper));
+    if (seconds > 0) cJSON_AddNumberToObject(root, "execution_time", seconds);
+    cJSON_AddStringToObject(root, "output", text_chars(&output));
+    cJSON_AddStringToObject(root, "output_format", "text");
+    cJSON_AddStringToObject(root, "test_output_format", "text");
+    cJSON_AddStringToObject(root, "test_name_format", "text");
+    cJSON_AddStringToObject(root, "visibility", "visible");
+    cJSON *tests = cJSON_AddArrayToObject(root, "tests");
+    for (uint32_t i = 0; i < paper->marks.count; i++) add_test(tests, &paper->marks.items[i]);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
+    cJSON_Delete(root);
+    text_deinit(&output);
+}
+
+bool grade_report_is_results(const char *head)
+{
+    return strncmp(head, "{\n\t\"score\":\t", 12) == 0 && strstr(head, "\n\t\"output\":\t\"");
+}
+
+/* --- between processes: one array of the values in a fixed order --- */
+
+static void pack_text(cJSON *values, const Text *text)
+{
+    cJSON_AddItemToArray(values, cJSON_CreateString(text_chars(text)));
+}
+
+void grade_report_pack(const GradeReport *paper, Text *out)
+{
+    cJSON *values = cJSON_CreateArray();
+    cJSON_AddItemToArray(values, cJSON_CreateBool(paper->is_ungraded));
+    pack_text(values, &paper->note);
+    pack_text(values, &paper->errors);
+    for (uint32_t i = 0; i < paper->marks.count; i++) {
+        const QuestionGrade *mark = &paper->marks.items[i];
+        const Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence,
+                               &mark->why};
+        cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->points));
+        cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->most));
+        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) pack_text(values, texts[k]);
+    }
+    json_print(values, JSON_ONE_LINE, out);
+    cJSON_Delete(values);
+}
+
+static const cJSON *unpack_text(const cJSON *value, Text *text)
+{
+    text_clear(text);
+    text_append(text, "%s", value->valuestring);
+    return value->next;
+}
+
+bool grade_report_unpack(GradeReport *paper, const char *packed)
+{
+    cJSON *values = json_parse(packed);
+    if (!values) return false;
+    paper->is_ungraded = cJSON_IsTrue(values->child);
+    const cJSON *value =
+        unpack_text(unpack_text(values->child->next, &paper->note), &paper->errors);
+    for (uint32_t i = 0; value; i++) {
+        if (i == paper->marks.count) array_push(NULL, &paper->marks, (QuestionGrade){.most = 0});
+        QuestionGrade *mark = &paper->marks.items[i];
+        Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence, &mark->why};
+        mark->points = (uint32_t)value->valueint;
+        mark->most = (uint32_t)value->next->valueint;
+        value = value->next->next;
+        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) value = unpack_text(value, texts[k]);
+    }
+    cJSON_Delete(values);
+    return true;
+}

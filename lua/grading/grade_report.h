@@ -1,0 +1,48 @@
+/* grade_report.h -- the marks of one student: as a text to hand out, as a row of a table, and as the results.json that
+ * autograders of courses take. */
+#ifndef GRADING_GRADE_REPORT_H
+#define GRADING_GRADE_REPORT_H
+
+#include "sim/base/array.h"
+#include "sim/base/text.h"
+
+typedef struct QuestionGrade {
+    Text name, question; /* "answers"; what was asked */
+    Text given;          /* as the student wrote it; "" nothing */
+    Text sentence;       /* "3 of 5 are right": names right answers where the student's is wrong */
+    Text why;            /* explains what is wrong, or "" */
+    uint32_t points, most;
+} QuestionGrade;
+
+typedef struct GradeReport {
+    Text student;
+    Text title;           /* of the scenario */
+    ARRAY_OF(Text) about; /* what the class's file says about the student, as it stands there */
+    Text note;            /* for student and teacher, a sentence a line; "" nothing */
+    Text errors;          /* the lines of the note that are errors */
+    bool is_ungraded;     /* the submission could not be graded: its 0 points are no result */
+    ARRAY_OF(QuestionGrade) marks;
+} GradeReport;
+
+void grade_report_deinit(GradeReport *paper);
+void grade_report_add_note(GradeReport *paper, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+void grade_report_add_error(GradeReport *paper, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+uint32_t grade_report_points(const GradeReport *paper);
+uint32_t grade_report_most(const GradeReport *paper);
+
+/* With right answers and their reasons. */
+void grade_report_text(const GradeReport *paper, Text *out);
+/* Without them: a student may hand in again. `seconds`: how long it took to grade; 0: not said. The fields are those of
+ * Gradescope's description; each text is declared to be plain. */
+void grade_report_results(const GradeReport *paper, uint32_t seconds, Text *out);
+/* Is this the start of a file that grade_report_text or grade_report_results wrote, in any release? */
+bool grade_report_is_text(const char *head);
+bool grade_report_is_results(const char *head);
+
+/* Carries grades and notes from the process that computed them; grade_report_unpack replaces those of *paper. */
+void grade_report_pack(const GradeReport *paper, Text *out);
+bool grade_report_unpack(GradeReport *paper, const char *packed);
+
+#endif

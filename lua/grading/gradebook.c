@@ -1,0 +1,132 @@
+/* gradebook.c -- see gradebook.h. */
+#include "lua/grading/gradebook.h"
+
+#include "sim/base/quote.h"
+
+#include <string.h>
+#include <strings.h>
+
+#define NAME_MAX_SIZE 120 /* bytes of a folder's name; file systems take 255 */
+
+void gradebook_deinit(Gradebook *book)
+{
+    for (uint32_t i = 0; i < book->papers.count; i++) grade_report_deinit(&book->papers.items[i]);
+    for (uint32_t i = 0; i < book->headings.count; i++) text_deinit(&book->headings.items[i]);
+    array_deinit(NULL, &book->papers);
+    array_deinit(NULL, &book->headings);
+}
+
+/* --- the table --- */
+
+static void append_cell(Text *table, const Text *cell)
+{
+    quote_csv(table, (Slice){text_chars(cell), cell->size});
+}
+
+/* Excel takes a table for UTF-8 only with a mark in front. Without other letters it needs none, and older programs
+ * would show it. */
+static bool has_other_letters(const Text *text)
+{
+    for (uint32_t i = 0; i < text->size; i++) {
+        if ((unsigned char)text->chars[i] >= 0x80) return true;
+    }
+    return false;
+}
+
+void gradebook_table(const Gradebook *book, Text *out)
+{
+    static const GradeReport nobody;
+    const GradeReport *first = book->papers.count > 0 ? &book->papers.items[0] : &nobody;
+    char separator = book->separator ? book->separator : ',';
+    Text table = {0};
+    for (uint32_t i = 0; i < book->headings.count; i++) {
+        append_cell(&table, &book->headings.items[i]);
+        text_append(&table, "%c", separator);
+    }
+    for (uint32_t i = 0; i < first->marks.count; i++) {
+        append_cell(&table, &first->marks.items[i].name);
+        text_append(&table, "%c", separator);
+    }
+    text_append(&table, "points%cof%cnote\n", separator, separator);
+    for (uint32_t i = 0; i < book->papers.count; i++) {
+        const GradeReport *paper = &book->papers.items[i];
+        for (uint32_t k = 0; k < book->headings.count; k++) {
+            if (k < paper->about.count) append_cell(&table, &paper->about.items[k]);
+            text_append(&table, "%c", separator);
+        }
+        for (uint32_t k = 0; k < first->marks.count; k++) {
+            if (k < paper->marks.count) text_append(&table, "%u", paper->marks.items[k].points);
+            text_append(&table, "%c", separator);
+        }
+        text_append(&table, "%u%c%u%c", grade_report_points(paper), separator,
+                    grade_report_most(paper), separator);
+        append_cell(&table, &paper->note);
+        text_append(&table, "\n");
+    }
+    if (has_other_letters(&table)) text_append(out, "\xef\xbb\xbf");
+    text_append_bytes(out, text_chars(&table), table.size);
+    text_deinit(&table);
+}
+
+/* Its headings end with "points,of,note". A heading may have several lines. */
+bool gradebook_is_table(const char *head)
+{
+    bool is_quoted = false;
+    const char *end = head;
+    for (; *end && (is_quoted || (*end != '\n' && *end != '\r')); end++) is_quoted ^= *end == '"';
+    const size_t size = sizeof(",points,of,note") - 1;
+    if ((size_t)(end - head) < size) return false;
+    const char *at = end - size;
+    return at[0] == at[7] && at[0] == at[10] && memcmp(at + 1, "points", 6) == 0 &&
+           memcmp(at + 8, "of", 2) == 0 && memcmp(at + 11, "note", 4) == 0;
+}
+
+/* --- folders --- */
+
+static void clean_name(const GradeReport *paper, Text *out)
+{
+    const char *name = text_chars(&paper->student);
+    uint32_t size = paper->student.size;
+    if (size > NAME_MAX_SIZE) size = NAME_MAX_SIZE;
+    while (size < paper->student.size && ((unsigned char)name[size] & 0xC0) == 0x80)
+        size--; /* whole letters */
+    for (uint32_t i = 0; i < size; i++) {
+        bool is_fine =
+            (unsigned char)name[i] >= ' ' && name[i] != 127 && !strchr("/\\:*?\"<>|", name[i]);
+        text_append_bytes(
+            out, is_fine && !(i == 0 && (name[i] == '.' || name[i] == '-')) ? &name[i] : "_", 1);
+    }
+    while (out->size > 0 && (out->chars[out->size - 1] == ' ' || out->chars[out->size - 1] == '.'))
+        text_cut(out, out->size - 1);
+    if (out->size == 0) text_append(out, "_");
+}
+
+/* Some file systems ignore case. */
+static bool is_taken(const FolderNames *names, const Text *name)
+{
+    if (strcasecmp(text_chars(name), GRADEBOOK_TABLE_NAME) == 0) return true;
+    for (uint32_t i = 0; i < names->count; i++) {
+        if (strcasecmp(text_chars(&names->items[i]), text_chars(name)) == 0) return true;
+    }
+    return false;
+}
+
+void gradebook_folders(const Gradebook *book, FolderNames *names)
+{
+    for (uint32_t i = 0; i < book->papers.count; i++) {
+        Text name = {0};
+        clean_name(&book->papers.items[i], &name);
+        uint32_t size = name.size;
+        for (uint32_t same = 2; is_taken(names, &name); same++) {
+            text_cut(&name, size);
+            text_append(&name, " (%u)", same);
+        }
+        array_push(NULL, names, name);
+    }
+}
+
+void folder_names_deinit(FolderNames *names)
+{
+    for (uint32_t i = 0; i < names->count; i++) text_deinit(&names->items[i]);
+    array_deinit(NULL, names);
+}

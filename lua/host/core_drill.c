@@ -1,0 +1,141 @@
+/* core_drill.c -- the part of `core` for drills: what clients found before a fault, and what they find now. */
+#include "lua/host/host.h"
+
+#include "sim/base/bitset.h"
+
+#include <string.h>
+
+static const char *const after_words[] = {"repair", "fault", NULL}; /* by After */
+
+const char *host_after(const Script *script, After after)
+{
+    for (uint32_t i = 0; i < script->options.setting_count; i++) {
+        const ScriptSetting *setting = &script->options.settings[i];
+        if (strcmp(setting->name, after_words[after]) != 0) continue;
+        return bitset_has(&script->settings_used, i) ? NULL : setting->value;
+    }
+    return NULL;
+}
+
+/* core.after("repair" or "fault", fn): called at the end of a script whose run has this setting */
+static int l_after(lua_State *L)
+{
+    int which = luaL_checkoption(L, 1, NULL, after_words);
+    luaL_checktype(L, 2, LUA_TFUNCTION);
+    lua_settop(L, 2);
+    host_of(L)->after[which] = luaL_ref(L, LUA_REGISTRYINDEX);
+    return 0;
+}
+
+/* Argument 1 has the hosts of one cluster of several, or is nil. */
+static const Service *read_service(lua_State *L, bool is_later)
+{
+    Script *script = host_of(L);
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    bool is_one = host_check_cluster(L, 1, hosts);
+    Service *service = &script->served[is_later];
+    sim_service(script->sim, is_one ? hosts : NULL, service);
+    return service;
+}
+
+/* core.served([hosts]) -> how many slots are served. What is so now is compared with later. */
+static int l_served(lua_State *L)
+{
+    Script *script = host_of(L);
+    if (!script->served) script->served = mem_alloc(NULL, SERVICES * sizeof(*script->served));
+    lua_pushinteger(L, read_service(L, false)->slots);
+    return 1;
+}
+
+static bool is_served(const Service *service, uint32_t slot)
+{
+    HostId owner = service->owner[slot];
+    return owner != HOST_NONE && !bitset_has(service->refusing, owner);
+}
+
+/* core.missing([hosts]) -> how many slots were served and are not; how many of these have no owner; whether all know
+ * who has died */
+static int l_missing(lua_State *L)
+{
+    const Service *before = host_of(L)->served, *now = read_service(L, true);
+    uint32_t missing = 0, vacant = 0;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (!is_served(before, slot) || is_served(now, slot)) continue;
+        missing++;
+        vacant += now->owner[slot] == HOST_NONE;
+    }
+    lua_pushinteger(L, missing);
+    lua_pushinteger(L, vacant);
+    lua_pushboolean(L, now->has_settled);
+    return 3;
+}
+
+typedef struct Loss { /* of the slots that one host owned */
+    uint32_t slots, refused, keys;
+} Loss;
+
+static void push_loss(lua_State *L, HostId host, const Loss *loss)
+{
+    lua_createtable(L, 0, 4);
+    host_set_integer(L, "host", host);
+    host_set_integer(L, "slots", loss->slots);
+    host_set_integer(L, "refused", loss->refused);
+    host_set_integer(L, "keys", loss->keys);
+}
+
+/* A slot of which `keys` keys are not found any more; `target` when it was half-moved. */
+static void push_slot(lua_State *L, const Service *before, uint32_t slot, uint32_t keys)
+{
+    lua_createtable(L, 0, 4);
+    host_set_integer(L, "slot", slot);
+    host_set_integer(L, "host", before->owner[slot]);
+    host_set_integer(L, "keys", keys);
+    if (before->target[slot] != HOST_NONE) host_set_integer(L, "target", before->target[slot]);
+}
+
+/* core.losses([hosts]) -> { host, slots, refused, keys } for each owner of slots that are not served any more:
+ * `slots` have no owner, `refused` one that answers CLUSTERDOWN; { slot, host, target, keys } for each slot that is
+ * served without some of its keys; the same for each that was half-moved before */
+static int l_losses(lua_State *L)
+{
+    const Service *before = host_of(L)->served, *now = read_service(L, true);
+    Loss *losses = lua_newuserdatauv(L, HOSTS_MAX * sizeof(*losses), 0);
+    memset(losses, 0, HOSTS_MAX * sizeof(*losses));
+    lua_Integer owners = 0, holes = 0, moves = 0;
+    lua_newtable(L);
+    lua_newtable(L);
+    lua_newtable(L);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        uint32_t had = before->keys[slot], has = now->keys[slot];
+        if (!is_served(before, slot)) continue;
+        if (before->target[slot] != HOST_NONE) {
+            push_slot(L, before, slot, had > has ? had - has : 0);
+            lua_rawseti(L, -2, ++moves);
+        }
+        Loss *loss = &losses[before->owner[slot]];
+        if (!is_served(now, slot)) {
+            if (now->owner[slot] == HOST_NONE) loss->slots++, loss->keys += had;
+            else loss->refused++;
+        } else if (has < had) {
+            push_slot(L, before, slot, had - has);
+            lua_rawseti(L, -3, ++holes);
+        }
+    }
+    for (uint32_t host = 0; host < HOSTS_MAX; host++) {
+        if (losses[host].slots + losses[host].refused == 0) continue;
+        push_loss(L, (HostId)host, &losses[host]);
+        lua_rawseti(L, -4, ++owners);
+    }
+    return 3;
+}
+
+static const luaL_Reg functions[] = {{"after", l_after},
+                                     {"served", l_served},
+                                     {"missing", l_missing},
+                                     {"losses", l_losses},
+                                     {NULL, NULL}};
+
+void core_drill_open(lua_State *L)
+{
+    luaL_setfuncs(L, functions, 0);
+}

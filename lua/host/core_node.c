@@ -1,0 +1,607 @@
+/* core_node.c -- the part of `core` about hosts, faults and beliefs. Hosts are numbers here; names
+ * are the prelude's. */
+#include "lua/host/host.h"
+
+#include "sim/base/bitset.h"
+#include "sim/cluster/announce.h"
+#include "sim/config/conffile.h"
+#include "sim/server/server.h"
+
+#include <string.h>
+
+HostId host_check_host(lua_State *L, int arg)
+{
+    lua_Integer host = luaL_checkinteger(L, arg);
+    luaL_argcheck(L, host >= 0 && host < (lua_Integer)sim_host_count(host_of(L)->sim), arg,
+                  "no such host");
+    return (HostId)host;
+}
+
+/* Copies a name that must fit; a longer one is the script's mistake. */
+static void check_name(lua_State *L, int arg, char *name, size_t capacity, const char *what)
+{
+    const char *chars = luaL_checkstring(L, arg);
+    if (strlen(chars) >= capacity)
+        host_error(L, "%s \"%s\" is too long; %d letters are allowed", what, chars,
+                   (int)capacity - 1);
+    memcpy(name, chars, strlen(chars) + 1);
+}
+
+/* core.directive(name, value) -> nil, or what is wrong with it */
+static int l_directive(lua_State *L)
+{
+    Error err = {{0}};
+    NodeConfig config = config_default();
+    if (config_set(&config, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err)) return 0;
+    lua_pushstring(L, err.text);
+    return 1;
+}
+
+/* core.directives() -> list of the names of redis.conf directives */
+static int l_directives(lua_State *L)
+{
+    lua_newtable(L);
+    for (uint32_t i = 0; i < config_count(); i++) {
+        lua_pushstring(L, config_name(i));
+        lua_rawseti(L, -2, (lua_Integer)i + 1);
+    }
+    return 1;
+}
+
+/* The trace follows every ping of a small cluster; a large one is recorded at level 1 unless asked
+ * otherwise. */
+static void choose_level(Script *script, lua_Integer expected)
+{
+    if (script->has_hosts || script->options.has_level) return;
+    sim_set_level(script->sim, expected > 24 ? 1 : 2);
+    sim_tell_lag(script->sim);
+}
+
+/* The ports that are given, else those of its redis.conf. */
+static void choose_ports(lua_State *L, Command *command)
+{
+    uint16_t port = conf_port(command->text, "port");
+    uint16_t bus_port = conf_port(command->text, "cluster-port");
+    port = (uint16_t)luaL_optinteger(L, 4, port ? port : 6379);
+    if (bus_port == 0 && port > UINT16_MAX - 10000)
+        host_error(L, "port %d is too high: the port of the cluster bus is 10000 more", (int)port);
+    command->u.add.port = port;
+    command->u.add.bus_port = (uint16_t)luaL_optinteger(L, 7, bus_port ? bus_port : port + 10000);
+}
+
+/* core.conf_ports(host, text) -> { port =, bus_port = }: those that a redis.conf changes */
+static int l_conf_ports(lua_State *L)
+{
+    uint16_t old_port;
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    size_t size;
+    const char *chars = luaL_checklstring(L, 2, &size);
+    Slice conf = {chars, (uint32_t)size};
+    uint16_t port = conf_port(conf, "port"), bus_port = conf_port(conf, "cluster-port");
+    sim_host_ip(sim, host, &old_port);
+    lua_createtable(L, 0, 2);
+    if (port != 0 && port != old_port) host_set_integer(L, "port", port);
+    if (bus_port != 0 && bus_port != sim_host_bus_port(sim, host))
+        host_set_integer(L, "bus_port", bus_port);
+    return 1;
+}
+
+/* core.host_add(name, zone, ip, port or nil, conf text, how many hosts are coming, bus port or nil) ->
+ * host number and port; nil and a sentence */
+static int l_host_add(lua_State *L)
+{
+    Error err = {{0}};
+    Script *script = host_of(L);
+    Command command = {.kind = CMD_HOST_ADD, .host = HOST_NONE};
+    check_name(L, 1, command.u.add.name, sizeof(command.u.add.name), "the name");
+    check_name(L, 2, command.u.add.zone, sizeof(command.u.add.zone), "the zone");
+    command.u.add.ip = (uint32_t)luaL_checkinteger(L, 3);
+    command.u.add.config = config_default();
+    command.text = host_text(L, 5);
+    choose_ports(L, &command);
+    choose_level(script, luaL_optinteger(L, 6, 1));
+    script->has_hosts = true;
+    uint32_t number;
+    if (!config_read(&command.u.add.config, lua_tostring(L, 5), &err) ||
+        !server_check_conf(command.text, &err) || !host_try(L, &command, &number, &err)) {
+        lua_pushnil(L);
+        lua_pushstring(L, err.text);
+        return 2;
+    }
+    lua_pushinteger(L, number);
+    lua_pushinteger(L, command.u.add.port);
+    return 2;
+}
+
+/* core.real_place(number of a node) -> where real clients reach it: { ip, port, bus_port }; nil: nobody does */
+static int l_real_place(lua_State *L)
+{
+    const ScriptOptions *options = &host_of(L)->options;
+    lua_Integer port = options->real_port + luaL_checkinteger(L, 1) - 1;
+    if (options->real_port == 0) return 0;
+    if (port > UINT16_MAX - 10000)
+        return host_error(
+            L, "port %d is too high for a node: with 10000 more it has the port of its bus",
+            (int)port);
+    lua_createtable(L, 0, 3);
+    host_set_integer(L, "ip", options->real_ip);
+    host_set_integer(L, "port", (uint64_t)port);
+    host_set_integer(L, "bus_port", (uint64_t)port + 10000);
+    return 1;
+}
+
+/* core.client_add(name, zone, ip) -> host number of the machine; nil and a sentence */
+static int l_client_add(lua_State *L)
+{
+    Error err = {{0}};
+    uint32_t number;
+    Command command = {.kind = CMD_CLIENT_ADD, .host = HOST_NONE};
+    check_name(L, 1, command.u.add.name, sizeof(command.u.add.name), "the name");
+    check_name(L, 2, command.u.add.zone, sizeof(command.u.add.zone), "the zone");
+    command.u.add.ip = (uint32_t)luaL_checkinteger(L, 3);
+    if (!host_try(L, &command, &number, &err)) {
+        lua_pushnil(L);
+        lua_pushstring(L, err.text);
+        return 2;
+    }
+    lua_pushinteger(L, number);
+    return 1;
+}
+
+/* nil, or why the simulator refused: the prelude decides whose mistake that is. */
+static int submit_or_say(lua_State *L, const Command *command)
+{
+    Error err = {{0}};
+    if (host_try(L, command, NULL, &err)) return 0;
+    lua_pushstring(L, err.text);
+    return 1;
+}
+
+/* core.process(what, host) -> nil, or why not: start, kill, power_off, wipe, freeze, thaw,
+ * terminate, delete_data */
+static int l_process(lua_State *L)
+{
+    static const char *const words[] = {"start", "kill",      "power_off",   "wipe", "freeze",
+                                        "thaw",  "terminate", "delete_data", NULL};
+    static const CommandKind kinds[] = {CMD_START,  CMD_KILL, CMD_KILL,      CMD_WIPE,
+                                        CMD_FREEZE, CMD_THAW, CMD_TERMINATE, CMD_DELETE_DATA};
+    int what = luaL_checkoption(L, 1, NULL, words);
+    Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
+    command.u.power = what == 2;
+    return submit_or_say(L, &command);
+}
+
+/* core.form(plan) -> nil, or why not: new hosts start as one cluster (sim/world/form.c) */
+static int l_form(lua_State *L)
+{
+    Command command = {.kind = CMD_FORM, .host = HOST_NONE, .text = host_text(L, 1)};
+    return submit_or_say(L, &command);
+}
+
+/* core.write("nodes" | "conf", host, text) -> nil, or why not */
+static int l_write(lua_State *L)
+{
+    static const char *const words[] = {"nodes", "conf", NULL};
+    static const CommandKind kinds[] = {CMD_WRITE_NODES, CMD_WRITE_CONF};
+    int what = luaL_checkoption(L, 1, NULL, words);
+    Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
+    command.text = host_text(L, 3);
+    return submit_or_say(L, &command);
+}
+
+/* core.slow(host, permille) */
+static int l_slow(lua_State *L)
+{
+    Command command = {.kind = CMD_SLOW, .host = host_check_host(L, 1)};
+    command.u.permille = (uint32_t)luaL_checkinteger(L, 2);
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.fill_disk(host, full) */
+static int l_fill_disk(lua_State *L)
+{
+    Command command = {.kind = CMD_DISK_FULL, .host = host_check_host(L, 1)};
+    command.u.number = lua_toboolean(L, 2) ? 1 : 0;
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.set_clock(host, behind, span) -> nil, or why not */
+static int l_set_clock(lua_State *L)
+{
+    Command command = {.kind = CMD_CLOCK, .host = host_check_host(L, 1)};
+    command.u.clock.behind = lua_toboolean(L, 2);
+    command.u.clock.by = (SimSpan)luaL_checkinteger(L, 3);
+    return submit_or_say(L, &command);
+}
+
+/* core.set_machine(host, core_permille, cores, memory, bytes_per_s, boot_time, price,
+ * fork_time) -> nil, or why not */
+static int l_set_machine(lua_State *L)
+{
+    Command command = {.kind = CMD_MACHINE, .host = host_check_host(L, 1)};
+    command.u.machine = (Machine){.core_permille = (uint32_t)luaL_checkinteger(L, 2),
+                                  .cores = (uint16_t)luaL_checkinteger(L, 3),
+                                  .memory = (uint64_t)luaL_checkinteger(L, 4),
+                                  .bytes_per_s = (uint64_t)luaL_checkinteger(L, 5),
+                                  .boot_time = (SimSpan)luaL_checkinteger(L, 6),
+                                  .price = (uint64_t)luaL_checkinteger(L, 7),
+                                  .fork_time = (SimSpan)luaL_checkinteger(L, 8)};
+    return submit_or_say(L, &command);
+}
+
+/* core.machine(host) -> core_permille, cores, memory, bytes_per_s, boot_time, price; what it has cost
+ * so far, whether it costs now, whether it still boots, fork_time */
+static int l_machine(lua_State *L)
+{
+    MachineState state = sim_machine(host_of(L)->sim, host_check_host(L, 1));
+    const Machine *machine = &state.machine;
+    const uint64_t numbers[] = {
+        machine->core_permille, machine->cores, machine->memory, machine->bytes_per_s,
+        machine->boot_time,     machine->price, state.spent};
+    for (uint32_t i = 0; i < ARRAY_LENGTH(numbers); i++)
+        lua_pushinteger(L, (lua_Integer)numbers[i]);
+    lua_pushboolean(L, state.runs);
+    lua_pushboolean(L, state.boots);
+    lua_pushinteger(L, (lua_Integer)machine->fork_time);
+    return ARRAY_LENGTH(numbers) + 3;
+}
+
+/* core.move(host, ip, port, bus port or 0) -> nil, or why not: where its process listens from the next
+ * start on */
+static int l_move(lua_State *L)
+{
+    Command command = {.kind = CMD_MOVE, .host = host_check_host(L, 1)};
+    command.u.addr = (AddrState){.ip = (uint32_t)luaL_checkinteger(L, 2),
+                                 .port = (uint16_t)luaL_checkinteger(L, 3),
+                                 .bus_port = (uint16_t)luaL_checkinteger(L, 4)};
+    return submit_or_say(L, &command);
+}
+
+/* core.publish(host, ip as text, port, bus port, hairpin) -> nil, or why not */
+static int l_publish(lua_State *L)
+{
+    Command command = {.kind = CMD_PUBLISH, .host = host_check_host(L, 1)};
+    AddrState addr = {.port = (uint16_t)luaL_checkinteger(L, 3),
+                      .bus_port = (uint16_t)luaL_checkinteger(L, 4)};
+    if (!announce_ip(slice_of(luaL_checkstring(L, 2)), &addr.ip)) addr.ip = 0;
+    command.u.published.addr = addr;
+    command.u.published.hairpin = lua_toboolean(L, 5) != 0;
+    return submit_or_say(L, &command);
+}
+
+/* core.feed(host, bytes) -> nil, or why not */
+static int l_feed(lua_State *L)
+{
+    Command command = {.kind = CMD_FEED, .host = host_check_host(L, 1)};
+    command.u.bytes = (uint64_t)luaL_checkinteger(L, 2);
+    return submit_or_say(L, &command);
+}
+
+/* --- network --- */
+
+static NetProfile check_profile(lua_State *L, int arg)
+{
+    return (NetProfile){.latency = host_check_span(L, arg),
+                        .jitter = host_check_span(L, arg + 1),
+                        .bytes_per_s = (uint64_t)luaL_checkinteger(L, arg + 2),
+                        .loss_ppm = (uint32_t)luaL_checkinteger(L, arg + 3)};
+}
+
+/* core.net_profile(latency, jitter, bytes per s, loss ppm) */
+static int l_net_profile(lua_State *L)
+{
+    Command command = {.kind = CMD_NET_PROFILE, .host = HOST_NONE};
+    command.u.profile = check_profile(L, 1);
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.zone_profile(zone, zone, latency, jitter, bytes per s, loss ppm) */
+static int l_zone_profile(lua_State *L)
+{
+    Command command = {.kind = CMD_ZONE_PROFILE, .host = HOST_NONE};
+    check_name(L, 1, command.u.zone.a, sizeof(command.u.zone.a), "the zone");
+    check_name(L, 2, command.u.zone.b, sizeof(command.u.zone.b), "the zone");
+    command.u.zone.profile = check_profile(L, 3);
+    host_submit(L, &command);
+    return 0;
+}
+
+void host_check_group(lua_State *L, int arg, uint64_t *words)
+{
+    luaL_checktype(L, arg, LUA_TTABLE);
+    lua_Integer count = luaL_len(L, arg);
+    for (lua_Integer i = 1; i <= count; i++) {
+        lua_rawgeti(L, arg, i);
+        bitset_add(words, host_check_host(L, lua_gettop(L)));
+        lua_pop(L, 1);
+    }
+}
+
+bool host_check_cluster(lua_State *L, int arg, uint64_t *words)
+{
+    if (lua_isnoneornil(L, arg)) return false;
+    memset(words, 0, BITSET_WORDS_HOSTS * sizeof(*words));
+    host_check_group(L, arg, words);
+    sim_add_acquainted(host_of(L)->sim, words);
+    return true;
+}
+
+/* core.rule_add(id, {from}, {to}, oneway, cut, latency, jitter, bytes per s, loss ppm) */
+static int l_rule_add(lua_State *L)
+{
+    Command command = {.kind = CMD_RULE_ADD, .host = HOST_NONE};
+    NetProfile profile = check_profile(L, 6);
+    command.u.rule = (NetRule){.id = (uint32_t)luaL_checkinteger(L, 1),
+                               .oneway = lua_toboolean(L, 4) != 0,
+                               .cut = lua_toboolean(L, 5) != 0,
+                               .latency = profile.latency,
+                               .jitter = profile.jitter,
+                               .bytes_per_s = profile.bytes_per_s,
+                               .loss_ppm = profile.loss_ppm};
+    host_check_group(L, 2, command.u.rule.from);
+    host_check_group(L, 3, command.u.rule.to);
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.firewall_add(id, {from} or nil for everybody, {to}, bus, only new) */
+static int l_firewall_add(lua_State *L)
+{
+    Command command = {.kind = CMD_RULE_ADD, .host = HOST_NONE};
+    command.u.rule = (NetRule){.id = (uint32_t)luaL_checkinteger(L, 1),
+                               .port = lua_toboolean(L, 4) ? PORT_BUS : PORT_CLIENTS,
+                               .only_new = lua_toboolean(L, 5) != 0};
+    if (lua_isnil(L, 2)) memset(command.u.rule.from, 0xFF, sizeof(command.u.rule.from));
+    else host_check_group(L, 2, command.u.rule.from);
+    host_check_group(L, 3, command.u.rule.to);
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.rule_remove(id) -> nil, or why not */
+static int l_rule_remove(lua_State *L)
+{
+    Command command = {.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
+    command.u.rule.id = (uint32_t)luaL_checkinteger(L, 1);
+    return submit_or_say(L, &command);
+}
+
+/* --- reading --- */
+
+/* core.ended_badly(host) */
+static int l_ended_badly(lua_State *L)
+{
+    lua_pushboolean(L, sim_host_ended_badly(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
+static int l_status(lua_State *L)
+{
+    static const char *const words[] = {"absent", "running", "frozen", "dead"};
+    lua_pushstring(L, words[sim_host_status(host_of(L)->sim, host_check_host(L, 1))]);
+    return 1;
+}
+
+/* core.ip(host) -> its address as a number, its port, its bus port */
+static int l_ip(lua_State *L)
+{
+    uint16_t port;
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    lua_pushinteger(L, sim_host_ip(sim, host, &port));
+    lua_pushinteger(L, port);
+    lua_pushinteger(L, sim_host_bus_port(sim, host));
+    return 3;
+}
+
+/* core.id(host) -> node ID, or nil before the first start */
+static int l_id(lua_State *L)
+{
+    Sim *sim = host_of(L)->sim;
+    NodeId node = sim_host_node(sim, host_check_host(L, 1));
+    if (node == NODE_NONE) return 0;
+    lua_pushstring(L, sim_node_id(sim, node));
+    return 1;
+}
+
+static void set_bool(lua_State *L, const char *name, bool value)
+{
+    lua_pushboolean(L, value);
+    lua_setfield(L, -2, name);
+}
+
+/* core.belief(host, other host) -> table, or nil when it does not run or does not know it */
+static int l_belief(lua_State *L)
+{
+    Belief belief;
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1), other = host_check_host(L, 2);
+    if (!sim_belief(sim, host, sim_host_node(sim, other), &belief)) return 0;
+    lua_createtable(L, 0, 10);
+    set_bool(L, "primary", (belief.flags & FLAG_PRIMARY) != 0);
+    set_bool(L, "pfail", (belief.flags & FLAG_PFAIL) != 0);
+    set_bool(L, "fail", (belief.flags & FLAG_FAIL) != 0);
+    set_bool(L, "connected", belief.up || host == other);
+    host_set_integer(L, "epoch", belief.epoch);
+    host_set_integer(L, "slots", sim_slot_count(sim, belief.slots));
+    host_set_integer(L, "offset", belief.offset);
+    if (belief.primary != NODE_NONE)
+        host_set_integer(L, "follows", sim_node_host(sim, belief.primary));
+    return 1;
+}
+
+/* core.connected(host, other host): has it a connection of its own to the other? */
+static int l_connected(lua_State *L)
+{
+    Belief belief;
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1), other = host_check_host(L, 2);
+    bool known = sim_belief(sim, host, sim_host_node(sim, other), &belief);
+    lua_pushboolean(L, known && belief.up);
+    return 1;
+}
+
+/* core.bus_bytes() -> bytes of all messages of the cluster bus so far */
+static int l_bus_bytes(lua_State *L)
+{
+    lua_pushinteger(L, (lua_Integer)sim_bus_bytes(host_of(L)->sim));
+    return 1;
+}
+
+/* core.self(host) -> table, or nil when it does not run */
+static int l_self(lua_State *L)
+{
+    Sim *sim = host_of(L)->sim;
+    const HostState *self = sim_self(sim, host_check_host(L, 1));
+    if (!self) return 0;
+    lua_createtable(L, 0, 10);
+    host_set_text(L, "state", state_word(self->state));
+    host_set_integer(L, "size", self->size);
+    host_set_integer(L, "current_epoch", self->current_epoch);
+    host_set_integer(L, "last_vote_epoch", self->last_vote_epoch);
+    host_set_integer(L, "offset", self->repl_offset);
+    host_set_text(L, "link", repl_word(self->repl));
+    return 1;
+}
+
+static uint16_t check_slot(lua_State *L, int arg)
+{
+    lua_Integer slot = luaL_checkinteger(L, arg);
+    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, arg, "slots are numbers from 0 to 16383");
+    return (uint16_t)slot;
+}
+
+/* core.owner(slot [, hosts]) -> host or nil, of all or of the cluster of these hosts;
+ * core.owner_seen(host, slot) -> host or nil */
+static int l_owner(lua_State *L)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    bool is_one = host_check_cluster(L, 2, hosts);
+    HostId owner = sim_owner_among(host_of(L)->sim, check_slot(L, 1), is_one ? hosts : NULL);
+    if (owner == HOST_NONE) return 0;
+    lua_pushinteger(L, owner);
+    return 1;
+}
+
+static int l_owner_seen(lua_State *L)
+{
+    Sim *sim = host_of(L)->sim;
+    NodeId node = sim_owner_seen(sim, host_check_host(L, 1), check_slot(L, 2));
+    if (node == NODE_NONE) return 0;
+    lua_pushinteger(L, sim_node_host(sim, node));
+    return 1;
+}
+
+/* core.known(host) -> how many nodes it knows; 0 while it shakes hands with one */
+static int l_known(lua_State *L)
+{
+    lua_pushinteger(L, sim_known(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
+/* core.ready(host) -> does it serve again? */
+static int l_ready(lua_State *L)
+{
+    lua_pushboolean(L, sim_is_ready(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
+/* core.converged([hosts]) -> true, or false and what is not so; all, or the cluster of these hosts */
+static int l_converged(lua_State *L)
+{
+    Text *why = host_scratch(L);
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    bool is_one = host_check_cluster(L, 1, hosts);
+    uint64_t count = sim_host_count(host_of(L)->sim);
+    host_charge_query(L, count * count / 8, STEPS_MAX / 4 / HOSTS_MAX);
+    lua_pushboolean(L, sim_converged_among(host_of(L)->sim, is_one ? hosts : NULL, why));
+    lua_pushstring(L, text_chars(why));
+    return 2;
+}
+
+/* core.text("nodes" | "info" | "conf", host) */
+static int l_text(lua_State *L)
+{
+    static const char *const words[] = {"nodes", "info", "conf", NULL};
+    Sim *sim = host_of(L)->sim;
+    int what = luaL_checkoption(L, 1, NULL, words);
+    HostId host = host_check_host(L, 2);
+    Text *text = host_scratch(L);
+    if (what == 0) sim_nodes_text(sim, host, text);
+    if (what == 1) sim_info_text(sim, host, text);
+    if (what == 2) sim_conf_text(sim, host, text);
+    host_charge_query(L, text->size, STEPS_MAX / 4 / HOSTS_MAX);
+    lua_pushlstring(L, text_chars(text), text->size);
+    return 1;
+}
+
+/* core.first_cluster(handle): the one that lines given by hand call c */
+static int l_first_cluster(lua_State *L)
+{
+    lua_settop(L, 1);
+    host_of(L)->cluster = luaL_ref(L, LUA_REGISTRYINDEX);
+    return 0;
+}
+
+/* core.belongs(host, is_member): whether it is c.n1 now, with c the first cluster */
+static int l_belongs(lua_State *L)
+{
+    uint64_t *hosts = host_of(L)->cluster_hosts;
+    HostId host = host_check_host(L, 1);
+    if (lua_toboolean(L, 2)) bitset_add(hosts, host);
+    else bitset_remove(hosts, host);
+    return 0;
+}
+
+static const luaL_Reg functions[] = {
+    {"directive", l_directive},
+    {"directives", l_directives},
+    {"conf_ports", l_conf_ports},
+    {"host_add", l_host_add},
+    {"client_add", l_client_add},
+    {"process", l_process},
+    {"form", l_form},
+    {"slow", l_slow},
+    {"set_clock", l_set_clock},
+    {"fill_disk", l_fill_disk},
+    {"set_machine", l_set_machine},
+    {"machine", l_machine},
+    {"write", l_write},
+    {"move", l_move},
+    {"publish", l_publish},
+    {"feed", l_feed},
+    {"net_profile", l_net_profile},
+    {"zone_profile", l_zone_profile},
+    {"rule_add", l_rule_add},
+    {"firewall_add", l_firewall_add},
+    {"rule_remove", l_rule_remove},
+    {"status", l_status},
+    {"ended_badly", l_ended_badly},
+    {"ip", l_ip},
+    {"id", l_id},
+    {"belief", l_belief},
+    {"connected", l_connected},
+    {"bus_bytes", l_bus_bytes},
+    {"self", l_self},
+    {"real_place", l_real_place},
+    {"owner", l_owner},
+    {"owner_seen", l_owner_seen},
+    {"known", l_known},
+    {"ready", l_ready},
+    {"converged", l_converged},
+    {"text", l_text},
+    {"first_cluster", l_first_cluster},
+    {"belongs", l_belongs},
+    {NULL, NULL},
+};
+
+void core_node_open(lua_State *L)
+{
+    luaL_setfuncs(L, functions, 0);
+    lua_pushinteger(L, HOSTS_MAX);
+    lua_setfield(L, -2, "hosts_max");
+}

@@ -1,0 +1,223 @@
+/* host.h -- the inside of a Script, shared by the files of lua/ only.
+ *
+ *   script.c     life of a Script, errors      tasks.c     its tasks, and the loop
+ *   sandbox.c    what a script may see of Lua
+ *   core.c       time, story, calls            core_node.c hosts, faults, beliefs
+ *   core_event.c records for on(...)           core_call.c  connections, calls, replies
+ *   core_client.c workloads                    core_measure.c what clients got
+ *   core_twin.c  the text of a real cluster    core_drill.c what a failure has cost
+ *   grade.c      exercises, for a whole class
+ *   core_invariant.c what must hold all the time
+ *   core_nemesis.c   random faults
+ *   command_to_lua.c    the Lua line of a command
+ *   user_action.c       a Lua line given by hand      guest_script.c      a text of another author, with few words
+ *   warnings.c   problems that do not end the script
+ *   skip_fault.c     a fault that this future does not have
+ *   prelude.c    loads prelude/ *.lua, the language of scenarios, written on the table `core`
+ *
+ * A task, which scripts call a process, is a coroutine that waits for a time, for something to
+ * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
+ * then the tasks in the order in which they began to wait. */
+#ifndef HOST_HOST_H
+#define HOST_HOST_H
+
+#include "lua/host/script.h"
+#include "sim/analysis/check/check.h"
+#include "sim/analysis/check/ledger.h"
+#include "sim/analysis/metrics/metrics.h"
+#include "sim/base/bitset.h"
+#include "sim/base/rng.h"
+#include "sim/world/service.h"
+
+#include <lauxlib.h>
+#include <lua.h>
+#include <lualib.h>
+
+#define MEMORY_MAX       ((size_t)64 << 20) /* bytes of one script */
+#define STEPS_MAX        20000000           /* Lua instructions between two waits */
+#define MOMENT_STEPS_MAX 100000000          /* of all tasks at one virtual time */
+#define STEPS_EACH       1000               /* how often they are counted */
+#define BYTES_A_STEP     32 /* of a large block: allocating it is worth so many steps */
+#define SOURCE_MAX       (1 << 20)
+#define TASKS_MAX        10000
+#define TURNS_MAX        100000 /* of tasks at one virtual time */
+#define WAITS_MOST       500000 /* of one task within a virtual second */
+#define ARGUMENTS_MAX    15     /* of a spawned function: a fresh stack has room for them */
+#define SERVICES         2
+#define COMMAND_STEPS    200 /* a command is worth so many steps, and one for each of its letters */
+
+typedef enum WaitKind {
+    WAIT_READY,  /* runs as soon as its turn comes */
+    WAIT_TIME,   /* until `time` */
+    WAIT_NOTICE, /* until something happens, at most until `time` */
+    WAIT_CALL    /* until call `call` has its reply */
+} WaitKind;
+
+/* Who a task runs for: the script goes on until all but the background ones have ended. */
+typedef enum TaskKind { TASK_MAIN, TASK_SPAWNED, TASK_BACKGROUND } TaskKind;
+
+typedef struct Task {
+    lua_State *thread;
+    int reference; /* keeps the thread alive */
+    TaskKind kind;
+    WaitKind wait;
+    SimTime time;
+    uint64_t order; /* when it began to wait */
+    uint32_t call;
+    uint64_t second; /* the last one in which it waited, and how often in it */
+    uint32_t waits;
+    int arguments; /* values on its stack for the first resume */
+    int line;      /* of the script, where it was made: the place of errors that have none */
+    bool by_hand;  /* a line given by hand made it: it outlives the script */
+} Task;
+
+/* What the prelude does when a script is over, by the setting that asks for it. */
+typedef enum After { AFTER_REPAIR, AFTER_FAULT, AFTER_COUNT } After;
+
+typedef struct Handler { /* on(event, fn) */
+    TraceType type;
+    int function;    /* reference */
+    uint64_t after;  /* records up to this one are none of its business */
+    uint32_t number; /* for stopping it */
+    int line;
+} Handler;
+
+typedef struct Exercise { /* exercise { ... }, as the run has met it */
+    Text name, question;
+    uint32_t points;
+} Exercise;
+
+struct Script {
+    lua_State *L;
+    Sim *sim;
+    Rng rng;
+    uint64_t seed; /* what it is drawn from: another number after reseed */
+    char name[256];
+    char chunk[LUA_IDSIZE]; /* what Lua calls it in messages */
+    char cluster_name[32];  /* the script's own word for its first cluster; "" unknown */
+    int cluster;            /* reference to its handle; 0: there is none yet */
+    uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* its nodes: c.n1 */
+    ScriptOptions options;
+    char profile[RULES_TEXT_SIZE]; /* that `profile {}` means: the one chosen last */
+    uint64_t settings_used;        /* bit i: options.settings[i] was asked for */
+    size_t memory;
+    bool is_inside; /* Lua runs the script: its limits hold */
+    uint64_t steps;
+    uint64_t orders;
+    ARRAY_OF(Task) tasks;
+    ARRAY_OF(Handler) handlers;
+    uint32_t handlers_made;
+    uint64_t records_seen;
+    uint32_t current; /* index of the task that runs */
+    bool by_hand;     /* what runs was given by hand, and so is what it spawns */
+    bool failed, has_hosts;
+    bool is_spared,
+        is_mended; /* skip_fault.c: the fault has not happened; the script has mended it */
+    uint32_t spared_rule;
+    bool
+        has_given_text; /* guest_script.c: its author must not see the contents of tables in messages */
+    int table_text;     /* reference: the prelude's function that shows a table */
+    bool reveals;       /* the source calls reveal: no answer is told by itself before the end */
+    int at_end;         /* reference: a function to call when every task has ended; 0 none */
+    int after
+        [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
+    ARRAY_OF(Exercise) exercises;
+    int grader;   /* reference: the prelude's function that judges an answer */
+    Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
+    ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
+    ARRAY_OF(ScriptWarning) warnings;
+    Service *served; /* SERVICES: before the fault, and now; NULL: none was played */
+    Error error;
+    Text source;                  /* as it was compiled */
+    ARRAY_OF(Metrics *) measures; /* of each cluster that was measured */
+    MetricsRows measured;         /* the last table of them */
+    Ledger *ledger; /* the last one made: an error may jump, and this is freed all the same */
+    Text scratch;   /* for texts on their way to Lua: an error may jump, and this is freed all the
+                       same */
+};
+
+Script *host_of(lua_State *L);
+/* script.c: compiles a text as people write it, in any encoding. The function lies on the stack then, and *source
+ * has the text as it was compiled. False after host_fail. */
+bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source);
+/* Raises a Lua error with the place in the user's script. */
+int host_error(lua_State *L, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* The line of the user's script that now runs on L, innermost first; 0 when there is none. */
+int host_line(lua_State *L);
+/* The same, or else the line that has started the running task. */
+int host_caller_line(lua_State *L);
+/* Ends the run with a sentence, from outside Lua. */
+void host_fail(Script *script, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Work worth so many Lua instructions was done; raises an error past the limit. */
+void host_charge(lua_State *L, uint64_t steps);
+/* The same for a question to the simulator, whose work grows with the cluster or the run. It counts at
+ * most `most`, so that a script can still ask it in a large run. */
+void host_charge_query(lua_State *L, uint64_t steps, uint64_t most);
+/* From now on the instructions of L count as steps. */
+void host_count_steps(lua_State *L);
+/* Lets the running task wait; to be returned from a C function. */
+int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
+/* An empty text that may be left behind by a Lua error. */
+Text *host_scratch(lua_State *L);
+/* A text argument, byte by byte; empty when it is nil. It lives as long as the argument. */
+Slice host_text(lua_State *L, int arg);
+/* Submits a command: true, or false and *err when the simulator refuses. Counts as steps. */
+bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err);
+/* Submits a command; a refusal becomes a Lua error. Returns the number given. */
+uint32_t host_submit(lua_State *L, const Command *command);
+
+/* skip_fault.c: is this the fault that shall not happen, or what mends it? */
+bool host_skips_fault(Script *script, const Command *command);
+
+/* tasks.c: a new task; the function and its arguments lie on top of `from` and go away. False
+ * when there are too many. */
+bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line);
+
+/* warnings.c: the script shows this text, which may be the reason of the last warning. */
+void host_note_said(Script *script, const char *text);
+
+/* grade.c */
+void host_forget_exercises(Script *script);
+
+/* core_drill.c: the value of the setting that a part of the prelude waits for at the end of the script; NULL: there
+ * is none, or the script has asked for it itself. */
+const char *host_after(const Script *script, After after);
+/* tasks.c: ends the tasks and handlers of the script itself. */
+void host_end_script(Script *script);
+/* What follows "x.lua:3: " at the start of a message; *line is 3 then. */
+const char *host_after_place(const Script *script, const char *text, int *line);
+
+/* core_event.c: is the record one that handlers of its type are told of? */
+bool event_concerns(const TraceRecord *record);
+
+/* Each adds to the globals, or to the table `core` on top of the stack. */
+void sandbox_open(lua_State *L);
+void sandbox_meter_core(lua_State *L); /* when `core` is complete */
+void core_open(lua_State *L);
+void core_node_open(lua_State *L);
+void core_event_open(lua_State *L);
+void core_call_open(lua_State *L);
+void core_client_open(lua_State *L);
+void core_measure_open(lua_State *L);
+void core_twin_open(lua_State *L);
+void core_drill_open(lua_State *L);
+void core_grade_open(lua_State *L);
+void core_invariant_open(lua_State *L);
+void core_nemesis_open(lua_State *L);
+void core_warnings_open(lua_State *L);
+/* Runs the prelude with the table on top as its argument; pops it. */
+bool prelude_run(lua_State *L, Error *err);
+
+int sandbox_count_places(const char *format, size_t size); /* %s, %d, ... in a format */
+SimTime host_wake_time(lua_State *L);                      /* now and argument 1, a span */
+/* Set a field of the table on top of the stack. */
+void host_set_integer(lua_State *L, const char *name, uint64_t value);
+void host_set_text(lua_State *L, const char *name, const char *text);
+SimSpan host_check_span(lua_State *L, int arg);                /* a number of ns */
+HostId host_check_host(lua_State *L, int arg);                 /* a host number */
+void host_check_group(lua_State *L, int arg, uint64_t *words); /* a list of them, into bits */
+/* The same, and whom these know: one cluster of several. False for nil: all are meant. */
+bool host_check_cluster(lua_State *L, int arg, uint64_t *words);
+
+#endif

@@ -1,0 +1,84 @@
+/* reply.c -- the part of `core` that lets a script show values: what Redis replied looks as in
+ * redis-cli (prelude/42-calls.lua), other tables as in Lua (prelude/21-contents.lua). */
+#include "lua/host/reply.h"
+
+#include "lua/host/host.h"
+#include "sim/base/quote.h"
+#include "sim/base/resp.h"
+
+static int push_quoted(lua_State *L, void (*quote)(Text *, Slice))
+{
+    Text *text = host_scratch(L);
+    quote(text, host_text(L, 1));
+    lua_pushlstring(L, text_chars(text), text->size);
+    return 1;
+}
+
+/* core.quoted(text) -> the text in quotes, with the escapes of redis-cli */
+static int l_quoted(lua_State *L)
+{
+    return push_quoted(L, resp_append_quoted);
+}
+
+/* core.lua_literal(text) -> a string literal of Lua */
+static int l_lua_literal(lua_State *L)
+{
+    return push_quoted(L, quote_lua);
+}
+
+/* core.lua_key(text) -> a key of a table constructor */
+static int l_lua_key(lua_State *L)
+{
+    return push_quoted(L, quote_lua_key);
+}
+
+/* core.table_text(fn): tostring calls it for a table without __tostring */
+static int l_table_text(lua_State *L)
+{
+    lua_settop(L, 1);
+    host_of(L)->table_text = luaL_ref(L, LUA_REGISTRYINDEX);
+    return 0;
+}
+
+/* core.shows_contents() -> false while a student's text runs: an error message could reveal the
+ * replies in a table */
+static int l_shows_contents(lua_State *L)
+{
+    lua_pushboolean(L, !host_of(L)->has_given_text);
+    return 1;
+}
+
+/* Sets the metatable at `meta` for the table on top and for the tables in it. */
+static void mark(lua_State *L, int meta)
+{
+    luaL_checkstack(L, 4, "a reply is nested too deeply");
+    lua_pushvalue(L, meta);
+    lua_setmetatable(L, -2);
+    lua_pushnil(L);
+    while (lua_next(L, -2) != 0) {
+        if (lua_istable(L, -1)) mark(L, meta);
+        lua_pop(L, 1);
+    }
+}
+
+/* core.marked(value, metatable) -> the same value; a table and those in it have the metatable */
+static int l_marked(lua_State *L)
+{
+    lua_settop(L, 2);
+    lua_pushvalue(L, 1);
+    if (lua_istable(L, 1)) mark(L, 2);
+    return 1;
+}
+
+static const luaL_Reg functions[] = {{"quoted", l_quoted},
+                                     {"lua_literal", l_lua_literal},
+                                     {"lua_key", l_lua_key},
+                                     {"table_text", l_table_text},
+                                     {"shows_contents", l_shows_contents},
+                                     {"marked", l_marked},
+                                     {NULL, NULL}};
+
+void reply_open(lua_State *L)
+{
+    luaL_setfuncs(L, functions, 0);
+}

@@ -1,0 +1,387 @@
+/* script.c -- life of a Script: its memory, its source, and how mistakes become sentences. */
+#include "lua/eval/redis_script.h"
+#include "lua/host/host.h"
+#include "lua/host/reply.h"
+#include "lua/syntax/autocorrect.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+Script *host_of(lua_State *L)
+{
+    return *(Script **)lua_getextraspace(L);
+}
+
+/* Lua's memory, with a limit that holds while the script runs (outside it Lua must not fail: nobody
+ * would catch it). Large blocks count as steps too, so that a loop which only copies texts ends. */
+static void *allocate(void *state, void *block, size_t old_size, size_t new_size)
+{
+    Script *script = state;
+    size_t old = block ? old_size : 0;
+    if (new_size == 0) {
+        script->memory -= old;
+        mem_free(NULL, block, old);
+        return NULL;
+    }
+    if (script->is_inside && new_size > old && script->memory - old + new_size > MEMORY_MAX) {
+        script->steps += script->memory / BYTES_A_STEP; /* Lua collects all garbage now */
+        return NULL;
+    }
+    if (new_size > 1024) script->steps += new_size / BYTES_A_STEP;
+    script->memory = script->memory - old + new_size;
+    return mem_resize(NULL, block, old, new_size);
+}
+
+/* --- mistakes --- */
+
+int host_line(lua_State *L)
+{
+    lua_Debug where;
+    for (int level = 0; lua_getstack(L, level, &where); level++) {
+        lua_getinfo(L, "Sl", &where);
+        if (where.currentline > 0 && strcmp(where.source, "=prelude") != 0)
+            return where.currentline;
+    }
+    return 0;
+}
+
+int host_caller_line(lua_State *L)
+{
+    const Script *script = host_of(L);
+    int line = host_line(L);
+    return line > 0 || L == script->L ? line : script->tasks.items[script->current].line;
+}
+
+int host_error(lua_State *L, const char *format, ...)
+{
+    char text[sizeof(Error)];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(text, sizeof(text), format, args);
+    va_end(args);
+    int line = host_line(L);
+    if (line > 0) lua_pushfstring(L, "%s:%d: %s", host_of(L)->chunk, line, text);
+    else lua_pushstring(L, text);
+    return lua_error(L);
+}
+
+void host_fail(Script *script, int line, const char *format, ...)
+{
+    char text[sizeof(script->error.text)];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(text, sizeof(text), format, args);
+    va_end(args);
+    for (char *at = text; *at; at++) {
+        if ((unsigned char)*at < ' ') *at = ' '; /* one sentence, one line */
+    }
+    script->failed = true;
+    if (line > 0) error_set(&script->error, "%s:%d: %s", script->name, line, text);
+    else error_set(&script->error, "%s: %s", script->name, text);
+}
+
+Text *host_scratch(lua_State *L)
+{
+    Text *scratch = &host_of(L)->scratch;
+    text_clear(scratch);
+    return scratch;
+}
+
+Slice host_text(lua_State *L, int arg)
+{
+    size_t size;
+    const char *chars = luaL_optlstring(L, arg, "", &size);
+    luaL_argcheck(L, size <= UINT32_MAX, arg, "a text is too long");
+    return (Slice){chars, (uint32_t)size};
+}
+
+bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err)
+{
+    host_charge(L, COMMAND_STEPS + command->text.size);
+    if (host_skips_fault(host_of(L), command)) return true;
+    return sim_submit(host_of(L)->sim, command, number, err);
+}
+
+uint32_t host_submit(lua_State *L, const Command *command)
+{
+    Error err = {{0}};
+    uint32_t number = 0;
+    if (!host_try(L, command, &number, &err)) host_error(L, "%s", err.text);
+    return number;
+}
+
+/* Lua aborts after this; it can only happen by a mistake of ours. */
+static int panic(lua_State *L)
+{
+    fprintf(stderr, "slotscope: Lua failed outside a script: %s\n", lua_tostring(L, -1));
+    return 0;
+}
+
+/* --- the source --- */
+
+static bool is_name_letter(char c)
+{
+    return c == '_' || (c >= '0' && c <= '9') || ((c | 32) >= 'a' && (c | 32) <= 'z');
+}
+
+/* The name in a line "local shop = cluster {", or "shop = cluster{"; false for any other line. */
+static bool read_cluster_name(const char *line, const char *end, char *name, size_t capacity)
+{
+    while (line < end && (*line == ' ' || *line == '\t')) line++;
+    if (end - line > 6 && memcmp(line, "local ", 6) == 0) line += 6;
+    while (line < end && *line == ' ') line++;
+    const char *start = line;
+    while (line < end && is_name_letter(*line)) line++;
+    size_t size = (size_t)(line - start);
+    while (line < end && *line == ' ') line++;
+    if (size == 0 || size >= capacity || line == end || *line++ != '=') return false;
+    while (line < end && *line == ' ') line++;
+    if (end - line < 8 || memcmp(line, "cluster", 7) != 0 || is_name_letter(line[7])) return false;
+    memcpy(name, start, size);
+    name[size] = '\0';
+    return true;
+}
+
+/* The script's own word for its first cluster, for the lines that gestures print. */
+static void find_cluster_name(Script *script, const char *source, const char *end)
+{
+    while (source < end) {
+        const char *stop = memchr(source, '\n', (size_t)(end - source));
+        if (!stop) stop = end;
+        if (read_cluster_name(source, stop, script->cluster_name, sizeof(script->cluster_name)))
+            return;
+        source = stop + 1;
+    }
+}
+
+/* Whether somewhere in the source a question's answer is revealed: "q:reveal()". */
+static bool has_reveal(const char *source, const char *end)
+{
+    static const char word[] = "reveal";
+    const size_t size = sizeof(word) - 1;
+    for (const char *at = source; (size_t)(end - at) > size; at++) {
+        if ((*at == ':' || *at == '.') && memcmp(at + 1, word, size) == 0) return true;
+    }
+    return false;
+}
+
+static bool is_compiled(const char *bytes, size_t size)
+{
+    const size_t mark = sizeof(LUA_SIGNATURE) - 1;
+    return size >= mark && memcmp(bytes, LUA_SIGNATURE, mark) == 0;
+}
+
+/* Compiles the text; what it leaves on the stack is the function or Lua's message. */
+static int compile(Script *script, const char *chunk, const Text *source)
+{
+    script->is_inside = true;
+    int status = luaL_loadbufferx(script->L, text_chars(source), source->size, chunk, "t");
+    script->is_inside = false;
+    return status;
+}
+
+/* Lua's message on top, "x.lua:3: '=' expected near 'foo'": the place comes first, whatever the
+ * name looks like. */
+static void tell_mistake(Script *script, int status, const Text *source)
+{
+    const char *text = lua_tostring(script->L, -1);
+    const char *place = strstr(text, ".lua:");
+    place = place ? place + 5 : strchr(text, ':') ? strchr(text, ':') + 1 : text;
+    int line = atoi(place);
+    const char *sentence = line > 0 ? strchr(place, ':') : NULL;
+    SourceProblem better;
+    if (status == LUA_ERRMEM) {
+        host_fail(script, 0, "the script wants too much memory");
+    } else if (sentence &&
+               autocorrect_hint((Slice){text_chars(source), source->size}, line, &better)) {
+        host_fail(script, better.line, "%s", better.what.text);
+    } else if (sentence) {
+        host_fail(script, line, "%s", sentence + 2);
+    } else if (strstr(text, "binary chunk")) {
+        host_fail(script, 0, "this is a compiled chunk; a scenario is a text");
+    } else {
+        host_fail(script, 0, "an expression or a block is nested too deeply");
+    }
+}
+
+/* Compiles the source into the main process; when Lua refuses it, what its author meant. */
+static bool load_text(Script *script, const char *chunk, Text *source, SourceProblem *problem)
+{
+    Text meant = {0};
+    bool fine = true;
+    int status = compile(script, chunk, source);
+    if (status == LUA_ERRSYNTAX && !is_compiled(text_chars(source), source->size)) {
+        script->is_inside = true;
+        fine = autocorrect_repair(script->L, (Slice){text_chars(source), source->size}, &meant,
+                                  problem);
+        script->is_inside = false;
+        if (fine) {
+            lua_pop(script->L, 1);
+            status = compile(script, chunk, &meant);
+            text_clear(source);
+            text_append_bytes(source, text_chars(&meant), meant.size);
+        }
+    }
+    text_deinit(&meant);
+    if (fine && status != LUA_OK) tell_mistake(script, status, source);
+    return fine && status == LUA_OK;
+}
+
+/* A first line "#!..." is passed over. */
+bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source)
+{
+    SourceProblem problem = {0};
+    if (bytes.size > SOURCE_MAX) {
+        host_fail(script, 0, "a scenario may have %d MiB; this has %u bytes", SOURCE_MAX >> 20,
+                  bytes.size);
+        return false;
+    }
+    if (is_compiled(bytes.chars, bytes.size)) text_append_bytes(source, bytes.chars, bytes.size);
+    else source_text_read(bytes, source, &problem);
+    if (source->size > 0 && source->chars[0] == '#')
+        memset(source->chars, ' ', strcspn(source->chars, "\n"));
+    bool fine = problem.what.text[0] == '\0' && load_text(script, chunk, source, &problem);
+    if (problem.what.text[0] != '\0') host_fail(script, problem.line, "%s", problem.what.text);
+    return fine && problem.what.text[0] == '\0';
+}
+
+static void load(Script *script, const char *bytes, size_t size)
+{
+    char chunk[sizeof(script->name) + 1];
+    Text source = {0};
+    uint32_t most = size > UINT32_MAX ? UINT32_MAX : (uint32_t)size;
+    snprintf(chunk, sizeof(chunk), "@%s", text_file_name(script->name));
+    if (host_compile(script, chunk, (Slice){bytes, most}, &source)) {
+        lua_Debug where;
+        lua_pushvalue(script->L, -1);
+        lua_getinfo(script->L, ">S", &where);
+        memcpy(script->chunk, where.short_src, sizeof(script->chunk));
+        find_cluster_name(script, text_chars(&source), text_chars(&source) + source.size);
+        script->reveals = has_reveal(text_chars(&source), text_chars(&source) + source.size);
+        script->source = source;
+        source = (Text){0};
+        host_spawn(script, script->L, 0, TASK_MAIN, 0);
+    }
+    text_deinit(&source);
+}
+
+/* --- life --- */
+
+/* `slotscope run --profile valkey-9.1` gives the setting `profile`. Other values belong to the scenario alone, but one
+ * that looks like a version is a slip. */
+static bool choose_profile(Script *script, SimConfig *config, Error *err)
+{
+    const ScriptOptions *options = &script->options;
+    snprintf(script->profile, sizeof(script->profile), "%s", PROFILE_DEFAULT);
+    for (uint32_t i = 0; i < options->setting_count && i < 64; i++) {
+        const ScriptSetting *setting = &options->settings[i];
+        if (strcmp(setting->name, "profile") != 0 || !setting->value) continue;
+        bool is_meant =
+            strncmp(setting->value, "redis", 5) == 0 || strncmp(setting->value, "valkey", 6) == 0;
+        if (!rules_profile(setting->value, &config->rules, is_meant ? err : NULL)) return !is_meant;
+        script->settings_used |= UINT64_C(1) << i;
+        snprintf(script->profile, sizeof(script->profile), "%s", setting->value);
+        snprintf(config->profile, sizeof(config->profile), "%s", setting->value);
+    }
+    return true;
+}
+
+Script *script_create(const char *name, const char *source, size_t size,
+                      const ScriptOptions *options, Error *err)
+{
+    SimConfig config = options->unix_ms ? sim_config_real(options->unix_ms) : sim_config_default();
+    Script *script = mem_alloc(NULL, sizeof(*script));
+    snprintf(script->name, sizeof(script->name), "%s", name);
+    script->options = *options;
+    config.seed = options->seed;
+    config.reproduce = options->reproduce;
+    config.scripts = redis_script_engine();
+    if (options->has_level) config.trace_level = options->level;
+    if (!choose_profile(script, &config, err)) {
+        mem_free(NULL, script, sizeof(*script));
+        return NULL;
+    }
+    snprintf(config.scenario, sizeof(config.scenario), "%s", text_file_name(name));
+    script->sim = sim_create(&config, err);
+    if (!script->sim) {
+        mem_free(NULL, script, sizeof(*script));
+        return NULL;
+    }
+    if (options->tells_lag) sim_tell_lag(script->sim);
+    script->seed = options->seed;
+    script->rng = rng_derive(options->seed, "script", 0);
+    script->L = lua_newstate(allocate, script);
+    SIM_ASSERT(script->L != NULL);
+    lua_atpanic(script->L, panic);
+    *(Script **)lua_getextraspace(script->L) = script;
+    host_count_steps(script->L); /* lines given by hand run on it */
+    lua_newtable(script->L);
+    sandbox_open(script->L);
+    core_open(script->L);
+    core_node_open(script->L);
+    core_event_open(script->L);
+    core_call_open(script->L);
+    core_client_open(script->L);
+    core_measure_open(script->L);
+    core_twin_open(script->L);
+    core_drill_open(script->L);
+    core_grade_open(script->L);
+    core_invariant_open(script->L);
+    core_nemesis_open(script->L);
+    core_warnings_open(script->L);
+    reply_open(script->L);
+    sandbox_meter_core(script->L);
+    if (prelude_run(script->L, &script->error)) load(script, source, size);
+    else script->failed = true;
+    if (!script->failed) return script;
+    *err = script->error;
+    script_destroy(script);
+    return NULL;
+}
+
+void script_destroy(Script *script)
+{
+    if (!script) return;
+    lua_close(script->L);
+    sim_destroy(script->sim);
+    text_deinit(&script->scratch);
+    text_deinit(&script->source);
+    ledger_destroy(script->ledger);
+    host_forget_exercises(script);
+    check_destroy(script->check);
+    for (uint32_t i = 0; i < script->faults.count; i++) {
+        text_deinit(&script->faults.items[i].begin);
+        text_deinit(&script->faults.items[i].heal);
+    }
+    array_deinit(NULL, &script->faults);
+    array_deinit(NULL, &script->warnings);
+    mem_free(NULL, script->served, SERVICES * sizeof(*script->served));
+    for (uint32_t i = 0; i < script->measures.count; i++)
+        metrics_destroy(script->measures.items[i]);
+    array_deinit(NULL, &script->measures);
+    array_deinit(NULL, &script->measured);
+    array_deinit(NULL, &script->tasks);
+    array_deinit(NULL, &script->handlers);
+    mem_free(NULL, script, sizeof(*script));
+}
+
+Sim *script_sim(Script *script)
+{
+    return script->sim;
+}
+
+bool script_uses_setting(const Script *script, uint32_t index)
+{
+    return index >= 64 || (script->settings_used >> index & 1);
+}
+
+const char *script_unused_setting(const Script *script)
+{
+    uint32_t count = script->options.setting_count;
+    for (uint32_t i = 0; i < count; i++) {
+        if (!script_uses_setting(script, i)) return script->options.settings[i].name;
+    }
+    return NULL;
+}

@@ -1,0 +1,112 @@
+/* script.h -- the scenario host: a Lua script drives a simulator (docs/reference/lua.md).
+ *
+ * The script runs as coroutines woken at virtual times; bindings check, convert and submit
+ * commands. The host reads no file and prints nothing: sources come in as text, what the script
+ * says is in the trace. */
+#ifndef HOST_SCRIPT_H
+#define HOST_SCRIPT_H
+
+#include "lua/codegen/line.h"
+#include "sim/world/sim.h"
+
+#define SCRIPT_SETTINGS_MAX 128u /* of one run; of a sweep half for all runs, half for a group */
+
+typedef struct ScriptSetting { /* --set name=value: what setting("name", default) gives */
+    const char *name, *value;
+} ScriptSetting;
+
+/* A fault of a run, which this future of it does not have: the script may cause it, and nothing happens
+ * (skip_fault.c). */
+typedef struct ScriptSkippedFault {
+    bool is_on;
+    CommandKind kind; /* KILL, FREEZE, SLOW, DISK_FULL, CLOCK or RULE_ADD */
+    HostId host;      /* HOST_NONE: RULE_ADD */
+    SimTime time;
+} ScriptSkippedFault;
+
+typedef struct ScriptOptions {
+    uint64_t seed;
+    bool has_level; /* else: 2 up to 24 hosts, 1 above */
+    uint8_t level;
+    bool tells_lag;                /* at level 1; where the level is not chosen, it is so anyway */
+    const ScriptSetting *settings; /* at most 64; borrowed for the life of the Script */
+    uint32_t setting_count;
+    const char *reproduce; /* command line for asserts */
+    /* Nodes that real clients reach (sim/gateway): n1 has this address, n2 the next port. 0: they have
+     * addresses of their own. */
+    uint32_t real_ip;
+    uint16_t real_port;
+    uint64_t unix_ms; /* at virtual time 0; 0: the usual one */
+    ScriptSkippedFault spared;
+    Slice
+        prelude; /* of script_compile_prelude, for many short runs; borrowed; empty: it is compiled anew */
+} ScriptOptions;
+
+/* Compiling the language of scenarios takes longer than a short run. */
+void script_compile_prelude(Text *out);
+
+typedef struct Script Script; /* opaque; lua/host/script.c */
+
+typedef enum ScriptStatus {
+    SCRIPT_RUNNING,  /* time `until` reached, the script waits */
+    SCRIPT_FINISHED, /* every process of the script has ended (those of `every` end with the others)
+                      */
+    SCRIPT_FAILED    /* a mistake in the script: *err has one sentence with file and line */
+} ScriptStatus;
+
+/* Compiles `source` (called `name` in messages). NULL and *err for a syntax error. */
+Script *script_create(const char *name, const char *source, size_t size,
+                      const ScriptOptions *options, Error *err);
+void script_destroy(Script *script);
+
+/* Runs script and simulator up to virtual time `until`. */
+ScriptStatus script_run(Script *script, SimTime until, Error *err);
+
+Sim *script_sim(Script *script); /* exists from the start; for the view: trace, commands by mouse */
+/* Network faults made by gestures take ids from here on, those of the script are below. */
+#define SCRIPT_INTERACTIVE_FAULTS LINE_INTERACTIVE_FAULTS
+/* The Lua line that does the same as this command: "c.n1:kill()". Uses the script's own names for
+ * things. Nothing for a command that no gesture makes. Of CMD_CONNECT u.number is the connection's
+ * number, as sim_submit gave it. */
+void script_command_lua(const Script *script, const Command *command, Text *out);
+/* Runs a line that a person has given by hand, at the present moment. It sees what a script sees, and
+ * the script's first cluster by the script's own word. What it spawns goes on with script_run, also
+ * when the script has ended or failed. False and *err when it is refused. */
+bool script_do(Script *script, const char *line, Error *err);
+/* Slots that a person gives to a node. */
+typedef struct ScriptMove {
+    uint16_t first, last;
+    HostId to;
+} ScriptMove;
+/* The line that moves them there in the background, slowly enough to be watched:
+ * "c:reshard { slots = "100-199", to = c.n2, ... }". */
+void script_move_lua(const Script *script, const ScriptMove *move, Text *out);
+/* The line that tells the last operator something: "c:operation():kill()" for "kill". */
+void script_operation_lua(const Script *script, const char *method, Text *out);
+/* A fault that a nemesis of the script has drawn. */
+typedef struct ScriptFault {
+    int line;         /* of the call of nemesis */
+    SimTime since;    /* when that was */
+    SimTime at;       /* when the fault began */
+    SimTime healed;   /* SIM_TIME_NEVER: not yet, or it needs no healing */
+    Text begin, heal; /* lines that do the same; `heal` may be empty */
+} ScriptFault;
+const ScriptFault *script_faults(const Script *script, uint32_t *count);
+/* A problem that has not ended the script, such as an operation that failed. */
+typedef struct ScriptWarning {
+    Error summary; /* "my.lua:7: warning: reshard failed" */
+    Error reason;
+    bool is_logged; /* the trace has the reason among its events */
+    bool is_said;   /* the script has shown the reason itself */
+} ScriptWarning;
+/* In the order in which they arose, each only once. Valid until the script runs again. */
+const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
+/* Line of the script's main process now executing or waiting (1..), 0 when ended. */
+int script_line(const Script *script);
+/* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */
+const char *script_unused_setting(const Script *script);
+bool script_uses_setting(const Script *script, uint32_t index); /* of ScriptOptions.settings */
+/* How many expects held and failed, and what the script reported, are in the trace (EXPECT,
+ * REPORT). */
+
+#endif

@@ -1,0 +1,345 @@
+/* tasks.c -- the script's tasks, and the loop that takes turns with the simulator. */
+#include "lua/host/host.h"
+
+#include "sim/cluster/effect.h"
+
+#include <string.h>
+
+/* Counts instructions in a task; set again to every single one when the limit is passed, so that
+ * pcall cannot hide it. */
+static void count_steps(lua_State *L, lua_Debug *where)
+{
+    (void)where;
+    host_charge(L, STEPS_EACH);
+    if (lua_gethookcount(L) != STEPS_EACH) host_count_steps(L); /* that was an earlier call */
+}
+
+void host_count_steps(lua_State *L)
+{
+    lua_sethook(L, count_steps, LUA_MASKCOUNT, STEPS_EACH);
+}
+
+void host_charge(lua_State *L, uint64_t steps)
+{
+    Script *script = host_of(L);
+    script->steps += steps;
+    if (script->steps <= STEPS_MAX || !script->is_inside) return;
+    lua_sethook(L, count_steps, LUA_MASKCOUNT, 1);
+    host_error(L, "more than %d million steps without waiting; an endless loop needs a wait in it",
+               STEPS_MAX / 1000000);
+}
+
+void host_charge_query(lua_State *L, uint64_t steps, uint64_t most)
+{
+    host_charge(L, steps < most ? steps : most);
+}
+
+int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
+{
+    Script *script = host_of(L);
+    if (!lua_isyieldable(L))
+        return host_error(L, "waiting is not possible here, inside a function that Lua calls back");
+    Task *task = &script->tasks.items[script->current];
+    task->wait = wait;
+    task->time = time;
+    task->call = call;
+    task->order = ++script->orders;
+    SimTime second = sim_now(script->sim) / SIM_SEC;
+    if (task->second != second) task->second = second, task->waits = 0;
+    if (++task->waits > WAITS_MOST)
+        return host_error(L, "more than %u waits within a second; wait longer, as in wait \"1ms\"",
+                          WAITS_MOST);
+    return lua_yield(L, 0);
+}
+
+bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line)
+{
+    SIM_ASSERT(arguments <= ARGUMENTS_MAX);
+    if (script->tasks.count >= TASKS_MAX) return false;
+    lua_State *thread = lua_newthread(from);
+    int reference = luaL_ref(from, LUA_REGISTRYINDEX);
+    host_count_steps(thread);
+    lua_xmove(from, thread, arguments + 1);
+    Task task = {.thread = thread,
+                 .reference = reference,
+                 .kind = kind,
+                 .wait = WAIT_READY,
+                 .order = ++script->orders,
+                 .arguments = arguments,
+                 .line = line,
+                 .by_hand = script->by_hand};
+    array_push(NULL, &script->tasks, task);
+    return true;
+}
+
+int script_line(const Script *script)
+{
+    for (uint32_t i = 0; i < script->tasks.count; i++) {
+        const Task *task = &script->tasks.items[i];
+        if (task->kind == TASK_MAIN) return host_line(task->thread);
+    }
+    return 0;
+}
+
+/* --- one turn --- */
+
+#define DEEP 10000 /* calls inside each other that no script means */
+
+static void end_task(Script *script, uint32_t index)
+{
+    luaL_unref(script->L, LUA_REGISTRYINDEX, script->tasks.items[index].reference);
+    array_remove(&script->tasks, index);
+}
+
+/* Its length and line; 0 when it is not there. */
+static size_t place_of(const Script *script, const char *text, int *line)
+{
+    size_t size = strlen(script->chunk), at = size + 1;
+    if (strncmp(text, script->chunk, size) != 0 || text[size] != ':') return 0;
+    int number = 0;
+    for (; text[at] >= '0' && text[at] <= '9' && at < size + 9; at++)
+        number = number * 10 + (text[at] - '0');
+    if (at == size + 1 || text[at] != ':' || text[at + 1] != ' ') return 0;
+    *line = number;
+    return at + 2;
+}
+
+/* A message raised again has several places: the last one is where it began. */
+const char *host_after_place(const Script *script, const char *text, int *line)
+{
+    for (size_t size = 1; size > 0; text += size) size = place_of(script, text, line);
+    if (strncmp(text, "prelude:", 8) != 0) return text;
+    const char *rest = strstr(text, ": ");
+    return rest ? rest + 2 : text;
+}
+
+/* The error on top of `thread` is no text. Showing a table may run code of the script. */
+static void fail_with_value(Script *script, lua_State *thread, int line)
+{
+    lua_State *L = script->L;
+    int top = lua_gettop(L);
+    const char *type = luaL_typename(thread, -1), *contents = "";
+    if (lua_istable(thread, -1) && !script->has_given_text) {
+        lua_rawgeti(L, LUA_REGISTRYINDEX, script->table_text);
+        lua_xmove(thread, L, 1);
+        script->is_inside = true;
+        if (lua_pcall(L, 1, 1, 0) == LUA_OK) contents = lua_tostring(L, -1);
+        script->is_inside = false;
+    }
+    host_fail(script, line, "error was called with a %s; it wants a text%s%s", type,
+              contents[0] ? ", not " : "", contents);
+    lua_settop(L, top);
+}
+
+/* Whatever ended the task becomes one sentence with file and line. */
+static void fail(Script *script, const Task *task, int status)
+{
+    lua_State *thread = task->thread;
+    int line = host_line(thread);
+    lua_Debug where;
+    if (line == 0) line = task->line;
+    if (lua_getstack(thread, DEEP, &where)) { /* it ran out of stack or, on the way, of memory */
+        host_fail(script, line, "functions call each other without end");
+        return;
+    }
+    /* A coroutine or a function of C may have handed it on as any other mistake. */
+    bool is_memory =
+        lua_isstring(thread, -1) && strstr(lua_tostring(thread, -1), "not enough memory");
+    if (status == LUA_ERRMEM || is_memory) {
+        host_fail(script, line, "the script wants more than %zu MiB of memory", MEMORY_MAX >> 20);
+        return;
+    }
+    if (!lua_isstring(thread, -1)) {
+        fail_with_value(script, thread, line);
+        return;
+    }
+    const char *text = host_after_place(script, lua_tostring(thread, -1), &line);
+    host_fail(script, line, "%s", text[0] ? text : "error was called with an empty text");
+}
+
+static void resume(Script *script, uint32_t index)
+{
+    Task *task = &script->tasks.items[index];
+    lua_State *thread = task->thread;
+    int results, arguments = task->arguments;
+    task->arguments = 0;
+    task->wait = WAIT_READY;
+    script->current = index;
+    script->steps = 0;
+    script->is_inside = true;
+    script->by_hand = task->by_hand;
+    int status = lua_resume(thread, NULL, arguments, &results);
+    script->is_inside = script->by_hand = false;
+    if (status == LUA_YIELD) {
+        lua_pop(thread, results);
+    } else if (status == LUA_OK) {
+        end_task(script, index);
+    } else {
+        fail(script, &script->tasks.items[index], status);
+        /* The script may go on after a line by hand that has failed; this task cannot. */
+        if (script->tasks.items[index].by_hand) end_task(script, index);
+    }
+}
+
+/* --- who is next --- */
+
+static bool is_due(const Script *script, const Task *task, bool noticed)
+{
+    SimTime now = sim_now(script->sim);
+    switch (task->wait) {
+    case WAIT_READY: return true;
+    case WAIT_TIME: return task->time <= now;
+    case WAIT_NOTICE: return noticed || task->time <= now;
+    case WAIT_CALL:
+        return task->time <= now || sim_call_status(script->sim, task->call, NULL) != CALL_PENDING;
+    }
+    return false;
+}
+
+/* The due task that has waited longest, of those that began before `before`; UINT32_MAX when
+ * none is. */
+static uint32_t next_due(const Script *script, bool noticed, uint64_t before)
+{
+    uint32_t best = UINT32_MAX;
+    for (uint32_t i = 0; i < script->tasks.count; i++) {
+        const Task *task = &script->tasks.items[i];
+        if (task->order > before || !is_due(script, task, noticed)) continue;
+        if (best == UINT32_MAX || task->order < script->tasks.items[best].order) best = i;
+    }
+    return best;
+}
+
+/* Starts a task for each new record that somebody waits for with on(...). */
+static void call_handlers(Script *script)
+{
+    const Trace *trace = sim_trace(script->sim);
+    if (script->handlers.count == 0) script->records_seen = trace_count(trace);
+    for (; script->records_seen < trace_count(trace); script->records_seen++) {
+        TraceRecord record;
+        trace_get(trace, script->records_seen + 1, &record);
+        for (uint32_t i = 0; i < script->handlers.count; i++) {
+            const Handler *handler = &script->handlers.items[i];
+            if (handler->type != record.type || record.seq <= handler->after) continue;
+            if (!event_concerns(&record)) continue;
+            lua_rawgeti(script->L, LUA_REGISTRYINDEX, handler->function);
+            lua_pushinteger(script->L, (lua_Integer)record.seq);
+            if (host_spawn(script, script->L, 1, TASK_SPAWNED, handler->line)) continue;
+            host_fail(script, handler->line, "more than %d processes at once", TASKS_MAX);
+            return;
+        }
+    }
+}
+
+/* Runs what is due now. Who begins to wait for a notice now waits for the next one. */
+static void run_due(Script *script, bool noticed)
+{
+    uint64_t before = script->orders, steps = 0;
+    call_handlers(script);
+    for (uint32_t turns = 0; !script->failed; turns++) {
+        uint32_t index = next_due(script, noticed, before);
+        if (index == UINT32_MAX) {
+            noticed = false;
+            index = next_due(script, false, UINT64_MAX);
+        }
+        if (index == UINT32_MAX) return;
+        if (turns >= TURNS_MAX || steps > MOMENT_STEPS_MAX) {
+            const Task *task = &script->tasks.items[index];
+            int line = host_line(task->thread);
+            host_fail(script, line ? line : task->line,
+                      "more than %d %s at one moment; a loop needs a wait that is longer than "
+                      "nothing",
+                      turns >= TURNS_MAX ? TURNS_MAX : MOMENT_STEPS_MAX / 1000000,
+                      turns >= TURNS_MAX ? "turns" : "million steps");
+            return;
+        }
+        resume(script, index);
+        steps += script->steps + script->tasks.count / 4; /* and the search for the task */
+        if (!script->failed) call_handlers(script);
+    }
+}
+
+/* --- the loop --- */
+
+static void end_tasks(Script *script)
+{
+    for (uint32_t i = script->tasks.count; i-- > 0;) {
+        if (!script->tasks.items[i].by_hand) end_task(script, i);
+    }
+}
+
+void host_end_script(Script *script)
+{
+    end_tasks(script);
+    for (uint32_t i = 0; i < script->handlers.count; i++)
+        luaL_unref(script->L, LUA_REGISTRYINDEX, script->handlers.items[i].function);
+    script->handlers.count = 0;
+}
+
+/* Only tasks of `every` are left: nobody waits for them, nor for what was done by hand. */
+static bool is_finished(const Script *script)
+{
+    for (uint32_t i = 0; i < script->tasks.count; i++) {
+        const Task *task = &script->tasks.items[i];
+        if (task->kind != TASK_BACKGROUND && !task->by_hand) return false;
+    }
+    return true;
+}
+
+static bool begin_function(Script *script, int *reference)
+{
+    lua_rawgeti(script->L, LUA_REGISTRYINDEX, *reference);
+    luaL_unref(script->L, LUA_REGISTRYINDEX, *reference);
+    *reference = 0;
+    return host_spawn(script, script->L, 0, TASK_SPAWNED, 0);
+}
+
+/* Starts what was left for the end; when that is done, what the settings of the run ask for. False when
+ * there is nothing. */
+static bool begin_end(Script *script)
+{
+    if (script->at_end != 0) return begin_function(script, &script->at_end);
+    for (After after = 0; after < AFTER_COUNT; after++) {
+        if (script->after[after] == 0 || !host_after(script, after)) continue;
+        host_end_script(script); /* the script itself is over */
+        return begin_function(script, &script->after[after]);
+    }
+    return false;
+}
+
+/* The next time at which a task wants to run by itself, and whether one waits for something to
+ * happen. */
+static SimTime next_time(const Script *script, SimTime until, bool *notices)
+{
+    *notices = script->handlers.count > 0;
+    for (uint32_t i = 0; i < script->tasks.count; i++) {
+        const Task *task = &script->tasks.items[i];
+        if (task->wait == WAIT_NOTICE || task->wait == WAIT_CALL) *notices = true;
+        if (task->time < until) until = task->time;
+    }
+    SimTime now = sim_now(script->sim);
+    return until > now ? until : now;
+}
+
+ScriptStatus script_run(Script *script, SimTime until, Error *err)
+{
+    bool noticed = false;
+    if (until > NODE_RUN_MAX) until = NODE_RUN_MAX;
+    while (!script->failed) {
+        bool notices;
+        run_due(script, noticed);
+        if (script->failed) break;
+        bool is_over = is_finished(script);
+        if (is_over) end_tasks(script);
+        if (is_over && begin_end(script)) continue;
+        if (is_over) host_end_script(script);
+        if (script->tasks.count == 0) return SCRIPT_FINISHED;
+        if (!noticed && sim_now(script->sim) >= until)
+            return is_over ? SCRIPT_FINISHED : SCRIPT_RUNNING;
+        SimTime target = next_time(script, until, &notices);
+        if (notices) noticed = sim_run_to_notice(script->sim, target);
+        else sim_run_until(script->sim, target);
+        if (!notices) noticed = false;
+    }
+    *err = script->error;
+    return SCRIPT_FAILED;
+}

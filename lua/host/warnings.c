@@ -1,0 +1,65 @@
+/* warnings.c -- what went wrong without ending the script: an operation failed, or a node is probably
+ * not what the script meant. Warnings are no part of the trace; `slotscope run` prints them. */
+#include "lua/host/host.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define WARNINGS_MAX 100u /* of a run; one more says that the rest is left out */
+
+static bool is_repeated(const Script *script, const ScriptWarning *warning)
+{
+    for (uint32_t i = 0; i < script->warnings.count; i++) {
+        const ScriptWarning *earlier = &script->warnings.items[i];
+        if (strcmp(earlier->summary.text, warning->summary.text) == 0 &&
+            strcmp(earlier->reason.text, warning->reason.text) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* core.warn(line, summary, reason, is_logged, is_said) */
+static int l_warn(lua_State *L)
+{
+    Script *script = host_of(L);
+    ScriptWarning warning = {.is_logged = lua_toboolean(L, 4), .is_said = lua_toboolean(L, 5)};
+    int line = (int)luaL_checkinteger(L, 1);
+    const char *summary = luaL_checkstring(L, 2);
+    if (line > 0) error_set(&warning.summary, "%s:%d: warning: %s", script->name, line, summary);
+    else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
+    error_set(&warning.reason, "%s", luaL_checkstring(L, 3));
+    if (script->warnings.count > WARNINGS_MAX || is_repeated(script, &warning)) return 0;
+    if (script->warnings.count == WARNINGS_MAX) {
+        warning = (ScriptWarning){0};
+        error_set(&warning.summary, "%s: warning: further warnings are left out", script->name);
+        error_set(&warning.reason, "there are more than %u", WARNINGS_MAX);
+    }
+    array_push(NULL, &script->warnings, warning);
+    return 0;
+}
+
+/* core.caller() -> the line of the script that runs, or that has started this process */
+static int l_caller(lua_State *L)
+{
+    lua_pushinteger(L, host_caller_line(L));
+    return 1;
+}
+
+void host_note_said(Script *script, const char *text)
+{
+    if (script->warnings.count == 0) return;
+    ScriptWarning *last = &script->warnings.items[script->warnings.count - 1];
+    if (strstr(text, last->reason.text)) last->is_said = true;
+}
+
+const ScriptWarning *script_warnings(const Script *script, uint32_t *count)
+{
+    *count = script->warnings.count;
+    return script->warnings.items;
+}
+
+void core_warnings_open(lua_State *L)
+{
+    static const luaL_Reg functions[] = {{"warn", l_warn}, {"caller", l_caller}, {NULL, NULL}};
+    luaL_setfuncs(L, functions, 0);
+}

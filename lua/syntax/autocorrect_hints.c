@@ -1,0 +1,277 @@
+/* autocorrect_hints.c -- see autocorrect.h. What people write and Lua cannot mean, with the words that it has
+ * for it. Each rule is about something that no script of Lua can hold. */
+#include "lua/syntax/autocorrect.h"
+#include "lua/syntax/tokens.h"
+
+#include <string.h>
+#include <strings.h>
+
+static const char *const keywords[] = {
+    "and",      "break",  "do",   "else", "elseif", "end",   "false", "for",
+    "function", "goto",   "if",   "in",   "local",  "nil",   "not",   "or",
+    "repeat",   "return", "then", "true", "until",  "while",
+};
+
+/* --- what the rules ask --- */
+
+typedef struct Place {
+    const Tokens *tokens;
+    uint32_t at, next, last; /* a token, and those behind and before it that are no comments */
+    const Token *token;
+    Error *what;
+} Place;
+
+static bool is_keyword(const Tokens *tokens, uint32_t index)
+{
+    return token_is_any(tokens, index, keywords, ARRAY_LENGTH(keywords));
+}
+
+static bool is_word(const Tokens *tokens, uint32_t index)
+{
+    return index != NO_TOKEN && tokens->items[index].kind == KIND_NAME &&
+           !is_keyword(tokens, index);
+}
+
+static bool is_number(const Tokens *tokens, uint32_t index)
+{
+    return index != NO_TOKEN && tokens->items[index].kind == KIND_VALUE &&
+           autocorrect_is_digit(tokens->items[index].chars[0]);
+}
+
+static bool is_string(const Tokens *tokens, uint32_t index)
+{
+    return index != NO_TOKEN && tokens->items[index].kind == KIND_VALUE &&
+           !is_number(tokens, index);
+}
+
+static bool on_line(const Place *place, uint32_t index)
+{
+    return index != NO_TOKEN && place->tokens->items[index].line == place->token->line;
+}
+
+static int size_of(const Token *token)
+{
+    return token->size < 40 ? (int)token->size : 40;
+}
+
+/* --- the rules: true when *what says what is wrong --- */
+
+/* if (x) { ... } and if x: */
+static bool hint_block(const Place *place)
+{
+    static const char *const opens[] = {"if", "while", "for", "else", "elseif", "function"},
+                             *const goes_on[] = {"then", "do", ".", ")", ",",
+                                                 "[",    "(",  ":", "=", "}"};
+    const Tokens *tokens = place->tokens;
+    const char *sign = NULL;
+    if (!token_is_any(tokens, place->at, opens, ARRAY_LENGTH(opens))) return false;
+    bool is_function = token_is(tokens, place->at, "function");
+    for (uint32_t i = place->next; on_line(place, i) && !sign;) {
+        uint32_t next = token_after(tokens, i);
+        if (token_is_any(tokens, i, goes_on, 2)) return false;
+        bool apart =
+            !on_line(place, next) || (next != NO_TOKEN && tokens->items[next].chars[-1] == ' ');
+        if (token_is(tokens, i, ":") && apart) sign = ":";
+        bool opens_list =
+            token_is(tokens, i, "(") || token_is(tokens, i, "{") || token_is(tokens, i, "[");
+        uint32_t behind = opens_list ? tokens_pass_brackets(tokens, i) : next;
+        if (is_function && !token_is(tokens, i, "(") && !token_is(tokens, i, ".") &&
+            !token_is(tokens, i, ":") && !is_word(tokens, i) && !token_is(tokens, i, "{"))
+            return false;
+        if (token_is(tokens, i, "{") && !token_is_binary(tokens, behind) &&
+            !token_is_any(tokens, behind, goes_on, ARRAY_LENGTH(goes_on)))
+            sign = "{";
+        i = behind;
+    }
+    if (!sign) return false;
+    bool is_else = token_is(tokens, place->at, "else");
+    bool is_loop = token_is(tokens, place->at, "for") || token_is(tokens, place->at, "while");
+    return !error_set(place->what, "%s does not open a block in Lua; write %.*s%s ... end", sign,
+                      size_of(place->token), place->token->chars,
+                      is_function ? " f()"
+                      : is_else   ? ""
+                      : is_loop   ? " ... do"
+                                  : " ... then");
+}
+
+/* Signs that Lua does not have. */
+static bool hint_sign(const Place *place)
+{
+    static const struct {
+        const char *sign, *says;
+    } rows[] = {
+        {"=>", "=> is not Lua; a function is function(x) ... end, a field is name = value"},
+        {"->", "-> is not Lua; a function of a thing is called with a colon, as in c.n1:kill()"},
+        {"?", "Lua has no ? : for a choice; write a and b or c"},
+        {"$", "$ is not Lua; names have no sign before them"},
+        {"@", "@ is not Lua; names have no sign before them"},
+        {"\\", "\\ stands in texts only"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (token_is(place->tokens, place->at, rows[i].sign))
+            return !error_set(place->what, "%s", rows[i].says);
+    }
+    return false;
+}
+
+/* [1, 2, 3] and { name: "x" } */
+static bool hint_table(const Place *place)
+{
+    static const char *const values[] = {"=", "(", "return", "in"};
+    const Tokens *tokens = place->tokens;
+    if (token_is(tokens, place->at, "[") &&
+        token_is_any(tokens, place->last, values, ARRAY_LENGTH(values)))
+        return !error_set(place->what, "a list stands in curly brackets, as in { 1, 2, 3 }");
+    if (!token_is(tokens, place->at, ":")) return false;
+    uint32_t before = token_before(tokens, place->last), behind = token_after(tokens, place->next);
+    bool is_field = token_is(tokens, before, "{") || token_is(tokens, before, ",");
+    bool calls = is_word(tokens, place->next) &&
+                 (token_is(tokens, behind, "(") || token_is(tokens, behind, "{") ||
+                  is_string(tokens, behind));
+    return is_field && !calls &&
+           !error_set(place->what, "a field of a table is written name = value, without a colon");
+}
+
+/* wait 5, c.n1:cli PING, c.n1:kill */
+static bool hint_call(const Place *place)
+{
+    const Tokens *tokens = place->tokens;
+    const Token *next = place->next != NO_TOKEN ? &tokens->items[place->next] : NULL;
+    if (!is_word(tokens, place->at) || token_is(tokens, place->at, "to")) return false;
+    bool is_wait = token_is(tokens, place->at, "wait");
+    int size = size_of(place->token);
+    const char *name = place->token->chars;
+    if (is_number(tokens, place->next) && on_line(place, place->next)) {
+        if (is_wait)
+            return !error_set(place->what,
+                              "a duration stands in quotes, with its unit: wait \"%.*ss\"",
+                              size_of(next), next->chars);
+        return !error_set(place->what, "a number stands in brackets: %.*s(%.*s)", size, name,
+                          size_of(next), next->chars);
+    }
+    return false;
+}
+
+static bool hint_method(const Place *place)
+{
+    const Tokens *tokens = place->tokens;
+    int size = size_of(place->token);
+    const char *name = place->token->chars;
+    if (!is_word(tokens, place->at) || !token_is(tokens, place->last, ":")) return false;
+    if (token_is(tokens, place->next, "(") || token_is(tokens, place->next, "{") ||
+        is_string(tokens, place->next))
+        return false;
+    if (is_word(tokens, place->next) && on_line(place, place->next))
+        return !error_set(place->what, "a text stands in quotes: %.*s \"%.*s ...\"", size, name,
+                          size_of(&tokens->items[place->next]), tokens->items[place->next].chars);
+    return !error_set(place->what, "a call has brackets: %.*s()", size, name);
+}
+
+/* if x = 5 then */
+static bool hint_equals(const Place *place)
+{
+    static const char *const asks[] = {"if", "elseif", "while"};
+    const Tokens *tokens = place->tokens;
+    if (!token_is_any(tokens, place->at, asks, ARRAY_LENGTH(asks))) return false;
+    uint32_t behind = tokens_pass_expression(tokens, place->next);
+    return token_is(tokens, behind, "=") &&
+           !error_set(place->what, "two values are compared with ==, not with =");
+}
+
+/* for i = 1 to 3, 1..3, 1.000.000, local my-node, If */
+static bool hint_word(const Place *place)
+{
+    const Tokens *tokens = place->tokens;
+    const Token *token = place->token;
+    int size = size_of(token);
+    if (token_is(tokens, place->at, "to") && is_number(tokens, place->last) &&
+        is_number(tokens, place->next))
+        return !error_set(place->what, "a loop counts as in for i = 1, 3 do");
+    if (is_number(tokens, place->at)) {
+        const char *dot = memchr(token->chars, '.', token->size);
+        uint32_t rest = dot ? token->size - (uint32_t)(dot - token->chars) - 1 : 0;
+        if (rest > 0 && memchr(dot + 1, '.', rest))
+            return !error_set(place->what, "%.*s is no number; write its digits without marks",
+                              size, token->chars);
+        if (token_is(tokens, place->next, "..") &&
+            is_number(tokens, token_after(tokens, place->next)))
+            return !error_set(place->what, "a loop counts as in for i = 1, 3 do");
+    }
+    if (token_is(tokens, place->last, "local") && token_is(tokens, place->next, "-"))
+        return !error_set(place->what, "a name has no - in it; write _, as in %.*s_x", size,
+                          token->chars);
+    for (size_t i = 0; i < ARRAY_LENGTH(keywords) && is_word(tokens, place->at); i++) {
+        if (strlen(keywords[i]) != token->size ||
+            strncasecmp(keywords[i], token->chars, token->size) != 0)
+            continue;
+        return !error_set(place->what, "Lua's own words have small letters: %s, not %.*s",
+                          keywords[i], size, token->chars);
+    }
+    return false;
+}
+
+/* Words that begin a statement elsewhere. */
+static bool hint_statement(const Place *place)
+{
+    static const struct {
+        const char *word, *says;
+    } rows[] = {
+        {"def", "function f() ... end"},
+        {"func", "function f() ... end"},
+        {"fn", "function f() ... end"},
+        {"switch", "if ... then ... elseif ... then ... end"},
+        {"case", "if ... then ... elseif ... then ... end"},
+        {"foreach", "for _, x in ipairs(list) do ... end"},
+        {"unless", "if not ... then ... end"},
+        {"try", "local ok, why = pcall(f)"},
+        {"catch", "local ok, why = pcall(f)"},
+    };
+    bool begins = place->last == NO_TOKEN || !on_line(place, place->last);
+    bool is_own = token_is(place->tokens, place->next, "=") ||
+                  token_is(place->tokens, place->next, ".") ||
+                  token_is(place->tokens, place->next, ":");
+    for (size_t i = 0; i < ARRAY_LENGTH(rows) && begins && !is_own; i++) {
+        if (token_is(place->tokens, place->at, rows[i].word))
+            return !error_set(place->what, "Lua has no %s; write %s", rows[i].word, rows[i].says);
+    }
+    return false;
+}
+
+#define LINE_TOKENS_MAX                                                                            \
+    500 /* nobody writes longer lines, and each word looks at the rest of its own */
+
+/* Which tokens stand on lines that are too long for the rules: those before the result. */
+static uint32_t pass_long_line(const Tokens *tokens, uint32_t index)
+{
+    uint32_t end = index;
+    while (end < tokens->count && tokens->items[end].line == tokens->items[index].line) end++;
+    return end - index > LINE_TOKENS_MAX ? end : index;
+}
+
+bool autocorrect_hint(Slice source, int line, SourceProblem *problem)
+{
+    static bool (*const rules[])(const Place *place) = {
+        hint_statement, hint_block,  hint_sign,   hint_table,
+        hint_call,      hint_method, hint_equals, hint_word,
+    };
+    Tokens tokens = {0};
+    bool found = false;
+    tokens_cut(source, &tokens);
+    for (uint32_t i = 0; i < tokens.count && !found && tokens.items[i].line <= line; i++) {
+        bool begins_line = i == 0 || tokens.items[i - 1].line != tokens.items[i].line;
+        if (begins_line) i = pass_long_line(&tokens, i);
+        if (i == tokens.count) break;
+        Place place = {.tokens = &tokens,
+                       .at = i,
+                       .next = token_after(&tokens, i),
+                       .last = token_before(&tokens, i),
+                       .token = &tokens.items[i],
+                       .what = &problem->what};
+        if (tokens.items[i].kind == KIND_COMMENT) continue;
+        for (size_t rule = 0; rule < ARRAY_LENGTH(rules) && !found; rule++)
+            found = rules[rule](&place);
+        if (found) problem->line = tokens.items[i].line;
+    }
+    array_deinit(NULL, &tokens);
+    return found;
+}

@@ -1,0 +1,58 @@
+/* diff.c -- see diff.h. */
+#include "sim/analysis/branch/diff.h"
+
+#include "sim/analysis/branch/ending.h"
+
+#include <string.h>
+
+static const RunNumber *find_equal(const RunNumbers *numbers, const RunNumber *number)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++) {
+        const RunNumber *other = &numbers->items.items[i];
+        if (other->is_report == number->is_report && strcmp(other->name, number->name) == 0)
+            return other;
+    }
+    return NULL;
+}
+
+static bool is_same(const RunNumber *a, const RunNumber *b)
+{
+    if (!a || !b || (a->text == NULL) != (b->text == NULL)) return false;
+    return a->text ? strcmp(a->text, b->text) == 0 : a->value == b->value;
+}
+
+static void add_rows(BranchDiff *parting, bool are_reports)
+{
+    const RunNumbers *first = &parting->first, *second = &parting->second;
+    for (uint32_t i = 0; i < first->items.count; i++) {
+        const RunNumber *number = &first->items.items[i], *other = find_equal(second, number);
+        BranchDiffRow row = {number->name, number, other, !is_same(number, other)};
+        if (number->is_report == are_reports) array_push(NULL, &parting->rows, row);
+    }
+    for (uint32_t i = 0; i < second->items.count; i++) {
+        const RunNumber *number = &second->items.items[i];
+        if (number->is_report != are_reports || find_equal(first, number)) continue;
+        array_push(NULL, &parting->rows, ((BranchDiffRow){number->name, NULL, number, true}));
+    }
+}
+
+void diff_read(BranchDiff *parting, const Sim *first, const Sim *second)
+{
+    *parting = (BranchDiff){0};
+    ending_numbers(first, &parting->first);
+    ending_numbers(second, &parting->second);
+    diff_compare(parting);
+}
+
+void diff_compare(BranchDiff *parting)
+{
+    add_rows(parting, true);
+    add_rows(parting, false);
+}
+
+void diff_deinit(BranchDiff *parting)
+{
+    numbers_deinit(&parting->first);
+    numbers_deinit(&parting->second);
+    array_deinit(NULL, &parting->rows);
+}

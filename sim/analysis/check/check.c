@@ -1,0 +1,509 @@
+/* check.c -- the invariants of votes, winners, epochs and owners. */
+#include "sim/analysis/check/check.h"
+
+#include "sim/base/assert.h"
+#include "sim/base/bitset.h"
+#include "sim/trace/acquainted.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define TEXT_MAX 20000 /* bytes of violations kept, but for the first of each rule */
+
+typedef struct Vote {
+    NodeId voter, candidate;
+    uint64_t epoch, seq;
+} Vote;
+
+typedef struct Win {
+    NodeId winner, before; /* before: whose slots it took */
+    uint64_t epoch, seq;
+    bool has_shrunk; /* it saw fewer primaries when it won than when it asked */
+} Win;
+
+/* The highest epochs seen of one identity; how many primaries it saw when it asked for votes. */
+typedef struct Seen {
+    uint64_t current, last_vote, config;
+    uint64_t won, won_seq; /* the epoch that it has just won; 0: it was promoted since */
+    uint64_t bumped;       /* the last epoch that it took without votes (§4.9, §4.10) */
+    uint16_t size;
+} Seen;
+
+/* Somebody was marked as failing: the message must leave at the same moment. */
+typedef struct Marked {
+    HostId host;
+    NodeId peer;
+    TraceRecord record;
+} Marked;
+
+typedef struct Finding {
+    uint64_t seq, earlier;
+    uint32_t at, size; /* in the text */
+} Finding;
+
+struct Check {
+    Mem *mem;
+    TraceState state;
+    uint64_t next; /* seq of the record to take next in check_trace */
+    ARRAY_OF(Vote) votes;
+    ARRAY_OF(Win) wins;
+    ARRAY_OF(Seen) seen; /* by NodeId */
+    ARRAY_OF(Marked) marked;
+    Finding findings[CHECK_RULE_COUNT];
+    uint32_t count;
+    Text text;
+};
+
+Check *check_create(Mem *mem)
+{
+    Check *check = mem_alloc(mem, sizeof(*check));
+    memset(check, 0, sizeof(*check));
+    check->mem = mem;
+    check->next = 1;
+    check->text.mem = mem;
+    state_init(&check->state, mem);
+    return check;
+}
+
+void check_destroy(Check *check)
+{
+    if (!check) return;
+    Mem *mem = check->mem;
+    state_deinit(&check->state);
+    array_deinit(mem, &check->votes);
+    array_deinit(mem, &check->wins);
+    array_deinit(mem, &check->seen);
+    array_deinit(mem, &check->marked);
+    text_deinit(&check->text);
+    mem_free(mem, check, sizeof(*check));
+}
+
+/* The host's name, for messages. */
+static const char *name_of(const Check *check, NodeId node)
+{
+    if (node >= check->state.nodes.count) return "?";
+    return check->state.hosts.items[check->state.nodes.items[node].host].name;
+}
+
+/* Starts the line of a violation; NULL when enough have been told. `earlier`: the record that it contradicts, or 0. */
+static Text *broken(Check *check, const TraceRecord *record, CheckRule rule, uint64_t earlier)
+{
+    Finding *finding = &check->findings[rule];
+    bool is_first = finding->seq == 0;
+    check->count++;
+    if (!is_first && check->text.size > TEXT_MAX) return NULL;
+    text_append_time(&check->text, record->time);
+    text_append(&check->text, " record %" PRIu64 ": ", record->seq);
+    if (is_first) *finding = (Finding){record->seq, earlier, check->text.size, 0};
+    return &check->text;
+}
+
+static Seen *seen_of(Check *check, NodeId node)
+{
+    while (check->seen.count <= node) array_push(check->mem, &check->seen, (Seen){0});
+    return &check->seen.items[node];
+}
+
+static NodeId node_of(const Check *check, HostId host)
+{
+    return check->state.hosts.items[host].node;
+}
+
+static void check_vote(Check *check, const TraceRecord *record)
+{
+    Vote vote = {.voter = node_of(check, record->host),
+                 .candidate = record->u.VOTE_GRANTED.candidate,
+                 .epoch = record->u.VOTE_GRANTED.epoch,
+                 .seq = record->seq};
+    for (uint32_t i = 0; i < check->votes.count; i++) {
+        const Vote *old = &check->votes.items[i];
+        if (old->voter != vote.voter || old->epoch != vote.epoch) continue;
+        Text *text = broken(check, record, CHECK_VOTE, old->seq);
+        if (text) {
+            text_append(text, "%s votes for %s in epoch %" PRIu64 " and had voted for %s\n",
+                        name_of(check, vote.voter), name_of(check, vote.candidate), vote.epoch,
+                        name_of(check, old->candidate));
+        }
+        return;
+    }
+    array_push(check->mem, &check->votes, vote);
+}
+
+static uint16_t size_of(const Check *check, HostId host)
+{
+    return check->state.hosts.items[host].size;
+}
+
+static bool has_voted(const Check *check, NodeId voter, uint64_t epoch)
+{
+    for (uint32_t i = 0; i < check->votes.count; i++) {
+        const Vote *vote = &check->votes.items[i];
+        if (vote->voter == voter && vote->epoch == epoch) return true;
+    }
+    return false;
+}
+
+/* Did a primary vote that does not know yet that it is none any more, and its heir, too? */
+static bool has_shard_voted_twice(const Check *check, uint64_t epoch)
+{
+    for (uint32_t i = 0; i < check->wins.count; i++) {
+        const Win *win = &check->wins.items[i];
+        if (has_voted(check, win->winner, epoch) && has_voted(check, win->before, epoch))
+            return true;
+    }
+    return false;
+}
+
+/* The same node may win an epoch again (§6.14: its variables survive); another one may not, but for what §6.7
+ * tells: a quorum that has shrunk while the winner waited for votes, and a shard that voted twice. */
+static void check_win(Check *check, const TraceRecord *record)
+{
+    Win win = {.winner = node_of(check, record->host),
+               .epoch = record->u.ELECTION_WON.epoch,
+               .seq = record->seq};
+    seen_of(check, win.winner)->won = win.epoch;
+    seen_of(check, win.winner)->won_seq = record->seq;
+    win.before = state_belief(&check->state, record->host, win.winner)->primary;
+    win.has_shrunk = size_of(check, record->host) < seen_of(check, win.winner)->size;
+    for (uint32_t i = 0; i < check->wins.count; i++) {
+        const Win *old = &check->wins.items[i];
+        if (old->epoch != win.epoch || old->winner == win.winner) continue;
+        if (old->has_shrunk || win.has_shrunk || has_shard_voted_twice(check, win.epoch)) continue;
+        HostId other = check->state.nodes.items[old->winner].host;
+        if (!state_same_cluster(&check->state, record->host, other)) continue;
+        Text *text = broken(check, record, CHECK_WINNER, old->seq);
+        if (text) {
+            text_append(text, "%s wins epoch %" PRIu64 ", which %s had won\n",
+                        name_of(check, win.winner), win.epoch, name_of(check, old->winner));
+        }
+        return;
+    }
+    array_push(check->mem, &check->wins, win);
+}
+
+static void fell(Check *check, const TraceRecord *record, const char *what, uint64_t from,
+                 uint64_t to)
+{
+    Text *text = broken(check, record, CHECK_EPOCHS, 0);
+    if (!text) return;
+    text_append(text, "%s of %s falls from %" PRIu64 " to %" PRIu64 "\n", what,
+                name_of(check, node_of(check, record->host)), from, to);
+}
+
+static void check_epochs(Check *check, const TraceRecord *record)
+{
+    Seen *seen = seen_of(check, node_of(check, record->host));
+    uint64_t current = record->u.SELF_EPOCHS.current, last_vote = record->u.SELF_EPOCHS.last_vote;
+    if (current < seen->current) fell(check, record, "currentEpoch", seen->current, current);
+    if (last_vote < seen->last_vote)
+        fell(check, record, "lastVoteEpoch", seen->last_vote, last_vote);
+    seen->current = current;
+    seen->last_vote = last_vote;
+}
+
+/* The own configEpoch counts while the node is a primary; a replica's record holds its primary's.
+ */
+static void check_config_epoch(Check *check, const TraceRecord *record)
+{
+    NodeId node = node_of(check, record->host);
+    const Belief *self = state_belief(&check->state, record->host, node);
+    Seen *seen = seen_of(check, node);
+    if (!self->known || !(self->flags & FLAG_PRIMARY)) return;
+    if (self->epoch < seen->config) fell(check, record, "configEpoch", seen->config, self->epoch);
+    seen->config = self->epoch;
+}
+
+static bool share_slots(const BitPool *slots, SlotsId a, SlotsId b)
+{
+    if (a == SLOTS_EMPTY || b == SLOTS_EMPTY) return false;
+    const uint64_t *left = bitpool_words(slots, a), *right = bitpool_words(slots, b);
+    for (uint32_t i = 0; i < SLOT_COUNT / 64; i++) {
+        if (left[i] & right[i]) return true;
+    }
+    return false;
+}
+
+/* The belief of a running process about itself when it is a primary with slots, else NULL. */
+static const Belief *own_claim(const Check *check, HostId host)
+{
+    const HostState *state = &check->state.hosts.items[host];
+    if (state->status != PROCESS_RUNNING && state->status != PROCESS_IS_FROZEN) return NULL;
+    if (state->node == NODE_NONE || state->node >= check->state.node_stride) return NULL;
+    const Belief *self = state_belief(&check->state, host, state->node);
+    bool claims = self->known && (self->flags & FLAG_PRIMARY) && self->slots != SLOTS_EMPTY;
+    return claims ? self : NULL;
+}
+
+/* What somebody takes without votes, behind a cut, another one may win meanwhile. The collision rule parts them when
+ * they meet (§4.10). */
+static bool is_without_votes(const Check *check, HostId host, uint64_t epoch)
+{
+    NodeId node = node_of(check, host);
+    return node < check->seen.count && check->seen.items[node].bumped == epoch;
+}
+
+static void check_owners(Check *check, const TraceRecord *record)
+{
+    const Belief *mine = own_claim(check, record->host);
+    if (!mine) return;
+    for (uint32_t i = 0; i < check->state.hosts.count; i++) {
+        const Belief *other = i == record->host ? NULL : own_claim(check, (HostId)i);
+        if (!other || other->epoch != mine->epoch) continue;
+        if (!share_slots(check->state.slots, mine->slots, other->slots)) continue;
+        if (!state_same_cluster(&check->state, record->host, (HostId)i)) continue;
+        if (is_without_votes(check, record->host, mine->epoch)) continue;
+        if (is_without_votes(check, (HostId)i, mine->epoch)) continue;
+        Text *text = broken(check, record, CHECK_OWNER, 0);
+        if (text) {
+            text_append(text, "%s and %s own a slot with the same configEpoch %" PRIu64 "\n",
+                        check->state.hosts.items[record->host].name,
+                        check->state.hosts.items[i].name, mine->epoch);
+        }
+    }
+}
+
+/* In one node's table a slot has at most one owner (invariant 4). */
+static void check_table(Check *check, const TraceRecord *record)
+{
+    const TraceState *state = &check->state;
+    NodeId peer = record->u.PEER_SLOTS.peer;
+    const Belief *changed = state_belief(state, record->host, peer);
+    for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
+        const Belief *other = state_belief(state, record->host, (NodeId)i);
+        if (i == peer || !other->known) continue;
+        if (!share_slots(state->slots, changed->slots, other->slots)) continue;
+        Text *text = broken(check, record, CHECK_TABLE, 0);
+        if (!text) return;
+        text_append(text, "%s holds both %s and %s for the owner of a slot\n",
+                    state->hosts.items[record->host].name, name_of(check, peer),
+                    name_of(check, (NodeId)i));
+    }
+}
+
+/* Counts in one node's table: primaries with slots, and those of them that it can reach. */
+static uint32_t count_voters(const Check *check, HostId host, uint32_t *reachable)
+{
+    const TraceState *state = &check->state;
+    uint32_t voters = 0;
+    *reachable = 0;
+    for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
+        const Belief *belief = state_belief(state, host, (NodeId)i);
+        if (!belief->known || !(belief->flags & FLAG_PRIMARY)) continue;
+        if (belief->slots == SLOTS_EMPTY) continue;
+        voters++;
+        *reachable += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
+    }
+    return voters;
+}
+
+/* Who says that the cluster is well reaches a majority of the primaries (invariant 8). */
+static void check_state(Check *check, const TraceRecord *record)
+{
+    if (record->u.SELF_STATE.state != STATE_OK) return;
+    uint32_t reachable, voters = count_voters(check, record->host, &reachable);
+    if (reachable >= voters / 2 + 1) return;
+    Text *text = broken(check, record, CHECK_MAJORITY, 0);
+    if (!text) return;
+    text_append(text, "%s says ok and reaches %" PRIu32 " of %" PRIu32 " primaries\n",
+                check->state.hosts.items[record->host].name, reachable, voters);
+}
+
+/* Nobody marks a node as failing without suspecting it and without enough reports, its own word
+ * included (invariant 6). */
+static void check_failed(Check *check, const TraceRecord *record)
+{
+    const HostState *host = &check->state.hosts.items[record->host];
+    const Belief *self = state_belief(&check->state, record->host, host->node);
+    NodeId peer = record->u.FAILED.peer;
+    uint32_t words = self->flags & FLAG_PRIMARY ? 1 : 0;
+    for (uint32_t i = 0; i < host->reports.count; i++) words += host->reports.items[i].peer == peer;
+    if (words >= record->u.FAILED.quorum && words == record->u.FAILED.reports) return;
+    Text *text = broken(check, record, CHECK_REPORTS, 0);
+    if (!text) return;
+    text_append(text, "%s marks %s as failing with %" PRIu32 " words of %u\n", host->name,
+                name_of(check, peer), words, record->u.FAILED.quorum);
+}
+
+/* --- who marks a node as failing tells everybody (§5.4) --- */
+
+/* Has it a link to anybody but the failing one? */
+static bool has_link(const Check *check, HostId host, NodeId but)
+{
+    const TraceState *state = &check->state;
+    for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
+        const Belief *belief = state_belief(state, host, (NodeId)i);
+        if (i != but && belief->known && belief->up) return true;
+    }
+    return false;
+}
+
+static void expect_message(Check *check, const TraceRecord *record)
+{
+    NodeId peer = record->u.FAILED.peer;
+    Marked marked = {record->host, peer, *record};
+    if (has_link(check, record->host, peer)) array_push(check->mem, &check->marked, marked);
+}
+
+static void take_message(Check *check, const TraceRecord *record)
+{
+    if (record->u.MSG_SENT.kind != MSG_FAIL) return;
+    for (uint32_t i = check->marked.count; i-- > 0;)
+        if (check->marked.items[i].host == record->host) array_remove(&check->marked, i);
+}
+
+/* Time has gone on: what was not sent until now will not be sent. */
+static void check_told(Check *check, SimTime now)
+{
+    for (uint32_t i = 0; i < check->marked.count;) {
+        const Marked *marked = &check->marked.items[i];
+        if (marked->record.time == now) {
+            i++;
+            continue;
+        }
+        Text *text = broken(check, &marked->record, CHECK_TOLD, 0);
+        if (text)
+            text_append(text, "%s marks %s as failing and tells nobody\n",
+                        check->state.hosts.items[marked->host].name, name_of(check, marked->peer));
+        array_remove(&check->marked, i);
+    }
+}
+
+/* Who has won an election is promoted with that epoch, or a higher one (§6.7). */
+static void check_promotion(Check *check, const TraceRecord *record)
+{
+    NodeId node = node_of(check, record->host);
+    Seen *seen = seen_of(check, node);
+    uint64_t won = seen->won, epoch = state_belief(&check->state, record->host, node)->epoch;
+    seen->won = 0;
+    if (record->u.ROLE_CHANGED.reason != ROLE_PROMOTED || epoch >= won) return;
+    Text *text = broken(check, record, CHECK_CLAIM, seen->won_seq);
+    if (!text) return;
+    text_append(text, "%s has won epoch %" PRIu64 " and claims its slots with epoch %" PRIu64 "\n",
+                name_of(check, node), won, epoch);
+}
+
+/* A restart from disk may forget a currentEpoch that no save took along (§2.6); a new identity is
+ * new. */
+static void check_start(Check *check, const TraceRecord *record)
+{
+    seen_of(check, record->u.PROCESS_STARTED.node)->current = 0;
+}
+
+/* The line of each rule's first violation is whole now. */
+static void finish_findings(Check *check)
+{
+    for (int rule = 0; rule < CHECK_RULE_COUNT; rule++) {
+        Finding *finding = &check->findings[rule];
+        if (finding->seq == 0 || finding->size > 0) continue;
+        finding->size = (uint32_t)strcspn(text_chars(&check->text) + finding->at, "\n");
+    }
+}
+
+static bool is_about_self(const Check *check, const TraceRecord *record, NodeId peer)
+{
+    return peer == node_of(check, record->host);
+}
+
+bool check_record(Check *check, const TraceRecord *record)
+{
+    Error err = {0};
+    uint32_t before = check->count;
+    if (!state_apply(&check->state, record, &err)) {
+        check->count++;
+        text_append_time(&check->text, record->time);
+        text_append(&check->text, " record %" PRIu64 ": the record does not fit: %s\n", record->seq,
+                    err.text);
+        return false;
+    }
+    if (check->marked.count > 0) check_told(check, record->time);
+    switch (record->type) {
+    case TRACE_PROCESS_STARTED: check_start(check, record); break;
+    case TRACE_IDENTIFIED: seen_of(check, record->u.IDENTIFIED.node)->current = 0; break;
+    case TRACE_VOTE_GRANTED: check_vote(check, record); break;
+    case TRACE_ELECTION_STARTED:
+        seen_of(check, node_of(check, record->host))->size = size_of(check, record->host);
+        break;
+    case TRACE_ELECTION_WON: check_win(check, record); break;
+    case TRACE_SELF_STATE: check_state(check, record); break;
+    case TRACE_FAILED:
+        check_failed(check, record);
+        expect_message(check, record);
+        break;
+    case TRACE_MSG_SENT: take_message(check, record); break;
+    case TRACE_ROLE_CHANGED: check_promotion(check, record); break;
+    case TRACE_EPOCH_BUMPED:
+        seen_of(check, node_of(check, record->host))->bumped = record->u.EPOCH_BUMPED.epoch;
+        break;
+    case TRACE_EPOCH_COLLISION:
+        seen_of(check, node_of(check, record->host))->bumped = record->u.EPOCH_COLLISION.epoch;
+        break;
+    case TRACE_SELF_EPOCHS: check_epochs(check, record); break;
+    case TRACE_PEER_EPOCH:
+        if (!is_about_self(check, record, record->u.PEER_EPOCH.peer)) break;
+        check_config_epoch(check, record);
+        check_owners(check, record);
+        break;
+    case TRACE_PEER_SLOTS:
+        check_table(check, record);
+        if (is_about_self(check, record, record->u.PEER_SLOTS.peer)) check_owners(check, record);
+        break;
+    case TRACE_PEER_FLAGS:
+        if (is_about_self(check, record, record->u.PEER_FLAGS.peer)) check_owners(check, record);
+        break;
+    default: break; /* nothing to check */
+    }
+    if (check->count == before) return true;
+    finish_findings(check);
+    return false;
+}
+
+uint32_t check_trace(Check *check, const Trace *trace)
+{
+    TraceRecord record;
+    for (; check->next <= trace_count(trace); check->next++) {
+        trace_get(trace, check->next, &record);
+        check_record(check, &record);
+    }
+    return check->count;
+}
+
+CheckFinding check_finding(const Check *check, CheckRule rule)
+{
+    const Finding *finding = &check->findings[rule];
+    return (CheckFinding){finding->seq, finding->earlier, text_chars(&check->text) + finding->at,
+                          finding->size};
+}
+
+static const struct {
+    const char *name, *section, *what;
+} ROWS[] = {
+#define CHECK_RULE(NAME, name, section, what) {name, section, what},
+#include "sim/analysis/check/check_rules.def"
+#undef CHECK_RULE
+};
+_Static_assert(sizeof(ROWS) / sizeof(ROWS[0]) == CHECK_RULE_COUNT, "one row a rule");
+
+const char *check_rule_name(CheckRule rule)
+{
+    return ROWS[rule].name;
+}
+
+const char *check_rule_section(CheckRule rule)
+{
+    return ROWS[rule].section;
+}
+
+const char *check_rule_what(CheckRule rule)
+{
+    return ROWS[rule].what;
+}
+
+uint32_t check_count(const Check *check)
+{
+    return check->count;
+}
+
+const char *check_text(const Check *check)
+{
+    return text_chars(&check->text);
+}

@@ -1,0 +1,47 @@
+/* ledger_inside.h -- the inside of a Ledger, shared by ledger.c and ledger_judge.c. */
+#ifndef ANALYSIS_CHECK_LEDGER_INSIDE_H
+#define ANALYSIS_CHECK_LEDGER_INSIDE_H
+
+#include "sim/analysis/check/ledger.h"
+#include "sim/base/bitset.h"
+
+typedef struct LedgerKey {
+    Text name;
+    uint16_t slot;
+    bool exists;
+    uint64_t value;
+} LedgerKey;
+
+typedef struct LedgerWrite {
+    uint32_t key;
+    WriteEnd end;
+    HostId client, by;
+    uint32_t number; /* of those of its client that were acknowledged; 0: it was not */
+    uint64_t value, seq;
+    SimTime sent, ended;
+} LedgerWrite;
+
+typedef struct Lost {
+    LostWrite write;
+    uint64_t seq; /* of the record that tells of its acknowledgement */
+} Lost;
+
+struct Ledger {
+    Mem *mem;
+    SimSpan margin;
+    uint64_t next; /* record to read next */
+    uint64_t acked;
+    bool is_limited; /* to the writes of these clients, a bit each */
+    uint64_t clients[BITSET_WORDS_HOSTS];
+    ARRAY_OF(LedgerKey) keys;
+    uint32_t *table; /* by hash of the name: key + 1, 0 free; for finding only */
+    uint32_t table_size;
+    ARRAY_OF(uint32_t) acked_of; /* by HostId: so many of this client */
+    ARRAY_OF(LedgerWrite) writes;
+    ARRAY_OF(Lost) lost;
+};
+
+/* ledger_judge.c: names the window of each lost write. */
+void ledger_classify(Ledger *ledger, const Trace *trace);
+
+#endif

@@ -1,0 +1,124 @@
+/* json.c -- see json.h. */
+#include "sim/analysis/export/json.h"
+
+#include "sim/base/quote.h"
+#include "sim/base/utf8.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+/* --- writing --- */
+
+bool json_is_exact_integer(double number)
+{
+    return fabs(number) <= (double)JSON_INTEGER_MAX && number == floor(number);
+}
+
+static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, Text *out);
+
+static void begin_line(JsonLayout layout, uint32_t depth, Text *out)
+{
+    if (layout == JSON_ONE_LINE) return;
+    text_append(out, "\n");
+    for (uint32_t i = 0; i < depth; i++) text_append(out, "\t");
+}
+
+static void print_object(const cJSON *object, JsonLayout layout, uint32_t depth, Text *out)
+{
+    text_append(out, "{");
+    for (const cJSON *member = object->child; member; member = member->next) {
+        begin_line(layout, depth + 1, out);
+        quote_json(out, slice_of(member->string));
+        text_append(out, layout == JSON_INDENTED ? ":\t" : ":");
+        print_value(member, layout, depth + 1, out);
+        if (member->next) text_append(out, ",");
+    }
+    begin_line(layout, depth, out);
+    text_append(out, "}");
+}
+
+static void print_array(const cJSON *array, JsonLayout layout, uint32_t depth, Text *out)
+{
+    text_append(out, "[");
+    for (const cJSON *item = array->child; item; item = item->next) {
+        print_value(item, layout, depth + 1, out);
+        if (item->next) text_append(out, layout == JSON_INDENTED ? ", " : ",");
+    }
+    text_append(out, "]");
+}
+
+static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, Text *out)
+{
+    if (cJSON_IsObject(value)) {
+        print_object(value, layout, depth, out);
+    } else if (cJSON_IsArray(value)) {
+        print_array(value, layout, depth, out);
+    } else if (cJSON_IsString(value)) {
+        quote_json(out, slice_of(value->valuestring));
+    } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
+        text_append(out, "%" PRId64, (int64_t)value->valuedouble); /* cJSON keeps 15 digits */
+    } else {
+        char *literal = cJSON_PrintUnformatted(value);
+        text_append(out, "%s", literal);
+        cJSON_free(literal);
+    }
+}
+
+void json_add_bytes(cJSON *object, const char *name, Slice bytes)
+{
+    Text quoted = {0};
+    quote_json(&quoted, bytes);
+    cJSON_AddRawToObject(object, name, text_chars(&quoted));
+    text_deinit(&quoted);
+}
+
+void json_print(const cJSON *root, JsonLayout layout, Text *out)
+{
+    print_value(root, layout, 0, out);
+}
+
+/* --- reading --- */
+
+/* Replaces each code point that stands for a byte with that byte. The string only gets shorter. */
+static void restore_bytes(char *string)
+{
+    Slice text = slice_of(string);
+    uint32_t kept = 0;
+    for (uint32_t at = 0; at < text.size;) {
+        uint32_t c, size = utf8_decode(text, at, &c);
+        if (size > 0 && c >= QUOTE_JSON_BYTE + 0x80 && c <= QUOTE_JSON_BYTE + 0xFF) {
+            string[kept++] = (char)(c - QUOTE_JSON_BYTE);
+            at += size;
+        } else {
+            string[kept++] = string[at++];
+        }
+    }
+    string[kept] = '\0';
+}
+
+/* cJSON limits the depth of what it parses. */
+static void restore_strings(cJSON *first)
+{
+    for (cJSON *value = first; value; value = value->next) {
+        if (value->string) restore_bytes(value->string);
+        if (cJSON_IsString(value)) restore_bytes(value->valuestring);
+        restore_strings(value->child);
+    }
+}
+
+cJSON *json_parse(const char *text)
+{
+    /* A string of cJSON would end at \u0000, so it becomes \uef00. */
+    Text copy = {0};
+    text_append(&copy, "%s", text);
+    for (uint32_t at = 0; at < copy.size; at++) {
+        if (copy.chars[at] != '\\' || strncmp(&copy.chars[++at], "u0000", 5) != 0) continue;
+        copy.chars[at + 1] = 'e';
+        copy.chars[at + 2] = 'f';
+    }
+    cJSON *root = cJSON_Parse(text_chars(&copy));
+    restore_strings(root);
+    text_deinit(&copy);
+    return root;
+}

@@ -1,0 +1,29 @@
+/* json.h -- cJSON documents as text and back, with strings of any bytes.
+ *
+ * cJSON copies invalid UTF-8 into its output, which other JSON readers refuse. These functions
+ * write strings with quote_json (sim/base/quote.h) and undo that when they read. */
+#ifndef ANALYSIS_EXPORT_JSON_H
+#define ANALYSIS_EXPORT_JSON_H
+
+#include "sim/base/slice.h"
+#include "sim/base/text.h"
+
+#include <cjson/cJSON.h>
+
+typedef enum JsonLayout { JSON_ONE_LINE, JSON_INDENTED } JsonLayout;
+
+/* Readers keep JSON numbers as doubles. A larger integer must be written as a string. */
+#define JSON_INTEGER_MAX ((INT64_C(1) << 53) - 1)
+bool json_is_exact_integer(double number);
+
+/* Adds a string that may contain NUL, for json_print. */
+void json_add_bytes(cJSON *object, const char *name, Slice bytes);
+
+/* Appends the document, without a final line feed. */
+void json_print(const cJSON *root, JsonLayout layout, Text *out);
+
+/* Returns the document, to be freed with cJSON_Delete, or NULL if the text is not JSON. A NUL in
+ * a string becomes U+EF00. */
+cJSON *json_parse(const char *text);
+
+#endif

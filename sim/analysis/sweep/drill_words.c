@@ -1,0 +1,192 @@
+/* drill_words.c -- weak places in words for people, on the command line and in the view (drill.h). */
+#include "sim/analysis/sweep/drill.h"
+
+#include <string.h>
+
+static const char *name_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "a node" : drill->cluster->nodes.items[node].name;
+}
+
+static const char *zone_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "?" : drill->cluster->nodes.items[node].zone;
+}
+
+/* "zone c", "n6 and n7", or what else was played. */
+static void append_fault(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const DrillFault *fault = &drill->faults.items[place->fault];
+    if (fault->kind == DRILL_ZONES) text_append(out, "zone %s", zone_of(drill, fault->nodes[0]));
+    else if (fault->nodes[0] == DRILL_NONE) text_append(out, "the cluster");
+    else if (fault->nodes[1] == DRILL_NONE) text_append(out, "%s", name_of(drill, fault->nodes[0]));
+    else
+        text_append(out, "%s and %s", name_of(drill, fault->nodes[0]),
+                    name_of(drill, fault->nodes[1]));
+}
+
+/* How many primaries with slots the lost nodes are, and how many there are. */
+static uint32_t count_primaries(const Drill *drill, const DrillFault *fault, uint32_t *all)
+{
+    uint32_t lost = 0;
+    *all = 0;
+    for (uint32_t i = 0; i < drill->cluster->nodes.count; i++) {
+        const DrillNode *node = &drill->cluster->nodes.items[i];
+        if (!node->is_primary || node->slots == 0) continue;
+        ++*all;
+        bool in_zone =
+            fault->kind == DRILL_ZONES && strcmp(node->zone, zone_of(drill, fault->nodes[0])) == 0;
+        lost += in_zone || i == fault->nodes[0] || i == fault->nodes[1];
+    }
+    return lost;
+}
+
+static void append_slot(const WeakPlace *place, Text *out)
+{
+    text_append_bytes(out, place->words, (uint32_t)strcspn(place->words, " "));
+}
+
+void place_title(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    uint32_t all;
+    switch (place->kind) {
+    case PLACE_MAJORITY:
+        text_append(out, "%u", count_primaries(drill, &drill->faults.items[place->fault], &all));
+        text_append(out, " of %u primaries are in ", all);
+        append_fault(drill, place, out);
+        break;
+    case PLACE_ZONE:
+        text_append(out, "%s and its replicas are in zone %s", first,
+                    zone_of(drill, place->nodes[0]));
+        break;
+    case PLACE_ALONE: text_append(out, "%s has no working replica", first); break;
+    case PLACE_OPEN:
+        text_append(out, "Slot ");
+        append_slot(place, out);
+        text_append(out, " is half-moved");
+        break;
+    case PLACE_STUCK: text_append(out, "%s does not take over from %s", second, first); break;
+    case PLACE_KEYS: text_append(out, "The replica of %s does not have all keys", first); break;
+    case PLACE_WRITES: text_append(out, "Confirmed writes are lost"); break;
+    case PLACE_OPERATOR: text_append(out, "The work cannot be done"); break;
+    case PLACE_ADDRESSES:
+        text_append(out, "With new addresses the nodes do not find each other");
+        break;
+    case PLACE_UNSAVED: text_append(out, "The newest keys are on no disk"); break;
+    case PLACE_SHARD: text_append(out, "A primary and all its replicas die"); break;
+    case PLACE_HALF: text_append(out, "The majority of the primaries dies"); break;
+    case PLACE_KINDS: break;
+    }
+}
+
+static void append_loss(const WeakPlace *place, Text *out)
+{
+    text_append(out, "%u slots have no owner", place->slots);
+    if (place->keys > 0) text_append(out, " and %u keys are gone", place->keys);
+    text_append(out, ".");
+    if (place->refused > 0) text_append(out, " Then all others refuse requests, too.");
+}
+
+void place_what(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    switch (place->kind) {
+    case PLACE_MAJORITY:
+        text_append(out, "If ");
+        append_fault(drill, place, out);
+        text_append(out, " is lost, the others are no majority: no replica takes over.");
+        break;
+    case PLACE_ZONE:
+        text_append(out, "If zone %s is lost, ", zone_of(drill, place->nodes[0]));
+        append_loss(place, out);
+        break;
+    case PLACE_ALONE:
+        text_append(out, "If %s dies, ", first);
+        append_loss(place, out);
+        if (place->nodes[1] != DRILL_NONE)
+            text_append(out, " %s should copy it, but does not run.", second);
+        break;
+    case PLACE_OPEN:
+        text_append(out, "Its move from %s to %s has stopped in the middle. ", first, second);
+        if (place->keys > 0)
+            text_append(out, "If one of them dies, %u keys cannot be found.", place->keys);
+        else text_append(out, "If %s dies, %s refuses all requests.", first, second);
+        break;
+    case PLACE_STUCK: {
+        const char *why = strchr(place->words, ' ');
+        why = why ? strchr(why + 1, ' ') : NULL;
+        text_append(out, "If %s dies, ", first);
+        append_loss(place, out);
+        if (why) text_append(out, " The reason:%s.", why);
+        break;
+    }
+    case PLACE_KEYS: text_append(out, "When it takes over, %u keys are gone.", place->keys); break;
+    case PLACE_WRITES:
+        text_append(out, "The window: %s. See protocol.md, section 10.5.", place->words);
+        break;
+    case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
+    case PLACE_ADDRESSES:
+        text_append(out, "Each knows the old addresses of the others from its nodes.conf.");
+        break;
+    case PLACE_UNSAVED:
+        text_append(out, "%u keys were written after the last save, and are gone.", place->keys);
+        break;
+    case PLACE_SHARD:
+        text_append(out,
+                    "No cluster survives that. With one more replica for each primary it is rare.");
+        break;
+    case PLACE_HALF:
+        text_append(out, "The others may not promote a replica. With five primaries two may die.");
+        break;
+    case PLACE_KINDS: break;
+    }
+}
+
+void place_help(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    switch (place->kind) {
+    case PLACE_MAJORITY: text_append(out, "Spread the primaries over three zones."); break;
+    case PLACE_ZONE: text_append(out, "Move a replica of %s to another zone.", first); break;
+    case PLACE_ALONE:
+        if (place->nodes[1] != DRILL_NONE) text_append(out, "Forget %s. ", second);
+        text_append(out, "Give %s a new replica.", first);
+        break;
+    case PLACE_OPEN: text_append(out, "Let the move finish before anything else."); break;
+    case PLACE_STUCK: text_append(out, "Play the run, and look at %s.", second); break;
+    case PLACE_KEYS: text_append(out, "Wait until the copy is complete."); break;
+    case PLACE_WRITES: text_append(out, "Ask for WAIT after writes that count."); break;
+    case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
+    case PLACE_ADDRESSES:
+        text_append(out, "Let one node meet all others at their new addresses.");
+        break;
+    case PLACE_UNSAVED: text_append(out, "Switch on the append-only file."); break;
+    case PLACE_SHARD:
+    case PLACE_HALF:
+    case PLACE_KINDS: break;
+    }
+}
+
+void place_command(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    switch (place->kind) {
+    case PLACE_MAJORITY:
+    case PLACE_ZONE: text_append(out, "c:spread_zones()"); break;
+    case PLACE_ALONE:
+        if (place->nodes[1] != DRILL_NONE)
+            text_append(out, "CLUSTER FORGET <%s>", name_of(drill, place->nodes[1]));
+        else text_append(out, "redis-cli --cluster add-node");
+        break;
+    case PLACE_OPEN: text_append(out, "redis-cli --cluster fix"); break;
+    case PLACE_WRITES: text_append(out, "WAIT 1 100"); break;
+    case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
+    case PLACE_UNSAVED: text_append(out, "appendonly yes"); break;
+    case PLACE_STUCK:
+    case PLACE_KEYS:
+    case PLACE_OPERATOR:
+    case PLACE_SHARD:
+    case PLACE_HALF:
+    case PLACE_KINDS: break;
+    }
+}

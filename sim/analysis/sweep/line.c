@@ -1,0 +1,104 @@
+/* line.c -- see line.h. Numbers have at most six decimals, so that they are the same everywhere. */
+#include "sim/analysis/sweep/line.h"
+
+#include "sim/analysis/sweep/outcome.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+/* --- writing --- */
+
+static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, const char *why)
+{
+    char digits[24];
+    cJSON *root = cJSON_CreateObject(), *set = cJSON_AddObjectToObject(root, "set");
+    for (uint32_t i = 0; i < group->count; i++)
+        cJSON_AddStringToObject(set, group->items[i].name, group->items[i].value);
+    snprintf(digits, sizeof(digits), "%" PRIu64, seed); /* JSON's numbers end at 2^53 */
+    cJSON_AddStringToObject(root, "seed", digits);
+    cJSON_AddStringToObject(root, "end", end);
+    cJSON_AddStringToObject(root, "why", why);
+    return root;
+}
+
+static void finish(cJSON *root, Text *out)
+{
+    json_print(root, JSON_ONE_LINE, out);
+    cJSON_Delete(root);
+}
+
+/* The last number given for a name counts; a report may have the name of another one. */
+static void add_numbers(cJSON *to, const RunNumbers *numbers, bool are_reports)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++) {
+        const RunNumber *number = &numbers->items.items[i];
+        if (number->is_report != are_reports) continue;
+        if (number->text)
+            json_add_bytes(to, number->name, (Slice){number->text, number->text_size});
+        else cJSON_AddNumberToObject(to, number->name, number->value);
+    }
+}
+
+/* The first expect that failed. */
+static void tell_failure(const Trace *trace, Text *out)
+{
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type != TRACE_EXPECT || record.u.EXPECT.held) continue;
+        text_append_bytes(out, record.u.EXPECT.text.chars, record.u.EXPECT.text.size);
+        return;
+    }
+}
+
+static cJSON *begin_run(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
+                        bool has_failed)
+{
+    Text reason = {0};
+    text_append(&reason, "%s", why);
+    if (reason.size == 0 && has_failed) tell_failure(trace, &reason);
+    const char *end = why[0] != '\0' ? "mistake" : has_failed ? "failed" : "held";
+    cJSON *root = begin(group, seed, end, text_chars(&reason));
+    text_deinit(&reason);
+    return root;
+}
+
+void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
+                const char *why, Text *out)
+{
+    Outcome outcome = outcome_read(trace);
+    RunNumbers numbers = {0};
+    numbers_read(&numbers, trace, end);
+    cJSON *root = begin_run(group, seed, trace, why, outcome.failed > 0);
+    cJSON_AddNumberToObject(root, "at", round((double)outcome.moment / 1e3) / 1e6);
+    add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
+    add_numbers(cJSON_AddObjectToObject(root, "measures"), &numbers, false);
+    numbers_deinit(&numbers);
+    finish(root, out);
+}
+
+void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
+                      Text *out)
+{
+    SimTime step = 0;
+    RunNumbers numbers = {0};
+    numbers_read_reports(&numbers, trace);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_STEP) step = record.time;
+    }
+    cJSON *root = begin_run(group, seed, trace, why, outcome_read(trace).failed > 0);
+    cJSON_AddNumberToObject(root, "at", round((double)step / 1e3) / 1e6);
+    add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
+    numbers_deinit(&numbers);
+    finish(root, out);
+}
+
+void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, const char *why,
+                    Text *out)
+{
+    finish(begin(group, seed, end, why), out);
+}

@@ -1,0 +1,181 @@
+/* numbers.c -- see numbers.h. Values have at most six decimals, so that they are the same everywhere. */
+#include "sim/analysis/sweep/numbers.h"
+
+#include "sim/analysis/export/json.h"
+#include "sim/analysis/metrics/metrics.h"
+#include "sim/analysis/sweep/outcome.h"
+#include "sim/base/mem.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+static char *copy_chars(const char *chars)
+{
+    size_t size = strlen(chars) + 1;
+    return memcpy(mem_alloc(NULL, size), chars, size);
+}
+
+static void free_chars(char *chars)
+{
+    if (chars) mem_free(NULL, chars, strlen(chars) + 1);
+}
+
+static void free_number(const RunNumber *number)
+{
+    free_chars(number->name);
+    if (number->text) mem_free(NULL, number->text, number->text_size + 1);
+}
+
+/* What is told twice counts the last time, and stands where that was told. */
+static void forget(RunNumbers *numbers, const char *name, bool is_report)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++) {
+        const RunNumber *number = &numbers->items.items[i];
+        if (number->is_report != is_report || strcmp(number->name, name) != 0) continue;
+        free_number(number);
+        array_remove(&numbers->items, i);
+        return;
+    }
+}
+
+static void add(RunNumbers *numbers, const char *name, double value, const Text *text,
+                bool is_report)
+{
+    RunNumber number = {.name = copy_chars(name),
+                        .value = fabs(value) < 1e9 ? round(value * 1e6) / 1e6 : value,
+                        .is_report = is_report};
+    if (text) {
+        number.text = memcpy(mem_alloc(NULL, text->size + 1), text_chars(text), text->size + 1);
+        number.text_size = text->size;
+    }
+    forget(numbers, name, is_report);
+    array_push(NULL, &numbers->items, number);
+}
+
+/* "1.62 s" is 1.62, "7" is 7, anything else stays a text. So does an integer that a JSON number
+ * cannot hold. */
+static void add_report(RunNumbers *numbers, const TraceREPORT *report)
+{
+    Text name = {0}, value = {0};
+    Error err = {{0}};
+    SimSpan span;
+    char *rest;
+    text_append_bytes(&name, report->name.chars, report->name.size);
+    text_append_bytes(&value, report->value.chars, report->value.size);
+    double number = strtod(text_chars(&value), &rest);
+    int64_t integer;
+    bool is_inexact = slice_integer((Slice){value.chars, value.size}, &integer) &&
+                      (integer > JSON_INTEGER_MAX || integer < -JSON_INTEGER_MAX);
+    if (is_inexact || strlen(text_chars(&value)) < value.size)
+        add(numbers, text_chars(&name), number, &value, true);
+    else if (value.size > 0 && *rest == '\0' && isfinite(number))
+        add(numbers, text_chars(&name), number, NULL, true);
+    else if (text_parse_span(text_chars(&value), &span, &err))
+        add(numbers, text_chars(&name), (double)span / 1e9, NULL, true);
+    else add(numbers, text_chars(&name), 0, &value, true);
+    text_deinit(&name);
+    text_deinit(&value);
+}
+
+static void add_measure(RunNumbers *numbers, const char *name, double value)
+{
+    add(numbers, name, value, NULL, false);
+}
+
+/* What clients got, if there were some that worked; names and meaning as in docs/reference/metrics.md. */
+static void add_clients(RunNumbers *numbers, const Metrics *measure, const RunEnd *end)
+{
+    SimTime from, active;
+    MetricsRow all = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    if (!metrics_active(measure, &from, &active)) return;
+    add_measure(numbers, "operations", (double)all.operations);
+    add_measure(numbers, "operations_failed", (double)all.failed);
+    add_measure(numbers, "operations_pending", (double)all.pending);
+    add_measure(numbers, "p50_ms", (double)all.p50 / 1e6);
+    add_measure(numbers, "p99_ms", (double)all.p99 / 1e6);
+    add_measure(numbers, "without_service_s", (double)all.without_service / 1e9);
+    if (metrics_has_lag(measure)) add_measure(numbers, "lag_ms", (double)all.lag / 1e6);
+    add_measure(numbers, "moved", (double)all.moved);
+    add_measure(numbers, "asked", (double)all.asked);
+    if (end->has_lost) add_measure(numbers, "lost", (double)end->lost);
+}
+
+void numbers_read_reports(RunNumbers *numbers, const Trace *trace)
+{
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_REPORT) add_report(numbers, &record.u.REPORT);
+    }
+}
+
+void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
+{
+    Outcome outcome = outcome_read(trace);
+    Metrics *measure = metrics_create();
+    metrics_read(measure, trace);
+    numbers_read_reports(numbers, trace);
+    if (outcome.has_failover) add_measure(numbers, "failover", (double)outcome.failover / 1e9);
+    add_measure(numbers, "failovers", outcome.failovers);
+    add_measure(numbers, "down", (double)metrics_down(measure, 0, SIM_TIME_NEVER) / 1e9);
+    add_measure(numbers, "simulated", (double)trace_end(trace) / 1e9);
+    add_measure(numbers, "events", (double)end->events);
+    add_measure(numbers, "bus_bytes", (double)end->bus_bytes);
+    add_measure(numbers, "held", outcome.held);
+    add_measure(numbers, "failed", outcome.failed);
+    add_measure(numbers, "broken", end->broken);
+    add_clients(numbers, measure, end);
+    metrics_destroy(measure);
+}
+
+void numbers_deinit(RunNumbers *numbers)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++) free_number(&numbers->items.items[i]);
+    array_deinit(NULL, &numbers->items);
+}
+
+bool numbers_is_measure(const char *name)
+{
+    static const char *const names[] = {"failover",
+                                        "failovers",
+                                        "down",
+                                        "simulated",
+                                        "events",
+                                        "bus_bytes",
+                                        "held",
+                                        "failed",
+                                        "broken",
+                                        "operations",
+                                        "operations_failed",
+                                        "operations_pending",
+                                        "p50_ms",
+                                        "p99_ms",
+                                        "without_service_s",
+                                        "lag_ms",
+                                        "moved",
+                                        "asked",
+                                        "lost"};
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
+        if (strcmp(names[i], name) == 0) return true;
+    return false;
+}
+
+void number_append(double value, Text *out)
+{
+    double size = fabs(value);
+    bool is_whole = value == floor(value) && size < 1e9;
+    text_append(out, "%.*f",
+                is_whole || size >= 1000 ? 0
+                : size < 10              ? 3
+                : size < 100             ? 2
+                                         : 1,
+                value);
+}
+
+const RunNumber *numbers_find(const RunNumbers *numbers, const char *name)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++)
+        if (strcmp(numbers->items.items[i].name, name) == 0) return &numbers->items.items[i];
+    return NULL;
+}

@@ -1,0 +1,190 @@
+/* plan.c -- see plan.h. */
+#include "sim/analysis/sweep/plan.h"
+
+#include "sim/analysis/export/json.h"
+#include "sim/base/quote.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FORMAT "slotscope-sweep"
+
+static char *copy_text(const char *chars, size_t size)
+{
+    char *copy = mem_alloc(NULL, size + 1);
+    memcpy(copy, chars, size);
+    copy[size] = '\0';
+    return copy;
+}
+
+static void free_text(const char *chars)
+{
+    if (chars) mem_free(NULL, (char *)(uintptr_t)chars, strlen(chars) + 1);
+}
+
+static void free_group(SweepGroup *group)
+{
+    for (uint32_t i = 0; i < group->count; i++) {
+        free_text(group->items[i].name);
+        free_text(group->items[i].value);
+    }
+    mem_free(NULL, group->items, group->count * sizeof(*group->items));
+    *group = (SweepGroup){0};
+}
+
+void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size)
+{
+    SweepSetting *items = mem_alloc(NULL, (group->count + 1) * sizeof(*items));
+    if (group->count > 0) memcpy(items, group->items, group->count * sizeof(*items));
+    mem_free(NULL, group->items, group->count * sizeof(*items));
+    items[group->count++] =
+        (SweepSetting){copy_text(name, strlen(name)), copy_text(value, value_size)};
+    group->items = items;
+}
+
+void plan_init(SweepPlan *plan, const char *scenario)
+{
+    *plan = (SweepPlan){.scenario = copy_text(scenario, strlen(scenario)), .until = PLAN_LONGEST};
+    array_push(NULL, &plan->groups, (SweepGroup){0});
+}
+
+void plan_deinit(SweepPlan *plan)
+{
+    free_text(plan->scenario);
+    free_group(&plan->fixed);
+    for (uint32_t i = 0; i < plan->groups.count; i++) free_group(&plan->groups.items[i]);
+    array_deinit(NULL, &plan->groups);
+    *plan = (SweepPlan){0};
+}
+
+void plan_vary(SweepPlan *plan, const char *name, const char *values)
+{
+    SweepPlan varied = {0};
+    for (uint32_t i = 0; i < plan->groups.count; i++) {
+        const SweepGroup *old = &plan->groups.items[i];
+        for (const char *at = values;; at++) {
+            SweepGroup group = {0};
+            size_t size = strcspn(at, ",");
+            for (uint32_t k = 0; k < old->count; k++)
+                plan_set(&group, old->items[k].name, old->items[k].value,
+                         strlen(old->items[k].value));
+            plan_set(&group, name, at, size);
+            array_push(NULL, &varied.groups, group);
+            at += size;
+            if (*at == '\0') break;
+        }
+    }
+    for (uint32_t i = 0; i < plan->groups.count; i++) free_group(&plan->groups.items[i]);
+    array_deinit(NULL, &plan->groups);
+    plan->groups.items = varied.groups.items;
+    plan->groups.count = varied.groups.count;
+    plan->groups.capacity = varied.groups.capacity;
+}
+
+/* --- as JSON --- */
+
+/* JSON's numbers end at 2^53: these are texts. */
+static void add_number(cJSON *to, const char *name, uint64_t value)
+{
+    char digits[24];
+    snprintf(digits, sizeof(digits), "%" PRIu64, value);
+    cJSON_AddStringToObject(to, name, digits);
+}
+
+static cJSON *settings_of(const SweepGroup *group)
+{
+    cJSON *object = cJSON_CreateObject();
+    for (uint32_t i = 0; i < group->count; i++)
+        cJSON_AddStringToObject(object, group->items[i].name, group->items[i].value);
+    return object;
+}
+
+bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
+                  SweepSetting *setting)
+{
+    uint32_t fixed = plan->fixed.count;
+    if (index >= fixed + group->count) return false;
+    *setting = index < fixed ? plan->fixed.items[index] : group->items[index - fixed];
+    return true;
+}
+
+void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const char *path,
+                  uint64_t seed, Text *out)
+{
+    SweepSetting setting;
+    text_append(out, "slotscope %s ", verb);
+    quote_shell_path(out, path);
+    text_append(out, " --seed %" PRIu64, seed);
+    for (uint32_t i = 0; plan_setting(plan, &plan->groups.items[group], i, &setting); i++)
+        quote_shell_setting(out, setting.name, setting.value);
+    if (plan->until == PLAN_LONGEST) return;
+    if (plan->until % SIM_MS == 0) text_append(out, " --until %" PRIu64 "ms", plan->until / SIM_MS);
+    else if (plan->until != SIM_TIME_MAX) text_append(out, " --until %" PRIu64 "ns", plan->until);
+}
+
+void plan_write(const SweepPlan *plan, Text *out)
+{
+    cJSON *root = cJSON_CreateObject();
+    cJSON_AddStringToObject(root, "format", FORMAT);
+    cJSON_AddNumberToObject(root, "version", 1);
+    cJSON_AddStringToObject(root, "scenario", plan->scenario);
+    add_number(root, "hash", plan->hash);
+    add_number(root, "first", plan->first);
+    add_number(root, "last", plan->last);
+    add_number(root, "until_ns", plan->until);
+    cJSON_AddItemToObject(root, "set", settings_of(&plan->fixed));
+    cJSON *groups = cJSON_AddArrayToObject(root, "groups");
+    for (uint32_t i = 0; i < plan->groups.count; i++)
+        cJSON_AddItemToArray(groups, settings_of(&plan->groups.items[i]));
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
+    cJSON_Delete(root);
+}
+
+static bool read_number(const cJSON *root, const char *name, uint64_t *value)
+{
+    const char *chars = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, name));
+    char *end = NULL;
+    if (chars) *value = strtoull(chars, &end, 10);
+    return chars && *chars != '\0' && *end == '\0';
+}
+
+static bool read_settings(const cJSON *object, SweepGroup *group)
+{
+    const cJSON *value;
+    if (!cJSON_IsObject(object)) return false;
+    cJSON_ArrayForEach(value, object)
+    {
+        if (!cJSON_IsString(value)) return false;
+        plan_set(group, value->string, value->valuestring, strlen(value->valuestring));
+    }
+    return true;
+}
+
+bool plan_read(SweepPlan *plan, const char *text, Error *err)
+{
+    cJSON *root = json_parse(text);
+    const char *format = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "format"));
+    const char *scenario = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "scenario"));
+    const cJSON *groups = cJSON_GetObjectItemCaseSensitive(root, "groups"), *each;
+    *plan = (SweepPlan){0};
+    bool fine = format && strcmp(format, FORMAT) == 0 && scenario && cJSON_GetArraySize(groups) > 0;
+    if (fine) plan->scenario = copy_text(scenario, strlen(scenario));
+    fine = fine && read_number(root, "hash", &plan->hash) &&
+           read_number(root, "first", &plan->first) && read_number(root, "last", &plan->last) &&
+           read_number(root, "until_ns", &plan->until) &&
+           read_settings(cJSON_GetObjectItemCaseSensitive(root, "set"), &plan->fixed);
+    if (!fine) groups = NULL;
+    cJSON_ArrayForEach(each, groups)
+    {
+        SweepGroup group = {0};
+        fine = fine && read_settings(each, &group);
+        array_push(NULL, &plan->groups, group);
+    }
+    cJSON_Delete(root);
+    if (fine) return true;
+    plan_deinit(plan);
+    return error_set(err, "this is no description of a sweep");
+}

@@ -1,0 +1,278 @@
+/* table.c -- the results of a sweep for people and for spreadsheets. */
+#include "sim/analysis/sweep/line.h"
+#include "sim/analysis/sweep/series.h"
+#include "sim/base/quote.h"
+#include "sim/base/utf8.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define NAME_WIDTH 22u /* at least; a longer name makes the column wider */
+#define BINS       56u
+#define HIGH       8u /* steps of a bar in one line of text */
+
+/* --- for spreadsheets --- */
+
+static void put_cell(Text *out, const char *chars)
+{
+    quote_csv(out, slice_of(chars));
+}
+
+static void put_value(Text *out, const cJSON *value)
+{
+    if (cJSON_IsNumber(value)) json_print(value, JSON_ONE_LINE, out);
+    else if (cJSON_IsString(value)) put_cell(out, value->valuestring);
+}
+
+typedef struct Columns { /* names of reports and measures as they first appear */
+    ARRAY_OF(char *) names[2];
+} Columns;
+
+static const char *const fields[2] = {"reports", "measures"};
+
+static void find_columns(Columns *columns, const SweepResults *sorted)
+{
+    for (uint32_t i = 0; i < sorted->lines.count; i++) {
+        cJSON *root = json_parse(sorted->lines.items[i].chars);
+        for (int kind = 0; kind < 2; kind++) {
+            const cJSON *value;
+            cJSON_ArrayForEach(value, cJSON_GetObjectItemCaseSensitive(root, fields[kind]))
+            {
+                uint32_t k = 0;
+                while (k < columns->names[kind].count &&
+                       strcmp(columns->names[kind].items[k], value->string) != 0)
+                    k++;
+                if (k < columns->names[kind].count) continue;
+                size_t size = strlen(value->string) + 1;
+                char *name = mem_alloc(NULL, size);
+                memcpy(name, value->string, size);
+                array_push(NULL, &columns->names[kind], name);
+            }
+        }
+        cJSON_Delete(root);
+    }
+}
+
+static void free_columns(Columns *columns)
+{
+    for (int kind = 0; kind < 2; kind++) {
+        for (uint32_t i = 0; i < columns->names[kind].count; i++) {
+            char *name = columns->names[kind].items[i];
+            mem_free(NULL, name, strlen(name) + 1);
+        }
+        array_deinit(NULL, &columns->names[kind]);
+    }
+}
+
+void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out)
+{
+    Columns columns = {0};
+    find_columns(&columns, sorted);
+    for (uint32_t i = 0; i < groups[0].count; i++) {
+        put_cell(out, groups[0].items[i].name);
+        text_append(out, ",");
+    }
+    text_append(out, "seed,end,why");
+    for (int kind = 0; kind < 2; kind++) {
+        for (uint32_t i = 0; i < columns.names[kind].count; i++) {
+            text_append(out, ",");
+            put_cell(out, columns.names[kind].items[i]);
+        }
+    }
+    text_append(out, "\n");
+    for (uint32_t i = 0; i < sorted->lines.count; i++) {
+        const SweepLine *line = &sorted->lines.items[i];
+        cJSON *root = json_parse(line->chars);
+        for (uint32_t k = 0; k < groups[line->group].count; k++) {
+            put_cell(out, groups[line->group].items[k].value);
+            text_append(out, ",");
+        }
+        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "seed"));
+        text_append(out, ",");
+        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "end"));
+        text_append(out, ",");
+        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "why"));
+        for (int kind = 0; kind < 2; kind++) {
+            const cJSON *values = cJSON_GetObjectItemCaseSensitive(root, fields[kind]);
+            for (uint32_t k = 0; k < columns.names[kind].count; k++) {
+                text_append(out, ",");
+                put_value(out,
+                          cJSON_GetObjectItemCaseSensitive(values, columns.names[kind].items[k]));
+            }
+        }
+        text_append(out, "\n");
+        cJSON_Delete(root);
+    }
+    free_columns(&columns);
+}
+
+/* --- for people --- */
+
+typedef struct Table {
+    const SweepGroup *groups;
+    uint32_t count; /* of groups */
+    uint32_t width; /* of the first column */
+} Table;
+
+/* The first cell of a row: the settings of the group, or without --vary the name of the series. */
+static void row_name(const Table *table, const Series *series, uint32_t group, Text *out)
+{
+    Text name = {0};
+    if (table->groups[0].count > 0) text_append(&name, "  ");
+    else text_append(&name, "%s", series->name);
+    sweep_group_text(&table->groups[group], &name);
+    quote_terminal(out, slice_of(text_chars(&name)), TERMINAL_LINE);
+    text_deinit(&name);
+}
+
+static void put_padded(Text *out, const Text *name, uint32_t width)
+{
+    uint32_t length = utf8_length(slice_of(text_chars(name)));
+    text_append(out, "%s%*s", text_chars(name), length < width ? (int)(width - length) : 0, "");
+}
+
+static void put_heading(Text *out, const char *name)
+{
+    quote_terminal(out, slice_of(name), TERMINAL_LINE);
+    text_append(out, "\n");
+}
+
+static void put_number(Text *out, double value)
+{
+    Text digits = {0};
+    number_append(value, &digits);
+    text_append(out, " %9s", text_chars(&digits));
+    text_deinit(&digits);
+}
+
+static void put_rows(const Table *table, const Series *series, Text *out)
+{
+    static const double parts[] = {0.5, 0.1, 0.9, 0.99};
+    if (table->groups[0].count > 0) put_heading(out, series->name);
+    for (uint32_t i = 0; i < table->count; i++) {
+        uint32_t n;
+        const double *values = series_values(series, i, &n);
+        Text name = {0};
+        row_name(table, series, i, &name);
+        put_padded(out, &name, table->width);
+        text_deinit(&name);
+        text_append(out, " %7u", n);
+        for (uint32_t k = 0; n > 0 && k < ARRAY_LENGTH(parts); k++)
+            put_number(out, series_quantile(values, n, parts[k]));
+        if (n > 0) put_number(out, values[0]);
+        if (n > 0) put_number(out, values[n - 1]);
+        text_append(out, "\n");
+    }
+}
+
+/* One line of bars for each group, all on one scale. */
+static void put_histogram(const Table *table, const Series *series, Text *out)
+{
+    uint32_t count = table->count;
+    static const char *const bars[HIGH + 1] = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
+    double low = (double)INFINITY, high = -(double)INFINITY;
+    for (uint32_t i = 0; i < series->values.count; i++) {
+        low = fmin(low, series->values.items[i]);
+        high = fmax(high, series->values.items[i]);
+    }
+    if (series->values.count < 2 || low == high) return;
+    uint32_t *bins = mem_alloc(NULL, count * BINS * sizeof(*bins)), most = 1;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t n;
+        const double *values = series_values(series, i, &n);
+        for (uint32_t k = 0; k < n; k++) {
+            uint32_t bin = (uint32_t)((values[k] - low) / (high - low) * BINS);
+            uint32_t *here = &bins[i * BINS + (bin < BINS ? bin : BINS - 1)];
+            if (++*here > most) most = *here;
+        }
+    }
+    text_append(out, "\n");
+    put_heading(out, series->name);
+    uint32_t width = table->groups[0].count > 0 ? table->width : NAME_WIDTH;
+    for (uint32_t i = 0; i < count; i++) {
+        Text name = {0};
+        if (table->groups[0].count > 0) row_name(table, series, i, &name);
+        put_padded(out, &name, width);
+        text_deinit(&name);
+        for (uint32_t k = 0; k < BINS; k++)
+            text_append(out, "%s", bars[(bins[i * BINS + k] * HIGH + most - 1) / most]);
+        text_append(out, "\n");
+    }
+    char left[32], right[32];
+    snprintf(left, sizeof(left), "%.4g", low);
+    snprintf(right, sizeof(right), "%.4g", high);
+    text_append(out, "%*s%s%*s\n", (int)width, "", left, (int)(BINS - strlen(left)), right);
+    mem_free(NULL, bins, count * BINS * sizeof(*bins));
+}
+
+static const Series *series_called(const SeriesList *list, const char *name)
+{
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        if (name && strcmp(list->items.items[i].name, name) == 0) return &list->items.items[i];
+    }
+    return list->items.count > 0 ? &list->items.items[0] : NULL;
+}
+
+/* The same number in every run. */
+static bool is_constant(const Series *series)
+{
+    for (uint32_t i = 1; i < series->values.count; i++) {
+        if (series->values.items[i] != series->values.items[0]) return false;
+    }
+    return series->values.count > 0;
+}
+
+static void put_constants(const SeriesList *list, Text *out)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const Series *series = &list->items.items[i];
+        if (!is_constant(series)) continue;
+        double value = series->values.items[0];
+        text_append(out, any ? ", " : "\nthe same in all runs: ");
+        quote_terminal(out, slice_of(series->name), TERMINAL_LINE);
+        text_append(out, json_is_exact_integer(value) ? " %.0f" : " %.6g", value);
+        any = true;
+    }
+    if (any) text_append(out, "\n");
+}
+
+static uint32_t name_width(const Table *table, const SeriesList *list)
+{
+    uint32_t width = NAME_WIDTH;
+    Text name = {0};
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        if (is_constant(&list->items.items[i])) continue;
+        for (uint32_t group = 0; group < table->count; group++) {
+            text_clear(&name);
+            row_name(table, &list->items.items[i], group, &name);
+            uint32_t length = utf8_length(slice_of(text_chars(&name))) + 1;
+            if (length > width) width = length;
+        }
+    }
+    text_deinit(&name);
+    return width;
+}
+
+bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
+                   const char *measure, Text *out)
+{
+    static const char *const heads[] = {"median", "p10", "p90", "p99", "min", "max"};
+    SeriesList list = {0};
+    series_read(&list, sorted, count);
+    Table table = {groups, count, 0};
+    table.width = name_width(&table, &list);
+    text_append(out, "%*s %7s", (int)table.width, "", "n");
+    for (uint32_t i = 0; i < ARRAY_LENGTH(heads); i++) text_append(out, " %9s", heads[i]);
+    text_append(out, "\n");
+    for (uint32_t i = 0; i < list.items.count; i++) {
+        if (!is_constant(&list.items.items[i])) put_rows(&table, &list.items.items[i], out);
+    }
+    put_constants(&list, out);
+    const Series *drawn = series_called(&list, measure);
+    if (drawn) put_histogram(&table, drawn, out);
+    bool is_known = !measure || (drawn && strcmp(drawn->name, measure) == 0);
+    series_deinit(&list);
+    return is_known;
+}

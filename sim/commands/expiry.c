@@ -1,0 +1,94 @@
+/* expiry.c -- times to live. */
+#include "sim/commands/expiry.h"
+
+#include "sim/base/array.h"
+#include "sim/base/assert.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+static bool invalid(Cmd *cmd)
+{
+    reply_error(cmd->reply, "ERR invalid expire time in '%s' command", cmd->row->name);
+    return false;
+}
+
+bool expiry_read(Cmd *cmd, uint32_t at, ExpiryUnit unit, ExpiryBase base, ExpirySign sign,
+                 uint64_t *expire_ms)
+{
+    int64_t time;
+    if (!cmd_integer(cmd, at, &time)) return false;
+    if (sign == EXPIRY_POSITIVE && time <= 0) return invalid(cmd);
+    if (unit == EXPIRY_SECONDS) {
+        if (time > INT64_MAX / 1000 || time < INT64_MIN / 1000) return invalid(cmd);
+        time *= 1000;
+    }
+    if (base == EXPIRY_RELATIVE) {
+        if (time > INT64_MAX - (int64_t)cmd->now_ms) return invalid(cmd);
+        time += (int64_t)cmd->now_ms;
+    }
+    *expire_ms = time < 0 ? 0 : (uint64_t)time;
+    return true;
+}
+
+void expiry_apply(Cmd *cmd, Key *key, uint64_t expire_ms)
+{
+    char digits[24];
+    Slice name = {key->name, key->size};
+    if (expire_ms <= cmd->now_ms && !cmd->is_replica && !cmd->from_primary) {
+        Slice words[] = {slice_of("DEL"), name};
+        cmd_propagate(cmd, words, 2);
+        bool before = keyspace_free_aside(cmd->keys, cmd->cfg && cmd->cfg->lazy_expire);
+        cmd_delete(cmd, key);
+        keyspace_free_aside(cmd->keys, before);
+        return;
+    }
+    snprintf(digits, sizeof(digits), "%" PRIu64, expire_ms);
+    Slice words[] = {slice_of("PEXPIREAT"), name, slice_of(digits)};
+    cmd_propagate(cmd, words, 3);
+    /* 0 means "no expiry" in a Key; a time before 1970 is as past as 1 ms after it. */
+    keyspace_set_expiry(cmd->keys, key, expire_ms ? expire_ms : 1);
+    cmd_changed_by(cmd, key, "expire");
+}
+
+#define LOOK_AT       20 /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
+#define STALE_PERCENT 10 /* ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE */
+
+void expiry_remove(Keyspace *keys, Key *key, Text *stream)
+{
+    Slice words[] = {slice_of("DEL"), {key->name, key->size}};
+    resp_request(stream, words, 2);
+    keyspace_tell(keys, EVENT_EXPIRED, "expired", words[1]);
+    keyspace_remove(keys, key);
+}
+
+/* Looks at the keys of one place; returns how many of them have an expiry. */
+static uint32_t expire_place(Keyspace *keys, uint32_t place, uint64_t now_ms, uint32_t *deleted,
+                             Text *stream)
+{
+    uint32_t seen = 0;
+    for (Key *next, *key = keyspace_at_place(keys, place); key; key = next) {
+        next = key->table_next;
+        seen += key->expire_ms != 0;
+        if (!key_is_expired(key, now_ms)) continue;
+        expiry_remove(keys, key, stream);
+        ++*deleted;
+    }
+    return seen;
+}
+
+uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, uint32_t *place, Text *stream)
+{
+    uint32_t total = 0, places = keyspace_places(keys);
+    while (keyspace_expires_count(keys) > 0 && total < most) {
+        uint32_t seen = 0, deleted = 0, wanted = keyspace_expires_count(keys);
+        if (wanted > LOOK_AT) wanted = LOOK_AT;
+        for (uint32_t i = 0; i < places && seen < wanted; i++) {
+            *place = (*place + 1) & (places - 1);
+            seen += expire_place(keys, *place, now_ms, &deleted, stream);
+        }
+        total += deleted;
+        if (deleted * 100 <= seen * STALE_PERCENT) break;
+    }
+    return total;
+}

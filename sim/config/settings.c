@@ -1,0 +1,176 @@
+/* settings.c -- the directives of redis-server: look-up, and what it says of wrong values
+ * (redis-server 7.0: config.c, numericParseString and its kin). */
+#include "sim/config/settings.h"
+
+#include "sim/base/array.h"
+#include "sim/base/assert.h"
+#include "sim/config/config.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define HOST_NAME_SIZE 256 /* of an announced one, with its NUL */
+
+static const Setting settings[] = {
+#define SETTING(name, old, kind, flags, min, max, words, value)                                    \
+    {name, old, SETTING_##kind, flags, min, max, words, value},
+#include "sim/config/settings.def"
+#undef SETTING
+};
+
+uint32_t setting_count(void)
+{
+    return ARRAY_LENGTH(settings);
+}
+
+const Setting *setting_at(uint32_t index)
+{
+    SIM_ASSERT(index < ARRAY_LENGTH(settings));
+    return &settings[index];
+}
+
+bool setting_find(Slice name, uint32_t *index)
+{
+    for (*index = 0; *index < ARRAY_LENGTH(settings); ++*index) {
+        const Setting *setting = &settings[*index];
+        bool old = setting->old_name[0] && slice_is(name, setting->old_name);
+        if (old || slice_is(name, setting->name)) return true;
+    }
+    return false;
+}
+
+bool setting_acts(uint32_t index)
+{
+    uint32_t obeyed;
+    const Setting *setting = setting_at(index);
+    return setting->flags & SETTING_ACTS || config_find(setting->name, &obeyed);
+}
+
+static bool in_limits(const Setting *setting, bool negative, uint64_t size, Error *err)
+{
+    bool low = negative ? setting->min >= 0 || size > 0 - (uint64_t)setting->min
+                        : setting->min > 0 && size < (uint64_t)setting->min;
+    if (!low && (negative || size <= setting->max)) return true;
+    return error_set(err, "argument must be between %" PRId64 " and %" PRIu64 " inclusive",
+                     setting->min, setting->max);
+}
+
+static bool is_one_of(const char *words, Slice word)
+{
+    for (const char *at = words; *at; at += strspn(at, ", ")) {
+        uint32_t size = (uint32_t)strcspn(at, ",");
+        bool same = size == word.size;
+        for (uint32_t i = 0; same && i < size; i++) {
+            char c = word.chars[i];
+            same = at[i] == (c >= 'A' && c <= 'Z' ? (char)(c + ('a' - 'A')) : c);
+        }
+        if (same) return true;
+        at += size;
+    }
+    return false;
+}
+
+/* Of an ENUM that takes several words, each. */
+static bool are_known(const Setting *setting, const char *text)
+{
+    bool known = true;
+    if (!(setting->flags & SETTING_WORDS)) return is_one_of(setting->words, slice_of(text));
+    while (known && *text) {
+        uint32_t size = (uint32_t)strcspn(text, " ");
+        known = is_one_of(setting->words, (Slice){text, size});
+        text += size;
+        text += strspn(text, " ");
+    }
+    return known;
+}
+
+/* "5%" of maxmemory, where that is possible: a limit of -100 says so. */
+static bool is_share(const Setting *setting, const char *text, uint64_t *percent)
+{
+    size_t digits = strspn(text, "0123456789");
+    *percent = 0;
+    for (size_t i = 0; i < digits && *percent <= 100; i++)
+        *percent = *percent * 10 + (uint64_t)(text[i] - '0');
+    return setting->min == -100 && digits > 0 && strcmp(text + digits, "%") == 0;
+}
+
+/* "50 99 99.9", each from 0 to 100. Simplified: no exponents. */
+static bool check_percentiles(const char *name, const char *text, Error *err)
+{
+    bool fits = text[0] == '\0' || text[strspn(text, " ")] != '\0', in_range = true;
+    while (fits && *text) {
+        size_t size = strcspn(text, " "), sign = *text == '-';
+        size_t whole = strspn(text + sign, "0123456789");
+        size_t point = text[sign + whole] == '.';
+        size_t fraction = point ? strspn(text + sign + whole + 1, "0123456789") : 0;
+        fits = size == 0 || (whole + fraction > 0 && sign + whole + point + fraction == size);
+        size_t zeros = strspn(text + sign, "0");
+        if (zeros > whole) zeros = whole;
+        bool is_hundred = whole - zeros == 3 && strncmp(text + sign + zeros, "100", 3) == 0 &&
+                          strspn(text + sign + whole + point, "0") >= fraction;
+        in_range = in_range && !sign && (whole - zeros < 3 || is_hundred);
+        text += size + (text[size] == ' ');
+    }
+    if (!fits) return error_set(err, "Invalid %s parameters", name);
+    return in_range || error_set(err, "%s parameters should sit between [0.0,100.0]", name);
+}
+
+/* Texts that are more than any text. */
+static bool check_text(const char *name, const char *text, Error *err)
+{
+    static const char events[] = "Ag$lshzxeKEtmdn";
+    static const char letters[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-.";
+    bool is_file = strcmp(name, "appendfilename") == 0 || strcmp(name, "dbfilename") == 0;
+    if (is_file && strchr(text, '/'))
+        return error_set(err, "%s can't be a path, just a filename", name);
+    if (strcmp(name, "appenddirname") == 0 && strchr(text, '/'))
+        return error_set(err, "%s can't be a path, just a dirname", name);
+    if (strcmp(name, "notify-keyspace-events") == 0 && text[strspn(text, events)])
+        return error_set(err, "Invalid event class character. Use '%s'.", events);
+    if (strcmp(name, "latency-tracking-info-percentiles") == 0)
+        return check_percentiles(name, text, err);
+    if (strcmp(name, "cluster-announce-hostname") == 0 && strlen(text) >= HOST_NAME_SIZE)
+        return error_set(err, "Hostnames must be less than %d characters", HOST_NAME_SIZE);
+    if (strcmp(name, "cluster-announce-hostname") == 0 && text[strspn(text, letters)])
+        return error_set(err,
+                         "Hostnames may only contain alphanumeric characters, hyphens or dots");
+    return true;
+}
+
+bool setting_check(const Setting *setting, const char *text, Error *err)
+{
+    int64_t number = 0;
+    uint64_t size = 0;
+    switch (setting->kind) {
+    case SETTING_BOOL:
+        return slice_is(slice_of(text), "yes") || slice_is(slice_of(text), "no") ||
+               error_set(err, "argument must be 'yes' or 'no'");
+    case SETTING_NUMBER:
+        if (!slice_integer(slice_of(text), &number))
+            return error_set(err, "argument couldn't be parsed into an integer");
+        return in_limits(setting, number < 0, number < 0 ? 0 - (uint64_t)number : (uint64_t)number,
+                         err);
+    case SETTING_MEMORY:
+        if (is_share(setting, text, &size))
+            return size <= 100 ||
+                   error_set(err, "percentage argument must be less or equal to 100");
+        if (setting->min == -1 && slice_integer(slice_of(text), &number) && number < 0)
+            return in_limits(setting, true, 0 - (uint64_t)number, err); /* -1: no limit */
+        if (text[0] && text[strspn(text, "0123456789")] == '\0') {
+            if (!config_read_size(text, &size)) size = UINT64_MAX; /* strtoull */
+        } else if (!config_read_size(text, &size)) {
+            return error_set(err, "argument must be a memory value");
+        }
+        return in_limits(setting, false, size, err);
+    case SETTING_OCTAL:
+        return text[strspn(text, "01234567")] == '\0' ||
+               error_set(err, "argument couldn't be parsed as an octal number");
+    case SETTING_ENUM:
+        return are_known(setting, text) ||
+               error_set(err, "argument(s) must be one of the following: %s", setting->words);
+    case SETTING_TEXT: return check_text(setting->name, text, err);
+    }
+    SIM_ASSERT(setting->kind <= SETTING_TEXT);
+    return false;
+}

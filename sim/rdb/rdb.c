@@ -1,0 +1,34 @@
+/* rdb.c -- see rdb.h (redis-server 7.0: cluster.c, createDumpPayload and restoreCommand). */
+#include "sim/rdb/rdb.h"
+
+#include "sim/rdb/rdb_value.h"
+
+void rdb_dump(const Value *value, uint8_t version, ByteWriter *out)
+{
+    size_t start = out->size;
+    bytes_put_u8(out, (uint8_t)rdb_type_of(value));
+    rdb_put_value(value, out);
+    rdb_seal(out, start, version);
+}
+
+/* Bytes behind the value are passed over, as redis-server does. */
+RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
+{
+    *value = (Value){0};
+    if (!rdb_unseal(&payload, own)) return RDB_BAD_SEAL;
+    ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
+    uint8_t type = bytes_get_u8(&in);
+    if (!rdb_version_reads(own, rdb_type_since(type))) return RDB_BAD_DATA;
+    rdb_get_value(&in, type, value, mem);
+    if (!in.failed) return RDB_FINE;
+    value_free(mem, value);
+    return RDB_BAD_DATA;
+}
+
+void rdb_put_libraries(const Keyspace *keys, ByteWriter *out)
+{
+    for (uint32_t i = 0; i < keyspace_library_count(keys); i++) {
+        bytes_put_u8(out, RDB_LIBRARY);
+        rdb_put_string(out, keyspace_library(keys, i));
+    }
+}

@@ -1,0 +1,271 @@
+/* rdb_file.c -- see rdb_file.h. */
+#include "sim/rdb/rdb_file.h"
+
+#include "sim/base/crc64.h"
+#include "sim/rdb/rdb_value.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define MAGIC_BYTES    9 /* "REDIS0010" */
+#define CHECKSUM_BYTES 8 /* since version 5 */
+#define NAME_SHOWN     60
+
+/* --- writing --- */
+
+static void put_text_about(ByteWriter *out, const char *name, const char *value)
+{
+    bytes_put_u8(out, RDB_AUX);
+    rdb_put_string(out, slice_of(name));
+    rdb_put_string(out, slice_of(value));
+}
+
+static void put_number_about(ByteWriter *out, const char *name, uint64_t value)
+{
+    char digits[24];
+    snprintf(digits, sizeof(digits), "%" PRIu64, value);
+    put_text_about(out, name, digits);
+}
+
+static void put_about(ByteWriter *out, const RdbAbout *about)
+{
+    put_text_about(out, "redis-ver", "7.0.15");
+    put_number_about(out, "redis-bits", 64);
+    put_number_about(out, "ctime", about->unix_s);
+    put_number_about(out, "used-mem", about->memory);
+    if (about->history) {
+        put_number_about(out, "repl-stream-db", 0);
+        put_text_about(out, "repl-id", about->history);
+        put_number_about(out, "repl-offset", about->offset);
+    }
+    put_number_about(out, "aof-base", 0);
+}
+
+static void put_database(const Keyspace *keys, uint32_t number, ByteWriter *out)
+{
+    bytes_put_u8(out, RDB_DATABASE);
+    rdb_put_length(out, number);
+    bytes_put_u8(out, RDB_SIZES);
+    rdb_put_length(out, keyspace_count(keys));
+    rdb_put_length(out, keyspace_expires_count(keys));
+    for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
+        if (key->expire_ms > 0) {
+            bytes_put_u8(out, RDB_EXPIRY_MS);
+            bytes_put_u64(out, key->expire_ms);
+        }
+        bytes_put_u8(out, (uint8_t)rdb_type_of(&key->value));
+        rdb_put_string(out, (Slice){key->name, key->size});
+        rdb_put_value(&key->value, out);
+    }
+}
+
+void rdb_file_write(const Keyspace *const *databases, uint32_t count, const RdbAbout *about,
+                    ByteWriter *out)
+{
+    char magic[MAGIC_BYTES + 1];
+    size_t start = out->size;
+    snprintf(magic, sizeof(magic), "REDIS%04d", RDB_VERSION);
+    bytes_put_raw(out, magic, MAGIC_BYTES);
+    put_about(out, about);
+    rdb_put_libraries(databases[0], out);
+    for (uint32_t i = 0; i < count; i++)
+        if (databases[i] && keyspace_count(databases[i]) > 0) put_database(databases[i], i, out);
+    bytes_put_u8(out, RDB_END);
+    bytes_put_u64(out, crc64_of(out->bytes + start, out->size - start));
+}
+
+/* --- reading --- */
+
+typedef struct Reading {
+    ByteReader in;
+    uint32_t version, database;
+    uint64_t expire_ms; /* of the next key */
+    const RdbReader *reader;
+    RdbAbout *about;
+    Text name, other; /* keep strings that do not lie in the file as they are */
+    ByteWriter older; /* a value of a newer encoding, in one of version 10 */
+    Mem *mem;
+    Error *err;
+} Reading;
+
+static bool refuse_cut(Reading *reading, const char *what)
+{
+    return error_set(reading->err,
+                     "%s at byte %zu is broken, or the file has been cut off: copy it again", what,
+                     reading->in.at);
+}
+
+static bool read_start(Reading *reading, Slice file)
+{
+    int64_t version = 0;
+    bool is_whole = file.size >= MAGIC_BYTES;
+    bool is_valkey = is_whole && memcmp(file.chars, "VALKEY", 6) == 0;
+    const char *word = is_valkey ? "VALKEY" : "REDIS";
+    if (!is_valkey && (!is_whole || memcmp(file.chars, word, 5) != 0))
+        return error_set(
+            reading->err,
+            "this is no RDB file, as SAVE writes it: it does not begin with REDIS or VALKEY");
+    for (size_t i = strlen(word); i < MAGIC_BYTES; i++) {
+        bool is_digit = file.chars[i] >= '0' && file.chars[i] <= '9';
+        version = is_digit && version >= 0 ? version * 10 + (file.chars[i] - '0') : -1;
+    }
+    if (version < 1)
+        return error_set(reading->err, "this is no RDB file: no version follows the word %s", word);
+    if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS, (uint32_t)version))
+        return error_set(
+            reading->err,
+            "the file has RDB version %d, of a server later than Redis 8.6 and Valkey 9.1. A "
+            "client can copy the keys instead",
+            (int)version);
+    reading->version = (uint32_t)version;
+    reading->in.at = MAGIC_BYTES;
+    return true;
+}
+
+/* The sum may be 0: the server had rdbchecksum no. */
+static bool read_end(Reading *reading)
+{
+    size_t size = reading->in.at;
+    if (reading->version < 5) return true;
+    uint64_t sum = bytes_get_u64(&reading->in);
+    if (reading->in.failed) return refuse_cut(reading, "the checksum");
+    return sum == 0 || sum == crc64_of(reading->in.bytes, size) ||
+           error_set(
+               reading->err,
+               "the checksum at the end is wrong, so some byte has changed: copy the file again");
+}
+
+static bool read_about(Reading *reading)
+{
+    int64_t number;
+    Slice name = rdb_get_string(&reading->in, &reading->name),
+          value = rdb_get_string(&reading->in, &reading->other);
+    if (reading->in.failed) return refuse_cut(reading, "what the file says about itself");
+    bool is_number = slice_integer(value, &number) && number >= 0;
+    if (is_number && slice_is(name, "ctime")) reading->about->unix_s = (uint64_t)number;
+    if (is_number && slice_is(name, "used-mem")) reading->about->memory = (uint64_t)number;
+    return true;
+}
+
+/* A module's own data; no module is here that could use it. */
+static bool skip_module(Reading *reading)
+{
+    enum { END, SIGNED, UNSIGNED, FLOAT, DOUBLE, STRING };
+    ByteReader *in = &reading->in;
+    rdb_get_length(in); /* which module */
+    for (uint64_t part; !in->failed && (part = rdb_get_length(in)) != END;) {
+        if (part == SIGNED || part == UNSIGNED) rdb_get_length(in);
+        else if (part == FLOAT || part == DOUBLE) rdb_get_raw(in, part == FLOAT ? 4 : 8);
+        else if (part == STRING) rdb_get_string(in, &reading->other);
+        else in->failed = true;
+    }
+    return !in->failed || refuse_cut(reading, "the data of a module");
+}
+
+static bool read_library(Reading *reading)
+{
+    Slice source = rdb_get_string(&reading->in, &reading->other);
+    if (reading->in.failed) return refuse_cut(reading, "a library of functions");
+    return reading->reader->take_library(reading->reader->state, source, reading->err);
+}
+
+static void append_name(Text *out, Slice name)
+{
+    text_append(out, "key \"");
+    for (uint32_t i = 0; i < name.size && i < NAME_SHOWN; i++) {
+        char letter = name.chars[i];
+        text_append(out, "%c", letter < ' ' || letter == 127 ? '?' : letter);
+    }
+    text_append(out, name.size > NAME_SHOWN ? "...\"" : "\"");
+}
+
+static bool refuse_value(Reading *reading, uint8_t type, Slice name)
+{
+    Text shown = {0};
+    append_name(&shown, name);
+    if (type == RDB_MODULE || type == RDB_MODULE_2)
+        error_set(
+            reading->err,
+            "%s holds a value of a module, and there are none here: delete the key, and save again",
+            text_chars(&shown));
+    else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST &&
+             reading->version > RDB_VERSION_COMMON)
+        error_set(reading->err,
+                  "%s is a hash whose fields expire, and virtual nodes have no such hashes: delete "
+                  "the key or "
+                  "write it anew without HEXPIRE, and save again",
+                  text_chars(&shown));
+    else refuse_cut(reading, text_chars(&shown));
+    text_deinit(&shown);
+    return false;
+}
+
+static bool read_key(Reading *reading, uint8_t type)
+{
+    Value value;
+    ByteReader *in = &reading->in;
+    Slice name = rdb_get_string(in, &reading->name);
+    if (in->failed) return refuse_cut(reading, "the name of a key");
+    size_t start = in->at;
+    rdb_get_value(in, type, &value, reading->mem);
+    Slice body = {(const char *)in->bytes + start, (uint32_t)(in->at - start)};
+    if (!in->failed && rdb_type_since(type) > RDB_VERSION) {
+        reading->older.size = 0;
+        rdb_put_value(&value, &reading->older);
+        type = (uint8_t)rdb_type_of(&value);
+        body = (Slice){(const char *)reading->older.bytes, (uint32_t)reading->older.size};
+    }
+    value_free(reading->mem, &value);
+    if (in->failed) return refuse_value(reading, type, name);
+    RdbKey key = {reading->database, name, reading->expire_ms, type, body};
+    reading->expire_ms = 0;
+    return reading->reader->take_key(reading->reader->state, &key, reading->err);
+}
+
+/* One part of the file, whose mark has been read. */
+static bool read_part(Reading *reading, uint8_t mark)
+{
+    ByteReader *in = &reading->in;
+    switch (mark) {
+    case RDB_LIBRARY: return read_library(reading);
+    case RDB_MODULE_AUX: return skip_module(reading);
+    case RDB_AUX: return read_about(reading);
+    case RDB_IDLE: rdb_get_length(in); break;
+    case RDB_FREQUENCY: bytes_get_u8(in); break;
+    case RDB_EXPIRY_MS: reading->expire_ms = bytes_get_u64(in); break;
+    case RDB_EXPIRY_S: reading->expire_ms = (uint64_t)bytes_get_u32(in) * 1000; break;
+    case RDB_DATABASE: reading->database = (uint32_t)rdb_get_length(in); break;
+    case RDB_SLOT_SIZES: rdb_get_length(in); /* fall through */
+    case RDB_SIZES:
+        rdb_get_length(in);
+        rdb_get_length(in);
+        break;
+    default: return read_key(reading, mark);
+    }
+    return !in->failed || refuse_cut(reading, "a mark");
+}
+
+bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *mem, Error *err)
+{
+    Reading reading = {.in = {.bytes = (const uint8_t *)file.chars, .size = file.size},
+                       .reader = reader,
+                       .about = about,
+                       .name = {.mem = mem},
+                       .other = {.mem = mem},
+                       .older = {.mem = mem},
+                       .mem = mem,
+                       .err = err};
+    *about = (RdbAbout){0};
+    bool fine = read_start(&reading, file), is_over = false;
+    while (fine && !is_over) {
+        uint8_t mark = bytes_get_u8(&reading.in);
+        is_over = mark == RDB_END;
+        if (reading.in.failed) fine = refuse_cut(&reading, "the next key");
+        else fine = is_over ? read_end(&reading) : read_part(&reading, mark);
+    }
+    text_deinit(&reading.name);
+    text_deinit(&reading.other);
+    bytes_deinit(&reading.older);
+    return fine;
+}

@@ -1,0 +1,104 @@
+/* common.c -- what all commands share: refusing, the terminal, the program's own place. */
+#include "viz/cli/cli.h"
+
+#include "sim/base/quote.h"
+#include "sim/gateway/import.h"
+#include "viz/cli/wrong_file.h"
+#include "viz/os/output.h"
+#include "viz/os/scenarios.h"
+
+#include <uv.h>
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+int cli_refuse(const char *format, ...)
+{
+    va_list args;
+    Error err = {{0}};
+    va_start(args, format);
+    error_vset(&err, format, args);
+    va_end(args);
+    report_error("slotscope", err.text);
+    return EXIT_BAD_INPUT;
+}
+
+bool cli_settings(const CommandLine *line, ScriptSetting settings[CLI_SETTINGS_MAX], Error *err)
+{
+    if (line->settings.count > CLI_SETTINGS_MAX)
+        return error_set(err, "--set is given %u times; %u are allowed", line->settings.count,
+                         CLI_SETTINGS_MAX);
+    for (uint32_t i = 0; i < line->settings.count; i++)
+        settings[i] = (ScriptSetting){line->settings.items[i].name, line->settings.items[i].value};
+    return true;
+}
+
+bool cli_import(const CommandLine *line, Script *script, Error *err)
+{
+    if (line->files.count == 0) return true;
+    if (script_run(script, 1, err) == SCRIPT_FAILED) return false; /* its first nodes exist then */
+    for (uint32_t i = 0; i < line->files.count; i++)
+        if (!import_file(script_sim(script), line->files.items[i], err)) return false;
+    return true;
+}
+
+bool cli_find_file(const CommandLine *line, const char *what, Text *path)
+{
+    Error err = {{0}};
+    if (line->operands.count == 1) {
+        bool found = scenario_find(line->operands.items[0], path, &err);
+        if (found) output_protect(text_chars(path));
+        found = found && output_check_stdout(&err) && wrong_file_check(text_chars(path), &err);
+        if (!found) cli_refuse("%s", err.text);
+        return found;
+    }
+    if (line->operands.count == 0) cli_refuse("which file? %s is wanted", what);
+    else cli_refuse("\"%s\" is one too many; one file at a time", line->operands.items[1]);
+    return false;
+}
+
+uint32_t cli_jobs(uint32_t asked)
+{
+    return asked > 0 ? asked : uv_available_parallelism();
+}
+
+void cli_command(Text *out, const char *command, const char *path, uint64_t seed,
+                 const ScriptSetting *settings, uint32_t count)
+{
+    text_append(out, "slotscope %s ", command);
+    quote_shell_path(out, path);
+    text_append(out, " --seed %" PRIu64, seed);
+    for (uint32_t i = 0; i < count; i++)
+        quote_shell_setting(out, settings[i].name, settings[i].value);
+}
+
+bool cli_wants_colour(void)
+{
+    const char *none = getenv("NO_COLOR"), *term = getenv("TERM");
+    if (none && *none != '\0') return false;
+    if (!term || strcmp(term, "dumb") == 0) return false;
+    return isatty(STDOUT_FILENO);
+}
+
+uint32_t cli_width(void)
+{
+    struct winsize size;
+    if (!isatty(STDOUT_FILENO) || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0)
+        return 80;
+    return size.ws_col < 40 ? 40 : size.ws_col > 120 ? 120 : size.ws_col;
+}
+
+int cli_close_output(int status)
+{
+    errno = 0;
+    bool failed = fflush(stdout) != 0 || ferror(stdout);
+    if (failed && errno != EPIPE && errno != 0)
+        return cli_refuse("standard output cannot be written: %s", strerror(errno));
+    return status;
+}

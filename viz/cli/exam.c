@@ -1,0 +1,241 @@
+/* exam.c -- `slotscope exam`: the exam "3 a.m." in a terminal, or from a file (docs/howto/exam.md).
+ *
+ * Rules and marks are in lua/exam. Here is where lines come from and where they go. */
+#include "lua/exam/record.h"
+#include "lua/exam/session.h"
+#include "sim/base/quote.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/grade.h"
+#include "viz/os/files.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+/* Seconds on the wall: every answer comes after a multiple of it. How long the simulator has worked would tell how much
+ * goes on in the cluster. */
+#define BEAT 0.5
+
+typedef struct Sitting {
+    Session session;
+    const char *output;        /* -o, or NULL */
+    OutFile stream;            /* open if the output is a pipe or a device */
+    Text record;               /* all lines that have had an effect */
+    uint32_t saved;            /* so many bytes of it are in the output */
+    bool has_lost_lines;       /* the last attempt to save failed */
+    Text pending;              /* the lines of a script that has not ended */
+    bool is_terminal, is_live; /* live: somebody waits for each answer */
+    double asked;
+} Sitting;
+
+/* --- the record --- */
+
+/* The record is saved after each command and before its reply is shown, so the program may end at any moment. */
+static void save_record(Sitting *sitting)
+{
+    Error err = {{0}};
+    const Text *record = &sitting->record;
+    FILE *stream = sitting->stream.stream;
+    if (!sitting->output || sitting->saved == record->size) return;
+    sigset_t all, before;
+    sigfillset(&all);
+    bool ok;
+    if (stream) {
+        fwrite(record->chars + sitting->saved, 1, record->size - sitting->saved, stream);
+        ok = true; /* outfile_finish reports an error */
+        fflush(stream);
+    } else {
+        sigprocmask(SIG_BLOCK, &all, &before);
+        ok = file_write(sitting->output, record->chars, record->size, &err);
+        sigprocmask(SIG_SETMASK, &before, NULL);
+    }
+    if (ok) sitting->saved = record->size;
+    else cli_refuse("%s", err.text);
+    sitting->has_lost_lines = !ok;
+}
+
+/* An earlier exam in the same file stays until the first command of this one. */
+static bool begin_record(Sitting *sitting, uint64_t seed, Error *err)
+{
+    text_append(&sitting->record, "seed %" PRIu64 "\n", seed);
+    if (!sitting->output) return true;
+    if (!outfile_open(&sitting->stream, sitting->output, err)) return false;
+    if (sitting->stream.temporary.size > 0) outfile_abandon(&sitting->stream);
+    if (sitting->stream.stream || output_check_own(sitting->output, NULL, NULL))
+        save_record(sitting);
+    else sitting->saved = sitting->record.size;
+    return true;
+}
+
+/* --- lines --- */
+
+static void wait_for_beat(const Sitting *sitting)
+{
+    if (!sitting->is_live) return;
+    double took = progress_clock() - sitting->asked, rest = BEAT;
+    while (rest < took) rest += BEAT;
+    rest -= took;
+    struct timespec time = {0, (long)(rest * 1e9)};
+    nanosleep(&time, NULL);
+}
+
+static void show(Text *text)
+{
+    Text safe = {0};
+    quote_terminal(&safe, (Slice){text_chars(text), text->size}, TERMINAL_LINES);
+    fputs(text_chars(&safe), stdout);
+    fflush(stdout);
+    text_deinit(&safe);
+    text_clear(text);
+}
+
+static void prompt(const Sitting *sitting)
+{
+    if (!sitting->is_terminal) return;
+    fputs(sitting->session.reads != SESSION_NONE ? "... " : "> ", stdout);
+    fflush(stdout);
+}
+
+/* One line; false when it was refused. Only what has had an effect is recorded. */
+static bool carry_out(Sitting *sitting, const char *line)
+{
+    Text out = {0};
+    Error err;
+    sitting->asked = progress_clock();
+    if (!sitting->is_terminal && *line) text_append(&out, "> %s\n", line);
+    show(&out);
+    bool fine = session_line(&sitting->session, line, &out, &err);
+    bool is_open = sitting->session.reads != SESSION_NONE;
+    text_append(&sitting->pending, "%s\n", line);
+    if (!is_open && fine && sitting->pending.size > 1) {
+        text_append(&sitting->record, "%s", text_chars(&sitting->pending));
+        save_record(sitting);
+    }
+    if (!is_open) text_clear(&sitting->pending);
+    if (!is_open) wait_for_beat(sitting);
+    show(&out);
+    if (!fine) cli_refuse("%s", err.text);
+    text_deinit(&out);
+    return fine;
+}
+
+/* "try < repair.lua": the file is typed, so that a record has all of it. */
+static bool carry_out_file(Sitting *sitting, const char *command, const char *path)
+{
+    Text text = {0};
+    Error err = {{0}};
+    bool fine = grade_read_text(path, &text, &err);
+    if (!fine) cli_refuse("%s", err.text);
+    else carry_out(sitting, command);
+    for (char *at = text.chars; fine && at && *at;) {
+        size_t size = strcspn(at, "\n");
+        bool is_last = at[size] == '\0';
+        at[size] = '\0';
+        carry_out(sitting, at);
+        at += size + !is_last;
+    }
+    text_deinit(&text);
+    return fine && carry_out(sitting, ".");
+}
+
+/* *ok becomes false if the line is refused. Returns false for "quit". */
+static bool take_line(Sitting *sitting, const char *line, bool *ok)
+{
+    ExamLine read = {EXAM_LINE_EMPTY};
+    if (sitting->session.reads != SESSION_NONE || !exam_line_read(line, &read, NULL))
+        read.kind = EXAM_LINE_EMPTY;
+    if (read.kind == EXAM_LINE_QUIT) return false;
+    bool is_script = read.kind == EXAM_LINE_TRY || read.kind == EXAM_LINE_REPAIR;
+    if (is_script && read.script[0] == '<')
+        *ok &= carry_out_file(sitting, read.kind == EXAM_LINE_TRY ? "try" : "repair",
+                              read.script + 1 + strspn(read.script + 1, " \t"));
+    else if (read.kind != EXAM_LINE_SEED) *ok &= carry_out(sitting, line);
+    return !exam_is_over(sitting->session.exam);
+}
+
+static bool read_input(Sitting *sitting)
+{
+    char *line = NULL;
+    size_t capacity = 0;
+    bool ok = true;
+    for (bool goes_on = true; goes_on;) {
+        prompt(sitting);
+        ssize_t size = getline(&line, &capacity, stdin);
+        if (size < 0) break;
+        while (size > 0 && (line[size - 1] == '\n' || line[size - 1] == '\r')) line[--size] = '\0';
+        goes_on = take_line(sitting, line, &ok);
+    }
+    free(line);
+    return ok;
+}
+
+static bool replay(Sitting *sitting, const ExamRecord *record)
+{
+    bool ok = true;
+    for (uint32_t i = 0; i < record->lines.count; i++) {
+        if (!take_line(sitting, text_chars(&record->lines.items[i].text), &ok)) break;
+    }
+    return ok;
+}
+
+/* --- the command --- */
+
+static bool read_record(const char *path, const OptionValue *seed, ExamRecord *record, Error *err)
+{
+    Text text = {0};
+    bool ok = grade_read_text(path, &text, err);
+    exam_record_read(record, text_chars(&text));
+    text_deinit(&text);
+    if (!ok) return false;
+    if (record->seed_line == 0)
+        return error_set(err, "%s is no recorded exam: its first line says no seed, as in seed 7",
+                         path);
+    return !seed->given || seed->number == record->seed ||
+           error_set(err, "%s has seed %" PRIu64 "; leave --seed out", path, record->seed);
+}
+
+static int sit(Sitting *sitting, const ExamRecord *record)
+{
+    Text out = {0};
+    session_greet(&sitting->session, &out);
+    show(&out);
+    bool ok = sitting->is_live ? read_input(sitting) : replay(sitting, record);
+    if (sitting->session.reads != SESSION_NONE) cli_refuse(EXAM_OPEN_SCRIPT);
+    ok &= sitting->session.reads == SESSION_NONE;
+    session_end(&sitting->session, &out);
+    show(&out);
+    text_deinit(&out);
+    if (sitting->has_lost_lines) save_record(sitting);
+    if (sitting->has_lost_lines || (!ok && !sitting->is_terminal)) return EXIT_BAD_INPUT;
+    return exam_points(sitting->session.exam) >= EXAM_PASS ? EXIT_FINE : EXIT_NOT_HELD;
+}
+
+int cmd_exam(const CommandLine *line)
+{
+    Error err = {{0}};
+    if (line->values[EXAM_VIEW].given) return view_exam(line);
+    const OptionValue *seed = &line->values[EXAM_SEED], *output = &line->values[EXAM_OUTPUT];
+    ExamRecord record = {.seed = seed->given ? seed->number : 1};
+    const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
+    bool is_live = strcmp(path, "-") == 0;
+    Sitting sitting = {.output = output->given ? output->text : NULL,
+                       .is_terminal = is_live && isatty(STDIN_FILENO),
+                       .is_live = is_live};
+    output_protect(path);
+    bool ok = line->operands.count <= 1 || error_set(&err, "one recorded exam at a time");
+    ok = ok && (is_live || read_record(path, seed, &record, &err)) &&
+         begin_record(&sitting, record.seed, &err) &&
+         (sitting.session.exam = exam_create(record.seed, &err)) != NULL;
+    int status = ok ? sit(&sitting, &record) : EXIT_BAD_INPUT;
+    if (ok && sitting.stream.stream) ok = outfile_finish(&sitting.stream, &err);
+    outfile_abandon(&sitting.stream);
+    exam_destroy(sitting.session.exam);
+    session_deinit(&sitting.session);
+    exam_record_deinit(&record);
+    text_deinit(&sitting.pending);
+    text_deinit(&sitting.record);
+    return ok ? status : cli_refuse("%s", err.text);
+}

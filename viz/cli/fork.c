@@ -1,0 +1,327 @@
+/* fork.c -- `slotscope fork`: one past and two futures (docs/howto/branches.md).
+ *
+ * Both are whole runs of the scenario with the same seed; one of them gets a line of Lua at the moment of the fork. So
+ * each can be played again by itself. */
+#include "sim/analysis/branch/diff.h"
+#include "sim/base/quote.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/fork_rules.h"
+#include "viz/cli/origin.h"
+#include "viz/os/output.h"
+#include "viz/text/printer.h"
+#include "viz/text/record.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+typedef struct Fork {
+    Origin origin;
+    SimTime at;
+    Text change;        /* Lua */
+    Script *futures[2]; /* as it was; changed */
+    Rules rules[2];     /* just after the fork: a script may change them later */
+    SimTime stopped
+        [2]; /* when the script of each met something that it had not reckoned with; 0: it did not */
+    Error why[2];
+} Fork;
+
+/* --- what is different --- */
+
+/* "vote-spacing=off", in the words of a scenario. */
+static bool add_rule(const Setting *rule, bool is_first, Text *change, Error *err)
+{
+    static const char *const yes[] = {"on", "true", "yes", "1"}, *const no[] = {"off", "false",
+                                                                                "no", "0"};
+    int is_on = -1;
+    for (size_t i = 0; i < ARRAY_LENGTH(yes); i++) {
+        if (strcmp(rule->value, yes[i]) == 0) is_on = 1;
+        if (strcmp(rule->value, no[i]) == 0) is_on = 0;
+    }
+    if (is_on < 0)
+        return error_set(err, "--rule %s=%s: a rule is on or off", rule->name, rule->value);
+    text_append(change, "%s[", is_first ? "rules = { " : ", ");
+    quote_lua(change, slice_of(rule->name));
+    text_append(change, "] = %s", is_on ? "true" : "false");
+    return true;
+}
+
+/* profile { name = "valkey-9.1", rules = { ["vote-spacing"] = true } } */
+static bool read_profile(Fork *fork, const CommandLine *line, Error *err)
+{
+    const OptionValue *profile = &line->values[FORK_PROFILE];
+    bool has_rules = false;
+    Rules rules;
+    Text text = {0};
+    if (profile->given && !rules_profile(profile->text, &rules, err)) return false;
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        const Setting *setting = &line->settings.items[i];
+        if (setting->option != FORK_RULE) continue;
+        if (!add_rule(setting, !has_rules, &text, err)) return false;
+        has_rules = true;
+    }
+    if (has_rules) text_append(&text, " }");
+    if (profile->given) {
+        text_append(&fork->change, "profile { name = ");
+        quote_lua(&fork->change, slice_of(profile->text));
+        text_append(&fork->change, "%s%s }", has_rules ? ", " : "", text_chars(&text));
+    } else if (has_rules) {
+        text_append(&fork->change, "profile { %s }", text_chars(&text));
+    }
+    text_deinit(&text);
+    return true;
+}
+
+/* One line from all that was said. */
+static bool read_change(Fork *fork, const CommandLine *line, Error *err)
+{
+    const OptionValue *values = line->values;
+    if (!read_profile(fork, line, err)) return false;
+    const OptionValue *other = &values[FORK_RESEED];
+    if (!other->given && fork->change.size == 0 && !values[FORK_DO].given) {
+        other = &values[FORK_SEED];
+        origin_set_seed(&fork->origin, 1);
+    }
+    const char *gap = fork->change.size > 0 ? " " : "";
+    if (other->given)
+        text_append(&fork->change, "%sreseed(%" PRIu64 ")", gap, other->number % UINT32_MAX);
+    gap = fork->change.size > 0 ? " " : "";
+    if (values[FORK_DO].given) text_append(&fork->change, "%s%s", gap, values[FORK_DO].text);
+    return fork->change.size > 0 ||
+           error_set(err, "nothing differs in the second future; say what does: --do "
+                          "'c.n1:kill()', --rule NAME=off, --profile valkey-9.1 or --reseed 2");
+}
+
+/* --- the two runs --- */
+
+/* Up to the fork; a run that ends before it has no future there. */
+static bool reach(const Fork *fork, Script *script, Error *err)
+{
+    ScriptStatus status = script_run(script, fork->at, err);
+    SimTime end = sim_now(script_sim(script));
+    if (status == SCRIPT_FAILED) return false;
+    if (end >= fork->at) return true;
+    Text text = {0};
+    text_append_time(&text, end);
+    error_set(err, "--at is after the end: this run ends at %s s", text_chars(&text));
+    text_deinit(&text);
+    return false;
+}
+
+/* A mistake in the line itself is told without the place in the scenario, which is another text. */
+static bool refuse_change(const Fork *fork, const Error *why, Error *err)
+{
+    const char *path = text_chars(&fork->origin.path), *text = why->text;
+    size_t size = strlen(path);
+    const char *end = strncmp(text, path, size) == 0 ? strstr(text + size, ": ") : NULL;
+    return error_set(err, "--do: %s", end ? end + 2 : text);
+}
+
+/* As a process of its own: the line may wait. */
+static bool change(const Fork *fork, Script *script, Error *err)
+{
+    Text line = {0};
+    Error why;
+    text_append(&line, "spawn(function() %s\nend)", text_chars(&fork->change));
+    bool done = script_do(script, text_chars(&line), &why) &&
+                script_run(script, fork->at, &why) != SCRIPT_FAILED;
+    text_deinit(&line);
+    return done || refuse_change(fork, &why, err);
+}
+
+static bool play(Fork *fork, int future, Error *err)
+{
+    Script *script = fork->futures[future] = origin_begin(&fork->origin, 2, err);
+    if (!script || !reach(fork, script, err)) return false;
+    if (future == 1 && !change(fork, script, err)) return false;
+    fork->rules[future] = sim_rules(script_sim(script));
+    if (origin_end(&fork->origin, script, &fork->why[future])) return true;
+    fork->stopped[future] = sim_now(script_sim(script));
+    return true;
+}
+
+/* Numbers are those of the same time in both. */
+static void level_out(Fork *fork)
+{
+    Sim *first = script_sim(fork->futures[0]), *second = script_sim(fork->futures[1]);
+    SimTime end = sim_now(first) > sim_now(second) ? sim_now(first) : sim_now(second);
+    sim_run_until(first, end);
+    sim_run_until(second, end);
+}
+
+/* --- what it came to --- */
+
+/* The earlier one of the two records in which they part. */
+static void tell_difference(const Fork *fork, Printer *printer)
+{
+    TraceDifference found;
+    TraceRecord records[2];
+    const Trace *traces[2] = {sim_trace(script_sim(fork->futures[0])),
+                              sim_trace(script_sim(fork->futures[1]))};
+    if (!trace_difference(traces[0], traces[1], 1, &found)) {
+        printer_wrap(printer, "", STYLE_PLAIN, "In both futures the same happens.", STYLE_HEADING);
+        return;
+    }
+    uint64_t seqs[2] = {found.first, found.second};
+    for (int i = 0; i < 2; i++) {
+        records[i].time = SIM_TIME_NEVER;
+        if (seqs[i] <= trace_count(traces[i])) trace_get(traces[i], seqs[i], &records[i]);
+    }
+    int earlier = records[1].time <= records[0].time;
+    Text text = {0}, first = {0};
+    record_print(traces[earlier], seqs[earlier], &text);
+    text_append(&first, "First difference, in future %d:  ", earlier + 1);
+    printer_wrap(printer, text_chars(&first), STYLE_PLAIN, text_chars(&text), STYLE_HEADING);
+    text_deinit(&text);
+    text_deinit(&first);
+}
+
+/* A script that relies on what has not happened ends there; the nodes and clients go on. */
+static void tell_stops(const Fork *fork, Printer *printer)
+{
+    for (int i = 0; i < 2; i++) {
+        Text text = {0};
+        if (fork->stopped[i] == 0) continue;
+        text_append(&text, "In future %d the script ends at ", i + 1);
+        text_append_time(&text, fork->stopped[i]);
+        text_append(&text, " s: ");
+        printer_wrap(printer, text_chars(&text), STYLE_PLAIN, fork->why[i].text, STYLE_DOUBT);
+        text_deinit(&text);
+    }
+}
+
+static void append_value(const RunNumber *number, Text *out)
+{
+    Text value = {0};
+    if (!number) text_append(&value, "none");
+    else if (number->text) text_append(&value, "%s", number->text);
+    else number_append(number->value, &value);
+    text_append(out, " %13s", text_chars(&value));
+    text_deinit(&value);
+}
+
+static void tell_numbers(const BranchDiff *parting, Printer *printer)
+{
+    Text same = {0}, line = {0};
+    bool has_head = false;
+    for (uint32_t i = 0; i < parting->rows.count; i++) {
+        const BranchDiffRow *row = &parting->rows.items[i];
+        text_clear(&line);
+        if (row->differs && !has_head)
+            text_append(&printer->out, "\n%-30s %13s %13s\n", "", "future 1", "future 2");
+        has_head |= row->differs;
+        if (row->differs) {
+            text_append(&line, "%-30s", row->name);
+            append_value(row->first, &line);
+            append_value(row->second, &line);
+            printer_verbatim(printer, text_chars(&line), line.size);
+        } else {
+            text_append(&same, "%s%s ", same.size > 0 ? ", " : "", row->name);
+            if (row->first->text) text_append(&same, "%s", row->first->text);
+            else number_append(row->first->value, &same);
+        }
+    }
+    text_append(&printer->out, "\n");
+    if (same.size > 0)
+        printer_wrap(printer, "the same in both: ", STYLE_FAINT, text_chars(&same), STYLE_FAINT);
+    text_deinit(&same);
+    text_deinit(&line);
+}
+
+static bool tell_rules(const Fork *fork, const BranchDiff *parting, Printer *printer, Error *err)
+{
+    RulesQuestion question = {.origin = &fork->origin,
+                              .at = fork->at,
+                              .end = sim_now(script_sim(fork->futures[0])),
+                              .first = fork->rules[0],
+                              .second = fork->rules[1],
+                              .parting = parting};
+    return fork_tell_rules(&question, printer, err);
+}
+
+static bool tell(const Fork *fork, const CommandLine *line, Error *err)
+{
+    bool fine = true;
+    BranchDiff parting;
+    Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
+    Text text = {0};
+    diff_read(&parting, script_sim(fork->futures[0]), script_sim(fork->futures[1]));
+    printer_wrap(&printer, "future 1  ", STYLE_HEADING, text_chars(&fork->origin.reproduce),
+                 STYLE_PLAIN);
+    text_append(&text, "the same until ");
+    text_append_time(&text, fork->at);
+    text_append(&text, " s; there %s", text_chars(&fork->change));
+    printer_wrap(&printer, "future 2  ", STYLE_HEADING, text_chars(&text), STYLE_PLAIN);
+    text_append(&printer.out, "\n");
+    tell_difference(fork, &printer);
+    tell_stops(fork, &printer);
+    tell_numbers(&parting, &printer);
+    if (line->values[FORK_BY_RULE].given) fine = tell_rules(fork, &parting, &printer, err);
+    fwrite(text_chars(&printer.out), 1, printer.out.size, stdout);
+    text_deinit(&printer.out);
+    text_deinit(&text);
+    diff_deinit(&parting);
+    return fine;
+}
+
+static bool is_trace(const char *head)
+{
+    return strcmp(head, "SLSCOPE") == 0; /* the magic of a trace file ends in a NUL */
+}
+
+/* Before anything is played or written. */
+static bool check_traces(const char *name, Error *err)
+{
+    bool ok = true;
+    for (int i = 0; ok && i < 2; i++) {
+        Text path = {0};
+        text_append(&path, "%s-%d.trace", name, i + 1);
+        ok = output_check_own(text_chars(&path), is_trace, err);
+        text_deinit(&path);
+    }
+    return ok;
+}
+
+static bool write_traces(const Fork *fork, const char *name, Error *err)
+{
+    bool fine = true;
+    for (int i = 0; fine && i < 2; i++) {
+        Text path = {0};
+        ByteWriter bytes = {0};
+        text_append(&path, "%s-%d.trace", name, i + 1);
+        trace_write(sim_trace(script_sim(fork->futures[i])), &bytes);
+        fine = file_write(text_chars(&path), bytes.bytes, bytes.size, err);
+        bytes_deinit(&bytes);
+        text_deinit(&path);
+    }
+    return fine;
+}
+
+int cmd_fork(const CommandLine *line)
+{
+    Error err = {{0}};
+    Fork fork = {.at = line->values[FORK_AT].number};
+    const OptionValue *trace = &line->values[FORK_TRACE];
+    OriginOptions options = {.seed = FORK_SEED, .until = FORK_UNTIL, .set = FORK_SET};
+    if (!origin_read(&fork.origin, line, options)) return EXIT_BAD_INPUT;
+    bool fine = line->values[FORK_AT].given || error_set(&err, "at which moment? --at 12s says it");
+    bool is_shown = line->values[FORK_VIEW].given || line->values[FORK_PICTURE].given;
+    fine = fine && read_change(&fork, line, &err);
+    fine = fine && (!trace->given || check_traces(trace->text, &err));
+    if (fine && line->values[FORK_PICTURE].given)
+        fine = output_check(line->values[FORK_PICTURE].text, &err);
+    if (fine && (!is_shown || trace->given || line->values[FORK_BY_RULE].given)) {
+        fine = play(&fork, 0, &err) && play(&fork, 1, &err);
+        if (fine) level_out(&fork);
+        fine = fine && tell(&fork, line, &err);
+        fine = fine && (!trace->given || write_traces(&fork, trace->text, &err));
+    }
+    int status = EXIT_FINE;
+    if (fine && is_shown) /* the other program plays both itself */
+        status = view_fork(line, text_chars(&fork.origin.path), fork.origin.seed,
+                           text_chars(&fork.change));
+    for (int i = 0; i < 2; i++) script_destroy(fork.futures[i]);
+    text_deinit(&fork.change);
+    origin_deinit(&fork.origin);
+    return fine ? status : cli_refuse("%s", err.text);
+}

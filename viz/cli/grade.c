@@ -1,0 +1,82 @@
+/* grade.c -- `slotscope grade`: the marks of a class (docs/howto/exam.md).
+ *
+ *   grade FILE --answers class.csv     answers to the exercises and predictions of a scenario
+ *   grade RECORD...                    exams that were recorded
+ *   grade FILE --hand-in DIR           what one student has handed in: an autograder calls it
+ *   grade --zip [FILE]                 makes such an autograder */
+#include "viz/cli/grade.h"
+
+#include "lua/syntax/source_text.h"
+
+#include <string.h>
+
+#define TABLE_SIZE_MAX ((size_t)64 << 20) /* Moodle repeats each question in each row */
+
+/* --- files --- */
+
+static bool begins_with(const ByteWriter *bytes, const char *magic)
+{
+    return bytes->size >= strlen(magic) && memcmp(bytes->bytes, magic, strlen(magic)) == 0;
+}
+
+/* .xlsx, .ods, .docx and .zip; .xls and .doc; .pdf; .rtf */
+static bool is_document(const ByteWriter *bytes)
+{
+    return begins_with(bytes, "PK\x03\x04") || begins_with(bytes, "\xd0\xcf\x11\xe0") ||
+           begins_with(bytes, "%PDF-") || begins_with(bytes, "{\\rtf");
+}
+
+static bool read_text(const char *path, size_t max, const char *refusal, Text *text, Error *err)
+{
+    ByteWriter bytes = {0};
+    SourceProblem problem = {0};
+    output_protect(path); /* also if it cannot be read */
+    bool ok = file_read_output(path, max, &bytes, err);
+    if (ok && is_document(&bytes)) ok = error_set(err, "%s %s", path, refusal);
+    if (ok &&
+        !source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text, &problem))
+        ok = error_set(err, "%s:%d: %s", path, problem.line > 0 ? problem.line : 1,
+                       problem.what.text);
+    bytes_deinit(&bytes);
+    return ok;
+}
+
+bool grade_read_text(const char *path, Text *text, Error *err)
+{
+    return read_text(path, SCRIPT_SIZE_MAX,
+                     "is a document or an archive; a plain text file is wanted", text, err);
+}
+
+bool grade_read_table(const char *path, Text *text, Error *err)
+{
+    return read_text(
+        path, TABLE_SIZE_MAX,
+        "is a workbook or an archive, not a text; save the sheet as CSV, or unpack the CSV file",
+        text, err);
+}
+
+/* --- the command --- */
+
+static int grade_scenario(const CommandLine *line)
+{
+    Grading grading = {0};
+    OriginOptions options = {.seed = GRADE_SEED, .until = GRADE_UNTIL, .set = GRADE_SET};
+    int status = EXIT_BAD_INPUT;
+    if (origin_read(&grading.origin, line, options))
+        status = line->values[GRADE_HAND_IN].given ? grade_hand_in(&grading, line)
+                                                   : grade_table(&grading, line);
+    grading_deinit(&grading);
+    return status;
+}
+
+int cmd_grade(const CommandLine *line)
+{
+    const OptionValue *values = line->values;
+    if (values[GRADE_ZIP].given) return grade_make_zip(line);
+    if (values[GRADE_ANSWERS].given && values[GRADE_HAND_IN].given)
+        return cli_refuse(
+            "--answers grades a class and --hand-in one student; leave one of them out");
+    if (values[GRADE_ANSWERS].given || (values[GRADE_HAND_IN].given && line->operands.count > 0))
+        return grade_scenario(line);
+    return grade_exams(line);
+}

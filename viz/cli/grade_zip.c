@@ -1,0 +1,183 @@
+/* grade_zip.c -- `slotscope grade --zip`: an autograder as an archive, as Gradescope and others unpack it.
+ *
+ * Its container has the archive in the folder `source`, the student's files in `submission`, and waits for
+ * results/results.json. The archive brings this very program with the libraries that it runs with, so that the
+ * container needs no package and no network. */
+#define _GNU_SOURCE 1 /* dl_iterate_phdr */
+#include "lua/grading/zip.h"
+#include "sim/base/quote.h"
+#include "viz/cli/grade.h"
+
+#include <inttypes.h>
+#include <link.h>
+#include <string.h>
+
+#define PROGRAM_MOST ((size_t)256 << 20)
+
+static bool add_file(Zip *zip, const char *path, const char *name, Error *err)
+{
+    ByteWriter bytes = {0};
+    bool fine = file_read(path, PROGRAM_MOST, &bytes, err);
+    if (fine) zip_add(zip, name, bytes.bytes, (uint32_t)bytes.size, true);
+    bytes_deinit(&bytes);
+    return fine;
+}
+
+/* --- the program --- */
+
+typedef struct Libraries {
+    Zip *zip;
+    Error *err;
+    bool has_loader, failed;
+} Libraries;
+
+/* Called for the program itself (no name), the kernel's own library (no file), the loader, and all libraries. */
+static int add_library(struct dl_phdr_info *info, size_t size, void *state)
+{
+    Libraries *libraries = state;
+    Text name = {0};
+    (void)size;
+    if (info->dlpi_name[0] != '/') return 0;
+    const char *file = text_file_name(info->dlpi_name);
+    bool is_loader = strncmp(file, "ld-", 3) == 0 || strncmp(file, "ld.", 3) == 0;
+    text_append(&name, "program/lib/%s", is_loader ? "loader" : file);
+    libraries->has_loader |= is_loader;
+    libraries->failed =
+        !add_file(libraries->zip, info->dlpi_name, text_chars(&name), libraries->err);
+    text_deinit(&name);
+    return libraries->failed;
+}
+
+static bool add_program(Zip *zip, Error *err)
+{
+    Libraries libraries = {.zip = zip, .err = err};
+    dl_iterate_phdr(add_library, &libraries);
+    if (libraries.failed) return false;
+    return add_file(zip, "/proc/self/exe", "program/slotscope", err) &&
+           (libraries.has_loader ||
+            error_set(err, "this program has no loader of its own; an autograder "
+                           "needs a program that was linked as Debian does it"));
+}
+
+/* --- notices --- */
+
+static void add_notices(Zip *zip)
+{
+    static const char *const lines[] = {
+#include "notices.inc"
+    };
+    static const char *const of_system[][2] = {
+        {"/usr/share/common-licenses/LGPL-2.1", "licenses/LGPL-2.1.txt"},
+        {"/usr/share/doc/libc6/copyright", "licenses/glibc.txt"},
+        {"/usr/share/doc/libuv1/copyright", "licenses/libuv.txt"},
+    };
+    Text text = {0};
+    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s", lines[i]);
+    zip_add(zip, "NOTICES.txt", text_chars(&text), text.size, false);
+    text_deinit(&text);
+    for (size_t i = 0; i < ARRAY_LENGTH(of_system); i++) {
+        ByteWriter bytes = {0};
+        if (file_read(of_system[i][0], PROGRAM_MOST, &bytes, NULL))
+            zip_add(zip, of_system[i][1], bytes.bytes, (uint32_t)bytes.size, false);
+        bytes_deinit(&bytes);
+    }
+}
+
+/* --- the scripts --- */
+
+static void add_script(Zip *zip, const char *name, const Text *text)
+{
+    zip_add(zip, name, text_chars(text), text->size, true);
+}
+
+static void add_setup(Zip *zip)
+{
+    Text text = {0};
+    text_append(&text,
+                "#!/bin/sh\n"
+                "# Everything is in the archive. This only tries whether the program runs here.\n"
+                "set -eu\n"
+                "cd \"$(dirname \"$0\")\"\n"
+                "chmod 755 run_autograder program/slotscope program/lib/*\n"
+                "program/lib/loader --library-path program/lib program/slotscope --version\n");
+    add_script(zip, "setup.sh", &text);
+    text_deinit(&text);
+}
+
+static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
+{
+    Text text = {0};
+    text_append(&text, "#!/bin/sh\n"
+                       "# Marks what a student has handed in. It is called in the folder that has "
+                       "source, submission\n"
+                       "# and results.\n"
+                       "set -eu\n"
+                       "program=source/program\n"
+                       "mkdir -p results\n"
+                       "exec \"$program/lib/loader\" --library-path \"$program/lib\" "
+                       "\"$program/slotscope\" grade \\\n"
+                       "    --hand-in submission -o results/results.json");
+    if (line->values[GRADE_SEED].given)
+        text_append(&text, " --seed %" PRIu64, line->values[GRADE_SEED].number);
+    if (line->values[GRADE_UNTIL].given) {
+        text_append(&text, " --until ");
+        quote_shell(&text, slice_of(line->values[GRADE_UNTIL].text));
+    }
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        Text setting = {0};
+        text_append(&setting, "%s=%s", line->settings.items[i].name, line->settings.items[i].value);
+        text_append(&text, " --set ");
+        quote_shell(&text, slice_of(text_chars(&setting)));
+        text_deinit(&setting);
+    }
+    text_append(&text, "%s\n", has_scenario ? " source/scenario.lua" : "");
+    add_script(zip, "run_autograder", &text);
+    text_deinit(&text);
+}
+
+/* The scenario is played first: who uploads an archive wants to know that it works. */
+static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
+{
+    Grading grading = {0};
+    OriginOptions options = {.seed = GRADE_SEED, .until = GRADE_UNTIL, .set = GRADE_SET};
+    if (!origin_read(&grading.origin, line, options)) return false;
+    bool fine = grading_play(&grading, err);
+    const ByteWriter *source = &grading.origin.source;
+    if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size - 1, false);
+    if (fine) {
+        Text summary = {0};
+        const Questions *questions = grading_questions(&grading);
+        uint32_t exercises = questions_exercise_count(questions);
+        text_append(&summary, "It grades %s:", text_chars(&grading.title));
+        for (uint32_t i = 0; i < exercises; i++)
+            text_append(&summary, " %s=...", text_chars(&questions->items[i].name));
+        grade_print("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
+        grade_print("Students hand in a file answers.txt with such lines.");
+        text_deinit(&summary);
+    }
+    grading_deinit(&grading);
+    return fine;
+}
+
+int grade_make_zip(const CommandLine *line)
+{
+    Zip zip = {0};
+    Error err = {{0}};
+    const OptionValue *output = &line->values[GRADE_OUTPUT];
+    const char *path = output->given ? output->text : "autograder.zip";
+    bool has_scenario = line->operands.count > 0;
+    if (line->values[GRADE_ANSWERS].given || line->values[GRADE_HAND_IN].given)
+        return cli_refuse("--zip makes an autograder, which gets its answers later; leave %s out",
+                          line->values[GRADE_ANSWERS].given ? "--answers" : "--hand-in");
+    if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
+    add_notices(&zip);
+    add_setup(&zip);
+    add_run(&zip, line, has_scenario);
+    bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);
+    if (fine) zip_finish(&zip);
+    fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
+    if (fine) grade_print("%s is ready to be uploaded (%zu MB)", path, (zip.bytes.size >> 20) + 1);
+    zip_deinit(&zip);
+    if (fine) return EXIT_FINE;
+    return err.text[0] ? cli_refuse("%s", err.text) : EXIT_BAD_INPUT;
+}

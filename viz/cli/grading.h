@@ -1,0 +1,25 @@
+/* grading.h -- a scenario that has been played, and grades the answers of a whole class. */
+#ifndef CLI_GRADING_H
+#define CLI_GRADING_H
+
+#include "lua/grading/answers.h"
+#include "viz/cli/answer_keys.h"
+
+typedef struct Grading {
+    Origin origin; /* filled by the caller */
+    AnswerKeys keys;
+    Text title;
+    uint32_t cpu_seconds; /* that grading one student may take */
+} Grading;
+
+bool grading_play(Grading *grading, Error *err);
+void grading_deinit(Grading *grading);
+const Questions *grading_questions(const Grading *grading);
+ColumnQuiz grading_quiz(Grading *grading);
+
+/* Gives the paper its title, and a mark of 0 points for each question that counts. */
+void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
+/* Gives these marks their points. False and *err if the scenario's keys turn out to depend on the answers. */
+bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
+
+#endif

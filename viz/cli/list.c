@@ -1,0 +1,51 @@
+/* list.c -- `slotscope list`: the scenarios by folder, each with the name to type and its title. */
+#include "sim/base/quote.h"
+#include "sim/base/utf8.h"
+#include "viz/cli/cli.h"
+#include "viz/os/scenarios.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static bool is_in_same_group(const Scenario *a, const Scenario *b)
+{
+    return strcmp(text_chars(&a->group), text_chars(&b->group)) == 0;
+}
+
+/* Prints the group that begins at `first`; returns where the next one begins. */
+static uint32_t print_group(const Scenarios *scenarios, uint32_t first)
+{
+    const Scenario *items = scenarios->items;
+    uint32_t end = first, width = 0;
+    for (; end < scenarios->count && is_in_same_group(&items[first], &items[end]); end++) {
+        uint32_t length = utf8_length(slice_of(text_chars(&items[end].name)));
+        if (length > width) width = length;
+    }
+    report_print(stdout, "%s:\n",
+                 items[first].group.size > 0 ? items[first].group.chars : "scenarios");
+    for (uint32_t i = first; i < end; i++) {
+        const char *name = text_chars(&items[i].name);
+        report_print(stdout, "  %s%*s  %s\n", name, (int)(width - utf8_length(slice_of(name))), "",
+                     text_chars(&items[i].title));
+    }
+    putchar('\n');
+    return end;
+}
+
+int cmd_list(const CommandLine *line)
+{
+    Scenarios scenarios = {0};
+    if (line->operands.count > 0)
+        return cli_refuse("list takes no file, and \"%s\" is one", line->operands.items[0]);
+    bool found = scenarios_list(&scenarios);
+    for (uint32_t i = 0; i < scenarios.count;) i = print_group(&scenarios, i);
+    if (scenarios.count > 0) {
+        const char *name = text_chars(&scenarios.items[0].name);
+        report_print(stdout,
+                     "Give the first column to a command: slotscope run %s, slotscope view %s\n",
+                     name, name);
+    }
+    scenarios_deinit(&scenarios);
+    return found ? EXIT_FINE
+                 : cli_refuse("there is no folder scenarios here or beside the program");
+}

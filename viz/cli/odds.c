@@ -1,0 +1,310 @@
+/* odds.c -- `slotscope odds`: the moment that decided how a run ended (docs/howto/branches.md).
+ *
+ * The run is played once for each look at its moments. At a moment it stands, and each future goes on from there in a
+ * copy of this process. */
+#include "sim/analysis/branch/condition.h"
+#include "sim/analysis/branch/ending.h"
+#include "sim/analysis/branch/odds.h"
+#include "sim/analysis/export/json.h"
+#include "viz/cli/origin.h"
+#include "viz/os/child.h"
+#include "viz/os/pool.h"
+#include "viz/text/printer.h"
+#include "viz/text/record.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define RUNS     200u
+#define PATIENCE 60.0
+#define BAR      40 /* letters of a line of 100 % */
+
+typedef struct Search {
+    Origin origin;
+    const char *condition;
+    uint32_t jobs;
+    double patience;
+    Odds odds;
+    Script *run;     /* at its end */
+    Script *script;  /* stands at a moment */
+    uint32_t hits;   /* of that moment */
+    uint32_t played; /* futures so far */
+    Error mistake;   /* a future that could not be played */
+    Progress progress;
+} Search;
+
+/* --- one future --- */
+
+typedef struct Branch {
+    Search *search;
+    uint32_t number;
+} Branch;
+
+/* A script that fails in its future has an end like any other: what it had reported by then counts. */
+static void play(void *state, Text *result)
+{
+    const Branch *future = state;
+    const Search *search = future->search;
+    RunNumbers numbers = {0};
+    Error err = {{0}};
+    Text line = {0};
+    text_append(&line, "reseed(%u)", future->number);
+    if (script_do(search->script, text_chars(&line), &err))
+        origin_end(&search->origin, search->script, &err);
+    ending_numbers(script_sim(search->script), &numbers);
+    text_append(result, "%d", condition_holds(search->condition, &numbers));
+}
+
+static void work(void *state, uint32_t task, Text *result)
+{
+    Search *search = state;
+    Branch future = {search, task + 1};
+    int signal_number = 0;
+    ChildEnd end =
+        run_in_child(play, &future, (unsigned)search->patience + 1, result, &signal_number);
+    if (end == CHILD_DONE) return;
+    text_clear(result);
+    text_append(result, end == CHILD_CRASHED ? "a future crashed: %s" : "%s",
+                end == CHILD_CRASHED ? strsignal(signal_number) : "no process can be started");
+}
+
+static void take(void *state, uint32_t task, PoolEnd end, int signal_number, const char *result)
+{
+    Search *search = state;
+    (void)task, (void)signal_number;
+    search->played++;
+    if (end == POOL_TOO_SLOW)
+        error_set(&search->mistake, "a future did not end within %.0f s; --patience gives more",
+                  search->patience);
+    else if (end == POOL_CRASHED) error_set(&search->mistake, "a future crashed");
+    else if (strlen(result) != 1) error_set(&search->mistake, "%s", result);
+    else search->hits += result[0] == '1';
+}
+
+static void show_progress(void *state)
+{
+    Search *search = state;
+    progress_show(&search->progress, "%u runs done", search->played);
+}
+
+/* --- the moments --- */
+
+static bool play_moment(Search *search, OddsMoment *moment, Error *err)
+{
+    Pool pool = {.jobs = cli_jobs(search->jobs),
+                 .count = search->odds.runs,
+                 .limit = search->patience + 2,
+                 .state = search,
+                 .work = work,
+                 .take = take,
+                 .tick = show_progress,
+                 .stop = &interrupt_signal};
+    search->hits = 0;
+    if (script_run(search->script, moment->time, err) == SCRIPT_FAILED) return false;
+    if (!pool_run(&pool, err)) return false;
+    if (search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
+    moment->hits = search->hits;
+    moment->is_known = !interrupt_signal;
+    return true;
+}
+
+static bool look(Search *search, const OddsNumbers *wanted, Error *err)
+{
+    bool fine = true;
+    search->script = origin_begin(&search->origin, 1, err);
+    if (!search->script) return false;
+    for (uint32_t i = 0; fine && i < wanted->count && !interrupt_signal; i++)
+        fine = play_moment(search, &search->odds.moments.items[wanted->items[i]], err);
+    script_destroy(search->script);
+    search->script = NULL;
+    return fine;
+}
+
+/* The run itself: its moments, and whether it ends as is asked. */
+static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
+{
+    RunNumbers numbers = {0};
+    search->run = origin_begin(&search->origin, ORIGIN_ALL, err);
+    if (!search->run || !origin_end(&search->origin, search->run, err)) return false;
+    ending_numbers(script_sim(search->run), &numbers);
+    bool fine = condition_check(search->condition, &numbers, err);
+    *holds = fine && condition_holds(search->condition, &numbers);
+    odds_begin(&search->odds, sim_trace(script_sim(search->run)), runs);
+    numbers_deinit(&numbers);
+    return fine;
+}
+
+static bool find_moment(Search *search, Error *err)
+{
+    OddsNumbers wanted = {0};
+    bool fine = true;
+    while (fine && !interrupt_signal && odds_wanted(&search->odds, &wanted) > 0)
+        fine = look(search, &wanted, err);
+    array_deinit(NULL, &wanted);
+    progress_clear(&search->progress);
+    odds_find_steps(&search->odds);
+    return fine;
+}
+
+/* --- what it has found --- */
+
+static uint32_t percent(const Search *search, uint32_t moment)
+{
+    return (search->odds.moments.items[moment].hits * 100 + search->odds.runs / 2) /
+           search->odds.runs;
+}
+
+static void tell_curve(const Search *search, Printer *printer)
+{
+    for (uint32_t i = 0; i < search->odds.moments.count; i++) {
+        const OddsMoment *moment = &search->odds.moments.items[i];
+        Text time = {0};
+        if (!moment->is_known) continue;
+        text_append_time(&time, moment->time);
+        text_append(&printer->out, "%12s s  %3u%%  ", text_chars(&time), percent(search, i));
+        for (uint32_t k = 0; k < percent(search, i) * BAR / 100; k++)
+            text_append(&printer->out, "#");
+        text_append(&printer->out, "\n");
+        text_deinit(&time);
+    }
+}
+
+static void tell_steps(const Search *search, Printer *printer)
+{
+    const Odds *odds = &search->odds;
+    if (odds->steps.count == 0)
+        printer_wrap(printer, "", STYLE_PLAIN,
+                     "No single moment decided it: the share does not jump anywhere.",
+                     STYLE_HEADING);
+    for (uint32_t i = 0; i < odds->steps.count; i++) {
+        const OddsStep *step = &odds->steps.items[i];
+        Text head = {0}, text = {0};
+        text_append(&head, "%s%3u%% -> %3u%%  ", i == 0 ? "decided   " : "          ",
+                    percent(search, step->before), percent(search, step->at));
+        if (step->at - step->before > 1) {
+            text_append(&text, "after ");
+            text_append_time(&text, odds->moments.items[step->before].time);
+            text_append(&text, ", up to ");
+        }
+        record_print(sim_trace(script_sim(search->run)), odds->moments.items[step->at].seq, &text);
+        printer_wrap(printer, text_chars(&head), i == 0 ? STYLE_HEADING : STYLE_PLAIN,
+                     text_chars(&text), STYLE_PLAIN);
+        text_deinit(&head);
+        text_deinit(&text);
+    }
+}
+
+/* --- the folder --- */
+
+static cJSON *add_seconds(cJSON *to, const char *name, SimTime time)
+{
+    return cJSON_AddNumberToObject(to, name, (double)time / 1e9);
+}
+
+static void write_curve(const Search *search, bool holds, Text *out)
+{
+    char digits[24];
+    const Odds *odds = &search->odds;
+    cJSON *root = cJSON_CreateObject();
+    cJSON_AddStringToObject(root, "format", "slotscope-odds");
+    cJSON_AddNumberToObject(root, "version", 1);
+    cJSON_AddStringToObject(root, "scenario", text_file_name(text_chars(&search->origin.path)));
+    snprintf(digits, sizeof(digits), "%" PRIu64, search->origin.seed);
+    cJSON_AddStringToObject(root, "seed", digits); /* JSON's numbers end at 2^53 */
+    cJSON_AddStringToObject(root, "when", search->condition);
+    cJSON_AddBoolToObject(root, "holds", holds);
+    cJSON_AddNumberToObject(root, "runs", odds->runs);
+    cJSON *moments = cJSON_AddArrayToObject(root, "moments");
+    for (uint32_t i = 0; i < odds->moments.count; i++) {
+        const OddsMoment *moment = &odds->moments.items[i];
+        if (!moment->is_known) continue;
+        cJSON *item = cJSON_CreateObject();
+        add_seconds(item, "at", moment->time);
+        cJSON_AddNumberToObject(item, "hits", moment->hits);
+        cJSON_AddItemToArray(moments, item);
+    }
+    cJSON *steps = cJSON_AddArrayToObject(root, "steps");
+    for (uint32_t i = 0; i < odds->steps.count; i++) {
+        const OddsStep *step = &odds->steps.items[i];
+        cJSON *item = cJSON_CreateObject();
+        add_seconds(item, "after", odds->moments.items[step->before].time);
+        add_seconds(item, "at", odds->moments.items[step->at].time);
+        cJSON_AddNumberToObject(item, "record", (double)odds->moments.items[step->at].seq);
+        cJSON_AddItemToArray(steps, item);
+    }
+    json_print(root, JSON_INDENTED, out);
+    cJSON_Delete(root);
+}
+
+/* Checked before the work begins. */
+static bool open_folder(const char *folder, Error *err)
+{
+    Text path = {0};
+    text_append(&path, "%s/odds.json", folder);
+    bool is_there = access(text_chars(&path), F_OK) == 0;
+    text_deinit(&path);
+    if (is_there) return error_set(err, "%s has such a curve already; give another folder", folder);
+    return output_make_folder(folder, err) && output_check_in(folder, "run.trace", NULL, err);
+}
+
+static bool write_folder(const Search *search, const char *folder, bool holds, Error *err)
+{
+    ByteWriter run = {0};
+    Text curve = {0};
+    write_curve(search, holds, &curve);
+    trace_write(sim_trace(script_sim(search->run)), &run);
+    bool fine = file_write_in(folder, "run.trace", NULL, run.bytes, run.size, err) &&
+                file_write_in(folder, "odds.json", NULL, curve.chars, curve.size, err);
+    text_deinit(&curve);
+    bytes_deinit(&run);
+    return fine;
+}
+
+static void tell(const Search *search, bool holds)
+{
+    Text text = {0};
+    Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
+    printer_wrap(&printer, "", STYLE_PLAIN, text_chars(&search->origin.reproduce), STYLE_HEADING);
+    text_append(&text,
+                "This run %s so: %s. From each moment, %u futures go on with other random "
+                "numbers. So many of them end so:",
+                holds ? "ends" : "does not end", search->condition, search->odds.runs);
+    printer_wrap(&printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+    text_append(&printer.out, "\n");
+    tell_curve(search, &printer);
+    text_append(&printer.out, "\n");
+    tell_steps(search, &printer);
+    fwrite(text_chars(&printer.out), 1, printer.out.size, stdout);
+    text_deinit(&printer.out);
+    text_deinit(&text);
+}
+
+int cmd_odds(const CommandLine *line)
+{
+    Error err = {{0}};
+    const OptionValue *values = line->values;
+    OriginOptions options = {.seed = ODDS_SEED, .until = ODDS_UNTIL, .set = ODDS_SET};
+    Search search = {.condition = values[ODDS_WHEN].text,
+                     .jobs = (uint32_t)values[ODDS_JOBS].number,
+                     .patience = values[ODDS_PATIENCE].given ? (double)values[ODDS_PATIENCE].number
+                                                             : PATIENCE,
+                     .progress = progress_begin()};
+    uint32_t runs = values[ODDS_RUNS].given ? (uint32_t)values[ODDS_RUNS].number : RUNS;
+    bool holds = false;
+    if (!origin_read(&search.origin, line, options)) return EXIT_BAD_INPUT;
+    interrupt_catch();
+    bool fine = values[ODDS_WHEN].given || error_set(&err, "which end? --when 'lost > 0' says it");
+    fine = fine && (runs >= 10 || error_set(&err, "--runs %u: fewer than 10 say nothing", runs));
+    const char *folder = values[ODDS_FOLDER].given ? values[ODDS_FOLDER].text : NULL;
+    fine = fine && (!folder || open_folder(folder, &err));
+    fine = fine && play_run(&search, runs, &holds, &err) && find_moment(&search, &err);
+    if (fine) tell(&search, holds);
+    fine = fine && (!folder || write_folder(&search, folder, holds, &err));
+    script_destroy(search.run);
+    odds_deinit(&search.odds);
+    origin_deinit(&search.origin);
+    if (!fine) return cli_refuse("%s", err.text);
+    return interrupt_signal ? 128 + interrupt_signal : EXIT_FINE;
+}

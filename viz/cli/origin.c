@@ -1,0 +1,120 @@
+/* origin.c -- see origin.h. */
+#include "viz/cli/origin.h"
+
+#include "lua/codegen/codegen.h"
+#include "lua/eval/redis_script.h"
+#include "viz/cli/replay.h"
+
+#include <string.h>
+
+#define LONGEST ((SimTime)3600 * SIM_SEC) /* of virtual time, when nothing is said */
+#define SLICE                                                                                      \
+    SIM_SEC /* a line given by hand may go on for ever; whether the script has ended is asked so often */
+
+/* What came into a recorded run, as a scenario. */
+static bool retell_trace(Origin *origin, Error *err)
+{
+    Text text = {0};
+    Trace *recorded = trace_read(origin->source.bytes, origin->source.size, err);
+    bool fine = recorded && codegen_scenario(recorded, text_file_name(text_chars(&origin->path)),
+                                             redis_script_engine(), &text, err);
+    if (fine) origin->seed = trace_header(recorded)->seed;
+    if (fine && !replay_is_same(recorded))
+        report_print(stderr,
+                     "slotscope: this version does not reproduce the run in %s exactly, so the "
+                     "results are those of a new run with the same commands\n",
+                     text_chars(&origin->path));
+    trace_destroy(recorded);
+    bytes_deinit(&origin->source);
+    origin->source = (ByteWriter){0};
+    if (fine) bytes_put_raw(&origin->source, text_chars(&text), text.size);
+    text_deinit(&text);
+    return fine;
+}
+
+static bool read_source(Origin *origin, Error *err)
+{
+    const char *path = text_chars(&origin->path);
+    size_t most = file_holds_trace(path) ? TRACE_SIZE_MAX : SCRIPT_SIZE_MAX;
+    if (!file_read(path, most, &origin->source, err)) return false;
+    origin->is_retold = file_is_trace(&origin->source);
+    if (origin->is_retold && !retell_trace(origin, err)) return false;
+    if (origin->source.size > SCRIPT_SIZE_MAX)
+        return error_set(err, "%s is too long a run: as a scenario it has more than 1 MiB", path);
+    bytes_put_u8(&origin->source, 0);
+    return true;
+}
+
+static bool read_settings(Origin *origin, const CommandLine *line, uint32_t option, Error *err)
+{
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        const Setting *setting = &line->settings.items[i];
+        if (setting->option != option) continue;
+        if (origin->setting_count == CLI_SETTINGS_MAX)
+            return error_set(err, "--set is given more than %u times", CLI_SETTINGS_MAX);
+        origin->settings[origin->setting_count++] = (ScriptSetting){setting->name, setting->value};
+    }
+    return true;
+}
+
+bool origin_read(Origin *origin, const CommandLine *line, OriginOptions options)
+{
+    Error err = {{0}};
+    const OptionValue *seed = &line->values[options.seed], *until = &line->values[options.until];
+    *origin = (Origin){.seed = seed->given ? seed->number : 1,
+                       .until = until->given ? until->number : LONGEST,
+                       .has_until = until->given};
+    if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
+    if (!read_settings(origin, line, options.set, &err) || !read_source(origin, &err)) {
+        cli_refuse("%s", err.text);
+        return false;
+    }
+    origin_set_seed(origin, origin->seed);
+    script_compile_prelude(&origin->prelude);
+    return true;
+}
+
+void origin_set_seed(Origin *origin, uint64_t seed)
+{
+    origin->seed = seed;
+    text_clear(&origin->reproduce);
+    cli_command(&origin->reproduce, "run", text_chars(&origin->path), seed, origin->settings,
+                origin->setting_count);
+}
+
+void origin_deinit(Origin *origin)
+{
+    text_deinit(&origin->path);
+    text_deinit(&origin->reproduce);
+    bytes_deinit(&origin->source);
+    text_deinit(&origin->prelude);
+}
+
+Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
+{
+    ScriptOptions options = {.seed = origin->seed,
+                             .has_level = level != ORIGIN_ALL,
+                             .level = level,
+                             .tells_lag = true,
+                             .settings = origin->settings,
+                             .setting_count = origin->setting_count,
+                             .reproduce = text_chars(&origin->reproduce),
+                             .prelude = {origin->prelude.chars, origin->prelude.size}};
+    return script_create(text_chars(&origin->path), (const char *)origin->source.bytes,
+                         origin->source.size - 1, &options, err);
+}
+
+bool origin_end(const Origin *origin, Script *script, Error *err)
+{
+    const Sim *sim = script_sim(script);
+    for (;;) {
+        SimTime now = sim_now(sim);
+        if (now >= origin->until) break;
+        ScriptStatus status =
+            script_run(script, origin->until - now > SLICE ? now + SLICE : origin->until, err);
+        if (status == SCRIPT_FAILED) return false;
+        if (status == SCRIPT_FINISHED) return true;
+    }
+    return origin->has_until ||
+           error_set(err, "this run goes on after an hour; --until ends it at a time of yours");
+}

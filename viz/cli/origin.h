@@ -1,0 +1,38 @@
+/* origin.h -- a scenario as the command line asks for it, ready to be run any number of times: for commands that look
+ * at several futures of one run. A trace is read, too: what came into its run becomes the scenario. */
+#ifndef CLI_ORIGIN_H
+#define CLI_ORIGIN_H
+
+#include "viz/cli/cli.h"
+#include "viz/os/files.h"
+
+typedef struct Origin {
+    Text path;
+    Text reproduce;    /* the command line that does the same once */
+    ByteWriter source; /* with a NUL */
+    Text prelude;      /* compiled once for all runs */
+    ScriptSetting settings[CLI_SETTINGS_MAX];
+    uint32_t setting_count;
+    uint64_t seed;
+    SimTime until; /* no run goes on after that */
+    bool has_until;
+    bool
+        is_retold; /* from a trace, which has no conditions: its expects hold or fail as they did */
+} Origin;
+
+/* Which options of the command say these things. */
+typedef struct OriginOptions {
+    uint32_t seed, until, set;
+} OriginOptions;
+
+/* False after telling why. */
+bool origin_read(Origin *origin, const CommandLine *line, OriginOptions options);
+void origin_set_seed(Origin *origin, uint64_t seed); /* another one than the command line says */
+void origin_deinit(Origin *origin);
+/* At time 0, with a trace of that level. NULL and *err for a mistake in it. */
+#define ORIGIN_ALL 3 /* messages, too, unless the cluster is so large that nobody wants them */
+Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
+/* Runs it until it has ended. False and *err when it fails, or does not end within an hour. */
+bool origin_end(const Origin *origin, Script *script, Error *err);
+
+#endif

@@ -1,0 +1,265 @@
+/* page.c -- `slotscope page`: write a scenario or a trace as one HTML file, which plays in any browser.
+ *
+ * The page holds the run as JSON and the player (viz/web), which `make web` builds. Texts of the
+ * scenario stand in JSON or are escaped, so that they stay texts. */
+#include "sim/analysis/export/json.h"
+#include "viz/cli/cli.h"
+#include "viz/os/files.h"
+#include "viz/os/scenarios.h"
+
+#include "lua/host/script.h"
+#include "sim/trace/trace.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define PLAYER_SIZE_MAX ((size_t)64 << 20)
+#define TRACE_PAGE_MAX  ((size_t)64 << 20) /* a browser reads no more in reasonable time */
+
+typedef struct Page {
+    const char *path;
+    ByteWriter file;
+    bool is_trace;
+    Text title;
+    cJSON *run;
+} Page;
+
+/* --- the player --- */
+
+/* The folder of the player: installed beside the program, or built. */
+static bool find_player(Text *folder)
+{
+    static const char *const places[] = {"/../share/slotscope/player", "/web"};
+    for (size_t i = 0; i < ARRAY_LENGTH(places); i++) {
+        Text file = {0};
+        text_clear(folder);
+        if (!program_folder(folder)) return false;
+        text_append(folder, "%s", places[i]);
+        text_append(&file, "%s/player.js", text_chars(folder));
+        FILE *stream = fopen(text_chars(&file), "rb");
+        text_deinit(&file);
+        if (!stream) continue;
+        fclose(stream);
+        return true;
+    }
+    return false;
+}
+
+static bool copy_player(const Text *folder, const char *name, FILE *out, Error *err)
+{
+    Text path = {0};
+    ByteWriter bytes = {0};
+    text_append(&path, "%s/%s", text_chars(folder), name);
+    bool fine = file_read(text_chars(&path), PLAYER_SIZE_MAX, &bytes, err);
+    if (fine) fwrite(bytes.bytes, 1, bytes.size, out);
+    bytes_deinit(&bytes);
+    text_deinit(&path);
+    return fine;
+}
+
+/* --- the run --- */
+
+static void take_title(const Trace *trace, Text *title)
+{
+    TraceRecord record;
+    for (uint64_t seq = 1; seq <= trace_count(trace) && title->size == 0; seq++) {
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_TITLE)
+            text_append_bytes(title, record.u.TITLE.text.chars, record.u.TITLE.text.size);
+    }
+}
+
+static void append_base64(Text *out, const uint8_t *bytes, size_t size)
+{
+    static const char letters[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    for (size_t i = 0; i < size; i += 3) {
+        uint32_t left = (uint32_t)(size - i);
+        uint32_t group = (uint32_t)bytes[i] << 16 | (left > 1 ? (uint32_t)bytes[i + 1] << 8 : 0) |
+                         (left > 2 ? bytes[i + 2] : 0);
+        char four[4] = {letters[group >> 18], letters[group >> 12 & 63],
+                        left > 1 ? letters[group >> 6 & 63] : '=',
+                        left > 2 ? letters[group & 63] : '='};
+        text_append_bytes(out, four, 4);
+    }
+}
+
+static bool add_trace(Page *page, Error *err)
+{
+    if (page->file.size > TRACE_PAGE_MAX)
+        return error_set(err, "%s has %zu bytes, and a page takes %zu; use --level 1 for its run",
+                         page->path, page->file.size, TRACE_PAGE_MAX);
+    Trace *trace = trace_read(page->file.bytes, page->file.size, err);
+    if (!trace) return false;
+    take_title(trace, &page->title);
+    trace_destroy(trace);
+    Text base64 = {0};
+    append_base64(&base64, page->file.bytes, page->file.size);
+    cJSON_AddStringToObject(page->run, "trace", text_chars(&base64));
+    text_deinit(&base64);
+    return true;
+}
+
+/* Runs its first moment: a mistake is told now, and not by the page. */
+static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error *err)
+{
+    ScriptSetting settings[CLI_SETTINGS_MAX];
+    if (!cli_settings(line, settings, err)) return false;
+    ScriptOptions options = {.seed = seed,
+                             .settings = settings,
+                             .setting_count = line->settings.count,
+                             .reproduce = page->path};
+    Script *script =
+        script_create(page->path, (const char *)page->file.bytes, page->file.size, &options, err);
+    if (!script) return false;
+    bool fine = script_run(script, 0, err) != SCRIPT_FAILED;
+    if (fine) take_title(sim_trace(script_sim(script)), &page->title);
+    script_destroy(script);
+    bytes_put_u8(&page->file, 0);
+    cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
+    return fine;
+}
+
+static bool add_run(Page *page, const CommandLine *line, Error *err)
+{
+    const OptionValue *values = line->values;
+    uint64_t seed = values[PAGE_SEED].given ? values[PAGE_SEED].number : 1;
+    const char *name = text_file_name(page->path);
+    char number[24];
+    page->run = cJSON_CreateObject();
+    snprintf(number, sizeof(number), "%" PRIu64, seed);
+    cJSON_AddStringToObject(page->run, "name", name);
+    cJSON_AddStringToObject(page->run, "seed", number); /* a number of JSON is too small for it */
+    cJSON_AddNumberToObject(page->run, "from", (double)values[PAGE_FROM].number / 1e9);
+    if (values[PAGE_GUIDE].given)
+        cJSON_AddStringToObject(page->run, "guide", values[PAGE_GUIDE].text);
+    cJSON *settings = cJSON_AddObjectToObject(page->run, "settings");
+    for (uint32_t i = 0; i < line->settings.count; i++)
+        cJSON_AddStringToObject(settings, line->settings.items[i].name,
+                                line->settings.items[i].value);
+    bool fine = page->is_trace ? add_trace(page, err) : add_script(page, line, seed, err);
+    if (page->title.size == 0) text_append(&page->title, "%s", name);
+    cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
+    return fine;
+}
+
+/* --- the page --- */
+
+static void write_escaped(const char *chars, FILE *out)
+{
+    for (; *chars != '\0'; chars++) {
+        switch (*chars) {
+        case '&': fputs("&amp;", out); break;
+        case '<': fputs("&lt;", out); break;
+        case '>': fputs("&gt;", out); break;
+        case '"': fputs("&quot;", out); break;
+        default: fputc(*chars, out);
+        }
+    }
+}
+
+/* Nothing in it can end the element: a "<" is written by its number, which JSON allows. */
+static void write_json(const cJSON *run, FILE *out)
+{
+    Text json = {0};
+    json_print(run, JSON_ONE_LINE, &json);
+    for (const char *at = text_chars(&json); *at != '\0'; at++) {
+        if (*at == '<') fputs("\\u003c", out);
+        else fputc(*at, out);
+    }
+    text_deinit(&json);
+}
+
+static bool write_page(const Page *page, const char *player, const Text *folder, FILE *out,
+                       Error *err)
+{
+    fputs("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+          "<meta name=\"viewport\" content=\"width=device-width, viewport-fit=cover\">\n<title>",
+          out);
+    write_escaped(text_chars(&page->title), out);
+    fputs(" - Slotscope</title>\n", out);
+    if (player) {
+        fputs("<link rel=\"stylesheet\" href=\"", out);
+        write_escaped(player, out);
+        fputs("player.css\">\n", out);
+    } else {
+        fputs("<style>", out);
+        if (!copy_player(folder, "player.css", out, err)) return false;
+        fputs("</style>\n", out);
+    }
+    fputs("</head>\n<body>\n<noscript>This page runs a simulator, for which the browser needs "
+          "JavaScript.</noscript>\n<script type=\"application/json\" id=\"run\">",
+          out);
+    write_json(page->run, out);
+    if (player) {
+        fputs("</script>\n<script src=\"", out);
+        write_escaped(player, out);
+        fputs("player.js\">", out);
+    } else {
+        fputs("</script>\n<script>", out);
+        if (!copy_player(folder, "player.js", out, err)) return false;
+    }
+    fputs("</script>\n</body>\n</html>\n", out);
+    return true;
+}
+
+/* "lessons/09-x.lua" is written to 09-x.html, here. */
+static void name_output(const char *path, Text *output)
+{
+    const char *base = text_file_name(path);
+    const char *dot = strrchr(base, '.');
+    text_append_bytes(output, base,
+                      (uint32_t)(dot && dot > base ? (size_t)(dot - base) : strlen(base)));
+    text_append(output, ".html");
+}
+
+static bool is_page(const char *head)
+{
+    return strncmp(head, "<!doctype html>\n", 16) == 0 && strstr(head, " - Slotscope</title>\n");
+}
+
+static int make_page(Page *page, const CommandLine *line)
+{
+    Error err = {{0}};
+    Text folder = {0}, output = {0};
+    OutFile file = {0};
+    const char *player = line->values[PAGE_PLAYER].text;
+    int status = EXIT_FINE;
+    if (line->values[PAGE_OUTPUT].given) text_append(&output, "%s", line->values[PAGE_OUTPUT].text);
+    else name_output(page->path, &output);
+    if (!player && !find_player(&folder))
+        status = cli_refuse("the player for browsers is missing; `make web` builds it");
+    else if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, &err))
+        status = cli_refuse("%s", err.text);
+    page->is_trace = status == EXIT_FINE && file_is_trace(&page->file);
+    bool is_named = line->values[PAGE_OUTPUT].given;
+    bool fine = status == EXIT_FINE && add_run(page, line, &err) &&
+                (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
+                outfile_open(&file, text_chars(&output), &err);
+    if (fine) fine = write_page(page, player, &folder, file.stream, &err);
+    if (fine) fine = outfile_finish(&file, &err);
+    else outfile_abandon(&file);
+    if (!fine && status == EXIT_FINE) status = cli_refuse("%s", err.text);
+    if (fine && strcmp(text_chars(&output), "-") != 0)
+        report_print(stdout, "%s\n", text_chars(&output));
+    text_deinit(&folder);
+    text_deinit(&output);
+    return status;
+}
+
+int cmd_page(const CommandLine *line)
+{
+    Text path = {0};
+    Page page = {0};
+    int status = EXIT_BAD_INPUT;
+    if (cli_find_file(line, "a scenario (.lua) or a trace", &path)) {
+        page.path = text_chars(&path);
+        status = make_page(&page, line);
+    }
+    cJSON_Delete(page.run);
+    bytes_deinit(&page.file);
+    text_deinit(&page.title);
+    text_deinit(&path);
+    return status;
+}

@@ -1,0 +1,375 @@
+/* run.c -- `slotscope run`: a scenario, told as it happens.
+ *
+ * The run goes in slices of virtual time, so that text and progress appear while it lasts; a slice
+ * is invisible in the trace. Standard output depends on file, settings and seed alone; what depends
+ * on the clock on the wall goes to standard error, and only to a terminal. */
+#include "sim/analysis/export/jsonl.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/replay.h"
+#include "viz/os/files.h"
+#include "viz/text/metrics.h"
+#include "viz/text/narrate.h"
+#include "viz/text/summary.h"
+
+#include "lua/host/script.h"
+#include "sim/base/quote.h"
+#include "viz/os/report.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define SLICE (100 * SIM_MS)
+
+typedef struct Run {
+    Text found;                               /* where the scenario lies */
+    const char *path;                         /* the same */
+    Text reproduce;                           /* the command line that a failed assert prints */
+    ScriptSetting settings[CLI_SETTINGS_MAX]; /* the script borrows them */
+    Script *script;
+    Printer printer;
+    Narrator *narrator;
+    OutFile trace, json, measures;
+    bool has_level;                /* the user chose what the trace keeps */
+    bool tells_story, chose_story; /* what the nodes do is left out; the user said so */
+    bool quiet;
+    Progress progress;
+    SimTime until;
+    uint32_t warnings_printed;
+} Run;
+
+/* --- text and progress --- */
+
+static void write_text(Run *run)
+{
+    if (run->printer.out.size == 0) return;
+    progress_clear(&run->progress);
+    fwrite(text_chars(&run->printer.out), 1, run->printer.out.size, stdout);
+    text_clear(&run->printer.out);
+    if (isatty(STDOUT_FILENO)) fflush(stdout);
+}
+
+/* After a second without anything new to read: how far the run has come. */
+static void draw_progress(Run *run)
+{
+    const Sim *sim = script_sim(run->script);
+    double virtual_seconds = (double)sim_now(sim) / 1e9;
+    progress_show(&run->progress, "%.1f s simulated, %" PRIu64 " events, %.1f times real time",
+                  virtual_seconds, sim_event_count(sim),
+                  virtual_seconds / (progress_clock() - run->progress.begun));
+}
+
+/* --- the run --- */
+
+static bool start(Run *run, const CommandLine *line, Error *err)
+{
+    ByteWriter source = {0};
+    const OptionValue *values = line->values;
+    ScriptOptions options = {.seed = values[RUN_SEED].given ? values[RUN_SEED].number : 1,
+                             .has_level = values[RUN_LEVEL].given,
+                             .level = (uint8_t)values[RUN_LEVEL].number,
+                             .settings = run->settings,
+                             .setting_count = line->settings.count};
+    if (!cli_settings(line, run->settings, err)) return false;
+    cli_command(&run->reproduce, "run", run->path, options.seed, run->settings,
+                options.setting_count);
+    for (uint32_t i = 0; i < line->files.count; i++) {
+        text_append(&run->reproduce, " --rdb ");
+        quote_shell_path(&run->reproduce, line->files.items[i]);
+    }
+    options.reproduce = text_chars(&run->reproduce);
+    if (!file_read(run->path, SCRIPT_SIZE_MAX, &source, err)) {
+        bytes_deinit(&source);
+        return false;
+    }
+    if (file_is_trace(&source)) {
+        error_set(err,
+                  "%s is a trace, not a scenario; `slotscope view` shows it, `slotscope check` "
+                  "judges it, and --measures FILE writes its numbers",
+                  run->path);
+    } else {
+        const char *name = strcmp(run->path, "-") == 0 ? "stdin" : run->path;
+        bytes_put_u8(&source, 0);
+        run->script =
+            script_create(name, (const char *)source.bytes, source.size - 1, &options, err);
+    }
+    bytes_deinit(&source);
+    return run->script != NULL;
+}
+
+/* Also with --quiet. A reason that the text of the run contains is not repeated. */
+static void print_warnings(Run *run)
+{
+    uint32_t count;
+    const ScriptWarning *warnings = script_warnings(run->script, &count);
+    for (; run->warnings_printed < count; run->warnings_printed++) {
+        const ScriptWarning *warning = &warnings[run->warnings_printed];
+        bool is_shown =
+            !run->quiet && (warning->is_said || (warning->is_logged && !run->tells_story));
+        Text message = {0};
+        text_append(&message, "%s", warning->summary.text);
+        if (is_shown) text_append(&message, "; the output of the run has the reason");
+        else text_append(&message, ": %s", warning->reason.text);
+        progress_clear(&run->progress);
+        report_error("slotscope", text_chars(&message));
+        text_deinit(&message);
+    }
+}
+
+static ScriptStatus run_script(Run *run, Error *err)
+{
+    Sim *sim = script_sim(run->script);
+    for (;;) {
+        SimTime now = sim_now(sim);
+        SimTime target = run->until - now > SLICE ? now + SLICE : run->until;
+        ScriptStatus status = script_run(run->script, target, err);
+        if (!run->quiet) {
+            narrator_read(run->narrator);
+            write_text(run);
+        }
+        print_warnings(run);
+        /* Nobody reads the text any more: go on only if a file is wanted. */
+        if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
+            interrupt_signal = SIGPIPE;
+        if (status != SCRIPT_RUNNING || interrupt_signal || sim_now(sim) >= run->until)
+            return status;
+        draw_progress(run);
+    }
+}
+
+typedef struct FileSink {
+    ExportSink sink;
+    FILE *stream;
+} FileSink;
+
+static bool sink_write(ExportSink *sink, const char *chars, size_t size)
+{
+    FILE *stream = ((FileSink *)sink)->stream;
+    return fwrite(chars, 1, size, stream) == size;
+}
+
+static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Error *err)
+{
+    if (run->trace.stream) {
+        ByteWriter bytes = {0};
+        trace_write(trace, &bytes);
+        bool written = outfile_write(&run->trace, bytes.bytes, bytes.size, err);
+        bytes_deinit(&bytes);
+        if (!written) return false;
+    }
+    if (run->json.stream) {
+        FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
+        if (!export_jsonl(trace, &sink.sink, err)) return false;
+        if (!outfile_finish(&run->json, err)) return false;
+    }
+    if (run->measures.stream) {
+        if (!metrics_write(measure, trace, run->measures.stream, err)) return false;
+        if (!outfile_finish(&run->measures, err)) return false;
+    }
+    return true;
+}
+
+/* `ended`: the script has come to its end. */
+static int finish(Run *run, bool ended, Error *err)
+{
+    Summary summary;
+    Text idle = {0};
+    const Sim *sim = script_sim(run->script);
+    Metrics *measure = metrics_create();
+    bool tells = !run->quiet && sim_workload_count(sim) > 0;
+    if (tells || run->measures.stream) metrics_read(measure, sim_trace(sim));
+    summary_read(&summary, sim_trace(sim));
+    summary.events = sim_event_count(sim);
+    summary.bus_bytes = sim_bus_bytes(sim);
+    summary.interrupted = interrupt_signal != 0;
+    summary.chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
+    sim_idle_settings(sim, &idle);
+    summary.idle_settings = text_chars(&idle);
+    if (run->quiet) {
+        summary_failures(&summary, &run->printer);
+    } else {
+        narrator_finish(run->narrator);
+        summary_print(&summary, &run->printer);
+        metrics_print(measure, &run->printer);
+    }
+    write_text(run);
+    int status = summary.failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+    if (interrupt_signal) status = 128 + interrupt_signal;
+    summary_deinit(&summary);
+    text_deinit(&idle);
+    bool written = write_files(run, sim_trace(sim), measure, err);
+    metrics_destroy(measure);
+    if (!written) return cli_refuse("%s", err->text);
+    const char *unused = script_unused_setting(run->script);
+    if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
+    if (run->tells_story && !run->chose_story && !run->quiet)
+        puts("  --log also shows what the nodes did");
+    if (run->progress.is_terminal && !run->quiet)
+        fprintf(stderr, "(%.2f s of real time)\n", progress_clock() - run->progress.begun);
+    return status;
+}
+
+static bool open_files(Run *run, const CommandLine *line, Error *err)
+{
+    const OptionValue *trace = &line->values[RUN_TRACE], *json = &line->values[RUN_JSON];
+    const OptionValue *measures = &line->values[RUN_MEASURES];
+    if (line->values[RUN_STORY].given && line->values[RUN_LOG].given)
+        return error_set(err, "--story leaves out what --log shows; give one of them");
+    if (trace->given && !outfile_open(&run->trace, trace->text, err)) return false;
+    if (json->given && !outfile_open(&run->json, json->text, err)) return false;
+    if (measures->given && !outfile_open(&run->measures, measures->text, err)) return false;
+    if (run->trace.stream == stdout || run->json.stream == stdout || run->measures.stream == stdout)
+        run->quiet = true; /* the text would be in the way */
+    return true;
+}
+
+static int run_opened(Run *run, const CommandLine *line, Error *err)
+{
+    if (!start(run, line, err) || !cli_import(line, run->script, err))
+        return cli_refuse("%s", err->text);
+    run->narrator = narrator_create(sim_trace(script_sim(run->script)), &run->printer);
+    if (run->tells_story) narrator_leave_out_events(run->narrator);
+    interrupt_catch();
+    ScriptStatus status = run_script(run, err);
+    progress_clear(&run->progress);
+    if (status != SCRIPT_FAILED) return finish(run, status == SCRIPT_FINISHED, err);
+    if (!run->quiet) narrator_finish(run->narrator);
+    write_text(run);
+    return cli_refuse("%s", err->text);
+}
+
+/* --- a recorded run --- */
+
+/* What would steer a run has no meaning for one that is over. */
+static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
+{
+    uint32_t count;
+    const Option *options = cli_options("run", &count);
+    for (uint32_t i = 0; i < count; i++) {
+        bool given = line->values[i].given || (i == RUN_SET && line->settings.count > 0);
+        if (!given || i == RUN_JSON || i == RUN_MEASURES || i == RUN_QUIET || i == RUN_STORY ||
+            i == RUN_LOG || i == RUN_LUA)
+            continue;
+        bool is_profile = i == RUN_SET && strcmp(line->settings.items[0].name, "profile") == 0;
+        return error_set(err,
+                         "%s is a trace: its run is over, and %s changes nothing; leave it out",
+                         run->path, is_profile ? "--profile" : options[i].name);
+    }
+    return true;
+}
+
+static void narrate_trace(Run *run, const Trace *trace)
+{
+    Narrator *narrator = narrator_create(trace, &run->printer);
+    if (run->tells_story) narrator_leave_out_events(narrator);
+    narrator_read(narrator);
+    narrator_finish(narrator);
+    narrator_destroy(narrator);
+}
+
+/* Everything but the last line comes from the stored records. */
+static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
+{
+    Summary summary;
+    SimTime from, to;
+    summary_read(&summary, trace);
+    if (run->quiet) {
+        summary_failures(&summary, &run->printer);
+    } else {
+        narrate_trace(run, trace);
+        summary_print(&summary, &run->printer);
+        if (metrics_active(measure, &from, &to)) metrics_print(measure, &run->printer);
+    }
+    summary_deinit(&summary);
+    write_text(run);
+    if (run->quiet || fflush(stdout) != 0) return;
+    if (replay_is_same(trace))
+        printf("  simulated again from %u commands: the same run, %016" PRIx64 "\n",
+               trace_command_count(trace), trace_hash(trace));
+    else puts("  printed from the stored records: this version does not reproduce the run");
+}
+
+/* With --json or --measures, the trace is converted and not narrated. */
+static int read_trace(Run *run, const CommandLine *line, Error *err)
+{
+    bool ok = allow_trace(run, line, err) && open_files(run, line, err);
+    Trace *trace = ok ? file_read_trace(run->path, err) : NULL;
+    if (!trace) return cli_refuse("%s", err->text);
+    Metrics *measure = metrics_create();
+    metrics_expect_reads(measure, sim_recorded_reads(trace));
+    metrics_read(measure, trace);
+    if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
+    else if (run->measures.stream && !run->quiet) metrics_print(measure, &run->printer);
+    write_text(run);
+    ok = write_files(run, trace, measure, err);
+    metrics_destroy(measure);
+    trace_destroy(trace);
+    return ok ? EXIT_FINE : cli_refuse("%s", err->text);
+}
+
+/* Why it is none: it cannot be read, or is something else. */
+static bool refuse_no_trace(const char *path, Error *err)
+{
+    ByteWriter source = {0};
+    bool is_input = strcmp(path, "-") == 0;
+    if (is_input) return error_set(err, "--lua takes a trace from a file, not standard input");
+    bool is_read = file_read(path, SCRIPT_SIZE_MAX, &source, err);
+    bytes_deinit(&source);
+    return is_read && error_set(err,
+                                "%s is no trace, and --lua makes a scenario of one; `slotscope run "
+                                "FILE --trace x.trace` writes one",
+                                path);
+}
+
+/* --lua prints a scenario and nothing else. */
+static bool allow_lua(const Run *run, const CommandLine *line, bool is_over, Error *err)
+{
+    static const int others[] = {RUN_JSON, RUN_MEASURES, RUN_QUIET, RUN_STORY, RUN_LOG};
+    uint32_t count;
+    const Option *options = cli_options("run", &count);
+    if (!is_over) return refuse_no_trace(run->path, err);
+    for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
+        if (line->values[others[i]].given)
+            return error_set(err, "--lua prints a scenario and nothing else; leave %s out",
+                             options[others[i]].name);
+    return allow_trace(run, line, err);
+}
+
+int cmd_run(const CommandLine *line)
+{
+    Error err = {{0}};
+    Run run = {.printer = {.width = cli_width(), .colour = cli_wants_colour()},
+               .has_level = line->values[RUN_LEVEL].given,
+               .quiet = line->values[RUN_QUIET].given,
+               .progress = progress_begin(),
+               .until = SIM_TIME_MAX};
+    if (!cli_find_file(line, "a scenario (.lua)", &run.found)) {
+        text_deinit(&run.found);
+        return EXIT_BAD_INPUT;
+    }
+    run.path = text_chars(&run.found);
+    run.tells_story =
+        !line->values[RUN_LOG].given && (line->values[RUN_STORY].given || isatty(STDOUT_FILENO));
+    run.chose_story = line->values[RUN_STORY].given;
+    if (line->values[RUN_UNTIL].given) run.until = line->values[RUN_UNTIL].number;
+    int status = EXIT_BAD_INPUT;
+    bool is_over = file_holds_trace(run.path);
+    bool prints_lua = line->values[RUN_LUA].given;
+    if (prints_lua && !allow_lua(&run, line, is_over, &err)) cli_refuse("%s", err.text);
+    else if (prints_lua) status = replay_print_lua(run.path);
+    else if (is_over) status = read_trace(&run, line, &err);
+    else if (!open_files(&run, line, &err)) cli_refuse("%s", err.text);
+    else status = run_opened(&run, line, &err);
+    outfile_abandon(&run.trace);
+    outfile_abandon(&run.json);
+    outfile_abandon(&run.measures);
+    narrator_destroy(run.narrator);
+    script_destroy(run.script);
+    text_deinit(&run.found);
+    text_deinit(&run.reproduce);
+    text_deinit(&run.printer.out);
+    return status;
+}

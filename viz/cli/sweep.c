@@ -1,0 +1,185 @@
+/* sweep.c -- `slotscope sweep`: one scenario with many seeds and settings; `slotscope merge` puts parts of a
+ * sweep together. */
+#include "sim/analysis/branch/ending.h"
+#include "sim/analysis/sweep/line.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/runs.h"
+#include "viz/cli/sweep_folder.h"
+#include "viz/cli/sweep_print.h"
+
+#include "lua/host/script.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* --- one run, in a process of its own --- */
+
+/* Messages are recorded only for scenarios that ask for what only they tell. */
+static bool wants_traffic(const Runs *runs)
+{
+    const char *text = (const char *)runs->source.bytes;
+    return strstr(text, "measures") && strstr(text, ".bus_bytes");
+}
+
+static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *result)
+{
+    const Runs *runs = state;
+    Error err = {{0}};
+    ScriptSetting settings[SCRIPT_SETTINGS_MAX];
+    SweepSetting setting;
+    uint32_t count = 0;
+    while (count < SCRIPT_SETTINGS_MAX && plan_setting(&runs->plan, group, count, &setting))
+        settings[count++] = (ScriptSetting){setting.name, setting.value};
+    ScriptOptions options = {.seed = seed,
+                             .has_level = true,
+                             .level = wants_traffic(runs) ? 2 : 1,
+                             .tells_lag = true,
+                             .settings = settings,
+                             .setting_count = count,
+                             .reproduce = runs->path,
+                             .prelude = {runs->prelude.chars, runs->prelude.size}};
+    const char *text = (const char *)runs->source.bytes;
+    Script *script = script_create(runs->path, text, runs->source.size - 1, &options, &err);
+    if (!script) {
+        line_write_end(group, seed, "mistake", err.text, result);
+        return;
+    }
+    ScriptStatus status = script_run(script, runs->plan.until, &err);
+    const Sim *sim = script_sim(script);
+    bool endless = status == SCRIPT_RUNNING && runs->plan.until == RUNS_LONGEST;
+    if (endless) line_write_end(group, seed, "endless", "it goes on after an hour", result);
+    else {
+        RunEnd end = ending_read(sim);
+        line_write(group, seed, sim_trace(sim), &end, status == SCRIPT_FAILED ? err.text : "",
+                   result);
+    }
+    script_destroy(script);
+}
+
+/* --- what is asked for --- */
+
+static bool read_shard(Runs *runs, const char *text, Error *err)
+{
+    char part[16];
+    const char *slash = strchr(text, '/');
+    size_t size = slash ? (size_t)(slash - text) : sizeof(part);
+    if (size < sizeof(part)) {
+        memcpy(part, text, size);
+        part[size] = '\0';
+        if (options_number(part, 1000000, &runs->part) &&
+            options_number(slash + 1, 1000000, &runs->parts) && runs->part >= 1 &&
+            runs->part <= runs->parts)
+            return true;
+    }
+    return error_set(err, "--shard %s: which of how many parts, as in 2/4", text);
+}
+
+static bool read_line(Runs *runs, const CommandLine *line, Error *err)
+{
+    const OptionValue *values = line->values;
+    runs->plan.until = values[SWEEP_UNTIL].given ? values[SWEEP_UNTIL].number : RUNS_LONGEST;
+    runs->jobs = (uint32_t)values[SWEEP_JOBS].number;
+    runs->patience =
+        values[SWEEP_PATIENCE].given ? (double)values[SWEEP_PATIENCE].number : RUNS_PATIENCE;
+    if (!runs_read_seeds(runs, values[SWEEP_SEEDS].given ? values[SWEEP_SEEDS].text : "1..1000",
+                         err))
+        return false;
+    if (values[SWEEP_SHARD].given && !read_shard(runs, values[SWEEP_SHARD].text, err)) return false;
+    if (line->settings.count > CLI_SETTINGS_MAX)
+        return error_set(err, "%u settings are given; %u are allowed", line->settings.count,
+                         CLI_SETTINGS_MAX);
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        const Setting *setting = &line->settings.items[i];
+        if (setting->option == SWEEP_VARY) plan_vary(&runs->plan, setting->name, setting->value);
+        else plan_set(&runs->plan.fixed, setting->name, setting->value, strlen(setting->value));
+    }
+    return runs_read_scenario(runs, err);
+}
+
+int cmd_sweep(const CommandLine *line)
+{
+    Error err = {{0}};
+    const OptionValue *values = line->values;
+    Text path = {0};
+    if (!cli_find_file(line, "a scenario (.lua)", &path)) return EXIT_BAD_INPUT;
+    Runs runs = {.path = text_chars(&path),
+                 .folder = values[SWEEP_FOLDER].given ? values[SWEEP_FOLDER].text : NULL,
+                 .run = run_one,
+                 .state = &runs};
+    plan_init(&runs.plan, text_file_name(runs.path));
+    int status = EXIT_BAD_INPUT;
+    if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[SWEEP_RESUME].given, &err)) {
+        const char *measure = values[SWEEP_MEASURE].given ? values[SWEEP_MEASURE].text : NULL;
+        uint32_t bad = sweep_print(&runs.plan, runs.path, &runs.results, measure);
+        status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+    } else cli_refuse("%s", err.text);
+    runs_deinit(&runs);
+    text_deinit(&path);
+    return status;
+}
+
+/* --- several parts --- */
+
+/* False and *err when the folder has a part of another sweep. */
+static bool add_part(const char *folder, const Text *wanted, const SweepPlan *plan,
+                     SweepResults *results, Error *err)
+{
+    SweepPlan part;
+    Text text = {0};
+    if (!folder_read_plan(folder, &part, err)) return false;
+    plan_write(&part, &text);
+    bool same = strcmp(text_chars(&text), text_chars(wanted)) == 0;
+    plan_deinit(&part);
+    text_deinit(&text);
+    if (!same) return error_set(err, "%s is part of another sweep", folder);
+    return folder_read_results(folder, plan, results, err);
+}
+
+static bool merge(const CommandLine *line, const char *folder, const SweepPlan *plan,
+                  SweepResults *results, Error *err)
+{
+    Text wanted = {0}, path = {0};
+    ByteWriter source = {0};
+    bool fine = true;
+    plan_write(plan, &wanted);
+    for (uint32_t i = 0; fine && i < line->operands.count; i++)
+        fine = add_part(line->operands.items[i], &wanted, plan, results, err);
+    results_sort(results);
+    text_append(&path, "%s/scenario.lua", line->operands.items[0]);
+    fine = fine && file_read(text_chars(&path), SCRIPT_SIZE_MAX, &source, err);
+    if (fine) bytes_put_u8(&source, 0);
+    fine = fine && folder_open(folder, plan, &source, false, err) &&
+           folder_write_results(folder, plan, results, err);
+    bytes_deinit(&source);
+    text_deinit(&path);
+    text_deinit(&wanted);
+    return fine;
+}
+
+int cmd_merge(const CommandLine *line)
+{
+    Error err = {{0}};
+    SweepPlan plan;
+    SweepResults results = {0};
+    const OptionValue *folder = &line->values[0];
+    if (line->operands.count == 0 || !folder->given)
+        return cli_refuse("merge wants the folders of the parts and a new one: merge a b -o all");
+    if (!folder_read_plan(line->operands.items[0], &plan, &err)) return cli_refuse("%s", err.text);
+    int status = EXIT_FINE;
+    Text scenario = {0};
+    text_append(&scenario, "%s/scenario.lua", folder->text);
+    if (merge(line, folder->text, &plan, &results, &err))
+        status = sweep_print(&plan, text_chars(&scenario), &results, NULL) > 0 ? EXIT_NOT_HELD
+                                                                               : EXIT_FINE;
+    else status = cli_refuse("%s", err.text);
+    uint64_t planned = (plan.last - plan.first + 1) * plan.groups.count;
+    if (status != EXIT_BAD_INPUT && results.lines.count < planned)
+        report_print(stderr,
+                     "slotscope: %" PRIu64 " of %" PRIu64
+                     " runs are missing; give the folders of all parts\n",
+                     planned - results.lines.count, planned);
+    text_deinit(&scenario);
+    results_deinit(&results);
+    plan_deinit(&plan);
+    return status;
+}

@@ -1,0 +1,70 @@
+/* wrong_file.c -- see wrong_file.h. */
+#include "viz/cli/wrong_file.h"
+
+#include "lua/syntax/source_text.h"
+#include "sim/base/quote.h"
+#include "sim/twin/twin.h"
+#include "viz/os/files.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#define HEAD_SIZE 65536
+
+/* Only a regular file: a pipe can be read once. */
+static void read_head(const char *path, Text *head)
+{
+    struct stat about;
+    FILE *stream = stat(path, &about) == 0 && S_ISREG(about.st_mode) ? fopen(path, "rb") : NULL;
+    if (!stream) return;
+    text_wrote(head, (uint32_t)fread(text_room(head, HEAD_SIZE), 1, HEAD_SIZE, stream));
+    fclose(stream);
+}
+
+static bool begins_with_number(const char *text, const char *prefix)
+{
+    size_t size = strlen(prefix);
+    return strncmp(text, prefix, size) == 0 && text[size] >= '0' && text[size] <= '9';
+}
+
+/* A scenario contains the lines of nodes only as the value of `like`. */
+static bool is_cluster_text(const char *text)
+{
+    if (strstr(text, "like") || strstr(text, "write_nodes")) return false;
+    Twin *twin = mem_alloc(NULL, sizeof(*twin));
+    twin_read(twin, "", slice_of(text), &(Error){{0}});
+    bool has_nodes = twin->nodes.count > 0;
+    twin_deinit(twin);
+    mem_free(NULL, twin, sizeof(*twin));
+    return has_nodes;
+}
+
+bool wrong_file_check(const char *path, Error *err)
+{
+    Text head = {0}, text = {0}, word = {0};
+    SourceProblem problem = {0};
+    size_t size = strlen(path);
+    if (size < 4 || strcmp(path + size - 4, ".lua") != 0) read_head(path, &head);
+    const char *raw = text_chars(&head);
+    bool is_text = head.size > 0 && source_text_read((Slice){raw, head.size}, &text, &problem);
+    quote_shell_path(&word, path);
+
+    bool ok = true;
+    if (begins_with_number(raw, "REDIS") || begins_with_number(raw, "VALKEY"))
+        ok =
+            error_set(err, "%s is an RDB file, not a scenario; `slotscope serve --rdb %s` loads it",
+                      path, text_chars(&word));
+    else if (is_text && begins_with_number(text_chars(&text), "seed "))
+        ok = error_set(
+            err, "%s is the record of an exam, not a scenario; `slotscope exam %s` replays it",
+            path, text_chars(&word));
+    else if (is_text && is_cluster_text(text_chars(&text)))
+        ok = error_set(err,
+                       "%s describes a real cluster and is not a scenario; `slotscope twin %s -o "
+                       "twin.lua` makes one from it",
+                       path, text_chars(&word));
+    text_deinit(&head);
+    text_deinit(&text);
+    text_deinit(&word);
+    return ok;
+}

@@ -1,0 +1,48 @@
+/* child.c -- see child.h. */
+#include "viz/os/child.h"
+
+#include <errno.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+static void send(int pipe, const Text *text)
+{
+    for (uint32_t sent = 0; sent < text->size;) {
+        ssize_t size = write(pipe, text->chars + sent, text->size - sent);
+        if (size <= 0 && errno != EINTR) return;
+        if (size > 0) sent += (uint32_t)size;
+    }
+}
+
+static void receive(int pipe, Text *text)
+{
+    char bytes[4096];
+    for (;;) {
+        ssize_t size = read(pipe, bytes, sizeof(bytes));
+        if (size > 0) text_append_bytes(text, bytes, (uint32_t)size);
+        else if (size == 0 || errno != EINTR) return;
+    }
+}
+
+ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsigned seconds,
+                      Text *result, int *signal_number)
+{
+    int ends[2], status = 0;
+    if (pipe(ends) != 0) return CHILD_NOT_STARTED;
+    pid_t process = fork();
+    if (process == 0) {
+        Text own = {0};
+        alarm(seconds);
+        work(state, &own);
+        send(ends[1], &own);
+        _exit(0);
+    }
+    close(ends[1]);
+    if (process > 0) receive(ends[0], result);
+    close(ends[0]);
+    if (process < 0) return CHILD_NOT_STARTED;
+    while (waitpid(process, &status, 0) < 0 && errno == EINTR) {
+    }
+    *signal_number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+    return WIFEXITED(status) ? CHILD_DONE : CHILD_CRASHED;
+}

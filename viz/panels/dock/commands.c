@@ -1,0 +1,239 @@
+/* commands.c -- the tab "Commands": what operators have sent to the nodes, and the replies, newest
+ * last. Commands by hand and those of redis-cli --cluster look the same.
+ *
+ * Below them, in grey, stands what redis-cli will send next (next_commands.h).
+ *
+ * Identities and addresses of nodes are told by name. Questions of an operator that say nothing of a
+ * slot (CLUSTER NODES, asked of everybody) are counted in one row. */
+#include "viz/panels/dock/dock.h"
+
+#include "viz/panels/dock/next_commands.h"
+#include "viz/scene/request.h"
+#include "viz/ui/label.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define ROWS_MAX   64u
+#define PADDING_X  24.0f
+#define PADDING_Y  10.0f
+#define TIME_WIDTH 74.0f
+#define HOST_WIDTH 44.0f
+#define REPLIES    256u /* remembered until their command is found */
+#define LINE_SIZE  160u
+
+typedef struct CommandRow {
+    SimTime time;
+    HostId host;
+    uint32_t count; /* so many times in a row, at several nodes */
+    uint64_t reply; /* record; 0: none yet */
+    char line[LINE_SIZE];
+} CommandRow;
+
+typedef struct CommandRows {
+    uint32_t count;
+    CommandRow items[ROWS_MAX]; /* newest first */
+} CommandRows;
+
+/* ---- words ---- */
+
+/* The name of the node that the word stands for: its identity, or its address. NULL: no node. */
+static const char *node_named(const Model *model, TraceText word)
+{
+    const TraceState *state = &model->state;
+    for (uint32_t i = 0; i < state->nodes.count && word.size == NODE_ID_SIZE; i++) {
+        if (memcmp(state->nodes.items[i].id, word.chars, NODE_ID_SIZE) == 0)
+            return panel_host_name(model, state->nodes.items[i].host);
+    }
+    for (uint32_t i = 0; i < state->hosts.count && word.size < 16; i++) {
+        AddrId addr = state->hosts.items[i].addr;
+        if (addr == ADDR_NONE || addr >= state->addrs.count) continue;
+        char ip[20];
+        uint32_t at = state->addrs.items[addr].ip;
+        snprintf(ip, sizeof(ip), "%u.%u.%u.%u", at >> 24, at >> 16 & 255, at >> 8 & 255, at & 255);
+        if (strlen(ip) == word.size && memcmp(ip, word.chars, word.size) == 0)
+            return state->hosts.items[i].name;
+    }
+    return NULL;
+}
+
+/* "MIGRATE n4 {cart58}:3": port, database and timeout are left out. */
+static void tell_migrate(const Model *model, TraceText command, Text *out)
+{
+    TraceText host = request_word(command, 1), key = request_word(command, 3);
+    const char *name = node_named(model, host);
+    text_append(out, "MIGRATE ");
+    if (name) text_append(out, "%s", name);
+    else text_append_bytes(out, host.chars, host.size);
+    uint32_t first = key.size > 0 ? 3 : 6;
+    /* Options such as REPLACE and AUTH with its password come before KEYS. */
+    while (key.size == 0 && request_word(command, first).size > 0)
+        if (request_is_word(request_word(command, first++), "KEYS")) break;
+    for (uint32_t i = first; out->size < LINE_SIZE; i++) {
+        TraceText word = request_word(command, i);
+        if (word.size == 0) break;
+        text_append(out, " ");
+        text_append_bytes(out, word.chars, word.size);
+        if (key.size > 0) break;
+    }
+}
+
+static void emit_command(const Model *model, TraceText command, char line[LINE_SIZE])
+{
+    Text text = {0};
+    if (request_is_word(request_word(command, 0), "migrate")) {
+        tell_migrate(model, command, &text);
+    } else {
+        for (uint32_t i = 0; text.size < LINE_SIZE; i++) {
+            TraceText word = request_word(command, i);
+            if (word.size == 0) break;
+            const char *name = i > 0 ? node_named(model, word) : NULL;
+            if (i > 0) text_append(&text, " ");
+            if (name) text_append(&text, "%s", name);
+            else text_append_bytes(&text, word.chars, word.size);
+        }
+    }
+    snprintf(line, LINE_SIZE, "%s", text_chars(&text));
+    text_deinit(&text);
+}
+
+/* "OK", "12 keys", "ERR ...", or why none came; true: it is an error. */
+static bool tell_reply(const Model *model, const CommandRow *row, char *out, size_t size)
+{
+    TraceRecord record;
+    snprintf(out, size, row->reply ? "" : "under way");
+    if (!row->reply) return false;
+    trace_get(model->trace, row->reply, &record);
+    TraceText reply = record.u.CALL_REPLIED.reply;
+    if (reply.size == 0) return false;
+    bool is_list = reply.chars[0] == '*', is_text = reply.chars[0] == '$';
+    bool is_reply = strchr("+-:$*", reply.chars[0]) != NULL;
+    int length = (int)reply.size - is_reply;
+    if (is_list) {
+        int count = 0;
+        sscanf(reply.chars + 1, "%5d", &count);
+        snprintf(out, size, strstr(row->line, "GETKEYSINSLOT") ? "%d key%s" : "%d row%s", count,
+                 count == 1 ? "" : "s");
+    } else if (is_text) {
+        snprintf(out, size, "%d bytes", length);
+    } else {
+        snprintf(out, size, "%.*s", length, reply.chars + is_reply);
+        out[strcspn(out, "\n")] = '\0';
+    }
+    return !is_reply || reply.chars[0] == '-';
+}
+
+/* ---- rows ---- */
+
+/* False: there is no room for it. */
+static bool add_row(CommandRows *rows, uint32_t most, const CommandRow *row)
+{
+    if (rows->count > 0 && strncmp(row->line, "CLUSTER NODES", 13) == 0) {
+        CommandRow *later = &rows->items[rows->count - 1];
+        if (strcmp(later->line, row->line) == 0) {
+            later->count++;
+            later->time = row->time;
+            return true;
+        }
+    }
+    if (rows->count == ROWS_MAX || rows->count == most) return false;
+    rows->items[rows->count++] = *row;
+    return true;
+}
+
+/* The last `most` rows up to the model's moment. */
+static void find_rows(const Scene *scene, uint32_t most, CommandRows *rows)
+{
+    struct {
+        uint32_t call;
+        uint64_t seq;
+    } replies[REPLIES] = {{0}};
+    const RunIndex *index = scene->ui->index;
+    rows->count = 0;
+    uint32_t at = index ? array_until(&index->orders, scene->model->state.seq) : 0;
+    while (at-- > 0) {
+        const IndexEntry *entry = &index->orders.items[at];
+        uint32_t place = entry->call % REPLIES;
+        if (entry->is_end) {
+            replies[place].call = entry->call;
+            replies[place].seq = entry->seq;
+            continue;
+        }
+        TraceRecord record;
+        CommandRow row = {.time = entry->time, .host = entry->host, .count = 1};
+        if (replies[place].call == entry->call) row.reply = replies[place].seq;
+        trace_get(scene->model->trace, entry->seq, &record);
+        emit_command(scene->model, record.u.CALL_SENT.command, row.line);
+        if (!add_row(rows, most, &row)) return;
+    }
+}
+
+static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool is_last)
+{
+    const Ui *ui = &scene->draw;
+    const Theme *theme = ui->theme;
+    char words[80];
+    bool is_error = tell_reply(scene->model, row, words, sizeof(words));
+    if (row->count > 1) snprintf(words, sizeof(words), "%u nodes", row->count);
+    if (is_last) draw_rect(ui->list, rect_inset(line, -8, 0), 4, theme->raised, STROKE_NONE);
+    Rect rest = line;
+    char time[24];
+    snprintf(time, sizeof(time), "%.3f", (double)row->time / 1e9);
+    label_in(ui, rect_take_left(&rest, TIME_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, time);
+    Rect host = rect_take_left(&rest, HOST_WIDTH);
+    char prompt[40];
+    snprintf(prompt, sizeof(prompt), "%s>",
+             row->count > 1 ? "all" : panel_host_name(scene->model, row->host));
+    label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
+    float reply = label_width(ui, TYPE_TABLE, words);
+    if (reply > rest.w / 2) reply = rest.w / 2;
+    label_in(ui, rect_take_right(&rest, reply), ALIGN_LEFT, 0, TYPE_TABLE,
+             is_error ? theme->danger_text : theme->text2, words);
+    rest.w -= 12;
+    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_TABLE, row->count > 1 ? theme->text2 : theme->text,
+             row->line);
+}
+
+/* What will be sent is faint, and has no time. */
+static void draw_next(const Scene *scene, Rect line, const NextCommand *next)
+{
+    const Ui *ui = &scene->draw;
+    Color ink = ui->theme->ghost;
+    char prompt[40];
+    Rect rest = line;
+    rect_take_left(&rest, TIME_WIDTH);
+    snprintf(prompt, sizeof(prompt), "%s>", panel_host_name(scene->model, next->host));
+    label_in(ui, rect_take_left(&rest, HOST_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, ink, prompt);
+    float note = label_width(ui, TYPE_TABLE, next->note);
+    label_in(ui, rect_take_right(&rest, note + 1), ALIGN_LEFT, 0, TYPE_TABLE, ink, next->note);
+    rest.w -= 12;
+    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_TABLE, ink, next->line);
+}
+
+void dock_commands(const Scene *scene, Rect rect)
+{
+    NextCommand next[NEXT_MAX];
+    CommandRows rows;
+    Rect inside = rect_inset(rect, PADDING_X, PADDING_Y);
+    float pitch = type_style(TYPE_TABLE, scene->draw.projector).line + 1;
+    uint32_t fits = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
+    uint32_t skip = scene->ui->dock_first;
+    uint32_t coming = skip == 0 ? next_commands(scene->model, scene->ui->index, fits / 2, next) : 0;
+    fits -= coming;
+    find_rows(scene, fits + skip, &rows);
+    if (rows.count == 0) {
+        dock_sentence(scene, rect, "No operator has sent a command yet.");
+        return;
+    }
+    if (skip + fits > rows.count) skip = rows.count > fits ? rows.count - fits : 0;
+    uint32_t shown = rows.count - skip < fits ? rows.count - skip : fits;
+    for (uint32_t i = 0; i < shown; i++) {
+        Rect line = {inside.x, inside.y + pitch * (float)i, inside.w, pitch};
+        uint32_t at = skip + shown - 1 - i;
+        draw_row(scene, line, &rows.items[at], at == 0);
+    }
+    for (uint32_t i = 0; i < coming; i++) {
+        Rect line = {inside.x, inside.y + pitch * (float)(shown + i), inside.w, pitch};
+        draw_next(scene, line, &next[i]);
+    }
+}

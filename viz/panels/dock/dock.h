@@ -1,0 +1,43 @@
+/* dock.h -- the tabs of the dock, one file each.
+ *
+ * Each draws into `rect`, the dock without its tab bar, and reads model and ui only. */
+#ifndef PANELS_DOCK_DOCK_H
+#define PANELS_DOCK_DOCK_H
+
+#include "viz/scene/panel.h"
+
+/* follow.c: fills in what nobody has chosen, tab and node; returns the reason for the node. */
+const char *dock_follow(const Model *model, UiState *ui);
+
+/* The whole dock with its tab bar into `rect` (which scene_dock_rect gives). */
+void dock_draw(const Scene *scene, Rect rect);
+#define DOCK_TAB_BAR    40.0f
+#define ACTION_DOCK_TAB 1u
+
+void dock_inspector(const Scene *scene, Rect rect);               /* inspector.c */
+void dock_message(const Scene *scene, Rect rect, uint64_t seq);   /* message.c: in its place */
+void dock_client(const Scene *scene, Rect rect, HostId client);   /* client.c: the same */
+void dock_program(const Scene *scene, Rect rect, HostId program); /* program.c: a real client */
+void dock_why(const Scene *scene, Rect rect);                     /* why.c */
+void dock_agreement(const Scene *scene, Rect rect);               /* agreement.c */
+void dock_metrics(const Scene *scene, Rect rect);                 /* metrics.c */
+/* service.c: what clients get. False: nobody has worked in the last minute, and no slots move. */
+#define DOCK_SERVICE_HEIGHT 180.0f
+bool dock_has_service(const Scene *scene);
+void dock_service(const Scene *scene, Rect rect);
+#define DOCK_PAGE_ROWS 3u /* one turn of the wheel: all clients, each of them, the cluster's side */
+void dock_service_caption(const Scene *scene, Text *out);
+void dock_measures(const Scene *scene, Rect rect); /* each client, node and slot */
+void dock_console(const Scene *scene, Rect rect);  /* console.c */
+void dock_source(const Scene *scene, Rect rect);   /* source.c */
+void dock_commands(const Scene *scene, Rect rect); /* commands.c */
+
+/* A sentence in the middle of a tab that has nothing to show. */
+void dock_sentence(const Scene *scene, Rect rect, const char *sentence);
+/* What stands at the right of the tab bar: "n5  10.0.0.5:6379", "2 factions". */
+void dock_caption(const Scene *scene, Text *out);
+
+/* Greek letter of a faction, "" beyond the sixth. */
+const char *dock_faction_letter(uint32_t faction);
+
+#endif

@@ -1,0 +1,532 @@
+/* client.c -- machines of clients: a box with a lamp for each, and to whom they talked in the
+ * last second.
+ *
+ * What is answered is common: one line to a node, and a number. Errors and redirections are rare:
+ * the last of them on each line is told by shape and word (view tokens §8). Both come from what the
+ * clients got (REQUEST_ENDED, WRITE_ENDED, READ_ENDED), so nothing is shown before the client knows it. Whoever
+ * got answers and gets none any more is shown as well: a wall makes no error. */
+#include "viz/panels/stage/client.h"
+
+#include "viz/scene/measured.h"
+
+#include "viz/ui/control.h"
+#include "viz/ui/icon.h"
+#include "viz/ui/label.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define WINDOW       SIM_SEC
+#define TALLIES_MAX  64u   /* pairs of client and node that are drawn */
+#define TALLY_PLACES 1024u /* at least twice as many */
+#define TOKEN        8.0f
+#define BOX_RADIUS   7.0f
+#define SILENT_MOST  (10 * SIM_SEC) /* after that it has probably ended */
+#define LOOKED_AT    20000u         /* events, for the last one of a client */
+
+typedef struct Tally { /* of one client, in the last second; with one node or with all */
+    HostId client, to;
+    uint32_t ok, redirects, errors;
+    bool is_passing;         /* it was sent on by that node, and has its answer from another one */
+    const ClientEvent *rare; /* the last one that was none of the first kind; NULL none */
+} Tally;
+
+typedef struct Tallies {
+    uint16_t at[TALLY_PLACES]; /* by client and node: 1 + index of the tally; 0: none */
+    uint32_t count;
+    Tally items[TALLIES_MAX];
+} Tallies;
+
+static void count_event(Tally *tally, const ClientEvent *event)
+{
+    if (event->operation.end == CLIENT_OK) tally->ok++;
+    else if (event->operation.end == CLIENT_REDIRECT) tally->redirects++;
+    else tally->errors++;
+    if (event->operation.end != CLIENT_OK) tally->rare = event;
+}
+
+/* The events of the last second; index of the first, and of the one after the last. */
+static uint32_t window(const Stage *stage, uint32_t *end)
+{
+    const RunIndex *index = stage->state->index;
+    SimTime now = stage->model->time;
+    *end = 0;
+    if (!index) return 0;
+    return run_index_clients(index, stage->model->state.seq, now > WINDOW ? now - WINDOW : 0, end);
+}
+
+static Tally tally_of(const Stage *stage, HostId client)
+{
+    Tally tally = {.client = client, .to = HOST_NONE};
+    uint32_t end;
+    for (uint32_t i = window(stage, &end); i < end; i++) {
+        const ClientEvent *event = &stage->state->index->clients.items[i];
+        if (event->client == client) count_event(&tally, event);
+    }
+    return tally;
+}
+
+/* Whether a client has asked for something since it got that: a workload does, unless it rests. */
+static bool has_asked_since(const Stage *stage, const ClientEvent *event)
+{
+    const RunIndex *index = stage->state->index;
+    uint64_t now = stage->model->state.seq;
+    if (event->operation.is_workload) {
+        const IndexEntry *last = run_index_last(&index->rests, now, event->client);
+        return !last || !last->is_end;
+    }
+    for (uint32_t i = array_until(&index->calls, now); i-- > 0;) {
+        const IndexEntry *entry = &index->calls.items[i];
+        if (entry->seq <= event->seq) return false;
+        if (entry->host == event->client && !entry->is_end) return true;
+    }
+    return false;
+}
+
+/* The last thing that a client got, when that was a while ago; NULL: it gets answers, never did, or
+ * asks nothing. */
+static const ClientEvent *before_silence(const Stage *stage, HostId client)
+{
+    uint32_t end;
+    window(stage, &end);
+    SimTime now = stage->model->time;
+    for (uint32_t n = 0; end-- > 0 && n < LOOKED_AT; n++) {
+        const ClientEvent *event = &stage->state->index->clients.items[end];
+        if (event->time + SILENT_MOST < now) return NULL;
+        if (event->client != client) continue;
+        return event->time + WINDOW < now && has_asked_since(stage, event) ? event : NULL;
+    }
+    return NULL;
+}
+
+/* The tally of a client with a node; NULL: there are too many, or it is none to draw. */
+static Tally *tally_with(const Stage *stage, Tallies *tallies, HostId client, HostId to)
+{
+    uint32_t places = stage->map.hosts + stage->map.clients;
+    if (to >= stage->map.hosts || client >= places) return NULL;
+    uint32_t at = (client * 31u + to) % TALLY_PLACES;
+    for (; tallies->at[at] > 0; at = (at + 1) % TALLY_PLACES) {
+        Tally *tally = &tallies->items[tallies->at[at] - 1];
+        if (tally->client == client && tally->to == to) return tally;
+    }
+    if (tallies->count == TALLIES_MAX) return NULL;
+    tallies->items[tallies->count++] = (Tally){.client = client, .to = to};
+    tallies->at[at] = (uint16_t)tallies->count;
+    return &tallies->items[tallies->count - 1];
+}
+
+bool client_has_lines(const Stage *stage, HostId to)
+{
+    return stage->map.form == FORM_RING || migration_layout_is_lifted(&stage->map.seats, to);
+}
+
+/* Where a question is drawn leg by leg there is no other line. */
+static bool has_legs(const Stage *stage, HostId asker, HostId client, HostId to)
+{
+    return client == asker && (to == stage->moving.source || to == stage->moving.target);
+}
+
+/* Nodes that sent a client on: it asked them, too. */
+static void collect_passing(const Stage *stage, HostId asker, Tallies *tallies)
+{
+    const RunIndex *index = stage->state->index;
+    SimTime now = stage->model->time;
+    uint32_t end, first = run_index_redirects(index, stage->model->state.seq,
+                                              now > WINDOW ? now - WINDOW : 0, &end);
+    for (uint32_t i = first; i < end; i++) {
+        const Redirect *redirect = &index->redirects.items[i];
+        if (stage->observer != HOST_NONE && redirect->client != stage->observer) continue;
+        if (has_legs(stage, asker, redirect->client, redirect->by)) continue;
+        if (!client_has_lines(stage, redirect->by)) continue;
+        Tally *tally = tally_with(stage, tallies, redirect->client, redirect->by);
+        if (tally) tally->is_passing = true;
+    }
+}
+
+/* By client and node, as many as are drawn: common talk only where there are few nodes. */
+static void collect(const Stage *stage, Tallies *tallies)
+{
+    uint32_t end;
+    HostId asker = stage_legs_client(stage);
+    tallies->count = 0;
+    memset(tallies->at, 0, sizeof(tallies->at));
+    bool is_own = stage_is_by_client(stage); /* it knows of itself alone, and a node of nobody */
+    if (stage->observer != HOST_NONE && !is_own) return;
+    for (uint32_t i = window(stage, &end); i < end; i++) {
+        const ClientEvent *event = &stage->state->index->clients.items[i];
+        const ClientOperation *operation = &event->operation;
+        bool is_common = operation->end == CLIENT_OK;
+        if (is_own && event->client != stage->observer) continue;
+        if (is_common && !client_has_lines(stage, operation->to)) continue;
+        if (is_common && has_legs(stage, asker, event->client, operation->to)) continue;
+        Tally *tally = tally_with(stage, tallies, event->client, operation->to);
+        if (tally) count_event(tally, event);
+    }
+    if (stage->state->index) collect_passing(stage, asker, tallies);
+}
+
+/* One may have been there before a node. */
+HostId stage_next_client(const Stage *stage, uint32_t from)
+{
+    uint32_t end = stage->map.hosts + stage->map.clients;
+    while (from < end && stage->model->state.hosts.items[from].status != PROCESS_NEVER) from++;
+    if (from < end) return (HostId)from;
+    if (from < REAL_FIRST) from = REAL_FIRST;
+    return from < REAL_FIRST + stage->plan->program_count ? (HostId)from : HOST_NONE;
+}
+
+Rect stage_client_box(const Stage *stage, HostId client)
+{
+    if (real_is_program(client)) return stage->plan->programs[client - REAL_FIRST];
+    const HostPlace *place = &stage->plan->places.items[client];
+    float width = stage->map.client_pitch - CLIENT_GAP;
+    float height = stage->map.is_low ? CLIENT_ROW_LOW - 6 : CLIENT_ROW - 10;
+    return (Rect){place->at.x - width / 2, place->at.y - height / 2, width, height};
+}
+
+/* ---- lines ---- */
+
+void client_draw_line(const Stage *stage, const StagePath *path, HostId to, Stroke stroke)
+{
+    path_draw(stage, path, path->from, path->to, stroke);
+    if (client_has_lines(stage, to)) path_arrow(stage, path, path->to, 1, stroke.color);
+}
+
+static void draw_line_to(const Stage *stage, const Tally *tally)
+{
+    const Theme *theme = stage->theme;
+    StagePath line = stage_client_path(stage, tally->client, tally->to);
+    Stroke stroke = stroke_solid(theme->text3, 1.5f);
+    if (tally->rare && tally->rare->operation.end != CLIENT_REDIRECT)
+        stroke = stroke_dashed(theme->danger_text, 1.75f, 7, 5);
+    else if (tally->rare || (tally->is_passing && tally->ok == 0))
+        stroke = stroke_dashed(theme->text2, 1.75f, 8, 6);
+    client_draw_line(stage, &line, tally->to, stroke);
+}
+
+/* Whom a silent client asked last; HOST_NONE. */
+static HostId silent_to(const Stage *stage, HostId client, SimSpan *silence)
+{
+    if (stage->observer != HOST_NONE || stage->map.form != FORM_RING) return HOST_NONE;
+    const ClientEvent *event = before_silence(stage, client);
+    if (!event || event->operation.to >= stage->map.hosts) return HOST_NONE;
+    *silence = stage->model->time - event->time;
+    return event->operation.to;
+}
+
+void placer_add_clients(Placer *placer, const Stage *stage)
+{
+    Tallies tallies;
+    SimSpan silence;
+    collect(stage, &tallies);
+    for (uint32_t i = 0; i < tallies.count; i++) {
+        StagePath line = stage_client_path(stage, tallies.items[i].client, tallies.items[i].to);
+        placer_add_path(placer, &line);
+    }
+    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
+         i = stage_next_client(stage, i + 1u)) {
+        HostId to = silent_to(stage, i, &silence);
+        if (to == HOST_NONE) continue;
+        StagePath line = stage_client_path(stage, i, to);
+        placer_add_path(placer, &line);
+    }
+}
+
+void stage_client_lines(const Stage *stage)
+{
+    Tallies tallies;
+    SimSpan silence;
+    if (stage->map.steps.hides_clients) return;
+    collect(stage, &tallies);
+    for (uint32_t i = 0; i < tallies.count; i++) draw_line_to(stage, &tallies.items[i]);
+    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
+         i = stage_next_client(stage, i + 1u)) {
+        HostId to = silent_to(stage, i, &silence);
+        if (to == HOST_NONE) continue;
+        StagePath line = stage_client_path(stage, i, to);
+        client_draw_line(stage, &line, to, stroke_dashed(stage->theme->text3, 1.5f, 2, 6));
+    }
+}
+
+/* ---- what went wrong ---- */
+
+/* "MOVED 1649: from now on", "ASK 324: only this once", the first word of an error. */
+static void rare_words(const Stage *stage, const ClientEvent *event, char *out, size_t size)
+{
+    TraceRecord record;
+    if (event->operation.is_workload) {
+        if (event->operation.end == CLIENT_LOST) snprintf(out, size, "no answer");
+        else snprintf(out, size, event->operation.is_read ? "read refused" : "write refused");
+        return;
+    }
+    trace_get(stage->model->trace, event->seq, &record);
+    TraceText reply = record.u.REQUEST_ENDED.reply;
+    bool is_error = reply.size > 0 && reply.chars[0] == '-';
+    char words[80];
+    snprintf(words, sizeof(words), "%.*s", (int)reply.size - is_error, reply.chars + is_error);
+    bool is_moved = strncmp(words, "MOVED ", 6) == 0, is_ask = strncmp(words, "ASK ", 4) == 0;
+    char *cut = is_error ? strchr(words, ' ') : NULL; /* after the word, or the slot */
+    if (cut && (is_moved || is_ask)) cut = strchr(cut + 1, ' ');
+    if (cut) *cut = '\0';
+    snprintf(out, size, "%s%s", words,
+             is_moved ? ": from now on"
+             : is_ask ? ": only this once"
+                      : "");
+}
+
+/* The names of shards, above their capsules. */
+static bool covers_names(const Stage *stage, Rect rect)
+{
+    const StageMap *map = &stage->map;
+    for (uint32_t block = 0; map->form == FORM_CAPSULES && block < map->blocks; block++) {
+        float line = map->zones[0].y + (float)block * map->block_height - 9;
+        if (rect.y < line + 4 && rect_bottom(rect) > line - 14) return true;
+    }
+    return false;
+}
+
+/* Bodies of nodes, cards, trays and words that stand already are not covered. */
+static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
+{
+    bool inside = rect.x >= stage->rect.x + 4 && rect_right(rect) <= rect_right(stage->rect) - 4 &&
+                  rect.y >= stage->rect.y;
+    for (uint32_t i = 0; i < covered->count; i++) {
+        if (rect_meets(covered->rects[i], rect)) return false;
+    }
+    for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
+         i = stage_next_client(stage, i + 1u)) {
+        if (rect_meets(stage_client_area(stage, i), rect)) return false;
+    }
+    for (uint32_t i = 0; i < stage->map.hosts; i++) {
+        const HostPlace *place = &stage->plan->places.items[i];
+        float reach = place->radius * 1.05f;
+        Rect body = {place->at.x - reach, place->at.y - reach, 2 * reach, 2 * reach};
+        if (rect_meets(body, rect)) return false;
+    }
+    Rect trays[2];
+    if (stage_tray_rects(stage, trays) &&
+        (rect_meets(trays[0], rect) || rect_meets(trays[1], rect)))
+        return false;
+    return inside && !covers_names(stage, rect) && !stage_hides_token(stage, rect);
+}
+
+/* A rect of that size on the line, as near to its middle as there is room; the token of an error
+ * stands `lead` px from its left edge, or (*is_left) from its right one. */
+static bool find_room(const Stage *stage, const StageWords *covered, const StagePath *line, float w,
+                      float h, float lead, Rect *rect, bool *is_left)
+{
+    static const float parts[] = {0.5f, 0.4f, 0.6f, 0.32f, 0.7f, 0.24f, 0.16f, 0.8f};
+    for (uint32_t i = 0; i < 2 * ARRAY_LENGTH(parts); i++) {
+        Point at = path_at(line, line->from + (line->to - line->from) * parts[i / 2]);
+        *is_left = i % 2 == 1;
+        *rect = (Rect){*is_left ? at.x - w + lead : at.x - lead, at.y - h / 2, w, h};
+        if (is_free(stage, covered, *rect)) return true;
+    }
+    return false;
+}
+
+#define WORDS_PADDING 3 /* of the ground behind them, beyond their ends */
+
+static void draw_error(const Stage *stage, Rect rect, bool is_left, const char *words)
+{
+    const Theme *theme = stage->theme;
+    float y = rect.y + rect.h / 2, lead = TOKEN + 2;
+    Point at = {is_left ? rect_right(rect) - lead : rect.x + lead, y};
+    Rect box = {is_left ? rect.x : rect.x + 2 * lead + 4, rect.y, rect.w - 2 * lead - 4, rect.h};
+    draw_disc(stage->list, at, TOKEN + 2, theme->stage, STROKE_NONE);
+    draw_disc(stage->list, at, TOKEN, theme->danger, STROKE_NONE);
+    icon_draw(stage->list, ICON_CROSS, at, TOKEN, theme->danger_ink);
+    draw_rect(stage->list, rect_inset(box, -WORDS_PADDING, 0), 4, color_alpha(theme->stage, 0.82f),
+              STROKE_NONE);
+    label_draw(&stage->ui, (Point){box.x, label_middle(&stage->ui, box, TYPE_TABLE)}, ALIGN_LEFT,
+               TYPE_TABLE, theme->danger_text, words);
+}
+
+/* Where there is no room for the words the look of the line and the lamp tell it. */
+void client_draw_trouble(const Stage *stage, const StagePath *path, bool is_redirect,
+                         const char *words, StageWords *covered)
+{
+    Rect rect;
+    bool is_left;
+    float pill = control_pill_width(&stage->ui, 22, TYPE_BODY_STRONG, words);
+    float width = label_width(&stage->ui, TYPE_TABLE, words) + 2 * TOKEN + 8;
+    bool fits = is_redirect
+                    ? find_room(stage, covered, path, pill, 22, pill / 2, &rect, &is_left)
+                    : find_room(stage, covered, path, width, 20, TOKEN + 2, &rect, &is_left);
+    if (!fits || covered->count == STAGE_WORDS_MAX) return;
+    covered->rects[covered->count++] = rect_inset(rect, -WORDS_PADDING, 0);
+    if (is_redirect)
+        control_pill_at(&stage->ui, rect_center(rect), 22, strncmp(words, "ASK", 3) == 0, words);
+    else draw_error(stage, rect, is_left, words);
+}
+
+static void draw_rare(const Stage *stage, const Tally *tally, StageWords *covered)
+{
+    char words[100];
+    StagePath line = stage_client_path(stage, tally->client, tally->to);
+    rare_words(stage, tally->rare, words, sizeof(words));
+    client_draw_trouble(stage, &line, tally->rare->operation.end == CLIENT_REDIRECT, words,
+                        covered);
+}
+
+/* No other client stands there. */
+static bool is_beside_free(const Stage *stage, HostId client, Rect rect)
+{
+    for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
+         i = stage_next_client(stage, i + 1u)) {
+        if (i != client && rect_meets(stage_client_area(stage, i), rect)) return false;
+    }
+    return rect_right(rect) <= rect_right(stage->rect) - 4;
+}
+
+/* An error that no node is known for: behind the box, since there is no line. */
+static void draw_homeless(const Stage *stage, HostId client, const Tally *tally,
+                          StageWords *covered)
+{
+    char words[100];
+    if (tally->errors == 0 || !tally->rare || stage->map.form != FORM_RING) return;
+    if (!tally->rare->operation.is_workload || tally->rare->operation.to != HOST_NONE) return;
+    rare_words(stage, tally->rare, words, sizeof(words));
+    Rect box = stage_client_box(stage, client);
+    float width = label_width(&stage->ui, TYPE_TABLE, words) + 2 * TOKEN + 12;
+    Rect rect = {rect_right(box) + 8, box.y + box.h / 2 - 11, width, 22};
+    if (!is_beside_free(stage, client, rect) || covered->count == STAGE_WORDS_MAX) return;
+    covered->rects[covered->count++] = rect;
+    draw_error(stage, rect, false, words);
+}
+
+void client_draw_silence(const Stage *stage, HostId client, const StagePath *path,
+                         const char *words, const char *low_words, StageWords *covered)
+{
+    Rect rect;
+    bool is_left;
+    if (covered->count == STAGE_WORDS_MAX) return;
+    if (stage->map.is_low) words = low_words;
+    float width = label_width(&stage->ui, TYPE_BODY_STRONG, words) + 16;
+    Rect box = stage_client_area(stage, client);
+    Rect behind = {rect_right(box) + 8, box.y + box.h / 2 - 11, width, 22};
+    bool is_behind_free = is_beside_free(stage, client, behind);
+    /* On a low stage the line is short, and messages wait beside it. */
+    if (stage->map.is_low && is_behind_free) rect = behind;
+    else if (!find_room(stage, covered, path, width, 22, width / 2, &rect, &is_left)) {
+        if (!is_behind_free) return;
+        rect = behind;
+    }
+    covered->rects[covered->count++] = rect;
+    draw_rect(stage->list, rect, 11, stage->theme->stage,
+              stroke_dashed(stage->theme->text3, 1, 3, 3));
+    label_in(&stage->ui, rect, ALIGN_CENTER, 0, TYPE_BODY_STRONG, stage->theme->text, words);
+}
+
+/* On the line to whom it asked last. */
+static void draw_silence(const Stage *stage, HostId client, StageWords *covered)
+{
+    SimSpan silence;
+    HostId to = silent_to(stage, client, &silence);
+    if (to == HOST_NONE) return;
+    char seconds[24], words[64], low_words[40];
+    stage_seconds(stage, silence, seconds);
+    snprintf(words, sizeof(words), "last answer %s s ago", seconds);
+    snprintf(low_words, sizeof(low_words), "%s s ago", seconds);
+    StagePath line = stage_client_path(stage, client, to);
+    client_draw_silence(stage, client, &line, words, low_words, covered);
+}
+
+/* ---- boxes ---- */
+
+/* A check, a ring or a cross: what the last second was like. */
+static void draw_lamp(const Stage *stage, Point at, const ClientLuck *luck)
+{
+    const Theme *theme = stage->theme;
+    if (luck->errors > 0) {
+        draw_disc(stage->list, at, 7, theme->danger, STROKE_NONE);
+        icon_draw(stage->list, ICON_CROSS, at, 7, theme->danger_ink);
+    } else if (luck->redirects > 0) {
+        draw_disc(stage->list, at, 6, COLOR_NONE, stroke_dashed(theme->text, 1.75f, 3, 2));
+    } else if (luck->ok > 0) {
+        icon_draw(stage->list, ICON_CHECK, at, 12, theme->text);
+    } else {
+        draw_disc(stage->list, at, 3, theme->ghost, STROKE_NONE);
+    }
+}
+
+/* Answers in the last whole second, so that the number does not tremble; of this second before that. */
+static uint32_t steady_rate(const Stage *stage, const Tally *tally)
+{
+    const RunIndex *index = stage->state->index;
+    SimTime second = stage->model->time / SIM_SEC * SIM_SEC;
+    uint32_t end, rate = 0;
+    if (second < SIM_SEC) return tally->ok;
+    if (measured_rate(stage->state, tally->client, second, &rate))
+        return rate > 0 ? rate : tally->ok;
+    uint32_t i = run_index_clients(index, stage->model->state.seq, second - SIM_SEC, &end);
+    for (; i < end && index->clients.items[i].time < second; i++) {
+        const ClientEvent *event = &index->clients.items[i];
+        rate += event->client == tally->client && event->operation.end == CLIENT_OK;
+    }
+    return rate > 0 ? rate : tally->ok;
+}
+
+bool stage_client_pace(const Stage *stage, HostId client, char out[32])
+{
+    Tally tally = tally_of(stage, client);
+    out[0] = '\0';
+    if (tally.errors > 0)
+        snprintf(out, 32, "%u error%s", tally.errors, tally.errors == 1 ? "" : "s");
+    else if (tally.redirects > 0) snprintf(out, 32, "%u sent on", tally.redirects);
+    else if (tally.ok > 0) snprintf(out, 32, "%u/s", steady_rate(stage, &tally));
+    return tally.errors > 0;
+}
+
+void client_draw_box(const Stage *stage, HostId client, ClientLuck luck, const ClientPaces *paces)
+{
+    const Ui *ui = &stage->ui;
+    const Theme *theme = stage->theme;
+    const char *name = stage_host_name(stage, client), *words = "";
+    Rect box = stage_client_box(stage, client);
+    bool is_chosen = stage->state->selected == client || stage->observer == client;
+    bool is_hovered = stage->state->hovered == client;
+    Color edge = is_chosen ? theme->text : is_hovered ? theme->text3 : theme->line2;
+    draw_rect(stage->list, box, BOX_RADIUS, theme->raised,
+              stroke_solid(edge, is_chosen ? 1.5f : 1));
+    draw_lamp(stage, (Point){box.x + 16, box.y + box.h / 2}, &luck);
+    Rect inside = {box.x + 30, box.y, box.w - 40, box.h};
+    /* The lamp says what it is; better the whole name than a number. */
+    float room = inside.w - 8 - label_width(ui, TYPE_BODY_STRONG, name);
+    for (uint32_t i = CLIENT_PACES; i-- > 0;)
+        if (label_width(ui, TYPE_TABLE, paces->words[i]) <= room) words = paces->words[i];
+    label_in(ui, inside, ALIGN_RIGHT, 0, TYPE_TABLE,
+             luck.errors > 0 ? theme->danger_text : theme->text2, words);
+    inside.w -= label_width(ui, TYPE_TABLE, words) + 8;
+    label_in(ui, inside, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->text, name);
+}
+
+static void draw_box(const Stage *stage, HostId client, StageWords *covered)
+{
+    ClientPaces paces = {0};
+    Tally tally = tally_of(stage, client);
+    draw_homeless(stage, client, &tally, covered);
+    stage_client_pace(stage, client, paces.words[0]);
+    memcpy(paces.words[1], paces.words[0], strcspn(paces.words[0], " ")); /* the number alone */
+    client_draw_box(stage, client, (ClientLuck){tally.ok, tally.redirects, tally.errors}, &paces);
+}
+
+void stage_clients(Stage *stage)
+{
+    Tallies tallies;
+    StageWords *covered = &stage->client_words;
+    if (stage->map.steps.hides_clients) return;
+    collect(stage, &tallies);
+    for (uint32_t i = 0; i < tallies.count; i++) {
+        if (tallies.items[i].rare) draw_rare(stage, &tallies.items[i], covered);
+    }
+    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
+         i = stage_next_client(stage, i + 1u)) {
+        Rect box = stage_client_box(stage, i);
+        if (rect_right(box) >= rect_right(stage->rect)) continue;
+        draw_silence(stage, i, covered);
+        if (!stage_has_client_card(stage, i)) draw_box(stage, i, covered);
+    }
+}

@@ -1,0 +1,118 @@
+/* route.c -- the way of a line from a client to a node: round the nodes that stand between, since a
+ * line that runs behind a node seems to end there. */
+#include "viz/panels/stage/stage.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define SAMPLES      24u
+#define WIDE_COLUMNS 12u
+#define WIDE_ROWS    6u
+#define CLEAR        4.0f /* px between a line and the rings of a node that it passes */
+
+static bool is_near(Point a, Point b, float distance)
+{
+    float dx = a.x - b.x, dy = a.y - b.y;
+    return dx * dx + dy * dy < distance * distance;
+}
+
+static float reach_of(const Stage *stage, HostId host)
+{
+    bool is_large =
+        stage->map.form == FORM_RING || migration_layout_is_lifted(&stage->map.seats, host);
+    float factor = is_large ? NODE_REACH : 1.2f;
+    return stage->plan->places.items[host].radius * factor;
+}
+
+static bool touches(const StagePath *path, Point node, float reach)
+{
+    for (uint32_t i = 0; i <= SAMPLES; i++) {
+        if (is_near(path_at(path, (float)i / SAMPLES), node, reach)) return true;
+    }
+    return false;
+}
+
+/* Does the line run behind the box of another client, or below the row of them? */
+static bool passes_boxes(const Stage *stage, const StagePath *path, HostId client)
+{
+    Rect own = stage_client_box(stage, client);
+    for (uint32_t i = 0; i <= SAMPLES; i++) {
+        Point at = path_at(path, (float)i / SAMPLES);
+        if (at.y > rect_bottom(own)) return true;
+        if (at.y <= own.y) continue;
+        for (HostId other = stage_next_client(stage, 0); other != HOST_NONE;
+             other = stage_next_client(stage, other + 1u)) {
+            if (other != client && rect_contains(stage_client_box(stage, other), at)) return true;
+        }
+    }
+    return false;
+}
+
+/* How near a line comes to nodes that it passes. */
+typedef enum Passing { PASS_RINGS, PASS_BODIES } Passing;
+
+static uint32_t count_in_the_way(const Stage *stage, const StagePath *path, HostId client,
+                                 HostId to, Passing passing)
+{
+    uint32_t count = passes_boxes(stage, path, client) ? stage->map.hosts : 0;
+    for (uint32_t i = 0; i < stage->map.hosts; i++) {
+        if (i == to || stage->model->state.hosts.items[i].status == PROCESS_NEVER) continue;
+        Point node = stage->plan->places.items[i].at;
+        float body = stage->plan->places.items[i].radius + 1;
+        count +=
+            touches(path, node, passing == PASS_RINGS ? reach_of(stage, (HostId)i) + CLEAR : body);
+    }
+    return count;
+}
+
+/* Sideways from the straight way, as far as the stage is wide. */
+static StagePath bent(const Stage *stage, Point a, Point b, float by)
+{
+    float dx = b.x - a.x, dy = b.y - a.y, length = sqrtf(dx * dx + dy * dy) + 0.001f;
+    Point control = {(a.x + b.x) / 2 - dy / length * by, (a.y + b.y) / 2 + dx / length * by};
+    float left = stage->rect.x + 4, right = stage->rect.x + stage->rect.w - 4;
+    control.x = fminf(fmaxf(control.x, left), right);
+    return (StagePath){.a = a, .control = control, .b = b};
+}
+
+/* The shortest of some wide curves that passes everything; `best` stays when there is none. */
+static bool go_far_round(const Stage *stage, HostId client, HostId to, Passing passing,
+                         StagePath *best)
+{
+    float shortest = 1e9f;
+    for (uint32_t i = 0; i < WIDE_COLUMNS * WIDE_ROWS; i++) {
+        StagePath path = *best;
+        path.control.x = stage->rect.x + stage->rect.w * (float)(i % WIDE_COLUMNS) / WIDE_COLUMNS;
+        path.control.y = stage->rect.y + stage->rect.h * (float)(i / WIDE_COLUMNS) / WIDE_ROWS;
+        float length = hypotf(path.control.x - path.a.x, path.control.y - path.a.y) +
+                       hypotf(path.control.x - path.b.x, path.control.y - path.b.y);
+        if (length >= shortest || count_in_the_way(stage, &path, client, to, passing) > 0) continue;
+        shortest = length;
+        *best = path;
+    }
+    return shortest < 1e9f;
+}
+
+StagePath stage_client_path(const Stage *stage, HostId client, HostId to)
+{
+    static const float bends[] = {0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280};
+    Rect box = stage_client_box(stage, client);
+    Point a = {box.x + box.w / 2, box.y}, b = stage->plan->places.items[to].at;
+    StagePath best = bent(stage, a, b, 0);
+    uint32_t least = UINT32_MAX;
+    bool can_pass = stage->map.form != FORM_TILES; /* among tiles there is no way round */
+    for (uint32_t i = 0; i < ARRAY_LENGTH(bends) && can_pass && least > 0; i++) {
+        StagePath path = bent(stage, a, b, bends[i]);
+        uint32_t count = count_in_the_way(stage, &path, client, to, PASS_RINGS);
+        if (count < least) best = path;
+        if (count < least) least = count;
+    }
+    if (stage->map.form == FORM_RING && least > 0 &&
+        !go_far_round(stage, client, to, PASS_RINGS, &best))
+        go_far_round(stage, client, to, PASS_BODIES, &best);
+    best.to = 1;
+    while (best.to > 0.5f && is_near(path_at(&best, best.to), b, reach_of(stage, to)))
+        best.to -= 0.5f / SAMPLES;
+    return best;
+}

@@ -1,0 +1,139 @@
+/* stage.c -- the stage of the view: its layers from bottom to top (view tokens §11). */
+#include "viz/panels/stage/stage.h"
+
+#include "viz/panels/pictures/pictures.h"
+#include "viz/scene/film.h"
+#include "viz/scene/panel.h"
+
+#include "viz/ui/label.h"
+#include "viz/ui/rect.h"
+
+#define FLIES_MS_MAX 1000.0f /* no slot needs longer from the map to a node */
+#define POINTED_MAX  5000u   /* messages under way; among more nobody can point at one */
+
+/* The node whose beliefs are shown: the selected one, when the lens is on it; or the client whose map. */
+static HostId observer_of(const Model *model, const UiState *ui)
+{
+    return panel_is_belief(model, ui) ? ui->selected : panel_client(model, ui);
+}
+
+/* A wall being drawn: the line, its end caps, and what letting go will do. */
+static void draw_drag(const Stage *stage)
+{
+    const UiState *ui = stage->state;
+    if (!ui->dragging_wall) return;
+    Stroke stroke = stroke_solid(stage->theme->text, 3.5f);
+    stroke.round_caps = true;
+    draw_line(stage->list, ui->drag_from, ui->mouse, stroke);
+    draw_disc(stage->list, ui->drag_from, 5, stage->theme->text, STROKE_NONE);
+    draw_disc(stage->list, ui->mouse, 5, stage->theme->text, STROKE_NONE);
+    const char *words = "let go: the two sides are cut off from each other";
+    float width = label_width(&stage->ui, TYPE_LABEL, words) + 20;
+    Rect plate = {ui->mouse.x + 14, ui->mouse.y + 12, width, 26};
+    if (rect_right(plate) > rect_right(stage->rect)) plate.x = ui->mouse.x - 14 - width;
+    if (rect_bottom(plate) > rect_bottom(stage->rect)) plate.y = ui->mouse.y - 12 - plate.h;
+    draw_rect(stage->list, plate, 6, stage->theme->raised, stroke_solid(stage->theme->line2, 1));
+    label_in(&stage->ui, plate, ALIGN_CENTER, 0, TYPE_LABEL, stage->theme->text, words);
+}
+
+static Stage stage_of(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
+                      Rect rect, const TextMetrics *metrics)
+{
+    const Theme *theme = theme_get(ui->theme);
+    Stage stage = {.list = list,
+                   .theme = theme,
+                   .model = model,
+                   .state = ui,
+                   .plan = plan,
+                   .metrics = metrics,
+                   .rect = picture_room(model, ui, rect),
+                   .palette = shard_palette(model, ui),
+                   .observer = observer_of(model, ui),
+                   .many = many_slots(model, ui)};
+    stage.ui = panel_ui(list, ui, metrics);
+    stage.ui.mouse = ui->mouse;
+    stage_map(&stage.map, model, ui, rect);
+    /* The plan may be of the frame before, when a host was just added. */
+    if (stage.map.hosts > plan->places.count) stage.map.hosts = plan->places.count;
+    if (stage.map.hosts + stage.map.clients > plan->places.count)
+        stage.map.clients = plan->places.count - stage.map.hosts;
+    stage_read_client_map(&stage);
+    HostPlace places[HOSTS_MAX];
+    stage_map_places(&stage.map, model, places); /* for the bands; nodes stand as planned */
+    return stage;
+}
+
+uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan *plan, Rect rect,
+                          const TextMetrics *metrics, Point at)
+{
+    DrawList list = {0};
+    HitList hits = {0};
+    uint32_t count = model->state.flights.count;
+    if (count == 0 || count > POINTED_MAX) return 0;
+    Stage stage = stage_of(&list, model, ui, plan, rect, metrics);
+    stage.ui.hits = &hits;
+    stage.has_moving = moving_slot_find(model, ui, &stage.moving); /* its trays hide some */
+    stage_islands(&stage); /* messages wait at their shores */
+    stage_count_rare(&stage);
+    stage_tokens(&stage);
+    const Hit *hit = hit_at(&hits, at);
+    uint64_t seq = hit && hit->action == ACTION_MESSAGE ? (uint64_t)hit->argument : 0;
+    draw_deinit(&list);
+    hit_deinit(&hits);
+    return seq;
+}
+
+void scene_flying_slot(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
+                       const Layout *layout, const TextMetrics *metrics)
+{
+    SimTime migrated = model->migration.migrated;
+    if (migrated == SIM_TIME_NEVER || move_form(model, ui) != MOVE_ONE_SLOT) return;
+    if (film_ms(ui, migrated, model->time) > FLIES_MS_MAX) return;
+    Stage stage = stage_of(list, model, ui, plan, layout->stage, metrics);
+    stage.has_moving = moving_slot_find(model, ui, &stage.moving);
+    if (stage.has_moving && stage.moving.migrating)
+        stage_flying_slot(&stage, scene_slot_rect(layout, ui, model, stage.moving.slot));
+}
+
+void scene_stage(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
+                 Rect rect, const TextMetrics *metrics)
+{
+    Stage stage = stage_of(list, model, ui, plan, rect, metrics);
+    draw_rect(list, rect, 0, stage.theme->stage, STROKE_NONE);
+    draw_clip(list, rect);
+    stage.has_moving = moving_slot_find(model, ui, &stage.moving);
+    stage.has_sent_on = stage.has_moving && sent_on_find(model, ui, &stage.moving, &stage.sent_on);
+    if (stage.has_sent_on) stage.sent_on.first = film_even(ui, stage.sent_on.first, model->time);
+    stage_flags_inside(&stage);
+    stage_islands(&stage);
+    stage_capsules(&stage);
+    stage_tints(&stage);
+    stage_links(&stage);
+    stage_client_lines(&stage);
+    stage_program_lines(&stage);
+    stage_trays(&stage);
+    stage_fields(&stage);
+    if (stage.map.form == FORM_TILES) {
+        stage_small_nodes(&stage);
+        stage_trails(&stage);
+    } else {
+        stage_trails(&stage);
+        if (stage.map.form != FORM_RING) stage_small_nodes(&stage);
+    }
+    stage_nodes(&stage);
+    stage_tokens(&stage);
+    stage_clients(&stage);
+    stage_programs(&stage);
+    stage_draw_client_cards(&stage);
+    stage_beside_clients(&stage);
+    stage_legs(&stage);
+    stage_pills(&stage);
+    stage_bands_words(&stage);
+    stage_title(&stage);
+    stage_rail(&stage);
+    stage_steps(&stage);
+    stage_notes(&stage);
+    stage_legend(&stage);
+    draw_drag(&stage);
+    draw_unclip(list);
+}

@@ -1,0 +1,59 @@
+/* markup.c -- see markup.h. */
+#include "viz/scene/markup.h"
+
+#include "sim/base/resp.h"
+
+#include <string.h>
+
+static bool is_word(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
+           c == '-';
+}
+
+static bool is_host(const Model *model, const char *chars, uint32_t size)
+{
+    if (size >= sizeof(model->state.hosts.items[0].name)) return false;
+    for (uint32_t i = 0; i < model->state.hosts.count; i++) {
+        const char *name = model->state.hosts.items[i].name;
+        if (strncmp(name, chars, size) == 0 && name[size] == '\0') return true;
+    }
+    return false;
+}
+
+/* What redis-cli prints, each line in the letters of a terminal, none of them a mark. */
+static void cli_markup(TraceText text, Text *out)
+{
+    for (uint32_t i = 0; i < text.size;) {
+        const char *from = text.chars + i, *stop = memchr(from, '\n', text.size - i);
+        uint32_t size = stop ? (uint32_t)(stop - from) : text.size - i;
+        uint32_t said = size > 0 && from[size - 1] == '\r' ? size - 1 : size;
+        if (said > 0) text_append(out, "`");
+        for (uint32_t at = 0; at < said; at++)
+            text_append(out, strchr("*`\\", from[at]) && from[at] ? "\\%c" : "%c", from[at]);
+        text_append(out, "%s%s", said > 0 ? "`" : "", stop ? "\n" : "");
+        i += size + (stop != NULL);
+    }
+}
+
+void markup_narration(const Model *model, TraceText text, Text *out)
+{
+    if (resp_cli_is_shown((Slice){text.chars, text.size})) {
+        cli_markup(text, out);
+        return;
+    }
+    bool marked = false; /* inside the script's own *bold* or `mono` */
+    for (uint32_t i = 0; i < text.size;) {
+        uint32_t end = i;
+        while (end < text.size && is_word(text.chars[end])) end++;
+        if (end == i) {
+            char c = text.chars[i++];
+            if (c == '*' || c == '`') marked = !marked;
+            text_append_bytes(out, &c, 1);
+            continue;
+        }
+        bool bold = !marked && is_host(model, text.chars + i, end - i);
+        text_append(out, bold ? "*%.*s*" : "%.*s", (int)(end - i), text.chars + i);
+        i = end;
+    }
+}

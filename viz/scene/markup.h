@@ -1,0 +1,10 @@
+/* markup.h -- the narration of a script as rich text (viz/ui/rich.h). */
+#ifndef SCENE_MARKUP_H
+#define SCENE_MARKUP_H
+
+#include "viz/model/model.h"
+
+/* Appends `text` as markup, with the names of hosts in bold. */
+void markup_narration(const Model *model, TraceText text, Text *out);
+
+#endif

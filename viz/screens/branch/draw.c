@@ -1,0 +1,334 @@
+/* draw.c -- the header, the two stages, and below each who serves the slots now. */
+#include "viz/screens/branch/screen.h"
+
+#include "sim/base/bitset.h"
+#include "viz/scene/panel.h"
+#include "viz/ui/control.h"
+#include "viz/ui/icon.h"
+#include "viz/ui/label.h"
+#include "viz/ui/meter.h"
+#include "viz/ui/rect.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define SIDE        34.0f /* of the number of a future */
+#define VOTERS_MOST 8u
+#define VOTER_PITCH 52.0f
+
+/* --- header --- */
+
+static float draw_pair(const Ui *ui, Point at, float width, const char *label, const char *value)
+{
+    label_cut(ui, at, width - 16, TYPE_LABEL, ui->theme->text3, label);
+    label_cut(ui, (Point){at.x, at.y + (ui->projector ? 19 : LABEL_GAP_HEADER)}, width - 16,
+              TYPE_VALUE, ui->theme->text, value);
+    return at.x + width;
+}
+
+static float draw_clock(const BranchScreen *futures, const Ui *ui, Point at)
+{
+    char digits[40];
+    panel_time(futures->time, 3, digits, sizeof(digits));
+    label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, "Virtual time");
+    label_clock(ui, (Point){at.x, at.y + (ui->projector ? 20 : 22)}, digits, "");
+    return at.x + label_width(ui, TYPE_CLOCK, "9999.999") + 40;
+}
+
+static float draw_speed(const BranchScreen *futures, const Ui *ui, Point at, float header)
+{
+    char speed[24];
+    float side = header < 56 ? 28 : 32;
+    bool stands = futures->ui.paused;
+    Rect button = {at.x, (header - side) / 2, side, side};
+    control_icon_button(ui, button, stands ? ICON_PLAY : ICON_PAUSE, CONTROL_NORMAL,
+                        (Action){BRANCH_SCREEN_PAUSE, 0, 0});
+    panel_speed(futures->ui.speed_permille, speed, sizeof(speed));
+    label_draw(ui, (Point){at.x + side + 12, at.y}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
+               stands ? "Paused" : "Speed");
+    label_draw(ui, (Point){at.x + side + 12, at.y + (ui->projector ? 19 : LABEL_GAP_HEADER)},
+               ALIGN_LEFT, TYPE_HEADER_MONO, ui->theme->text, speed);
+    return at.x + side + 12 + label_width(ui, TYPE_HEADER_MONO, "×1/1000") + 24;
+}
+
+/* "n3 dies (killed), in future 2"; where that has no room, only when and where. */
+static void draw_difference(const BranchScreen *futures, const Ui *ui, Point at, float width)
+{
+    uint32_t count = futures->differences.count, index = futures->difference;
+    char label[40] = "Future 2 is made";
+    Text words = {0};
+    if (!futures->is_whole) {
+        draw_pair(ui, at, width, label, futures->progress);
+        return;
+    }
+    if (index == 0) snprintf(label, sizeof(label), "First difference");
+    else snprintf(label, sizeof(label), "Difference %u of %u", index + 1, count);
+    if (count == 0) {
+        draw_pair(ui, at, width, label, "none");
+        return;
+    }
+    const BranchDifference *difference = &futures->differences.items[index];
+    branch_screen_difference_words(futures, index, &words);
+    text_append(&words, ", in future %u", difference->side + 1);
+    if (label_width(ui, TYPE_VALUE, text_chars(&words)) > width - 16) {
+        text_clear(&words);
+        text_append(&words, "at %.3f s, in future %u", (double)difference->time / 1e9,
+                    difference->side + 1);
+    }
+    draw_pair(ui, at, width, label, text_chars(&words));
+    text_deinit(&words);
+}
+
+static void draw_lens(const BranchScreen *futures, const Ui *ui, float right, float header)
+{
+    const UiState *state = &futures->ui;
+    const Model *model = &futures->sides[0].model;
+    const char *titles[] = {"Truth",
+                            state->lens == LENS_NODE ? panel_host(model, state->selected) : "Node"};
+    float width = control_segments_width(ui, titles, 2);
+    float y = (header - CONTROL_SEGMENTS_HEIGHT) / 2;
+    control_segments(ui, (Point){right - width, y}, titles, 2, state->lens == LENS_NODE,
+                     BRANCH_SCREEN_LENS);
+}
+
+/* The title that its script has said, else the name of the file. */
+static void write_name(const BranchScreen *futures, char *out, size_t size)
+{
+    const Model *model = &futures->sides[0].model;
+    TraceRecord record;
+    snprintf(out, size, "Two futures of %s", futures->name);
+    if (model->state.title_seq == 0) return;
+    trace_get(model->trace, model->state.title_seq, &record);
+    TraceText title = record.u.TITLE.text;
+    snprintf(out, size, "Two futures of %.*s", (int)title.size, title.chars);
+}
+
+/* The whole change stands over its stage: what has no room here is no question with a cut end. */
+static const char *question_in(const BranchScreen *futures, const Ui *ui, float width)
+{
+    bool fits = label_width(ui, TYPE_VALUE, futures->question) <= width - 16;
+    return fits ? futures->question : "What if?";
+}
+
+void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
+                               const BranchScreenLayout *layout)
+{
+    char past[32], seed[40], name[160];
+    float w = layout->header.w, h = layout->header.h;
+    Point at = {layout->panels[0].x, layout->is_full ? 22 : 18};
+    draw_rect(ui->list, layout->header, 0, ui->theme->panel, STROKE_NONE);
+    ui_divider_h(ui, 0, h - 1, w);
+    if (!layout->is_full) {
+        at.x = draw_pair(ui, at, w * 0.34f, "Two futures", question_in(futures, ui, w * 0.34f));
+        at.x = draw_clock(futures, ui, at);
+        at.x = draw_speed(futures, ui, at, h);
+        draw_difference(futures, ui, at, w - at.x);
+        return;
+    }
+    float seed_width = 150;
+    write_name(futures, name, sizeof(name));
+    at.x = draw_pair(ui, at, w * 0.19f, name, question_in(futures, ui, w * 0.19f));
+    at.x = draw_clock(futures, ui, at);
+    at.x = draw_speed(futures, ui, at, h);
+    draw_lens(futures, ui, layout->panels[0].x + layout->panels[0].w, h);
+    at.x = layout->panels[1].x;
+    panel_time(futures->fork, 3, past, sizeof(past));
+    strncat(past, " s", sizeof(past) - strlen(past) - 1);
+    at.x = draw_pair(ui, at, 150, "One past until", past);
+    draw_difference(futures, ui, at, w - 24 - seed_width - at.x);
+    snprintf(seed, sizeof(seed), "%" PRIu64 ", the same for both",
+             trace_header(futures->sides[0].trace)->seed);
+    label_draw(ui, (Point){w - 24, 22}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3, "Seed");
+    label_draw(ui, (Point){w - 24, 43}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3, seed);
+}
+
+/* --- the name of a future, and an election in it --- */
+
+static void draw_number(const Ui *ui, Rect square, uint32_t side)
+{
+    char digit[4];
+    const Theme *theme = ui->theme;
+    snprintf(digit, sizeof(digit), "%u", side + 1);
+    draw_rect(ui->list, square, 5, side == 0 ? theme->invert : COLOR_NONE,
+              side == 0 ? STROKE_NONE : stroke_solid(theme->text, 1.5f));
+    label_in(ui, square, ALIGN_CENTER, 0, TYPE_TITLE, side == 0 ? theme->ink : theme->text, digit);
+}
+
+/* Who has voted in the election under way; returns where it begins. */
+static float draw_votes(const Ui *ui, const Model *model, Rect head)
+{
+    const ElectionModel *election = &model->election;
+    Voter voters[VOTERS_MOST];
+    uint32_t count = 0;
+    float right = rect_right(head) - 18;
+    if (!election->active) return right;
+    for (uint32_t pass = 0; pass < 3; pass++) { /* those who have voted first, the lost ones last */
+        static const VoterState order[] = {VOTER_REACHED, VOTER_ASKED, VOTER_LOST};
+        for (uint32_t i = 0; i < model->hosts.count; i++) {
+            const HostModel *host = &model->hosts.items[i];
+            if (!host->is_primary || host->slot_count == 0) continue;
+            VoterState state = panel_vote(model, (HostId)i);
+            if (state != order[pass]) continue;
+            if (count == VOTERS_MOST) return right;
+            voters[count++] = (Voter){panel_host(model, (HostId)i), state};
+        }
+    }
+    char words[48];
+    snprintf(words, sizeof(words), "Votes for %s", panel_host(model, election->candidate));
+    float left = right - VOTER_PITCH * (float)count;
+    float begin = left - label_width(ui, TYPE_BODY, words) - 12;
+    if (begin < head.x + head.w * 0.5f) return right;
+    meter_quorum(ui, (Point){left, head.y + 20}, voters, count, election->needed);
+    label_draw(ui, (Point){left - 12, head.y + 36}, ALIGN_RIGHT, TYPE_BODY, ui->theme->text2,
+               words);
+    return begin;
+}
+
+static void draw_head(const BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout,
+                      uint32_t i)
+{
+    const Branch *side = &futures->sides[i];
+    Rect panel = layout->panels[i];
+    float margin = layout->is_full ? 18 : 10, size = layout->is_full ? SIDE : 26;
+    Rect head = {panel.x, panel.y, panel.w, layout->stages[i].y - panel.y};
+    draw_number(
+        ui, (Rect){panel.x + margin, panel.y + margin - (layout->is_full ? 0 : 2), size, size}, i);
+    float x = panel.x + margin + size + 12;
+    float right = layout->is_full ? draw_votes(ui, &side->model, head) : rect_right(panel) - margin;
+    label_cut(ui, (Point){x, panel.y + (layout->is_full ? 32 : 20)}, right - x - 8, TYPE_TITLE,
+              ui->theme->text, side->title);
+    label_cut(ui, (Point){x, panel.y + (layout->is_full ? 51 : 36)}, right - x - 8, TYPE_BODY,
+              ui->theme->text2, side->under);
+}
+
+/* --- who serves the slots --- */
+
+typedef struct Part { /* a shard in the bar */
+    uint32_t slots, served;
+    HostId host; /* who takes writes for most of it; HOST_NONE: nobody */
+} Part;
+
+static bool is_unserved(const Part *part)
+{
+    return part->slots > 0 && part->host == HOST_NONE;
+}
+
+static void read_parts(const Model *model, Part *parts, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) parts[i] = (Part){.host = HOST_NONE};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        uint16_t shard = model->owner_shard[slot];
+        if (shard >= count) continue;
+        parts[shard].slots++;
+        if (model->owner_host[slot] == HOST_NONE) continue;
+        parts[shard].served++;
+        parts[shard].host = model->owner_host[slot];
+    }
+}
+
+/* "n5", "no owner"; an owner that runs and takes no writes refuses them: cluster_state is fail. */
+static void part_words(const Model *model, uint16_t shard, const Part *part, char *out, size_t size)
+{
+    HostId owner = model->shards.items[shard].owner;
+    bool refuses = owner < model->state.hosts.count &&
+                   model->state.hosts.items[owner].status == PROCESS_RUNNING;
+    if (part->host != HOST_NONE)
+        snprintf(out, size, part->served < part->slots ? "%s, in part" : "%s",
+                 panel_host(model, part->host));
+    else if (part->slots == 0) snprintf(out, size, "no slots");
+    else if (refuses) snprintf(out, size, "%s refuses", panel_host(model, owner));
+    else snprintf(out, size, "no owner");
+}
+
+static void draw_part_words(const Ui *ui, Rect rect, const char *letter, const char *words,
+                            bool is_bad)
+{
+    const Theme *theme = ui->theme;
+    float name = label_width(ui, TYPE_BODY_STRONG, letter);
+    float width = name + 8 + label_width(ui, TYPE_BODY_STRONG, words) + 16;
+    bool has_words = width + 8 <= rect.w;
+    if (!has_words) width = name + 16;
+    if (width + 2 > rect.w) return;
+    Rect plate = {rect.x + (has_words ? 7 : (rect.w - width) / 2), rect.y + 3, width, rect.h - 6};
+    draw_rect(ui->list, plate, 3, theme->panel, STROKE_NONE);
+    Point at = {plate.x + 8, label_middle(ui, plate, TYPE_BODY_STRONG)};
+    Color ink = is_bad ? theme->danger_text : theme->text;
+    label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ink, letter);
+    at.x += name + 8;
+    if (has_words) label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ink, words);
+}
+
+/* Among many shards no letter has room in its part: what is wrong is said at the end. */
+static void draw_missing(const Ui *ui, Rect rect, const ShardPalette *palette, const Part *parts,
+                         uint32_t count)
+{
+    uint64_t missing[BITSET_WORDS(HOSTS_MAX)] = {0};
+    Text words = {0};
+    for (uint32_t i = 0; i < count; i++)
+        if (is_unserved(&parts[i])) bitset_add(missing, i);
+    if (bitset_count(missing, BITSET_WORDS(HOSTS_MAX)) > 0) {
+        text_append(&words, "nobody serves ");
+        branch_screen_shard_names(palette, missing, count, &words);
+        float width = label_width(ui, TYPE_BODY_STRONG, text_chars(&words)) + 16;
+        Rect plate = {rect_right(rect) - width - 7, rect.y + 3, width, rect.h - 6};
+        draw_rect(ui->list, plate, 3, ui->theme->panel, STROKE_NONE);
+        label_in(ui, plate, ALIGN_CENTER, 0, TYPE_BODY_STRONG, ui->theme->danger_text,
+                 text_chars(&words));
+    }
+    text_deinit(&words);
+}
+
+static void draw_bar(const BranchScreen *futures, const Ui *ui, Rect rect, const Model *model)
+{
+    const Theme *theme = ui->theme;
+    uint32_t count = model->shards.count;
+    ShardPalette palette = shard_palette(model, &futures->ui);
+    if (count == 0 || count > HOSTS_MAX) {
+        draw_rect(ui->list, rect, 3, theme->well, STROKE_NONE);
+        label_in(ui, rect, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, "nobody has slots");
+        return;
+    }
+    Part parts[HOSTS_MAX];
+    read_parts(model, parts, count);
+    bool has_letters = rect.w / (float)count > label_width(ui, TYPE_BODY_STRONG, "99") + 22;
+    float gap = rect.w / (float)count > 16 ? 3 : rect.w / (float)count > 4 ? 1 : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        Rect part = rect_column(rect, i, count, gap);
+        char letter[SHARD_NAME_SIZE], words[48];
+        Color fill, ink;
+        bool is_bad = is_unserved(&parts[i]);
+        shard_hue(&palette, (uint16_t)i, &fill, &ink);
+        draw_rect(ui->list, part, gap > 2 ? 2 : 0,
+                  color_mix(fill, theme->panel, parts[i].host == HOST_NONE ? 0.55f : 0.3f),
+                  STROKE_NONE);
+        if (is_bad) draw_pattern(ui->list, part, 0, PATTERN_CROSS_HATCH, theme->well, 9, 1.8f);
+        shard_name(&palette, (uint16_t)i, letter);
+        part_words(model, (uint16_t)i, &parts[i], words, sizeof(words));
+        if (has_letters) draw_part_words(ui, part, letter, words, is_bad);
+    }
+    if (!has_letters) draw_missing(ui, rect, &palette, parts, count);
+}
+
+/* --- both sides --- */
+
+void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout)
+{
+    for (uint32_t i = 0; i < 2; i++) {
+        Branch *side = &futures->sides[i];
+        Rect panel = layout->panels[i];
+        UiState state = futures->ui;
+        state.index = &side->index;
+        state.mouse_gone = true;
+        if (state.hovered != HOST_NONE) state.selected = state.hovered; /* marked on both sides */
+        if (state.selected >= side->model.state.hosts.count) state.selected = HOST_NONE;
+        model_look_at(&side->model, state.selected);
+        state.paused = false; /* tenths of a second are enough */
+        scene_stage(ui->list, &side->model, &state, &side->plan, layout->stages[i], ui->metrics);
+        draw_head(futures, ui, layout, i);
+        draw_bar(futures, ui, layout->bars[i], &side->model);
+        Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
+        draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));
+        ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i, 0});
+    }
+}

@@ -1,0 +1,111 @@
+/* frame.c -- the whole picture of the exam (screen.h): where everything is, the clock and the alarm. */
+#include "viz/screens/exam/screen.h"
+
+#include "viz/ui/icon.h"
+#include "viz/ui/label.h"
+
+#include <inttypes.h>
+
+#define HEADER 55.0f
+#define GAP    8.0f
+
+void exam_screen_resize(ExamScreen *desk, float width, float height)
+{
+    bool small = width < 1600 || height < 900;
+    float side = small ? 12 : 24;
+    desk->width = width;
+    desk->height = height;
+    desk->small = small;
+    Rect all = {0, HEADER, width, height > HEADER ? height - HEADER : 0};
+    desk->night = rect_take_bottom(&all, small ? 100 : 168);
+    all = rect_inset(all, side, 0);
+    Rect right = rect_take_right(&all, all.w * 0.44f);
+    rect_take_right(&all, 12);
+    rect_take_top(&right, GAP);
+    desk->points = rect_take_bottom(&right, small ? 186 : 262);
+    rect_take_bottom(&right, GAP);
+    desk->script = right;
+    rect_take_bottom(&desk->points, GAP);
+    rect_take_top(&all, small ? 58 : 88); /* the clock */
+    desk->nodes = rect_take_top(&all, small ? 132 : 208);
+    rect_take_top(&all, GAP);
+    desk->causes = rect_take_bottom(&all, small ? 118 : 152);
+    rect_take_bottom(&desk->causes, GAP);
+    rect_take_bottom(&all, GAP);
+    desk->matrix = small ? (Rect){0} : rect_take_left(&all, 330);
+    if (!small) rect_take_left(&all, GAP);
+    desk->reply = all;
+    desk->dirty = true;
+}
+
+static void draw_header(const ExamScreen *desk, const Ui *ui)
+{
+    const Exam *exam = desk->session.exam;
+    Text left = {0}, seed = {0};
+    uint32_t minutes = (uint32_t)((EXAM_MORNING - (exam_now(exam) < EXAM_MORNING ? exam_now(exam)
+                                                                                 : EXAM_MORNING)) /
+                                  (60 * SIM_SEC));
+    text_append(&left, "%u min", exam_is_over(exam) ? 0 : minutes);
+    text_append(&seed, "%" PRIu64, exam_seed(exam));
+    const char *labels[] = {"Exam", "Until the morning", "Seed", "Rule"};
+    const char *values[] = {"3 a.m.", text_chars(&left), text_chars(&seed),
+                            "You know only what a node tells you."};
+    static const float parts[] = {0.12f, 0.16f, 0.1f, 0.4f};
+    float x = desk->small ? 16 : 24;
+    ui_divider_h(ui, 0, HEADER, desk->width);
+    for (size_t i = 0; i < ARRAY_LENGTH(labels); i++) {
+        label_draw(ui, (Point){x, 21}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, labels[i]);
+        label_cut(ui, (Point){x, 42}, parts[i] * desk->width - 12, TYPE_VALUE, ui->theme->text,
+                  values[i]);
+        x += parts[i] * desk->width;
+    }
+    text_deinit(&left);
+    text_deinit(&seed);
+}
+
+static void draw_clock(const ExamScreen *desk, const Ui *ui)
+{
+    const Exam *exam = desk->session.exam;
+    const Theme *theme = ui->theme;
+    Text clock = {0};
+    float size = desk->small ? 38 : 58, x = desk->nodes.x,
+          y = desk->nodes.y - (desk->small ? 16 : 24);
+    uint32_t failing = exam_failing(exam), minutes;
+    exam_item(exam, EXAM_MINUTES, &minutes);
+    exam_clock_text(exam_now(exam), &clock);
+    draw_text(ui->list, (Point){x, y}, ALIGN_LEFT, FONT_MONO_SEMIBOLD, size, theme->text,
+              text_chars(&clock));
+    x += text_width(ui->metrics, FONT_MONO_SEMIBOLD, size, text_chars(&clock)) + 46;
+    icon_draw(ui->list, failing > 0 ? ICON_WARNING : ICON_CHECK, (Point){x - 14, y - size * 0.42f},
+              20, failing > 0 ? theme->danger_text : theme->text2);
+    label_drawf(ui, (Point){x + 6, y - size * 0.42f}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
+                "%u of 100 requests fail", failing);
+    label_drawf(ui, (Point){x + 6, y - size * 0.42f + 21}, ALIGN_LEFT, TYPE_BODY, theme->text2,
+                failing > 0 ? "for %u min. Some customers cannot pay."
+                            : "The errors lasted for %u min.",
+                minutes);
+    text_deinit(&clock);
+}
+
+void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics)
+{
+    hit_clear(&desk->hits);
+    Ui ui = {.list = &desk->list,
+             .hits = &desk->hits,
+             .metrics = metrics,
+             .theme = theme_get(desk->theme),
+             .mouse = desk->mouse};
+    draw_clear(&desk->list);
+    draw_rect(&desk->list, (Rect){0, 0, desk->width, desk->height}, 0, ui.theme->stage,
+              STROKE_NONE);
+    draw_header(desk, &ui);
+    draw_clock(desk, &ui);
+    exam_screen_draw_nodes(desk, &ui);
+    if (!desk->small) exam_screen_draw_matrix(desk, &ui);
+    exam_screen_draw_reply(desk, &ui);
+    exam_screen_draw_causes(desk, &ui);
+    exam_screen_draw_script(desk, &ui);
+    exam_screen_draw_points(desk, &ui);
+    exam_screen_draw_night(desk, &ui);
+    desk->dirty = false;
+}

@@ -1,0 +1,298 @@
+/* nodes.c -- the six nodes with the price of each look, what they have said, and what may be broken (screen.h). */
+#include "viz/screens/exam/screen.h"
+
+#include "viz/ui/control.h"
+#include "viz/ui/icon.h"
+#include "viz/ui/label.h"
+#include "viz/ui/rich.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* --- a card for each node --- */
+
+static const char *const look_titles[EXAM_LOOKS] = {"INFO", "NODES", "LOG"};
+
+/* What the node last said of itself. A log file says nothing about now. */
+static const char *role_of(const ExamScreen *desk, uint32_t host)
+{
+    for (uint32_t i = desk->session.looks.count; i-- > 0;) {
+        const SessionLook *look = &desk->session.looks.items[i];
+        const char *reply = text_chars(&look->reply);
+        if (look->host != host || look->look == EXAM_LOG) continue;
+        if (strstr(reply, "role:master") || strstr(reply, "myself,master")) return "says: primary";
+        if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return "says: replica";
+        return "no answer";
+    }
+    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log seen" : "never seen";
+}
+
+static void draw_sign(const ExamScreen *desk, const Ui *ui, uint32_t host, Point center,
+                      float radius)
+{
+    const Theme *theme = ui->theme;
+    const char *role = role_of(desk, host);
+    char name[8];
+    bool is_known = strncmp(role, "says", 4) == 0;
+    snprintf(name, sizeof(name), is_known ? "n%u" : "?", host + 1);
+    if (!is_known)
+        draw_disc(ui->list, center, radius, COLOR_NONE, stroke_dashed(theme->text3, 1.5f, 4, 4));
+    else if (strstr(role, "primary"))
+        draw_rect(ui->list, (Rect){center.x - radius, center.y - radius, 2 * radius, 2 * radius}, 5,
+                  theme->line2, STROKE_NONE);
+    else draw_disc(ui->list, center, radius, COLOR_NONE, stroke_solid(theme->text2, 2));
+    label_draw(ui, (Point){center.x, center.y + 5}, ALIGN_CENTER, TYPE_BODY_STRONG,
+               is_known ? theme->text : theme->text3, name);
+}
+
+static void draw_look(const ExamScreen *desk, const Ui *ui, uint32_t host, ExamLook look, Rect rect)
+{
+    const Theme *theme = ui->theme;
+    bool is_done = exam_screen_last_look(desk, host, look) != NULL,
+         is_over = exam_is_over(desk->session.exam);
+    Color ink = is_over ? theme->text3 : theme->text;
+    char price[8];
+    draw_rect(ui->list, rect, 5, is_done ? theme->well : theme->raised,
+              ui_is_hovered(ui, rect) && !is_over ? stroke_solid(theme->text3, 1) : STROKE_NONE);
+    if (!is_over)
+        ui_hit(ui, rect, (Action){EXAM_SCREEN_LOOK, (int64_t)host * EXAM_LOOKS + look, 0});
+    snprintf(price, sizeof(price), "-%u", exam_price(look));
+    label_in(ui, rect, ALIGN_LEFT, 8, TYPE_LABEL, ink, look_titles[look]);
+    label_in(ui, rect, ALIGN_RIGHT, 8, TYPE_TABLE, theme->text2, price);
+    if (is_done && rect.w > 100)
+        icon_draw(ui->list, ICON_CHECK, (Point){rect_right(rect) - 38, rect.y + rect.h / 2}, 10,
+                  theme->text2);
+}
+
+static void draw_card(const ExamScreen *desk, const Ui *ui, uint32_t host, Rect card)
+{
+    const Theme *theme = ui->theme;
+    const SessionLook *last = exam_screen_last_look(desk, host, EXAM_LOOKS);
+    bool is_chosen = host == desk->host;
+    Stroke edge = is_chosen ? stroke_solid(theme->invert, 2)
+                  : last    ? STROKE_NONE
+                            : stroke_dashed(theme->line2, 1, 4, 4);
+    draw_rect(ui->list, card, 9, last ? theme->panel : theme->stage, edge);
+    ui_hit(ui, card, (Action){EXAM_SCREEN_NODE, host, 0});
+    Rect rest = rect_inset(card, 8, 8);
+    Rect head = rect_take_top(&rest, desk->small ? 30 : 46);
+    float radius = desk->small ? 12 : 16;
+    draw_sign(desk, ui, host, (Point){head.x + radius, head.y + radius + 1}, radius);
+    float x = head.x + 2 * radius + 8, room = rect_right(head) - x;
+    char when[40];
+    uint32_t minutes =
+        last ? (uint32_t)((exam_now(desk->session.exam) - last->time) / (60 * SIM_SEC)) : 0;
+    snprintf(when, sizeof(when), minutes > 0 ? "%u min ago" : "just now", minutes);
+    const char *role = role_of(desk, host);
+    bool is_known = strncmp(role, "says", 4) == 0;
+    char name[8];
+    snprintf(name, sizeof(name), "n%u", host + 1);
+    label_cut(ui, (Point){x, head.y + (desk->small ? 18 : 13)}, room, TYPE_BODY_STRONG,
+              is_known ? theme->text : theme->text2, is_known ? role + 6 : name);
+    if (!desk->small)
+        label_cut(ui, (Point){x, head.y + 29}, room, TYPE_LABEL, theme->text3,
+                  is_known ? when : role);
+    for (ExamLook look = 0; look < EXAM_LOOKS; look++) {
+        Rect button = rect_take_top(&rest, (rest.h - 4 * (float)(EXAM_LOOKS - 1 - look)) /
+                                               (float)(EXAM_LOOKS - look));
+        draw_look(desk, ui, host, look, button);
+        if (look + 1 < EXAM_LOOKS) rect_take_top(&rest, 4);
+    }
+}
+
+void exam_screen_draw_nodes(const ExamScreen *desk, const Ui *ui)
+{
+    Rect rest = desk->nodes;
+    Rect head = rect_take_top(&rest, 26);
+    label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
+               "Look at a node");
+    label_draw(ui, (Point){head.x + 122, head.y + 16}, ALIGN_LEFT, TYPE_BODY, ui->theme->text2,
+               "each look costs points and half a minute");
+    label_draw(ui, (Point){rect_right(head), head.y + 16}, ALIGN_RIGHT, TYPE_LABEL,
+               ui->theme->text3, "Tab: next node   1 2 3: look");
+    for (uint32_t host = 0; host < EXAM_HOSTS; host++)
+        draw_card(desk, ui, host, rect_column(rest, host, EXAM_HOSTS, 8));
+}
+
+/* --- who says what of whom --- */
+
+/* A line of CLUSTER NODES begins with the name; its third word are the flags. */
+static char belief_of(const char *reply, uint32_t other)
+{
+    char start[8], flags[64] = "";
+    snprintf(start, sizeof(start), "\nn%u ", other + 1);
+    const char *line = strstr(reply, start);
+    if (!line || sscanf(line, " %*s %*s %63s", flags) != 1) return ' ';
+    if (strstr(flags, "myself")) return ' ';
+    if (strstr(flags, "fail?")) return '?';
+    return strstr(flags, "fail") ? '!' : '.';
+}
+
+static void draw_belief(const Ui *ui, Rect cell, char belief)
+{
+    const Theme *theme = ui->theme;
+    Color fill = belief == '!' ? theme->danger : belief == '?' ? theme->line2 : theme->raised;
+    Color ink = belief == '!' ? theme->danger_ink : theme->text;
+    char sign[2] = {belief, '\0'};
+    draw_rect(ui->list, cell, 4, fill, STROKE_NONE);
+    if (belief == '.') draw_disc(ui->list, rect_center(cell), 1.5f, theme->text2, STROKE_NONE);
+    else label_in(ui, cell, ALIGN_CENTER, 2, TYPE_BODY_STRONG, ink, sign);
+}
+
+void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
+{
+    const Theme *theme = ui->theme;
+    Rect panel = desk->matrix;
+    ui_panel(ui, panel);
+    label_draw(ui, (Point){panel.x + 18, panel.y + 28}, ALIGN_LEFT, TYPE_TITLE, theme->text,
+               "Who says what of whom");
+    float pitch = (panel.h - 106) / EXAM_HOSTS, step = (panel.w - 76) / EXAM_HOSTS;
+    for (uint32_t row = 0; row < EXAM_HOSTS; row++) {
+        char name[8];
+        const SessionLook *look = exam_screen_last_look(desk, row, EXAM_NODES);
+        bool has_answered = look && strstr(text_chars(&look->reply), "myself");
+        snprintf(name, sizeof(name), "n%u", row + 1);
+        float y = panel.y + 66 + (float)row * pitch;
+        label_draw(ui, (Point){panel.x + 66 + (float)row * step + step / 2 - 12, panel.y + 56},
+                   ALIGN_CENTER, TYPE_LABEL, theme->text3, name);
+        label_draw(ui, (Point){panel.x + 42, y + pitch / 2 + 3}, ALIGN_RIGHT, TYPE_LABEL,
+                   has_answered ? theme->text : theme->text3, name);
+        for (uint32_t column = 0; column < EXAM_HOSTS; column++) {
+            Rect cell = {panel.x + 54 + (float)column * step, y, step - 4, pitch - 4};
+            char belief = has_answered ? belief_of(text_chars(&look->reply), column) : ' ';
+            if (row == column) draw_rect(ui->list, cell, 4, theme->well, STROKE_NONE);
+            else if (has_answered) draw_belief(ui, cell, belief);
+            else draw_pattern(ui->list, cell, 4, PATTERN_HATCH, theme->line2, 6, 1);
+        }
+    }
+    label_draw(ui, (Point){panel.x + 18, rect_bottom(panel) - 14}, ALIGN_LEFT, TYPE_LABEL,
+               theme->text3, "dot: well   ? does not answer   ! has failed");
+}
+
+/* --- what the chosen node has said --- */
+
+/* "cluster_slots_fail:0" is no bad news. */
+static bool is_bad(const char *line)
+{
+    static const char *const signs[] = {"fail",    ":err",       "no answer", "does not answer",
+                                        "refused", "status:down"};
+    size_t size = strlen(line);
+    if (size > 2 && strcmp(line + size - 2, ":0") == 0) return false;
+    for (size_t i = 0; i < ARRAY_LENGTH(signs); i++) {
+        if (strstr(line, signs[i])) return true;
+    }
+    return false;
+}
+
+/* Lines that find no room stand in a second column. Of a log the end counts. */
+static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
+{
+    uint32_t lines = 1;
+    for (const char *at = words; *at; at++) lines += *at == '\n';
+    float high = rest.h / (float)lines;
+    high = high > 20 ? 20 : high < 15.5f ? 15.5f : high;
+    if (rest.h < high) return;
+    uint32_t room = (uint32_t)(rest.h / high + 0.01f),
+             skip = is_log && lines > room ? lines - room : 0;
+    float width = lines > room && !is_log ? rest.w / 2 : rest.w;
+    for (uint32_t i = 0; i < lines; i++) {
+        Text line = {0};
+        size_t size = strcspn(words, "\n");
+        text_append_bytes(&line, words, (uint32_t)size);
+        words += size + (words[size] == '\n');
+        if (i >= skip) {
+            uint32_t row = (i - skip) % room, column = (i - skip) / room;
+            Point at = {rest.x + (float)column * width, rest.y + (float)(row + 1) * high - 4};
+            label_cut(ui, at, width - 8, TYPE_TABLE,
+                      is_bad(text_chars(&line)) ? ui->theme->danger_text : ui->theme->text,
+                      text_chars(&line));
+        }
+        text_deinit(&line);
+    }
+}
+
+/* What the node has said before can be read again: a title for each kind. */
+static void draw_kinds(const ExamScreen *desk, const Ui *ui, const SessionLook *shown, Rect head)
+{
+    float x = rect_right(head);
+    for (ExamLook look = EXAM_LOOKS; look-- > 0;) {
+        if (!exam_screen_last_look(desk, desk->host, look)) continue;
+        float width = label_width(ui, TYPE_BODY_STRONG, look_titles[look]) + 20;
+        Rect title = {x - width, head.y, width - 4, 22};
+        bool is_shown = look == shown->look;
+        draw_rect(ui->list, title, 5, is_shown ? ui->theme->line2 : ui->theme->raised, STROKE_NONE);
+        ui_hit(ui, title, (Action){EXAM_SCREEN_READ, look, 0});
+        label_in(ui, title, ALIGN_CENTER, 2, TYPE_BODY_STRONG,
+                 is_shown ? ui->theme->text : ui->theme->text2, look_titles[look]);
+        x -= width;
+    }
+}
+
+void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
+{
+    const Theme *theme = ui->theme;
+    const SessionLook *look = exam_screen_last_look(desk, desk->host, desk->read);
+    ui_panel(ui, desk->reply);
+    Rect rest = rect_inset(desk->reply, 16, 10);
+    Rect head = rect_take_top(&rest, 28);
+    if (!look) {
+        label_drawf(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text2,
+                    "n%u has not been asked yet", desk->host + 1);
+        return;
+    }
+    Text title = {0};
+    text_append(&title, "n%u at ", desk->host + 1);
+    exam_clock_text(look->time, &title);
+    if (exam_now(desk->session.exam) - look->time > 60 * SIM_SEC)
+        text_append(&title, ", may be old");
+    label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text,
+               text_chars(&title));
+    text_deinit(&title);
+    draw_kinds(desk, ui, look, head);
+    draw_words(ui, rest, text_chars(&look->reply), look->look == EXAM_LOG);
+}
+
+/* --- what is broken --- */
+
+static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect rest)
+{
+    const Exam *exam = desk->session.exam;
+    RichStyle style = {.role = TYPE_QUESTION,
+                       .color = ui->theme->text,
+                       .bold_color = ui->theme->text,
+                       .lines_max = 4};
+    Text words = {0};
+    text_append(&words, "%s", exam_truth(exam));
+    if (exam_chosen(exam) < EXAM_CAUSES)
+        text_append(&words, " You said: %s.", exam_cause(exam, exam_chosen(exam)));
+    rich_draw(ui, rest, &style, text_chars(&words));
+    text_deinit(&words);
+}
+
+void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
+{
+    const Exam *exam = desk->session.exam;
+    const Theme *theme = ui->theme;
+    ui_card(ui, desk->causes);
+    Rect rest = rect_inset(desk->causes, 16, 8);
+    Rect head = rect_take_top(&rest, 28);
+    bool is_over = exam_is_over(exam);
+    label_draw(ui, (Point){head.x, head.y + 20}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
+               is_over ? "What was broken" : "What is broken?");
+    if (is_over) {
+        draw_truth(desk, ui, rest);
+        return;
+    }
+    label_drawf(ui, (Point){rect_right(head), head.y + 20}, ALIGN_RIGHT, TYPE_BODY, theme->text2,
+                "right: +%d   wrong: -%d   it counts once", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
+    float high = (rest.h - 12) / 2;
+    for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+        Rect row = {rest.x, rest.y + 4 + (float)(i / 2) * (high + 6), rest.w, high};
+        bool is_chosen = exam_chosen(exam) == i, is_open = exam_chosen(exam) == EXAM_CAUSES;
+        control_choice(ui, rect_column(row, i % 2, 2, 8), i + 1, exam_cause(exam, i),
+                       is_chosen ? CONTROL_CHOSEN
+                       : is_open ? CONTROL_NORMAL
+                                 : CONTROL_DISABLED,
+                       (Action){EXAM_SCREEN_CAUSE, i, 0});
+    }
+}

@@ -1,0 +1,116 @@
+/* screen.c -- see screen.h. */
+#include "viz/screens/exam/screen.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err)
+{
+    *desk = (ExamScreen){.mouse = {-1000, -1000}, .read = EXAM_LOOKS, .dirty = true};
+    desk->session.exam = exam_create(seed, err);
+    if (!desk->session.exam) return false;
+    text_append(&desk->record, "seed %" PRIu64 "\n", seed);
+    editor_open(&desk->editor);
+    return true;
+}
+
+void exam_screen_close(ExamScreen *desk)
+{
+    exam_destroy(desk->session.exam);
+    session_deinit(&desk->session);
+    editor_close(&desk->editor);
+    text_deinit(&desk->record);
+    draw_deinit(&desk->list);
+    hit_deinit(&desk->hits);
+}
+
+bool exam_screen_do(ExamScreen *desk, const char *line)
+{
+    Text out = {0};
+    desk->message = (Error){{0}};
+    uint32_t looks = desk->session.looks.count;
+    bool fine = session_line(&desk->session, line, &out, &desk->message);
+    if (fine) text_append(&desk->record, "%s\n", line);
+    if (desk->session.looks.count > looks) {
+        desk->host = desk->session.looks.items[looks].host;
+        desk->read = EXAM_LOOKS;
+    }
+    text_deinit(&out);
+    desk->dirty = true;
+    return fine;
+}
+
+void exam_screen_choose(ExamScreen *desk, uint32_t host)
+{
+    desk->host = host;
+    desk->read = EXAM_LOOKS;
+}
+
+void exam_screen_look(ExamScreen *desk, ExamLook look)
+{
+    static const char *const words[EXAM_LOOKS] = {"info", "nodes", "log"};
+    char line[24];
+    snprintf(line, sizeof(line), "%s n%u", words[look], desk->host + 1);
+    exam_screen_do(desk, line);
+}
+
+/* The script as it would be typed. A mistake in it costs nothing, and is not recorded. */
+static void carry_out(ExamScreen *desk, const char *word)
+{
+    Text script = {0}, lines = {0}, out = {0};
+    editor_text(&desk->editor, &script);
+    text_append(&lines, "%s\n%s\n.\n", word, text_chars(&script));
+    desk->message = (Error){{0}};
+    bool fine = session_line(&desk->session, word, &out, &desk->message);
+    for (const char *at = text_chars(&script); fine; at++) {
+        Text line = {0};
+        size_t size = strcspn(at, "\n");
+        text_append_bytes(&line, at, (uint32_t)size);
+        fine = session_line(&desk->session, text_chars(&line), &out, &desk->message);
+        text_deinit(&line);
+        at += size;
+        if (*at == '\0') break;
+    }
+    fine = fine && session_line(&desk->session, ".", &out, &desk->message);
+    if (fine) text_append(&desk->record, "%s", text_chars(&lines));
+    text_deinit(&script);
+    text_deinit(&lines);
+    text_deinit(&out);
+}
+
+void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
+{
+    char line[24];
+    bool asked = desk->asks;
+    desk->asks = false;
+    desk->types = action == EXAM_SCREEN_SCRIPT;
+    desk->dirty = true;
+    switch (action) {
+    case EXAM_SCREEN_NODE: exam_screen_choose(desk, (uint32_t)argument); break;
+    case EXAM_SCREEN_READ: desk->read = (ExamLook)argument; break;
+    case EXAM_SCREEN_LOOK:
+        desk->host = (uint32_t)(argument / EXAM_LOOKS);
+        exam_screen_look(desk, (ExamLook)(argument % EXAM_LOOKS));
+        break;
+    case EXAM_SCREEN_CAUSE:
+        snprintf(line, sizeof(line), "cause %d", (int)argument + 1);
+        exam_screen_do(desk, line);
+        break;
+    case EXAM_SCREEN_TRY: carry_out(desk, "try"); break;
+    case EXAM_SCREEN_REPAIR:
+        if (asked) carry_out(desk, "repair");
+        else desk->asks = !exam_is_over(desk->session.exam);
+        break;
+    default: break;
+    }
+}
+
+const SessionLook *exam_screen_last_look(const ExamScreen *desk, uint32_t host, ExamLook look)
+{
+    for (uint32_t i = desk->session.looks.count; i-- > 0;) {
+        const SessionLook *each = &desk->session.looks.items[i];
+        if (each->host == host && (look == EXAM_LOOKS || each->look == look)) return each;
+    }
+    return NULL;
+}

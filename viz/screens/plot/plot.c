@@ -1,0 +1,146 @@
+/* plot.c -- the page of a plot: header, axis of time, and where everything is (plot.h). */
+#include "viz/screens/plot/plot.h"
+
+#include "viz/screens/plot/plot_inside.h"
+#include "viz/ui/label.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define POINTS_MAX 400u /* of a line: more cannot be told apart on a screen */
+
+float page_x(const Page *page, SimTime time)
+{
+    if (time < page->from) time = page->from;
+    double part = (double)(time - page->from) / (double)(page->to - page->from);
+    return page->left + (page->right - page->left) * (float)fmin(part, 1);
+}
+
+Stroke page_stroke(const Page *page, uint32_t run)
+{
+    const Theme *theme = page->ui->theme;
+    Color color = run % 2 == 0 ? theme->text : theme->text3;
+    Stroke stroke = run < 2 ? stroke_solid(color, 2) : stroke_dashed(color, 2, 7, 4);
+    return stroke;
+}
+
+float page_sample(const Page *page, Point at, uint32_t run)
+{
+    draw_line(page->ui->list, at, (Point){at.x + 26, at.y}, page_stroke(page, run));
+    return at.x + 36;
+}
+
+/* --- what is shown --- */
+
+/* From shortly before the first operation of any run to the end of the longest. */
+static void find_times(Page *page)
+{
+    const Plot *plot = page->plot;
+    page->from = SIM_TIME_NEVER;
+    for (uint32_t run = 0; run < plot->run_count; run++) {
+        SimTime from, to;
+        if (metrics_active(plot->runs[run].measure, &from, &to) && from < page->from)
+            page->from = from;
+        if (plot->runs[run].end > page->to) page->to = plot->runs[run].end;
+    }
+    page->from = page->from == SIM_TIME_NEVER ? 0 : page->from / SIM_SEC * SIM_SEC;
+    if (page->to < page->from + SIM_SEC) page->to = page->from + SIM_SEC;
+    page->span = SIM_SEC * (1 + (page->to - page->from) / SIM_SEC / POINTS_MAX);
+}
+
+static void read_rows(Page *page)
+{
+    find_times(page);
+    for (uint32_t i = 0; i < page->plot->run_count; i++) {
+        const PlotRun *run = &page->plot->runs[i];
+        if (metrics_tick(run->measure) > page->span) page->span = metrics_tick(run->measure);
+    }
+    for (uint32_t i = 0; i < page->plot->run_count; i++) {
+        const PlotRun *run = &page->plot->runs[i];
+        page->whole[i] =
+            metrics_row(run->measure, run->kind, run->number, page->from, SIM_TIME_NEVER);
+        metrics_series(run->measure, run->kind, run->number, page->from, page->to, page->span,
+                       &page->rows[i]);
+    }
+}
+
+/* --- header and axis --- */
+
+static void draw_header(const Page *page, float height)
+{
+    const Plot *plot = page->plot;
+    const Ui *ui = page->ui;
+    float middle = height / 2, x = plot->width - 24;
+    label_cut(ui, (Point){24, middle - 1}, plot->width * 0.5f, TYPE_STAGE_TITLE, ui->theme->text,
+              plot->title);
+    label_cut(ui, (Point){24, middle + 18}, plot->width * 0.5f, TYPE_LABEL, ui->theme->text3,
+              plot->subtitle);
+    ui_divider_h(ui, 0, height - 1, plot->width);
+    if (plot->run_count == 1) return;
+    for (uint32_t run = plot->run_count; run-- > 0;) {
+        const char *name = plot->runs[run].name;
+        x -= label_width(ui, TYPE_VALUE, name);
+        label_draw(ui, (Point){x, middle + 6}, ALIGN_LEFT, TYPE_VALUE, ui->theme->text, name);
+        page_sample(page, (Point){x - 36, middle + 1}, run);
+        x -= 36 + 28;
+    }
+}
+
+/* Seconds at whole steps, at most so many that they do not touch. */
+static void draw_times(const Page *page, float top, float bottom)
+{
+    static const uint32_t steps[] = {1,   2,   5,   10,   20,   30,   60,
+                                     120, 300, 600, 1200, 1800, 3600, 7200};
+    const Ui *ui = page->ui;
+    uint32_t seconds = (uint32_t)((page->to - page->from) / SIM_SEC), i = 0;
+    uint32_t most = (uint32_t)((page->right - page->left) / (page->plot->projector ? 64 : 84));
+    while (i + 1 < ARRAY_LENGTH(steps) && seconds / steps[i] > most) i++;
+    SimSpan step = steps[i] * SIM_SEC;
+    while ((page->to - page->from) / step > most) step *= 2;
+    for (SimTime at = (page->from + step - 1) / step * step; at <= page->to; at += step) {
+        char words[24];
+        float x = page_x(page, at);
+        snprintf(words, sizeof(words), "%.0f%s", (double)at / 1e9,
+                 at < page->from + step ? " s" : "");
+        draw_line(ui->list, (Point){x, top}, (Point){x, bottom}, stroke_solid(ui->theme->line, 1));
+        label_draw(ui, (Point){x, bottom + 17}, ALIGN_CENTER, TYPE_AXIS, ui->theme->text3, words);
+    }
+}
+
+void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
+{
+    Ui ui = {.list = list,
+             .metrics = metrics,
+             .theme = theme_get(plot->theme),
+             .projector = plot->projector,
+             .mouse = {-1000, -1000}};
+    Page page = {.plot = plot, .ui = &ui};
+    float header = plot->projector ? 48 : 64, foot = plot->projector ? 26 : 34;
+    float gap = plot->projector ? 16 : 32;
+    page.left = plot->projector ? 190 : 290;
+    page.right = plot->width - 24;
+    SIM_ASSERT(plot->run_count > 0 && plot->run_count <= PLOT_RUNS_MAX);
+    read_rows(&page);
+    draw_clear(list);
+    draw_rect(list, (Rect){0, 0, plot->width, plot->height}, 0, ui.theme->stage, STROKE_NONE);
+    draw_header(&page, header);
+    if (plot->missing[0] != '\0') foot += 18;
+    Rect rest = {0, header, plot->width, plot->height - header - foot};
+    Rect lanes = rect_take_bottom(&rest, lanes_height(&page) + gap / 2);
+    draw_times(&page, rest.y + gap, rect_bottom(lanes));
+    /* Three and four runs need room for their figures beside each chart. */
+    static const float usual[CHART_COUNT] = {0.38f, 0.38f, 0.24f},
+                       even[CHART_COUNT] = {0.33f, 0.33f, 0.34f};
+    const float *parts = plot->projector && plot->run_count > 2 ? even : usual;
+    float room = rest.h - gap * CHART_COUNT;
+    for (uint32_t i = 0; i < CHART_COUNT; i++) {
+        rect_take_top(&rest, gap);
+        charts_draw(&page, (ChartKind)i, rect_take_top(&rest, room * parts[i]));
+    }
+    lanes.y += gap / 2;
+    lanes_draw(&page, lanes);
+    if (plot->missing[0] != '\0')
+        label_cut(&ui, (Point){24, plot->height - 10}, plot->width - 48, TYPE_LABEL,
+                  ui.theme->text3, plot->missing);
+    for (uint32_t i = 0; i < plot->run_count; i++) array_deinit(NULL, &page.rows[i]);
+}

@@ -1,0 +1,387 @@
+/* screen.c -- see screen.h. */
+#include "viz/screens/sweep/screen.h"
+
+#include "sim/analysis/export/json.h"
+#include "sim/analysis/sweep/line.h"
+#include "viz/ui/rect.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define HEADER    56.0f
+#define FOOT      118.0f
+#define FOOT_LOW  44.0f
+#define LEFT      120.0f
+#define LEFT_LOW  84.0f
+#define PITCH     5.0f
+#define PITCH_LOW 4.0f
+#define AXIS      34.0f
+#define NEAR      14.0f
+#define ROW_MOST  120.0f
+#define CARD      620.0f
+#define CARD_LOW  300.0f
+#define TABLE     6u /* its rows, at most */
+#define MISSING   130.0f
+#define MEDIAN    44.0f /* for the number over a hill */
+
+/* --- the runs --- */
+
+static const Series *measure_of(const SweepScreen *cloud)
+{
+    return &cloud->series.items.items[cloud->measures[cloud->measure]];
+}
+
+static double number_of(const cJSON *object, const char *name, bool *found)
+{
+    const cJSON *item = cJSON_GetObjectItemCaseSensitive(object, name);
+    *found = cJSON_IsNumber(item);
+    return *found ? item->valuedouble : 0;
+}
+
+static void read_runs(SweepScreen *cloud)
+{
+    const Series *measure = measure_of(cloud);
+    array_clear(&cloud->runs);
+    for (uint32_t i = 0; i < cloud->results.lines.count; i++) {
+        const SweepLine *line = &cloud->results.lines.items[i];
+        cJSON *root = json_parse(line->chars);
+        SweepScreenRun run = {.group = line->group, .seed = line->seed};
+        const char *end = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "end"));
+        bool has_moment;
+        run.held = end && strcmp(end, "held") == 0;
+        run.at = number_of(root, "at", &has_moment);
+        const char *field = measure->is_report ? "reports" : "measures";
+        run.value =
+            number_of(cJSON_GetObjectItemCaseSensitive(root, field), measure->name, &run.has_value);
+        array_push(NULL, &cloud->runs, run);
+        cJSON_Delete(root);
+    }
+}
+
+static void read_why(SweepScreen *cloud)
+{
+    cJSON *root = json_parse(cloud->results.lines.items[cloud->chosen].chars);
+    const char *why = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "why"));
+    snprintf(cloud->why, sizeof(cloud->why), "%s", why ? why : "");
+    cJSON_Delete(root);
+}
+
+/* --- the scale --- */
+
+/* 1, 2 or 5 times a power of ten: at most eight of them. */
+double sweep_screen_tick(const SweepScreen *cloud)
+{
+    double tick = pow(10, floor(log10((cloud->to - cloud->from) / 8)));
+    static const double steps[] = {1, 2, 5, 10};
+    for (size_t i = 0; i < ARRAY_LENGTH(steps); i++) {
+        if ((cloud->to - cloud->from) / (tick * steps[i]) <= 8) return tick * steps[i];
+    }
+    return tick * 10;
+}
+
+static void find_scale(SweepScreen *cloud)
+{
+    double low = (double)INFINITY, high = -(double)INFINITY;
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i];
+        if (!run->has_value) continue;
+        low = fmin(low, run->value);
+        high = fmax(high, run->value);
+    }
+    cloud->from = low >= 0 && low < high * 0.6 ? 0 : low;
+    cloud->to = high > cloud->from ? high : cloud->from + 1;
+    double tick = sweep_screen_tick(cloud);
+    cloud->from = floor(cloud->from / tick) * tick;
+    cloud->to = ceil(cloud->to / tick) * tick;
+}
+
+float sweep_screen_x(const SweepScreen *cloud, double value)
+{
+    return cloud->plot.x +
+           (float)((value - cloud->from) / (cloud->to - cloud->from)) * cloud->plot.w;
+}
+
+Rect sweep_screen_card(const SweepScreen *cloud)
+{
+    uint32_t rows = cloud->plan.groups.count < TABLE ? cloud->plan.groups.count : TABLE;
+    float width = cloud->projector ? CARD_LOW : CARD;
+    float height = cloud->projector ? 112 : 190 + 28 * (float)rows;
+    return (Rect){cloud->width - width - 16, HEADER + 8, width, height};
+}
+
+/* --- the hills --- */
+
+/* How high a hill may rise at this place. */
+static float ceiling_at(const SweepScreen *cloud, uint32_t bin)
+{
+    Rect card = sweep_screen_card(cloud);
+    float x = cloud->plot.x + (float)bin * cloud->pitch;
+    return x > card.x - 120 ? rect_bottom(card) + MEDIAN : cloud->plot.y;
+}
+
+static uint32_t bins_of(const SweepScreen *cloud)
+{
+    return (uint32_t)(cloud->plot.w / cloud->pitch) + 1;
+}
+
+static uint32_t bin_of(const SweepScreen *cloud, double value)
+{
+    return (uint32_t)((sweep_screen_x(cloud, value) - cloud->plot.x) / cloud->pitch);
+}
+
+/* Does every hill stay below the next row's dots and the top, with so many runs a dot? */
+static bool has_room(const SweepScreen *cloud, const uint32_t *heights, uint32_t runs_a_dot)
+{
+    uint32_t bins = bins_of(cloud), rows = cloud->rows.count;
+    for (uint32_t row = 0; row < rows; row++) {
+        for (uint32_t bin = 0; bin < bins; bin++) {
+            uint32_t count = heights[row * bins + bin];
+            if (count == 0) continue;
+            uint32_t dots = (count + runs_a_dot - 1) / runs_a_dot;
+            float top = cloud->rows.items[row].base - (float)dots * cloud->pitch;
+            if (top < ceiling_at(cloud, bin)) return false;
+            for (uint32_t above = row + 1; above < rows; above++) {
+                for (uint32_t near = bin > 2 ? bin - 2 : 0; near < bins && near <= bin + 2; near++)
+                    if (heights[above * bins + near] > 0 && top < cloud->rows.items[above].base + 8)
+                        return false;
+            }
+        }
+    }
+    return true;
+}
+
+static void sum_up_rows(SweepScreen *cloud)
+{
+    const Series *measure = measure_of(cloud);
+    for (uint32_t i = 0; i < cloud->rows.count; i++) {
+        SweepScreenRow *row = &cloud->rows.items[i];
+        const double *values = series_values(measure, i, &row->count);
+        if (row->count == 0) continue;
+        row->median = series_quantile(values, row->count, 0.5);
+        row->low = series_quantile(values, row->count, 0.1);
+        row->high = series_quantile(values, row->count, 0.9);
+        row->median_x = sweep_screen_x(cloud, row->median);
+        row->left = sweep_screen_x(cloud, values[0]);
+    }
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i];
+        cloud->rows.items[run->group].missing += !run->has_value;
+        cloud->rows.items[run->group].failed += !run->held;
+    }
+}
+
+static void place(SweepScreen *cloud)
+{
+    uint32_t rows = cloud->plan.groups.count, bins = bins_of(cloud);
+    Rect card = sweep_screen_card(cloud); /* the highest row has room below it */
+    float high = rect_bottom(cloud->plot) - rect_bottom(card) - MEDIAN;
+    float step = fminf(ROW_MOST, high / ((float)rows + 0.5f));
+    uint32_t *heights = mem_alloc(NULL, rows * bins * sizeof(*heights));
+    array_clear(&cloud->rows);
+    for (uint32_t i = 0; i < rows; i++) {
+        SweepScreenRow row = {.base = rect_bottom(cloud->plot) - step * (float)i};
+        row.top = row.base;
+        array_push(NULL, &cloud->rows, row);
+    }
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i];
+        if (run->has_value) heights[run->group * bins + bin_of(cloud, run->value)]++;
+    }
+    cloud->runs_a_dot = 1;
+    while (!has_room(cloud, heights, cloud->runs_a_dot) && cloud->runs_a_dot < cloud->runs.count)
+        cloud->runs_a_dot += cloud->runs_a_dot < 10 ? 1 : 5;
+    memset(heights, 0, rows * bins * sizeof(*heights));
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        SweepScreenRun *run = &cloud->runs.items[i];
+        if (!run->has_value) continue;
+        uint32_t bin = bin_of(cloud, run->value), *height = &heights[run->group * bins + bin];
+        SweepScreenRow *row = &cloud->rows.items[run->group];
+        float up = ((float)(*height / cloud->runs_a_dot) + 0.5f) * cloud->pitch;
+        run->dot = (Point){cloud->plot.x + ((float)bin + 0.5f) * cloud->pitch, row->base - up};
+        row->top = fminf(row->top, run->dot.y);
+        ++*height;
+    }
+    mem_free(NULL, heights, rows * bins * sizeof(*heights));
+    sum_up_rows(cloud);
+    cloud->dirty = true;
+}
+
+/* --- life --- */
+
+static bool varies(const Series *series)
+{
+    for (uint32_t i = 1; i < series->values.count; i++) {
+        if (series->values.items[i] != series->values.items[0]) return true;
+    }
+    return false;
+}
+
+bool sweep_screen_open(SweepScreen *cloud, SweepPlan *plan, SweepResults *results)
+{
+    *cloud = (SweepScreen){.plan = *plan, .results = *results};
+    *plan = (SweepPlan){0};
+    *results = (SweepResults){0};
+    results_sort(&cloud->results);
+    series_read(&cloud->series, &cloud->results, cloud->plan.groups.count);
+    for (uint32_t i = 0; i < cloud->series.items.count; i++) {
+        if (varies(&cloud->series.items.items[i]) && cloud->measure_count < SWEEP_SCREEN_MEASURES)
+            cloud->measures[cloud->measure_count++] = i;
+    }
+    if (cloud->measure_count == 0) return false;
+    read_runs(cloud);
+    /* What is unlike the others is looked at first: one that did not hold, else the slowest. */
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i],
+                             *best = &cloud->runs.items[cloud->chosen];
+        bool better =
+            run->held != best->held ? !run->held : run->has_value && run->value > best->value;
+        if (better) cloud->chosen = i;
+    }
+    read_why(cloud);
+    return true;
+}
+
+void sweep_screen_close(SweepScreen *cloud)
+{
+    plan_deinit(&cloud->plan);
+    results_deinit(&cloud->results);
+    series_deinit(&cloud->series);
+    array_deinit(NULL, &cloud->runs);
+    array_deinit(NULL, &cloud->rows);
+    draw_deinit(&cloud->list);
+    hit_deinit(&cloud->hits);
+}
+
+void sweep_screen_resize(SweepScreen *cloud, float width, float height, bool projector)
+{
+    cloud->width = width;
+    cloud->height = height;
+    cloud->projector = projector;
+    cloud->pitch = projector ? PITCH_LOW : PITCH;
+    float left = projector ? LEFT_LOW : LEFT, foot = projector ? FOOT_LOW : FOOT;
+    float right = 32; /* runs without the number stand beside the scale */
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        if (!cloud->runs.items[i].has_value) right = MISSING;
+    }
+    cloud->plot =
+        (Rect){left, HEADER + 44, width - left - right, height - HEADER - 44 - foot - AXIS};
+    find_scale(cloud);
+    place(cloud);
+}
+
+/* --- choosing --- */
+
+static void choose(SweepScreen *cloud, uint32_t run)
+{
+    if (run == cloud->chosen) return;
+    cloud->chosen = run;
+    read_why(cloud);
+    cloud->dirty = true;
+}
+
+bool sweep_screen_point(SweepScreen *cloud, Point at)
+{
+    float nearest = NEAR;
+    uint32_t found = cloud->chosen;
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i];
+        float away = hypotf(run->dot.x - at.x, run->dot.y - at.y);
+        if (!run->has_value || away >= nearest) continue;
+        nearest = away;
+        found = i;
+    }
+    choose(cloud, found);
+    return nearest < NEAR;
+}
+
+void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b)
+{
+    float left = fminf(a.x, b.x), right = fmaxf(a.x, b.x);
+    double span = cloud->to - cloud->from;
+    cloud->range_from = cloud->from + (double)((left - cloud->plot.x) / cloud->plot.w) * span;
+    cloud->range_to = cloud->from + (double)((right - cloud->plot.x) / cloud->plot.w) * span;
+    cloud->has_range = right - left > NEAR;
+    cloud->dirty = true;
+}
+
+const double *sweep_screen_values(const SweepScreen *cloud, uint32_t row, uint32_t *count)
+{
+    uint32_t all, first = 0;
+    const double *values = series_values(measure_of(cloud), row, &all);
+    while (cloud->has_range && first < all && values[first] < cloud->range_from) first++;
+    while (cloud->has_range && all > first && values[all - 1] > cloud->range_to) all--;
+    *count = all - first;
+    return values + first;
+}
+
+void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before)
+{
+    const SweepScreenRun *chosen = &before->runs.items[before->chosen];
+    const char *name = measure_of(before)->name;
+    cloud->theme = before->theme;
+    for (uint32_t i = 0; i < cloud->measure_count; i++) {
+        if (strcmp(cloud->series.items.items[cloud->measures[i]].name, name) == 0)
+            cloud->measure = i;
+    }
+    read_runs(cloud);
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        const SweepScreenRun *run = &cloud->runs.items[i];
+        if (run->group == chosen->group && run->seed == chosen->seed) cloud->chosen = i;
+    }
+    read_why(cloud);
+    cloud->has_range = before->has_range;
+    cloud->range_from = before->range_from;
+    cloud->range_to = before->range_to;
+    sweep_screen_resize(cloud, before->width, before->height, before->projector);
+}
+
+/* By value, then by number: an order of all runs. */
+static bool comes_before(const SweepScreen *cloud, uint32_t a, uint32_t b)
+{
+    double left = cloud->runs.items[a].value, right = cloud->runs.items[b].value;
+    return left != right ? left < right : a < b;
+}
+
+void sweep_screen_step(SweepScreen *cloud, int direction)
+{
+    uint32_t best = cloud->chosen, now = cloud->chosen;
+    for (uint32_t i = 0; i < cloud->runs.count; i++) {
+        if (i == now || !cloud->runs.items[i].has_value) continue;
+        if (comes_before(cloud, now, i) != (direction > 0)) continue;
+        bool nearer = best == now || comes_before(cloud, i, best) == (direction > 0);
+        if (nearer) best = i;
+    }
+    choose(cloud, best);
+}
+
+void sweep_screen_next_failed(SweepScreen *cloud)
+{
+    for (uint32_t i = 1; i <= cloud->runs.count; i++) {
+        uint32_t run = (cloud->chosen + i) % cloud->runs.count;
+        if (cloud->runs.items[run].held) continue;
+        choose(cloud, run);
+        return;
+    }
+}
+
+void sweep_screen_next_measure(SweepScreen *cloud)
+{
+    sweep_screen_choose_measure(cloud, (cloud->measure + 1) % cloud->measure_count);
+}
+
+void sweep_screen_choose_measure(SweepScreen *cloud, uint32_t measure)
+{
+    cloud->measure = measure;
+    cloud->has_range = false;
+    read_runs(cloud);
+    sweep_screen_resize(cloud, cloud->width, cloud->height, cloud->projector);
+}
+
+void sweep_screen_command(const SweepScreen *cloud, Text *out)
+{
+    const SweepScreenRun *run = &cloud->runs.items[cloud->chosen];
+    plan_command(&cloud->plan, run->group, "run", cloud->plan.scenario, run->seed, out);
+}

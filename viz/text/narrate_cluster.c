@@ -1,0 +1,311 @@
+/* narrate_cluster.c -- what nodes believe and decide, as lines: failures, elections, roles, slots, copies. */
+#include "viz/text/narrate_inside.h"
+
+#include "sim/config/rules.h"
+
+#include <string.h>
+
+bool narrator_lets_best_ask(const char *text)
+{
+    Rules rules;
+    return rules_of_text(text, &rules) && rule_on(&rules, RULE_BEST_AT_ONCE);
+}
+
+/* --- knowing each other, cluster state --- */
+
+static void tell_known(Narrator *narrator, const TraceRecord *record)
+{
+    narrator->known.items[record->host]++;
+    narrator->known_total++;
+    uint32_t running = narrator->running;
+    if (running < 2 || running <= narrator->announced) return;
+    if (narrator->known_total != running * running) return;
+    narrator->announced = running;
+    Line *line = narrator_line(LINE_ALL_KNOWN);
+    line->number = running;
+    narrator_add(narrator, record, line);
+}
+
+static void tell_state(Narrator *narrator, const TraceRecord *record)
+{
+    ClusterState now = record->u.SELF_STATE.state;
+    if (narrator_host(narrator, record)->state == now) return;
+    Line *line = narrator_line(now == STATE_OK ? LINE_STATE_OK : LINE_STATE_FAIL);
+    LineKind opposite = now == STATE_OK ? LINE_STATE_FAIL : LINE_STATE_OK;
+    for (uint32_t i = 0; i < narrator->lines.count; i++) {
+        Line *other = narrator->lines.items[i];
+        if (other->kind == opposite && bitset_has(other->who, record->host))
+            narrator_close_line(narrator, other);
+    }
+    narrator_add(narrator, record, line);
+}
+
+/* --- failure detection --- */
+
+/* Why a flag is taken away, §5.5. */
+static const char *const clear_reasons[CLEAR_COUNT] = {
+    [CLEAR_PFAIL] = "it answers",
+    [CLEAR_REPLICA] = "it answers, and it is a replica",
+    [CLEAR_NO_SLOTS] = "it answers, and it owns no slots",
+    [CLEAR_NOBODY_SERVES] = "it answers, and nobody else serves its slots",
+};
+
+static bool tell_failure(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line;
+    if (record->type == TRACE_SUSPECTED) {
+        line = narrator_line(LINE_SUSPECTED);
+        line->peer = record->u.SUSPECTED.peer;
+        line->span = record->u.SUSPECTED.silence;
+        narrator_close(narrator, LINE_CLEARED, line->peer);
+    } else if (record->type == TRACE_FAILED) {
+        line = narrator_line(LINE_FAILED);
+        line->peer = record->u.FAILED.peer;
+        line->number = record->u.FAILED.reports;
+        line->total = record->u.FAILED.quorum;
+        narrator_close(narrator, LINE_SUSPECTED, line->peer);
+    } else if (record->type == TRACE_FAIL_HEARD) {
+        line = narrator_line(LINE_FAIL_HEARD);
+        line->peer = record->u.FAIL_HEARD.peer;
+        line->other = record->u.FAIL_HEARD.from;
+    } else if (record->type == TRACE_CLEARED) {
+        narrator_close(narrator, LINE_SUSPECTED, record->u.CLEARED.peer);
+        narrator_close(narrator, LINE_FAILED, record->u.CLEARED.peer);
+        narrator_close(narrator, LINE_FAIL_HEARD, record->u.CLEARED.peer);
+        narrator_add_peer(narrator, record, LINE_CLEARED, record->u.CLEARED.peer,
+                          clear_reasons[record->u.CLEARED.reason]);
+        return true;
+    } else {
+        return false;
+    }
+    narrator_add(narrator, record, line);
+    return true;
+}
+
+/* --- elections --- */
+
+static void tell_refused(Narrator *narrator, const TraceRecord *record)
+{
+    ElectRefusal reason = record->u.ELECTION_REFUSED.reason;
+    if (reason != ELECT_DATA_AGE && reason != ELECT_NO_FAILOVER) return; /* the others only wait */
+    narrator_add_peer(narrator, record, LINE_BARRED, NODE_NONE, elect_word(reason));
+}
+
+static void tell_won(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line = narrator_line(LINE_WON);
+    uint16_t votes = narrator->votes.items[record->host];
+    uint16_t size = narrator_host(narrator, record)->size;
+    line->number = record->u.ELECTION_WON.epoch;
+    text_append(&line->word, "%u of %u votes", votes, size);
+    for (uint32_t i = 0; i < narrator->lines.count; i++) {
+        Line *other = narrator->lines.items[i];
+        if (other->kind == LINE_VOTED && other->number == line->number)
+            narrator_close_line(narrator, other);
+    }
+    narrator_add(narrator, record, line);
+}
+
+static void tell_denied(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line = narrator_line(LINE_DENIED);
+    line->peer = record->u.VOTE_REFUSED.candidate;
+    line->number = record->u.VOTE_REFUSED.epoch;
+    text_append(&line->word, "%s", vote_word(record->u.VOTE_REFUSED.reason));
+    narrator_add(narrator, record, line);
+}
+
+/* Valkey 9 lets the best replica of a failed primary ask without delay (protocol.md §6.3). Otherwise only one does
+ * that an operator has told to take over. */
+static bool is_best(const Narrator *narrator, const TraceRecord *record)
+{
+    NodeId node = narrator_host(narrator, record)->node;
+    bool may_be =
+        narrator->lets_best_ask || narrator_lets_best_ask(trace_header(narrator->trace)->profile);
+    if (!may_be || node == NODE_NONE) return false;
+    NodeId primary = state_belief(&narrator->state, record->host, node)->primary;
+    return primary != NODE_NONE &&
+           state_belief(&narrator->state, record->host, primary)->flags & FLAG_FAIL;
+}
+
+static void tell_delayed(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line = narrator_line(LINE_DELAYED);
+    narrator_append_role(narrator, record, &line->word);
+    if (record->u.ELECTION_DELAYED.delay == 0 && is_best(narrator, record)) {
+        text_append(&line->word, " asks for votes at once: it is the best replica");
+    } else if (record->u.ELECTION_DELAYED.delay == 0) {
+        text_append(&line->word, " asks for votes at once: an operator has ordered the failover");
+    } else {
+        text_append(&line->word, " waits ");
+        text_append_span(&line->word, record->u.ELECTION_DELAYED.delay);
+        text_append(&line->word, " (rank %u) before asking for votes",
+                    record->u.ELECTION_DELAYED.rank);
+    }
+    narrator_add(narrator, record, line);
+}
+
+static bool tell_election(Narrator *narrator, const TraceRecord *record)
+{
+    if (record->type == TRACE_ELECTION_DELAYED) {
+        tell_delayed(narrator, record);
+    } else if (record->type == TRACE_ELECTION_STARTED) {
+        narrator->votes.items[record->host] = 0;
+        narrator_add_number(narrator, record, LINE_ELECTION, NODE_NONE,
+                            record->u.ELECTION_STARTED.epoch);
+    } else if (record->type == TRACE_ELECTION_REFUSED) {
+        tell_refused(narrator, record);
+    } else if (record->type == TRACE_ELECTION_EXPIRED) {
+        narrator_add_number(narrator, record, LINE_EXPIRED, NODE_NONE,
+                            record->u.ELECTION_EXPIRED.epoch);
+    } else if (record->type == TRACE_ELECTION_WON) {
+        tell_won(narrator, record);
+    } else if (record->type == TRACE_VOTE_GRANTED) {
+        narrator_add_number(narrator, record, LINE_VOTED, record->u.VOTE_GRANTED.candidate,
+                            record->u.VOTE_GRANTED.epoch);
+    } else if (record->type == TRACE_VOTE_REFUSED) {
+        tell_denied(narrator, record);
+    } else if (record->type == TRACE_VOTE_COUNTED) {
+        narrator->votes.items[record->host] = record->u.VOTE_COUNTED.votes;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* --- roles, slots, epochs, replication --- */
+
+static void tell_role(Narrator *narrator, const TraceRecord *record)
+{
+    RoleReason reason = record->u.ROLE_CHANGED.reason;
+    if (reason == ROLE_COMMAND) return; /* the command has been told */
+    if (reason == ROLE_PROMOTED || record->u.ROLE_CHANGED.primary == NODE_NONE)
+        narrator_add_peer(narrator, record, LINE_PROMOTED, NODE_NONE, "");
+    else
+        narrator_add_peer(narrator, record, LINE_DEMOTED, record->u.ROLE_CHANGED.primary,
+                          role_word(reason));
+}
+
+static void tell_slots(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line = narrator_line(LINE_SLOTS);
+    line->peer = record->u.SLOTS_MOVED.peer;
+    line->number = record->u.SLOTS_MOVED.count;
+    line->total = record->u.SLOTS_MOVED.epoch;
+    narrator_add(narrator, record, line);
+}
+
+static void tell_update(Narrator *narrator, const TraceRecord *record)
+{
+    Line *line = narrator_line(LINE_CORRECTED);
+    line->peer = record->u.UPDATE_WANTED.peer;
+    line->other = record->u.UPDATE_WANTED.subject;
+    line->number = record->u.UPDATE_WANTED.epoch;
+    narrator_add(narrator, record, line);
+}
+
+static bool begins_with(TraceText text, const char *words)
+{
+    size_t size = strlen(words);
+    return text.size >= size && memcmp(text.chars, words, size) == 0;
+}
+
+bool narrator_refuses_conf(const TraceRecord *record)
+{
+    return record->type == TRACE_LOGGED && (begins_with(record->u.LOGGED.text, "*** FATAL") ||
+                                            begins_with(record->u.LOGGED.text, "Fatal error"));
+}
+
+/* Appends the text with names for letters that nobody sees: one of them may be the mistake. */
+static void append_visible(const char *chars, uint32_t size, Text *out)
+{
+    static const char *const letters[][2] = {
+        {"\xEF\xBB\xBF", "<U+FEFF>"}, {"\xE2\x80\x8B", "<U+200B>"}, {"\xC2\xA0", "<U+00A0>"}};
+    for (uint32_t i = 0; i < size;) {
+        uint32_t used = 1;
+        const char *name = NULL;
+        for (uint32_t k = 0; k < ARRAY_LENGTH(letters) && !name; k++) {
+            uint32_t wide = (uint32_t)strlen(letters[k][0]);
+            if (size - i < wide || memcmp(chars + i, letters[k][0], wide) != 0) continue;
+            name = letters[k][1];
+            used = wide;
+        }
+        if (name) text_append(out, "%s", name);
+        else text_append_bytes(out, chars + i, 1);
+        i += used;
+    }
+}
+
+static void tell_atomic(Narrator *narrator, const TraceRecord *record)
+{
+    const TraceATOMIC_MIGRATION *told = &record->u.ATOMIC_MIGRATION;
+    if (told->importing) return;
+    if (told->step == ATOMIC_COPIES)
+        narrator_add_number(narrator, record, LINE_COPIES_SLOTS, told->peer, told->keys);
+    if (told->step == ATOMIC_PAUSES)
+        narrator_add_peer(narrator, record, LINE_PAUSES_WRITES, told->peer, "");
+}
+
+static bool has_words(TraceText text, const char *words)
+{
+    for (; text.size > 0; text.chars++, text.size--) {
+        if (begins_with(text, words)) return true;
+    }
+    return false;
+}
+
+/* Each step of an atomic slot migration has a line in the log; its reason to end is news (tell_atomic). */
+static bool is_step_log(TraceText text)
+{
+    return begins_with(text, "Slot migration ") && !has_words(text, ": failed") &&
+           !has_words(text, ": cancelled");
+}
+
+/* Its first line is enough, unless it says what is wrong with a redis.conf. */
+static void tell_log(Narrator *narrator, const TraceRecord *record)
+{
+    if (is_step_log(record->u.LOGGED.text)) return;
+    Line *line = narrator_line(LINE_LOGGED);
+    TraceText text = record->u.LOGGED.text;
+    bool is_whole = text.size == 0 || narrator_refuses_conf(record);
+    const char *end = is_whole ? NULL : memchr(text.chars, '\n', text.size);
+    append_visible(text.chars, end ? (uint32_t)(end - text.chars) : text.size, &line->word);
+    narrator_add(narrator, record, line);
+}
+
+static void tell_configuration(Narrator *narrator, const TraceRecord *record)
+{
+    if (record->type == TRACE_ROLE_CHANGED) tell_role(narrator, record);
+    else if (record->type == TRACE_SLOTS_MOVED) tell_slots(narrator, record);
+    else if (record->type == TRACE_UPDATE_WANTED) tell_update(narrator, record);
+    else if (record->type == TRACE_EPOCH_COLLISION)
+        narrator_add_number(narrator, record, LINE_COLLISION, record->u.EPOCH_COLLISION.peer,
+                            record->u.EPOCH_COLLISION.epoch);
+    else if (record->type == TRACE_EPOCH_BUMPED)
+        narrator_add_number(narrator, record, LINE_BUMPED, NODE_NONE, record->u.EPOCH_BUMPED.epoch);
+    else if (record->type == TRACE_REPL_SYNCED)
+        narrator_add_peer(narrator, record, LINE_SYNCED, record->u.REPL_SYNCED.primary,
+                          record->u.REPL_SYNCED.full ? "full" : "partial");
+    else if (record->type == TRACE_COPY_REFUSED)
+        narrator_add_peer(narrator, record, LINE_COPY_REFUSED, record->u.COPY_REFUSED.primary,
+                          record->u.COPY_REFUSED.emptied ? "; the old keys are deleted already"
+                                                         : "");
+    else if (record->type == TRACE_DATA_DROPPED)
+        narrator_add_number(narrator, record, LINE_DROPPED, NODE_NONE,
+                            record->u.DATA_DROPPED.count);
+    else if (record->type == TRACE_LOGGED) tell_log(narrator, record);
+    else if (record->type == TRACE_ATOMIC_MIGRATION) tell_atomic(narrator, record);
+    else if (record->type == TRACE_IDENTIFIED)
+        narrator_add(narrator, record, narrator_line(LINE_IDENTIFIED));
+}
+
+void narrator_cluster(Narrator *narrator, const TraceRecord *record)
+{
+    if (tell_failure(narrator, record) || tell_election(narrator, record)) return;
+    if (record->type == TRACE_PEER_ADDED) tell_known(narrator, record);
+    else if (record->type == TRACE_PEER_REMOVED && narrator->known.items[record->host] > 0) {
+        narrator->known.items[record->host]--;
+        narrator->known_total--;
+    } else if (record->type == TRACE_SELF_STATE) tell_state(narrator, record);
+    else tell_configuration(narrator, record);
+}

@@ -1,0 +1,22 @@
+/* record.c -- see record.h. */
+#include "viz/text/record.h"
+
+#include "sim/trace/state.h"
+
+#define LONGEST 160u
+
+void record_print(const Trace *trace, uint64_t seq, Text *out)
+{
+    TraceRecord record;
+    TraceState state;
+    uint32_t size = out->size + LONGEST;
+    state_init(&state, NULL);
+    trace_state_at(trace, seq - 1, &state);
+    trace_get(trace, seq, &record);
+    trace_record_text(&record, &state, out);
+    state_deinit(&state);
+    if (out->size <= size) return; /* a whole reply of CLUSTER NODES, say */
+    while (size > 0 && ((uint8_t)text_chars(out)[size] & 0xC0) == 0x80) size--; /* a whole letter */
+    text_cut(out, size);
+    text_append(out, " ...");
+}

@@ -1,0 +1,26 @@
+/* summary.h -- how a run ended: expects, reports, figures. */
+#ifndef TEXT_SUMMARY_H
+#define TEXT_SUMMARY_H
+
+#include "sim/base/array.h"
+#include "sim/trace/trace.h"
+#include "viz/text/printer.h"
+
+typedef struct Summary {
+    SimTime end;
+    uint64_t seed, events, bus_bytes; /* the last two are filled in by the caller */
+    uint32_t held, failed;
+    bool interrupted;               /* this and the next: also by the caller */
+    bool chose_level;               /* the program itself left ordinary messages out of the trace */
+    const char *idle_settings;      /* by the caller, too: sim_idle_settings */
+    ARRAY_OF(TraceRecord) failures; /* EXPECT records; their texts belong to the trace */
+    ARRAY_OF(TraceRecord) reports;  /* REPORT records, the last of each name */
+} Summary;
+
+void summary_read(Summary *summary, const Trace *trace);
+void summary_deinit(Summary *summary);
+void summary_print(const Summary *summary, Printer *printer);
+/* Only the expects that failed. */
+void summary_failures(const Summary *summary, Printer *printer);
+
+#endif
