@@ -1,6 +1,8 @@
 /* app_bench.c -- see app_bench.h. */
 #include "tests/viz/app_bench.h"
 
+#include "viz/app/keys.h"
+
 #include <CUnit/CUnit.h>
 
 #include <stdlib.h>

@@ -2,6 +2,7 @@
 #ifndef TESTS_STAGE_BENCH_H
 #define TESTS_STAGE_BENCH_H
 
+#include "viz/panels/stage/plan.h"
 #include "viz/scene/scene.h"
 
 typedef struct StageBench {

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "viz/model/inside.h"
+#include "viz/screens/run/screen.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,6 +2,7 @@
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/scene/many.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

@@ -3,7 +3,9 @@
 #include "tests/support/lone_node.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
+#include "viz/panels/dock/dock.h"
 #include "viz/scene/panel.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

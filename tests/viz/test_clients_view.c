@@ -3,6 +3,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
+#include "viz/panels/dock/dock.h"
 #include "viz/panels/stage/stage.h"
 #include "viz/ui/rect.h"
 

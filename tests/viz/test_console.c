@@ -1,6 +1,9 @@
 /* test_console.c -- the redis-cli prompt: typed at through events, looked at in the draw list. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "viz/app/keys.h"
+#include "viz/panels/dock/dock.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
+#include "viz/app/overview.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,6 +2,8 @@
  * (viz/screens/exam, viz/app/exam.c). */
 #include "viz/app/app.h"
 
+#include "viz/app/exam.h"
+
 #include <CUnit/CUnit.h>
 
 #include <string.h>

@@ -2,6 +2,7 @@
  * everything, and what glides or flies is a matter of the moment alone. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "viz/panels/slots/panel.h"
 #include "viz/scene/film.h"
 #include "viz/scene/moving_slot.h"
 

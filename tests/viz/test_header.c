@@ -2,6 +2,7 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
 #include "viz/scene/panel.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,8 @@
 /* test_keyboard.c -- the same keys on the keyboards of different countries. */
 #include "tests/viz/app_bench.h"
 
+#include "viz/app/keys.h"
+
 #include <CUnit/CUnit.h>
 
 #include <string.h>

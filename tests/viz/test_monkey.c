@@ -7,6 +7,9 @@
  *   MONKEY_LOG=1          prints each input */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/monkey.h"
+#include "viz/app/exam.h"
+#include "viz/app/keys.h"
+#include "viz/app/overview.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,9 @@
 /* test_move_by_hand.c -- slots that a person drags from the map onto a node, or gives it by keys. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "viz/app/actions.h"
+#include "viz/app/keys.h"
+#include "viz/panels/slots/panel.h"
 
 #include <CUnit/CUnit.h>
 

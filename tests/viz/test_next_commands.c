@@ -1,6 +1,7 @@
 /* test_next_commands.c -- what the dock says that redis-cli will send next is what it sends next. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "viz/app/keys.h"
 #include "viz/panels/dock/next_commands.h"
 
 #include <CUnit/CUnit.h>

@@ -2,6 +2,8 @@
  * own seat on one of two trays. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
+#include "viz/panels/dock/dock.h"
+#include "viz/panels/slots/panel.h"
 #include "viz/scene/moving_slot.h"
 #include "viz/scene/slot_answers.h"
 #include "viz/scene/slot_keys.h"

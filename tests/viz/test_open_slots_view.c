@@ -3,7 +3,9 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "tests/viz/view_run.h"
+#include "viz/panels/slots/panel.h"
 #include "viz/panels/slots/slots.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

@@ -3,6 +3,7 @@
 #include "tests/viz/played.h"
 #include "tests/viz/view_run.h"
 #include "viz/scene/scene.h"
+#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 

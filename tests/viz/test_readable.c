@@ -5,6 +5,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
+#include "viz/panels/timeline/timeline.h"
 
 #include "viz/ui/rect.h"
 #include "viz/ui/type.h"

@@ -2,6 +2,7 @@
 #include "sim/base/rng.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
+#include "viz/panels/slots/panel.h"
 #include "viz/panels/slots/slots.h"
 
 #include <CUnit/CUnit.h>

@@ -1,7 +1,9 @@
 /* app.c -- opening a run, one frame of it, messages. */
 #include "viz/app/app.h"
 
+#include "viz/app/keys.h"
 #include "viz/scene/panel.h"
+#include "viz/screens/run/screen.h"
 
 #include <math.h>
 #include <stdarg.h>

@@ -8,6 +8,8 @@
 #include "viz/app/app.h"
 
 #include "sim/base/resp.h"
+#include "viz/app/actions.h"
+#include "viz/panels/dock/dock.h"
 
 #include <stdio.h>
 #include <string.h>

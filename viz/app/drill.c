@@ -2,6 +2,8 @@
  * the repaired twin beside it. */
 #include "viz/app/app.h"
 
+#include "viz/app/overview.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>

@@ -4,6 +4,7 @@
 
 #include "lua/exam/record.h"
 #include "lua/syntax/source_text.h"
+#include "viz/app/exam.h"
 #include "viz/os/output.h"
 
 #include <stdlib.h>

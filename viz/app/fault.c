@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/bitset.h"
+#include "viz/app/actions.h"
 
 #define LIMP 50000u /* permille: everything takes 50 times as long */
 

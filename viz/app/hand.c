@@ -6,6 +6,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "viz/app/actions.h"
 
 #include <stdio.h>
 

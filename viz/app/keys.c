@@ -1,8 +1,12 @@
 /* keys.c -- what keys do (docs/internals/view.md §13). Every action of the mouse is also on a key. The overlay that
  * F1 opens (viz/screens/run/overlay.c) lists them. */
+#include "viz/app/actions.h"
 #include "viz/app/app.h"
+#include "viz/app/keys.h"
+#include "viz/panels/dock/dock.h"
 #include "viz/scene/heat.h"
 #include "viz/scene/panel.h"
+#include "viz/screens/run/screen.h"
 
 #include <string.h>
 

@@ -3,6 +3,11 @@
  * Nothing is drawn when nothing has changed: paused, the loop waits for input. */
 #include "viz/app/app.h"
 
+#include "viz/app/exam.h"
+#include "viz/app/keys.h"
+#include "viz/app/overview.h"
+#include "viz/app/render.h"
+#include "viz/app/serve.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/output.h"
 #include "viz/os/report.h"

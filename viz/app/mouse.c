@@ -1,6 +1,14 @@
 /* mouse.c -- what the mouse does: choosing, scrubbing, drawing walls, the menu, scrolling. */
 #include "viz/app/app.h"
 
+#include "viz/app/actions.h"
+#include "viz/app/keys.h"
+#include "viz/panels/card/card.h"
+#include "viz/panels/dock/dock.h"
+#include "viz/panels/slots/panel.h"
+#include "viz/panels/timeline/timeline.h"
+#include "viz/screens/run/screen.h"
+
 static bool inside(Rect rect, Point at)
 {
     return at.x >= rect.x && at.y >= rect.y && at.x < rect.x + rect.w && at.y < rect.y + rect.h;

@@ -2,6 +2,7 @@
  * redis-cli's reshard, a process of the script; its Lua line is printed. */
 #include "viz/app/app.h"
 
+#include "viz/app/actions.h"
 #include "viz/scene/choice.h"
 
 void move_choose(App *app, uint16_t from, uint16_t to)

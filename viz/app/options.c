@@ -2,6 +2,7 @@
  */
 #include "viz/app/app.h"
 
+#include "viz/app/options.h"
 #include "viz/os/output.h"
 #include "viz/os/place.h"
 

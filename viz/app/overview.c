@@ -2,6 +2,8 @@
  * dots, a drill as weak places, odds as a curve, and the way from there to one run and back. */
 #include "viz/app/app.h"
 
+#include "viz/app/overview.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,6 +2,7 @@
  * Pasting never sends anything, and never acts as keys. */
 #include "viz/app/app.h"
 
+#include "viz/app/keys.h"
 #include "viz/ui/pasted.h"
 
 #include <stdio.h>

@@ -2,6 +2,7 @@
  * stops, is killed or goes on by a line of Lua, as a script would say it; a node dies by a command. */
 #include "viz/app/app.h"
 
+#include "viz/app/actions.h"
 #include "viz/scene/procedure.h"
 
 static void tell_operator(App *app, const char *method)

@@ -3,6 +3,8 @@
  * it. */
 #include "viz/app/app.h"
 
+#include "viz/panels/card/card.h"
+
 #include <string.h>
 #include <strings.h>
 

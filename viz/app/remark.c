@@ -2,6 +2,8 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "viz/app/actions.h"
+#include "viz/app/keys.h"
 
 void remark_begin(App *app)
 {

@@ -1,6 +1,9 @@
 /* render.c -- pictures without a display: the frame at given times, painted to PNG files. */
 #include "viz/app/app.h"
 
+#include "viz/app/exam.h"
+#include "viz/app/overview.h"
+#include "viz/app/render.h"
 #include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 

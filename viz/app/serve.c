@@ -4,6 +4,7 @@
 
 #include "sim/gateway/control.h"
 #include "sim/gateway/import.h"
+#include "viz/app/serve.h"
 #include "viz/os/interrupt.h"
 
 #include <stdio.h>

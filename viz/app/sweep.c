@@ -1,6 +1,8 @@
 /* sweep.c -- the folder of a sweep (docs/howto/sweeps.md) as dots: reading it, choosing a run. */
 #include "viz/app/app.h"
 
+#include "viz/app/overview.h"
+
 bool sweep_open(SweepScreen *cloud, const char *folder, Error *err)
 {
     SweepPlan plan;

@@ -41,7 +41,7 @@ void panel_speed(int64_t permille, char *out, size_t size)
 
 const char *panel_host(const Model *model, HostId host)
 {
-    return host < model->state.hosts.count ? model->state.hosts.items[host].name : "?";
+    return host < model->state.hosts.count ? model->state.hosts.items[host].name : "none";
 }
 
 bool panel_is_belief(const Model *model, const UiState *ui)
@@ -92,11 +92,6 @@ Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const Te
     draw.hits = hits;
     if (!ui->mouse_gone) draw.mouse = ui->mouse;
     return draw;
-}
-
-const char *panel_host_name(const Model *model, HostId host)
-{
-    return host < model->state.hosts.count ? model->state.hosts.items[host].name : "nobody";
 }
 
 void panel_node_name(const Model *model, NodeId node, Text *out)

@@ -26,10 +26,6 @@ Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const Te
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);
 /* "×1", "×10", "×1/1000". */
 void panel_speed(int64_t permille, char *out, size_t size);
-/* The name of a host, "?" when there is none of that number. */
-const char *panel_host(const Model *model, HostId host);
-/* "migrating n1 → n2, 3 keys left, 20 arrived"; who does not know of it. (slots/open.c) */
-void slots_open_words(const Model *model, const OpenSlotModel *entry, Text *out);
 /* A voter in the election under way: for the candidate, not yet, or lost to it (it voted for another
  * in this epoch, or does not run). */
 VoterState panel_vote(const Model *model, HostId voter);
@@ -41,7 +37,7 @@ HostId panel_client(const Model *model, const UiState *ui);
 bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these */
 
 /* Names for people. */
-const char *panel_host_name(const Model *model, HostId host);     /* "n5"; "nobody" */
+const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
 void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
 HostId panel_node_host(const Model *model, NodeId node);          /* where it was born */
 bool panel_is_running(const Model *model, HostId host);           /* or frozen: has beliefs */

@@ -46,10 +46,6 @@ float control_pill_width(const Ui *ui, float height, TypeRole role, const char *
  * centred on a point. */
 void control_pill_at(const Ui *ui, Point center, float height, bool is_hollow, const char *chars);
 
-/* The label on a blob of the slot map: panel at 0.96, chip, letter 15/700, range in mono (either
- * may be NULL). `at` is the top left corner; returns the rect it covers. */
-Rect control_map_label(const Ui *ui, Point at, Color hue, const char *letter, const char *range);
-
 /* A filter: letter or word, count behind it; chosen ones bright. Returns its width; height 28. */
 float control_filter(const Ui *ui, Point left_middle, const char *title, const char *count,
                      ControlState state, Action action);

@@ -1,5 +1,5 @@
 /* mark.c -- small marks that say something and cannot be clicked: chips, pills, badges, lamps,
- * steps, labels on the map, hover notes. The second half of control.h. */
+ * steps, hover notes. The second half of control.h. */
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 
@@ -7,14 +7,12 @@
 
 #include <stddef.h>
 
-#define CHIP_RADIUS      3
-#define MAP_LABEL_HEIGHT 34
-#define MAP_LABEL_PAD    11
-#define LAMP_ICON        11
-#define STEP_PITCH       15
-#define STEP_RADIUS      3.5f
-#define HOVER_PADDING    12
-#define HOVER_DISTANCE   14
+#define CHIP_RADIUS    3
+#define LAMP_ICON      11
+#define STEP_PITCH     15
+#define STEP_RADIUS    3.5f
+#define HOVER_PADDING  12
+#define HOVER_DISTANCE 14
 
 void control_chip(const Ui *ui, Rect rect, Color hue)
 {
@@ -52,35 +50,6 @@ void control_pill_at(const Ui *ui, Point center, float height, bool is_hollow, c
     draw_rect(ui->list, rect, height / 2, fill, edge);
     Point at = {center.x, label_middle(ui, rect, TYPE_BODY_STRONG)};
     label_draw(ui, at, ALIGN_CENTER, TYPE_BODY_STRONG, is_hollow ? theme->text : theme->ink, chars);
-}
-
-/* ---- labels on the slot map ---- */
-
-Rect control_map_label(const Ui *ui, Point at, Color hue, const char *letter, const char *range)
-{
-    const Theme *theme = ui->theme;
-    bool has_letter = letter != NULL && letter[0] != '\0';
-    bool has_range = range != NULL && range[0] != '\0';
-    float chip = 12;
-    float size = type_style(TYPE_VALUE, ui->projector).size; /* but bold (view tokens §7) */
-    float letter_width = has_letter ? 9 + text_width(ui->metrics, FONT_SANS_BOLD, size, letter) : 0;
-    float range_width = has_range ? 11 + label_width(ui, TYPE_TABLE, range) : 0;
-    Rect rect = {at.x, at.y, 2 * MAP_LABEL_PAD + chip + letter_width + range_width,
-                 MAP_LABEL_HEIGHT};
-    draw_rect(ui->list, rect, 7, color_alpha(theme->panel, 0.96f), STROKE_NONE);
-    float x = at.x + MAP_LABEL_PAD;
-    control_chip(ui, (Rect){x, at.y + (MAP_LABEL_HEIGHT - chip) / 2, chip, chip}, hue);
-    x += chip;
-    if (has_letter) {
-        Point baseline = {x + 9, label_middle(ui, rect, TYPE_VALUE)};
-        draw_text(ui->list, baseline, ALIGN_LEFT, FONT_SANS_BOLD, size, theme->text, letter);
-    }
-    x += letter_width;
-    if (has_range) {
-        Point baseline = {x + 11, label_middle(ui, rect, TYPE_TABLE)};
-        label_draw(ui, baseline, ALIGN_LEFT, TYPE_TABLE, theme->text2, range);
-    }
-    return rect;
 }
 
 /* ---- badges and lamps ---- */

@@ -4,7 +4,9 @@
  * player (viz/web/player) paints the draw list, measures texts, and turns what a person does into
  * Input. Texts go in and out as UTF-8 bytes. */
 #include "viz/app/app.h"
+#include "viz/app/keys.h"
 #include "viz/screens/run/describe.h"
+#include "viz/screens/run/screen.h"
 
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"

@@ -26,4 +26,16 @@ bool card_question(const Model *model, const UiState *ui, CardQuestion *question
 void question_draw(const Ui *draw, const CardQuestion *question, const UiState *ui,
                    const Layout *layout);
 
+void scene_card(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
+                const TextMetrics *metrics);
+/* UiState.card_more, for the question that is on the card now. */
+float scene_card_more(const Model *model, const UiState *ui);
+/* The choice of the open question under a point: 1.., 0 for none. */
+int scene_choice_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
+
+/* The button of an operation in steps under a point: 1.., 0 for none; and whether there are any now, so
+ * that the digits are theirs. */
+int scene_procedure_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
+bool scene_procedure_has_buttons(const Model *model, const UiState *ui, const Layout *layout);
+
 #endif

@@ -125,7 +125,7 @@ static void draw_members(const Scene *scene, Point at, float room, uint32_t fact
         if (model->hosts.items[i].faction != faction || !panel_is_running(model, (HostId)i))
             continue;
         if (shown++ < 12)
-            text_append(&text, "%s%s", shown > 1 ? " " : "", panel_host_name(model, (HostId)i));
+            text_append(&text, "%s%s", shown > 1 ? " " : "", panel_host(model, (HostId)i));
     }
     if (shown > 12 || label_width(&scene->draw, TYPE_LABEL, text_chars(&text)) > room) {
         text_clear(&text);
@@ -217,9 +217,8 @@ static void draw_bars(const Scene *scene, Rect rect, uint32_t differ)
         text_append(&words, "%s and %s differ in %u slot%s.", dock_faction_letter(0),
                     dock_faction_letter(1), differ, differ == 1 ? "" : "s");
     if (contest->count > 0)
-        text_append(&words, "\n*%s and %s both take writes.*",
-                    panel_host_name(scene->model, contest->a),
-                    panel_host_name(scene->model, contest->b));
+        text_append(&words, "\n*%s and %s both take writes.*", panel_host(scene->model, contest->a),
+                    panel_host(scene->model, contest->b));
     rich_draw(draw, (Rect){rect.x, rect.y + 107, rect.w, rect.h - 107}, &style, text_chars(&words));
     text_deinit(&words);
 }
@@ -300,7 +299,7 @@ static void draw_signs(const Scene *scene, Rect rect, float cell, const HostId *
     const Theme *theme = scene->draw.theme;
     float left = rect.x + 34, top = rect.y + 22;
     for (uint32_t i = 0; i < count; i++) {
-        const char *name = panel_host_name(scene->model, order[i]);
+        const char *name = panel_host(scene->model, order[i]);
         float x = left + (float)i * cell + gaps[i], y = top + (float)i * cell + gaps[i];
         if (cell >= 18)
             label_draw(&scene->draw, (Point){x + cell / 2, top - 8}, ALIGN_CENTER, TYPE_LABEL,

@@ -43,7 +43,7 @@ static const char *node_named(const Model *model, TraceText word)
     const TraceState *state = &model->state;
     for (uint32_t i = 0; i < state->nodes.count && word.size == NODE_ID_SIZE; i++) {
         if (memcmp(state->nodes.items[i].id, word.chars, NODE_ID_SIZE) == 0)
-            return panel_host_name(model, state->nodes.items[i].host);
+            return panel_host(model, state->nodes.items[i].host);
     }
     for (uint32_t i = 0; i < state->hosts.count && word.size < 16; i++) {
         AddrId addr = state->hosts.items[i].addr;
@@ -183,7 +183,7 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
     Rect host = rect_take_left(&rest, HOST_WIDTH);
     char prompt[40];
     snprintf(prompt, sizeof(prompt), "%s>",
-             row->count > 1 ? "all" : panel_host_name(scene->model, row->host));
+             row->count > 1 ? "all" : panel_host(scene->model, row->host));
     label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
     float reply = label_width(ui, TYPE_TABLE, words);
     if (reply > rest.w / 2) reply = rest.w / 2;
@@ -202,7 +202,7 @@ static void draw_next(const Scene *scene, Rect line, const NextCommand *next)
     char prompt[40];
     Rect rest = line;
     rect_take_left(&rest, TIME_WIDTH);
-    snprintf(prompt, sizeof(prompt), "%s>", panel_host_name(scene->model, next->host));
+    snprintf(prompt, sizeof(prompt), "%s>", panel_host(scene->model, next->host));
     label_in(ui, rect_take_left(&rest, HOST_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, ink, prompt);
     float note = label_width(ui, TYPE_TABLE, next->note);
     label_in(ui, rect_take_right(&rest, note + 1), ALIGN_LEFT, 0, TYPE_TABLE, ink, next->note);

@@ -207,7 +207,7 @@ static void foot_words(const Terminal *terminal, Text *out)
     case CONSOLE_NO_NODE:
         if (scene->ui->selected < scene->model->state.hosts.count)
             text_append(out, "What *%s* has asked; nobody listens on the machine of a client.",
-                        panel_host_name(scene->model, scene->ui->selected));
+                        panel_host(scene->model, scene->ui->selected));
         else text_append(out, "Choose a node to talk to it: click it, or press Tab.");
         break;
     case CONSOLE_RECORDED:

@@ -40,4 +40,15 @@ void dock_caption(const Scene *scene, Text *out);
 /* Greek letter of a faction, "" beyond the sixth. */
 const char *dock_faction_letter(uint32_t faction);
 
+/* Inspector, Agreement, Why? and the other tabs. */
+void scene_dock(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
+                const TextMetrics *metrics);
+/* The tab of the dock under a point, -1. */
+int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics *metrics,
+                      Point at);
+/* The tab that is shown: the one opened, or the one that tells of what happens now. */
+DockTab scene_dock_tab(const Model *model, const UiState *ui);
+/* Where the dock stands now: empty when it is hidden. */
+Rect scene_dock_rect(const UiState *ui, const Layout *layout);
+
 #endif

@@ -157,7 +157,7 @@ static void add_failure(const Scene *scene, FailureTable *table, const FailureSt
     char(*chars)[24] = table->chars[table->rows];
     TableCell *cells = &table->cells[table->rows * FAILURE_COLUMNS];
     bool over = story->replaced != 0 && story->replaced <= scene->model->time;
-    snprintf(chars[0], 24, "%s", panel_host_name(scene->model, story->host));
+    snprintf(chars[0], 24, "%s", panel_host(scene->model, story->host));
     snprintf(chars[1], 24, "%.3f", (double)story->down / 1e9);
     cells[0] = (TableCell){chars[0], TABLE_PLAIN};
     cells[1] = (TableCell){chars[1], TABLE_PLAIN};
@@ -165,7 +165,7 @@ static void add_failure(const Scene *scene, FailureTable *table, const FailureSt
     cells[3] = moment(scene, chars[3], story->down, story->failed);
     cells[4] = moment(scene, chars[4], story->down, story->asked);
     cells[5] = moment(scene, chars[5], story->down, story->replaced);
-    snprintf(chars[6], 24, "%s", over ? panel_host_name(scene->model, story->heir) : "-");
+    snprintf(chars[6], 24, "%s", over ? panel_host(scene->model, story->heir) : "-");
     cells[6] = (TableCell){chars[6], over ? TABLE_PLAIN : TABLE_FAINT};
     table->rows++;
 }

@@ -204,7 +204,7 @@ static bool follow_last(Walk *walk, const RunIndex *index)
 static void write_setslot(const Walk *walk, const char *word, HostId peer, NextCommand *out)
 {
     snprintf(out->line, NEXT_LINE, "CLUSTER SETSLOT %u %s %s", walk->slot, word,
-             panel_host_name(walk->model, peer));
+             panel_host(walk->model, peer));
 }
 
 /* The next slot of the plan; false: this was the last one. */
@@ -258,7 +258,7 @@ static bool take_turn(Walk *walk, NextCommand *out)
         snprintf(out->line, NEXT_LINE, "CLUSTER GETKEYSINSLOT %u %s", walk->slot, walk->at_once);
         if (walk->keys == 0) next = TURN_TARGET;
         break;
-    case TURN_KEYS: next = write_keys(walk, panel_host_name(walk->model, range->to), out); break;
+    case TURN_KEYS: next = write_keys(walk, panel_host(walk->model, range->to), out); break;
     case TURN_TARGET:
         out->host = range->to;
         write_setslot(walk, "NODE", range->to, out);

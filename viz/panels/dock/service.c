@@ -238,7 +238,7 @@ static void fill_row(const Scene *scene, MetricKind kind, const MetricsRow *row,
                      char chars[FIELDS][24])
 {
     if (kind == METRIC_SLOT) snprintf(chars[0], 24, "%u", row->number);
-    else snprintf(chars[0], 24, "%s", panel_host_name(scene->model, (HostId)row->number));
+    else snprintf(chars[0], 24, "%s", panel_host(scene->model, (HostId)row->number));
     snprintf(chars[1], 24, "%.*f", seconds > 1 ? 1 : 0,
              (double)(row->operations + row->failed) / seconds);
     write_ms(chars[2], 24, row->p99);

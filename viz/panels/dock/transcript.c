@@ -197,8 +197,8 @@ static void add_call(Builder *builder, const TraceRecord *record)
     if (known && known->end == CONSOLE_END_SENT_AGAIN) return;
     HostId selected = builder->ui->selected;
     if (is_request && selected != record->host)
-        text_append(&line, "%s at ", panel_host_name(builder->model, record->host));
-    if (selected != host) text_append(&line, "%s ", panel_host_name(builder->model, host));
+        text_append(&line, "%s at ", panel_host(builder->model, record->host));
+    if (selected != host) text_append(&line, "%s ", panel_host(builder->model, host));
     transcript_address(builder->model, host, &line);
     text_append(&line, known && known->in_multi ? "(TX)> " : "> ");
     uint32_t prompt = line.size;

@@ -24,8 +24,8 @@ typedef struct Chain {
 static void words_of(const Model *model, const TraceRecord *record, char *words)
 {
     if (record->type == TRACE_MSG_SENT) {
-        snprintf(words, LINK_SIZE, "%s sends %s to %s", panel_host_name(model, record->host),
-                 msg_word(record->u.MSG_SENT.kind), panel_host_name(model, record->u.MSG_SENT.to));
+        snprintf(words, LINK_SIZE, "%s sends %s to %s", panel_host(model, record->host),
+                 msg_word(record->u.MSG_SENT.kind), panel_host(model, record->u.MSG_SENT.to));
         return;
     }
     Text text = {0};

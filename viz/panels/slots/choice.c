@@ -1,6 +1,7 @@
 /* choice.c -- slots chosen by hand: their outline on the map, and a label to take them by. */
 #include "viz/scene/choice.h"
 
+#include "viz/panels/slots/panel.h"
 #include "viz/panels/slots/slots.h"
 #include "viz/ui/label.h"
 

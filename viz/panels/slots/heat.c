@@ -4,6 +4,8 @@
  * the last seconds, and not before the present step of the lesson. */
 #include "viz/panels/slots/slots.h"
 
+#include "viz/panels/slots/panel.h"
+
 #include <math.h>
 #include <stdio.h>
 

@@ -2,6 +2,7 @@
  * the key that makes each hot, the busiest node, and whether it would help to move the slot. */
 #include "viz/panels/slots/slots.h"
 
+#include "viz/panels/slots/panel.h"
 #include "viz/scene/film.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"

@@ -1,6 +1,7 @@
 /* open.c -- slots under migration on the map and beside it (view tokens §7): stripes in the
  * target's hue where the source says MIGRATING, dots where only the target says IMPORTING. One open
  * slot is too small to see: it gets a frame, a leader line and a magnified cell. */
+#include "viz/panels/slots/panel.h"
 #include "viz/panels/slots/slots.h"
 #include "viz/scene/film.h"
 #include "viz/scene/moving_slot.h"

@@ -2,6 +2,7 @@
  * map with its title and one meter. The parts are in this folder. */
 #include "viz/panels/slots/slots.h"
 
+#include "viz/panels/slots/panel.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 

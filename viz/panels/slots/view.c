@@ -2,6 +2,7 @@
 #include "viz/panels/slots/slots.h"
 
 #include "sim/base/bitset.h"
+#include "viz/panels/slots/panel.h"
 
 #include <string.h>
 

@@ -8,6 +8,7 @@
 #ifndef PANELS_STAGE_MIGRATION_LAYOUT_H
 #define PANELS_STAGE_MIGRATION_LAYOUT_H
 
+#include "viz/panels/stage/plan.h"
 #include "viz/scene/many.h"
 
 typedef struct MigrationLayout {

@@ -2,6 +2,7 @@
 #include "viz/panels/stage/stage.h"
 
 #include "viz/panels/pictures/pictures.h"
+#include "viz/panels/slots/panel.h"
 #include "viz/scene/film.h"
 #include "viz/scene/panel.h"
 

@@ -45,4 +45,14 @@ void plot_lane_expected(const Plot *plot, const Lane *lane, uint32_t row);
 /* True when no such timer of the lane is seen. */
 bool plot_lane_is_clear(const Plot *plot, const Lane *lane);
 
+void scene_timeline(DrawList *list, const Model *model, const Lanes *lanes, const UiState *ui,
+                    const Layout *layout, const TextMetrics *metrics);
+/* Where the plot of the timeline lies, for the mouse: x of view_from and of view_to. */
+void scene_timeline_span(const Layout *layout, const UiState *ui, float *left, float *right);
+/* How far the timeline tells: what was seen before stays, unless a question hides it. */
+SimTime scene_told_to(const Model *model, const UiState *ui);
+/* The moment that the label under a point of the timeline stands for; SIM_TIME_NEVER: no label. */
+SimTime scene_timeline_moment_at(const Model *model, const Lanes *lanes, const UiState *ui,
+                                 const Layout *layout, const TextMetrics *metrics, Point at);
+
 #endif

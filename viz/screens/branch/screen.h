@@ -16,6 +16,7 @@
 #define SCREENS_BRANCH_SCREEN_H
 
 #include "sim/analysis/branch/diff.h"
+#include "viz/panels/stage/plan.h"
 #include "viz/scene/scene.h"
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"

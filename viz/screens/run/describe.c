@@ -23,7 +23,7 @@ static void tell_moment(const Model *model, Text *out)
     text_append(out, " s");
     if (model->election.active)
         text_append(out, " %s asks for votes, in epoch %llu.\n",
-                    panel_host_name(model, model->election.candidate),
+                    panel_host(model, model->election.candidate),
                     (unsigned long long)model->election.epoch);
     else if (model->running == 0) text_append(out, " no node runs.\n");
     else if (model->shards.count == 0) text_append(out, " no node owns a slot.\n");
@@ -48,8 +48,7 @@ static void tell_role(const Model *model, uint32_t index, Text *out)
 {
     const HostModel *host = &model->hosts.items[index];
     if (!host->is_primary)
-        text_append(out, "is a replica of %s",
-                    panel_host_name(model, host_of(model, host->primary)));
+        text_append(out, "is a replica of %s", panel_host(model, host_of(model, host->primary)));
     else if (host->slot_count == 0) text_append(out, "is a primary without slots");
     else text_append(out, "is a primary with %u slots", host->slot_count);
 }
@@ -69,7 +68,7 @@ static void tell_node(const Model *model, uint32_t index, Text *out)
             text_append(out, "; has %u of %u votes", model->election.votes, model->election.needed);
         else if (host->voted)
             text_append(out, "; has voted for %s",
-                        panel_host_name(model, host_of(model, host->voted_for)));
+                        panel_host(model, host_of(model, host->voted_for)));
         if (state->state == STATE_FAIL) text_append(out, "; says cluster_state:fail");
     }
     tell_opinion(host, out);
@@ -181,6 +180,6 @@ void scene_shards(const Model *model, const UiState *ui, Text *out)
         bool is_served = shard->owner < model->state.hosts.count &&
                          model->state.hosts.items[shard->owner].status == PROCESS_RUNNING;
         text_append(out, "%s\t#%06x\t%s\n", name, (unsigned)(fill >> 8),
-                    is_served ? panel_host_name(model, shard->owner) : "");
+                    is_served ? panel_host(model, shard->owner) : "");
     }
 }

@@ -2,13 +2,18 @@
  *
  * The stage comes first, since what it draws may reach under the panels; then slots, dock, card,
  * header and timeline, which do not overlap; then what lies over everything. */
+#include "viz/panels/card/card.h"
+#include "viz/panels/dock/dock.h"
 #include "viz/scene/measured.h"
 #include "viz/scene/moving_slot.h"
 #include "viz/scene/procedure.h"
 #include "viz/scene/scene.h"
 #include "viz/scene/secret.h"
+#include "viz/screens/run/screen.h"
 
 #include "viz/panels/pictures/pictures.h"
+#include "viz/panels/slots/panel.h"
+#include "viz/panels/timeline/timeline.h"
 
 #define BIN_PX     9.0f /* width of a column of the timeline's event density */
 #define WIDE_LINE  3.0f /* px; wide enough for any room */

@@ -2,11 +2,14 @@
  * message line, hover labels, the menu of a node, the overlay of keys. */
 #include "sim/base/assert.h"
 #include "viz/panels/dock/dock.h"
+#include "viz/panels/slots/panel.h"
+#include "viz/panels/timeline/timeline.h"
 
 #include "viz/scene/choice.h"
 #include "viz/scene/message.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/shard.h"
+#include "viz/screens/run/screen.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 
@@ -108,7 +111,7 @@ static void draw_menu(const Ui *draw, const Model *model, const UiState *ui)
     Rect title = {menu.x + MENU_PADDING, menu.y + MENU_PADDING, menu.w - 2 * MENU_PADDING,
                   MENU_TITLE - 4};
     label_in(draw, title, ALIGN_LEFT, 10, TYPE_TITLE, theme->text,
-             ui->menu_host == HOST_NONE ? "All nodes" : panel_host_name(model, ui->menu_host));
+             ui->menu_host == HOST_NONE ? "All nodes" : panel_host(model, ui->menu_host));
     ui_divider_h(draw, menu.x, rect_bottom(title), menu.w);
     for (uint32_t i = 0; i < count; i++) {
         Rect row = menu_row_rect(menu, i);
@@ -188,14 +191,14 @@ static void slot_words(const Model *model, const UiState *ui, Text *first, Text 
         text_append(second, "nobody would take a write for it now");
         return;
     }
-    text_append(second, "%s takes writes for it", panel_host_name(model, owner));
+    text_append(second, "%s takes writes for it", panel_host(model, owner));
     if (model->second_host[slot] != HOST_NONE)
-        text_append(second, ", and so does %s", panel_host_name(model, model->second_host[slot]));
+        text_append(second, ", and so does %s", panel_host(model, model->second_host[slot]));
     HostId client = panel_client(model, ui);
     if (client != HOST_NONE) {
         const ClientMap *map = &model->state.hosts.items[client].client_map;
-        text_append(second, "; %s asks %s for it", panel_host_name(model, client),
-                    panel_host_name(model, clientmap_host(map, (uint16_t)slot)));
+        text_append(second, "; %s asks %s for it", panel_host(model, client),
+                    panel_host(model, clientmap_host(map, (uint16_t)slot)));
     }
     uint32_t requests = scene_slot_requests(model, ui, slot);
     if (requests > 0)
@@ -225,7 +228,7 @@ static void carried_words(const Model *model, const UiState *ui, Text *first, Te
     choice_name(ui, first);
     if (ui->hovered >= model->state.hosts.count) text_append(second, "onto which node?");
     else if (choice_fits(model, ui, ui->hovered, second))
-        text_append(second, "to %s", panel_host_name(model, ui->hovered));
+        text_append(second, "to %s", panel_host(model, ui->hovered));
 }
 
 static void draw_hover(const Ui *draw, const Model *model, const UiState *ui, const Layout *layout)

@@ -1,0 +1,47 @@
+/* options.h -- the command line of slotscope-view. */
+#ifndef APP_OPTIONS_H
+#define APP_OPTIONS_H
+
+#include "viz/app/app.h"
+
+typedef struct RenderOptions {
+    const char *times;  /* "12.5,14": seconds or durations; "end" */
+    const char *output; /* PNG; with several times "-1", "-2" go before the dot */
+} RenderOptions;
+#define PLOT_FILES_MAX 4
+typedef struct PlotOptions {
+    const char *files[PLOT_FILES_MAX]; /* the first one is Options.file, too */
+    uint32_t count;
+    const char *client, *node; /* whom the picture is about; NULL: all clients */
+    const char *title;         /* NULL: that of the scenario */
+} PlotOptions;
+#define RDB_FILES_MAX 64
+typedef struct Options {
+    AppOptions app;
+    const char *file;
+    bool render, plot, help;
+    bool exam; /* file: a recorded one, or NULL */
+    RenderOptions pictures;
+    PlotOptions plots;
+    int width, height;
+    float scale; /* 0: as the size suggests */
+    SimTime from;
+    bool has_from;
+    uint16_t port;                  /* of the first node, for real clients; 0: there are none */
+    const char *address;            /* where they come from */
+    const char *record;             /* a trace at the end; NULL */
+    const char *rdb[RDB_FILES_MAX]; /* whose keys the nodes begin with */
+    uint32_t rdb_count;
+    FutureChange fork; /* beside the run, one with this change; at 0: none */
+    bool has_fork;
+    SimTime until; /* of both; SIM_TIME_MAX: until their scripts have ended */
+} Options;
+/* False and *err for what cannot be understood. */
+bool options_read(int argc, char **argv, Options *options, Error *err);
+/* The number of times in the value of --at. */
+uint32_t options_picture_count(const char *times);
+/* out.png, or out-2.png for the second of several. */
+void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name);
+extern const char options_usage[];
+
+#endif

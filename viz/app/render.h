@@ -1,0 +1,16 @@
+/* render.h -- pictures without a display. Each function returns an exit status. */
+#ifndef APP_RENDER_H
+#define APP_RENDER_H
+
+#include "viz/app/options.h"
+
+/* render.c */
+int render_pictures(App *app, const Options *options);
+int render_overview(const Options *options);
+int render_exam(const Options *options);
+int render_futures(App *app, const Options *options);
+
+/* plot.c */
+int plot_pictures(const Options *options);
+
+#endif

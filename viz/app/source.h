@@ -1,0 +1,73 @@
+/* source.h -- the run behind the view: a live script or a trace file. */
+#ifndef APP_SOURCE_H
+#define APP_SOURCE_H
+
+#include "lua/host/script.h"
+
+typedef struct SourceOptions {
+    uint64_t seed;
+    bool has_level;
+    uint8_t level;
+    ScriptSetting settings[SCRIPT_SETTINGS_MAX];
+    uint32_t setting_count;
+    uint32_t real_ip; /* this and the next two: as ScriptOptions have them */
+    uint16_t real_port;
+    uint64_t unix_ms;
+    ScriptSkippedFault spared; /* a fault that this future does not have */
+} SourceOptions;
+
+/* A command given by hand, kept so that the run can be done again without the last one. */
+typedef struct HandCommand {
+    SimTime time;
+    bool is_line;    /* `text` is a line for the script; else it belongs to `command` */
+    Command command; /* its text is `text` */
+    uint32_t number; /* of the connection or call it gave */
+    char *text;
+} HandCommand;
+
+typedef struct Source {
+    Script *script;     /* NULL: a trace file */
+    Trace *file;        /* NULL: live */
+    const Trace *trace; /* of either; another one after source_again */
+    ScriptStatus status;
+    bool has_begun; /* the script has done what it does at time 0 */
+    Error failure;  /* of the script, once status is SCRIPT_FAILED; the run goes on without it */
+    char name[256];
+    char *text; /* the script's source, kept for the Source tab and for source_again */
+    size_t text_size;
+    SourceOptions options;
+    ARRAY_OF(HandCommand) by_hand; /* in the order given */
+} Source;
+
+/* The whole file with a NUL behind it, from the plain heap; NULL and *err. */
+char *source_read_file(const char *path, size_t *size, Error *err);
+bool source_open(Source *source, const char *path, const SourceOptions *options, Error *err);
+/* The same from memory: a script called `name`. Copies the text. */
+bool source_open_script(Source *source, const char *name, const char *text, size_t size,
+                        const SourceOptions *options, Error *err);
+/* A trace from memory; its bytes are read and not kept. */
+bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size,
+                       Error *err);
+void source_close(Source *source);
+/* Carries a live run up to `time` (a file has it already). A mistake in the script ends the
+ * script, not the run: source->status and failure tell. */
+void source_run(Source *source, SimTime time);
+/* The same for a time from the command line, where SIM_TIME_MAX is the end of the run. Returns the
+ * moment meant. */
+SimTime source_reach(Source *source, SimTime time);
+SimTime source_end(const Source *source); /* how far it can be shown now */
+/* Submits a command now and remembers it; *number (may be NULL) as sim_submit gives it. */
+bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err);
+/* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */
+bool source_do(Source *source, const char *line, Error *err);
+/* Runs the script again from the start up to `time`, with the first `kept` commands by hand. */
+bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
+
+/* A copy that has not been run yet, with the commands by hand up to `time`; of a trace what came into its run, as a
+ * scenario (lua/codegen). */
+bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
+/* Runs a copy on, and gives it its commands by hand when their time comes; `done` counts them. Where its script ends it
+ * stops; the next call goes on from there. */
+void source_follow(Source *source, SimTime time, uint32_t *done);
+
+#endif
