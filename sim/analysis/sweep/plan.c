@@ -2,7 +2,6 @@
 #include "sim/analysis/sweep/plan.h"
 
 #include "sim/analysis/export/json.h"
-#include "sim/base/quote.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -110,15 +109,23 @@ bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index
     return true;
 }
 
+uint32_t plan_settings(const SweepPlan *plan, const SweepGroup *group,
+                       RunSetting settings[RUN_SETTINGS_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < plan->fixed.count && count < RUN_SETTINGS_MAX; i++)
+        settings[count++] = plan->fixed.items[i];
+    for (uint32_t i = 0; i < group->count && count < RUN_SETTINGS_MAX; i++)
+        settings[count++] = group->items[i];
+    return count;
+}
+
 void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const char *path,
                   uint64_t seed, Text *out)
 {
-    SweepSetting setting;
-    text_append(out, "slotscope %s ", verb);
-    quote_shell_path(out, path);
-    text_append(out, " --seed %" PRIu64, seed);
-    for (uint32_t i = 0; plan_setting(plan, &plan->groups.items[group], i, &setting); i++)
-        quote_shell_setting(out, setting.name, setting.value);
+    RunSetting settings[RUN_SETTINGS_MAX];
+    uint32_t count = plan_settings(plan, &plan->groups.items[group], settings);
+    run_command_line(out, verb, path, seed, settings, count);
     if (plan->until == PLAN_LONGEST) return;
     if (plan->until % SIM_MS == 0) text_append(out, " --until %" PRIu64 "ms", plan->until / SIM_MS);
     else if (plan->until != SIM_TIME_MAX) text_append(out, " --until %" PRIu64 "ns", plan->until);

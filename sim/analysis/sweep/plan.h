@@ -28,6 +28,10 @@ void plan_vary(SweepPlan *plan, const char *name, const char *values);
 bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
                   SweepSetting *setting);
 
+/* Copies the settings of a run, the fixed ones first, and returns their number. */
+uint32_t plan_settings(const SweepPlan *plan, const SweepGroup *group,
+                       RunSetting settings[RUN_SETTINGS_MAX]);
+
 /* The shell command that repeats one run with `verb` (run or view); `path` is where the scenario is. */
 void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const char *path,
                   uint64_t seed, Text *out);

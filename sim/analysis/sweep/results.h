@@ -10,11 +10,9 @@
 #define ANALYSIS_SWEEP_RESULTS_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/run_setting.h"
 
-typedef struct SweepSetting {
-    const char *name, *value;
-} SweepSetting;
+typedef RunSetting SweepSetting;
 
 typedef struct SweepGroup { /* settings with which all seeds are run */
     SweepSetting *items;
