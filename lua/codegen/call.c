@@ -1,5 +1,6 @@
 /* call.c -- command lines that a script sent: node:call, conn:call, node:cli, and methods such as node:meet. */
 #include "lua/codegen/writer.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

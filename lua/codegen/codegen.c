@@ -156,8 +156,9 @@ static void tell_first_rules(ScriptWriter *writer)
 {
     Rules rules, standard;
     const char *profile = trace_header(writer->recording.recorded)->profile;
-    if (!rules_of_text(profile, &rules) || !rules_profile(PROFILE_DEFAULT, &standard, NULL)) return;
-    if (rules.on == standard.on) return;
+    if (!rules_of_text(profile, &rules, NULL) || !rules_profile(PROFILE_DEFAULT, &standard, NULL))
+        return;
+    if (rules_equal(&rules, &standard)) return;
     writer_begin(writer, 0, 0);
     line_rules(&writer->names, HOST_NONE, slice_of(profile), &writer->text);
     writer_end(writer);

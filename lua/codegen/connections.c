@@ -4,6 +4,7 @@
  * The simulator numbers all connections of a run 1, 2, 3, ..., including those of replicas and
  * workloads, so the numbers cannot be found by counting commands. */
 #include "lua/codegen/recording.h"
+#include "sim/trace/record.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,6 @@
 /* narration.c -- what the script has told: title, step, say, predict, expect, report, pace. */
 #include "lua/codegen/writer.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -2,6 +2,7 @@
 #include "lua/codegen/recording.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

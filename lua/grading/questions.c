@@ -2,6 +2,7 @@
 #include "lua/grading/questions.h"
 
 #include "lua/grading/words.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

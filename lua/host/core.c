@@ -5,7 +5,9 @@
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
 #include "sim/cluster/effect.h"
+#include "sim/config/rule.h"
 #include "sim/plan/plan.h"
+#include "sim/trace/record.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -240,9 +242,10 @@ static int l_version(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;
     HostId host = host_check_host(L, 1);
-    Profile profile = sim_follows(sim, host, RULE_REPLIES_OF_VALKEY)  ? PROFILE_VALKEY_9_1
-                      : sim_follows(sim, host, RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6
-                                                                      : PROFILE_REDIS_7_0;
+    Profile profile =
+        rule_on(sim_host_rules(sim, host), RULE_REPLIES_OF_VALKEY)  ? PROFILE_VALKEY_9_1
+        : rule_on(sim_host_rules(sim, host), RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6
+                                                                    : PROFILE_REDIS_7_0;
     lua_pushstring(L, profile_name(profile));
     return 1;
 }
@@ -253,10 +256,11 @@ static int l_atomic_way(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;
     HostId from = host_check_host(L, 1), to = host_check_host(L, 2);
-    if (sim_follows(sim, from, RULE_ATOMIC_SLOT_MIGRATION) &&
-        sim_follows(sim, to, RULE_ATOMIC_SLOT_MIGRATION))
+    if (rule_on(sim_host_rules(sim, from), RULE_ATOMIC_SLOT_MIGRATION) &&
+        rule_on(sim_host_rules(sim, to), RULE_ATOMIC_SLOT_MIGRATION))
         lua_pushliteral(L, "source");
-    else if (sim_follows(sim, from, RULE_SLOT_IMPORT) && sim_follows(sim, to, RULE_SLOT_IMPORT))
+    else if (rule_on(sim_host_rules(sim, from), RULE_SLOT_IMPORT) &&
+             rule_on(sim_host_rules(sim, to), RULE_SLOT_IMPORT))
         lua_pushliteral(L, "target");
     else lua_pushnil(L);
     return 1;

@@ -1,5 +1,6 @@
 /* core_event.c -- the part of `core` about events: records of the trace, for on(...). */
 #include "lua/host/host.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 
@@ -142,7 +143,7 @@ static void set_text(lua_State *L, const char *name, TraceText text)
 
 /* One function per row of the table: its fields into the Lua table on top. */
 #define F(kind, name) SET_##kind(L, #name, payload->name);
-#define TRACE_EVENT(NAME, level, text, fields)                                                     \
+#define TRACE_EVENT(NAME, level, fields)                                                           \
     static void set_##NAME(lua_State *L, const Trace##NAME *payload)                               \
     {                                                                                              \
         (void)L;                                                                                   \
@@ -158,7 +159,7 @@ static void set_text(lua_State *L, const char *name, TraceText text)
 static void set_fields(lua_State *L, const TraceRecord *record)
 {
     switch ((TraceType)record->type) {
-#define TRACE_EVENT(NAME, level, text, fields)                                                     \
+#define TRACE_EVENT(NAME, level, fields)                                                           \
     case TRACE_##NAME:                                                                             \
         set_##NAME(L, &record->u.NAME);                                                            \
         break;
@@ -174,8 +175,8 @@ static int l_fields(lua_State *L)
     static const struct {
         const char *type, *names;
     } rows[] = {
-#define F(kind, name)                          #name " "
-#define TRACE_EVENT(NAME, level, text, fields) {#NAME, "node " fields},
+#define F(kind, name)                    #name " "
+#define TRACE_EVENT(NAME, level, fields) {#NAME, "node " fields},
 #include "sim/trace/trace_events.def"
 #undef TRACE_EVENT
 #undef F

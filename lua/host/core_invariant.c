@@ -3,6 +3,7 @@
 #include "lua/host/host.h"
 
 #include "sim/analysis/check/check.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>

@@ -75,10 +75,10 @@ typedef struct Task {
 typedef enum After { AFTER_REPAIR, AFTER_FAULT, AFTER_COUNT } After;
 
 typedef struct Handler { /* on(event, fn) */
-    TraceType type;
-    int function;    /* reference */
-    uint64_t after;  /* records up to this one are none of its business */
-    uint32_t number; /* for stopping it */
+    uint32_t type;       /* TraceType */
+    int function;        /* reference */
+    uint64_t after;      /* records up to this one are none of its business */
+    uint32_t number;     /* for stopping it */
     int line;
 } Handler;
 
@@ -98,8 +98,8 @@ struct Script {
     int cluster;            /* reference to its handle; 0: there is none yet */
     uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* its nodes: c.n1 */
     ScriptOptions options;
-    char profile[RULES_TEXT_SIZE]; /* that `profile {}` means: the one chosen last */
-    uint64_t settings_used;        /* bit i: options.settings[i] was asked for */
+    char profile[PROFILE_NAME_SIZE]; /* that `profile {}` means: the one chosen last */
+    uint64_t settings_used;          /* bit i: options.settings[i] was asked for */
     size_t memory;
     bool is_inside; /* Lua runs the script: its limits hold */
     uint64_t steps;

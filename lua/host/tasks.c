@@ -2,6 +2,7 @@
 #include "lua/host/host.h"
 
 #include "sim/cluster/effect.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
+#include "sim/base/duration.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -177,20 +178,7 @@ bool text_parse_time(const char *chars, SimTime *time, Error *err)
 
 void text_append_span(Text *text, SimSpan span)
 {
-    uint64_t unit = span < SIM_MS ? SIM_US : span < SIM_SEC ? SIM_MS : SIM_SEC;
-    const char *name = span < SIM_MS ? "us" : span < SIM_SEC ? "ms" : "s";
-    uint64_t thousandths = (span + unit / 2000) / (unit / 1000);
-    uint64_t whole = thousandths / 1000, rest = thousandths % 1000;
-    if (rest == 0) {
-        text_append(text, "%" PRIu64 " %s", whole, name);
-        return;
-    }
-    int digits = 3;
-    while (rest % 10 == 0) {
-        rest /= 10;
-        digits--;
-    }
-    text_append(text, "%" PRIu64 ".%0*" PRIu64 " %s", whole, digits, rest, name);
+    text_append(text, "%s", duration_text(span, DURATION_EXACT).chars);
 }
 
 void text_append_time(Text *text, SimTime time)

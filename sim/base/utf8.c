@@ -22,12 +22,24 @@ uint32_t utf8_decode(Slice text, uint32_t at, uint32_t *code_point)
     return size;
 }
 
+uint32_t utf8_size_at(Slice text, uint32_t at)
+{
+    uint32_t code_point, size = utf8_decode(text, at, &code_point);
+    return size > 0 ? size : 1;
+}
+
+uint32_t utf8_prefix(Slice text, uint32_t size_max)
+{
+    if (text.size <= size_max) return text.size;
+    for (uint32_t back = 1; back <= 3 && back <= size_max; back++) {
+        if (utf8_size_at(text, size_max - back) > back) return size_max - back;
+    }
+    return size_max;
+}
+
 uint32_t utf8_length(Slice text)
 {
     uint32_t length = 0;
-    for (uint32_t at = 0; at < text.size; length++) {
-        uint32_t code_point, size = utf8_decode(text, at, &code_point);
-        at += size > 0 ? size : 1;
-    }
+    for (uint32_t at = 0; at < text.size; at += utf8_size_at(text, at)) length++;
     return length;
 }

@@ -8,6 +8,8 @@
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
+#include "sim/config/rule.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>

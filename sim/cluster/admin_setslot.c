@@ -9,6 +9,7 @@
 #include "sim/cluster/openslots.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/slots.h"
+#include "sim/config/rule.h"
 
 #define TIMEOUT_MS 2000 /* for the replicas */
 

@@ -5,6 +5,7 @@
 #include "sim/cluster/clusterstate.h"
 
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 #define REJOIN_DELAY_MIN_MS 500
 #define REJOIN_DELAY_MAX_MS 5000

@@ -1,18 +1,21 @@
 /* effect.c -- the list of wishes that a step appends to. */
 #include "sim/cluster/effect.h"
 
+#include "sim/trace/record.h"
+
 void effect_push(NodeEnv *env, Effect effect)
 {
     array_push(env->out->mem, &env->out->items, effect);
 }
 
-TraceRecord *effect_note(NodeEnv *env, TraceType type)
+TraceRecord *effect_note(NodeEnv *env, uint32_t type)
 {
     EffectList *out = env->out;
-    bool is_wanted = trace_type_level(type) <= env->level;
-    if (!is_wanted && !(env->tells_offset && type == TRACE_SELF_OFFSET)) return &out->scratch;
-    effect_push(env, (Effect){.kind = EFFECT_RECORD, .u.index = out->records.count});
     array_reserve(out->mem, &out->records, out->records.count + 1);
+    bool is_wanted = trace_type_level((TraceType)type) <= env->level ||
+                     (env->tells_offset && type == TRACE_SELF_OFFSET);
+    if (!is_wanted) return &out->records.items[out->records.count]; /* the next call reuses it */
+    effect_push(env, (Effect){.kind = EFFECT_RECORD, .u.index = out->records.count});
     TraceRecord *record = &out->records.items[out->records.count++];
     *record = (TraceRecord){.type = (uint16_t)type};
     return record;

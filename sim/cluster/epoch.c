@@ -3,6 +3,8 @@
 #include "sim/cluster/epoch.h"
 
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

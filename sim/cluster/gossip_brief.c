@@ -3,6 +3,7 @@
 
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/sample_block.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -17,6 +17,7 @@
 #define CLUSTER_GOSSIP_BRIEF_H
 
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 /* --- shared with gossip.c --- */
 

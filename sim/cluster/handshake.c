@@ -4,6 +4,7 @@
 #include "sim/cluster/cron_due.h"
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 

@@ -8,6 +8,7 @@
 
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 /* Redis: resetManualFailover(). A primary that had paused its clients lets them go on, whatever
  * came of it. */

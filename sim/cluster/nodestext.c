@@ -7,6 +7,7 @@
 #include "sim/cluster/hostname.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 

@@ -2,6 +2,7 @@
 #include "sim/cluster/openslots.h"
 
 #include "sim/cluster/shard.h"
+#include "sim/config/rule.h"
 
 static OpenSlot *find(const Node *self, uint32_t slot, bool importing)
 {

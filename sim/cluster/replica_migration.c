@@ -7,6 +7,7 @@
 #include "sim/cluster/election.h"
 
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 

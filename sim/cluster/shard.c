@@ -3,6 +3,7 @@
 
 #include "sim/cluster/peers.h"
 #include "sim/cluster/saved.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 

@@ -7,6 +7,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -190,8 +191,8 @@ static bool read_copy_options(Cmd *cmd, bool *replace)
         }
     }
     if (db != 0) {
-        bool has_one = rule_on(&cmd->rules, RULE_REPLIES_OF_REDIS) ||
-                       rule_on(&cmd->rules, RULE_REPLIES_OF_VALKEY);
+        bool has_one = rule_on(cmd->rules, RULE_REPLIES_OF_REDIS) ||
+                       rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY);
         reply_error(cmd->reply,
                     has_one ? "ERR DB index is out of range"
                             : "ERR Copying to another database is not allowed in cluster mode");
@@ -229,7 +230,7 @@ void cmd_copy(Cmd *cmd)
 void cmd_move(Cmd *cmd)
 {
     int64_t db;
-    if (!rule_on(&cmd->rules, RULE_REPLIES_OF_VALKEY))
+    if (!rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY))
         reply_error(cmd->reply, "ERR MOVE is not allowed in cluster mode");
     else if (cmd_integer(cmd, 2, &db))
         reply_error(cmd->reply, db == 0 ? "ERR source and destination objects are the same"

@@ -5,6 +5,7 @@
  * Simplified: texts are ordered by their bytes, as in the "C" locale. */
 #include "sim/base/keyslot.h"
 #include "sim/commands/command.h"
+#include "sim/config/rule.h"
 #include "sim/store/dict.h"
 #include "sim/store/list.h"
 #include "sim/store/number.h"
@@ -44,7 +45,7 @@ static bool is_in_slot(const Cmd *cmd, Slice pattern)
 
 static bool allows_pattern(Cmd *cmd, const char *option, Slice pattern)
 {
-    bool is_newer = rule_on(&cmd->rules, RULE_SORT_IN_SLOT), is_self = slice_is(pattern, "#");
+    bool is_newer = rule_on(cmd->rules, RULE_SORT_IN_SLOT), is_self = slice_is(pattern, "#");
     if (cmd->cfg && !cmd->cfg->cluster_enabled) return true;
     if (is_newer && (is_self || is_in_slot(cmd, pattern))) return true;
     reply_error(cmd->reply, "ERR %s option of SORT denied in Cluster mode%s.", option,

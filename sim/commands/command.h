@@ -64,7 +64,7 @@ struct Cmd {
     Mem *mem;
     Rng *rng;              /* the server's stream for SPOP, RANDOMKEY, ... */
     const NodeConfig *cfg; /* NULL: defaults */
-    Rules rules;           /* for the few commands that differ between versions */
+    const Rules *rules;    /* for the few commands that differ between versions */
     uint64_t now_ms; /* Unix ms of virtual time; one value for the whole command, or transaction */
     bool is_replica; /* expired keys are hidden, not deleted */
     bool is_paused;  /* the same while clients are paused: the data stands still */

@@ -2,6 +2,7 @@
 #include "sim/commands/newer.h"
 
 #include "sim/base/array.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 

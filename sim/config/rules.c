@@ -4,8 +4,8 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/text.h"
+#include "sim/config/rule.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,7 +30,22 @@ static const char *const PROFILES[] = {
     [PROFILE_VALKEY_9_1] = "valkey-9.1",
 };
 
-_Static_assert(RULE_COUNT < 64, "rules are the bits of a number");
+_Static_assert(RULE_COUNT <= RULES_MAX, "raise RULES_MAX");
+
+/* The longest result of rules_text(): all rules are switched. */
+typedef struct LongestText {
+    char profile[PROFILE_NAME_SIZE];
+#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what)                          \
+    char NAME[sizeof(name) + 1];
+#include "sim/config/rules.def"
+#undef RULE
+} LongestText;
+
+_Static_assert(sizeof(LongestText) <= RULES_TEXT_SIZE, "raise RULES_TEXT_SIZE");
+
+/* Older traces number the rules that existed when they were written. */
+#define HEX_RULE_COUNT (RULE_SAVE_RENAMES + 1)
+_Static_assert(HEX_RULE_COUNT == 58, "add rules at the end of rules.def");
 
 static const RuleRow *row_of(Rule rule)
 {
@@ -74,31 +89,54 @@ bool rules_profile(const char *name, Rules *rules, Error *err)
     uint32_t profile = 0;
     while (profile < PROFILE_COUNT && strcmp(name, PROFILES[profile]) != 0) profile++;
     if (profile == PROFILE_COUNT) return no_such_profile(name, err);
-    rules->on = 0;
-    for (uint32_t i = 0; i < RULE_COUNT; i++) {
-        if (ROWS[i].on[profile]) rules->on |= UINT64_C(1) << i;
+    *rules = (Rules){{0}};
+    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (ROWS[rule].on[profile]) rule_toggle(rules, rule);
     }
     return true;
+}
+
+bool rules_equal(const Rules *a, const Rules *b)
+{
+    return memcmp(a->bits, b->bits, sizeof(a->bits)) == 0;
 }
 
 void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE])
 {
     Rules standard;
-    uint64_t switched = rules_profile(profile, &standard, NULL) ? standard.on ^ rules->on : 0;
-    if (switched == 0) snprintf(text, RULES_TEXT_SIZE, "%s", profile);
-    else snprintf(text, RULES_TEXT_SIZE, "%s ~%" PRIx64, profile, switched);
+    size_t used = (size_t)snprintf(text, RULES_TEXT_SIZE, "%s", profile);
+    if (!rules_profile(profile, &standard, NULL)) return;
+    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
+        bool is_on = rule_on(rules, rule);
+        if (is_on == rule_on(&standard, rule)) continue;
+        used += (size_t)snprintf(text + used, RULES_TEXT_SIZE - used, " %c%s", is_on ? '+' : '-',
+                                 rule_name(rule));
+    }
 }
 
-bool rules_of_text(const char *text, Rules *rules)
+/* One word after the name of the profile: "+name", "-name" or "~hex". */
+static bool apply_switch(const char *word, Rules *rules, Error *err)
 {
-    char profile[RULES_TEXT_SIZE];
-    const char *mark = strstr(text, " ~");
-    size_t size = mark ? (size_t)(mark - text) : strlen(text);
-    snprintf(profile, sizeof(profile), "%.*s", (int)size, text);
-    if (!rules_profile(profile, rules, NULL)) return false;
-    uint64_t switched = mark ? strtoull(mark + 2, NULL, 16) : 0;
-    rules->on ^= switched & ((UINT64_C(1) << RULE_COUNT) - 1);
+    if (word[0] == '+' || word[0] == '-') return rules_set(rules, word + 1, word[0] == '+', err);
+    if (word[0] != '~') return error_set(err, "expected + or - before the rule '%s'", word);
+    uint64_t switched = strtoull(word + 1, NULL, 16);
+    for (Rule rule = 0; rule < HEX_RULE_COUNT; rule++) {
+        if (switched >> rule & 1) rule_toggle(rules, rule);
+    }
     return true;
+}
+
+bool rules_of_text(const char *text, Rules *rules, Error *err)
+{
+    for (const char *at = text;; at++) {
+        char word[128];
+        size_t size = strcspn(at, " ");
+        snprintf(word, sizeof(word), "%.*s", (int)size, at);
+        if (!(at == text ? rules_profile(word, rules, err) : apply_switch(word, rules, err)))
+            return false;
+        at += size;
+        if (*at == '\0') return true;
+    }
 }
 
 static bool no_such_rule(const char *name, Error *err)
@@ -112,10 +150,9 @@ static bool no_such_rule(const char *name, Error *err)
 
 bool rules_set(Rules *rules, const char *name, bool on, Error *err)
 {
-    for (uint32_t i = 0; i < RULE_COUNT; i++) {
-        if (strcmp(ROWS[i].name, name) != 0) continue;
-        uint64_t bit = UINT64_C(1) << i;
-        rules->on = on ? rules->on | bit : rules->on & ~bit;
+    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (strcmp(ROWS[rule].name, name) != 0) continue;
+        if (rule_on(rules, rule) != on) rule_toggle(rules, rule);
         return true;
     }
     return no_such_rule(name, err);

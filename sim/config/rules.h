@@ -10,24 +10,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-typedef enum Rule {
-#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what) RULE_##NAME,
-#include "sim/config/rules.def"
-#undef RULE
-    RULE_COUNT
-} Rule;
+#define RULES_MAX 256
 
+/* A bit set, indexed by Rule. Its size does not depend on rules.def, so a new rule rebuilds only the files that
+ * include rule.h. */
 typedef struct Rules {
-    uint64_t on; /* bit Rule */
+    uint64_t bits[RULES_MAX / 64];
 } Rules;
 
-static inline bool rule_on(const Rules *rules, Rule rule)
-{
-    return (rules->on >> rule) & 1;
-}
-
-/* What nodes follow if nobody says anything. */
-#define PROFILE_DEFAULT "redis-7.0"
+#define PROFILE_NAME_SIZE 32
+#define PROFILE_DEFAULT   "redis-7.0"
 
 typedef enum Profile {
     PROFILE_REDIS_7_0,
@@ -39,16 +31,15 @@ typedef enum Profile {
 const char *profile_name(Profile profile);
 /* The rules of a profile by name ("redis-7.0"); false and *err with the known names otherwise. */
 bool rules_profile(const char *name, Rules *rules, Error *err);
-/* What a trace calls rules: the name of their profile, and, when some of them are switched, " ~" and these as bits in
- * hex: "redis-7.0 ~80". */
-#define RULES_TEXT_SIZE 32
+bool rules_equal(const Rules *a, const Rules *b);
+/* The form in traces: the name of the profile, then each rule that differs from it, with + for on and - for off:
+ * "redis-7.0 -rank-delay +light-publish". */
+#define RULES_TEXT_SIZE 8192
 void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE]);
-/* Traces of before then have the name only. False for a profile that is not known. */
-bool rules_of_text(const char *text, Rules *rules);
+/* Reads that form, and that of older traces: "redis-7.0 ~80", the switched rules as bits in hexadecimal. Returns false
+ * and sets *err (which may be NULL) if the profile or a rule is unknown. */
+bool rules_of_text(const char *text, Rules *rules, Error *err);
 /* Switches one rule by its name; false and *err with the nearest name otherwise. */
 bool rules_set(Rules *rules, const char *name, bool on, Error *err);
-const char *rule_name(Rule rule);
-const char *rule_section(Rule rule);
-const char *rule_what(Rule rule);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/gateway/account.h"
 #include "sim/gateway/control.h"
 #include "sim/gateway/split.h"
+#include "sim/trace/record.h"
 #include "sim/world/gate.h"
 
 #include <string.h>
@@ -518,11 +519,6 @@ bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err)
     run_on(gateway);
     if (gateway->account) account_tell(gateway->account);
     return give(gateway, err);
-}
-
-uint32_t gateway_client_count(const Gateway *gateway)
-{
-    return gateway->clients.count;
 }
 
 /* --- life --- */

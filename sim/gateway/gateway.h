@@ -36,6 +36,5 @@ void gateway_destroy(Gateway *gateway);
 bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
 /* The nodes stand still, all at once, and with them their time: clients wait. */
 void gateway_pause(Gateway *gateway, bool paused);
-uint32_t gateway_client_count(const Gateway *gateway);
 
 #endif

@@ -2,6 +2,7 @@
 #include "sim/rdb/rdb_version.h"
 
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 
 uint8_t rdb_version_of(const Rules *rules)
 {

@@ -3,6 +3,7 @@
  *
  * Redis: replication.c, whose function names are cited. */
 #include "sim/repl/repl_state.h"
+#include "sim/trace/record.h"
 
 #define TICKS_PER_CRON 10 /* replicationCron runs once a second */
 

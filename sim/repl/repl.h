@@ -70,13 +70,10 @@ typedef uint32_t ReplMsgId;
 typedef struct ReplPool ReplPool; /* opaque; sim/repl/repl_msg.c */
 
 ReplPool *replpool_create(Mem *mem);
-void replpool_destroy(ReplPool *pool);
 ReplMsgId replmsg_new(ReplPool *pool, const ReplMsg *msg); /* takes over msg->content */
 /* Valid until the next replmsg_new. */
 const ReplMsg *replmsg_at(const ReplPool *pool, ReplMsgId id);
 void replmsg_free(ReplPool *pool, ReplMsgId id);
-uint32_t replpool_live(const ReplPool *pool);
-const char *replmsg_word(ReplMsgKind kind); /* "PSYNC" */
 
 /* For INFO. Answers to PSYNC: a copy of everything, going on, and a wish to go on that failed. */
 typedef struct ReplStats {

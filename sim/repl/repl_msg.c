@@ -17,16 +17,6 @@ ReplPool *replpool_create(Mem *mem)
     return pool;
 }
 
-void replpool_destroy(ReplPool *pool)
-{
-    if (!pool) return;
-    Mem *mem = pool->mem;
-    for (uint32_t i = 0; i < pool->msgs.count; i++) blob_free(mem, &pool->msgs.items[i].content);
-    array_deinit(mem, &pool->msgs);
-    idpool_deinit(&pool->ids, mem);
-    mem_free(mem, pool, sizeof(*pool));
-}
-
 ReplMsgId replmsg_new(ReplPool *pool, const ReplMsg *msg)
 {
     ReplMsgId id = idpool_take(&pool->ids);
@@ -55,36 +45,16 @@ void replmsg_free(ReplPool *pool, ReplMsgId id)
     idpool_give(&pool->ids, id, pool->mem);
 }
 
-uint32_t replpool_live(const ReplPool *pool)
-{
-    return pool->live;
-}
-
-typedef struct KindRow {
-    const char *word;
-    uint32_t bytes; /* without an offset's digits; 0: depends on what it carries */
-} KindRow;
-
-static const KindRow KINDS[REPLMSG_KIND_COUNT] = {
-    [REPLMSG_PING] = {"PING", 14},
-    [REPLMSG_PONG] = {"PONG", 7},
-    [REPLMSG_CONF] = {"REPLCONF", 112}, /* listening-port, then capa eof psync2 */
-    [REPLMSG_CONF_OK] = {"OK", 10},
-    [REPLMSG_PSYNC] = {"PSYNC", 70},
-    [REPLMSG_CONTINUE] = {"CONTINUE", 52},
-    [REPLMSG_FULLRESYNC] = {"FULLRESYNC", 55},
-    [REPLMSG_NOLINK] = {"NOMASTERLINK", 62},
-    [REPLMSG_NEWLINE] = {"newline", 1},
-    [REPLMSG_RDB] = {"RDB", 0},
-    [REPLMSG_STREAM] = {"stream", 0},
-    [REPLMSG_ACK] = {"ACK", 36},
-    [REPLMSG_NOAUTH] = {"NOAUTH", 34},
+/* Without the digits of an offset; 0: depends on the content. */
+static const uint32_t WIRE_BYTES[REPLMSG_KIND_COUNT] = {
+    [REPLMSG_PING] = 14,     [REPLMSG_PONG] = 7,
+    [REPLMSG_CONF] = 112, /* listening-port, then capa eof psync2 */
+    [REPLMSG_CONF_OK] = 10,  [REPLMSG_PSYNC] = 70,
+    [REPLMSG_CONTINUE] = 52, [REPLMSG_FULLRESYNC] = 55,
+    [REPLMSG_NOLINK] = 62,   [REPLMSG_NEWLINE] = 1,
+    [REPLMSG_RDB] = 0,       [REPLMSG_STREAM] = 0,
+    [REPLMSG_ACK] = 36,      [REPLMSG_NOAUTH] = 34,
 };
-
-const char *replmsg_word(ReplMsgKind kind)
-{
-    return kind < REPLMSG_KIND_COUNT ? KINDS[kind].word : "?";
-}
 
 uint32_t replmsg_clamp(uint64_t bytes)
 {
@@ -94,11 +64,11 @@ uint32_t replmsg_clamp(uint64_t bytes)
 uint32_t replmsg_wire_bytes(const ReplMsg *msg)
 {
     SIM_ASSERT(msg->kind < REPLMSG_KIND_COUNT);
-    SIM_ASSERT(KINDS[msg->kind].bytes > 0);
+    SIM_ASSERT(WIRE_BYTES[msg->kind] > 0);
     bool has_offset =
         msg->kind == REPLMSG_PSYNC || msg->kind == REPLMSG_FULLRESYNC || msg->kind == REPLMSG_ACK;
     uint32_t digits = 0;
     for (uint64_t left = msg->offset; has_offset && (left > 0 || digits == 0); left /= 10) digits++;
     bool has_password = msg->kind == REPLMSG_CONF && msg->content.size > 0;
-    return KINDS[msg->kind].bytes + digits + (has_password ? 25 + msg->content.size : 0);
+    return WIRE_BYTES[msg->kind] + digits + (has_password ? 25 + msg->content.size : 0);
 }

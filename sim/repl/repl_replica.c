@@ -6,10 +6,12 @@
  *
  * Whatever fails before CONNECTED leads back to CONNECT, and the next attempt is made by the cron
  * of each second; an established link that breaks is opened again at once. */
+#include "sim/config/rule.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
 #include "sim/repl/repl_state.h"
+#include "sim/trace/record.h"
 
 void follow_connect(Repl *repl, NodeEnv *env)
 {

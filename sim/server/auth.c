@@ -5,6 +5,7 @@
  * none stays authenticated. */
 #include "sim/base/hash.h"
 #include "sim/config/conffile.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>

@@ -1,6 +1,7 @@
 /* cluster.c -- CLUSTER: the node's own sub-commands (sim/cluster/admin.h), and those that look at
  * keys (§9.1, §11.1). */
 #include "sim/cluster/nodestext.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 static bool read_slot(Slice word, int64_t *slot, Reply *reply)

@@ -2,6 +2,7 @@
  * QUIT, RESET, and the flags of cluster clients: ASKING, READONLY, READWRITE (redis-server 7.0:
  * networking.c, cluster.c). */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 

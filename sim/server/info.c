@@ -1,6 +1,7 @@
 /* info.c -- commands that only tell: INFO, ROLE, TIME, LOLWUT (redis-server 7.0:
  * server.c, replication.c). info_memory.c has INFO memory and MEMORY. */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 

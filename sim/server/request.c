@@ -1,6 +1,7 @@
 /* request.c -- the order in which a request is checked, and the call of its command
  * (protocol.md §1.4; Redis: processCommand, call). */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/server/cost.h"
 #include "sim/server/server_inside.h"
 
@@ -427,7 +428,7 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
         .mem = server->mem,
         .rng = request->env->rng,
         .cfg = &server->parts.node->cfg,
-        .rules = *request->env->rules,
+        .rules = request->env->rules,
         .now_ms = request->now_ms,
         .is_replica = server_is_replica(server),
         .is_paused = pause_now(server, request->now_ms) != PAUSE_OFF,

@@ -2,6 +2,7 @@
  * end (redis-server 7.0: script.c). */
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
+#include "sim/config/rule.h"
 #include "sim/server/cost.h"
 #include "sim/server/scripting_inside.h"
 

@@ -5,6 +5,7 @@
  * gets them with its copy of the data. */
 #include "sim/cluster/openslots.h"
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 /* PROPAGATE_REPL: not to the append-only file. */

@@ -1,6 +1,7 @@
 /* slotmove_target.c -- the target of an atomic slot migration: CLUSTER SYNCSLOTS, in which the source speaks to
  * it, the takeover, and what its replicas know (slotmove.h). */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotmove_words.h"
 

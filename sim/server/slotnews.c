@@ -2,6 +2,7 @@
 #include "sim/server/slotnews.h"
 
 #include "sim/server/server_inside.h"
+#include "sim/trace/record.h"
 
 #define PROGRESS_EACH ((SimSpan)5 * SIM_MS)
 

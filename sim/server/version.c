@@ -1,6 +1,8 @@
 /* version.c -- see version.h. */
 #include "sim/server/version.h"
 
+#include "sim/config/rule.h"
+
 const ServerVersion *version_of(const Rules *rules)
 {
     static const ServerVersion redis_7 = {"redis", "7.0.15", "Redis", "redis_version:7.0.15\r\n",

@@ -502,30 +502,3 @@ uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, K
     }
     return found;
 }
-
-uint64_t keyspace_data_bytes(const Keyspace *keyspace)
-{
-    uint64_t bytes = 0;
-    for (const Key *key = keyspace_next(keyspace, NULL); key; key = keyspace_next(keyspace, key)) {
-        bytes += key->size + value_bytes(&key->value);
-    }
-    return bytes;
-}
-
-bool keyspace_equal(const Keyspace *a, const Keyspace *b, Text *why)
-{
-    for (const Key *key = keyspace_next(a, NULL); key; key = keyspace_next(a, key)) {
-        const Key *other = keyspace_find(b, name_of(key));
-        const char *what = !other                                     ? "is in one only"
-                           : !value_equal(&key->value, &other->value) ? "has another value"
-                           : key->expire_ms != other->expire_ms       ? "has another expiry"
-                                                                      : NULL;
-        if (!what) continue;
-        if (why) text_append(why, "key \"%.*s\" %s", (int)key->size, key->name, what);
-        return false;
-    }
-    if (a->count == b->count) return true;
-    if (why)
-        text_append(why, "%" PRIu32 " keys in one, %" PRIu32 " in the other", a->count, b->count);
-    return false;
-}

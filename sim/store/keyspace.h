@@ -126,9 +126,5 @@ uint64_t keyspace_memory(const Keyspace *keyspace);
  * As many as asked for, or fewer when there are few; at least one if there is any. */
 uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, Key **keys,
                          uint32_t count);
-uint64_t keyspace_data_bytes(const Keyspace *keyspace); /* names and values; for sync sizes, INFO */
-
-/* Equal keys, values and expiries, in any order; *why (may be NULL) names the first difference. */
-bool keyspace_equal(const Keyspace *a, const Keyspace *b, Text *why);
 
 #endif

@@ -1,6 +1,8 @@
 /* client_end.c -- see client_end.h. */
 #include "sim/trace/client_end.h"
 
+#include "sim/trace/record.h"
+
 #include <string.h>
 
 static bool begins(TraceText text, const char *with)

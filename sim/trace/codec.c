@@ -6,6 +6,7 @@
 #include "sim/trace/codec.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
 #include "sim/trace/told.h"
 
 #include "sim/base/mem.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -6,6 +6,7 @@
 #include "sim/trace/fold.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -70,7 +71,7 @@ static bool fields_defined(const TraceState *state, const TraceRecord *record, E
 {
     switch ((TraceType)record->type) {
 #define F(kind, name) &&CHECK_##kind(payload->name, #name)
-#define TRACE_EVENT(NAME, level, text, fields)                                                     \
+#define TRACE_EVENT(NAME, level, fields)                                                           \
     case TRACE_##NAME: {                                                                           \
         const Trace##NAME *payload = &record->u.NAME;                                              \
         (void)payload;                                                                             \

@@ -7,6 +7,7 @@
 #include "sim/trace/fold.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,5 +1,6 @@
 /* fold_client.c -- folding of what a client learns about the slots. */
 #include "sim/trace/fold.h"
+#include "sim/trace/record.h"
 
 bool fold_client_map(TraceState *state, const TraceRecord *record, Error *err)
 {

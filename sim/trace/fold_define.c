@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <string.h>

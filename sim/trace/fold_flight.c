@@ -5,6 +5,7 @@
 #include "sim/trace/fold.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 

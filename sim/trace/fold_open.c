@@ -3,6 +3,7 @@
 #include "sim/trace/fold.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

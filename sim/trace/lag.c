@@ -2,6 +2,7 @@
 #include "sim/trace/lag.h"
 
 #include "sim/base/array.h"
+#include "sim/trace/record.h"
 
 #define STEPS_MAX 4096u
 

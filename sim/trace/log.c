@@ -2,6 +2,7 @@
 #include "sim/trace/log.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

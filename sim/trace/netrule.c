@@ -4,6 +4,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/text.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 
@@ -17,6 +18,11 @@ static bool read_hosts(TraceText text, uint64_t *words, Error *err)
     read = read && text_parse_ranges(text_chars(&chars), words, HOSTS_MAX, err);
     text_deinit(&chars);
     return read;
+}
+
+bool rule_begins(const TraceRecord *record)
+{
+    return record->type == TRACE_NET_RULE_ADDED || record->type == TRACE_FIREWALL_ADDED;
 }
 
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err)

@@ -18,10 +18,7 @@ typedef struct NetRuleState {
 } NetRuleState;
 
 /* Does the record begin a fault? */
-static inline bool rule_begins(const TraceRecord *record)
-{
-    return record->type == TRACE_NET_RULE_ADDED || record->type == TRACE_FIREWALL_ADDED;
-}
+bool rule_begins(const TraceRecord *record);
 
 /* The fault that such a record begins; false and *err when its hosts are not ranges. */
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);

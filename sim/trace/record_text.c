@@ -2,8 +2,7 @@
  *
  *     12.460 n2 suspects n1 (silence 5.1 s)
  *
- * A type has a phrase with its fields in braces; one without a phrase gets its text from the table
- * and all its fields. In a phrase
+ * Each type has a phrase with its fields in braces, or a function at the end of this file. In a phrase
  *     {peer}          is the value of the field `peer`
  *     {up?up:down}    is the first word when the field is not 0, no and none, else the second
  *     {primary|none}  is the value, or the word when it is 0, no or none
@@ -13,6 +12,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -326,6 +326,7 @@ static void fill_in(const TraceRecord *record, const TraceState *state, FieldNam
 static void append_phrase(const TraceRecord *record, const TraceState *state, const char *phrase,
                           Text *out)
 {
+    SIM_ASSERT(phrase != NULL);
     while (*phrase != '\0') {
         const char *open = strchr(phrase, '{');
         if (!open) break;
@@ -336,26 +337,6 @@ static void append_phrase(const TraceRecord *record, const TraceState *state, co
         phrase = close + 1;
     }
     text_append(out, "%s", phrase);
-}
-
-/* For a type without a phrase: the text of the table and every field. */
-static void append_generated(const TraceRecord *record, const TraceState *state, Text *out)
-{
-    static const char *const fields[TRACE_TYPE_COUNT] = {
-#define F(kind, name)                          #name "\0"
-#define TRACE_EVENT(NAME, level, text, fields) [TRACE_##NAME] = fields "",
-#include "sim/trace/trace_events.def"
-#undef TRACE_EVENT
-#undef F
-    };
-    text_append(out, "%s", trace_type_text((TraceType)record->type));
-    const char *separator = " (";
-    for (const char *name = fields[record->type]; *name != '\0'; name += strlen(name) + 1) {
-        text_append(out, "%s%s ", separator, name);
-        show_field(record, state, (FieldName){name, strlen(name)}, out);
-        separator = ", ";
-    }
-    if (separator[0] == ',') text_append(out, ")");
 }
 
 /* --- texts that are more than their fields --- */
@@ -485,6 +466,5 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     else if (record->type == TRACE_NET_RULE_ADDED) append_rule(record, state, out);
     else if (record->type == TRACE_FIREWALL_ADDED) append_firewall(record, state, out);
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);
-    else if (phrase) append_phrase(record, state, phrase, out);
-    else append_generated(record, state, out);
+    else append_phrase(record, state, phrase, out);
 }

@@ -1,18 +1,18 @@
-/* types.c -- what the table says of each type of record: level, name and text. */
+/* types.c -- what the table says of each type of record: level and name. */
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "sim/trace/trace.h"
 
 #include <string.h>
 
 typedef struct TypeRow {
     const char *name;
-    const char *text;
     int level;
 } TypeRow;
 
 static const TypeRow rows[] = {
-#define TRACE_EVENT(NAME, level, text, fields) {#NAME, text, level},
+#define TRACE_EVENT(NAME, level, fields) {#NAME, level},
 #include "sim/trace/trace_events.def"
 #undef TRACE_EVENT
 };
@@ -28,11 +28,6 @@ int trace_type_level(TraceType type)
 const char *trace_type_name(TraceType type)
 {
     return (size_t)type < ARRAY_LENGTH(rows) ? rows[type].name : "?";
-}
-
-const char *trace_type_text(TraceType type)
-{
-    return (size_t)type < ARRAY_LENGTH(rows) ? rows[type].text : "?";
 }
 
 TraceText trace_text(const char *chars)

@@ -4,6 +4,7 @@
  * A connection comes from a client machine, or from a redis-cli on the server's own machine: that
  * one reaches its server whatever is cut between the machines, and outlives its death. */
 #include "sim/server/server.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <string.h>

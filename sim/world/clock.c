@@ -2,6 +2,7 @@
  *
  * By its wall clock redis-server judges pings, votes, replicas and the expiry of keys. Its event loop
  * sleeps by another one, which never jumps: that is Sim.now. */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #define CLOCK_WRONG_MAX (12 * 3600 * SIM_SEC) /* 32 bits hold a run of 48 days and this */

@@ -76,7 +76,7 @@ typedef struct Command {
         struct {
             /* TRACE_TITLE, STEP, SAY, PREDICT, PREDICTED, EXPECT, REPORT, OUTCOME, PICTURE,
              * PACE. */
-            TraceType type;
+            uint32_t type;
             /* EXPECT: held; PREDICT, OUTCOME: answer (1..); PREDICTED: choice; PICTURE: kind;
              * PACE: factor */
             uint8_t number;

@@ -1,6 +1,8 @@
 /* data.c -- the data side's part of a turn: what the node wishes of it, and what it wishes of the
  * network. */
+#include "sim/config/rule.h"
 #include "sim/server/slotkeys.h"
+#include "sim/trace/record.h"
 #include "sim/world/world.h"
 
 static void carry_out(Sim *sim, HostId number, const ReplWish *wish, SimTime depart)

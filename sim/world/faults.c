@@ -1,4 +1,5 @@
 /* faults.c -- what happens to processes, disks and the network. */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <inttypes.h>

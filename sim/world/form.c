@@ -9,6 +9,7 @@
  * what the others believe of them, which slots are half-moved, and how many keys there are. Dead nodes
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
 #include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
 

@@ -4,6 +4,7 @@
  * nodes.conf is written in place. So a save fails only when the file needs one more block: then the
  * disk keeps the first part of the new text, and the process ends before anything leaves
  * (clusterSaveConfigOrDie). */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 static uint32_t whole_blocks(uint32_t size)

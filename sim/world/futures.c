@@ -4,7 +4,9 @@
  * Each part draws from its own stream (docs/internals/determinism.md). So a future that only differs by a fault draws
  * the same numbers as the first one wherever nothing else has changed. */
 #include "sim/base/hash.h"
+#include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <string.h>
@@ -25,12 +27,13 @@ uint32_t command_reseed(Sim *sim, const Command *command)
     return 0;
 }
 
-static bool read_rules(const Command *command, Rules *rules, char text[RULES_TEXT_SIZE])
+static bool read_rules(const Command *command, Rules *rules, char text[RULES_TEXT_SIZE], Error *err)
 {
-    if (command->text.size >= RULES_TEXT_SIZE) return false;
+    if (command->text.size >= RULES_TEXT_SIZE)
+        return error_set(err, "the list of rules is too long");
     memcpy(text, command->text.chars, command->text.size);
     text[command->text.size] = '\0';
-    return rules_of_text(text, rules);
+    return rules_of_text(text, rules, err);
 }
 
 bool allow_rules(Sim *sim, const Command *command, Error *err)
@@ -40,8 +43,7 @@ bool allow_rules(Sim *sim, const Command *command, Error *err)
     bool is_node = command->host == HOST_NONE ||
                    (command->host < sim->hosts.count && !sim->hosts.items[command->host].is_client);
     if (!is_node) return error_set(err, "host number %u is no node", command->host);
-    return read_rules(command, &rules, text) ||
-           error_set(err, "these are no rules: %.*s", (int)command->text.size, command->text.chars);
+    return read_rules(command, &rules, text, err);
 }
 
 /* No real process changes its version while it runs. So the question is how a run would go on with other rules, and the
@@ -59,7 +61,7 @@ uint32_t command_set_rules(Sim *sim, const Command *command)
 {
     char text[RULES_TEXT_SIZE];
     Rules rules;
-    read_rules(command, &rules, text);
+    read_rules(command, &rules, text, NULL);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         if (command->host != HOST_NONE && command->host != i) continue;
         Host *host = &sim->hosts.items[i];

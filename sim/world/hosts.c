@@ -1,6 +1,7 @@
 /* hosts.c -- machines come into a run: nodes and clients, their addresses, identities and zones. */
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <string.h>

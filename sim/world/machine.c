@@ -4,6 +4,7 @@
 #include "sim/world/machine.h"
 
 #include "sim/server/persist.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <string.h>

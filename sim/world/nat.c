@@ -4,6 +4,7 @@
  * each other at their own addresses; nobody else does. */
 #include "sim/world/nat.h"
 
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 static const Published *published(const Sim *sim, HostId host)

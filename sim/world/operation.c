@@ -1,5 +1,6 @@
 /* operation.c -- what redis-cli --cluster is about, for pictures: its plan, each slot that has moved, and its end.
  * Nothing of it changes the run; the commands that it sends are calls (calls.c). */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 static bool is_operation(const Sim *sim, uint32_t number)

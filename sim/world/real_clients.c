@@ -1,5 +1,6 @@
 /* real_clients.c -- what programs outside the simulator do at a node, for pictures. Who connects them counts it
  * (sim/gateway/account.h); nothing of it changes the run. */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* story.c -- what the script says: titles, steps, sentences, questions and their answers become records. */
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
 static bool check_outcome(const Sim *sim, uint32_t question, Error *err)

@@ -3,6 +3,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/commands/command.h"
+#include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
 #include "sim/world/nat.h"

@@ -1,4 +1,5 @@
 /* test_collisions.c -- primaries with equal config epochs (protocol.md §4.8, §4.9, §6.10). */
+#include "sim/trace/record.h"
 #include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>

@@ -2,6 +2,7 @@
  * snapshot. */
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

@@ -1,6 +1,7 @@
 /* test_failovers.c -- automatic failovers, and the return of the old primary, with their times
  * (protocol.md §5.1-§5.4, §5.10, §6). Host i of `primaries` and up replicates host
  * (i - primaries) % primaries; slot 0 is host 0's. */
+#include "sim/trace/record.h"
 #include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,6 @@
 /* test_manual_failover.c -- CLUSTER FAILOVER in its three forms, and what they do to each other
  * (protocol.md §6.14, §7, §10.5). Host 3 replicates host 0, the owner of `hello`. */
+#include "sim/trace/record.h"
 #include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>

@@ -4,6 +4,7 @@
  * PARTITION_SEEDS=N runs N seeds of each instead of a few (100 shows what issue and protocol ask).
  */
 #include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

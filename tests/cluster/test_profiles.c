@@ -1,5 +1,6 @@
 /* test_profiles.c -- what clusters of newer versions do otherwise than 7.0: the sizes of their messages, and whole
  * failovers (protocol.md §13). `make fidelity` compares the times with measurements. */
+#include "sim/trace/record.h"
 #include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,6 @@
 /* test_replica_migration.c -- who moves to a primary without replicas, when, and who does not
  * (protocol.md §8). Hosts 0..2 are primaries; 3 and 6, 4 and 7, 5 and 8 their replicas. */
+#include "sim/trace/record.h"
 #include "tests/support/watch.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,6 @@
 /* test_restart.c -- what a process that starts again has: its identity, its beliefs, its data
  * (protocol.md §2.5-2.8, §10.3, §10.5). Hosts 0..2 are primaries, 3..5 their replicas. */
+#include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 #include "tests/support/lone_node.h"
 

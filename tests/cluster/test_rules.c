@@ -2,7 +2,7 @@
  * another life (rules.def, protocol.md as cited there). What exactly changes is tested where the
  * rule is. */
 #include "sim/base/hash.h"
-#include "sim/config/rules.h"
+#include "sim/config/rule.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
@@ -256,7 +256,8 @@ static void every_rule_makes_a_difference(void)
     for (size_t i = 0; i < ARRAY_LENGTH(lives); i++) hashes[i] = lives[i](&standard);
 
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
-        Rules other = {.on = standard.on ^ UINT64_C(1) << rule};
+        Rules other = standard;
+        rule_toggle(&other, rule);
         bool differs = false;
         for (size_t i = 0; i < ARRAY_LENGTH(lives) && !differs; i++)
             differs = lives[i](&other) != hashes[i];

@@ -1,5 +1,6 @@
 /* test_slotmove.c -- atomic slot migration without faults: how long each part takes beside Valkey 9
  * (tests/real/fidelity/oracle/valkey9/move_atomic_*.json), and that every key and write arrives. */
+#include "sim/trace/record.h"
 #include "tests/real/replay/oracle.h"
 #include "tests/support/fixture.h"
 #include "tests/support/watch.h"

@@ -6,6 +6,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/text.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

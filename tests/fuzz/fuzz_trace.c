@@ -8,8 +8,8 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
-#include "sim/trace/trace.h"
 
 #include <string.h>
 

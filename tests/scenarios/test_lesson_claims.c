@@ -8,6 +8,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/text.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 

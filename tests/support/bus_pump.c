@@ -10,6 +10,7 @@
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 

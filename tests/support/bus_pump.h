@@ -8,6 +8,7 @@
 #define SUPPORT_BUS_PUMP_H
 
 #include "sim/cluster/node.h"
+#include "sim/trace/record.h"
 
 #define PUMP_NODES_MAX 64
 

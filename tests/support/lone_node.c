@@ -3,6 +3,7 @@
 
 #include "sim/cluster/peers.h"
 #include "sim/cluster/slots.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 #include <inttypes.h>

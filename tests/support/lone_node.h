@@ -9,6 +9,7 @@
 
 #include "sim/cluster/admin.h"
 #include "sim/cluster/node.h"
+#include "sim/trace/record.h"
 
 #define LONE_NODES    16
 #define LONE_SELF     5

@@ -1,6 +1,8 @@
 /* script_run.c -- see script_run.h. */
 #include "tests/support/script_run.h"
 
+#include "sim/trace/record.h"
+
 #include <CUnit/CUnit.h>
 
 #include <stdio.h>

@@ -3,6 +3,7 @@
 #define SUPPORT_SCRIPT_RUN_H
 
 #include "lua/host/script.h"
+#include "sim/trace/record.h"
 
 typedef struct ScriptRun {
     Script *script; /* NULL when it did not compile */

@@ -3,6 +3,7 @@
 #define SUPPORT_TRACE_RANDOM_H
 
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 #include "sim/trace/trace.h"
 

@@ -1,6 +1,8 @@
 /* watch.c -- reads the trace of a fixture. */
 #include "tests/support/watch.h"
 
+#include "sim/trace/record.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,6 +2,7 @@
 #ifndef SUPPORT_WATCH_H
 #define SUPPORT_WATCH_H
 
+#include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 
 /* A place in the trace: what comes later is looked at. */

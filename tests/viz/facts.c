@@ -3,6 +3,7 @@
 #include "tests/viz/facts.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,6 +2,7 @@
 #include "tests/viz/story.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 #include "viz/screens/run/screen.h"
 

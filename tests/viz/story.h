@@ -6,6 +6,7 @@
 #ifndef VIZ_STORY_H
 #define VIZ_STORY_H
 
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 #include "sim/trace/trace.h"
 #include "viz/scene/scene.h"

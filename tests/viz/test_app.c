@@ -2,6 +2,7 @@
  * is looked at is the state of the screen and the Lua lines printed. */
 #include "tests/viz/app_bench.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/keys.h"
 #include "viz/app/options.h"
 #include "viz/panels/timeline/timeline.h"

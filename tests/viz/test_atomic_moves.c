@@ -1,4 +1,5 @@
 /* test_atomic_moves.c -- slots that go at once: what the view shows of the stream, the pause and the new owner. */
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/scene/many.h"

@@ -1,6 +1,7 @@
 /* test_card.c -- the card: what it tells, what it asks, which choice lies under the mouse. */
 #include "viz/panels/card/card.h"
 
+#include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "viz/scene/markup.h"

@@ -6,6 +6,7 @@
  * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
  * nodes. A new sentence of that kind gets
  * a row in claims.c; a row whose sentence never occurs fails, so none can fall asleep. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/claims.h"
 #include "viz/scene/film.h"

@@ -1,5 +1,6 @@
 /* test_client_side.c -- what the view tells of a client while a slot moves: its card, and the question
  * that is sent on from one node to the other. */
+#include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"

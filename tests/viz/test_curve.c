@@ -1,4 +1,5 @@
 /* test_curve.c -- the point of no return as a picture: steps in words, keys, and the run without its fault. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"

@@ -1,4 +1,5 @@
 /* test_header.c -- the strip at the top: what it says, and that it has room to say it. */
+#include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
 #include "viz/scene/panel.h"

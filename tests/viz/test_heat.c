@@ -1,5 +1,6 @@
 /* test_heat.c -- which slots get the requests: keys in command lines, and the slot map. */
 #include "sim/commands/command.h"
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"

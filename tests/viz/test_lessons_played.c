@@ -1,6 +1,7 @@
 /* test_lessons_played.c -- every lesson and incident played in the view from start to end, without a window, by
  * a class that answers all questions rightly and by one that answers them wrongly: nothing stands
  * still, no answer is told before its time, and every choice can be read whole. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 

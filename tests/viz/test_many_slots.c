@@ -1,4 +1,5 @@
 /* test_many_slots.c -- how a reshard of many slots is shown: together, and not one by one. */
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/panels/slots/slots.h"

@@ -1,4 +1,5 @@
 /* test_migration_layout.c -- while slots move, sources sit left and targets right, and nobody changes places. */
+#include "sim/trace/record.h"
 #include "tests/viz/story.h"
 #include "viz/panels/stage/migration_layout.h"
 

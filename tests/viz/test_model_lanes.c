@@ -1,4 +1,5 @@
 /* test_model_lanes.c -- what the timeline says, by its text. */
+#include "sim/trace/record.h"
 #include "tests/viz/story.h"
 #include "viz/model/model.h"
 

@@ -1,5 +1,6 @@
 /* test_model_time.c -- elections and deadlines of a Model, and the walk over interesting records.
  */
+#include "sim/trace/record.h"
 #include "tests/viz/story.h"
 #include "viz/model/model.h"
 

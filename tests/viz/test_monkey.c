@@ -5,6 +5,7 @@
  *   MONKEY_SEEDS=17..17   one seed again
  *   MONKEY_SCREEN=exam    one screen only
  *   MONKEY_LOG=1          prints each input */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/monkey.h"
 #include "viz/app/exam.h"

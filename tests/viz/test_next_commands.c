@@ -1,4 +1,5 @@
 /* test_next_commands.c -- what the dock says that redis-cli will send next is what it sends next. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/app/keys.h"

@@ -1,5 +1,6 @@
 /* test_one_slot.c -- the picture of one slot that moves: the steps over the stage, and each key in its
  * own seat on one of two trays. */
+#include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
 #include "viz/panels/dock/dock.h"

@@ -1,4 +1,5 @@
 /* test_pictures.c -- pictures of a script on the stage: what they say is computed by the view. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"

@@ -1,5 +1,6 @@
 /* test_pointing.c -- what the mouse finds besides nodes: labels of the timeline, messages in flight.
  */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/app/keys.h"

@@ -1,4 +1,5 @@
 /* test_procedure.c -- an operation in steps: what the model knows of it, and how it is shown. */
+#include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "viz/model/inside.h"

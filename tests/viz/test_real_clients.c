@@ -1,5 +1,6 @@
 /* test_real_clients.c -- programs outside the simulator on the stage, beside the nodes and in the Inspector, and
  * what a person can do to a run that has such clients (docs/internals/view.md §8, §13). */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"

@@ -1,5 +1,6 @@
 /* test_talk.c -- what clients ask nodes and get, on the stage: requests, copies that are late, who is
  * waited for, and machines that get no answer. */
+#include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"

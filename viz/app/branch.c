@@ -5,6 +5,7 @@
 #include "viz/app/app.h"
 
 #include "sim/analysis/branch/ending.h"
+#include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/scene/panel.h"
 

@@ -8,6 +8,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/resp.h"
+#include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/panels/dock/dock.h"
 

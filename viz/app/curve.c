@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 #include "viz/app/overview.h"
 
 #include <stdio.h>

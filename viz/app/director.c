@@ -2,6 +2,7 @@
  * what happens to a slot that moves. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/film.h"
 
 #define FLIGHT_WALL_MS 900                    /* how long the director lets a rare message fly */

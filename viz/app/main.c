@@ -3,6 +3,7 @@
  * Nothing is drawn when nothing has changed: paused, the loop waits for input. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/exam.h"
 #include "viz/app/keys.h"
 #include "viz/app/overview.h"

@@ -2,6 +2,7 @@
  * redis-cli's reshard, a process of the script; its Lua line is printed. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/scene/choice.h"
 

@@ -1,5 +1,6 @@
 /* play.c -- how time passes: playing, stepping, jumping, the director, and the pause at a question
  * and at a sentence that is still being read. */
+#include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/app.h"
 #include "viz/scene/procedure.h"

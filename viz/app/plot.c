@@ -1,6 +1,7 @@
 /* plot.c -- the measures of one or several runs as a picture: `slotscope plot`. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/render.h"
 #include "viz/os/report.h"
 #include "viz/screens/plot/plot.h"

@@ -3,6 +3,7 @@
  * it. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
 
 #include <string.h>

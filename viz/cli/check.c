@@ -4,6 +4,7 @@
  * the checkers of sim/analysis/check watch over the rules that a cluster must never break. */
 #include "sim/analysis/check/check.h"
 
+#include "sim/trace/record.h"
 #include "viz/cli/cli.h"
 #include "viz/os/files.h"
 

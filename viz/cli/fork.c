@@ -4,6 +4,7 @@
  * each can be played again by itself. */
 #include "sim/analysis/branch/diff.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/fork_rules.h"
 #include "viz/cli/origin.h"

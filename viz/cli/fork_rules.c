@@ -2,6 +2,7 @@
 #include "viz/cli/fork_rules.h"
 
 #include "sim/analysis/branch/ending.h"
+#include "sim/config/rule.h"
 #include "viz/os/child.h"
 #include "viz/os/pool.h"
 #include "viz/os/progress.h"
@@ -46,9 +47,10 @@ static Rules rules_of(const Search *search, uint32_t variant)
     const RulesQuestion *question = search->question;
     if (variant == FIRST) return question->first;
     if (variant == SECOND) return question->second;
-    uint64_t rule = UINT64_C(1) << search->rules[(variant - OF_RULES) / WAYS];
     bool is_alone = (variant - OF_RULES) % WAYS == ALONE;
-    return (Rules){(is_alone ? question->first.on : question->second.on) ^ rule};
+    Rules rules = is_alone ? question->first : question->second;
+    rule_toggle(&rules, search->rules[(variant - OF_RULES) / WAYS]);
+    return rules;
 }
 
 static void append_change(const Search *search, uint32_t task, Text *out)

@@ -1,6 +1,7 @@
 /* grading.c -- see grading.h. */
 #include "viz/cli/grading.h"
 
+#include "sim/trace/record.h"
 #include "viz/text/printer.h"
 
 #include <string.h>

@@ -8,7 +8,7 @@
 #include "viz/os/scenarios.h"
 
 #include "lua/host/script.h"
-#include "sim/trace/trace.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -13,6 +13,7 @@
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/check/check.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>

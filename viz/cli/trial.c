@@ -4,6 +4,7 @@
 #include "lua/shrink/shrink.h"
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/branch/ending.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #include <string.h>

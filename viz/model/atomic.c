@@ -4,6 +4,7 @@
 #include "viz/model/inside.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
  * A node that hears nothing cannot know why, so the trace names no cause. Whoever watches can: the
  * other process was gone, or the path between the two was cut. */
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 /* Did the process come back between these records, as the same node? */

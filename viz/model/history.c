@@ -1,5 +1,6 @@
 /* history.c -- reads the records once and keeps journals of what the questions are about. */
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 #include <string.h>

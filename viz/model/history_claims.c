@@ -1,6 +1,7 @@
 /* history_claims.c -- who accepts writes for which slots, and which shard each node carries. */
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 #include <string.h>

@@ -4,6 +4,7 @@
 #include "viz/model/lanes.h"
 
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 
 /* Keeps how the program fares at the node, and returns the worst of all. */
 static RealLuck keep(RealTrack *track, uint64_t program, HostId host, RealLuck luck)

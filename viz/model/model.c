@@ -2,6 +2,7 @@
 #include "viz/model/model.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 #include <string.h>

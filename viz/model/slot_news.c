@@ -4,6 +4,7 @@
  * The beliefs of a thousand nodes about a thousand slots are too many to keep. So only the slots that were
  * opened last are watched, and of those who hear of the new owner only the first few and the last one are
  * noted. */
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 #include <stdlib.h>

@@ -1,5 +1,6 @@
 /* versions.c -- which version each node runs: that of the run, or its own, as after an upgrade. */
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
 #include <string.h>

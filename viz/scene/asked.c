@@ -1,6 +1,7 @@
 /* asked.c -- see asked.h. */
 #include "viz/scene/asked.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/talk.h"
 
 static void append_key(Text *out, const char *command, TraceText key, uint32_t more)

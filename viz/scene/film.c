@@ -1,6 +1,7 @@
 /* film.c -- see film.h. */
 #include "viz/scene/film.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/many.h"
 #include "viz/scene/request.h"
 

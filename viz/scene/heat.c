@@ -2,6 +2,7 @@
 #include "viz/scene/heat.h"
 
 #include "sim/analysis/metrics/metrics.h"
+#include "sim/trace/record.h"
 #include "viz/scene/many.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/procedure.h"

@@ -4,6 +4,7 @@
  * ping also from what its sender believes of itself now, as long as it flies. */
 #include "viz/scene/message.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 
 #define LOOKED_AT    20000u /* records after the sending, for its end */

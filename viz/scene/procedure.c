@@ -1,6 +1,7 @@
 /* procedure.c -- see procedure.h. */
 #include "viz/scene/procedure.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/shard.h"

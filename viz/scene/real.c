@@ -1,6 +1,8 @@
 /* real.c -- see real.h. */
 #include "viz/scene/real.h"
 
+#include "sim/trace/record.h"
+
 #include <stdio.h>
 #include <string.h>
 

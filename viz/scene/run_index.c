@@ -2,6 +2,7 @@
 #include "viz/scene/run_index.h"
 
 #include "sim/analysis/metrics/metrics.h"
+#include "sim/trace/record.h"
 #include <string.h>
 
 #define ORDERS_BACK 64u /* commands of operators that wait for their replies at once */

@@ -2,6 +2,7 @@
 #include "viz/scene/run_index.h"
 
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 #include "viz/scene/request.h"
 
 #include <string.h>

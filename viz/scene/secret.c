@@ -1,6 +1,8 @@
 /* secret.c -- see secret.h. */
 #include "viz/scene/secret.h"
 
+#include "sim/trace/record.h"
+
 #include <stdio.h>
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* slot_keys.c -- see slot_keys.h. */
 #include "viz/scene/slot_keys.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/request.h"
 
 #include <stdio.h>

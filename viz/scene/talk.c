@@ -1,6 +1,7 @@
 /* talk.c -- see talk.h. */
 #include "viz/scene/talk.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/request.h"
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 

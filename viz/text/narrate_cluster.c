@@ -1,14 +1,15 @@
 /* narrate_cluster.c -- what nodes believe and decide, as lines: failures, elections, roles, slots, copies. */
 #include "viz/text/narrate_inside.h"
 
-#include "sim/config/rules.h"
+#include "sim/config/rule.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 
 bool narrator_lets_best_ask(const char *text)
 {
     Rules rules;
-    return rules_of_text(text, &rules) && rule_on(&rules, RULE_BEST_AT_ONCE);
+    return rules_of_text(text, &rules, NULL) && rule_on(&rules, RULE_BEST_AT_ONCE);
 }
 
 /* --- knowing each other, cluster state --- */

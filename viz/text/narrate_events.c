@@ -1,6 +1,7 @@
 /* narrate_events.c -- what happens to processes, and what operators ask, as lines.
  *
  * Called before the record is folded, so that the state says what was so before it. */
+#include "sim/trace/record.h"
 #include "viz/text/narrate_inside.h"
 
 #include <inttypes.h>

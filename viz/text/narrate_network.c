@@ -1,4 +1,5 @@
 /* narrate_network.c -- faults of the network and their end, as lines. */
+#include "sim/trace/record.h"
 #include "viz/text/narrate_inside.h"
 
 #include <inttypes.h>

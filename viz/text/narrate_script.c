@@ -2,6 +2,7 @@
 #include "viz/text/narrate_inside.h"
 
 #include "sim/base/resp.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <string.h>

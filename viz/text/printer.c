@@ -2,6 +2,7 @@
 #include "viz/text/printer.h"
 
 #include "sim/base/quote.h"
+#include "sim/base/utf8.h"
 
 #include <string.h>
 
@@ -28,10 +29,9 @@ enum { MARK_BOLD = 1, MARK_CODE, MARK_CODE_END, MARK_END };
 static uint32_t columns(const char *chars, size_t size)
 {
     uint32_t count = 0;
-    for (size_t i = 0; i < size; i++) {
-        unsigned char c = (unsigned char)chars[i];
-        count += (c & 0xC0) != 0x80 && (c > MARK_END || c == '\n');
-    }
+    Slice text = {chars, (uint32_t)size};
+    for (uint32_t at = 0; at < text.size; at += utf8_size_at(text, at))
+        count += (unsigned char)chars[at] > MARK_END || chars[at] == '\n';
     return count;
 }
 

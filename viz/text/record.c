@@ -1,6 +1,8 @@
 /* record.c -- see record.h. */
 #include "viz/text/record.h"
 
+#include "sim/base/utf8.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #define LONGEST 160u
@@ -16,7 +18,6 @@ void record_print(const Trace *trace, uint64_t seq, Text *out)
     trace_record_text(&record, &state, out);
     state_deinit(&state);
     if (out->size <= size) return; /* a whole reply of CLUSTER NODES, say */
-    while (size > 0 && ((uint8_t)text_chars(out)[size] & 0xC0) == 0x80) size--; /* a whole letter */
-    text_cut(out, size);
+    text_cut(out, utf8_prefix((Slice){out->chars, out->size}, size));
     text_append(out, " ...");
 }

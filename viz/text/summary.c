@@ -1,6 +1,8 @@
 /* summary.c -- see summary.h. */
 #include "viz/text/summary.h"
 
+#include "sim/trace/record.h"
+
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* odds.c -- see odds.h. */
 #include "sim/analysis/branch/odds.h"
 
+#include "sim/trace/record.h"
 #include "sim/trace/told.h"
 
 #include <math.h>

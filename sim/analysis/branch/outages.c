@@ -2,6 +2,7 @@
 #include "sim/analysis/branch/outages.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #include <string.h>

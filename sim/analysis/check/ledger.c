@@ -6,6 +6,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,6 +7,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>

@@ -2,6 +2,7 @@
 #include "sim/analysis/metrics/metrics_inside.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/netrule.h"
+#include "sim/trace/record.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -3,6 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -478,9 +479,4 @@ void metrics_missing(const Metrics *measure, Text *lines)
                     "This old trace does not tell reads: only writes are counted. Run the scenario "
                     "again to see both.\n");
     }
-}
-
-bool metrics_has_reads(const Metrics *measure)
-{
-    return measure->has_reads;
 }

@@ -98,7 +98,6 @@ const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);
 bool metrics_has_clients(const Metrics *measure); /* there are client machines */
 /* Between which moments operations of workloads ended or were pending; false when none did. */
 bool metrics_active(const Metrics *measure, SimTime *from, SimTime *to);
-bool metrics_has_reads(const Metrics *measure);
 /* Whoever reads a trace from a file says whether its workloads read (sim_recorded_reads): old traces do
  * not tell that. */
 void metrics_expect_reads(Metrics *measure, bool reads);

@@ -8,6 +8,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/trace/pending.h"
+#include "sim/trace/record.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -2,6 +2,7 @@
 #include "sim/analysis/sweep/line.h"
 
 #include "sim/analysis/sweep/outcome.h"
+#include "sim/trace/record.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -5,6 +5,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/analysis/sweep/outcome.h"
 #include "sim/base/mem.h"
+#include "sim/trace/record.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* outcome.c -- see outcome.h. */
 #include "sim/analysis/sweep/outcome.h"
 
+#include "sim/trace/record.h"
+
 /* How much a record is worth a look; 0: not more than any other. */
 static int interest_of(const TraceRecord *record)
 {

@@ -10,6 +10,7 @@
  * each start is one of Redis 7.0 or of a newer version, and at the end all nodes get the newer one. */
 #include "sim/analysis/check/check.h"
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/cluster/sweep/operator.h"
 #include "tests/support/fixture.h"
 

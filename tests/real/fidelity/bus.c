@@ -1,5 +1,6 @@
 /* bus.c -- the messages of the cluster bus as they were read from the wire: how many an idle node sends, and the size
  * of each kind. */
+#include "sim/trace/record.h"
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/support/watch.h"
 

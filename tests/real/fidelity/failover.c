@@ -1,5 +1,6 @@
 /* failover.c -- primaries are killed, stopped, cut off and told to hand over as in the measurements, and every phase is
  * compared. The fields have the names of the measured files. */
+#include "sim/trace/record.h"
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/real/fidelity/trial.h"
 

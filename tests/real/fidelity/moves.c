@@ -2,6 +2,7 @@
  *
  * As measured: slots of one primary go to another one while clients write to both, again and again in one cluster. */
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/real/fidelity/fidelity.h"
 #include "tests/real/fidelity/series.h"
 #include "tests/support/watch.h"

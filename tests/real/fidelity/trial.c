@@ -1,6 +1,8 @@
 /* trial.c -- see trial.h. */
 #include "tests/real/fidelity/trial.h"
 
+#include "sim/trace/record.h"
+
 #include <stdio.h>
 
 #define RUNS_MAX 30

@@ -6,6 +6,7 @@
 #define REAL_FIDELITY_TRIAL_H
 
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/real/fidelity/series.h"
 #include "tests/support/watch.h"
 

@@ -1,6 +1,7 @@
 /* ours.c -- a case played by virtual nodes, as a scenario. */
 #include "tests/real/operators/operators.h"
 
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 
 #include <stdio.h>

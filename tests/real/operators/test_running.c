@@ -1,6 +1,7 @@
 /* test_running.c -- operators of a running cluster: the drill in which thirty nodes restart under load.
  *
  * `slotscope sweep` plays it with many seeds; docs/reference/operations.md has the numbers. */
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,6 @@
 /* test_branches.c -- two futures of one past: other random numbers, or other rules, from the middle of a run on
  * (sim/world/futures.c). */
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
@@ -77,8 +78,8 @@ static void a_setting_chooses_the_version(void)
         const char *source, *profile, *unused;
     } rows[] = {
         {&valkey, "cluster {} wait '1s'", "valkey-9.1", NULL},
-        {&valkey, "profile { rules = { ['vote-spacing'] = true } } cluster {}", "valkey-9.1 ~200",
-         NULL},
+        {&valkey, "profile { rules = { ['vote-spacing'] = true } } cluster {}",
+         "valkey-9.1 +vote-spacing", NULL},
         {&valkey, "profile 'redis-8.6' cluster {}", "redis-8.6", NULL},
         {&own, "expect(setting('profile', 'slow') == 'fast', 'own')", "redis-7.0", NULL},
         {&own, "wait '1s'", "redis-7.0", "profile"},

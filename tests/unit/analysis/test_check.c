@@ -1,6 +1,7 @@
 /* test_check.c -- every checker can fail: a sequence of records that breaks its rule, and one that
  * does not (protocol.md §16). */
 #include "sim/analysis/check/check.h"
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -2,6 +2,7 @@
  * numbers. */
 #include "sim/analysis/export/jsonl.h"
 
+#include "sim/trace/record.h"
 #include "tests/support/trace_random.h"
 
 #include <cjson/cJSON.h>

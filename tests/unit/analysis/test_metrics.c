@@ -6,6 +6,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 #include "tests/support/trace_random.h"
 

@@ -4,6 +4,7 @@
 #include "lua/syntax/statements.h"
 #include "sim/analysis/check/check.h"
 #include "sim/base/array.h"
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -3,6 +3,7 @@
 #include "sim/base/array.h"
 #include "sim/cluster/clusterstate.h"
 #include "sim/cluster/peers.h"
+#include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

@@ -3,6 +3,7 @@
 #include "sim/base/array.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/peers.h"
+#include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>
@@ -175,7 +176,7 @@ static void failed_shards_take_turns_by_id(void)
     } rows[] = {{"a smaller ID comes before mine", 3, 1}, {"a larger one after it", 9, 0}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = orphan();
-        lone->rules.on |= UINT64_C(1) << RULE_SHARDS_IN_TURN;
+        rules_set(&lone->rules, "failed-shards-in-turn", true, NULL);
         lone_primary(lone, rows[i].failed, 2, "16383");
         lone_replica(lone, 1, rows[i].failed, 10);
         lone_flag(lone, rows[i].failed, FLAG_FAIL, true);

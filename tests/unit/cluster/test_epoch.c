@@ -1,6 +1,7 @@
 /* test_epoch.c -- config epochs without a vote: protocol.md §4.9, §4.10. */
 #include "sim/base/array.h"
 #include "sim/cluster/epoch.h"
+#include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

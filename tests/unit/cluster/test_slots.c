@@ -3,6 +3,8 @@
 #include "sim/base/array.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/slots.h"
+#include "sim/config/rule.h"
+#include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>
@@ -36,7 +38,7 @@ static void only_a_current_demotion_hands_slots_over(void)
     } rows[] = {{"an old header", 4, false}, {"the same epoch", 5, true}, {"a newer one", 6, true}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = lone_create();
-        lone->rules.on |= UINT64_C(1) << RULE_DEMOTED_HANDS_OVER;
+        rules_set(&lone->rules, rule_name(RULE_DEMOTED_HANDS_OVER), true, NULL);
         lone_be_primary(lone, 1, "0");
         lone_primary(lone, 6, 5, "100-199");
         lone_replica(lone, 7, 6, 0);

@@ -1,7 +1,7 @@
 /* test_config.c -- directives of redis.conf, and the rules table. */
 #include "sim/base/array.h"
 #include "sim/config/conffile.h"
-#include "sim/config/rules.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 #include "tests/support/lone_node.h"
 
@@ -170,6 +170,51 @@ static void rules_know_their_profile_and_their_names(void)
     CU_ASSERT_STRING_EQUAL(rule_section(RULE_REJOIN_DELAY), "§5.7");
 }
 
+/* docs/reference/trace.md: the profile in the header. */
+static void switched_rules_are_written_by_name(void)
+{
+    static char text[RULES_TEXT_SIZE];
+    Rules rules, read;
+    rules_profile("redis-7.0", &rules, NULL);
+    rules_text("redis-7.0", &rules, text);
+    CU_ASSERT_STRING_EQUAL(text, "redis-7.0");
+
+    rule_toggle(&rules, RULE_LIGHT_PUBLISH);
+    rule_toggle(&rules, RULE_RANK_DELAY);
+    rules_text("redis-7.0", &rules, text);
+    CU_ASSERT_STRING_EQUAL(text, "redis-7.0 -rank-delay +light-publish");
+    CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
+    CU_ASSERT_TRUE(rules_of_text("redis-7.0 ~100000080", &read, NULL) &&
+                   rules_equal(&read, &rules));
+
+    rules_profile("valkey-9.1", &rules, NULL);
+    for (Rule rule = 0; rule < RULE_COUNT; rule++) rule_toggle(&rules, rule);
+    rules_text("valkey-9.1", &rules, text);
+    CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
+}
+
+static void unknown_rules_of_a_trace_are_refused(void)
+{
+    Rules rules;
+    Error err = {{0}};
+    CU_ASSERT_FALSE(rules_of_text("redis-7.0 -rank-dilay", &rules, &err));
+    CU_ASSERT_STRING_EQUAL(err.text, "there is no rule 'rank-dilay'; did you mean 'rank-delay'?");
+    CU_ASSERT_FALSE(rules_of_text("redis-7.0 rank-delay", &rules, NULL));
+    CU_ASSERT_FALSE(rules_of_text("redis-9 -rank-delay", &rules, NULL));
+}
+
+static void rules_beyond_the_first_word_are_distinct(void)
+{
+    for (uint32_t set = 0; set < RULES_MAX; set++) {
+        Rules rules = {{0}};
+        rule_toggle(&rules, (Rule)set);
+        uint32_t count = 0;
+        for (uint32_t i = 0; i < RULES_MAX; i++) count += rule_on(&rules, (Rule)i);
+        CU_ASSERT_TRUE(count == 1 && rule_on(&rules, (Rule)set));
+        CU_ASSERT_FALSE(rules_equal(&rules, &(Rules){{0}}));
+    }
+}
+
 void test_config_suite(void)
 {
     CU_pSuite suite = CU_add_suite("configuration and rules", NULL, NULL);
@@ -182,4 +227,7 @@ void test_config_suite(void)
                 config_reads_a_file_and_names_the_line);
     CU_add_test(suite, "rules know their profile and their names",
                 rules_know_their_profile_and_their_names);
+    CU_ADD_TEST(suite, switched_rules_are_written_by_name);
+    CU_ADD_TEST(suite, unknown_rules_of_a_trace_are_refused);
+    CU_ADD_TEST(suite, rules_beyond_the_first_word_are_distinct);
 }

@@ -3,7 +3,7 @@
  * are not modelled. */
 #include "sim/base/array.h"
 #include "sim/base/text.h"
-#include "sim/config/rules.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 #include "sim/server/server_inside.h"
 

@@ -2,6 +2,7 @@
 #include "sim/gateway/account.h"
 
 #include "sim/gateway/excerpt.h"
+#include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

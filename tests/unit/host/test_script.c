@@ -3,6 +3,7 @@
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 

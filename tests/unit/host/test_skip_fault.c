@@ -1,6 +1,7 @@
 /* test_skip_fault.c -- a future without one fault of its past: the script causes it, nothing happens, and what the
  * script does to mend it breaks nothing. */
 #include "lua/host/script.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 

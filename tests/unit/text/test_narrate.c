@@ -2,6 +2,7 @@
  */
 #include "viz/text/narrate.h"
 
+#include "sim/trace/record.h"
 #include "viz/text/phrase.h"
 
 #include <CUnit/CUnit.h>

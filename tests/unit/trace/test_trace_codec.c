@@ -4,6 +4,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 
@@ -104,7 +105,7 @@ static bool same_payload(const TraceRecord *a, const TraceRecord *b)
 #define F(kind, name)                                                                              \
     if (!_Generic(x->name, TraceText : same_text, default : same_number)(x->name, y->name))        \
         return false;
-#define TRACE_EVENT(NAME, level, text, fields)                                                     \
+#define TRACE_EVENT(NAME, level, fields)                                                           \
     case TRACE_##NAME: {                                                                           \
         const Trace##NAME *x = &a->u.NAME, *y = &b->u.NAME;                                        \
         (void)x, (void)y;                                                                          \

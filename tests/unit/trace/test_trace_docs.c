@@ -1,7 +1,7 @@
 /* test_trace_docs.c -- docs/reference/trace.md lists every row of the table with its number, level and
  * fields. */
 #include "sim/base/array.h"
-#include "sim/trace/trace.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 
@@ -13,8 +13,8 @@ void test_trace_docs_suite(void);
 
 /* The fields of each row as the page writes them, or a dash. */
 static const char *const fields_of[] = {
-#define F(kind, name)                          "`" #name "`:" #kind " "
-#define TRACE_EVENT(NAME, level, text, fields) fields "",
+#define F(kind, name)                    "`" #name "`:" #kind " "
+#define TRACE_EVENT(NAME, level, fields) fields "",
 #include "sim/trace/trace_events.def"
 #undef TRACE_EVENT
 #undef F
@@ -55,9 +55,9 @@ static void every_row_of_the_table_is_documented(void)
     for (uint32_t type = 0; type < TRACE_TYPE_COUNT; type++) {
         bool found = page_has_row(page, (TraceType)type);
         if (!found) {
-            fprintf(stderr, "docs/reference/trace.md has no row \"| %u | `%s` | %d | %s|\"\n", (unsigned)type,
-                    trace_type_name((TraceType)type), trace_type_level((TraceType)type),
-                    fields_of[type]);
+            fprintf(stderr, "docs/reference/trace.md has no row \"| %u | `%s` | %d | %s|\"\n",
+                    (unsigned)type, trace_type_name((TraceType)type),
+                    trace_type_level((TraceType)type), fields_of[type]);
         }
         CU_ASSERT_TRUE(found);
     }

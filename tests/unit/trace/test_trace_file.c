@@ -1,9 +1,9 @@
 /* test_trace_file.c -- the file form: what is written comes back whole, and nothing else is
  * accepted (docs/reference/trace.md §6). */
 #include "sim/trace/state.h"
-#include "sim/trace/trace.h"
 
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 #include "tests/support/trace_random.h"
 
 #include <CUnit/CUnit.h>

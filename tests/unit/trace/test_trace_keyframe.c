@@ -2,7 +2,7 @@
  * same as folding from the start, and they stay within their budget (docs/reference/trace.md §5). */
 #include "sim/trace/keyframe.h"
 
-#include "sim/trace/trace.h"
+#include "sim/trace/record.h"
 #include "tests/support/trace_random.h"
 
 #include <CUnit/CUnit.h>

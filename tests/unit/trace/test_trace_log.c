@@ -1,7 +1,7 @@
 /* test_trace_log.c -- records are found again by number and by time, in any order, and can be taken
  * back. */
 #include "sim/base/rng.h"
-#include "sim/trace/trace.h"
+#include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>
 

@@ -4,6 +4,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
+#include "sim/trace/record.h"
 #include "tests/support/trace_random.h"
 
 #include <CUnit/CUnit.h>

@@ -1,8 +1,8 @@
 /* test_trace_text.c -- records as lines for people. */
 #include "sim/trace/state.h"
-#include "sim/trace/trace.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "tests/support/trace_random.h"
 
 #include <CUnit/CUnit.h>
@@ -162,7 +162,6 @@ static void every_type_has_one_line_even_without_names(void)
 static void types_have_name_text_and_level(void)
 {
     CU_ASSERT_STRING_EQUAL(trace_type_name(TRACE_SUSPECTED), "SUSPECTED");
-    CU_ASSERT_STRING_EQUAL(trace_type_text(TRACE_SUSPECTED), "suspects");
     CU_ASSERT_EQUAL(trace_type_level(TRACE_SUSPECTED), 1);
     CU_ASSERT_EQUAL(trace_type_level(TRACE_TITLE), 0);
     CU_ASSERT_EQUAL(trace_type_level(TRACE_PEER_PONG), 2);

@@ -5,6 +5,7 @@
  * (view tokens §5). */
 #include "viz/panels/card/card.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/procedure.h"
 

@@ -5,6 +5,7 @@
  * the mouse finds them without one. */
 #include "viz/panels/card/card.h"
 
+#include "sim/trace/record.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"

@@ -7,6 +7,7 @@
  * slot (CLUSTER NODES, asked of everybody) are counted in one row. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/trace/record.h"
 #include "viz/panels/dock/next_commands.h"
 #include "viz/scene/request.h"
 #include "viz/ui/label.h"

@@ -2,6 +2,7 @@
  *
  * A node that somebody selects, and a tab that somebody opens, stay. All of it follows from the
  * moment, so going back shows what was there before. */
+#include "sim/trace/record.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/many.h"
 #include "viz/scene/procedure.h"

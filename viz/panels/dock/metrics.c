@@ -2,6 +2,7 @@
  * sees, and how long each failure took to be noticed and answered. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/trace/record.h"
 #include "viz/ui/label.h"
 #include "viz/ui/meter.h"
 #include "viz/ui/table.h"

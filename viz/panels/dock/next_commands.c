@@ -1,6 +1,7 @@
 /* next_commands.c -- see next_commands.h. */
 #include "viz/panels/dock/next_commands.h"
 
+#include "sim/trace/record.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/request.h"
 

@@ -2,6 +2,7 @@
  * first, with one of its requests and what it got. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/real.h"
 #include "viz/ui/label.h"

@@ -4,6 +4,7 @@
  * All numbers are those of whole seconds, so that they can be read while time runs, and come from
  * sim/analysis/metrics, as those of `slotscope run --measures` do. Old traces do not tell the reads of a workload:
  * then the label says that only writes are counted. */
+#include "sim/trace/record.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/many.h"
 #include "viz/scene/measured.h"

@@ -4,6 +4,7 @@
  * question, so that the transcript reads as one terminal. */
 #include "viz/panels/dock/transcript.h"
 
+#include "sim/trace/record.h"
 #include "viz/draw/letters.h"
 #include "viz/scene/panel.h"
 

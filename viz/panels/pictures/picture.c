@@ -1,6 +1,7 @@
 /* picture.c -- which picture stands now, and what all of them share (pictures.h). */
 #include "viz/panels/pictures/pictures.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"

@@ -7,6 +7,7 @@
  * got answers and gets none any more is shown as well: a wall makes no error. */
 #include "viz/panels/stage/client.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/measured.h"
 
 #include "viz/ui/control.h"

@@ -5,6 +5,7 @@
  * less than two frames is a line that flashes: a slow token would be a lie. */
 #include "viz/panels/stage/place.h"
 
+#include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>

@@ -2,6 +2,7 @@
  *
  * Among few nodes a line leads to each node where it has a connection: thin while it asks nothing. Among
  * many only trouble has a line, and what belongs to the selected node or program. */
+#include "sim/trace/record.h"
 #include "viz/panels/stage/client.h"
 
 #include <stdio.h>

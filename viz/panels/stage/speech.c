@@ -5,6 +5,7 @@
  * to, since in a quiet one they are only numbers. */
 #include "viz/panels/stage/speech.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include "viz/scene/talk.h"
 #include "viz/ui/icon.h"

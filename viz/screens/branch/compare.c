@@ -6,6 +6,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 #include "viz/screens/branch/spans.h"
 
 #include <inttypes.h>

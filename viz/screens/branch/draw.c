@@ -2,6 +2,7 @@
 #include "viz/screens/branch/screen.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"

@@ -1,6 +1,7 @@
 /* describe.c -- see describe.h. Sentences are about truth: what a single node believes stands in the picture. */
 #include "viz/screens/run/describe.h"
 
+#include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
 #include "viz/scene/shard.h"
 

@@ -6,6 +6,7 @@
 #include "viz/scene/panel.h"
 
 #include "sim/base/hash.h"
+#include "sim/trace/record.h"
 #include "viz/screens/run/screen.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"

@@ -1,0 +1,30 @@
+/* rule.h -- the single rules of rules.def, for the code that tests them.
+ *
+ * Every file that includes this header is rebuilt when a rule is added. Headers include rules.h instead. */
+#ifndef CONFIG_RULE_H
+#define CONFIG_RULE_H
+
+#include "sim/config/rules.h"
+
+typedef enum Rule {
+#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what) RULE_##NAME,
+#include "sim/config/rules.def"
+#undef RULE
+    RULE_COUNT
+} Rule;
+
+static inline bool rule_on(const Rules *rules, Rule rule)
+{
+    return (rules->bits[rule / 64] >> rule % 64) & 1;
+}
+
+static inline void rule_toggle(Rules *rules, Rule rule)
+{
+    rules->bits[rule / 64] ^= UINT64_C(1) << rule % 64;
+}
+
+const char *rule_name(Rule rule);
+const char *rule_section(Rule rule);
+const char *rule_what(Rule rule);
+
+#endif

@@ -1,0 +1,76 @@
+/* record.h -- the types of trace records and their fields, generated from trace_events.def.
+ *
+ * Every file that includes this header is rebuilt when a record type is added. Headers include trace.h instead, which
+ * declares TraceRecord without its fields. */
+#ifndef TRACE_RECORD_H
+#define TRACE_RECORD_H
+
+#include "sim/trace/trace.h"
+
+typedef enum TraceType {
+#define TRACE_EVENT(NAME, level, fields) TRACE_##NAME,
+#include "sim/trace/trace_events.def"
+#undef TRACE_EVENT
+    TRACE_TYPE_COUNT
+} TraceType;
+
+/* C types of the field kinds. */
+#define TRACE_KIND_ADDR         AddrId
+#define TRACE_KIND_HOST         HostId
+#define TRACE_KIND_NODE         NodeId
+#define TRACE_KIND_SLOTS        SlotsId
+#define TRACE_KIND_BOOL         bool
+#define TRACE_KIND_U8           uint8_t
+#define TRACE_KIND_U16          uint16_t
+#define TRACE_KIND_U32          uint32_t
+#define TRACE_KIND_U64          uint64_t
+#define TRACE_KIND_EPOCH        uint64_t
+#define TRACE_KIND_FLAGS        uint16_t /* the bits of protocol.md §2.2 */
+#define TRACE_KIND_TIME         SimTime
+#define TRACE_KIND_SPAN         SimSpan
+#define TRACE_KIND_TEXT         TraceText
+#define TRACE_KIND_ENUM_EXIT    ExitReason
+#define TRACE_KIND_ENUM_MSG     MsgKind
+#define TRACE_KIND_ENUM_LOST    LostReason
+#define TRACE_KIND_ENUM_STATE   ClusterState
+#define TRACE_KIND_ENUM_REPL    ReplState
+#define TRACE_KIND_ENUM_LINK    PeerLink
+#define TRACE_KIND_ENUM_CLEAR   ClearReason
+#define TRACE_KIND_ENUM_ELECT   ElectRefusal
+#define TRACE_KIND_ENUM_VOTE    VoteVerdict
+#define TRACE_KIND_ENUM_ROLE    RoleReason
+#define TRACE_KIND_ENUM_HANGUP  HangupReason
+#define TRACE_KIND_ENUM_WRITE   WriteEnd
+#define TRACE_KIND_ENUM_PICTURE PictureKind
+#define TRACE_KIND_ENUM_ATOMIC  AtomicStep
+#define TRACE_KIND_ENUM_READ    ReadEnd
+
+/* The payloads: struct TraceHOST_ADDED { TraceText name; ... }. A record without fields has a
+ * dummy. */
+#define F(kind, name) TRACE_KIND_##kind name;
+#define TRACE_EVENT(NAME, level, fields)                                                           \
+    typedef struct Trace##NAME {                                                                   \
+        fields char unused_;                                                                       \
+    } Trace##NAME;
+#include "sim/trace/trace_events.def"
+#undef TRACE_EVENT
+#undef F
+
+struct TraceRecord {
+    SimTime time;
+    uint64_t seq;   /* set by trace_append */
+    uint64_t cause; /* seq of the record that led to this one; 0: nothing before it */
+    HostId host;    /* who acts or believes; HOST_NONE: the run */
+    uint16_t type;  /* TraceType */
+    union {
+#define TRACE_EVENT(NAME, level, fields) Trace##NAME NAME;
+#include "sim/trace/trace_events.def"
+#undef TRACE_EVENT
+    } u;
+};
+
+/* The level written for a type when nothing else is said (trace_events.def). */
+int trace_type_level(TraceType type);
+const char *trace_type_name(TraceType type); /* "HOST_ADDED" */
+
+#endif
