@@ -1,5 +1,5 @@
-/* core.c -- the functions that prelude.lua is written on: time, story, calls. They check, convert
- * and submit; what a scenario may say and how it is told about mistakes is the prelude's. */
+/* core.c -- the functions that lua/api is written on: time, story, calls. They check, convert
+ * and submit; what a scenario may say and the text of its errors is decided there. */
 #include "lua/host/host.h"
 
 #include "sim/base/hash.h"

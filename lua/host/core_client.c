@@ -13,7 +13,7 @@ static uint64_t number_of(lua_State *L, int table, const char *name)
     return value > 0 ? (uint64_t)value : 0;
 }
 
-/* The prelude has checked them all. */
+/* lua/api has checked them all. */
 static void read_config(lua_State *L, int table, WorkloadConfig *config)
 {
 #define READ(name, type) config->name = (type)number_of(L, table, #name)

@@ -74,7 +74,7 @@ static int l_off(lua_State *L)
 
 /* --- a record as a table: one function for each kind of field --- */
 
-/* Hosts and durations go into tables of their own, {name = number}, which the prelude turns into
+/* Hosts and durations go into tables of their own, {name = number}, which lua/api turns into
  * nodes and durations. */
 static void set_in(lua_State *L, const char *table, const char *name, uint64_t value)
 {

@@ -1,5 +1,5 @@
 /* core_node.c -- the part of `core` about hosts, faults and beliefs. Hosts are numbers here; names
- * are the prelude's. */
+ * are in lua/api. */
 #include "lua/host/host.h"
 
 #include "sim/base/bitset.h"
@@ -149,7 +149,7 @@ static int l_client_add(lua_State *L)
     return 1;
 }
 
-/* nil, or why the simulator refused: the prelude decides whose mistake that is. */
+/* nil, or why the simulator refused: lua/api decides whose mistake that is. */
 static int submit_or_say(lua_State *L, const Command *command)
 {
     Error err = {{0}};

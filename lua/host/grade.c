@@ -40,7 +40,7 @@ static bool refuse_answer(Script *script, Error *err)
     return error_set(err, "%s", text);
 }
 
-/* Calls grader[name] of the prelude with the `arguments` on top of the stack. */
+/* Calls grader[name] of lua/api with the `arguments` on top of the stack. */
 static bool call_grader(Script *script, const char *name, int arguments, int results)
 {
     lua_State *L = script->L;
@@ -121,7 +121,7 @@ void answer_grade_deinit(AnswerGrade *grade)
     text_deinit(&grade->plainest);
 }
 
-/* --- for the prelude --- */
+/* --- for lua/api --- */
 
 /* core.exercise(name, question, points): the run has come to this one */
 static int l_exercise(lua_State *L)

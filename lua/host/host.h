@@ -13,7 +13,7 @@
  *   user_action.c       a Lua line given by hand      guest_script.c      a text of another author, with few words
  *   warnings.c   problems that do not end the script
  *   skip_fault.c     a fault that this future does not have
- *   prelude.c    loads prelude/ *.lua, the language of scenarios, written on the table `core`
+ *   api.c        loads lua/api, the scenario API, which is written on the table `core`
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -71,7 +71,7 @@ typedef struct Task {
     bool by_hand;  /* a line given by hand made it: it outlives the script */
 } Task;
 
-/* What the prelude does when a script is over, by the setting that asks for it. */
+/* What lua/api does when a script is over, by the setting that asks for it. */
 typedef enum After { AFTER_REPAIR, AFTER_FAULT, AFTER_COUNT } After;
 
 typedef struct Handler { /* on(event, fn) */
@@ -116,13 +116,13 @@ struct Script {
     uint32_t spared_rule;
     bool
         has_given_text; /* guest_script.c: its author must not see the contents of tables in messages */
-    int table_text;     /* reference: the prelude's function that shows a table */
+    int table_text;     /* reference: the API's function that shows a table */
     bool reveals;       /* the source calls reveal: no answer is told by itself before the end */
     int at_end;         /* reference: a function to call when every task has ended; 0 none */
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
     ARRAY_OF(Exercise) exercises;
-    int grader;   /* reference: the prelude's function that judges an answer */
+    int grader;   /* reference: the API's function that judges an answer */
     Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
     ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
     ARRAY_OF(ScriptWarning) warnings;
@@ -180,7 +180,7 @@ void host_note_said(Script *script, const char *text);
 /* grade.c */
 void host_forget_exercises(Script *script);
 
-/* core_drill.c: the value of the setting that a part of the prelude waits for at the end of the script; NULL: there
+/* core_drill.c: the value of the setting that a module of lua/api waits for at the end of the script; NULL: there
  * is none, or the script has asked for it itself. */
 const char *host_after(const Script *script, After after);
 /* tasks.c: ends the tasks and handlers of the script itself. */
@@ -191,8 +191,9 @@ const char *host_after_place(const Script *script, const char *text, int *line);
 /* core_event.c: is the record one that handlers of its type are told of? */
 bool event_concerns(const TraceRecord *record);
 
-/* Each adds to the globals, or to the table `core` on top of the stack. */
+/* Restricts the globals of the scenario, and pushes a separate table of globals for lua/api. */
 void sandbox_open(lua_State *L);
+/* Each adds to the table `core` on top of the stack. */
 void sandbox_meter_core(lua_State *L); /* when `core` is complete */
 void core_open(lua_State *L);
 void core_node_open(lua_State *L);
@@ -206,8 +207,9 @@ void core_grade_open(lua_State *L);
 void core_invariant_open(lua_State *L);
 void core_nemesis_open(lua_State *L);
 void core_warnings_open(lua_State *L);
-/* Runs the prelude with the table on top as its argument; pops it. */
-bool prelude_run(lua_State *L, Error *err);
+/* Runs lua/api/init.lua. Pops the table `core` and, below it, the globals of the modules. */
+bool api_open(lua_State *L, Error *err);
+void api_push_require(lua_State *L); /* the private require() of the modules */
 
 int sandbox_count_places(const char *format, size_t size); /* %s, %d, ... in a format */
 SimTime host_wake_time(lua_State *L);                      /* now and argument 1, a span */

@@ -1,5 +1,5 @@
 /* reply.c -- the part of `core` that lets a script show values: what Redis replied looks as in
- * redis-cli (prelude/42-calls.lua), other tables as in Lua (prelude/21-contents.lua). */
+ * redis-cli (lua/api/base/resp.lua), other tables as in Lua (base/errors.lua). */
 #include "lua/host/reply.h"
 
 #include "lua/host/host.h"

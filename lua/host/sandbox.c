@@ -7,7 +7,7 @@
  *   find, match, gmatch, gsub  could search for ever (pattern.c)
  *   setmetatable              refuses __gc, which runs at the collector's pleasure and past all
  *                             limits, and __mode, which makes entries vanish at its pleasure
- *   table.*, pairs            are the prelude's: table.sort of Lua asks the clock, and pairs visits
+ *   table.*, pairs            are in lua/api: table.sort of Lua asks the clock, and pairs visits
  *                             keys in an order that differs in every run
  *   math.exp, math.sin, ...   give the same bits on every machine (arithmetic.c)
  * All functions written in C count their work as steps (meter.c).
@@ -20,9 +20,9 @@
 #include <math.h>
 #include <string.h>
 
-static const char *const removed[] = {"dofile", "load",   "loadfile", "require", "collectgarbage",
-                                      "next",   "rawset", "rawget",   "rawlen",  "rawequal",
-                                      "warn",   "print",  "xpcall",   "_VERSION"};
+static const char *const removed[] = {"dofile",         "load",   "loadfile", "require",
+                                      "collectgarbage", "rawlen", "rawequal", "warn",
+                                      "print",          "xpcall", "_VERSION"};
 static const char *const removed_strings[] = {"dump", "pack", "unpack", "packsize"};
 
 static const Meter meter = {.charge = host_charge, .values_per_step = 4, .bytes_per_step = 16};
@@ -271,9 +271,19 @@ static int fail_pattern(lua_State *L, const char *sentence)
     return host_error(L, "%s", sentence);
 }
 
+/* Pushes a shallow copy of the table at the absolute index `from`. */
+static void push_copy(lua_State *L, int from)
+{
+    lua_newtable(L);
+    for (lua_pushnil(L); lua_next(L, from) != 0; lua_rawset(L, -4)) {
+        lua_pushvalue(L, -2);
+        lua_insert(L, -2);
+    }
+}
+
 static void open_strings(lua_State *L)
 {
-    static const PatternHost patterns = {host_charge, fail_pattern, NULL};
+    static const PatternHost patterns = {.charge = host_charge, .fail = fail_pattern};
     luaL_requiref(L, LUA_STRLIBNAME, luaopen_string, 1);
     remove_fields(L, removed_strings, ARRAY_LENGTH(removed_strings));
     pattern_open(L, &patterns);
@@ -281,17 +291,11 @@ static void open_strings(lua_State *L)
     wrap(L, "format", l_format);
     meter_functions(L, &meter);
     /* Methods of texts, ("x"):rep(3), come from a copy: whatever a script does to its table
-     * `string`, the prelude's own calls stay what they are. */
+     * `string`, the calls in lua/api stay what they are. */
     lua_pushliteral(L, "");
     lua_getmetatable(L, -1);
     meter_functions(L, &meter); /* arithmetic reads a text as a number */
-    lua_newtable(L);
-    lua_pushnil(L);
-    while (lua_next(L, -5) != 0) {
-        lua_pushvalue(L, -2);
-        lua_insert(L, -2);
-        lua_rawset(L, -4);
-    }
+    push_copy(L, lua_gettop(L) - 2);
     lua_setfield(L, -2, "__index");
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
@@ -332,16 +336,12 @@ static void disable_weak_tables(lua_State *L)
     lua_pop(L, 1);
 }
 
-/* Lua's own next, rawget and rawset go into the table `core` on top, for the prelude alone. */
 void sandbox_open(lua_State *L)
 {
-    static const char *const kept[] = {"next", "rawset", "rawget"};
+    static const char *const api_only[] = {"next", "rawset", "rawget", "_G"};
+    static const char *const libraries[] = {"math", "string", "table", "utf8"};
     disable_weak_tables(L);
     luaL_requiref(L, LUA_GNAME, luaopen_base, 1);
-    for (size_t i = 0; i < ARRAY_LENGTH(kept); i++) {
-        lua_getfield(L, -1, kept[i]);
-        lua_setfield(L, -3, kept[i]);
-    }
     remove_fields(L, removed, ARRAY_LENGTH(removed));
     lua_pushcfunction(L, l_tostring);
     lua_setfield(L, -2, "tostring");
@@ -356,6 +356,17 @@ void sandbox_open(lua_State *L)
     open_utf8(L);
     open_strings(L);
     open_math(L);
+    lua_pushglobaltable(L);
+    push_copy(L, lua_gettop(L));
+    for (size_t i = 0; i < ARRAY_LENGTH(libraries); i++) {
+        lua_getfield(L, -1, libraries[i]);
+        push_copy(L, lua_gettop(L));
+        lua_setfield(L, -3, libraries[i]);
+        lua_pop(L, 1);
+    }
+    lua_insert(L, -2);
+    remove_fields(L, api_only, ARRAY_LENGTH(api_only));
+    lua_pop(L, 1);
 }
 
 void sandbox_meter_core(lua_State *L)

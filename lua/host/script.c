@@ -41,7 +41,7 @@ int host_line(lua_State *L)
     lua_Debug where;
     for (int level = 0; lua_getstack(L, level, &where); level++) {
         lua_getinfo(L, "Sl", &where);
-        if (where.currentline > 0 && strcmp(where.source, "=prelude") != 0)
+        if (where.currentline > 0 && strncmp(where.source, "@lua/api/", 9) != 0)
             return where.currentline;
     }
     return 0;
@@ -317,8 +317,8 @@ Script *script_create(const char *name, const char *source, size_t size,
     lua_atpanic(script->L, panic);
     *(Script **)lua_getextraspace(script->L) = script;
     host_count_steps(script->L); /* lines given by hand run on it */
-    lua_newtable(script->L);
     sandbox_open(script->L);
+    lua_newtable(script->L); /* core */
     core_open(script->L);
     core_node_open(script->L);
     core_event_open(script->L);
@@ -333,7 +333,7 @@ Script *script_create(const char *name, const char *source, size_t size,
     core_warnings_open(script->L);
     reply_open(script->L);
     sandbox_meter_core(script->L);
-    if (prelude_run(script->L, &script->error)) load(script, source, size);
+    if (api_open(script->L, &script->error)) load(script, source, size);
     else script->failed = true;
     if (!script->failed) return script;
     *err = script->error;

@@ -7,13 +7,12 @@
 #define HOST_SCRIPT_H
 
 #include "lua/codegen/line.h"
+#include "sim/base/run_setting.h"
 #include "sim/world/sim.h"
 
-#define SCRIPT_SETTINGS_MAX 128u /* of one run; of a sweep half for all runs, half for a group */
-
-typedef struct ScriptSetting { /* --set name=value: what setting("name", default) gives */
-    const char *name, *value;
-} ScriptSetting;
+/* Of one run; a sweep has half for all runs, half for a group. */
+#define SCRIPT_SETTINGS_MAX RUN_SETTINGS_MAX
+typedef RunSetting ScriptSetting; /* --set name=value: what setting("name", default) returns */
 
 /* A fault of a run, which this future of it does not have: the script may cause it, and nothing happens
  * (skip_fault.c). */

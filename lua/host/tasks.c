@@ -109,7 +109,11 @@ static size_t place_of(const Script *script, const char *text, int *line)
 const char *host_after_place(const Script *script, const char *text, int *line)
 {
     for (size_t size = 1; size > 0; text += size) size = place_of(script, text, line);
-    if (strncmp(text, "prelude:", 8) != 0) return text;
+    /* Any other place in lua/api stays. These two modules stand in for Lua's library, so an error
+     * such as "attempt to compare" is caused by the arguments. */
+    if (strncmp(text, "lua/api/base/tables.lua:", 24) != 0 &&
+        strncmp(text, "lua/api/base/stdlib.lua:", 24) != 0)
+        return text;
     const char *rest = strstr(text, ": ");
     return rest ? rest + 2 : text;
 }

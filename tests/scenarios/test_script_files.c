@@ -43,7 +43,7 @@ static bool is_one_sentence(const char *path, const char *text)
 {
     size_t size = strlen(path);
     return strncmp(text, path, size) == 0 && text[size] == ':' && !strchr(text, '\n') &&
-           strlen(text) > size + 4 && !strstr(text, "prelude:") && !strstr(text, "traceback") &&
+           strlen(text) > size + 4 && !strstr(text, "lua/api/") && !strstr(text, "traceback") &&
            !strstr(text, "0x");
 }
 

@@ -31,7 +31,7 @@ $(WEB)/obj/%.o: %.c
 	@mkdir -p $(@D)
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
-$(WEB)/obj/lua/host/prelude.o: build/gen/prelude.inc
+$(WEB)/obj/lua/host/api.o: build/gen/api.inc
 $(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
 $(WEB)/obj/viz/screens/run/header.o: build/gen/lessons.inc
 

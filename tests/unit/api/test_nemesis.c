@@ -1,4 +1,4 @@
-/* test_nemesis.c -- random faults, what must hold all the time (lua/prelude/72-nemesis.lua, 73-invariants.lua), and the
+/* test_nemesis.c -- random faults, what must hold all the time (lua/api/nemesis.lua, invariants.lua), and the
  * statements that `slotscope shrink` leaves out (lua/shrink/shrink.h). */
 #include "lua/shrink/shrink.h"
 #include "lua/syntax/statements.h"

@@ -1,21 +1,21 @@
 /* test_script_docs.c -- the pages about scenarios: every example runs, and every function that a script
  * can call has a heading there, and the other way round. */
-#include "tests/support/files.h"
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
 
 #include <CUnit/CUnit.h>
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 void test_script_docs_suite(void);
 
-static const char *const pages[] = {
-    "docs/reference/lua.md",     "docs/reference/clients.md",  "docs/reference/operations.md",
-    "docs/reference/metrics.md", "docs/reference/machines.md", "docs/howto/twin.md"};
+static const char *const pages[] = {"docs/reference/lua.md",        "docs/reference/clients.md",
+                                    "docs/reference/operations.md", "docs/reference/metrics.md",
+                                    "docs/reference/machines.md",   "docs/howto/twin.md"};
 #define EVENTS_PAGE "docs/reference/lua.md"
 
 /* What the pages say `c` is where an example does not make it. */
@@ -105,12 +105,9 @@ static void every_example_runs(void)
 /* Texts of the plain heap. */
 typedef ARRAY_OF(char *) Names;
 
-static void add_name(Names *names, const char *prefix, const char *name, size_t size)
+static void add_name(Names *names, const char *name, size_t size)
 {
-    Text text = {0};
-    text_append(&text, "%s%.*s", prefix, (int)size, name);
-    char *copy = strdup(text_chars(&text));
-    text_deinit(&text);
+    char *copy = strndup(name, size);
     array_push(NULL, names, copy);
 }
 
@@ -133,28 +130,17 @@ static size_t word_size(const char *word)
     return strspn(word, "abcdefghijklmnopqrstuvwxyz_");
 }
 
-/* "function wait(", "function node_methods.kill(": the prelude's way to define what scripts see. */
-static void add_prelude_names(const char *path, void *state)
+/* The functions of slotscope.d.lua, as headings name them: "wait", "node:kill". test_script_api.c
+ * compares that file with the implementation. */
+static void add_api_names(Names *names)
 {
-    Names *names = state;
-    static const struct {
-        const char *start, *prefix;
-    } kinds[] = {{"\nfunction node_methods.", "node:"},
-                 {"\nfunction cluster_methods.", "cluster:"},
-                 {"\nfunction client_methods.", "client:"},
-                 {"\nfunction fault_methods.", "fault:"},
-                 {"\nfunction operation_methods.", "operation:"},
-                 {"\nfunction picture.", "picture."},
-                 {"\nfunction Span:", "duration:"},
-                 {"\nfunction ", ""}};
-    char *text = read_text(path);
-    for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
-        for (char *at = text; (at = strstr(at, kinds[i].start)) != NULL; at++) {
-            const char *name = at + strlen(kinds[i].start);
-            if (name[word_size(name)] == '(')
-                add_name(names, kinds[i].prefix, name, word_size(name));
-        }
+    char *text = read_text("lua/api/slotscope.d.lua");
+    for (char *at = text; (at = strstr(at, "\nfunction ")) != NULL;) {
+        at += strlen("\nfunction ");
+        *at = (char)tolower((unsigned char)*at);
+        add_name(names, at, strcspn(at, "("));
     }
+    add_name(names, "seed", 4);
     free(text);
 }
 
@@ -168,7 +154,7 @@ static void add_page_names(const char *path, Names *names)
             size_t owner = word_size(tick + 1);
             bool has_part = tick[1 + owner] == ':' || tick[1 + owner] == '.';
             size_t size = has_part ? owner + 1 + word_size(tick + 2 + owner) : owner;
-            if (size > 0 && tick[-1] == ' ') add_name(names, "", tick + 1, size);
+            if (size > 0 && tick[-1] == ' ') add_name(names, tick + 1, size);
         }
     }
     free(page);
@@ -176,27 +162,25 @@ static void add_page_names(const char *path, Names *names)
 
 static void every_function_has_a_heading(void)
 {
-    Names prelude_names = {0};
-    CU_ASSERT(files_each("lua/prelude", ".lua", add_prelude_names, &prelude_names) >= 8);
-    add_name(&prelude_names, "", "seed", 4);
-    add_name(&prelude_names, "", "task:stop", 9);
+    Names api_names = {0};
+    add_api_names(&api_names);
     Names documented = {0};
     for (size_t i = 0; i < ARRAY_LENGTH(pages); i++) add_page_names(pages[i], &documented);
-    for (uint32_t i = 0; i < prelude_names.count; i++) {
-        const char *name = prelude_names.items[i];
-        bool found = strcmp(name, "pairs") == 0 || has_name(&documented, name);
+    for (uint32_t i = 0; i < api_names.count; i++) {
+        const char *name = api_names.items[i];
+        bool found = has_name(&documented, name);
         if (!found) fprintf(stderr, "no page has a heading for %s\n", name);
         CU_ASSERT_TRUE(found);
     }
     for (uint32_t i = 0; i < documented.count; i++) {
-        bool found = has_name(&prelude_names, documented.items[i]);
+        bool found = has_name(&api_names, documented.items[i]);
         if (!found)
             fprintf(stderr, "a page explains %s, which is not there\n", documented.items[i]);
         CU_ASSERT_TRUE(found);
     }
     CU_ASSERT(documented.count > 60);
     free_names(&documented);
-    free_names(&prelude_names);
+    free_names(&api_names);
 }
 
 /* The events in the page's table are events. */

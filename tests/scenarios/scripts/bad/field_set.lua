@@ -1,3 +1,3 @@
--- expect: :3: the cluster's "n1" cannot be set
+-- expect: :3: cluster: "n1" cannot be set
 local c = cluster { primaries = 3 }
 c.n1 = nil

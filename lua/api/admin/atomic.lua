@@ -1,0 +1,145 @@
+-- Atomic slot migration. Valkey starts it at the source (docs/protocol.md §13.6), Redis at the target (§13.4).
+local core = require "core"
+local tables = require "base.tables"
+local credentials, registry = require "hosts.credentials", require "hosts.registry"
+local admin, operation = require "admin.cli", require "admin.operation"
+local format, put, try = string.format, operation.put, admin.try
+
+local atomic = {}
+local POLL_INTERVAL = 20000000 -- 20 ms
+local RETRIES_MAX = 10 -- a Redis target retries once per second
+
+-- Groups the consecutive moves of one source by target. Each group has its indices in the plan and its slot ranges.
+local function groups_from(moves, first)
+  local source, groups, by_target, i = moves[first + 1], {}, {}, first
+  while moves[i] and moves[i + 1] == source do
+    local slot, to = moves[i], moves[i + 2]
+    local group = by_target[to]
+    if not group then
+      group = { to = to, places = {}, ranges = {} }
+      by_target[to], groups[#groups + 1] = group, group
+    end
+    local last = group.ranges[#group.ranges]
+    if last and last[2] + 1 == slot then last[2] = slot else group.ranges[#group.ranges + 1] = { slot, slot } end
+    group.places[#group.places + 1] = i
+    i = i + 3
+  end
+  return groups, i
+end
+
+-- The migrations of a node as tables of fields, newest first.
+local function migrations(state, member, line)
+  local list = try(state, member, line or "CLUSTER GETSLOTMIGRATIONS")
+  for i, flat in ipairs(list) do
+    local each = {}
+    for k = 1, #flat, 2 do each[flat[k]] = flat[k + 1] end
+    list[i] = each
+  end
+  return list
+end
+local function with_name(list, name) return tables.find(list, function(each) return each.name == name end) end
+
+-- A source that has lost its last slot becomes a replica of the target and clears its list, so both nodes are asked.
+local over = { success = true, failed = true, cancelled = true }
+local function wait_for(state, from, to, name)
+  while true do
+    local found = with_name(migrations(state, from), name) or with_name(migrations(state, to), name)
+    if not found then return "failed", "nobody knows of this migration any more" end
+    if over[found.state] then return found.state, found.message end
+    core.sleep(POLL_INTERVAL)
+  end
+end
+
+local function ranges_text(ranges, format_of)
+  return table.concat(tables.map(ranges, function(range) return format(format_of, range[1], range[2]) end), " ")
+end
+
+local function count_keys(state, moves, group)
+  local from, to, all = registry.node_hosts[state.members[moves[group.places[1] + 1]].node], registry.node_hosts[state.members[group.to].node], 0
+  group.keys = {}
+  for k, i in ipairs(group.places) do
+    group.keys[k] = core.slot_cost(from, to, moves[i], 1)
+    all = all + group.keys[k]
+  end
+  return all
+end
+
+local function way_of(from, to)
+  local way = core.atomic_way(registry.node_hosts[from.node], registry.node_hosts[to.node])
+  if way then return way end
+  operation.stop(format("%s and %s have no atomic slot migration in common: leave out atomic = true, or choose a profile that has it, such as " ..
+    "profile \"redis-8.6\"", from.node.name, to.node.name))
+end
+
+-- Valkey: the source starts all of its migrations at once.
+local function begin_at_source(state, from, groups)
+  local words = { "CLUSTER MIGRATESLOTS" }
+  for _, group in ipairs(groups) do
+    words[#words + 1] = format("SLOTSRANGE %s NODE %s", ranges_text(group.ranges, "%d %d"), state.members[group.to].id)
+  end
+  try(state, from, table.concat(words, " "))
+  local begun = migrations(state, from)
+  for g, group in ipairs(groups) do group.name = begun[g].name end
+end
+
+-- Redis: the targets import their slots one after another, and retry on their own.
+local function task_at(state, member, id)
+  return migrations(state, member, "CLUSTER MIGRATION STATUS ID " .. id)[1] or { state = "canceled", last_error = "the node has forgotten the task" }
+end
+local function fetch(state, from, to, group)
+  way_of(from, to)
+  local id = try(state, to, "CLUSTER MIGRATION IMPORT " .. ranges_text(group.ranges, "%d %d"))
+  local task = task_at(state, to, id)
+  while task.state ~= "completed" and task.state ~= "canceled" do
+    if task.retries >= RETRIES_MAX then
+      try(state, to, "CLUSTER MIGRATION CANCEL ID " .. id)
+      return "failed", task.last_error
+    end
+    core.sleep(POLL_INTERVAL)
+    task = task_at(state, to, id)
+  end
+  if task.state == "canceled" then return "cancelled", task.last_error end
+  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- until then the source accepts no other task
+  return "success"
+end
+
+-- Performs all moves from one source. Returns the number of keys, and the index of the next source.
+local function move_from(state, moves, first, after)
+  local groups, next_one = groups_from(moves, first)
+  local from, keys = state.members[moves[first + 1]], 0
+  for _, group in ipairs(groups) do keys = keys + count_keys(state, moves, group) end
+  local at_source = way_of(from, state.members[groups[1].to]) == "source"
+  if at_source then begin_at_source(state, from, groups) end
+  for _, group in ipairs(groups) do
+    local to, slots = state.members[group.to], ranges_text(group.ranges, "%d-%d")
+    local how, why
+    put(state, "Migrating slots %s from %s to %s: ", slots, from.address, to.address)
+    if at_source then how, why = wait_for(state, from, to, group.name) else how, why = fetch(state, from, to, group) end
+    put(state, "%s\n", how)
+    if how ~= "success" then
+      put(state, "%s\n", why)
+      operation.stop(format("the migration of slots %s from %s to %s has %s: %s%s", slots, from.node.name, to.node.name,
+        how == "failed" and "failed" or "been cancelled", why, at_source and credentials.replication_advice(from.node, to.node) or ""))
+    end
+    for k, i in ipairs(group.places) do
+      operation.record_move(state, moves[i], from, to, group.keys[k])
+      if after then after(i) end
+    end
+  end
+  return keys, next_one
+end
+
+---@param state table
+---@param moves integer[]
+---@param after fun(index: integer)?
+---@return integer keys
+function atomic.move(state, moves, after)
+  local i, all = 1, 0
+  while moves[i] do
+    local keys, following = move_from(state, moves, i, after)
+    i, all = following, all + keys
+  end
+  return all
+end
+
+return atomic

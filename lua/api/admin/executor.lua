@@ -1,0 +1,128 @@
+-- Executes step-wise operations. Each iteration inspects the cluster, plans the remaining steps, and performs the first one.
+-- An operation can therefore be killed at any command: the next one inspects the cluster and continues.
+local core = require "core"
+local errors, tables = require "base.errors", require "base.tables"
+local registry = require "hosts.registry"
+local fix, operation, topology = require "admin.fix", require "admin.operation", require "admin.topology"
+local fail, format, put = errors.fail, string.format, operation.put
+
+local executor = {}
+
+-- A step is { kind, node, other = node, slots = {...} }, as in sim/trace/steps.h. With `again`, a replica is reset and rejoins.
+
+local labels = {
+  restart = function(step) return format("%s restarts", step[2]) end,
+  promote = function(step) return format("%s takes over from %s", step[2], step.other) end,
+  add = function(step) return format(step.again and "%s leaves its primary, and joins again without data" or "%s joins", step[2]) end,
+  follow = function(step) return format("%s becomes a replica of %s", step[2], step.other) end,
+  move = function(step)
+    return format(#step.slots == 1 and "%d slot goes from %s to %s" or "%d slots go from %s to %s", #step.slots, step[2], step.other)
+  end,
+  remove = function(step) return format("%s leaves", step[2]) end,
+}
+---@param step table
+---@return string
+function executor.step_text(step) return labels[step[1]](step) end
+
+local function row_of(step)
+  local cells = { step[1], registry.node_hosts[step[2]] }
+  if step.other then cells[3] = registry.node_hosts[step.other] end
+  if step.slots then cells[4] = #step.slots end
+  return table.concat(cells, "\t")
+end
+
+-- Records the completed and the remaining steps in the trace.
+local function record_steps(state, rest)
+  local rows = {}
+  for i = 1, #state.done do rows[i] = row_of(state.done[i]) end
+  for i, step in ipairs(rest) do rows[#state.done + i] = row_of(step) end
+  local text = table.concat(rows, "\n")
+  if text ~= state.listed then core.operation(4, state.number, text) end
+  state.listed = text
+end
+
+executor.actions = {} -- kind -> function(state, step, view); restart.lua and replace.lua define them
+
+local function do_step(state, step, view)
+  state.at = #state.done + 1
+  operation.record_step(state)
+  put(state, "%s\n", executor.step_text(step))
+  executor.actions[step[1]](state, step, view)
+  state.done[#state.done + 1] = step
+end
+
+-- A node that was reset by an operation that was then killed must rejoin first.
+local function with_joining(state, view, rest)
+  local node = executor.notes(state.cluster).joining
+  if node and view.of[node] and (not rest[1] or rest[1][1] ~= "add" or rest[1][2] ~= node) then
+    return { { "add", node, again = true }, table.unpack(rest) }
+  end
+  return rest
+end
+
+---`plan` returns the remaining steps. With `once`, only the first is performed.
+---@param state table
+---@param plan fun(look: table): table[]
+---@param once boolean?
+---@return table[] done
+function executor.execute(state, plan, once)
+  local most
+  state.done, state.at = {}, 0
+  fix.repair(state)
+  while true do
+    if state.stops then state.at, state.stops, state.paused = #state.done + 1, false, true end
+    local view = topology.await_stable(state)
+    local rest = with_joining(state, view, plan(view))
+    record_steps(state, rest)
+    state.left = rest
+    most = most or 3 * #rest + 20
+    if #rest == 0 then
+      if state.moved.slots == 0 or once then break end
+      fix.repair(state)
+      break
+    end
+    if #state.done >= most then
+      operation.abort(state, "After %d steps this is still to do: %s. Something undoes what the operator does.", #state.done, executor.step_text(rest[1]))
+    end
+    do_step(state, rest[1], view)
+    if once then break end
+  end
+  state.at = #state.done + 1
+  operation.record_step(state)
+  return state.done
+end
+
+---Progress that outlives a killed operation, so that the next one can continue.
+---@param self Cluster
+---@return table
+function executor.notes(self)
+  registry.members[self].notes = registry.members[self].notes or {}
+  return registry.members[self].notes
+end
+
+---operation.run() for a step-wise operation.
+---@param self Cluster
+---@param name string
+---@param options table
+---@param work fun(state: table): any, any
+---@param only_reads boolean?
+---@return any result
+---@return any error
+---@return string? output
+function executor.run(self, name, options, work, only_reads)
+  return operation.run(name, options, function(state)
+    state.cluster, state.nodes, state.talks = self, registry.members[self].nodes, {}
+    state.began, state.moved = core.now(), { slots = 0, keys = 0 }
+    return work(state)
+  end, only_reads)
+end
+
+---@param nodes Node[]
+---@param node any
+---@param method string
+function executor.check_member(nodes, node, method)
+  registry.host_of(node, method .. ": the node")
+  if not tables.index_of(nodes, node) then fail("%s: %s is no member", method, node.name) end
+end
+
+return executor

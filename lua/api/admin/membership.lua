@@ -1,0 +1,281 @@
+-- create, add_node and del_node, as redis-cli performs them (docs/protocol.md §9.11 and §9.12).
+local core = require "core"
+local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
+local resp, scheduler, tables = require "base.resp", require "base.scheduler", require "base.tables"
+local clusters, credentials = require "hosts.clusters", require "hosts.credentials"
+local servers, registry = require "hosts.nodes", require "hosts.registry"
+local admin, operation = require "admin.cli", require "admin.operation"
+local fail, format, put, ask, try = errors.fail, string.format, operation.put, admin.ask, admin.try
+local cluster_methods = registry.Cluster.methods
+
+local JOIN_TIMEOUT = 600 * duration.SECOND -- redis-cli has no timeout
+
+local function must_be_empty(state, member)
+  local info = try(state, member, "INFO")
+  local known = not info:find("\ndb0:", 1, true) and try(state, member, "CLUSTER INFO"):match "cluster_known_nodes:(%d+)"
+  if known == "1" then return end
+  operation.abort(state, "[ERR] Node %s is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some " ..
+    "key in database 0.", member.address)
+end
+
+local function meet_new(state, node)
+  local member = admin.connect(state, node)
+  local _, err, unreachable = ask(state, member, "INFO")
+  if unreachable then operation.abort(state, "Could not connect to Redis at %s: Connection refused", member.address) end
+  if not err then _, err = admin.load_member(state, member) end
+  if err then operation.abort(state, "[ERR] Node %s %s", member.address, err) end
+  must_be_empty(state, member)
+  return member
+end
+
+-- Prints which cluster bus links the members report as down.
+local function print_links(state)
+  local silent, names = {}, {}
+  for _, member in ipairs(state.members) do
+    for line in try(state, member, "CLUSTER NODES"):gmatch "[^\n]+" do
+      local address, flags, link = line:match "^%S+ (%S+) (%S+) %S+ %S+ %S+ %S+ (%S+)"
+      if not flags:find "myself" and (link == "disconnected" or flags:find "handshake") then
+        if not silent[address] then silent[address], names[#names + 1] = {}, address end
+        silent[address][#silent[address] + 1] = "   " .. member.address .. "\n"
+      end
+    end
+  end
+  if #names == 0 then return end
+  put(state, "\nWarning: %d node(s) may be unreachable\n", #names)
+  for _, address in ipairs(names) do
+    put(state, " - The port %s of node %s may be unreachable from:\n%sCluster bus ports must be reachable by every node.\n" ..
+      "Remember that cluster bus ports are different from standard instance ports.\n", address:match "@(%d+)", address:match "^[^:]*",
+      table.concat(silent[address]))
+  end
+end
+
+local function wait_for_join(state)
+  local start, turns = core.now(), 0
+  core.sleep(duration.SECOND)
+  put(state, "Waiting for the cluster to join\n")
+  while not admin.agree(state) do
+    put(state, ".")
+    core.sleep(duration.SECOND)
+    turns = turns + 1
+    if turns > 20 + 0.15 * #state.members // 1 then
+      print_links(state)
+      turns = 0
+    end
+    if core.now() - start > JOIN_TIMEOUT then operation.stop("the nodes do not agree after 10 min; can all reach each other?") end
+  end
+  put(state, "\n")
+end
+
+-- redis-cli ends when all nodes know the owners; a scenario continues when they also know each other.
+local function await_known(state, nodes)
+  local function is_behind(node) return core.known(registry.node_hosts[node]) < #nodes end
+  if scheduler.wait_until(function() return not tables.find(nodes, is_behind) end, duration.from_ns(JOIN_TIMEOUT)) then return end
+  core.warn(state.line, state.method .. " is incomplete", "not all nodes know each other after 10 min")
+end
+
+-- Like redis-cli, takes the replicas in turn from the nodes after the primaries, the first of them last.
+local function print_allocation(state, plan)
+  local primaries, rest, given = {}, {}, {}
+  put(state, ">>> Performing hash slots allocation on %d nodes...\n", #plan)
+  for i, part in ipairs(plan) do
+    if part.first then
+      put(state, "Master[%d] -> Slots %d - %d\n", #primaries, part.first, part.last)
+      primaries[#primaries + 1] = i
+    else
+      rest[#rest + 1] = i
+    end
+  end
+  rest[#rest + 1] = table.remove(rest, 1)
+  local even = #rest // #primaries
+  for round = 1, 2 do -- the second round assigns the remainder
+    if round == 2 and #rest > even * #primaries then put(state, "Adding extra replicas...\n") end
+    for _, primary in ipairs(primaries) do
+      local count = 0
+      for _, i in ipairs(rest) do
+        if plan[i].primary == primary and not given[i] and (round == 2 or count < even) then
+          given[i], count = true, count + 1
+          put(state, "Adding replica %s to %s\n", state.members[i].address, state.members[primary].address)
+        end
+      end
+    end
+  end
+end
+
+local function print_members(state, plan)
+  for i, part in ipairs(plan) do
+    local member = state.members[i]
+    if part.first then
+      member.ranges, member.slots = { { part.first, part.last } }, part.last - part.first + 1
+      put(state, admin.member_text(member))
+    else
+      put(state, "S: %s %s\n   replicates %s\n", member.id, member.address, state.members[part.primary].id)
+    end
+  end
+end
+
+local function slots_between(first, last)
+  local words = {}
+  for slot = first, last do words[#words + 1] = slot end
+  return table.concat(words, " ")
+end
+
+local function create(state, nodes, plan)
+  state.members = {}
+  for i, each in ipairs(nodes) do state.members[i] = meet_new(state, each) end
+  local all = state.members
+  print_allocation(state, plan)
+  print_members(state, plan)
+  for i, part in ipairs(plan) do
+    -- REPLICATE fails while the primary is unknown; it is repeated below.
+    if part.first then try(state, all[i], "CLUSTER ADDSLOTS " .. slots_between(part.first, part.last))
+    else ask(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
+  end
+  put(state, ">>> Nodes configuration updated\n>>> Assign a different config epoch to each node\n")
+  -- The reply is ignored: a node keeps an epoch from an earlier cluster.
+  for i, part in ipairs(plan) do ask(state, all[i], format("CLUSTER SET-CONFIG-EPOCH %d", part.epoch)) end
+  put(state, ">>> Sending CLUSTER MEET messages to join the cluster\n")
+  for i = 2, #nodes do try(state, all[i], format("CLUSTER MEET %s %d", nodes[1].ip, nodes[1].port)) end
+  wait_for_join(state)
+  for i, part in ipairs(plan) do
+    if part.primary then try(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
+  end
+  admin.load_from(state, all[1])
+  admin.check(state)
+  await_known(state, nodes)
+  return true
+end
+
+---@param self Cluster
+---@param options CreateOptions?
+---@return true|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.create(self, options)
+  local nodes = registry.nodes_of(self, "create")
+  options = operation.check_options(options or {}, { replicas = "number" }, "create")
+  local replicas = check.integer(options.replicas or registry.members[self].replicas, 0, 20, "create: replicas")
+  if registry.members[self].formed then
+    if replicas == registry.members[self].replicas then return end -- so that a scenario only needs to add `formed = true`
+    fail("create: the cluster is formed already, with %d replicas of each primary", registry.members[self].replicas)
+  end
+  local plan = clusters.plan(nodes, replicas, "create")
+  local done, err, text = operation.run("create", options, function(state)
+    state.raises = not options.background
+    return create(state, nodes, plan)
+  end)
+  if not done then fail("create: %s", err) end
+  return done, err, text
+end
+
+local function with_fewest_replicas(state)
+  local best
+  for _, member in ipairs(admin.primaries(state)) do
+    if not best or member.replicas < best.replicas then best = member end
+  end
+  return best
+end
+
+-- Copies the cluster's functions to a new primary; a replica gets them by replication.
+local function send_functions(state, member)
+  put(state, ">>> Getting functions from cluster\n")
+  local functions = try(state, state.members[1], "FUNCTION DUMP")
+  put(state, ">>> Send FUNCTION LIST to %s to verify there is no functions in it\n", member.address)
+  if #try(state, member, "FUNCTION LIST") > 0 then
+    operation.abort(state, ">>> New node already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.")
+  end
+  put(state, ">>> Send FUNCTION RESTORE to %s\n", member.address)
+  try(state, member, "FUNCTION RESTORE " .. resp.quoted(functions))
+end
+
+local function primary_for(state, wanted)
+  if wanted == true then
+    local member = with_fewest_replicas(state)
+    put(state, "Automatically selected master %s\n", member.address)
+    return member
+  end
+  return admin.member_with(state, wanted:id()) or operation.abort(state, "[ERR] No such master ID %s", wanted:id())
+end
+
+local function add(state, nodes, node, replica_of)
+  put(state, ">>> Adding node %s:%d to cluster %s:%d\n", node.ip, node.port, nodes[1].ip, nodes[1].port)
+  admin.load_healthy(state, nodes)
+  local primary = replica_of and primary_for(state, replica_of)
+  local member, first = meet_new(state, node), state.members[1].node
+  state.members[#state.members + 1] = member
+  if not primary then send_functions(state, member) end
+  put(state, ">>> Send CLUSTER MEET to node %s to make it join the cluster.\n", member.address)
+  try(state, member, format("CLUSTER MEET %s %d", first.ip, first.port))
+  if primary then
+    wait_for_join(state)
+    put(state, ">>> Configure node as replica of %s.\n", primary.address)
+    try(state, member, "CLUSTER REPLICATE " .. primary.id)
+    local advice = credentials.replication_advice(node, primary.node)
+    if advice ~= "" then core.warn(state.line, format("%s cannot copy the data of %s", node, primary.node), advice:sub(3)) end
+  end
+  put(state, "[OK] New node added correctly.\n")
+  return node
+end
+
+---@param self Cluster
+---@param node Node
+---@param options AddNodeOptions?
+---@return Node|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.add_node(self, node, options)
+  local nodes = registry.nodes_of(self, "add_node")
+  registry.host_of(node, "add_node: the node")
+  options = operation.check_options(options or {}, { replica_of = "any" }, "add_node")
+  if options.replica_of and options.replica_of ~= true then registry.host_of(options.replica_of, "add_node: replica_of") end
+  if tables.index_of(nodes, node) then fail("add_node: %s is a member already", node.name) end
+  servers.check_default_profile(node)
+  return operation.run("add_node", options, function(state)
+    add(state, nodes, node, options.replica_of)
+    nodes[#nodes + 1], registry.members[self].names[node.name] = node, node
+    clusters.set_member(self, node, true)
+    await_known(state, nodes)
+    return node
+  end)
+end
+
+local function delete(state, nodes, node)
+  local id = node:id()
+  local through = admin.first_running(nodes, node) or node
+  put(state, ">>> Removing node %s from cluster %s:%d\n", id, through.ip, through.port)
+  admin.load(state, nodes, node)
+  local member = admin.member_with(state, id) or operation.abort(state, "[ERR] No such node ID %s", id)
+  if member.slots > 0 then operation.abort(state, "[ERR] Node %s is not empty! Reshard data away and try again.", member.address) end
+  put(state, ">>> Sending CLUSTER FORGET messages to the cluster...\n")
+  for _, each in ipairs(state.members) do
+    if each.follows == id then
+      local primary = with_fewest_replicas(state)
+      put(state, ">>> %s as replica of %s\n", each.address, primary.address)
+      try(state, each, "CLUSTER REPLICATE " .. primary.id)
+    end
+    if each ~= member then try(state, each, "CLUSTER FORGET " .. id) end
+  end
+  put(state, ">>> Sending CLUSTER RESET SOFT to the deleted node.\n")
+  try(state, member, "CLUSTER RESET SOFT")
+  return node
+end
+
+---@param self Cluster
+---@param node Node
+---@param options OperationOptions?
+---@return Node|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.del_node(self, node, options)
+  local nodes = registry.nodes_of(self, "del_node")
+  registry.host_of(node, "del_node: the node")
+  options = operation.check_options(options or {}, {}, "del_node")
+  local place = tables.index_of(nodes, node)
+  if not place then fail("del_node: %s is no member", node.name) end
+  return operation.run("del_node", options, function(state)
+    delete(state, nodes, node)
+    table.remove(nodes, place)
+    registry.members[self].names[node.name] = nil
+    clusters.set_member(self, node, false)
+    return node
+  end)
+end

@@ -1,0 +1,117 @@
+-- Moves one slot with its keys, as redis-cli does (docs/protocol.md §9.9).
+local core = require "core"
+local resp, tables = require "base.resp", require "base.tables"
+local credentials = require "hosts.credentials"
+local admin, operation = require "admin.cli", require "admin.operation"
+local format, put, ask, try = string.format, operation.put, admin.ask, admin.try
+
+local migration = {}
+
+local function paced(state, member, line)
+  if state.pace then core.sleep(state.pace) end
+  return try(state, member, line)
+end
+
+local function setslot(state, member, slot, word, peer)
+  return paced(state, member, format("CLUSTER SETSLOT %d %s %s", slot, word, peer.id))
+end
+
+local function migrate(state, from, to, names, replace)
+  if state.pace then core.sleep(state.pace) end
+  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace))
+end
+
+-- The keys exist on the target. Equal values are replaced; different ones only with the option `replace`.
+local function must_replace(state, from, to, names, how)
+  put(state, "\n*** Target key exists\n")
+  if not how.replace then
+    put(state, "*** Checking key values on both nodes...\n")
+    local line, differ = "DEBUG DIGEST-VALUE " .. table.concat(names, " "), {}
+    local here, there = try(state, from, line), try(state, to, line)
+    for i, value in ipairs(here) do
+      if value ~= there[i] and value:find "[^0]" and there[i]:find "[^0]" then differ[#differ + 1] = names[i] end
+    end
+    if #differ > 0 then
+      operation.abort(state, "*** Found %d key(s) in both source node and target node having different values.\n    Source node: %s\n" ..
+        "    Target node: %s\n    Keys(s):\n    - %s\nPlease fix the above key(s) manually and try again or relaunch the command \n" ..
+        "with --cluster-replace option to force key overriding.", #differ, from.address, to.address, table.concat(differ, "\n    - "))
+    end
+  end
+  put(state, "*** Replacing target keys...\n")
+end
+
+local function is_served(state, member, slot)
+  return tables.find(try(state, member, "CLUSTER SLOTS"), function(range) return slot >= range[1] and slot <= range[2] end)
+end
+
+-- Retries a failed MIGRATE where redis-cli does.
+local function migrate_again(state, from, to, slot, names, how, err)
+  local busy = err:find("BUSYKEY", 1, true) ~= nil
+  if busy then
+    must_replace(state, from, to, names, how)
+  elseif not is_served(state, from, slot) then
+    if how.fix then
+      put(state, "*** Slot was not served, setting owner to node %s.\n", to.address)
+      setslot(state, from, slot, "NODE", to)
+    end
+  else
+    return nil, err
+  end
+  return migrate(state, from, to, names, busy)
+end
+
+-- Moves the keys in batches and prints a dot for each. Returns their number.
+local function move_keys(state, from, to, slot, how)
+  local keys = 0
+  while true do
+    local names = paced(state, from, format("CLUSTER GETKEYSINSLOT %d %d", slot, how.pipeline or 10))
+    if #names == 0 then return keys end
+    for i, name in ipairs(names) do names[i] = resp.quoted(name) end
+    local reply, err = migrate(state, from, to, names)
+    if not reply then reply, err = migrate_again(state, from, to, slot, names, how, err) end
+    if not reply then
+      put(state, "\n")
+      admin.print_error(state, from, err)
+      operation.stop(format("%s answered \"%s\" to MIGRATE%s", from.node.name, err, state.login and "" or credentials.migrate_advice(to.node)))
+    end
+    keys = keys + #names
+    if not how.quiet then put(state, ("."):rep(#names)) end
+  end
+end
+
+-- A primary that has lost its last slot may already be a replica, and then refuses SETSLOT.
+local function assign_at_source(state, from, to, slot)
+  if state.pace then core.sleep(state.pace) end
+  local reply, err = ask(state, from, format("CLUSTER SETSLOT %d NODE %s", slot, to.id))
+  if reply or err:find("Please use SETSLOT only with masters", 1, true) then return end
+  admin.print_error(state, from, err)
+  operation.stop(format("%s answered \"%s\" to CLUSTER SETSLOT", from.node.name, err))
+end
+
+---`how`: quiet (no output), cold (move only the keys), pipeline, replace, fix.
+---@param state table
+---@param from table
+---@param to table
+---@param slot integer
+---@param how table
+---@return integer keys
+function migration.move(state, from, to, slot, how)
+  if not how.quiet then put(state, "Moving slot %d from %s to %s: ", slot, from.address, to.address) end
+  if not how.cold then
+    setslot(state, to, slot, "IMPORTING", from)
+    setslot(state, from, slot, "MIGRATING", to)
+  end
+  local keys = move_keys(state, from, to, slot, how)
+  if not how.quiet then put(state, "\n") end
+  if not how.cold then
+    setslot(state, to, slot, "NODE", to)
+    assign_at_source(state, from, to, slot)
+    for _, member in ipairs(admin.primaries(state)) do
+      if member ~= to and member ~= from then setslot(state, member, slot, "NODE", to) end
+    end
+  end
+  operation.record_move(state, slot, from, to, keys)
+  return keys
+end
+
+return migration

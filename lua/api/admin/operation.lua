@@ -1,0 +1,260 @@
+-- Runs an operation, in the foreground or the background: its handle, its output, its errors and its trace records.
+local core = require "core"
+local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
+local object, scheduler = require "base.object", require "base.scheduler"
+local credentials, registry = require "hosts.credentials", require "hosts.registry"
+local narration = require "narration"
+local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
+
+local operation = {}
+local Operation = object.class("operation")
+local operation_methods, states = Operation.methods, {}
+Operation.__index = function(self, key)
+  if operation_methods[key] then return operation_methods[key] end
+  if key == "sent" then return states[self].sent end
+  if key == "text" then return operation.text(states[self]) end
+  if key == "waits_for" then return states[self].waits_for end
+  fail("an operation has no %s%s", shown(key), errors.hint(key,
+    { "again", "go", "kill", "pause", "sent", "stop_after_step", "text", "wait", "waits_for" }))
+end
+
+---@param state table
+function operation.disconnect(state)
+  for _, conn in ipairs(state.conns) do core.disconnect(conn) end
+  state.conns = {}
+end
+
+---@param state table
+function operation.kill(state)
+  if state.over then return end
+  state.over, state.err, state.waits_for = true, "the operator was killed", ""
+  operation.disconnect(state)
+end
+local function state_of(self, method)
+  return states[self] or fail("call %s with a colon, as in operation:%s()", method, method)
+end
+
+---@param self Operation
+---@param limit DurationLike?
+---@return any result
+---@return string? error
+---@return string output
+function operation_methods.wait(self, limit)
+  local state = state_of(self, "wait")
+  scheduler.wait_until(function() return state.over end, limit)
+  return state.result, state.err, operation.text(state)
+end
+
+---@param self Operation
+function operation_methods.kill(self) operation.kill(state_of(self, "kill")) end
+
+---@param self Operation
+function operation_methods.pause(self) state_of(self, "pause").paused = true end
+
+---@param self Operation
+function operation_methods.go(self)
+  local state = state_of(self, "go")
+  state.paused, state.stops = false, false
+  operation.record_step(state)
+end
+
+---@param self Operation
+function operation_methods.stop_after_step(self)
+  local state = state_of(self, "stop_after_step")
+  if state.over then fail("this operation is over") end
+  if not state.at then fail("only an operation in steps can stop between them, as c:rolling_restart does; operation:pause() stops any") end
+  state.stops = true
+  operation.record_step(state)
+end
+
+---@param self Operation
+---@return Operation
+function operation_methods.again(self)
+  local state = state_of(self, "again")
+  if not state.over then fail("this operation is still at work") end
+  return state.again()
+end
+
+---Records what a step-wise operation is waiting for. The view recognizes the texts for a paused operation.
+---@param state table
+function operation.record_step(state)
+  if state.over or not state.at then return end
+  local words = state.waits_for
+  if state.stops then words = words == "" and "the end of this step; then it stops" or words .. "; then it stops" end
+  core.operation(5, state.number, words, state.at)
+end
+
+---@param state table
+function operation.await_resume(state)
+  local before = state.waits_for
+  state.waits_for = "somebody lets it go on"
+  operation.record_step(state)
+  scheduler.wait_until(function() return state.over or not state.paused end)
+  if state.over then return end
+  state.waits_for = before
+  operation.record_step(state)
+end
+
+---@param state table
+---@return string
+function operation.text(state) return table.concat(state.printed) end
+
+-- The size of one narration record, in bytes.
+local PIECE_MAX = 1900
+
+---Narrates pending output, if the option `show` is set.
+---@param state table
+function operation.flush(state)
+  local text = state.unseen
+  state.unseen = ""
+  while text:find "%S" do
+    local piece = narration.first_piece(text, PIECE_MAX)
+    core.note("say", 0, (piece:gsub("%s+$", "")))
+    text = text:sub(#piece + 1):gsub("^\n", "")
+  end
+end
+
+---Appends to the output.
+---@param state table
+---@param text string
+---@param ... any
+function operation.put(state, text, ...)
+  if select("#", ...) > 0 then text = format(text, ...) end
+  state.printed[#state.printed + 1] = text
+  if state.show then state.unseen = state.unseen .. text end
+end
+
+---Prints a problem of the cluster; redis-cli counts these lines.
+---@param state table
+---@param text string
+---@param ... any
+function operation.problem(state, text, ...)
+  state.problems[#state.problems + 1] = format(text, ...)
+  operation.put(state, "%s\n", state.problems[#state.problems])
+end
+
+---Prints the reason and ends the operation.
+---@param state table
+---@param text string
+---@param ... any
+---@return any never
+function operation.abort(state, text, ...)
+  operation.put(state, text .. "\n", ...)
+  error({ failure = select("#", ...) > 0 and format(text, ...) or text }, 0)
+end
+
+---Ends the operation without printing.
+---@param why string
+function operation.stop(why) error({ failure = why }, 0) end
+
+local common_options = { background = "boolean", show = "boolean", dies_after = "number" }
+
+---Also accepts the options that all operations have.
+---@param given any
+---@param allowed table<string, string>
+---@param what string
+---@return table given
+function operation.check_options(given, allowed, what)
+  local all = {}
+  for _, list in ipairs { allowed, common_options, credentials.options } do
+    for name, kind in pairs(list) do all[name] = kind end
+  end
+  check.options(given, all, what, "operation")
+  if given.dies_after then check.integer(given.dies_after, 0, 1 << 40, what .. ": dies_after") end
+  credentials.given(given, what)
+  return given
+end
+
+---`moves` is a flat list of triples: slot, index of the source, index of the target.
+---@param state table
+---@param moves integer[]
+---@param name fun(member: table): any
+---@return string
+function operation.plan_text(state, moves, name)
+  local words, first = {}, 1
+  for i = 1, #moves, 3 do
+    local goes_on = moves[i + 3] == moves[i] + 1 and moves[i + 4] == moves[i + 1] and moves[i + 5] == moves[i + 2]
+    if not goes_on then
+      local range = moves[first] == moves[i] and moves[i] or moves[first] .. "-" .. moves[i]
+      words[#words + 1] = format("%s=%s>%s", range, name(state.members[moves[i + 1]]), name(state.members[moves[i + 2]]))
+      first = i + 3
+    end
+  end
+  return table.concat(words, " ")
+end
+
+---@param state table
+---@param moves integer[]
+function operation.record_plan(state, moves)
+  core.operation(1, state.number, operation.plan_text(state, moves, function(member) return registry.node_hosts[member.node] end))
+end
+
+---@param state table
+---@param slot integer
+---@param from table
+---@param to table
+---@param keys integer
+function operation.record_move(state, slot, from, to, keys)
+  if state.number then core.operation(2, state.number, "", slot, registry.node_hosts[from.node], registry.node_hosts[to.node], keys) end
+end
+
+local function run(state, work)
+  if state.name then state.number = core.operation(0, 0, state.name) end
+  local ok, result, err = pcall(work, state) ---@type boolean, any, any
+  operation.disconnect(state)
+  operation.flush(state)
+  if not ok then
+    if type(result) ~= "table" or not result.failure then error(result, 0) end
+    result, err = nil, result.failure
+  end
+  if not state.over then -- else it was killed deliberately
+    state.over, state.result, state.err = true, result, err
+    if result == nil and err and not state.raises then core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show) end
+  end
+  if state.number then core.operation(3, state.number, state.err or "", 0, 0, 0, 0, state.result ~= nil) end
+end
+
+local latest -- the state of the most recent operation
+local function handle_of(state)
+  if not state.handle then
+    state.handle = object.new(Operation)
+    states[state.handle] = state
+  end
+  return state.handle
+end
+
+---A background operation returns its handle. A failure is also a warning. With `only_reads` the trace has no records of it.
+---@param method string
+---@param options table
+---@param work fun(state: table): any, any
+---@param only_reads boolean?
+---@return any result
+---@return any error
+---@return string? output
+function operation.run(method, options, work, only_reads)
+  local name = not only_reads and method or nil
+  local state = { name = name, printed = {}, unseen = "", problems = {}, conns = {}, sent = 0, over = false, waits_for = "", show = options.show,
+    dies_after = options.dies_after, pace = options.pace and duration.to_ns(options.pace, "pace") }
+  state.method, state.line, state.login = method, core.caller(), credentials.given(options, method)
+  if name then latest = state end
+  function state.again()
+    return operation.run(method, { background = true, show = options.show, pace = options.pace, user = options.user, password = options.password },
+      work, only_reads)
+  end
+  if not options.background then
+    run(state, work)
+    return state.result, state.err, operation.text(state)
+  end
+  scheduler.spawn(function() run(state, work) end)
+  return handle_of(state)
+end
+
+---@param self Cluster
+---@return Operation
+function cluster_methods.operation(self)
+  registry.nodes_of(self, "operation")
+  if not latest then fail("no operator has worked yet; c:rolling_restart() and c:reshard {} are operators") end
+  return handle_of(latest)
+end
+
+return operation

@@ -1,0 +1,255 @@
+-- move_slot, reshard and rebalance, and the forecast of their duration (docs/protocol.md §9.9 and §9.10).
+local core = require "core"
+local check, duration = require "base.check", require "base.duration"
+local errors, object = require "base.errors", require "base.object"
+local registry = require "hosts.registry"
+local atomic, balance, admin = require "admin.atomic", require "admin.balance", require "admin.cli"
+local migration, operation = require "admin.migrate", require "admin.operation"
+local fail, shown, put, try = errors.fail, errors.shown, operation.put, admin.try
+local cluster_methods = registry.Cluster.methods
+
+local move_options = { pipeline = "number", pace = "any", replace = "boolean", plan = "boolean", atomic = "boolean" }
+local function read_move_options(options, allowed, method)
+  for name, kind in pairs(move_options) do allowed[name] = kind end
+  operation.check_options(options, allowed, method)
+  if options.atomic and options.plan then fail("%s: there is a forecast only for the classic way; leave out atomic", method) end
+  return { pipeline = check.integer(options.pipeline or 10, 1, 100000, method .. ": pipeline"), replace = options.replace, plan = options.plan,
+    atomic = options.atomic,
+    pace = options.pace and duration.to_ns(options.pace, method .. ": pace") }
+end
+
+local FSYNC = 2000000 -- target and source write a new config epoch to disk before they reply
+
+-- The round-trip time to each primary in ns, averaged over three PINGs, by member index.
+local function measure(state)
+  local spans = {}
+  for i, member in ipairs(state.members) do
+    if not member.is_replica then
+      local start = core.now()
+      for _ = 1, 3 do try(state, member, "PING") end
+      spans[i] = (core.now() - start) // 3
+    end
+  end
+  return spans
+end
+
+-- Estimates the duration as the sum of commands, network round trips, work on keys and new epochs. Nothing is moved.
+local function forecast(state, moves, how)
+  local call, all, blocked, connected = measure(state), 0, {}, {}
+  for _, span_of in pairs(call) do all = all + span_of end
+  local sum = { commands = 0, migrates = 0, keys = 0, bytes = 0, epochs = 0 }
+  local commands, ways, work, pauses = 0, 0, 0, 0
+  for i = 1, #moves, 3 do
+    local slot, from, to = moves[i], moves[i + 1], moves[i + 2]
+    local source, target = registry.node_hosts[state.members[from].node], registry.node_hosts[state.members[to].node]
+    local keys, migrates, bytes, leaving, arriving, longest = core.slot_cost(source, target, slot, how.pipeline)
+    local way = 2 * core.way(source, target)
+    -- IMPORTING and MIGRATING, NODE at all primaries, and GETKEYSINSLOT once more than MIGRATE
+    commands = commands + all + call[to] + (2 * migrates + 2) * call[from]
+    sum.commands = sum.commands + #admin.primaries(state) + 3 + 2 * migrates
+    ways, work = ways + migrates * way, work + leaving + arriving
+    local pair = from .. ">" .. to
+    if migrates > 0 and not connected[pair] then connected[pair], ways = true, ways + way end -- the first MIGRATE opens a connection
+    sum.migrates, sum.keys, sum.bytes = sum.migrates + migrates, sum.keys + keys, sum.bytes + bytes
+    if moves[i - 1] ~= to then sum.epochs = sum.epochs + 1 end
+    for place, busy in pairs { [from] = migrates * way + leaving + arriving, [to] = arriving } do
+      local node = state.members[place].node
+      blocked[node] = blocked[node] or { total = 0, longest = 0 }
+      blocked[node].total = blocked[node].total + busy
+      local at_once = place == from and (migrates > 0 and way + longest or 0) or arriving // math.max(migrates, 1)
+      blocked[node].longest = math.max(blocked[node].longest, at_once)
+    end
+    pauses = pauses + (#admin.primaries(state) + 3 + 2 * migrates) * (how.pace or 0)
+  end
+  local takes = commands + ways + work + sum.epochs * FSYNC + pauses
+  put(state, "\nForecast: %d slots with %d keys (%d bytes) will take %s\n", #moves // 3, sum.keys, sum.bytes, core.span_text(takes))
+  put(state, "  = %s for %d commands + %s on the way for %d MIGRATE + %s of work on keys + %s for %d new epochs", core.span_text(commands),
+    sum.commands, core.span_text(ways), sum.migrates, core.span_text(work), core.span_text(sum.epochs * FSYNC), sum.epochs)
+  put(state, how.pace and " + %s of pauses\n" or "\n", how.pace and core.span_text(pauses) or nil)
+  for _, member in ipairs(state.members) do
+    local busy = blocked[member.node]
+    if busy then
+      put(state, "  %s answers nobody for %s in all, for %s at most at once\n", member.node.name, core.span_text(busy.total),
+        core.span_text(busy.longest))
+      blocked[member.node] = { total = duration.from_ns(busy.total), longest = duration.from_ns(busy.longest) }
+    end
+  end
+  return object.strict({ slots = #moves // 3, keys = sum.keys, bytes = sum.bytes, takes = duration.from_ns(takes), blocked = blocked,
+    moves = operation.plan_text(state, moves, function(member) return member.node.name end) }, "a forecast")
+end
+
+-- `moves` is a flat list of triples: slot, index of the source, index of the target.
+local function execute(state, moves, how, after)
+  if how.plan then return forecast(state, moves, how) end
+  local start, keys = core.now(), 0
+  operation.record_plan(state, moves)
+  if how.atomic then keys = atomic.move(state, moves, after) end
+  for i = 1, how.atomic and 0 or #moves, 3 do
+    keys = keys + migration.move(state, state.members[moves[i + 1]], state.members[moves[i + 2]], moves[i], how)
+    if after then after(i) end
+  end
+  return object.strict({ slots = #moves // 3, keys = keys, took = duration.from_ns(core.now() - start) }, "what an operation returns")
+end
+
+local function position_of(state, node, method)
+  for i, member in ipairs(state.members) do
+    if member.node == node and not member.is_replica then return i end
+  end
+  operation.abort(state, "*** The specified node (%s) is not known or not a master, please retry.", node and node:id() or method)
+end
+local function owner_places(state)
+  local owner, places, list = admin.owners(state), {}, {}
+  for i, member in ipairs(state.members) do places[member] = i end
+  for slot = 0, 16383 do list[slot + 1] = places[owner[slot]] or 0 end
+  return list
+end
+
+---@param self Cluster
+---@param slot integer
+---@param to Node
+---@param options MoveOptions?
+---@return MoveResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.move_slot(self, slot, to, options)
+  local nodes = registry.nodes_of(self, "move_slot")
+  slot = check.integer(slot, 0, 16383, "move_slot: the slot")
+  registry.host_of(to, "move_slot: the target")
+  options = options or {}
+  local how = read_move_options(options, {}, "move_slot")
+  return operation.run("move_slot", options, function(state)
+    admin.load_healthy(state, nodes, "resharding")
+    local from, target = owner_places(state)[slot + 1], position_of(state, to, "move_slot")
+    if from == target then operation.abort(state, "slot %d is at %s already", slot, to.name) end
+    return execute(state, { slot, from, target }, how)
+  end, options.plan)
+end
+
+local function print_plan(state, slots, sources, target, moves)
+  put(state, "\nReady to move %d slots.\n  Source nodes:\n", slots)
+  for _, source in ipairs(sources) do put(state, admin.member_text(state.members[source], 4)) end
+  put(state, "  Destination node:\n" .. admin.member_text(state.members[target], 4) .. "  Resharding plan:\n")
+  for i = 1, #moves, 3 do put(state, "    Moving slot %d from %s\n", moves[i], state.members[moves[i + 1]].id) end
+end
+
+-- The moves for a range of slots, grouped by source so that each is emptied in one pass.
+local function plan_range(owners, first, last, target)
+  local from, sources, moves = {}, {}, {}
+  for slot = first, last do
+    local source = owners[slot + 1]
+    if source ~= target then
+      if not from[source] then from[source], sources[#sources + 1] = {}, source end
+      from[source][#from[source] + 1] = slot
+    end
+  end
+  for _, source in ipairs(sources) do
+    for _, slot in ipairs(from[source]) do
+      moves[#moves + 1], moves[#moves + 2], moves[#moves + 3] = slot, source, target
+    end
+  end
+  return moves, sources
+end
+
+-- A count, or a range such as "100-199".
+local function read_slots(options)
+  if type(options.slots) ~= "string" then return check.integer(options.slots, 1, 16384, "reshard: slots") end
+  local first, last = options.slots:match "^(%d+)%-(%d+)$"
+  if not first then fail("reshard: slots must be a number of slots or a range such as \"100-199\", not %s", shown(options.slots)) end
+  first = check.integer(tonumber(first), 0, 16383, "reshard: the first slot")
+  last = check.integer(tonumber(last), first, 16383, "reshard: the last slot")
+  if options.from ~= nil then fail("reshard: slots that are named come from their owners; leave out from") end
+  return last - first + 1, first, last
+end
+
+---@param self Cluster
+---@param options ReshardOptions
+---@return MoveResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.reshard(self, options)
+  local nodes = registry.nodes_of(self, "reshard")
+  check.table(options, "reshard", "c:reshard { slots = 1000, to = c.n4 }")
+  local how = read_move_options(options, { slots = "any", to = "any", from = "any" }, "reshard")
+  local slots, first, last = read_slots(options)
+  registry.host_of(options.to, "reshard: to")
+  local from = options.from
+  if from ~= nil and (type(from) ~= "table" or registry.node_hosts[from]) then
+    registry.host_of(from, "reshard: from")
+    from = { from }
+  end
+  for i, each in ipairs(from or {}) do registry.host_of(each, "reshard: from, entry " .. i) end
+  return operation.run("reshard", options, function(state)
+    admin.load_healthy(state, nodes, "resharding")
+    local sources, target = {}, position_of(state, options.to, "reshard")
+    if first then
+      local moves, owners = plan_range(owner_places(state), first, last, target)
+      if #moves == 0 then operation.abort(state, "slots %s are at %s already", options.slots, options.to.name) end
+      print_plan(state, #moves // 3, owners, target, moves)
+      return execute(state, moves, how)
+    end
+    for _, each in ipairs(from or {}) do
+      local place = position_of(state, each, "reshard")
+      if place == target then operation.abort(state, "*** It is not possible to use the target node as source node.") end
+      sources[#sources + 1] = place
+    end
+    for i, member in ipairs(from and {} or state.members) do
+      if not member.is_replica and i ~= target then sources[#sources + 1] = i end
+    end
+    local moves = core.plan_reshard(owner_places(state), sources, target, slots)
+    print_plan(state, slots, sources, target, moves)
+    return execute(state, moves, how)
+  end, options.plan)
+end
+
+-- The size of each run of moves with the same source and target, by its first index.
+local function groups_of(moves)
+  local counts, first = {}, 1
+  for i = 1, #moves, 3 do
+    if moves[i + 1] ~= moves[first + 1] or moves[i + 2] ~= moves[first + 2] then first = i end
+    counts[first] = (counts[first] or 0) + 1
+  end
+  return counts
+end
+
+---@param self Cluster
+---@param options RebalanceOptions?
+---@return RebalanceResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.rebalance(self, options)
+  local nodes = registry.nodes_of(self, "rebalance")
+  options = options or {}
+  local how = read_move_options(options, { weights = "table", threshold = "number", use_empty = "boolean", by = "string",
+    last = "any" }, "rebalance")
+  how.quiet = true
+  local weights = options.weights or {}
+  for node, weight in pairs(weights) do
+    registry.host_of(node, "rebalance: weights")
+    if type(weight) ~= "number" or weight < 0 then fail("rebalance: the weight of %s must be a number from 0, not %s", node.name, shown(weight)) end
+  end
+  if options.by and options.by ~= "slots" then return balance.rebalance(self, options) end
+  return operation.run("rebalance", options, function(state)
+    admin.load_healthy(state, nodes, "rebalancing", true)
+    local taking, shares, total, threshold = {}, {}, 0, options.threshold or 2
+    for i, member in ipairs(state.members) do
+      if not member.is_replica and (member.slots > 0 or options.use_empty) then
+        taking[#taking + 1], shares[#shares + 1] = i, weights[member.node] or 1
+        total = total + shares[#shares]
+      end
+    end
+    local moves = core.plan_rebalance(owner_places(state), taking, shares, threshold)
+    local groups = groups_of(moves)
+    if #moves == 0 then put(state, "*** No rebalancing needed! All nodes are within the %.2f%% threshold.\n", threshold)
+    else put(state, ">>> Rebalancing across %d nodes. Total weight = %.2f\n", #taking, total) end
+    local function announce(i)
+      if groups[i] then
+        put(state, "Moving %d slots from %s to %s\n", groups[i], state.members[moves[i + 1]].address, state.members[moves[i + 2]].address)
+      end
+    end
+    announce(1)
+    return execute(state, moves, how, function(i)
+      put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
+      announce(i + 3)
+    end)
+  end, options.plan)
+end

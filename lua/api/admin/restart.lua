@@ -1,0 +1,247 @@
+-- rolling_restart and resize. A replica is promoted before its primary stops, and a node stops only when the rest of its shard
+-- is synchronized.
+local core = require "core"
+local duration, errors = require "base.duration", require "base.errors"
+local object, tables = require "base.object", require "base.tables"
+local machines, servers = require "hosts.machines", require "hosts.nodes"
+local processes, registry = require "hosts.processes", require "hosts.registry"
+local executor, operation = require "admin.executor", require "admin.operation"
+local session, topology = require "admin.session", require "admin.topology"
+local fail, shown, format, put = errors.fail, errors.shown, string.format, operation.put
+local cluster_methods = registry.Cluster.methods
+
+local restart = {}
+local START_TIMEOUT, VOTERS_TIMEOUT = 600 * duration.SECOND, 60 * duration.SECOND
+local FAILOVER_TIMEOUT, TRIES = 6 * duration.SECOND, 5 -- Redis aborts a manual failover after 5 s
+
+local function role_of(state, node)
+  local info = session.info(state, node, "replication")
+  return info and info.role, info and info.master_host
+end
+
+-- A primary votes only for a known replica, over its own link to it. After a restart or a role change, that takes time to propagate.
+local function await_voters(state, node, old)
+  local view = topology.inspect(state)
+  local id, role = view.of[node].id, "slave " .. view.of[old].id
+  session.poll(state, format("all primaries know that %s copies %s", node, old), VOTERS_TIMEOUT, function()
+    for _, row in ipairs(view.rows) do
+      if row.slots > 0 and row.answers then
+        local text = session.request(state, row.node, "CLUSTER NODES")
+        local line = text and topology.line_with(text, id)
+        if text and (not line or line:find(" disconnected", 1, true) or not line:find(role, 1, true)) then return false end
+      end
+    end
+    return true
+  end)
+end
+
+-- OK from CLUSTER FAILOVER only means accepted; the roles of both nodes show completion.
+---@param state table
+---@param step table
+function executor.actions.promote(state, step)
+  local node, old = step[2], step.other
+  for _ = 1, TRIES do
+    if role_of(state, node) == "master" then break end
+    topology.await_sync(state, node, old)
+    await_voters(state, node, old)
+    session.command(state, node, "CLUSTER FAILOVER")
+    if session.poll(state, format("%s is a primary", node), FAILOVER_TIMEOUT, function() return role_of(state, node) == "master" end) then break end
+  end
+  if role_of(state, node) ~= "master" then
+    operation.abort(state, "%s is still a replica after %d times CLUSTER FAILOVER. Can it reach %s and a majority of the primaries?", node, TRIES, old)
+  end
+  session.await(state, format("%s follows %s", old, node), START_TIMEOUT, format("%s does not follow %s, which took over from it.", old, node), function()
+    local role, host = role_of(state, old)
+    return role == "slave" and host == node.ip or not role -- a crashed node follows when it restarts
+  end)
+end
+
+---Prefers the zone with the fewest primaries. `primaries` has the counts by zone and is updated.
+---@param shard table
+---@param primaries table<string, integer>
+---@return table? row
+function restart.choose_successor(shard, primaries)
+  local best
+  for _, row in ipairs(shard.replicas) do
+    local count = primaries[row.node.zone] or 0
+    if row.answers and (not best or count < (primaries[best.node.zone] or 0)) then best = row end
+  end
+  if best then
+    local from, to = shard.primary.node.zone, best.node.zone
+    primaries[from] = (primaries[from] or 0) - 1
+    primaries[to] = (primaries[to] or 0) + 1
+  end
+  return best
+end
+
+---@param view table
+---@return table<string, integer>
+function restart.primaries_by_zone(view)
+  local counts = {}
+  for _, row in ipairs(view.rows) do
+    if row.slots > 0 then counts[row.node.zone] = (counts[row.node.zone] or 0) + 1 end
+  end
+  return counts
+end
+
+---Waits until the other replicas of the shard are synchronized.
+---@param state table
+---@param view table
+---@param row table
+function restart.await_others(state, view, row)
+  local primary = row.primary or row
+  for _, other in ipairs(topology.replicas(view, primary)) do
+    if other ~= row then topology.await_sync(state, other.node, primary.node) end
+  end
+end
+
+-- An unreachable node is killed.
+local function stop(state, row, alone)
+  local node, host = row.node, registry.node_hosts[row.node]
+  if row.answers then
+    local _, err, silent = session.command(state, node, alone and "SHUTDOWN SAVE" or "SHUTDOWN", true)
+    if not silent then operation.abort(state, "%s does not shut down: %s", node, err or "no reason is given") end
+  end
+  local status = core.status(host)
+  if status == "running" or status == "frozen" then processes.control("kill", host) end
+end
+
+local function pause(state)
+  if not state.rest or state.restarted == 0 then return end
+  state.waits_for = format("the pause of %s is over", duration.from_ns(state.rest))
+  operation.record_step(state)
+  core.sleep(state.rest)
+  state.waits_for = ""
+  operation.record_step(state)
+end
+
+-- A primary without replicas saves its data first. `state.change(node)` reconfigures the node while it is down.
+local function stop_and_start(state, row, alone)
+  local node = row.node
+  pause(state)
+  if alone then
+    put(state, "  %s has no replica: nobody serves its slots until it is back. It saves its keys first.\n", node)
+    state.alone[#state.alone + 1] = node
+  end
+  stop(state, row, alone)
+  if state.change then state.change(node) end
+  processes.control("start", registry.node_hosts[node])
+  state.notes.started = node
+  state.restarted = state.restarted + 1
+end
+
+---@param state table
+---@param node Node
+function restart.await_serving(state, node)
+  session.await(state, format("%s says cluster_state:ok", node), START_TIMEOUT, format("%s says cluster_state:fail for %s.", node, duration.from_ns(START_TIMEOUT)), function()
+    return (session.request(state, node, "CLUSTER INFO") or ""):find("cluster_state:ok", 1, true)
+  end)
+end
+
+---@param state table
+---@param step table
+---@param view table
+function executor.actions.restart(state, step, view)
+  local node, notes = step[2], state.notes
+  local row = view.of[node]
+  restart.await_others(state, view, row)
+  if notes.started ~= node then stop_and_start(state, row, row.slots > 0 and #topology.replicas(view, row) == 0) end
+  session.await(state, format("%s answers again", node), START_TIMEOUT, format("%s does not answer %s after its start.", node, duration.from_ns(START_TIMEOUT)), function()
+    if core.ended_badly(registry.node_hosts[node]) then
+      notes.started = nil -- the next attempt starts it again
+      operation.abort(state, "%s has ended with an error right after its start. Its log says why.", node)
+    end
+    return session.info(state, node, "server")
+  end)
+  if row.primary then topology.await_sync(state, node, row.primary.node) end
+  restart.await_serving(state, node)
+  notes.started, notes.done[node] = nil, true
+end
+
+-- Orders the shards by their first node, which role changes do not affect.
+local function in_order(view)
+  local list = topology.shards(view)
+  for _, shard in ipairs(list) do
+    shard.first = shard.primary.place
+    for _, row in ipairs(shard.replicas) do shard.first = math.min(shard.first, row.place) end
+  end
+  tables.sort(list, function(a, b) return a.first < b.first end)
+  return list
+end
+
+-- For the pending nodes of each shard: first unreachable replicas, then the other replicas, then the primary.
+local function plan_restarts(view, pending)
+  local steps, primaries = {}, restart.primaries_by_zone(view)
+  local function add_restart(row) steps[#steps + 1] = { "restart", row.node } end
+  for _, shard in ipairs(in_order(view)) do
+    local primary = shard.primary
+    for _, answers in ipairs { false, true } do
+      for _, row in ipairs(shard.replicas) do
+        if pending[row.node] and row.answers == answers then add_restart(row) end
+      end
+    end
+    if pending[primary.node] then
+      local successor = primary.answers and restart.choose_successor(shard, primaries)
+      if successor then steps[#steps + 1] = { "promote", successor.node, other = primary.node } end
+      add_restart(primary)
+    end
+  end
+  return steps
+end
+
+-- Notes which nodes have restarted, so that the next operation continues if this one is killed.
+local function restart_all(state, key, nodes, change)
+  local all = executor.notes(state.cluster)
+  local notes = all[key] or { done = {} }
+  all[key], state.notes, state.change = notes, notes, change
+  state.alone, state.restarted = {}, 0
+  local steps = executor.execute(state, function(view)
+    local pending = {}
+    for _, node in ipairs(nodes) do pending[node] = not notes.done[node] end
+    return plan_restarts(view, pending)
+  end)
+  all[key] = nil
+  local promoted = #tables.filter(steps, function(step) return step[1] == "promote" end)
+  return object.strict({ restarted = state.restarted, promoted = promoted, alone = state.alone, took = duration.from_ns(core.now() - state.began) },
+    "what a restart returns")
+end
+
+---@param self Cluster
+---@param node Node
+---@param options ResizeOptions
+---@return RestartResult|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.resize(self, node, options)
+  executor.check_member(registry.nodes_of(self, "resize"), node, "resize")
+  if type(options) ~= "table" then fail("resize wants the new machine, as in c:resize(c.n1, { memory = \"16GB\" }), not %s", shown(options)) end
+  local allowed, machine = { pace = "any" }, {}
+  for name, kind in pairs(machines.options) do allowed[name], machine[name] = kind, options[name] end
+  operation.check_options(options, allowed, "resize")
+  if next(machine) == nil then fail("resize wants at least one of %s", table.concat(tables.names_of(machines.options), ", ")) end
+  machines.values(registry.node_hosts[node], machine, "resize") -- validates the options before anything stops
+  return executor.run(self, "resize", options, function(state)
+    return restart_all(state, "resize " .. node.name, { node }, function() machines.set(registry.node_hosts[node], machine, "resize") end)
+  end)
+end
+
+---@param self Cluster
+---@param options RollingRestartOptions?
+---@return RestartResult|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.rolling_restart(self, options)
+  registry.nodes_of(self, "rolling_restart")
+  options = operation.check_options(options or {}, { pause = "any", pace = "any", conf = "string", profile = "string" }, "rolling_restart")
+  local rest = options.pause and duration.to_ns(options.pause, "rolling_restart: pause")
+  return executor.run(self, "rolling_restart", options, function(state)
+    state.rest = rest
+    local name = "restart " .. (options.profile and options.profile .. " " or "") .. (options.conf or "")
+    return restart_all(state, name, { table.unpack(state.nodes) }, (options.conf or options.profile) and function(node)
+      if options.conf then node:write_conf(options.conf) end
+      if options.profile then servers.set_profile(registry.node_hosts[node], options.profile, "rolling_restart") end
+    end)
+  end)
+end
+
+return restart

@@ -1,0 +1,231 @@
+-- c:scale(): adds or removes shards and replicas, and moves as few slots as possible.
+local core = require "core"
+local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
+local object, tables = require "base.object", require "base.tables"
+local registry = require "hosts.registry"
+local executor, operation = require "admin.executor", require "admin.operation"
+local replace, topology = require "admin.replace", require "admin.topology"
+local fail, cluster_methods = errors.fail, registry.Cluster.methods
+
+local scale = {}
+
+local function count_zone(rows, zone)
+  local count = 0
+  for _, row in ipairs(rows) do
+    if row.node.zone == zone then count = count + 1 end
+  end
+  return count
+end
+
+-- Selects the primaries with the fewest slots. Ties go to the zone with the most primaries, then to the last node.
+local function choose_leaving(owners, count)
+  local leaving = {}
+  for _ = 1, count do
+    local fewest, last, most = 16384, nil, 0
+    for _, row in ipairs(owners) do fewest = math.min(fewest, row.slots) end
+    for _, row in ipairs(owners) do
+      local peers = count_zone(owners, row.node.zone)
+      if row.slots <= fewest + 16384 // #owners // 50 and peers >= most then last, most = row, peers end
+    end
+    leaving[#leaving + 1] = tables.remove(owners, last)
+  end
+  return leaving
+end
+
+-- The move steps that give each row of `keep` an equal share and empty the rows of `leaving`.
+local function share_out(view, keep, leaving)
+  local owner, has, wants, steps = topology.slot_owners(view.rows), {}, {}, {}
+  for _, list in ipairs { keep, leaving } do
+    for _, row in ipairs(list) do has[row] = {} end
+  end
+  for slot = 0, 16383 do
+    local list = has[owner[slot]]
+    if list then list[#list + 1] = slot end
+  end
+  local by_slots = { table.unpack(keep) } -- the nodes with the most slots keep the remainder
+  tables.sort(by_slots, function(a, b) return #has[a] > #has[b] end)
+  for i, row in ipairs(by_slots) do wants[row] = 16384 // #keep + (i <= 16384 % #keep and 1 or 0) end
+  local takers, at = {}, 1
+  for _, row in ipairs(keep) do
+    if #has[row] < wants[row] then takers[#takers + 1] = { row = row, room = wants[row] - #has[row] } end
+  end
+  local function give(row, count)
+    local first = #has[row] - count + 1
+    while count > 0 and takers[at] do
+      local taker = takers[at]
+      local part = math.min(count, taker.room)
+      steps[#steps + 1] = { "move", row.node, other = taker.row.node, slots = table.move(has[row], first, first + part - 1, 1, {}) }
+      first, count, taker.room = first + part, count - part, taker.room - part
+      if taker.room == 0 then at = at + 1 end
+    end
+  end
+  for _, row in ipairs(leaving) do give(row, #has[row]) end
+  for _, row in ipairs(keep) do
+    if #has[row] > wants[row] then give(row, #has[row] - wants[row]) end
+  end
+  return steps
+end
+
+-- Takes from the pool the node whose zone has the fewest of the `taken` nodes.
+local function pick(pool, taken)
+  local best, fewest
+  for _, row in ipairs(pool) do
+    local count = count_zone(taken, row.node.zone)
+    if not best or count < fewest then best, fewest = row, count end
+  end
+  return best and tables.remove(pool, best)
+end
+
+-- The zone with the fewest of the `taken` nodes; ties go to the zone with the fewest nodes overall.
+local function emptiest_zone(view, taken)
+  local best, fewest, all
+  for _, row in ipairs(view.rows) do
+    local zone = row.node.zone
+    local count, total = count_zone(taken, zone), count_zone(view.rows, zone)
+    if not best or count < fewest or count == fewest and total < all then best, fewest, all = zone, count, total end
+  end
+  return best
+end
+
+-- Rows for nodes that were started but have not joined yet.
+local function spare_rows(view, notes)
+  local rows = {}
+  for _, node in ipairs(notes.spares) do
+    if not view.of[node] then rows[#rows + 1] = { node = node, slots = 0, is_new = true, answers = true } end
+  end
+  return rows
+end
+
+-- Returns the primaries with slots, and the unused nodes.
+local function sort_rows(view, notes)
+  local owners, free = {}, spare_rows(view, notes)
+  for _, row in ipairs(view.rows) do
+    if row.slots > 0 then owners[#owners + 1] = row
+    elseif not row.primary then free[#free + 1] = row end
+  end
+  tables.sort(free, function(a, b) return registry.node_hosts[a.node] < registry.node_hosts[b.node] end)
+  return owners, free
+end
+
+local function must_answer(state, view)
+  for _, row in ipairs(view.rows) do
+    if not row.answers then
+      operation.abort(state, "%s does not answer. Start it with %s:restart(), or let c:replace(%s) put a new node in its place.", row.node, row.node, row.node)
+    end
+  end
+end
+
+---@param state table
+---@param view table
+---@param primaries integer
+---@param replicas integer
+---@return table[] steps
+function scale.plan(state, view, primaries, replicas)
+  local notes, steps, follows, late = executor.notes(state.cluster), {}, {}, {}
+  notes.spares = notes.spares or {}
+  if notes.leaving and view.of[notes.leaving] then return { { "remove", notes.leaving } } end
+  must_answer(state, view)
+  local keep, free = sort_rows(view, notes)
+  local sharing = notes.sharing or #keep ~= primaries
+  local leaving = choose_leaving(keep, math.max(#keep - primaries, 0))
+  local function use(row)
+    if row.is_new then steps[#steps + 1] = { "add", row.node } end
+    return row
+  end
+  local function new_row(taken)
+    local node = replace.new_node(view.rows[1].node, emptiest_zone(view, taken), "scale")
+    notes.spares[#notes.spares + 1] = node
+    return { node = node, slots = 0, is_new = true, answers = true }
+  end
+
+  -- Surplus replicas: prefer those in a zone where their shard has another node.
+  local followers, surplus = {}, {}
+  local function dismiss(row, list)
+    while #list > replicas do
+      local worst, most = nil, -1
+      for _, each in ipairs(list) do
+        local count = count_zone(list, each.node.zone) + (row.node.zone == each.node.zone and 1 or 0)
+        if count >= most then worst, most = each, count end
+      end
+      surplus[#surplus + 1] = tables.remove(list, worst)
+    end
+  end
+  for _, row in ipairs(keep) do
+    followers[row] = topology.replicas(view, row)
+    dismiss(row, followers[row])
+  end
+  for _, row in ipairs(leaving) do
+    for _, each in ipairs(topology.replicas(view, row)) do late[#late + 1] = each end
+  end
+  for _, row in ipairs(leaving) do late[#late + 1] = row end
+
+  while #keep < primaries do
+    local row = pick(free, keep)
+    if not row and #surplus > 0 then
+      row = pick(surplus, keep)
+      steps[#steps + 1] = { "add", row.node, again = true }
+    end
+    row = row and use(row) or use(new_row(keep))
+    keep[#keep + 1], followers[row] = row, row.is_new and {} or topology.replicas(view, row)
+  end
+  local after = {} -- steps of nodes that must give up their slots first
+  for _, row in ipairs(keep) do
+    local list = followers[row]
+    while #list < replicas do
+      local taken = { row, table.unpack(list) }
+      local from = #free > 0 and free or #surplus > 0 and surplus or late
+      local each = pick(from, taken) or new_row(taken)
+      if from ~= late or each.is_new then use(each) end
+      local where = from == late and not each.is_new and after or follows
+      where[#where + 1] = { "follow", each.node, other = row.node }
+      list[#list + 1] = each
+    end
+  end
+  for _, step in ipairs(follows) do steps[#steps + 1] = step end
+  if sharing then
+    local moves = share_out(view, keep, leaving)
+    notes.sharing = #moves > 0 or nil
+    for _, step in ipairs(moves) do steps[#steps + 1] = step end
+  end
+  for _, step in ipairs(after) do steps[#steps + 1] = step end
+  for _, list in ipairs { surplus, late, free } do
+    for _, row in ipairs(list) do
+      if not row.is_new then steps[#steps + 1] = { "remove", row.node } end
+    end
+  end
+  return steps
+end
+
+---@param self Cluster
+---@param options ScaleOptions
+---@return ScaleResult|Operation|nil result
+---@return string? error
+---@return string? output
+function cluster_methods.scale(self, options)
+  local nodes = registry.nodes_of(self, "scale")
+  check.table(options, "scale", "c:scale { primaries = 6, replicas = 1 }")
+  operation.check_options(options, { primaries = "number", replicas = "number", pace = "any" }, "scale")
+  if not options.primaries and not options.replicas then fail "scale wants primaries or replicas, as in c:scale { primaries = 6, replicas = 1 }" end
+  local primaries = options.primaries and check.integer(options.primaries, 1, 1000, "scale: primaries")
+  local replicas = options.replicas and check.integer(options.replicas, 0, 20, "scale: replicas")
+  return executor.run(self, "scale", options, function(state)
+    executor.execute(state, function(view)
+      if not primaries or not replicas then
+        local shards, others = 0, 0
+        for _, row in ipairs(view.rows) do
+          if row.slots > 0 then shards = shards + 1 elseif row.primary then others = others + 1 end
+        end
+        primaries, replicas = primaries or shards, replicas or others // shards
+      end
+      return scale.plan(state, view, primaries, replicas)
+    end)
+    local joined, left = 0, 0
+    for _, step in ipairs(state.done) do
+      if step[1] == "add" then joined = joined + 1 elseif step[1] == "remove" then left = left + 1 end
+    end
+    return object.strict({ nodes = #nodes, joined = joined, left = left, slots = state.moved.slots, keys = state.moved.keys,
+      took = duration.from_ns(core.now() - state.began) }, "what scale returns")
+  end)
+end
+
+return scale

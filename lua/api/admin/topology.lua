@@ -1,0 +1,219 @@
+-- The cluster as its nodes report it; an operation has no other information. Each node is asked about itself. For unreachable nodes,
+-- the report of the node that reaches the most others is used.
+local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
+local credentials = require "hosts.credentials"
+local admin, operation, session = require "admin.cli", require "admin.operation", require "admin.session"
+local format = string.format
+
+local topology = {}
+local ELECTION_TIMEOUT = 120 * duration.SECOND
+
+local function count_fails(text)
+  local count, at = 0, 1
+  while true do
+    at = text:find(",fail", at, true)
+    if not at then return count end
+    count, at = count + 1, at + 5
+  end
+end
+
+---@param text string
+---@param needle string
+---@return string?
+function topology.line_with(text, needle)
+  for line in text:gmatch "[^\n]+" do
+    if line:find(needle, 1, true) then return line end
+  end
+end
+
+local function are_apart(rows)
+  local ranges = {}
+  for _, row in ipairs(rows) do
+    for _, range in ipairs(row.is_replica and {} or row.ranges) do ranges[#ranges + 1] = range end
+  end
+  tables.sort(ranges, function(a, b) return a[1] < b[1] end)
+  for i = 2, #ranges do
+    if ranges[i][1] <= ranges[i - 1][2] then return false end
+  end
+  return true
+end
+
+---Of several nodes that claim a slot, the one with the highest epoch owns it.
+---@param rows table[]
+---@return table by_slot
+function topology.slot_owners(rows)
+  local owner = {}
+  for _, row in ipairs(rows) do
+    for _, range in ipairs(row.is_replica and {} or row.ranges) do
+      for slot = range[1], range[2] do
+        local other = owner[slot]
+        if not other or other.epoch < row.epoch then owner[slot] = row end
+      end
+    end
+  end
+  return owner
+end
+
+local function count_slots(rows)
+  local apart = are_apart(rows)
+  for _, row in ipairs(rows) do
+    if row.is_replica or not apart then row.slots = 0 end
+  end
+  if apart then return end
+  for _, row in pairs(topology.slot_owners(rows)) do row.slots = row.slots + 1 end
+end
+
+---Each row has the fields of admin.parse_member(), plus `answers` and `primary` (a row; nil for a primary).
+---@param state table
+---@return table view
+function topology.inspect(state)
+  local rows, of, speaker = {}, {}, nil
+  for i, node in ipairs(state.nodes) do
+    local text, err, silent = session.request(state, node, "CLUSTER NODES")
+    local row = { node = node, place = i, answers = text ~= nil, refuses = silent and err == resp.failures.refused, text = "\n" .. (text or ""), id = "",
+      epoch = 0, slots = 0, ranges = {}, migrating = {}, importing = {}, flags = "", fails = 0 }
+    if text then
+      admin.parse_member(row, topology.line_with(text, "myself"))
+      row.fails = count_fails(text)
+      local votes = row.slots > 0 and not row.is_replica
+      if not speaker or row.fails < speaker.fails or row.fails == speaker.fails and votes and not speaker.votes then speaker = row end
+      row.votes = votes
+    end
+    rows[i], of[node] = row, row
+  end
+  if not speaker then operation.abort(state, "No node answers.") end
+  local by_id = {}
+  for _, row in ipairs(rows) do
+    if not row.answers then
+      local line = topology.line_with(speaker.text, format(" %s:%d@", row.node.ip, row.node.port))
+      if line then admin.parse_member(row, line) end
+    end
+    row.is_known = row.id ~= "" and speaker.text:find(row.id, 1, true) ~= nil
+    by_id[row.id] = row
+  end
+  count_slots(rows)
+  local view = { rows = rows, of = of, by_id = by_id, speaker = speaker }
+  for _, row in ipairs(rows) do row.primary = row.follows and by_id[row.follows] end
+  return view
+end
+
+---How the reporting node flags a node: "fail", "fail?" or "".
+---@param view table
+---@param row table
+---@return string
+function topology.flag_of(view, row)
+  local at = row.id ~= "" and view.speaker.text:find("\n" .. row.id, 1, true) or nil
+  local flags = at and view.speaker.text:match("^%x+ %S+ (%S+)", at + 1) or ""
+  return flags:match ",(fail%?*)" or ""
+end
+
+---Counts the primaries with slots.
+---@param view table
+---@return integer all
+---@return integer reachable
+function topology.voters(view)
+  local all, reached = 0, 0
+  for _, row in ipairs(view.rows) do
+    if row.slots > 0 then
+      all = all + 1
+      if row.answers and topology.flag_of(view, row) == "" then reached = reached + 1 end
+    end
+  end
+  return all, reached
+end
+
+---@param view table
+---@return string? error
+function topology.no_majority(view)
+  local all, reached = topology.voters(view)
+  if reached <= all // 2 then return format("Only %d of %d primaries can be reached. Without a majority the operator does nothing.", reached, all) end
+end
+
+---@param view table
+---@param primary table
+---@return table[]
+function topology.replicas(view, primary)
+  return tables.filter(view.rows, function(row) return row.primary == primary end)
+end
+
+---@param view table
+---@return table[] shards each has `primary` (a row) and `replicas` (rows)
+function topology.shards(view)
+  local list = {}
+  for _, row in ipairs(view.rows) do
+    if not row.is_replica and row.is_known then list[#list + 1] = { primary = row, replicas = topology.replicas(view, row) } end
+  end
+  return list
+end
+
+-- An unreachable primary with a reachable replica. It must not be restarted, possibly without data, before the failover.
+local function is_vacant(view)
+  for _, row in ipairs(view.rows) do
+    if row.slots > 0 and not row.answers and tables.find(topology.replicas(view, row), function(replica) return replica.answers end) then return row end
+  end
+end
+
+---Inspects until a majority of the primaries is reachable and no failover is pending.
+---@param state table
+---@return table view
+function topology.await_stable(state)
+  local view = topology.inspect(state)
+  local function is_stable() return not topology.no_majority(view) and not is_vacant(view) end
+  if is_stable() then return view end
+  local vacant = is_vacant(view)
+  session.await(state, vacant and not topology.no_majority(view) and format("a replica has taken over from %s", vacant.node) or
+    "a majority of the primaries answers", ELECTION_TIMEOUT, function()
+    return topology.no_majority(view) or format("No replica has taken over from %s after %s.", is_vacant(view).node, duration.from_ns(ELECTION_TIMEOUT))
+  end, function()
+    view = topology.inspect(state)
+    return is_stable()
+  end)
+  return view
+end
+
+---A node must know the epoch of a slot's owner before it takes the slot. Otherwise its new epoch is too low.
+---@param state table
+---@param node Node
+---@param owner Node
+function topology.await_epoch(state, node, owner)
+  local epoch = "^%x+ %S+ %S+ %S+ %S+ %S+ (%d+)"
+  session.await(state, format("%s knows the epoch of %s", node, owner), ELECTION_TIMEOUT, format("%s does not hear from %s.", node, owner), function()
+    local member, other = session.request(state, owner, "CLUSTER NODES"), session.request(state, node, "CLUSTER NODES")
+    local line = topology.line_with(member or "", "myself")
+    local seen = line and topology.line_with(other or "", line:match "^%x+")
+    return seen and tonumber(seen:match(epoch)) >= tonumber(line:match(epoch))
+  end)
+end
+
+---Whether the replica has reached the offset that its primary had at the first call, which `mark` stores.
+---@param state table
+---@param replica Node
+---@param primary Node
+---@param mark table
+---@return boolean
+function topology.is_synced(state, replica, primary, mark)
+  local info = session.info(state, replica, "replication")
+  if not info or info.role ~= "slave" or info.master_link_status ~= "up" or info.master_host ~= primary.ip then return false end
+  if not mark.offset then
+    local source = session.info(state, primary, "replication")
+    if not source or source.role ~= "master" then return false end
+    mark.offset = tonumber(source.master_repl_offset)
+  end
+  return tonumber(info.slave_repl_offset) >= mark.offset
+end
+
+local SYNC_TIMEOUT = 600 * duration.SECOND
+
+---@param state table
+---@param replica Node
+---@param primary Node
+function topology.await_sync(state, replica, primary)
+  local mark = {}
+  session.await(state, format("%s has all writes of %s", replica, primary), SYNC_TIMEOUT, function()
+    local info = session.info(state, replica, "replication")
+    return format("%s has no copy of %s after %s: %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), not info and "it does not answer" or
+      info.role ~= "slave" and "it is no replica" or "its link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
+  end, function() return topology.is_synced(state, replica, primary, mark) end)
+end
+
+return topology

@@ -1,0 +1,113 @@
+-- Validates the arguments of public functions. Each check raises an error at the line of the scenario.
+local core = require "core"
+local errors, suggestions, tables = require "base.errors", require "base.suggestions", require "base.tables"
+local fail, shown = errors.fail, errors.shown
+
+local check = {}
+
+---@param value any
+---@param what string
+---@param example string?
+function check.callback(value, what, example)
+  if type(value) ~= "function" then
+    fail("%s wants a function%s, not %s", what, example and ", as in " .. example or "", shown(value))
+  end
+end
+
+---@param value any
+---@param low integer
+---@param high integer
+---@param what string
+---@return integer
+function check.integer(value, low, high, what)
+  if type(value) ~= "number" or value ~= math.floor(value) or value < low or value > high then
+    fail("%s must be a whole number from %d to %d, not %s", what, low, high, shown(value))
+  end
+  return math.floor(value)
+end
+
+---Accepts 0.1 and "10%".
+---@param value any
+---@param what string
+---@return integer ppm
+function check.fraction(value, what)
+  local number = value
+  if type(value) == "string" then
+    number = tonumber((value:match("^%s*([%d%.]+)%s*%%%s*$")))
+    if number then number = number / 100 end
+  end
+  if type(number) ~= "number" or not (number >= 0 and number <= 1) then
+    fail("%s must be a share from 0 to 1 or a text such as \"5%%\", not %s", what, shown(value))
+  end
+  return math.floor(number * 1000000 + 0.5)
+end
+
+local BYTES = { [""] = 1, K = 1000, M = 1000000, G = 1000000000 }
+
+---@param value any
+---@param what string
+---@return integer bytes_per_second
+function check.rate(value, what)
+  local number = value
+  if type(value) == "string" then
+    local digits, unit = value:match("^%s*([%d%.]+)%s*([KMG]?)B%s*$")
+    number = tonumber(digits)
+    if number then number = number * BYTES[unit] end
+  end
+  if type(number) == "number" and number >= 1000 and number < 1e15 then return math.floor(number) end
+  fail("%s must be bytes a second, from 1000 or \"1KB\" on, not %s", what, shown(value))
+end
+
+---Checks option names and types ("any": the caller checks it). `kind` selects a list of base/suggestions.lua.
+---@param given any
+---@param allowed table<any, string>
+---@param what string
+---@param kind string?
+function check.options(given, allowed, what, kind)
+  if type(given) ~= "table" or core.meta(given) then fail("%s wants a table { ... }, not %s", what, shown(given)) end
+  for _, key in ipairs(tables.sorted_keys(given)) do
+    local want, value = allowed[key], given[key]
+    if type(key) == "number" and want == nil then
+      fail("%s: %s stands without a name; a decimal number has a point, as in 2.5", what, shown(value))
+    end
+    local names = want == nil and tables.names_of(allowed)
+    if names then fail("%s does not know %s%s", what, shown(key), kind and suggestions.hint(kind, key, names) or errors.hint(key, names)) end
+    if want ~= "any" and type(value) ~= want then fail("%s: %s must be a %s, not %s", what, key, want, shown(value)) end
+  end
+end
+
+---Checks only the types, for options that may also be directives of redis.conf.
+---@param options table
+---@param allowed table<string, string>
+---@param what string
+function check.types(options, allowed, what)
+  for name, want in pairs(allowed) do
+    if options[name] ~= nil and want ~= "any" and type(options[name]) ~= want then
+      fail("%s: %s must be a %s, not %s", what, name, want == "string" and "text" or want, shown(options[name]))
+    end
+  end
+end
+
+---@param value any
+---@param what string
+---@param example string
+function check.table(value, what, example)
+  if type(value) ~= "table" or core.meta(value) then fail("%s wants a table, as in %s, not %s", what, example, shown(value)) end
+end
+
+---@param name string
+---@param what string
+function check.name(name, what)
+  if name:find("^[%a_\x80-\xff][%w_\x80-\xff]*$") then return end
+  fail("%s: the name %s must be letters of any script, digits and _, beginning with a letter", what, shown(name))
+end
+
+---Rejects a further argument, as in isolate(c.n1, "5s"), which Lua would ignore.
+---@param what string
+---@param example string
+---@param ... any
+function check.no_duration(what, example, ...)
+  if select("#", ...) > 0 then fail("%s takes no time; write %s", what, example) end
+end
+
+return check

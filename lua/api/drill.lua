@@ -1,0 +1,246 @@
+-- Drills: with the setting `fault`, injects that fault at the end of the scenario and reports the damage (docs/howto/drill.md).
+-- The causes, such as "alone n6 n36", are parsed by sim/analysis/sweep/drill.c.
+local core = require "core"
+local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
+local scheduler, tables = require "base.scheduler", require "base.tables"
+local credentials, registry = require "hosts.credentials", require "hosts.registry"
+local events, keyslot, narration = require "events", require "keyslot", require "narration"
+local fail, shown, format = errors.fail, errors.shown, string.format
+
+local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- the longest outage that a drill waits for
+local DURATION_MAX = 3600 * duration.SECOND
+local CAUSES_MAX = 12
+
+local function is_running(node) return node:status() == "running" end
+
+-- Stops the nodes with SHUTDOWN, so that they save their data.
+local function stop_all(nodes)
+  for _, node in ipairs(nodes) do
+    local is_protected = credentials.of(node, "admin") ~= nil
+    if node:status() == "running" then scheduler.spawn(function() core.call(resp.TIMEOUT, "SHUTDOWN", registry.node_hosts[node], nil, false, is_protected) end) end
+  end
+  scheduler.wait_until(function() return not tables.find(nodes, is_running) end, "60s")
+end
+
+local function start_all(nodes)
+  for _, node in ipairs(nodes) do node:restart() end
+end
+
+local whole_cluster = { -- setting -> description, action
+  restart = { "all nodes restart at once", function(_, running)
+    stop_all(running)
+    start_all(running)
+  end },
+  rolling = { "the nodes restart one after the other", function(cluster) return cluster:rolling_restart() end },
+  addresses = { "all nodes restart with new addresses", function(cluster, running)
+    stop_all(running)
+    cluster:restart_all { new_addresses = true }
+  end },
+  power = { "all machines lose power for a second", function(_, running)
+    for _, node in ipairs(running) do node:power_off() end
+    scheduler.wait "1s"
+    start_all(running)
+  end },
+}
+
+local function name_list(nodes) return table.concat(tables.map(nodes, tostring), " and ") end
+
+local function kill_all(nodes)
+  for _, node in ipairs(nodes) do node:kill() end
+end
+
+-- Returns the nodes that crash, a description of the fault, and the function that injects it.
+local function read_fault(cluster, fault)
+  if whole_cluster[fault] then return {}, whole_cluster[fault][1], whole_cluster[fault][2] end
+  local victims, zone = {}, fault:match "^zone (.+)$"
+  if zone then
+    victims = tables.filter(cluster:zone(zone), is_running)
+    return victims, zone:find "^zone" and zone .. " is lost" or "zone " .. zone .. " is lost", function() kill_all(victims) end
+  end
+  local by_name, names = {}, tables.names_of(whole_cluster)
+  for _, node in ipairs(cluster.nodes) do by_name[node.name], names[#names + 1] = node, node.name end
+  for name in fault:gmatch "%S+" do
+    if not by_name[name] then fail("--set fault=%s: no node or fault is called %s%s", fault, shown(name), errors.hint(name, names)) end
+    victims[#victims + 1] = by_name[name]
+  end
+  if #victims == 0 then fail("--set fault wants nodes, as in fault=\"n1 n2\", a zone, as in fault=\"zone a\", or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
+  return victims, name_list(victims) .. (#victims == 1 and " dies" or " die together"), function() kill_all(victims) end
+end
+
+-- The primary of a replica, according to the replica or, if it is down, to the other nodes.
+local function primary_of(node, running)
+  local own = node:primary()
+  if own or node:status() == "running" then return own end
+  for _, other in ipairs(running) do
+    local belief = other:sees(node)
+    if belief and belief.follows then return belief.follows end
+  end
+end
+
+local function survey(cluster, running)
+  local shards, voters = {}, {}
+  for _, node in ipairs(cluster.nodes) do
+    local primary = primary_of(node, running)
+    if primary then
+      shards[primary] = shards[primary] or {}
+      local runs = node:status() == "running"
+      table.insert(shards[primary], { node = node, runs = runs, ready = runs and node:replication() == "connected" })
+    elseif node:slots() > 0 then
+      voters[#voters + 1] = node
+    end
+  end
+  return shards, voters
+end
+
+-- The number of slots whose primary crashes together with all its replicas.
+local function count_doomed(state, victims)
+  local count = 0
+  for _, node in ipairs(victims) do
+    local others = 0
+    for _, replica in ipairs(state.shards[node] or {}) do
+      if replica.runs and not state.is_victim[replica.node] then others = others + 1 end
+    end
+    if others == 0 then count = count + node:slots() end
+  end
+  return count
+end
+
+-- Why the slots of this primary have no owner.
+local function cause_of_gap(state, primary)
+  if state.fault == "addresses" then return "addresses" end
+  local ready, left, dead = 0, nil, nil
+  for _, replica in ipairs(state.shards[primary] or {}) do
+    if replica.ready then ready = ready + 1 else dead = replica.node end
+    if replica.ready and not state.is_victim[replica.node] then left = replica.node end
+  end
+  if #tables.filter(state.voters, function(node) return not state.is_victim[node] end) <= #state.voters // 2 then return "majority " .. state.fault end
+  if ready == 0 then return "alone " .. primary.name .. (dead and " " .. dead.name or "") end
+  if not left then return (state.fault:find "^zone " and "zone " or "shard ") .. primary.name end
+  return format("stuck %s %s %s", primary.name, left.name, state.refusals[left] or "no majority in time")
+end
+
+-- Why an owner refuses requests although a majority is left: with an open slot it waits for the migration source (docs/protocol.md §6.10).
+local function cause_of_refusal(state, owner, moves)
+  if state.fault == "addresses" then return "addresses" end
+  for _, move in ipairs(moves) do
+    local from, to = registry.by_host[move.host], registry.by_host[move.target]
+    if owner == to or owner == from then return format("open %d %s %s", move.slot, from, to) end
+  end
+  return "majority " .. state.fault
+end
+
+local function find_causes(state)
+  local gaps, holes, moves = core.losses(state.hosts)
+  local causes, seen, sum = {}, {}, { slots = 0, refused = 0, keys = 0 }
+  local function add(cause)
+    if not seen[cause] and #causes < CAUSES_MAX then causes[#causes + 1], seen[cause] = cause, true end
+  end
+  for _, gap in ipairs(gaps) do
+    sum.slots, sum.refused, sum.keys = sum.slots + gap.slots, sum.refused + gap.refused, sum.keys + gap.keys
+    if gap.slots > 0 then add(cause_of_gap(state, registry.by_host[gap.host])) end
+  end
+  for _, gap in ipairs(sum.slots == 0 and gaps or {}) do add(cause_of_refusal(state, registry.by_host[gap.host], moves)) end
+  for _, hole in ipairs(holes) do
+    sum.keys = sum.keys + hole.keys
+    if hole.target then add(format("open %d %s %s", hole.slot, registry.by_host[hole.host].name, registry.by_host[hole.target].name))
+    else add(state.fault == "power" and "unsaved" or "keys " .. registry.by_host[hole.host].name) end
+  end
+  if state.err then add("operator " .. state.err) end
+  return causes, sum
+end
+
+-- Counts lost writes. Those just before a crash are counted separately: asynchronous replication can always lose them (§10.5, window 1).
+local function count_writes(cluster, causes)
+  local lost, last = 0, 0
+  for _, write in ipairs(cluster:ledger().writes) do
+    if write.window == 1 then last = last + 1
+    elseif cluster:owner(keyslot.slot_of(write.key)) then
+      lost = lost + 1
+      if lost == 1 and not (write.window == 8 and causes[1]) then causes[#causes + 1] = "writes " .. write.why end
+    end
+  end
+  return lost, last
+end
+
+-- With the setting `repair`, open slots, stopped nodes and single-zone shards are repaired before the fault.
+core.after("repair", function()
+  core.setting "repair"
+  local cluster, zones = registry.first_cluster, {}
+  if not cluster then fail("--set repair: the scenario has no cluster at its end") end
+  narration.step "The cluster is repaired"
+  cluster:fix()
+  for _, node in ipairs(cluster.nodes) do
+    if node:status() ~= "running" then cluster:replace(node) end
+    if node.zone ~= "" then zones[node.zone] = true end
+  end
+  if #tables.names_of(zones) > 1 then cluster:spread_zones() end
+  scheduler.wait_until(function() return cluster:converged() end, "60s")
+end)
+
+-- A workload that sends a few writes per second to every shard.
+local function load_of(cluster, voters)
+  local name = registry.unique_name "load"
+  local rate = math.max(20, math.min(#voters, 200))
+  return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }
+end
+
+-- Waits until all slots are served and the cluster has converged, if it had before. Returns the longest outage, and whether it ended.
+local function watch(state, begin)
+  local start, gap_began, longest, over = core.now(), nil, 0, false
+  scheduler.spawn(function()
+    local ok, err = begin()
+    if ok == nil and err then state.err = err end
+    over = true
+  end)
+  while true do
+    core.sleep(POLL_INTERVAL)
+    local now, missing, vacant, settled = core.now(), core.missing(state.hosts)
+    if missing > 0 then
+      gap_began = gap_began or now - POLL_INTERVAL
+      longest = math.max(longest, now - gap_began)
+    else
+      gap_began = nil
+      if over and settled and (not state.agreed or core.converged(state.hosts)) then return longest, true end
+    end
+    local hopeless = state.doomed > 0 and vacant == state.doomed and settled
+    if gap_began and (hopeless or now - gap_began >= OUTAGE_MAX) then return longest, false end
+    if over and not gap_began and now - start >= OUTAGE_MAX then return longest, true end
+    if now - start >= DURATION_MAX then state.err = state.err or "it takes more than an hour" return longest, false end
+  end
+end
+
+local function report_result(what, longest, is_back, causes, sum, lost, last)
+  narration.report("without service", duration.from_ns(longest))
+  narration.report("back", is_back and "yes" or "no")
+  narration.report("slots lost", sum.slots)
+  narration.report("slots refused", sum.refused)
+  narration.report("keys lost", sum.keys)
+  narration.report("writes lost", lost)
+  narration.report("last writes lost", last)
+  if #causes > 0 then narration.report("causes", table.concat(causes, "; ")) end
+  if sum.slots > 0 then narration.say("%d slots have no owner any more.", sum.slots) end
+  narration.expect(is_back and #causes == 0, "the cluster survives it when %s", what)
+end
+
+core.after("fault", function()
+  local fault, cluster = core.setting "fault", registry.first_cluster
+  if not cluster then fail("--set fault=%s: the scenario has no cluster at its end", fault) end
+  local running = cluster:running()
+  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, refusals = {} }
+  local victims, what, begin = read_fault(cluster, fault)
+  state.shards, state.voters = survey(cluster, running)
+  for _, node in ipairs(victims) do state.is_victim[node] = true end
+  events.on("election_refused", function(event) state.refusals[event.node] = tostring(event.reason) end)
+  state.doomed = count_doomed(state, victims)
+  local client = load_of(cluster, state.voters)
+  scheduler.wait "2s"
+  core.served(state.hosts)
+  state.agreed = core.converged(state.hosts)
+  narration.step("%s", (what:gsub("^%l", string.upper)))
+  local longest, is_back = watch(state, function() return begin(cluster, running) end)
+  client:stop()
+  scheduler.wait "1s"
+  local causes, sum = find_causes(state)
+  local lost, last = count_writes(cluster, causes)
+  report_result(what, longest, is_back, causes, sum, lost, last)
+end)

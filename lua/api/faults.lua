@@ -1,0 +1,211 @@
+-- Network faults between two groups of hosts: partitions, degraded links and firewalls. Also published ports of containers.
+local core = require "core"
+local check, errors = require "base.check", require "base.errors"
+local object, tables = require "base.object", require "base.tables"
+local links, registry = require "hosts.links", require "hosts.registry"
+local fail, shown = errors.fail, errors.shown
+
+local faults = {}
+local Fault = object.class("fault")
+local fault_methods = Fault.methods
+local made = {}     -- in the order of creation
+local is_healed = {}  -- fault -> true
+local rule_of = {}    -- fault -> number
+
+-- The nodes and clients of a zone; nil if the name is that of a host.
+local function in_zone(name, what)
+  local hosts, names = {}, {}
+  for host = 0, registry.host_count - 1 do
+    local zone = registry.by_host[host].zone
+    if zone == name then hosts[#hosts + 1] = host end
+    if zone ~= "" then names[#names + 1] = zone end
+  end
+  if #hosts == 0 and registry.host_named(name) then return nil end
+  if #hosts == 0 then
+    for host = 0, registry.host_count - 1 do names[#names + 1] = registry.by_host[host].name end
+    fail("%s: no zone or node is called %s%s", what, shown(name), errors.hint(name, names))
+  end
+  return hosts
+end
+
+local function machine_of(value)
+  if value == nil then return nil end
+  return registry.node_hosts[value] or registry.client_hosts[value]
+end
+local function group_of(value, what)
+  if machine_of(value) then return { machine_of(value) } end
+  if type(value) == "string" then return in_zone(value, what) or { registry.host_named(value) } end
+  local zone = registry.zone_lists[value]
+  if zone and zone.count == #value then return in_zone(zone.name, what) end
+  if registry.members[value] then value = registry.members[value].nodes end
+  if type(value) ~= "table" or tables.creation_order[value] then
+    fail("%s must be a node or a list of nodes, as in { c.n1, c.n2 }, or the name of a zone, not %s", what, shown(value))
+  end
+  if #value == 0 then fail("%s is an empty list; it must have at least one node", what) end
+  local hosts = {}
+  for i, each in ipairs(value) do hosts[i] = machine_of(each) or registry.host_of(each, what .. ", entry " .. i) end
+  return hosts
+end
+
+local function everybody_but(hosts, what)
+  local listed, rest = {}, {}
+  for _, host in ipairs(hosts) do listed[host] = true end
+  for host = 0, registry.host_count - 1 do
+    if not listed[host] then rest[#rest + 1] = host end
+  end
+  if #rest == 0 then fail("%s: nobody is left on the other side", what) end
+  return rest
+end
+
+local function new_fault(number)
+  local fault = object.new(Fault)
+  made[number], rule_of[fault] = fault, number
+  return fault
+end
+
+local function add_fault(what, from, to, oneway, is_cut, ...)
+  from = group_of(from, what .. ": the first side")
+  to = to ~= nil and group_of(to, what .. ": the other side") or everybody_but(from, what)
+  local sides = {}
+  for _, host in ipairs(from) do sides[host] = true end
+  for _, host in ipairs(to) do
+    if sides[host] then fail("%s: %s is on both sides", what, registry.by_host[host].name) end
+  end
+  local number = #made + 1
+  core.rule_add(number, from, to, oneway, is_cut, ...)
+  return new_fault(number)
+end
+
+---@param from Side
+---@param to Side?
+---@return Fault
+function faults.cut(from, to, ...)
+  check.no_duration("cut", "local wall = cut(c.n1, c.n2) wait \"5s\" wall:heal()", ...)
+  return add_fault("cut", from, to, false, true, 0, 0, 0, 0)
+end
+
+---@param from Side
+---@param to Side?
+---@return Fault
+function faults.one_way(from, to, ...)
+  check.no_duration("one_way", "local wall = one_way(c.n1, c.n2) wait \"5s\" wall:heal()", ...)
+  return add_fault("one_way", from, to, true, true, 0, 0, 0, 0)
+end
+
+---@param nodes Side
+---@return Fault
+function faults.isolate(nodes, ...)
+  check.no_duration("isolate", "local wall = isolate(c.n1) wait \"5s\" wall:heal()", ...)
+  return add_fault("isolate", nodes, nil, false, true, 0, 0, 0, 0)
+end
+
+local function servers_of(value, what)
+  local hosts = group_of(value, what)
+  local servers = tables.filter(hosts, function(host) return registry.is_node(registry.by_host[host]) end)
+  if #servers == 0 then fail("%s: %s is a client, and has no port", what, registry.by_host[hosts[1]].name) end
+  return servers
+end
+
+-- Whether `port` is the bus port. It is "bus", "client", or a number that all these hosts use for one of the two.
+local function is_bus(port, hosts)
+  if port == "bus" or port == "client" then return port == "bus" end
+  local clients, bus = true, true
+  for _, host in ipairs(hosts) do
+    local _, client_port, bus_port = core.ip(host)
+    clients, bus = clients and port == client_port, bus and port == bus_port
+  end
+  if clients or bus then return bus end
+  local _, client_port, bus_port = core.ip(hosts[1])
+  fail("firewall: port must be \"bus\" or \"client\" (%s has %d for the bus and %d for clients), not %s", registry.by_host[hosts[1]].name, bus_port, client_port,
+    shown(port))
+end
+
+---@param nodes Side
+---@param options FirewallOptions
+---@return Fault
+function faults.firewall(nodes, options, ...)
+  check.no_duration("firewall", "local wall = firewall(c.n1, { port = \"bus\" }) wait \"5s\" wall:heal()", ...)
+  if options == nil then fail("firewall wants the port that it closes, as in firewall(c.n1, { port = \"bus\" }) or { port = \"client\" }") end
+  check.options(options, { port = "any", from = "any", new_only = "boolean" }, "firewall")
+  local to = servers_of(nodes, "firewall: the first side")
+  local from = options.from ~= nil and group_of(options.from, "firewall: from") or nil
+  local bus = is_bus(options.port, to)
+  local number = #made + 1
+  core.firewall_add(number, from, to, bus, options.new_only == true)
+  return new_fault(number)
+end
+
+---@param nodes Side
+---@param options PublishOptions
+function faults.publish(nodes, options)
+  if options == nil then fail("publish wants the address for those outside, as in publish(c, { ip = \"192.0.2.10\", port = 7001 })") end
+  check.options(options, { ip = "string", port = "any", bus_port = "any", hairpin = "boolean" }, "publish")
+  local hosts = group_of(nodes, "publish: the first side")
+  local count = #tables.filter(hosts, function(host) return registry.is_node(registry.by_host[host]) end)
+  local port = check.integer(options.port == nil and 7001 or options.port, 1, 65536 - count, "publish: port")
+  if options.bus_port == nil and port + 10000 + count > 65536 then fail("publish: the bus ports would be above 65535; give bus_port, too") end
+  local bus_port = options.bus_port ~= nil and check.integer(options.bus_port, 1, 65536 - count, "publish: bus_port") or port + 10000
+  local next_one = 0
+  for _, host in ipairs(hosts) do
+    local is_server = registry.is_node(registry.by_host[host])
+    local err = core.publish(host, options.ip or "", is_server and port + next_one or 0, is_server and bus_port + next_one or 0, options.hairpin ~= false)
+    if err then fail("publish: %s", err) end
+    next_one = is_server and next_one + 1 or next_one
+  end
+end
+
+---@param from Side
+---@param to Side?
+---@param quality LinkOptions
+---@return Fault
+function faults.link(from, to, quality)
+  if type(quality) ~= "table" or core.meta(quality) then
+    fail("link wants the qualities as its third value, as in link(c.n1, c.n2, { latency = \"80ms\" }), not %s", shown(quality))
+  end
+  local rest = {}
+  for key, value in pairs(quality) do
+    if key ~= "one_way" then rest[key] = value end
+  end
+  if quality.one_way ~= nil and type(quality.one_way) ~= "boolean" then fail("link: one_way must be true or false") end
+  return add_fault("link", from, to, quality.one_way, false, links.properties(rest, "link", 0, 0))
+end
+
+---@param a string
+---@param b string
+---@param quality NetworkOptions
+function faults.zone_link(a, b, quality)
+  for _, zone in ipairs { a == nil and "" or a, b == nil and "" or b } do
+    if not tables.index_of(registry.zone_names, zone) then fail("zone_link: no zone is called %s%s", shown(zone), errors.hint(zone, registry.zone_names)) end
+  end
+  if type(quality) ~= "table" then fail("zone_link wants the qualities as its third value, as in zone_link(\"a\", \"b\", { latency = \"30ms\" })") end
+  core.zone_profile(a, b, links.properties(quality, "zone_link", 500000, 100000))
+end
+
+---@param self Fault
+function fault_methods.heal(self)
+  local rule = rule_of[self]
+  if not rule then fail("call heal with a colon, as in wall:heal(), or heal() for everything") end
+  if is_healed[self] then fail("this fault was healed before") end
+  is_healed[self] = true
+  core.rule_remove(rule) -- refused, harmlessly, if the user has healed it interactively
+end
+
+---@param fault Fault?
+function faults.heal(fault)
+  if fault ~= nil then return fault_methods.heal(fault) end
+  for _, each in ipairs(made) do
+    if not is_healed[each] then each:heal() end
+  end
+end
+
+---@param number integer
+---@return Fault
+function faults.fault(number)
+  if #made == 0 then fail("fault: this script has made none") end
+  return made[check.integer(number, 1, #made, "fault: the number")]
+end
+
+---@return integer
+function faults.bus_bytes() return core.bus_bytes() end
+
+return faults

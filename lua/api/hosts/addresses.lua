@@ -1,0 +1,95 @@
+-- Addresses of nodes. A node can restart with another address, as a pod does in Kubernetes (docs/protocol.md §4.5).
+local core = require "core"
+local check, errors = require "base.check", require "base.errors"
+local registry = require "hosts.registry"
+local fail, shown, cluster_methods = errors.fail, errors.shown, registry.Cluster.methods
+
+local addresses = {}
+local used = {} -- former addresses, as strings
+local moves = 0
+
+local function number_of(ip, what)
+  local number, parts = 0, 0
+  for part in (type(ip) == "string" and ip:match("^%d+%.%d+%.%d+%.%d+$") or ""):gmatch("%d+") do
+    if #part <= 3 and tonumber(part) <= 255 then number, parts = number << 8 | tonumber(part), parts + 1 end
+  end
+  if parts == 4 and number > 0 then return number end
+  fail("%s: ip must be an IPv4 address, as in \"10.0.9.1\", not %s", what, shown(ip))
+end
+
+---The address that the options give, if any. Bus port 0 means that the port and redis.conf determine it.
+---@param node table
+---@param options table
+---@param what string
+---@return table? place
+function addresses.from_options(node, options, what)
+  if options.ip == nil and options.port == nil and options.bus_port == nil then return nil end
+  local port = options.port == nil and node.port or check.integer(options.port, 1, 65535, what .. ": port")
+  local bus_port = options.bus_port ~= nil and check.integer(options.bus_port, 1, 65535, what .. ": bus_port") or 0
+  if options.port ~= nil and bus_port == 0 and port > 55535 then
+    fail("%s: the bus port would be %d, port + 10000, and 65535 is the last one; give bus_port, too", what, port + 10000)
+  end
+  return { ip = number_of(options.ip == nil and node.ip or options.ip, what), port = port, bus_port = bus_port }
+end
+
+---With the option `ip`, nodes share that address and have consecutive ports.
+---@param options table
+---@param index integer
+---@param what string
+---@return table? place
+function addresses.on_shared_ip(options, index, what)
+  if options.ip == nil then return nil end
+  local place = addresses.from_options({ port = 6379 }, options, what)
+  if place.port + index - 1 > 55535 then fail("%s: port %d is too high: the port of the cluster bus is 10000 more", what, place.port + index - 1) end
+  return { ip = place.ip, port = place.port + index - 1 }
+end
+
+-- An address that no host of this run has ever had.
+local function fresh_ip()
+  local taken = {}
+  for host = 0, registry.host_count - 1 do taken[registry.by_host[host].ip] = true end
+  while true do
+    moves = moves + 1
+    local ip = 0x0A020000 + moves // 250 * 256 + moves % 250 + 1
+    if not taken[registry.ip_text(ip)] and not used[registry.ip_text(ip)] then return ip end
+  end
+end
+
+local function move(node, place, what)
+  local err = core.move(registry.node_hosts[node], place.ip, place.port, place.bus_port)
+  if err then fail("%s: %s", what, err) end
+  used[node.ip] = true
+  registry.fields[node].ip, registry.fields[node].port = registry.ip_text(place.ip), place.port
+end
+
+---The node must be down. Another stopped node at that address is given a new one.
+---@param node Node
+---@param place table
+---@param what string
+function addresses.move(node, place, what)
+  local ip = registry.ip_text(place.ip)
+  for host = 0, registry.host_count - 1 do
+    local other = registry.by_host[host]
+    if other ~= node and registry.is_node(other) and other.ip == ip and other.port == place.port and other:status() == "dead" then
+      move(other, { ip = fresh_ip(), port = other.port, bus_port = 0 }, what)
+    end
+  end
+  move(node, place, what)
+end
+
+---@param self Cluster
+---@param options RestartAllOptions?
+function cluster_methods.restart_all(self, options)
+  local nodes = registry.nodes_of(self, "restart_all")
+  if options then check.options(options, { new_addresses = "boolean" }, "restart_all") end
+  for _, node in ipairs(nodes) do
+    local status = node:status()
+    if status == "running" or status == "frozen" then node:kill() end
+  end
+  for _, node in ipairs(options and options.new_addresses and nodes or {}) do
+    move(node, { ip = fresh_ip(), port = node.port, bus_port = 0 }, "restart_all")
+  end
+  for _, node in ipairs(nodes) do node:restart() end
+end
+
+return addresses

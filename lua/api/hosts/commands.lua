@@ -1,0 +1,154 @@
+-- CLUSTER subcommands and MIGRATE as methods of a node.
+local core = require "core"
+local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
+local credentials, registry = require "hosts.credentials", require "hosts.registry"
+local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
+
+-- Sends a command as an administrator. An error reply ends the scenario.
+local function send_or_fail(self, line)
+  local reply, err = resp.result(core.call(resp.TIMEOUT, line, registry.node_hosts[self], nil, false, true))
+  if reply ~= nil then return reply end
+  fail("%s answered \"%s\" to %s", registry.fields[self].name, err, errors.shortened(line, 60))
+end
+
+local function slots_of(method, ...)
+  local words = {}
+  for i = 1, select("#", ...) do words[i] = check.integer(select(i, ...), 0, 16383, method .. ": the slot") end
+  if #words == 0 then fail("%s wants slots, as in c.n1:%s(0, 1, 2)", method, method) end
+  return table.concat(words, " ")
+end
+local function range_of(method, first, last)
+  first = check.integer(first, 0, 16383, method .. ": the first slot")
+  last = check.integer(last, 0, 16383, method .. ": the last slot")
+  if first > last then fail("%s: the first slot %d comes after the last one %d", method, first, last) end
+  return first .. " " .. last
+end
+
+---@param self Node
+---@param other Node
+---@return string reply
+function node_methods.meet(self, other)
+  registry.self_host(self, "meet")
+  registry.host_of(other, "meet: the other")
+  return send_or_fail(self, format("CLUSTER MEET %s %d", other.ip, other.port))
+end
+
+---@param self Node
+---@param other Node
+---@return string reply
+function node_methods.forget(self, other)
+  registry.self_host(self, "forget")
+  return send_or_fail(self, "CLUSTER FORGET " .. core.id(registry.host_of(other, "forget: the other")))
+end
+
+---@param self Node
+---@param ... integer
+---@return string reply
+function node_methods.addslots(self, ...)
+  registry.self_host(self, "addslots")
+  return send_or_fail(self, "CLUSTER ADDSLOTS " .. slots_of("addslots", ...))
+end
+
+---@param self Node
+---@param first integer
+---@param last integer
+---@return string reply
+function node_methods.addslotsrange(self, first, last)
+  registry.self_host(self, "addslotsrange")
+  return send_or_fail(self, "CLUSTER ADDSLOTSRANGE " .. range_of("addslotsrange", first, last))
+end
+
+---@param self Node
+---@param ... integer
+---@return string reply
+function node_methods.delslots(self, ...)
+  registry.self_host(self, "delslots")
+  return send_or_fail(self, "CLUSTER DELSLOTS " .. slots_of("delslots", ...))
+end
+
+---@param self Node
+---@param first integer
+---@param last integer
+---@return string reply
+function node_methods.delslotsrange(self, first, last)
+  registry.self_host(self, "delslotsrange")
+  return send_or_fail(self, "CLUSTER DELSLOTSRANGE " .. range_of("delslotsrange", first, last))
+end
+
+---@param self Node
+---@param primary Node
+---@return string reply
+function node_methods.replicate(self, primary)
+  registry.self_host(self, "replicate")
+  return send_or_fail(self, "CLUSTER REPLICATE " .. core.id(registry.host_of(primary, "replicate: the primary")))
+end
+
+---@param self Node
+---@param epoch integer
+---@return string reply
+function node_methods.set_config_epoch(self, epoch)
+  registry.self_host(self, "set_config_epoch")
+  return send_or_fail(self, format("CLUSTER SET-CONFIG-EPOCH %d", check.integer(epoch, 0, 1 << 40, "set_config_epoch: the epoch")))
+end
+
+---Sends a command as an administrator. Returns the reply, or nil and the error, which is also a warning.
+---@param node table
+---@param method string
+---@param line string
+---@param advice string? what the warning adds to the error
+local function send_or_warn(node, method, line, advice)
+  local reply, err = resp.result(core.call(resp.TIMEOUT, line, registry.node_hosts[node], nil, false, true))
+  if not err then return reply end
+  core.warn(core.caller(), format("%s of %s failed", method, node), err .. (advice or ""))
+  return nil, err
+end
+
+---@param self Node
+---@param options FailoverOptions?
+---@return string? reply
+---@return string? error
+function node_methods.failover(self, options)
+  registry.self_host(self, "failover")
+  if options then check.options(options, { force = "boolean", takeover = "boolean" }, "failover") end
+  local word = options and (options.takeover and " TAKEOVER" or options.force and " FORCE") or ""
+  return send_or_warn(self, "failover", "CLUSTER FAILOVER" .. word)
+end
+
+---@param self Node
+---@param slot integer
+---@param state "importing"|"migrating"|"node"|"stable"
+---@param other Node?
+---@return string? reply
+---@return string? error
+function node_methods.setslot(self, slot, state, other)
+  registry.self_host(self, "setslot")
+  slot = check.integer(slot, 0, 16383, "setslot: the slot")
+  local words = { importing = "IMPORTING", migrating = "MIGRATING", node = "NODE", stable = "STABLE" }
+  local word = type(state) == "string" and words[state:lower()]
+  if not word then fail("setslot: the state is \"importing\", \"migrating\", \"node\" or \"stable\", not %s", shown(state)) end
+  if word == "STABLE" then return send_or_warn(self, "setslot", format("CLUSTER SETSLOT %d STABLE", slot)) end
+  registry.host_of(other, "setslot: the other")
+  return send_or_warn(self, "setslot", format("CLUSTER SETSLOT %d %s %s", slot, word, core.id(registry.node_hosts[other])))
+end
+
+---@param self Node
+---@param to Node
+---@param ... string|CredentialOptions
+---@return string? reply
+---@return string? error
+function node_methods.migrate(self, to, ...)
+  registry.self_host(self, "migrate")
+  if math.type(to or false) then fail("migrate moves keys, as in c.n1:migrate(c.n2, \"user:1\"); a slot goes by c:move_slot(%s, c.n2)", to) end
+  registry.host_of(to, "migrate: the target")
+  local keys, login = { ... }, nil ---@type any[], Credentials?
+  if #keys > 1 and type(keys[#keys]) == "table" then
+    check.options(keys[#keys], credentials.options, "migrate", "operation")
+    login = credentials.given(table.remove(keys), "migrate")
+  end
+  for i, key in ipairs(keys) do
+    if type(key) ~= "string" then fail("migrate: key %d must be a text, not %s", i, shown(key)) end
+    keys[i] = resp.quoted(key)
+  end
+  if #keys == 0 then fail("migrate wants keys, as in c.n1:migrate(c.n2, \"user:1\")") end
+  return send_or_warn(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
+end

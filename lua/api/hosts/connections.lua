@@ -1,0 +1,101 @@
+-- Sends commands to a node, as a client library or redis-cli does.
+local core = require "core"
+local errors, object, resp = require "base.errors", require "base.object", require "base.resp"
+local registry = require "hosts.registry"
+local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
+
+local connections = {}
+
+---@param self Node
+---@param ... string|number
+---@return any reply
+---@return string? error
+function node_methods.call(self, ...)
+  local host = registry.self_host(self, "call")
+  return resp.result(core.call(resp.TIMEOUT, resp.command_line("call", ...), host))
+end
+
+local NO_REPLY = { lost = "Error: Server closed the connection", late = "Error: no answer within 60 s" }
+
+-- Narrates each command and its output as in redis-cli. Returns the last output.
+local function cli(prompt, text, send)
+  if type(text) ~= "string" then fail("cli wants a text of command lines, not %s", shown(text)) end
+  local printed
+  for line in text:gmatch("[^\n]+") do
+    line = line:match("^%s*(.-)%s*$")
+    if line ~= "" then
+      local status, reply = send(line)
+      printed = status == "done" and reply:gsub("\n$", "") or NO_REPLY[status]
+        or format("Could not connect to Redis at %s: Connection refused", prompt)
+      core.note("say", 0, prompt .. "> " .. line .. "\n" .. printed)
+    end
+  end
+  return printed
+end
+
+---@param self Node
+---@param text string
+---@return string? output
+function node_methods.cli(self, text)
+  registry.self_host(self, "cli")
+  return cli(self.ip .. ":" .. self.port, text, function(line) return core.call(resp.TIMEOUT, line, registry.node_hosts[self], nil, true) end)
+end
+
+local Conn = object.class("connection")
+local conn_methods, conn_numbers, conn_nodes = Conn.methods, {}, {}
+
+---Connects from a client host, or from the node's own.
+---@param node Node
+---@param client integer?
+---@return Connection
+function connections.open(node, client)
+  local conn = object.new(Conn)
+  conn_numbers[conn], conn_nodes[conn] = core.connect(registry.node_hosts[node], client), node
+  return conn
+end
+
+---@param self Node
+---@return Connection
+function node_methods.connect(self)
+  registry.self_host(self, "connect")
+  return connections.open(self)
+end
+local function conn_number(self, method)
+  local number
+  if self ~= nil then number = conn_numbers[self] end
+  if number == nil then fail("call %s with a colon, as in conn:%s(...)", method, method) end
+  if number == false then fail("this connection is closed") end
+  return number
+end
+-- A connection is closed after a timeout.
+local timed_out = {}
+local function send_on(conn, number, line, as_text)
+  if timed_out[conn] then return "lost" end
+  local status, reply = core.call(resp.TIMEOUT, line, nil, number, as_text)
+  if status == "late" then timed_out[conn] = true end
+  return status, reply
+end
+
+---@param self Connection
+---@param ... string|number
+---@return any reply
+---@return string? error
+function conn_methods.call(self, ...)
+  return resp.result(send_on(self, conn_number(self, "call"), resp.command_line("call", ...)))
+end
+
+---@param self Connection
+---@param text string
+---@return string? output
+function conn_methods.cli(self, text)
+  local number, node = conn_number(self, "cli"), conn_nodes[self]
+  return cli(node.ip .. ":" .. node.port, text, function(line) return send_on(self, number, line, true) end)
+end
+
+---@param self Connection
+function conn_methods.close(self)
+  core.disconnect(conn_number(self, "close"))
+  conn_numbers[self] = false
+end
+
+return connections

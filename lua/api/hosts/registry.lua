@@ -1,0 +1,117 @@
+-- The nodes, clients, clusters and zones of a run, and the lookups that all modules share. A host is the machine of a node or a client.
+local errors, object = require "base.errors", require "base.object"
+local suggestions, tables = require "base.suggestions", require "base.tables"
+local fail, shown, format = errors.fail, errors.shown, string.format
+
+local registry = {}
+registry.node_hosts = {} -- node -> host number
+registry.client_hosts = {} -- client -> host number
+registry.by_host = {} -- host number -> node or client
+registry.fields = {} -- node -> its readable fields: name, zone, ip, port
+registry.expected_status = {} -- host number -> the state in which the scenario left its process
+registry.files = { conf = {}, others = {}, profile = {} } -- by host number: redis.conf, the files that it may include, the profile
+registry.taken_ips = {}
+registry.node_count = 0
+registry.host_count = 0 -- nodes and clients
+registry.zone_names = {} -- in the order of their first use
+registry.zone_lists = {} -- result of c:zone(name) -> { name, count }; as a side of a fault it means the whole zone
+registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = for create }
+registry.cluster_count = 0
+registry.first_cluster = nil -- the cluster of drills and of interactive commands
+
+registry.Cluster = object.class("cluster")
+
+registry.Node = object.class("node")
+local node_methods = registry.Node.methods
+registry.Node.__tostring = function(self) return registry.fields[self].name end
+registry.Node.__index = function(self, key)
+  local value = node_methods[key]
+  if value == nil then value = registry.fields[self][key] end
+  if value ~= nil then return value end
+  local names = tables.names_of(node_methods)
+  for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
+  fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
+end
+
+---@param value any
+---@return boolean
+function registry.is_node(value) return registry.node_hosts[value] ~= nil end
+
+---@param value any
+---@return integer? host
+function registry.host_named(value)
+  for host = 0, type(value) == "string" and registry.host_count - 1 or -1 do
+    if registry.by_host[host].name == value then return host end
+  end
+end
+
+---Checks that an argument is a node.
+---@param value any
+---@param what string
+---@return integer host
+function registry.host_of(value, what)
+  local host = registry.node_hosts[value]
+  if not host then
+    local hint = registry.host_named(value) and format("; write find(%s) for that node", shown(value)) or ""
+    fail("%s must be a node such as c.n1, not %s%s", what, shown(value), hint)
+  end
+  return host
+end
+
+---Checks that a method was called on a node.
+---@param self any
+---@param method string
+---@return integer host
+function registry.self_host(self, method)
+  local host = registry.node_hosts[self]
+  if not host then fail("call %s with a colon, as in c.n1:%s()", method, method) end
+  return host
+end
+
+---Checks that a method was called on a cluster.
+---@param self any
+---@param method string
+---@return Node[]
+function registry.nodes_of(self, method)
+  local own = registry.members[self]
+  if not own then fail("call %s with a colon, as in c:%s()", method, method) end
+  return own.nodes
+end
+
+---The hosts that a query about this cluster starts from. With only one cluster in the run it is nil: all hosts.
+---@param self any
+---@param method string
+---@return integer[]? hosts
+function registry.scope(self, method)
+  local hosts = {}
+  for i, each in ipairs(registry.nodes_of(self, method)) do hosts[i] = registry.node_hosts[each] end
+  return registry.cluster_count > 1 and hosts or nil
+end
+
+---@param name string
+function registry.add_zone(name)
+  if not tables.index_of(registry.zone_names, name) then registry.zone_names[#registry.zone_names + 1] = name end
+end
+
+---@param prefix string
+---@return string
+function registry.unique_name(prefix)
+  local name, number = prefix, 1
+  while registry.host_named(name) do name, number = prefix .. number + 1, number + 1 end
+  return name
+end
+
+---Reserves the first free address from `ip` on.
+---@param ip integer
+---@return integer
+function registry.take_ip(ip)
+  while registry.taken_ips[ip] do ip = ip + 1 end
+  registry.taken_ips[ip] = true
+  return ip
+end
+
+---@param ip integer
+---@return string
+function registry.ip_text(ip) return format("%d.%d.%d.%d", ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255) end
+
+return registry

@@ -1,0 +1,139 @@
+-- cluster { like = text }: starts a cluster in the state that the CLUSTER NODES output of a real cluster describes (sim/twin).
+local core = require "core"
+local check, errors = require "base.check", require "base.errors"
+local clusters, redis_conf, links = require "hosts.clusters", require "hosts.conf", require "hosts.links"
+local servers, registry = require "hosts.nodes", require "hosts.registry"
+local fail, shown, format = errors.fail, errors.shown, string.format
+
+local twin = {}
+local like_options = { like = "string", zones = "table", keys = "any", link = "table", zone_link = "table",
+  name = "string", prefix = "string", conf = "string", files = "table", machine = "table", profile = "string" }
+local said_by_text = { "primaries", "replicas", "nodes", "formed" }
+
+local function check_like(options)
+  for _, name in ipairs(said_by_text) do
+    if options[name] ~= nil then fail("cluster: like says what the nodes are; leave %s out", name) end
+  end
+  check.types(options, like_options, "cluster")
+end
+
+local function is_meant(pattern, names, what)
+  if type(pattern) ~= "string" then fail("%s must be a text such as \"10.0.1.*\" or a list of them, not %s", what, shown(pattern)) end
+  for _, name in ipairs(names) do
+    if name ~= "" and core.matches(pattern, name) then return true end
+  end
+end
+
+-- The zone of a node, from zones = { a = "10.0.1.*", b = { "10.0.2.*", "n7" } } or else from the text.
+local function zone_of(zones, row, name)
+  if not zones then return row.place end
+  local names = { name, row.host_name, row.ip > 0 and registry.ip_text(row.ip) or "" }
+  for zone, patterns in pairs(zones) do
+    local what = format("cluster: zone %s", shown(zone))
+    if type(zone) ~= "string" or zone == "" then fail("cluster: with like, zones are written as { a = \"10.0.1.*\", b = \"10.0.2.*\" }") end
+    for _, pattern in ipairs(type(patterns) == "table" and patterns or { patterns }) do
+      if is_meant(pattern, names, what) then return zone end
+    end
+  end
+  return ""
+end
+
+local function count_slots(row)
+  local count = 0
+  for i = 1, #row.slots, 2 do count = count + row.slots[i + 1] - row.slots[i] + 1 end
+  return count
+end
+
+-- The number of keys of each node, from a total or from keys = { n1 = 400, n2 = 600 }.
+local function keys_of(keys, rows, names)
+  local list = {}
+  if keys == nil then return list end
+  if type(keys) ~= "table" then
+    local total, done, before = 0, 0, 0
+    keys = check.integer(keys, 0, 4000000, "cluster: keys")
+    for _, row in ipairs(rows) do total = total + count_slots(row) end
+    for i, row in ipairs(rows) do
+      done = done + count_slots(row)
+      list[i] = total > 0 and keys * done // total - before or 0
+      before = before + list[i]
+    end
+    return list
+  end
+  local places = {}
+  for i, name in ipairs(names) do places[name] = i end
+  for name, count in pairs(keys) do
+    if not places[name] then fail("cluster: keys: no node is called %s%s", shown(name), errors.hint(name, names)) end
+    list[places[name]] = check.integer(count, 0, 4000000, "cluster: keys of " .. name)
+  end
+  return list
+end
+
+-- nil if the text gives no address or another node has it. The other nodes still record the address of the text.
+local function address_of(row, used)
+  local address = format("%d:%d", row.ip, row.port)
+  if row.ip == 0 or row.port == 0 or used[address] then return nil end
+  used[address] = true
+  registry.taken_ips[row.ip] = true
+  return row
+end
+
+-- The lines of one node for sim/world/form_plan.h.
+local function plan_lines(lines, row, host, hosts, is_placed, keys)
+  local function put(...) lines[#lines + 1] = format(...) end
+  if row.follows then put("%d %d follows %d", host, row.epoch, hosts[row.follows])
+  elseif #row.slots == 0 then put("%d %d empty", host, row.epoch)
+  else put("%d %d slots %d %d", host, row.epoch, row.slots[1], row.slots[2]) end
+  for i = 3, #row.slots, 2 do put("%d also %d %d", host, row.slots[i], row.slots[i + 1]) end
+  put("%d id %s", host, row.id)
+  if row.marks > 0 then put("%d marked %d", host, row.marks) end
+  if row.is_dead then put("%d dead", host) end
+  if not is_placed then put("%d seen %d %d %d", host, row.ip, row.port, row.bus_port) end
+  if keys and keys > 0 then put("%d keys %d", host, keys) end
+end
+
+local function make_like(options)
+  check_like(options)
+  local rows, err = core.like(options.like)
+  if not rows then fail("cluster: %s", err) end
+  if #rows > core.hosts_max - registry.host_count then fail("cluster: %d nodes are too many; there is room for %d", #rows, core.hosts_max - registry.host_count) end
+  local conf = redis_conf.from_options(options, "cluster", like_options)
+  local names, zones, places, used, nodes, hosts = {}, {}, {}, {}, {}, {}
+  for i, row in ipairs(rows) do
+    names[i] = options.name and options.name .. i or (options.prefix or "n") .. registry.node_count + i
+    zones[i] = zone_of(options.zones, row, names[i])
+    places[i] = address_of(row, used) or false
+    if zones[i] ~= "" then registry.add_zone(zones[i]) end
+  end
+  local keys = keys_of(options.keys, rows, names)
+  links.configure(options)
+  for i, row in ipairs(rows) do
+    local own = row.never_fails_over and conf .. "cluster-replica-no-failover yes\n" or conf
+    if row.host_name ~= "" then own = own .. "cluster-announce-hostname " .. row.host_name .. "\n" end
+    nodes[i] = servers.add(names[i], zones[i], own, #rows, "cluster", false, options.machine, places[i] or nil, options.profile)
+    hosts[i] = registry.node_hosts[nodes[i]]
+    registry.files.others[hosts[i]] = options.files
+  end
+  local lines = { format("epoch %d", rows.epoch) }
+  for i, row in ipairs(rows) do
+    plan_lines(lines, row, hosts[i], hosts, places[i], keys[i])
+    for _, move in ipairs(rows.moves) do
+      if move.node == i then lines[#lines + 1] = format("%d %s %d %d", hosts[i], move.what, move.slot, hosts[move.other]) end
+    end
+  end
+  err = core.form(table.concat(lines, "\n"))
+  if err then fail("cluster: like: %s", err) end
+  for i, row in ipairs(rows) do
+    if row.is_dead then registry.expected_status[hosts[i]] = "dead" end
+  end
+  registry.cluster_count = registry.cluster_count + 1
+  return clusters.new(nodes, 0, true)
+end
+
+---@param options ClusterOptions
+---@return Cluster
+function twin.cluster(options)
+  if type(options) == "table" and not core.meta(options) and options.like ~= nil then return make_like(options) end
+  return clusters.create(options)
+end
+
+return twin

@@ -1,0 +1,72 @@
+-- Loads the scenario API and builds the globals of a scenario. lua/host/api.c runs this module first.
+local errors, stdlib = require "base.errors", require "base.stdlib"
+local suggestions, tables = require "base.suggestions", require "base.tables"
+local core = require "core"
+local fail, shown = errors.fail, errors.shown
+
+local scenario = core.scenario_globals -- Lua's own globals, as lua/host/sandbox.c has restricted them
+local private = core.api_globals -- the globals of these modules, with their own copy of each library
+for _, env in ipairs { scenario, private } do
+  env.pairs = stdlib.pairs
+  for _, name in ipairs { "insert", "move", "remove", "sort" } do env.table[name] = stdlib[name] end
+end
+
+-- Each module, and the functions of it that become globals. Modules also add methods to nodes, clusters and clients.
+local MODULES = {
+  { "base.duration", "duration", "now" },
+  { "base.scheduler", "wait", "wait_until", "spawn", "at", "every" },
+  { "narration", "title", "step", "say", "print", "predict", "expect", "report", "pace" },
+  { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
+  { "settings", "setting", "reseed" }, { "keyslot", "slot_of", "hash_of" },
+  { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" }, { "nemesis", "nemesis" },
+  { "hosts.nodes", "node", "find", "profile" }, { "hosts.twin", "cluster" }, { "hosts.clients", "client" },
+  { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
+  { "admin.cli" }, { "admin.fix" }, { "admin.membership" }, { "admin.reconcile" }, { "admin.replace" }, { "admin.reshard" }, { "admin.restart" },
+  { "admin.scale" }, { "admin.zones" }, { "measures" }, { "drill" },
+}
+-- Globals that were added after the first release. A scenario may define its own with the same name.
+local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true }
+
+local UNAVAILABLE = {
+  os = "a scenario has no clock and no system; now() is the virtual time",
+  io = "a scenario reaches no files; say and report go to the trace",
+  require = "a scenario is one file", dofile = "a scenario is one file", loadfile = "a scenario is one file",
+  load = "a scenario makes no code from text", loadstring = "a scenario makes no code from text",
+  coroutine = "spawn starts a process, wait lets time pass",
+  debug = "say shows values", collectgarbage = "memory is looked after", xpcall = "pcall is there",
+  next = "use pairs, which visits keys in order", rawget = "use t[key]", rawset = "use t[key] = value",
+  rawequal = "use ==", rawlen = "use #", package = "a scenario is one file", arg = "setting(\"name\", default) reads --set",
+  sleep = "wait(\"5s\") lets time pass", null = "Lua's word is nil", self = "methods are called with a colon",
+}
+local REMOVED = { ["math.randomseed"] = "the run's seed is --seed", ["string.dump"] = "a scenario makes no code from text" }
+
+-- The built-in names have a table of their own, so that an assignment to one of them can be refused.
+local builtins = { seed = core.seed(), picture = require "picture" }
+for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
+for _, entry in ipairs(MODULES) do
+  local module = require(entry[1])
+  for i = 2, #entry do builtins[entry[i]] = module[entry[i]] end
+end
+
+for _, name in ipairs { "string", "table", "math", "utf8", "picture" } do
+  setmetatable(builtins[name], { __metatable = false, __index = function(library, key)
+    local why = REMOVED[name .. "." .. tostring(key)]
+    if why then fail("%s.%s is not available: %s", name, key, why) end
+    fail("%s has no %s%s", name, shown(key), errors.hint(key, tables.names_of(library)))
+  end })
+end
+
+setmetatable(builtins, { __index = function(_, key)
+  if UNAVAILABLE[key] then fail("\"%s\" is not available: %s", key, UNAVAILABLE[key]) end
+  local names = tables.names_of(builtins)
+  for name in next, scenario do names[#names + 1] = name end
+  tables.sort(names)
+  fail("%s is not known here%s", shown(key), suggestions.hint("global", key, names))
+end })
+
+setmetatable(scenario, { __metatable = false, __index = builtins, __newindex = function(_, key, value)
+  if rawget(builtins, key) ~= nil and not REPLACEABLE[key] then fail("\"%s\" is a word of the language and cannot be set; choose another name", key) end
+  rawset(scenario, key, value)
+end })
+
+return builtins

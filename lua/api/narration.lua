@@ -1,0 +1,177 @@
+-- What a scenario writes to the trace for its audience: text, chapters, predictions, checks and results.
+local core = require "core"
+local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
+local object, resp, scheduler = require "base.object", require "base.resp", require "base.scheduler"
+local fail, shown, format = errors.fail, errors.shown, string.format
+
+local narration = {}
+narration.TEXT_MAX = 2000
+
+---string.format, with errors that name the public function.
+---@param what string
+---@param text any
+---@param ... any
+---@return string
+function narration.format(what, text, ...)
+  if type(text) ~= "string" then fail("%s wants a text, not %s", what, shown(text)) end
+  local count = select("#", ...)
+  if count > 0 then
+    local places = core.places(text)
+    if count ~= places then
+      fail("%s: the text has %d place%s for values, as %%s or %%d, but %d value%s given", what, places,
+        places == 1 and "" or "s", count, count == 1 and " is" or "s are")
+    end
+    local ok, result = pcall(format, text, ...)
+    if not ok then
+      local number, why = result:match("bad argument #(%d+) to '[^']*' %((.*)%)$")
+      if number then fail("%s: value %d does not fit its place in the text: %s", what, number - 1, why) end
+      fail("%s: the text does not fit its values: %s", what, (result:gsub("^[^:]*:%d+: ", "")))
+    end
+    text = result
+  end
+  if #text > narration.TEXT_MAX then fail("%s: the text has %d letters; %d are allowed", what, #text, narration.TEXT_MAX) end
+  return text
+end
+
+---@param text string
+---@param ... any
+function narration.title(text, ...) core.note("title", 0, narration.format("title", text, ...)) end
+
+-- Stars and backticks are markup in narration. Those in a reply or another table are data.
+local function escaped(...)
+  local values, count = { ... }, select("#", ...)
+  for i = 1, count do
+    local meta = core.meta(values[i])
+    local has_contents = type(values[i]) == "table" and not (meta and rawget(meta, "__tostring"))
+    if has_contents or meta == resp.Reply then values[i] = tostring(values[i]):gsub("[\\*`]", "\\%0") end
+  end
+  return table.unpack(values, 1, count)
+end
+
+---@param ... any
+function narration.say(...) core.note("say", 0, narration.format("say", escaped(...))) end
+
+---At most `most` bytes, ending at a line break if possible and never inside a character.
+---@param text string
+---@param most integer
+---@return string
+function narration.first_piece(text, most)
+  if #text <= most then return text end
+  return text:sub(1, most):match "^(.*)\n" or text:sub(1, (utf8.offset(text, 0, most + 1) or most + 1) - 1)
+end
+
+---@param ... any
+function narration.print(...)
+  local parts = {}
+  for i = 1, select("#", ...) do
+    local value = escaped((select(i, ...)))
+    parts[i] = type(value) == "function" and "function (a call has brackets, as in c.n1:role())" or tostring(value)
+  end
+  local text = table.concat(parts, " ")
+  repeat
+    local piece = narration.first_piece(text, narration.TEXT_MAX)
+    core.note("say", 0, piece)
+    text = text:sub(#piece + 1):gsub("^\n", "")
+  until text == ""
+end
+
+-- For grading (exercises.lua): the numbers of fixed answer keys and of predictions, and of fixed keys when each setting was first read.
+narration.answer_keys = { fixed = 0, predictions = 0, fixed_at_read = {} }
+
+-- In a scenario that calls reveal(), each answer waits for its own call or for the end. Otherwise it is shown at the next later step,
+-- or at the end, and only an answer that a function computes needs a record.
+local Question = object.class("question")
+local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
+
+local function judge(self)
+  local question = asked[self]
+  if question.revealed then return end
+  question.revealed = true
+  local answer = question.answer
+  if type(answer) == "function" then
+    answer = answer()
+    narration.answer_keys.fixed = narration.answer_keys.fixed + 1
+  end
+  if answer ~= nil then answer = check.integer(answer, 1, question.count, "predict " .. shown(question.text) .. ": what answer() returns") end
+  core.note("outcome", answer or 0, "", "", question.number, true)
+end
+
+local function judge_all()
+  local due = waiting
+  waiting = {}
+  for _, question in ipairs(due) do judge(question) end
+end
+
+-- A step at the same virtual time only introduces the question.
+local function judge_before_step()
+  local last = waiting[#waiting]
+  if last and core.now() > asked[last].time and not core.reveals() then judge_all() end
+end
+
+---@param self Question
+function Question.methods.reveal(self)
+  if not asked[self] then fail("reveal wants its question, as in q:reveal()") end
+  judge(self)
+end
+
+---@param text string
+---@param ... any
+function narration.step(text, ...)
+  text = narration.format("step", text, ...)
+  judge_before_step()
+  core.note("step", 0, text)
+end
+
+---@param question PredictOptions
+---@return Question
+function narration.predict(question)
+  if type(question) ~= "table" or question[2] ~= nil then
+    fail("predict wants a question and its choices, as in predict { \"Who wins?\", choices = { \"n4\", \"n5\" }, answer = 1 }")
+  end
+  check.options(question, { [1] = "string", choices = "table", answer = "any" }, "predict")
+  local choices, answer = question.choices or {}, question.answer
+  if not question[1] then fail("predict wants its question as the first entry, as in predict { \"Who wins?\", choices = ...}") end
+  if answer == nil then fail("predict wants answer = the number of the right choice, or a function that returns it") end
+  narration.format("predict", question[1])
+  if #choices < 2 or #choices > 5 then fail("predict wants two to five choices, not %d", #choices) end
+  for i, choice in ipairs(choices) do
+    if type(choice) ~= "string" then fail("predict: choice %d must be a text, not %s", i, shown(choice)) end
+    if choice:find("\n", 1, true) then fail("predict: choice %d must be one line", i) end
+  end
+  local judged = type(answer) == "function"
+  if not judged then answer = check.integer(answer, 1, #choices, "predict: answer") end
+  local number = core.note("predict", judged and 0 or answer, question[1], narration.format("predict", table.concat(choices, "\n")))
+  narration.answer_keys.fixed, narration.answer_keys.predictions = narration.answer_keys.fixed + 1, narration.answer_keys.predictions + 1
+  local self = object.new(Question)
+  asked[self] = { text = question[1], number = number, answer = answer, count = #choices, time = core.now() }
+  if judged or core.reveals() then
+    core.note("outcome", 0, "", "", number, false)
+    waiting[#waiting + 1] = self
+    scheduler.at_end(judge_all)
+  end
+  return self
+end
+
+---@param condition any
+---@param text string?
+---@param ... any
+---@return boolean passed
+function narration.expect(condition, text, ...)
+  if type(condition) == "function" then fail("expect wants a value that is true or not; call the function: expect(f(), ...)") end
+  core.note("expect", condition and 1 or 0, narration.format("expect", text == nil and "as expected" or text, ...))
+  return condition and true or false
+end
+
+---@param name string
+---@param value any
+function narration.report(name, value)
+  if type(name) ~= "string" or name == "" then fail("report wants a name, not %s", shown(name)) end
+  if value == nil then fail("report \"%s\" wants a value", name) end
+  value = duration.is(value) and core.span_text(value.ns) or tostring(value)
+  core.note("report", 0, narration.format("report", name), narration.format("report", value))
+end
+
+---@param factor integer
+function narration.pace(factor) core.note("pace", check.integer(factor, 1, 200, "pace"), "") end
+
+return narration

@@ -1,0 +1,1173 @@
+---@meta
+-- The scenario API of Slotscope, for the Lua language server. docs/reference/lua.md describes the editor setup.
+-- tests/scenarios/scripts/definitions.lua compares this file with the implementation.
+
+-- Values
+
+---A duration value, or a string such as "500ms", "5s" or "1 min 30 s".
+---@alias DurationLike Duration|string
+
+---A number from 0 to 1, or a string such as "5%".
+---@alias Fraction number|string
+
+---A number of bytes, or a string such as "10MB".
+---@alias Bytes number|string
+
+---@alias Key string|number
+
+---@alias Profile "redis-7.0"|"redis-8.6"|"valkey-9.1"|string
+
+---Hosts on one side of a fault. A string names a zone, a node or a client.
+---@alias Side Node|Client|Cluster|string|(Node|Client)[]
+
+---A length of virtual time. It can be compared with a string by <, <=, > and >=.
+---@class Duration
+---@operator add(DurationLike): Duration
+---@operator sub(DurationLike): Duration
+---@operator mul(number): Duration
+---@operator div(number): Duration
+---@operator div(DurationLike): number
+local Duration = {}
+
+---@return number
+function Duration:seconds() end
+
+---@return number
+function Duration:ms() end
+
+---Converts a string to a duration value.
+---@param value DurationLike
+---@return Duration
+function duration(value) end
+
+---The virtual time since the start of the run.
+---@return Duration
+function now() end
+
+---The hash slot of a key.
+---@param key Key
+---@return integer slot
+---@return string hashed_part
+function slot_of(key) end
+
+---The CRC16 of the hashed part of a key.
+---@param key Key
+---@return integer
+function hash_of(key) end
+
+-- Narration and checks
+
+---Sets the title of the scenario. Further arguments are formatted as by string.format.
+---@param text string
+---@param ... any
+function title(text, ...) end
+
+---Starts a chapter.
+---@param text string
+---@param ... any
+function step(text, ...) end
+
+---Adds a sentence to the narration.
+---@param text string
+---@param ... any
+function say(text, ...) end
+
+---Adds values of any type to the narration.
+---@param ... any
+function print(...) end
+
+---Sets the playback speed of the viewer, from 1 to 200. The run does not change.
+---@param factor integer
+function pace(factor) end
+
+---Records a check. A failed check sets exit status 1, and the scenario continues.
+---@param condition any
+---@param text string?
+---@param ... any
+---@return boolean passed
+function expect(condition, text, ...) end
+
+---Records a result, which sweeps collect.
+---@param name string
+---@param value any
+function report(name, value) end
+
+---Checks a condition throughout the run. Without a function, `name` is a protocol rule or "protocol".
+---@param name string
+---@param holds (fun(): any, string?)?
+---@return Task
+function invariant(name, holds) end
+
+---@class PredictOptions
+---@field [1] string The question.
+---@field choices string[] Two to five choices.
+---@field answer integer|fun(): integer? # The number of the correct choice.
+
+---Asks the audience what will happen next.
+---@param question PredictOptions
+---@return Question
+function predict(question) end
+
+---@class Question
+local Question = {}
+
+---Shows the answer.
+function Question:reveal() end
+
+---@class ExerciseOptions
+---@field [1] string The name of the setting that gives the answer.
+---@field question string
+---@field answer? number|string|Duration
+---@field low? number|Duration With `high`, the range of correct answers.
+---@field high? number|Duration
+---@field why? string|string[] Shown after an incorrect answer.
+
+---Asks a question that is answered with --set.
+---@param options ExerciseOptions
+---@return boolean? correct
+function exercise(options) end
+
+-- Pictures
+
+picture = {}
+
+---Removes the current picture.
+function picture.none() end
+
+---@class KeyPictureOptions
+---@field [integer] Key One to three keys.
+---@field upto? "key"|"number"|"bits"|"slot"|"owner"
+
+---Shows how a key is mapped to its slot and owner.
+---@param options KeyPictureOptions|string
+function picture.key(options) end
+
+---@class BarsPictureOptions
+---@field [integer] (string|number|Node)[] One to eight rows: a name and its values.
+---@field title string
+---@field unit? string
+---@field names? string[] Two or three series.
+
+---Shows a bar chart.
+---@param options BarsPictureOptions
+function picture.bars(options) end
+
+---@class BoxesPictureOptions
+---@field keys string A pattern such as "user:{1..10000}".
+---@field servers (string|Node)[]
+---@field filled? integer The number of servers that hold the keys.
+---@field misses? boolean Marks keys that a client would look up on another server.
+---@field slots? boolean Places each key on the owner of its slot.
+
+---Shows which server holds which keys.
+---@param options BoxesPictureOptions
+function picture.boxes(options) end
+
+---@class ReceiptsPictureOptions
+---@field [integer] Client One or two clients with a workload.
+---@field compare? boolean Crosses out lost writes.
+
+---Shows acknowledged writes.
+---@param options ReceiptsPictureOptions
+function picture.receipts(options) end
+
+---Shows the slot maps of one to three clients, or of entries { name, label, map }.
+---@param options (Client|table)[]
+function picture.maps(options) end
+
+-- Time and tasks
+
+---Advances virtual time.
+---@param time DurationLike
+function wait(time) end
+
+---Waits until the function returns a true value. Returns nil on timeout.
+---@param condition fun(): any
+---@param limit DurationLike?
+---@return Duration? elapsed
+function wait_until(condition, limit) end
+
+---Runs a function in a new task.
+---@param fn function
+---@param ... any
+function spawn(fn, ...) end
+
+---Calls a function at this time of the run.
+---@param time DurationLike
+---@param fn function
+function at(time, fn) end
+
+---Calls a function periodically, until it returns false.
+---@param time DurationLike
+---@param fn fun(): boolean?
+---@return Task
+function every(time, fn) end
+
+---A trace record. Its other fields depend on the type (docs/reference/trace.md).
+---@class Event
+---@field time Duration
+---@field type string
+---@field node? Node|Client
+---@field [string] any
+
+---Calls a function for every event of a type, such as "election_won".
+---@param event string
+---@param fn fun(event: Event)
+---@return Task
+function on(event, fn) end
+
+---@class Task
+local Task = {}
+
+---Stops what every, on, invariant or nemesis started.
+function Task:stop() end
+
+-- Settings
+
+---The value of --seed.
+---@type integer
+seed = 0
+
+---The value of --set name=value, converted to the type of the default.
+---@generic T
+---@param name string
+---@param default T
+---@return T
+function setting(name, default) end
+
+---Changes all random numbers from this point on.
+---@param number integer
+function reseed(number) end
+
+---@class ProfileOptions
+---@field name? Profile
+---@field rules? table<string, boolean> # Enables or disables single rules.
+---@field node? Node Changes only this node.
+
+---Selects the server version that the nodes simulate.
+---@param options ProfileOptions|Profile
+function profile(options) end
+
+-- Nodes
+
+---@class MachineOptions
+---@field core_speed? number Relative to the reference core.
+---@field cores? integer
+---@field memory? Bytes
+---@field bandwidth? Bytes Per second.
+---@field boot_time? DurationLike
+---@field fork_time? DurationLike Per GB of data.
+---@field price? number Per hour.
+
+---Unlimited resources are nil.
+---@class Machine
+---@field core_speed number
+---@field cores? integer
+---@field memory? integer
+---@field bandwidth? integer
+---@field boot_time Duration
+---@field fork_time Duration
+---@field price number
+
+---Every directive of redis.conf is also an option, with _ in place of -.
+---@class ServerOptions
+---@field conf? string The text of a redis.conf.
+---@field files? table<string, string> # The files that `conf` includes, by name.
+---@field node_timeout? DurationLike cluster-node-timeout.
+---@field machine? MachineOptions
+---@field profile? Profile
+---@field ip? string
+---@field port? integer With `ip`, the port of the first node.
+---@field [string] any
+
+---@class NodeOptions: ServerOptions
+---@field name? string
+---@field zone? string
+---@field real_port? integer The port under `slotscope serve`.
+
+---Starts one node, from options or from the text of a redis.conf.
+---@param options NodeOptions|string
+---@return Node
+function node(options) end
+
+---The node or client with this name.
+---@param name string
+---@return Node|Client
+function find(name) end
+
+---@class Node
+---@field name string
+---@field zone string
+---@field ip string
+---@field port integer
+local Node = {}
+
+---Sends a command on a new connection.
+---@param ... string|number
+---@return any reply
+---@return string? error
+function Node:call(...) end
+
+---Sends each line as a command, and narrates it as redis-cli prints it.
+---@param text string
+---@return string? output
+function Node:cli(text) end
+
+---Opens a persistent connection.
+---@return Connection
+function Node:connect() end
+
+---CLUSTER MEET.
+---@param other Node
+---@return string reply
+function Node:meet(other) end
+
+---CLUSTER FORGET.
+---@param other Node
+---@return string reply
+function Node:forget(other) end
+
+---CLUSTER ADDSLOTS.
+---@param ... integer
+---@return string reply
+function Node:addslots(...) end
+
+---CLUSTER ADDSLOTSRANGE.
+---@param first integer
+---@param last integer
+---@return string reply
+function Node:addslotsrange(first, last) end
+
+---CLUSTER DELSLOTS.
+---@param ... integer
+---@return string reply
+function Node:delslots(...) end
+
+---CLUSTER DELSLOTSRANGE.
+---@param first integer
+---@param last integer
+---@return string reply
+function Node:delslotsrange(first, last) end
+
+---CLUSTER REPLICATE.
+---@param primary Node
+---@return string reply
+function Node:replicate(primary) end
+
+---CLUSTER SET-CONFIG-EPOCH.
+---@param epoch integer
+---@return string reply
+function Node:set_config_epoch(epoch) end
+
+---@class FailoverOptions
+---@field force? boolean
+---@field takeover? boolean
+
+---CLUSTER FAILOVER.
+---@param options FailoverOptions?
+---@return string? reply
+---@return string? error
+function Node:failover(options) end
+
+---CLUSTER SETSLOT.
+---@param slot integer
+---@param state "importing"|"migrating"|"node"|"stable"
+---@param other Node?
+---@return string? reply
+---@return string? error
+function Node:setslot(slot, state, other) end
+
+---@class CredentialOptions
+---@field user? string
+---@field password? string|integer
+
+---MIGRATE. The keys may be followed by credentials.
+---@param to Node
+---@param ... string|CredentialOptions
+---@return string? reply
+---@return string? error
+function Node:migrate(to, ...) end
+
+---@class KillOptions
+---@field power? boolean The same as power_off().
+
+---Sends SIGKILL.
+---@param options KillOptions?
+function Node:kill(options) end
+
+---Sends SIGTERM.
+function Node:terminate() end
+
+---Cuts the power. Connections are not closed, and data without fsync can be lost.
+function Node:power_off() end
+
+---@class RestartOptions
+---@field wipe? boolean Deletes all files, so the node gets a new ID.
+---@field delete_data? boolean Deletes the RDB and AOF files and keeps nodes.conf.
+---@field conf? string A new redis.conf.
+---@field profile? Profile
+---@field ip? string
+---@field port? integer
+---@field bus_port? integer
+
+---Starts the process, killing it first if it is running.
+---@param options RestartOptions?
+function Node:restart(options) end
+
+---Waits until the node serves requests. Returns nil on timeout.
+---@param limit DurationLike?
+---@return Duration? elapsed
+function Node:wait_ready(limit) end
+
+---Deletes all files of a stopped node.
+function Node:wipe() end
+
+---Deletes the RDB and AOF files of a stopped node.
+function Node:delete_data() end
+
+---Replaces nodes.conf of a stopped node.
+---@param text string
+function Node:write_nodes(text) end
+
+---Replaces redis.conf of a stopped node.
+---@param text string
+function Node:write_conf(text) end
+
+---Sends SIGSTOP.
+function Node:freeze() end
+
+---Sends SIGCONT.
+function Node:thaw() end
+
+---Multiplies the time of all work of the process; 1 is normal.
+---@param factor number
+function Node:slow(factor) end
+
+---@class ClockOptions
+---@field ahead? DurationLike
+---@field behind? DurationLike
+
+---Skews the system clock. Without options, corrects it.
+---@param options ClockOptions?
+function Node:set_clock(options) end
+
+---Fills the disk, so that writes to it fail.
+function Node:fill_disk() end
+
+---Ends fill_disk().
+function Node:free_disk() end
+
+---Appends bytes to the replication stream.
+---@param bytes integer
+function Node:feed(bytes) end
+
+---Returns the machine, after applying the options.
+---@param options MachineOptions?
+---@return Machine
+function Node:machine(options) end
+
+---The true state of the process.
+---@return "running"|"frozen"|"dead"|"absent"
+function Node:status() end
+
+---The node ID.
+---@return string
+function Node:id() end
+
+---The profile of the node.
+---@return string
+function Node:version() end
+
+---cluster_state. Like the following methods, it returns nil for a stopped node.
+---@return "ok"|"fail"|nil
+function Node:state() end
+
+---@return "primary"|"replica"|nil
+function Node:role() end
+
+---The primary that the node replicates.
+---@return Node?
+function Node:primary() end
+
+---The number of slots that the node claims.
+---@return integer
+function Node:slots() end
+
+---The config epoch.
+---@return integer?
+function Node:epoch() end
+
+---@return integer?
+function Node:current_epoch() end
+
+---The state of the link to the primary.
+---@return "none"|"connect"|"connecting"|"sync"|"connected"|nil
+function Node:replication() end
+
+---The replication offset.
+---@return integer?
+function Node:offset() end
+
+---The owner of a slot according to this node.
+---@param slot integer
+---@return Node?
+function Node:owner(slot) end
+
+---@class Belief
+---@field primary boolean
+---@field pfail boolean
+---@field fail boolean
+---@field connected boolean
+---@field epoch integer
+---@field slots integer
+---@field offset integer
+---@field follows? Node
+
+---This node's view of another node; nil if it does not know that node.
+---@param other Node
+---@return Belief?
+function Node:sees(other) end
+
+---The output of CLUSTER NODES.
+---@return string
+function Node:nodes() end
+
+---The fields of CLUSTER INFO.
+---@return table<string, string|number>
+function Node:info() end
+
+---The contents of nodes.conf.
+---@return string
+function Node:conf() end
+
+---@class Connection
+local Connection = {}
+
+---Sends a command.
+---@param ... string|number
+---@return any reply
+---@return string? error
+function Connection:call(...) end
+
+---Sends each line as a command, and narrates it as redis-cli prints it.
+---@param text string
+---@return string? output
+function Connection:cli(text) end
+
+function Connection:close() end
+
+-- Clusters
+
+---@class ClusterOptions: ServerOptions
+---@field primaries? integer Default: 3.
+---@field replicas? integer Per primary. Default: 0.
+---@field formed? boolean Starts in the state that create() produces.
+---@field zones? integer|string[]|table<string, string|string[]> # A number or names; with `like`, address patterns by zone.
+---@field link? NetworkOptions
+---@field zone_link? NetworkOptions Between different zones.
+---@field name? string Names the nodes name1, name2, ...
+---@field prefix? string Replaces "n" in the names of the nodes.
+---@field nodes? Node[] Groups existing nodes and starts none.
+---@field like? string The output of CLUSTER NODES of a real cluster.
+---@field keys? integer|table<string, integer> # With `like`, the number of keys in total or by node.
+
+---Starts the nodes of a cluster. They do not know each other until create().
+---@param options ClusterOptions
+---@return Cluster
+function cluster(options) end
+
+---@class Cluster
+---@field nodes Node[]
+---@field [integer] Node
+---@field [string] Node A member, by name.
+---@operator len: integer
+local Cluster = {}
+
+---The running node that serves a slot.
+---@param slot integer
+---@return Node?
+function Cluster:owner(slot) end
+
+---Whether all running nodes agree and report cluster_state:ok.
+---@return boolean
+function Cluster:converged() end
+
+---Why the cluster has not converged.
+---@return string?
+function Cluster:disagreement() end
+
+---The nodes that own slots.
+---@return Node[]
+function Cluster:primaries() end
+
+---@return Node[]
+function Cluster:replicas() end
+
+---@return Node[]
+function Cluster:running() end
+
+---@param primary Node
+---@return Node[]
+function Cluster:replicas_of(primary) end
+
+---@param name string|integer
+---@return Node[]
+function Cluster:zone(name) end
+
+---The number of cluster bus connections.
+---@return integer
+function Cluster:links() end
+
+---Counts the running nodes by cluster_state.
+---@return integer ok
+---@return integer fail
+function Cluster:states() end
+
+---@class Cost
+---@field so_far number
+---@field hour number
+
+---The cost of the machines.
+---@return Cost
+function Cluster:cost() end
+
+---@class RestartAllOptions
+---@field new_addresses? boolean
+
+---Kills all processes at once and starts them again.
+---@param options RestartAllOptions?
+function Cluster:restart_all(options) end
+
+---Sends a command through a cluster client, which follows redirections.
+---@param ... string|number
+---@return any reply
+---@return string? error
+function Cluster:call(...) end
+
+---@param key Key
+---@param value string|number
+---@return string? reply
+---@return string? error
+function Cluster:set(key, value) end
+
+---@param key Key
+---@return string? value
+---@return string? error
+function Cluster:get(key) end
+
+-- Operations
+
+---@class OperationOptions: CredentialOptions
+---@field background? boolean Returns an Operation immediately, in place of the results.
+---@field show? boolean Narrates the output.
+---@field dies_after? integer Kills the operation after this many commands.
+
+---@class PacedOptions: OperationOptions
+---@field pace? DurationLike A delay before each command that changes the cluster.
+
+---@class Operation
+---@field sent integer The number of commands sent.
+---@field text string The output so far.
+---@field waits_for string
+local Operation = {}
+
+---Waits for the end of the operation.
+---@param limit DurationLike?
+---@return any result
+---@return string? error
+---@return string output
+function Operation:wait(limit) end
+
+function Operation:kill() end
+
+---Suspends the operation before its next command.
+function Operation:pause() end
+
+---Suspends a step-wise operation after its current step.
+function Operation:stop_after_step() end
+
+---Resumes the operation.
+function Operation:go() end
+
+---Runs a finished or killed operation again, in the background.
+---@return Operation
+function Operation:again() end
+
+---The most recent operation.
+---@return Operation
+function Cluster:operation() end
+
+---@class CreateOptions: OperationOptions
+---@field replicas? integer
+
+---redis-cli --cluster create.
+---@param options CreateOptions?
+---@return true|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:create(options) end
+
+---redis-cli --cluster check.
+---@param options OperationOptions?
+---@return boolean|Operation healthy
+---@return string[]? problems
+---@return string? output
+function Cluster:check(options) end
+
+---@class InfoResult
+---@field keys integer
+---@field primaries { node: Node, keys: integer, slots: integer, replicas: integer }[]
+
+---redis-cli --cluster info.
+---@param options OperationOptions?
+---@return InfoResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:info(options) end
+
+---@class MoveOptions: PacedOptions
+---@field pipeline? integer Keys per MIGRATE. Default: 10.
+---@field replace? boolean Overwrites keys that exist on the target.
+---@field atomic? boolean Uses atomic slot migration.
+---@field plan? boolean Returns a forecast and moves nothing.
+
+---@class MoveResult
+---@field slots integer
+---@field keys integer
+---@field took Duration
+
+---@class Forecast
+---@field slots integer
+---@field keys integer
+---@field bytes integer
+---@field takes Duration
+---@field moves string
+---@field blocked table<Node, { total: Duration, longest: Duration }>
+
+---Moves one slot.
+---@param slot integer
+---@param to Node
+---@param options MoveOptions?
+---@return MoveResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:move_slot(slot, to, options) end
+
+---@class ReshardOptions: MoveOptions
+---@field slots integer|string A count, or a range such as "100-199".
+---@field to Node
+---@field from? Node|Node[] Default: all other primaries.
+
+---redis-cli --cluster reshard.
+---@param options ReshardOptions
+---@return MoveResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:reshard(options) end
+
+---@class RebalanceOptions: MoveOptions
+---@field weights? table<Node, number>
+---@field threshold? number In percent. Default: 2.
+---@field use_empty? boolean Includes primaries without slots.
+---@field by? "slots"|"keys"|"bytes"|"operations"
+---@field last? DurationLike With by = "operations", the interval that is measured.
+
+---@class RebalanceResult: MoveResult
+---@field nodes? { node: Node, before: number, after: number, slots: integer }[] # Not with by = "slots".
+---@field hot? { slot: integer, node: Node, share: number }[] # Not with by = "slots".
+
+---redis-cli --cluster rebalance.
+---@param options RebalanceOptions?
+---@return RebalanceResult|Forecast|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:rebalance(options) end
+
+---@class AddNodeOptions: OperationOptions
+---@field replica_of? Node|boolean true selects the primary with the fewest replicas.
+
+---redis-cli --cluster add-node.
+---@param node Node
+---@param options AddNodeOptions?
+---@return Node|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:add_node(node, options) end
+
+---redis-cli --cluster del-node.
+---@param node Node
+---@param options OperationOptions?
+---@return Node|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:del_node(node, options) end
+
+---@class FixOptions: OperationOptions
+---@field unreachable? boolean Proceeds although primaries are unreachable.
+---@field replace? boolean Overwrites keys that exist on the target.
+
+---@class FixResult
+---@field open integer
+---@field uncovered integer
+
+---redis-cli --cluster fix.
+---@param options FixOptions?
+---@return FixResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:fix(options) end
+
+---@class RollingRestartOptions: PacedOptions
+---@field pause? DurationLike Between two nodes.
+---@field conf? string A new redis.conf.
+---@field profile? Profile
+
+---@class RestartResult
+---@field restarted integer
+---@field promoted integer
+---@field alone Node[] Primaries that restarted without a replica.
+---@field took Duration
+
+---Restarts every node, failing over from each primary first.
+---@param options RollingRestartOptions?
+---@return RestartResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:rolling_restart(options) end
+
+---@class ResizeOptions: PacedOptions, MachineOptions
+
+---Restarts a node on a different machine, failing over first.
+---@param node Node
+---@param options ResizeOptions
+---@return RestartResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:resize(node, options) end
+
+---Replaces a node and returns the new one.
+---@param node Node
+---@param options PacedOptions?
+---@return Node|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:replace(node, options) end
+
+---@class DrainResult: MoveResult
+---@field heir? Node The replica that was promoted.
+
+---Turns a node into an empty primary.
+---@param node Node
+---@param options PacedOptions?
+---@return DrainResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:drain(node, options) end
+
+---@class ScaleOptions: PacedOptions
+---@field primaries? integer
+---@field replicas? integer
+
+---@class ScaleResult: MoveResult
+---@field nodes integer
+---@field joined integer
+---@field left integer
+
+---Adds or removes shards and replicas.
+---@param options ScaleOptions
+---@return ScaleResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:scale(options) end
+
+---@class SpreadResult
+---@field promoted integer
+---@field moved integer
+---@field took Duration
+
+---Restores a layout that survives the loss of any one zone.
+---@param options PacedOptions?
+---@return SpreadResult|Operation|nil result
+---@return string? error
+---@return string? output
+function Cluster:spread_zones(options) end
+
+---@class DesiredOptions
+---@field primaries? integer Requires `replicas`.
+---@field replicas? integer
+---@field zones? boolean
+
+---@class ReconcileView
+---@field primaries integer
+---@field reached integer
+---@field nodes { node: Node, zone: string, answers: boolean, is_dead: boolean, role: string, primary: Node?, slots: integer, fails: integer }[]
+
+---Performs one action towards the desired state.
+---@param desired DesiredOptions|fun(view: ReconcileView): table?
+---@param options PacedOptions?
+---@return string? action
+---@return string? error
+---@return string? output
+function Cluster:reconcile(desired, options) end
+
+-- Clients
+
+---@class ClientOptions
+---@field name? string
+---@field zone? string
+
+---Creates a client host without a workload.
+---@param options ClientOptions?
+---@return Client
+function client(options) end
+
+---The relative frequency of each command.
+---@class MixOptions
+---@field set? integer
+---@field get? integer
+---@field mset? integer
+---@field mget? integer
+---@field del? integer
+
+---@class HotOptions
+---@field keys? integer The number of hot keys.
+---@field share? Fraction Their share of all operations.
+
+---@class WorkloadOptions: ClientOptions
+---@field rate? integer Operations per second. Default: 100.
+---@field loops? integer Concurrent closed loops, in place of `rate`.
+---@field pipeline? integer
+---@field limit? integer Ends after this many operations.
+---@field weight? integer The number of requests that one simulated request represents.
+---@field keys? string Default: "key:{1..1000}".
+---@field in_order? boolean Uses the keys in sequence.
+---@field hot? HotOptions
+---@field mix? MixOptions Default: only SET.
+---@field several? integer Keys per MSET, MGET and DEL. Default: 3.
+---@field value_size? integer|integer[] Bytes, or a range { min, max }.
+---@field reads? "primaries"|"replicas"
+---@field policy? string The client library to imitate.
+---@field timeout? DurationLike Default: 1 s.
+---@field pause? DurationLike The delay before a retry. Default: 100 ms.
+---@field attempts? integer Default: 5.
+---@field refresh? boolean false: never reloads the slot map.
+---@field refresh_every? DurationLike
+
+---Starts a workload on a new client host.
+---@param options WorkloadOptions
+---@return Client
+function Cluster:client(options) end
+
+---The counters require a workload.
+---@class Client
+---@field name string
+---@field zone string
+---@field ip string
+---@field begun integer
+---@field under_way integer
+---@field acked integer Acknowledged writes.
+---@field answered integer Successful reads.
+---@field failed integer
+---@field unknown integer Failed writes that may have been executed.
+---@field moved integer
+---@field asked integer
+---@field refreshes integer
+---@field errors integer Failed attempts.
+---@field timeouts integer
+---@field refused integer
+---@field closed integer
+---@field clusterdown integer
+---@field tryagain integer
+---@field other_errors integer
+---@field latency Duration The mean.
+---@field p50 Duration
+---@field p99 Duration
+---@field slowest Duration
+local Client = {}
+
+---Opens a connection over the simulated network.
+---@param node Node
+---@return Connection
+function Client:connect(node) end
+
+---Pauses the workload.
+function Client:stop() end
+
+---Resumes the workload.
+function Client:go() end
+
+---The owner of a slot according to the client's slot map.
+---@param slot integer
+---@return Node?
+function Client:owner(slot) end
+
+---Sends a command, following redirections.
+---@param ... string|number
+---@return any reply
+---@return string? error
+function Client:call(...) end
+
+---@param key Key
+---@param value string|number
+---@return string? reply
+---@return string? error
+function Client:set(key, value) end
+
+---@param key Key
+---@return string? value
+---@return string? error
+function Client:get(key) end
+
+---@class Ledger
+---@field acked integer
+---@field lost integer
+---@field unexplained integer
+---@field by_window integer[] Lost writes by cause (docs/reference/clients.md).
+---@field writes { number: integer, key: string, value: string, client: Client, by: Node, acked: Duration, window: integer, why: string }[]
+
+---The acknowledged writes that were lost.
+---@return Ledger
+function Cluster:ledger() end
+
+---The acknowledged writes of this client that were lost.
+---@return Ledger
+function Client:ledger() end
+
+---@class MeasuresOptions
+---@field last? DurationLike Excludes `from` and `to`.
+---@field from? DurationLike
+---@field to? DurationLike
+
+---See docs/reference/metrics.md.
+---@class Measures
+---@field operations integer
+---@field failed integer
+---@field denied integer
+---@field unknown integer
+---@field unanswered integer
+---@field pending integer
+---@field moved integer
+---@field asked integer
+---@field p50 Duration
+---@field p99 Duration
+---@field without_service Duration
+---@field refused? integer
+---@field closed? integer
+---@field lag? Duration
+---@field bus_bytes? integer
+---@field client? Client
+---@field node? Node
+---@field slot? integer
+
+---@class ClusterMeasures: Measures
+---@field clients Measures[]
+---@field nodes Measures[]
+---@field slots Measures[] The busiest first.
+
+---The metrics of the run, or of an interval.
+---@param options MeasuresOptions?
+---@return ClusterMeasures
+function Cluster:measures(options) end
+
+---The metrics of this client.
+---@param options MeasuresOptions?
+---@return Measures
+function Client:measures(options) end
+
+-- Network
+
+---@class NetworkOptions
+---@field latency? DurationLike
+---@field jitter? DurationLike
+---@field bandwidth? Bytes Per second.
+---@field loss? Fraction
+
+---@class LinkOptions: NetworkOptions
+---@field one_way? boolean
+
+---Partitions two sides. The second defaults to all other hosts.
+---@param from Side
+---@param to Side?
+---@return Fault
+function cut(from, to) end
+
+---Drops packets from the first side to the second.
+---@param from Side
+---@param to Side?
+---@return Fault
+function one_way(from, to) end
+
+---Partitions one side from all other hosts.
+---@param nodes Side
+---@return Fault
+function isolate(nodes) end
+
+---Degrades the network between two sides.
+---@param from Side
+---@param to Side?
+---@param quality LinkOptions
+---@return Fault
+function link(from, to, quality) end
+
+---Sets the properties of the network between two zones.
+---@param a string
+---@param b string
+---@param quality NetworkOptions
+function zone_link(a, b, quality) end
+
+---@class FirewallOptions
+---@field port "bus"|"client"|integer
+---@field from? Side Drops only packets from this side.
+---@field new_only? boolean Leaves established connections working.
+
+---Drops packets to one port of these nodes.
+---@param nodes Side
+---@param options FirewallOptions
+---@return Fault
+function firewall(nodes, options) end
+
+---@class PublishOptions
+---@field ip string
+---@field port? integer Of the first node. Default: 7001.
+---@field bus_port? integer
+---@field hairpin? boolean false: containers cannot reach the published addresses.
+
+---Puts nodes into containers with published ports.
+---@param nodes Side
+---@param options PublishOptions
+function publish(nodes, options) end
+
+---@class Fault
+local Fault = {}
+
+---Ends the fault.
+function Fault:heal() end
+
+---Ends one fault, or all of them.
+---@param fault Fault?
+function heal(fault) end
+
+---The n-th fault that the scenario created.
+---@param number integer
+---@return Fault
+function fault(number) end
+
+---The bytes sent on the cluster bus so far.
+---@return integer
+function bus_bytes() end
+
+---@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"
+
+---@class NemesisOptions
+---@field kinds? FaultKind|FaultKind[] Default: all.
+---@field every? DurationLike Default: 5 s.
+---@field heal? DurationLike|false The duration of each fault. Default: 10 s.
+---@field count? integer Ends after this many faults.
+---@field stop? DurationLike Stops after this time.
+---@field nodes? Node|Node[]|Cluster
+---@field zones? string|string[]
+
+---Injects random faults, drawn from the seed.
+---@param options NemesisOptions?
+---@return Task
+function nemesis(options) end

@@ -1,0 +1,68 @@
+/* api.c -- loads the modules of lua/api, which lua/api/api.mk compiles to bytecode. */
+#include "lua/host/host.h"
+
+#include <string.h>
+
+static const struct {
+    const char *name; /* "admin.cli" */
+    const char *code;
+    size_t size;
+} modules[] = {
+#include "api.inc"
+};
+
+/* require(name). Upvalues: the globals of the modules, and the results by name. */
+static int l_require(lua_State *L)
+{
+    const char *name = luaL_checkstring(L, 1);
+    int type = lua_getfield(L, lua_upvalueindex(2), name);
+    if (type == LUA_TBOOLEAN) return luaL_error(L, "module %s depends on itself", name);
+    if (type != LUA_TNIL) return 1;
+    size_t i = 0;
+    while (i < ARRAY_LENGTH(modules) && strcmp(modules[i].name, name) != 0) i++;
+    if (i == ARRAY_LENGTH(modules)) return luaL_error(L, "module %s does not exist", name);
+    if (luaL_loadbufferx(L, modules[i].code, modules[i].size, name, "b") != LUA_OK)
+        return lua_error(L);
+    lua_pushvalue(L, lua_upvalueindex(1));
+    lua_setupvalue(L, -2, 1); /* _ENV */
+    lua_pushboolean(L, false);
+    lua_setfield(L, lua_upvalueindex(2), name);
+    lua_call(L, 0, 1);
+    if (lua_isnil(L, -1)) lua_newtable(L);
+    lua_pushvalue(L, -1);
+    lua_setfield(L, lua_upvalueindex(2), name);
+    return 1;
+}
+
+void api_push_require(lua_State *L)
+{
+    lua_getfield(L, LUA_REGISTRYINDEX, "api.require");
+}
+
+bool api_open(lua_State *L, Error *err)
+{
+    int core = lua_gettop(L), globals = core - 1;
+    lua_pushglobaltable(L);
+    lua_setfield(L, core, "scenario_globals");
+    lua_pushvalue(L, globals);
+    lua_setfield(L, core, "api_globals");
+    lua_pushvalue(L, globals);
+    lua_newtable(L);
+    lua_pushvalue(L, core);
+    lua_setfield(L, -2, "core");
+    lua_pushcclosure(L, l_require, 2);
+    lua_pushvalue(L, -1);
+    lua_setfield(L, globals, "require");
+    lua_setfield(L, LUA_REGISTRYINDEX, "api.require");
+    api_push_require(L);
+    lua_pushliteral(L, "init");
+    bool ok = lua_pcall(L, 1, 0, 0) == LUA_OK;
+    if (!ok) error_set(err, "%s", lua_tostring(L, -1));
+    lua_settop(L, globals - 1);
+    return ok;
+}
+
+void script_compile_prelude(Text *out)
+{
+    (void)out;
+}
