@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Checks the manual: tests/e2e/manual.py BUILD, from the root of the project.
 
-Every relative link and anchor must resolve, the README must stay short, and every command of
-the README and the tutorial must work. Those two pages follow these conventions:
+Every relative link, anchor and source path must resolve, the README must stay short, and every
+command of the README and the tutorial must work. Those two pages follow these conventions:
 
 - Each line of a `sh` block is a command, and so is inline code that starts with `make ` or
   `build/slotscope `. It must exit with 0, or with N if it ends in `# exit status N`.
@@ -25,6 +25,7 @@ README_WORDS_MAX = 500
 FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 INLINE_COMMAND = re.compile(r"`((?:make|build/slotscope) [^`\n]+)`")
 LINK = re.compile(r"\]\(([^)\s]+)\)")
+SOURCE_PATH = re.compile(r"(?<![\w/])(?:sim|lua|viz|tests|scenarios|docs|\.ci|\.packaging)/[\w./*-]+")
 
 Check = tuple[bool, str]  # whether it passed, and the message if it did not
 
@@ -52,6 +53,13 @@ def check_links(page: Path) -> Iterator[Check]:
         target = page.parent / path if path else page
         resolves = target.exists() and (not anchor or anchor in anchors(target))
         yield resolves, f"the link {link} does not resolve"
+
+
+def check_paths(page: Path) -> Iterator[Check]:
+    """Checks the paths in inline code. NAME and * stand for any text."""
+    for code in re.findall(r"`([^`\n]+)`", FENCE.sub("", page.read_text(encoding="utf-8"))):
+        for path in SOURCE_PATH.findall(code):
+            yield any(ROOT.glob(path.replace("NAME", "*").rstrip("./"))), f"{path} does not exist"
 
 
 def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
@@ -121,6 +129,7 @@ def check_commands(page: Path, build: Path, work: Path) -> Iterator[Check]:
 
 def check_page(page: Path, build: Path) -> Iterator[Check]:
     yield from check_links(page)
+    yield from check_paths(page)
     if page == ROOT / "README.md":
         words = len(page.read_text(encoding="utf-8").split())
         yield words <= README_WORDS_MAX, f"{words} words, more than {README_WORDS_MAX}"
@@ -142,7 +151,7 @@ def main() -> int:
     if failures:
         print(f"manual: {failures} of {checks} checks failed")
         return 1
-    print(f"manual: {checks} checks of links and commands passed")
+    print(f"manual: {checks} checks of links, paths and commands passed")
     return 0
 
 
