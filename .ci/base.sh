@@ -19,8 +19,11 @@ tree=build/base/$(printf %.12s "$commit")
 if [ ! -e "$tree/.git" ]; then
     why=$(git worktree add --force --detach "$tree" "$commit" 2>&1) || refuse "BASE=$base: no work tree: $why"
 fi
+fixture=tests/support
+[ -d "$tree/$fixture" ] || fixture=tests/fixture # its folder in the releases
 for file in tests/bench/*; do
-    cmp -s "$file" "$tree/$file" || cp "$file" "$tree/$file"
+    sed "s|tests/support/|$fixture/|" "$file" >build/base/copy
+    cmp -s build/base/copy "$tree/$file" || cp build/base/copy "$tree/$file"
 done
 programs=
 for program; do programs="$programs $out/$program"; done

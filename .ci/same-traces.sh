@@ -61,7 +61,8 @@ for seed in 1 2 3; do
     compare tests/scenarios/same/trouble.lua --seed $seed --set primaries=12
     compare "$tree/scenarios/drills/zones-60.lua" --seed $seed
 done
-for seed in 1 2 3 4 5 6 7 8; do compare "$tree/tests/scenarios/scripts/chaos.lua" --seed $seed; done
+chaos=$(find "$tree/tests" -name chaos.lua)
+for seed in 1 2 3 4 5 6 7 8; do compare "$chaos" --seed $seed; done
 rm -f "$work/old" "$work/new" "$work/old.text" "$work/new.text"
 
 echo "$equal traces are equal byte for byte, $different differ"
