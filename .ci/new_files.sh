@@ -1,20 +1,25 @@
 #!/bin/sh
-# The linter of each language on every file that .ci/exempt.txt does not list.
+# The linter of each language on every file that .ci/exempt.txt does not list, or on the given files.
+#   .ci/new_files.sh "COMPILER FLAGS" [FILE...]
 set -eu
 cd "$(dirname "$0")/.."
+flags=$1
+shift
+if [ $# -gt 0 ]; then
+    files=$(printf '%s\n' "$@")
+else
+    files=$(find sim viz lua tests scenarios docs .ci .packaging -type f | sort | grep -vxFf .ci/exempt.txt)
+fi
 
-# new SUFFIX: these files, one a line
-new() {
-    find sim viz lua tests scenarios docs -name "*.$1" | sort | grep -vxFf .ci/exempt.txt || true
-}
+# with ENDING: those of the files that have it, one a line
+with() { printf '%s\n' "$files" | grep -E "$1\$" || true; }
 
 status=0
-# `make lint` checks all of the library with cppcheck, old files too.
-new c | grep -E '^(sim/(cli|gateway)|viz|lua|tests)/' | xargs -r cppcheck --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. \
-    --enable=warning,portability --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck || status=1
-new sh | xargs -r shellcheck --external-sources || status=1
-new py | xargs -r pyflakes3 || status=1
-# Scenarios use the globals of the sandbox. The files of the prelude are parts of one chunk and share their locals;
-# one may begin with a semicolon (551).
-new lua | xargs -r luacheck --quiet --no-color --std lua54 --no-global --no-unused --ignore 551 --no-max-line-length || status=1
+with '\.c' | xargs -r cppcheck -j "$(nproc)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
+    --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck || status=1
+# shellcheck disable=SC2086 # the flags are several words
+with '\.c' | xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
+with '(\.sh|\.ci/run)' | xargs -r shellcheck --external-sources || status=1
+with '\.py' | xargs -r build/tools/bin/ruff check --quiet --no-cache --config .ci/ruff.toml || status=1
+with '\.lua' | xargs -r luacheck --quiet --no-color || status=1
 exit $status

@@ -30,12 +30,27 @@ $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 test: packages
 	@.ci/packages.sh test
 	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper
-	@.ci/test.sh $(OUT)
+	@.ci/test.py $(OUT)
 
 .PHONY: asan
 asan: packages
 	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper
-	@ASAN_OPTIONS=detect_leaks=1 .ci/test.sh build/asan
+	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
+
+# For .ci/run: a share of the quick suites under the sanitizers, the monkey, and the comparison of traces with that build.
+.PHONY: asan-share
+asan-share: packages
+	@$(MAKE) $(SUB) programs
+	@$(MAKE) $(SUB) MODE=asan-O0 $(addprefix build/asan-O0/,tests slotscope monkey-test)
+	@.ci/test.py build/asan-O0 $$(build/asan-O0/tests --list | grep -vxFf .ci/slow.txt | .ci/share.sh 8)
+	@build/asan-O0/monkey-test
+	@tests/e2e/compilers.sh build asan-O0
+
+.PHONY: test-compilers
+test-compilers: packages
+	@.ci/packages.sh lint
+	@$(MAKE) $(SUB) build/slotscope
+	@tests/e2e/compilers.sh build asan-O0 asan clang-O2
 
 # Random input on every screen, with the view under the sanitizers. The simulator and Lua are those of the release build.
 $(OUT)/gen/monkey/suites.inc:
@@ -50,20 +65,28 @@ $(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test
 .PHONY: monkey
 monkey: packages
 	@$(MAKE) $(SUB) programs
-	@$(MAKE) $(SUB) MODE=monkey build/monkey/monkey-test
-	$(if $(N),MONKEY_SEEDS=$(N) )build/monkey/monkey-test
+	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/monkey-test
+	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
 
-.PHONY: lint
+# SHARE=N: cppcheck looks at only every N-th of the older files of the library.
+TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS)
+.PHONY: lint tidy
 lint: packages
 	@.ci/packages.sh lint
-	@$(MAKE) $(SUB) $(LIBSIM) $(LIBVIZ) side-programs
+	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
-	@.ci/new_files.sh
-	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests -name '*.py'))
+	@.ci/new_files.sh "$(TIDY_FLAGS)"
+	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests .ci -name '*.py'))
 	@tsc --noEmit --allowJs --checkJs --strict --target es2020 $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
-	@cppcheck -j "$$(nproc)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
-	  --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck \
-	  --suppressions-list=.ci/cppcheck.txt $(SIM_SRC)
+	@build/tools/bin/lua-language-server --check="$(CURDIR)/lua/api" --check_format=pretty --logpath=build/luals >build/luals.log || \
+	  { cat build/luals.log; exit 1; }
+	@build/tools/bin/actionlint .github/workflows/*.yml
+	@printf '%s\n' $(SIM_SRC) | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(nproc)" --quiet --std=c11 --inline-suppr \
+	  --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem --suppress=unknownMacro \
+	  --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
+tidy:
+	@.ci/packages.sh lint
+	@.ci/new_files.sh "$(TIDY_FLAGS)" $(FILES)
 
 FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
 .PHONY: format format-check
@@ -91,6 +114,10 @@ $(OUT)/fidelity: $(call obj,$(FIDELITY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 fidelity: packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
 	$(OUT)/fidelity --seeds $(or $(N),200)
+.PHONY: fidelity-share
+fidelity-share: packages
+	@$(MAKE) $(SUB) $(OUT)/fidelity
+	$(OUT)/fidelity $$($(OUT)/fidelity --list | .ci/share.sh 12)
 
 # The same requests to a real redis-server (a package of Debian) and to a virtual node.
 $(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
@@ -230,5 +257,9 @@ fuzz: packages
 	@for target in $(FUZZ_CHOSEN); do mkdir -p build/fuzz/work-$$target; build/fuzz/$$target -max_total_time=$(or $(N),300) \
 	  -max_len=65536 build/fuzz/work-$$target tests/fuzz/corpus/$${target#fuzz_} || exit 1; done
 
-.PHONY: check
-check: lint test asan
+.PHONY: check check-all
+check:
+	@.ci/run
+check-all:
+	@$(MAKE) --no-print-directory -k format-check lint test-web fidelity monkey test-compilers asan
+	@THOROUGH=1 $(MAKE) --no-print-directory test

@@ -77,6 +77,7 @@ put_all() {
         [ ! -f "$out/web/$file" ] || put 644 "$out/web/$file" "share/slotscope/player/$file"
     done
     for file in scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
+    put 644 lua/api/slotscope.d.lua share/slotscope/lua/slotscope.d.lua
     for page in $(find docs -name '*.md' | sort); do put_page "${page#docs/}"; done
     for picture in docs/pictures/*.png; do put 644 "$picture" "share/doc/slotscope/${picture#docs/}"; done
     # The notices of the player begin with the license and with the notices of the programs.

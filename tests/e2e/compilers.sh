@@ -1,16 +1,15 @@
 #!/bin/sh
-# The same trace bytes from gcc -O2, gcc -O0, clang -O2 and gcc with ASan + UBSan; another seed gives another trace.
-#   tests/e2e/compilers.sh BUILD [SCENARIO]       BUILD holds the release program; the others are built under build/
+# Other builds give the same trace bytes as gcc -O2; another seed gives another trace.
+#   tests/e2e/compilers.sh BUILD NAME...       BUILD holds the release program. NAME: asan-O0, asan or clang-O2
 set -u
 out=$1
-scenario=${2:-scenarios/lessons/09-anatomy-of-a-failover.lua}
+shift
+scenario=scenarios/lessons/09-anatomy-of-a-failover.lua
 arithmetic=tests/scenarios/scripts/good/arithmetic.lua
 folder=build/same
 status=0
 unset MAKEFLAGS MFLAGS MAKELEVEL MODE CC CFLAGS
 mkdir -p "$folder"
-cache=""
-command -v ccache >/dev/null 2>&1 && cache="ccache "
 say() { echo "compilers: $*"; }
 
 # trace NAME PROGRAM SEED
@@ -43,13 +42,12 @@ compare() {
 }
 
 trace gcc-O2 "$out/slotscope" 7
-compare gcc-O0 build/same/gcc-O0/slotscope OUT=build/same/gcc-O0 OPT_release=-O0 WARN=-w CC="${cache}gcc"
-if command -v clang >/dev/null 2>&1; then
-    compare clang-O2 build/same/clang-O2/slotscope OUT=build/same/clang-O2 WARN=-w CC="${cache}clang"
-else
-    say "there is no clang here (.ci/packages.sh lint installs it): not compared"
-fi
-compare asan build/asan/slotscope MODE=asan CC="${cache}gcc"
+for build; do
+    case $build in
+    clang-O2) compare clang-O2 build/same/clang-O2/slotscope OUT=build/same/clang-O2 WARN=-w CC=clang ;;
+    *) compare "$build" "build/$build/slotscope" MODE="$build" ;;
+    esac
+done
 trace other "$out/slotscope" 8
 if cmp -s "$folder/gcc-O2.trace" "$folder/other.trace"; then
     say "seed 8 gives the trace of seed 7"

@@ -103,9 +103,9 @@ printf 'name,First?,Second?\nAnna,2,2\n' >class.csv
 wants 0 grade twice.lua --answers class.csv -o twice
 holds "exercises of one name are confused" grep -q '^Anna,0,1,1,2,' twice/marks.csv
 
-# The lessons that take long to play are included with GRADE_ALL=1.
+# The lessons that take long to play are included with THOROUGH=1.
 set --
-[ -n "${GRADE_ALL:-}" ] || set -- --skip 01-one-box-many-boxes 03-sharding 19-millions-and-the-bill
+[ -n "${THOROUGH:-}" ] || set -- --skip 01-one-box-many-boxes 03-sharding 19-millions-and-the-bill
 checks=$((checks + 1))
 python3 "$root/tests/e2e/exercises.py" "$program" "$root/scenarios" "$@" || fail "run, grade and the autograder disagree"
 

@@ -1,6 +1,7 @@
 /* main.c -- `make fidelity`: our runs beside what real servers did, a verdict each.
  *
  *     build/fidelity [--seeds N] [WORD...]
+ *     build/fidelity --list
  *
  * With words, only the files are compared whose names contain one of them: "valkey9/partition", "gossip".
  * Exit status 0 when every row is as wanted, 1 when one differs, 2 for wrong arguments. */
@@ -73,6 +74,10 @@ static bool is_wanted(char **words, const char *file)
 
 int main(int argc, char **argv)
 {
+    if (argc == 2 && strcmp(argv[1], "--list") == 0) {
+        for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) puts(parts[i].file);
+        return 0;
+    }
     FidelityReport report = {0};
     bool has_seeds = argc > 2 && strcmp(argv[1], "--seeds") == 0;
     uint32_t seeds = has_seeds ? (uint32_t)strtoul(argv[2], NULL, 10) : 200;

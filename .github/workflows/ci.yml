@@ -1,0 +1,33 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    container: debian:12 # the compilers, linters and redis-server that the checks are pinned to
+    timeout-minutes: 300
+    steps:
+      - name: Install what the scripts need to start
+        run: |
+          apt-get update -q
+          apt-get install -y -q --no-install-recommends bzip2 ca-certificates git make procps
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Check
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
+        timeout-minutes: 30
+        run: .ci/run
+      - name: Check everything
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: make check-all
