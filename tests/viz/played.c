@@ -11,6 +11,13 @@ void script_view_open(ScriptView *played, const char *script)
     story_view_seek(&played->view, trace_end(played->view.trace));
 }
 
+void script_view_follow(ScriptView *played, const char *script)
+{
+    script_view_open(played, script);
+    played->view.ui.dock_follows = true;
+    played->view.ui.known_to = played->view.ui.view_to = trace_end(played->view.trace);
+}
+
 void script_view_close(ScriptView *played)
 {
     story_view_close(&played->view);

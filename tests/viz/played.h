@@ -13,6 +13,8 @@ typedef struct ScriptView {
 } ScriptView;
 
 void script_view_open(ScriptView *played, const char *script);
+/* The same as the app shows it: the dock follows the run, and the timeline spans all of it. */
+void script_view_follow(ScriptView *played, const char *script);
 void script_view_close(ScriptView *played);
 
 /* Three primaries with a replica each, created and agreed; the run can go on. */

@@ -1,9 +1,8 @@
 /* test_many_slots.c -- how a reshard of many slots is shown: together, and not one by one. */
 #include "sim/trace/record.h"
-#include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
+#include "tests/viz/played.h"
 #include "viz/panels/slots/slots.h"
-#include "viz/screens/run/screen.h"
 
 #include <CUnit/CUnit.h>
 
@@ -23,63 +22,18 @@ static const char reshard[] =
     "c:reshard { slots = 600, to = n4, pace = '4ms' }\n"
     "wait '8s'\n";
 
-typedef struct Play {
-    ScriptRun run;
-    Model model;
-    DrawList list;
-    RunIndex index;
-    TextMetrics metrics;
-    UiState ui;
-    SimTime begun, ended;
-} Play;
+static SimTime begun, ended; /* of the reshard */
 
-static Play begin(void)
+static void open_reshard(ScriptView *play)
 {
-    Play play = {.run = script_run_text(reshard, 1), .metrics = draw_metrics_plain()};
-    CU_ASSERT_EQUAL_FATAL(play.run.status, SCRIPT_FINISHED);
-    const Trace *trace = sim_trace(script_sim(play.run.script));
-    model_init(&play.model, trace);
-    model_seek(&play.model, trace_end(trace));
-    play.begun = play.model.operation.begun;
-    play.ended = play.model.operation.ended;
-    run_index_update(&play.index, trace);
-    play.ui = (UiState){.selected = HOST_NONE,
-                        .hovered = HOST_NONE,
-                        .hovered_slot = -1,
-                        .dock_follows = true,
-                        .speed_permille = 1000,
-                        .mouse_gone = true,
-                        .width = 1920,
-                        .height = 1080,
-                        .scale = 1,
-                        .known_to = trace_end(trace),
-                        .view_to = trace_end(trace)};
-    return play;
+    script_view_follow(play, reshard);
+    begun = play->view.model.operation.begun;
+    ended = play->view.model.operation.ended;
 }
 
-static void end(Play *play)
+static SimTime middle(void)
 {
-    run_index_deinit(&play->index);
-    draw_deinit(&play->list);
-    model_deinit(&play->model);
-    script_run_close(&play->run);
-}
-
-static void frame_at(Play *play, SimTime time)
-{
-    StagePlan plan = {0};
-    Lanes lanes = {0};
-    model_seek(&play->model, time);
-    play->ui.index = &play->index;
-    draw_clear(&play->list);
-    scene_frame(&play->list, &play->model, &play->ui, &plan, &lanes, &play->metrics);
-    stage_plan_deinit(&plan);
-    lanes_deinit(&lanes);
-}
-
-static SimTime middle(const Play *play)
-{
-    return play->begun + (play->ended - play->begun) / 2;
+    return begun + (ended - begun) / 2;
 }
 
 /* --- when --- */
@@ -92,31 +46,33 @@ static void slots_are_many_as_they_are_played(void)
         int64_t speed;
         bool is_many;
     } rows[] = {{"x1", 1000, true}, {"x1/100", 10, false}, {"x10", 10000, true}};
-    Play play = begin();
-    model_seek(&play.model, middle(&play));
+    ScriptView play;
+    open_reshard(&play);
+    model_seek(&play.view.model, middle());
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        play.ui.speed_permille = rows[i].speed;
-        bool is_many = many_slots(&play.model, &play.ui) != NULL;
+        play.view.ui.speed_permille = rows[i].speed;
+        bool is_many = many_slots(&play.view.model, &play.view.ui) != NULL;
         if (is_many != rows[i].is_many) CU_FAIL(rows[i].row);
     }
-    play.ui.speed_permille = 1000;
-    model_seek(&play.model, play.ended + SIM_SEC);
-    CU_ASSERT_PTR_NOT_NULL(many_slots(&play.model, &play.ui));
-    model_seek(&play.model, play.ended + MANY_STAYS + SIM_SEC);
-    CU_ASSERT_PTR_NULL(many_slots(&play.model, &play.ui));
-    end(&play);
+    play.view.ui.speed_permille = 1000;
+    model_seek(&play.view.model, ended + SIM_SEC);
+    CU_ASSERT_PTR_NOT_NULL(many_slots(&play.view.model, &play.view.ui));
+    model_seek(&play.view.model, ended + MANY_STAYS + SIM_SEC);
+    CU_ASSERT_PTR_NULL(many_slots(&play.view.model, &play.view.ui));
+    script_view_close(&play);
 }
 
 /* --- the map --- */
 
 static void the_map_has_dots_for_what_waits_and_bright_cells_for_what_has_just_gone(void)
 {
-    Play play = begin();
-    Layout layout = scene_layout(&play.ui, 0);
+    ScriptView play;
+    open_reshard(&play);
+    Layout layout = scene_layout(&play.view.ui, 0);
     SlotView view;
     static Color before[SLOT_COUNT], after[SLOT_COUNT];
-    model_seek(&play.model, middle(&play));
-    slots_view_init(&view, &play.model, &play.ui, &layout);
+    model_seek(&play.view.model, middle());
+    slots_view_init(&view, &play.view.model, &play.view.ui, &layout);
     CU_ASSERT_PTR_NOT_NULL_FATAL(view.many);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
         before[slot] = after[slot] = slots_cell_color(&view, slot);
@@ -136,7 +92,7 @@ static void the_map_has_dots_for_what_waits_and_bright_cells_for_what_has_just_g
     CU_ASSERT_EQUAL(bright, operation->recent);
     CU_ASSERT_EQUAL(others, 0);
     slots_view_deinit(&view);
-    end(&play);
+    script_view_close(&play);
 }
 
 /* --- who has heard --- */
@@ -162,36 +118,39 @@ static uint32_t unknown_to(const Model *model, HostId host)
 
 static void everybody_is_behind_by_what_his_own_table_lacks(void)
 {
-    Play play = begin();
+    ScriptView play;
+    open_reshard(&play);
     uint32_t behind[HOSTS_MAX], most = 0;
     for (uint32_t part = 1; part < 8; part++) {
-        model_seek(&play.model, play.begun + (play.ended - play.begun) / 8 * part);
-        model_unheard(&play.model, behind);
-        for (uint32_t i = 0; i < play.model.state.hosts.count; i++) {
-            CU_ASSERT_EQUAL(behind[i], unknown_to(&play.model, (HostId)i));
+        model_seek(&play.view.model, begun + (ended - begun) / 8 * part);
+        model_unheard(&play.view.model, behind);
+        for (uint32_t i = 0; i < play.view.model.state.hosts.count; i++) {
+            CU_ASSERT_EQUAL(behind[i], unknown_to(&play.view.model, (HostId)i));
             if (behind[i] > most) most = behind[i];
         }
     }
     CU_ASSERT_TRUE(most > 50); /* the shop asks for few keys of each slot, and has no new map */
-    end(&play);
+    script_view_close(&play);
 }
 
 static void the_list_tells_now_and_then_and_who_is_behind(void)
 {
-    Play play = begin();
+    ScriptView play;
+    open_reshard(&play);
     char words[64];
     uint32_t behind[HOSTS_MAX];
-    frame_at(&play, middle(&play));
-    const OperationModel *operation = &play.model.operation;
+    story_view_frame(&play.view, middle());
+    const OperationModel *operation = &play.view.model.operation;
     HostId to = operation->parts.items[0].to, shop = to + 1;
-    model_unheard(&play.model, behind);
+    model_unheard(&play.view.model, behind);
     snprintf(words, sizeof(words), " → %u\"", operation->planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, words), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
     snprintf(words, sizeof(words), "\"−%u\"", behind[shop]);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, words), 1);
-    frame_at(&play, play.ended + SIM_SEC); /* now is then */
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, " → "), draw_occurs(&play.list, "now → then"));
-    end(&play);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
+    story_view_frame(&play.view, ended + SIM_SEC); /* now is then */
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " → "),
+                    draw_occurs(&play.view.list, "now → then"));
+    script_view_close(&play);
 }
 
 /* --- the timeline --- */
@@ -208,30 +167,31 @@ static const Lane *lane_called(const Lanes *lanes, const char *label)
 /* Every source has a bar; the curves end with what the model counts. */
 static void the_timeline_has_sources_arrivals_and_redirects(void)
 {
-    Play play = begin();
+    ScriptView play;
+    open_reshard(&play);
     Lanes lanes = {0};
     LaneOptions options = {
-        .to = trace_end(play.model.trace), .bins = 50, .slot = -1, .max_lanes = 4};
-    model_seek(&play.model, play.ended);
-    lanes_build(&lanes, &play.model, &options);
-    const OperationModel *operation = &play.model.operation;
+        .to = trace_end(play.view.model.trace), .bins = 50, .slot = -1, .max_lanes = 4};
+    model_seek(&play.view.model, ended);
+    lanes_build(&lanes, &play.view.model, &options);
+    const OperationModel *operation = &play.view.model.operation;
     CU_ASSERT_EQUAL(lane_called(&lanes, "Slots leave")->spans.count, 3);
 
     for (int back = 0; back < 2; back++) { /* the same lanes, then an earlier moment */
-        model_seek(&play.model, back ? middle(&play) : play.ended);
-        lanes_build(&lanes, &play.model, &options);
+        model_seek(&play.view.model, back ? middle() : ended);
+        lanes_build(&lanes, &play.view.model, &options);
         const Lane *reach = lane_called(&lanes, "Slots of n4");
         CU_ASSERT_EQUAL(reach->values.items[reach->values.count - 1], operation->moved);
         CU_ASSERT_EQUAL(reach->high, operation->planned);
         const Lane *sent_on = lane_called(&lanes, "MOVED, ASK");
         uint32_t last, sum = 0;
-        uint32_t first = run_index_redirects(&play.index, play.model.state.seq, 0, &last);
+        uint32_t first = run_index_redirects(&play.view.index, play.view.model.state.seq, 0, &last);
         for (uint32_t i = 0; i < sent_on->values.count; i++) sum += sent_on->values.items[i];
         CU_ASSERT_EQUAL(sum, last - first);
         CU_ASSERT_TRUE(sum > 10);
     }
     lanes_deinit(&lanes);
-    end(&play);
+    script_view_close(&play);
 }
 
 /* --- metrics --- */
@@ -239,13 +199,14 @@ static void the_timeline_has_sources_arrivals_and_redirects(void)
 /* The numbers are those of the last whole second, counted here from the records. */
 static void the_metrics_tell_the_last_whole_second(void)
 {
-    Play play = begin();
-    SimTime time = middle(&play) / SIM_SEC * SIM_SEC, from = time - SIM_SEC;
+    ScriptView play;
+    open_reshard(&play);
+    SimTime time = middle() / SIM_SEC * SIM_SEC, from = time - SIM_SEC;
     uint32_t writes = 0, reads = 0, moved = 0, asked = 0, keys = 0;
     char words[32];
     TraceRecord record;
-    for (uint64_t seq = 1; seq <= trace_last_at(play.model.trace, time - 1); seq++) {
-        trace_get(play.model.trace, seq, &record);
+    for (uint64_t seq = 1; seq <= trace_last_at(play.view.model.trace, time - 1); seq++) {
+        trace_get(play.view.model.trace, seq, &record);
         if (record.type == TRACE_REDIRECTED) asked += record.u.REDIRECTED.ask;
         if (record.time < from) continue;
         writes += record.type == TRACE_WRITE_ENDED;
@@ -254,14 +215,14 @@ static void the_metrics_tell_the_last_whole_second(void)
         if (record.type == TRACE_OPERATION_MOVED) keys += record.u.OPERATION_MOVED.keys;
     }
     CU_ASSERT_TRUE(writes + reads > 100 && moved > 0);
-    frame_at(&play, time + SIM_SEC / 3);
+    story_view_frame(&play.view, time + SIM_SEC / 3);
     uint32_t metrics[] = {writes + reads, moved, asked, keys};
     for (size_t i = 0; i < ARRAY_LENGTH(metrics); i++) {
         snprintf(words, sizeof(words), "\"%u\"", metrics[i]);
-        CU_ASSERT_TRUE(draw_occurs(&play.list, words) > 0);
+        CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
     }
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, "\"Slowest 1 of 100\""), 1);
-    end(&play);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Slowest 1 of 100\""), 1);
+    script_view_close(&play);
 }
 
 /* --- the stage --- */
@@ -269,46 +230,49 @@ static void the_metrics_tell_the_last_whole_second(void)
 /* The cells of a field count what the model counts, and nothing jumps from one frame to the next. */
 static void the_stage_has_a_field_for_each_source_and_does_not_flicker(void)
 {
-    Play play = begin();
+    ScriptView play;
+    open_reshard(&play);
     char words[48];
-    SimTime time = middle(&play);
-    frame_at(&play, time);
-    const OperationModel *operation = &play.model.operation;
+    SimTime time = middle();
+    story_view_frame(&play.view, time);
+    const OperationModel *operation = &play.view.model.operation;
     for (uint32_t i = 0; i < operation->parts.count; i++) {
         const OperationPart *part = &operation->parts.items[i];
         snprintf(words, sizeof(words), "\"from %s\"",
-                 play.model.state.hosts.items[part->from].name);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, words), 1);
+                 play.view.model.state.hosts.items[part->from].name);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
     }
     snprintf(words, sizeof(words), "\"of %u moves known\"", operation->moved);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, words), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
     for (uint32_t frame = 0; frame < 60; frame++) { /* a second, during which 50 slots open */
-        frame_at(&play, time + frame * 16 * SIM_MS);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, "\"M\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, "\"I\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, "\"to go\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, "\"Slowest 1 of 100\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.list, "α"), 0); /* letters of factions */
+        story_view_frame(&play.view, time + frame * 16 * SIM_MS);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"M\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"I\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"to go\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Slowest 1 of 100\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "α"), 0); /* letters of factions */
     }
-    end(&play);
+    script_view_close(&play);
 }
 
 /* --- words --- */
 
 static void the_title_tells_how_far_it_is(void)
 {
-    Play play = begin();
+    ScriptView play;
+    open_reshard(&play);
     char head[64];
-    frame_at(&play, middle(&play));
-    snprintf(head, sizeof(head), "\"%u slots move to n4\"", play.model.operation.planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, head), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, " more each second, "), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, "dots: planned"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, ", open\""), 0); /* no picture of one slot */
-    frame_at(&play, play.ended + SIM_SEC);
-    snprintf(head, sizeof(head), "\"%u slots have moved to n4\"", play.model.operation.planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.list, head), 1);
-    end(&play);
+    story_view_frame(&play.view, middle());
+    snprintf(head, sizeof(head), "\"%u slots move to n4\"", play.view.model.operation.planned);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, head), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " more each second, "), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "dots: planned"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, ", open\""), 0); /* no picture of one slot */
+    story_view_frame(&play.view, ended + SIM_SEC);
+    snprintf(head, sizeof(head), "\"%u slots have moved to n4\"",
+             play.view.model.operation.planned);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, head), 1);
+    script_view_close(&play);
 }
 
 void test_many_slots_suite(void)

@@ -22,25 +22,6 @@ static void draw(ViewRun *run, SimTime at)
     scene_timeline(&run->list, &run->model, &run->lanes, &run->ui, &layout, &run->metrics);
 }
 
-/* Steps of 1, 2 or 5, then of minutes; labels have as many decimals as they need and no more. */
-static void axis_has_round_steps_that_leave_room(void)
-{
-    static const struct {
-        SimSpan window, step;
-        uint32_t decimals;
-    } rows[] = {{12 * SIM_SEC, SIM_SEC, 0},       {30 * SIM_SEC, 2 * SIM_SEC, 0},
-                {200 * SIM_SEC, 20 * SIM_SEC, 0}, {3600 * SIM_SEC, 300 * SIM_SEC, 0},
-                {2 * SIM_SEC, 200 * SIM_MS, 1},   {200 * SIM_MS, 20 * SIM_MS, 2},
-                {20 * SIM_MS, 2 * SIM_MS, 3},     {2 * SIM_MS, 200 * SIM_US, 6}};
-    for (uint32_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Plot plot = {.left = 160, .right = 1160, .from = 0, .to = rows[i].window};
-        uint32_t decimals = 99;
-        SimSpan step = plot_tick(&plot, 60, &decimals);
-        CU_ASSERT_EQUAL(step, rows[i].step);
-        CU_ASSERT_EQUAL(decimals, rows[i].decimals);
-    }
-}
-
 static void span_and_x_agree(void)
 {
     ViewRun run;
@@ -191,7 +172,6 @@ static void words_never_lie_on_each_other(void)
 void test_timeline_view_suite(void)
 {
     CU_pSuite suite = CU_add_suite("scene: timeline", NULL, NULL);
-    CU_ADD_TEST(suite, axis_has_round_steps_that_leave_room);
     CU_ADD_TEST(suite, span_and_x_agree);
     CU_ADD_TEST(suite, future_is_hidden_while_a_question_is_open);
     CU_ADD_TEST(suite, what_was_seen_stays_when_somebody_goes_back);

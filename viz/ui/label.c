@@ -241,6 +241,19 @@ float label_pair(const Ui *ui, Point at, float gap, const char *label, TypeRole 
     return wider(above, below);
 }
 
+void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count)
+{
+    ui_divider_h(ui, 0, rect.h - 1, rect.w + 2 * rect.x);
+    for (uint32_t i = 0; i < count; i++) {
+        float width = fields[i].part * rect.w;
+        label_draw(ui, (Point){rect.x, rect.h * 0.38f}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
+                   fields[i].label);
+        label_cut(ui, (Point){rect.x, rect.h * 0.77f}, width - 16, TYPE_VALUE, ui->theme->text,
+                  fields[i].value);
+        rect.x += width;
+    }
+}
+
 float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit)
 {
     float above = label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, label);

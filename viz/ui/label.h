@@ -51,6 +51,12 @@ void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole 
 #define LABEL_GAP_METRIC    34.0f
 float label_pair(const Ui *ui, Point at, float gap, const char *label, TypeRole role, Color color,
                  const char *value);
+/* The row of labelled values in the header of a screen; `part` is a share of the rect's width. */
+typedef struct HeaderField {
+    const char *label, *value;
+    float part;
+} HeaderField;
+void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
 /* A metric: label, big number, unit beside it. */
 float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit);
 /* The clock: "19.460" in text and "700" in text3 behind it, then the unit. `rest` may be "". */

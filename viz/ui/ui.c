@@ -19,6 +19,13 @@ void ui_hit(const Ui *ui, Rect rect, Action action)
     hit_add_key(ui->hits, rect, action.id, action.argument, action.key);
 }
 
+void ui_begin_frame(const Ui *ui, float width, float height)
+{
+    if (ui->hits != NULL) hit_clear(ui->hits);
+    draw_clear(ui->list);
+    draw_rect(ui->list, (Rect){0, 0, width, height}, 0, ui->theme->stage, STROKE_NONE);
+}
+
 void ui_divider_h(const Ui *ui, float x, float y, float w)
 {
     draw_line(ui->list, (Point){x, y}, (Point){x + w, y}, stroke_solid(ui->theme->line, 1));

@@ -39,6 +39,9 @@ bool ui_is_focused(const Ui *ui, Action action);
 /* Adds a hit for the rect unless there is no hit list or no action. */
 void ui_hit(const Ui *ui, Rect rect, Action action);
 
+/* Starts a frame: empties both lists and fills the window with the background. */
+void ui_begin_frame(const Ui *ui, float width, float height);
+
 /* A hairline of `line` colour. */
 void ui_divider_h(const Ui *ui, float x, float y, float w);
 void ui_divider_v(const Ui *ui, float x, float y, float h);

@@ -6,6 +6,7 @@
  * for they are state and no peek. A click at a label goes to the very moment that it stands for. */
 #include "viz/panels/timeline/timeline.h"
 
+#include "viz/ui/axis.h"
 #include "viz/ui/label.h"
 #include "viz/ui/meter.h"
 
@@ -24,7 +25,6 @@
 #define DENSITY_HIGH_MIN 6
 #define VEIL             0.72f
 #define SEEN             0.58f /* what lies ahead and was seen is so much paler */
-#define SECONDS_LABEL    " s"
 
 /* ---- geometry ---- */
 
@@ -47,30 +47,6 @@ Rect plot_row(const Plot *plot, uint32_t row)
 {
     return (Rect){plot->left, plot->top + (float)row * plot->pitch, plot->right - plot->left,
                   plot->pitch};
-}
-
-SimSpan plot_tick(const Plot *plot, float least_px, uint32_t *decimals)
-{
-    static const uint32_t minutes[] = {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1440};
-    double per_px = (double)(plot->to - plot->from) / (double)(plot->right - plot->left);
-    SimSpan least = (SimSpan)(per_px * (double)least_px);
-    *decimals = 0;
-    for (SimSpan unit = SIM_US; unit <= 10 * SIM_SEC; unit *= 10) {
-        for (uint32_t i = 0; i < 3; i++) {
-            SimSpan step = unit * (i == 0 ? 1 : i == 1 ? 2 : 5);
-            if (step < least || step > 30 * SIM_SEC) continue;
-            if (unit < SIM_SEC)
-                *decimals = unit < SIM_MS         ? 6
-                            : unit < 10 * SIM_MS  ? 3
-                            : unit < 100 * SIM_MS ? 2
-                                                  : 1;
-            return step;
-        }
-    }
-    for (uint32_t i = 0; i < ARRAY_LENGTH(minutes); i++) {
-        if (minutes[i] * 60 * SIM_SEC >= least) return minutes[i] * 60 * SIM_SEC;
-    }
-    return (least / (86400 * SIM_SEC) + 1) * 86400 * SIM_SEC;
 }
 
 static Plot plot_of(const Ui *ui, const Model *model, const UiState *state, const Layout *layout,
@@ -106,41 +82,31 @@ void plot_label(const Plot *plot, Rect rect, SimTime moment)
 
 /* ---- axis ---- */
 
+/* Seconds, with as many decimals as the step needs. */
+static void format_time(double time, double step, char *out, size_t size)
+{
+    uint32_t decimals = step >= 1e9 ? 0 : step >= 1e8 ? 1 : step >= 1e7 ? 2 : step >= 1e6 ? 3 : 6;
+    panel_time((SimTime)time, decimals, out, size);
+}
+
 void plot_draw_axis(const Plot *plot, Rect handle)
 {
-    const Theme *theme = plot->ui.theme;
-    TypeStyle style = type_style(TYPE_AXIS, plot->ui.projector);
-    uint32_t decimals;
-    SimSpan step = plot_tick(plot, TICK_PX, &decimals);
-    float bottom = plot->top + plot->pitch * (float)plot->rows;
-    float middle = plot->panel.y + (plot->top - plot->panel.y) / 2;
-    SimTime first = (plot->from + step - 1) / step * step;
-    float covered = -1;
-    for (SimTime time = first; time <= plot->to; time += step) {
-        char words[48];
-        float x = plot_x(plot, time);
-        draw_line(plot->ui.list, (Point){x, plot->top - 2}, (Point){x, bottom},
-                  stroke_solid(color_alpha(theme->line, 0.7f), 1));
-        panel_time(time, decimals, words, sizeof(words));
-        float width = text_width(plot->ui.metrics, style.face, style.size, words);
-        bool is_first = time == first;
-        if (x - width / 2 < handle.x + handle.w + 6 && x + width / 2 > handle.x - 6) continue;
-        if (x - width / 2 < covered || x + width / 2 > plot->panel.w - 2) continue;
-        Point at = {x, middle + type_cap_middle(style.size)};
-        draw_text(plot->ui.list, at, ALIGN_CENTER, style.face, style.size, theme->text3, words);
-        plot_label(plot, (Rect){x - width / 2, plot->panel.y, width, plot->top - plot->panel.y},
-                   time);
-        covered = x + width / 2 + 6;
-        if (is_first && covered + width < handle.x) {
-            at.x = x + width / 2;
-            draw_text(plot->ui.list, at, ALIGN_LEFT, style.face, style.size, theme->text3,
-                      SECONDS_LABEL);
-        }
-    }
+    Rect rows = {plot->left, plot->top, plot->right - plot->left, plot->pitch * (float)plot->rows};
+    Rect head = {0, plot->panel.y, plot->panel.w, plot->top - plot->panel.y};
+    double least = (double)(plot->to - plot->from) * (double)(TICK_PX / rows.w);
+    axis_draw(&plot->ui, &(Axis){.from = (double)plot->from,
+                                 .to = (double)plot->to,
+                                 .step = (double)axis_time_step((SimSpan)least),
+                                 .area = rows,
+                                 .label_at = label_middle(&plot->ui, head, TYPE_AXIS),
+                                 .format = format_time,
+                                 .unit = " s",
+                                 .avoid = handle,
+                                 .action = ACTION_MOMENT});
     for (uint32_t i = 0; i <= plot->rows; i++) {
         float y = plot->top + plot->pitch * (float)i;
         draw_line(plot->ui.list, (Point){plot->left, y}, (Point){plot->right, y},
-                  stroke_solid(color_alpha(theme->line, 0.4f), 1));
+                  stroke_solid(color_alpha(plot->ui.theme->line, 0.4f), 1));
     }
 }
 

@@ -29,9 +29,6 @@ void plot_label(const Plot *plot, Rect rect, SimTime moment);
 float plot_x(const Plot *plot, SimTime time);
 /* The row as a rect over the whole plot. */
 Rect plot_row(const Plot *plot, uint32_t row);
-/* The distance between two ticks of the axis: 1, 2 or 5 times a power of ten ns, from a minute on
- * in minutes; at least `least_px` px apart. *decimals of its labels in seconds. */
-SimSpan plot_tick(const Plot *plot, float least_px, uint32_t *decimals);
 
 /* Its ticks with their times, but for those that the handle covers; and the handle, which stands at now_x. */
 Rect plot_handle(const Plot *plot);

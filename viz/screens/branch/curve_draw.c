@@ -3,6 +3,7 @@
 #include "viz/screens/branch/curve.h"
 
 #include "viz/screens/branch/spans.h"
+#include "viz/ui/axis.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"
@@ -30,26 +31,26 @@
 #define SMALL_CARD     84.0f
 #define SMALL_TITLE    26.0f
 
-typedef struct DrillScreen { /* where everything stands */
+typedef struct CurveLayout { /* where everything stands */
     Rect chart, sentence, steps, timeline;
     float left, right;
-} DrillScreen;
+} CurveLayout;
 
-typedef struct AnswerColumns {
+typedef struct CurvePage {
     const Curve *curve;
     Ui ui;
-    DrillScreen at;
+    CurveLayout at;
     UiState state; /* for the timeline */
     Plot plot;
     ARRAY_OF(Rect) taken; /* no word goes there */
-} AnswerColumns;
+} CurvePage;
 
-static DrillScreen divide(const Curve *curve)
+static CurveLayout divide(const Curve *curve)
 {
     float w = curve->width, h = curve->height;
     bool small = curve->projector;
     float margin = small ? SMALL_MARGIN : MARGIN, line = small ? SMALL_TIMELINE : TIMELINE;
-    DrillScreen at = {.left = small ? SMALL_LEFT : LEFT, .right = w - margin};
+    CurveLayout at = {.left = small ? SMALL_LEFT : LEFT, .right = w - margin};
     float header = small ? SMALL_HEADER : HEADER, title = small ? SMALL_TITLE : TITLE;
     float cards = small ? SMALL_CARD : h * CARDS;
     at.timeline = (Rect){0, h - line, w, line};
@@ -63,14 +64,14 @@ static DrillScreen divide(const Curve *curve)
     return at;
 }
 
-static float y_of(const AnswerColumns *sheet, double share)
+static float y_of(const CurvePage *sheet, double share)
 {
     return rect_bottom(sheet->at.chart) - (float)share * sheet->at.chart.h;
 }
 
 /* --- header --- */
 
-static void draw_header(const AnswerColumns *sheet)
+static void draw_header(const CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     const Ui *ui = &sheet->ui;
@@ -80,24 +81,14 @@ static void draw_header(const AnswerColumns *sheet)
              curve->file.holds ? "" : " (it did not)");
     snprintf(runs, sizeof(runs), "%u times, with other luck", curve->file.odds.runs);
     snprintf(moments, sizeof(moments), "%u moments of this run", curve->file.odds.moments.count);
-    const struct {
-        const char *label, *value;
-        float part;
-    } pairs[] = {{"Point of no return of", curve->file.scenario, 0.24f},
-                 {"It ended with", when, small ? 0.34f : 0.22f},
-                 {"Went on from each", runs, small ? 0.4f : 0.2f},
-                 {"Went back to", moments, 0.2f}};
+    const HeaderField fields[] = {{"Point of no return of", curve->file.scenario, 0.24f},
+                                  {"It ended with", when, small ? 0.34f : 0.22f},
+                                  {"Went on from each", runs, small ? 0.4f : 0.2f},
+                                  {"Went back to", moments, 0.2f}};
     float x = small ? SMALL_MARGIN : MARGIN, room = curve->width - 2 * x;
     float header = small ? SMALL_HEADER : HEADER;
     draw_rect(ui->list, (Rect){0, 0, curve->width, header}, 0, ui->theme->panel, STROKE_NONE);
-    ui_divider_h(ui, 0, header - 1, curve->width);
-    for (size_t i = 0; i < (small ? 3 : 4); i++) {
-        label_draw(ui, (Point){x, small ? 18 : 22}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
-                   pairs[i].label);
-        label_cut(ui, (Point){x, small ? 37 : 43}, pairs[i].part * room - 20, TYPE_VALUE,
-                  ui->theme->text, pairs[i].value);
-        x += pairs[i].part * room;
-    }
+    label_header(ui, (Rect){x, 0, room, header}, fields, small ? 3 : 4);
     if (small) return;
     snprintf(seed, sizeof(seed), "%" PRIu64, curve->file.seed);
     label_draw(ui, (Point){curve->width - MARGIN, 22}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3,
@@ -107,21 +98,6 @@ static void draw_header(const AnswerColumns *sheet)
 }
 
 /* --- the curve --- */
-
-static void draw_grid(const AnswerColumns *sheet)
-{
-    const Ui *ui = &sheet->ui;
-    uint32_t lines = sheet->curve->projector ? 2 : 4;
-    for (uint32_t i = 0; i <= lines; i++) {
-        char words[8];
-        float y = y_of(sheet, (double)i / lines);
-        draw_line(ui->list, (Point){sheet->at.left, y}, (Point){sheet->at.right, y},
-                  stroke_solid(ui->theme->line, 1));
-        snprintf(words, sizeof(words), "%u%%", i * 100 / lines);
-        label_draw(ui, (Point){sheet->at.left - 12, y + 4}, ALIGN_RIGHT, TYPE_AXIS,
-                   ui->theme->text2, words);
-    }
-}
 
 /* Between two steps the share is one; where it drifts without a jump, each moment has its own. */
 typedef struct Level {
@@ -147,18 +123,18 @@ static bool is_level(const Odds *odds, const Level *level)
     return true;
 }
 
-static void take(AnswerColumns *sheet, Rect rect)
+static void take(CurvePage *sheet, Rect rect)
 {
     array_push(NULL, &sheet->taken, rect);
 }
 
 /* A line between two heights, with some room round it. */
-static void take_line(AnswerColumns *sheet, float x, float a, float b)
+static void take_line(CurvePage *sheet, float x, float a, float b)
 {
     take(sheet, (Rect){x - 4, fminf(a, b), 8, fabsf(a - b)});
 }
 
-static void draw_level(AnswerColumns *sheet, const Level *level, SimTime until, float *last_y)
+static void draw_level(CurvePage *sheet, const Level *level, SimTime until, float *last_y)
 {
     const Odds *odds = &sheet->curve->file.odds;
     const Theme *theme = sheet->ui.theme;
@@ -177,7 +153,7 @@ static void draw_level(AnswerColumns *sheet, const Level *level, SimTime until, 
     *last_y = y;
 }
 
-static void draw_curve_line(AnswerColumns *sheet)
+static void draw_curve_line(CurvePage *sheet)
 {
     const Odds *odds = &sheet->curve->file.odds;
     uint32_t count = odds->moments.count;
@@ -207,7 +183,7 @@ static void draw_curve_line(AnswerColumns *sheet)
 /* --- steps on the curve --- */
 
 /* The chosen step is thick, and leads down to the same moment of the run. */
-static void draw_chosen(AnswerColumns *sheet)
+static void draw_chosen(CurvePage *sheet)
 {
     const CurveStep *step = curve_chosen(sheet->curve);
     const Theme *theme = sheet->ui.theme;
@@ -221,23 +197,20 @@ static void draw_chosen(AnswerColumns *sheet)
     take_line(sheet, x, fminf(from, to), end);
 }
 
-static bool is_free(const AnswerColumns *sheet, Rect rect)
+static bool is_free(const CurvePage *sheet, Rect rect)
 {
     Rect chart = sheet->at.chart;
     if (rect.x < chart.x || rect_right(rect) > rect_right(chart) || rect.y < chart.y - 16 ||
         rect_bottom(rect) > rect_bottom(chart))
         return false;
     for (uint32_t i = 0; i < sheet->taken.count; i++) {
-        const Rect *other = &sheet->taken.items[i];
-        if (rect.x < rect_right(*other) && other->x < rect_right(rect) &&
-            rect.y < rect_bottom(*other) && other->y < rect_bottom(rect))
-            return false;
+        if (rect_meets(rect, sheet->taken.items[i])) return false;
     }
     return true;
 }
 
 /* Beside the step, as high as there is room; on the side of the larger part of the chart, else on the other one. */
-static bool find_room(const AnswerColumns *sheet, float x, float gap, float wide, float high,
+static bool find_room(const CurvePage *sheet, float x, float gap, float wide, float high,
                       Rect *room)
 {
     Rect chart = sheet->at.chart;
@@ -252,7 +225,7 @@ static bool find_room(const AnswerColumns *sheet, float x, float gap, float wide
 }
 
 /* The chosen one, in large type. */
-static void draw_large(AnswerColumns *sheet, const CurveStep *step)
+static void draw_large(CurvePage *sheet, const CurveStep *step)
 {
     const Ui *ui = &sheet->ui;
     const Theme *theme = ui->theme;
@@ -280,7 +253,7 @@ static void draw_large(AnswerColumns *sheet, const CurveStep *step)
 }
 
 /* Over its band, or before the step. */
-static void name_step(AnswerColumns *sheet, const CurveStep *step)
+static void name_step(CurvePage *sheet, const CurveStep *step)
 {
     const Ui *ui = &sheet->ui;
     char share[40];
@@ -310,7 +283,7 @@ static void name_step(AnswerColumns *sheet, const CurveStep *step)
     }
 }
 
-static void draw_steps_named(AnswerColumns *sheet)
+static void draw_steps_named(CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     const CurveStep *chosen = curve_chosen(curve);
@@ -321,7 +294,7 @@ static void draw_steps_named(AnswerColumns *sheet)
 }
 
 /* The share at the moment under the mouse. */
-static void draw_hover(const AnswerColumns *sheet)
+static void draw_hover(const CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     const Odds *odds = &curve->file.odds;
@@ -355,7 +328,7 @@ static void write_sentence(const Curve *curve, Text *out)
         text_append(out, " It follows from this: %s.", step->after);
 }
 
-static void draw_buttons(const AnswerColumns *sheet, Rect rect)
+static void draw_buttons(const CurvePage *sheet, Rect rect)
 {
     const CurveStep *step = curve_chosen(sheet->curve);
     char open[48];
@@ -380,7 +353,7 @@ static void draw_buttons(const AnswerColumns *sheet, Rect rect)
                ALIGN_RIGHT, TYPE_BODY, sheet->ui.theme->text2, "Left, Right: next step");
 }
 
-static void draw_sentence(const AnswerColumns *sheet)
+static void draw_sentence(const CurvePage *sheet)
 {
     const Ui *ui = &sheet->ui;
     bool small = sheet->curve->projector;
@@ -408,7 +381,7 @@ static void draw_sentence(const AnswerColumns *sheet)
 
 /* --- the list of steps --- */
 
-static void draw_step(const AnswerColumns *sheet, Rect rect, uint32_t index, uint32_t most)
+static void draw_step(const CurvePage *sheet, Rect rect, uint32_t index, uint32_t most)
 {
     const Ui *ui = &sheet->ui;
     const Theme *theme = ui->theme;
@@ -435,7 +408,7 @@ static void draw_step(const AnswerColumns *sheet, Rect rect, uint32_t index, uin
                    step->after);
 }
 
-static void draw_list(const AnswerColumns *sheet)
+static void draw_list(const CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     const Ui *ui = &sheet->ui;
@@ -465,7 +438,7 @@ static void draw_list(const AnswerColumns *sheet)
 
 /* --- the run --- */
 
-static void draw_run(AnswerColumns *sheet)
+static void draw_run(CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     const Plot *plot = &sheet->plot;
@@ -490,7 +463,7 @@ static void draw_run(AnswerColumns *sheet)
     if (step) plot_draw_handle(plot, handle);
 }
 
-static void set_plot(AnswerColumns *sheet)
+static void set_plot(CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     bool small = curve->projector;
@@ -520,9 +493,8 @@ static void set_plot(AnswerColumns *sheet)
 
 void curve_frame(Curve *curve, const TextMetrics *metrics)
 {
-    hit_clear(&curve->hits);
-    draw_clear(&curve->list);
-    AnswerColumns sheet = {.curve = curve, .at = divide(curve)};
+
+    CurvePage sheet = {.curve = curve, .at = divide(curve)};
     sheet.ui = (Ui){.list = &curve->list,
                     .hits = &curve->hits,
                     .metrics = metrics,
@@ -530,8 +502,7 @@ void curve_frame(Curve *curve, const TextMetrics *metrics)
                     .projector = curve->projector,
                     .mouse = curve->mouse};
     set_plot(&sheet);
-    draw_rect(&curve->list, (Rect){0, 0, curve->width, curve->height}, 0, sheet.ui.theme->stage,
-              STROKE_NONE);
+    ui_begin_frame(&sheet.ui, curve->width, curve->height);
     draw_header(&sheet);
     if (!curve->projector) {
         label_draw(&sheet.ui, (Point){MARGIN, HEADER + 30}, ALIGN_LEFT, TYPE_STAGE_TITLE,
@@ -540,7 +511,12 @@ void curve_frame(Curve *curve, const TextMetrics *metrics)
                    sheet.ui.theme->text2,
                    "of all runs that go on from a moment, so many end so; grey: how exact that is");
     }
-    draw_grid(&sheet);
+    axis_draw(&sheet.ui, &(Axis){.to = 100,
+                                 .step = curve->projector ? 50 : 25,
+                                 .area = sheet.at.chart,
+                                 .is_vertical = true,
+                                 .label_at = sheet.at.left - 12,
+                                 .unit = "%"});
     draw_curve_line(&sheet);
     draw_chosen(&sheet);
     draw_steps_named(&sheet);

@@ -19,31 +19,23 @@ static void draw_header(const DrillScreen *board, const Ui *ui)
     else
         snprintf(tried, sizeof(tried), "%u failures, %" PRIu64 " seed%s each", faults, seeds,
                  seeds == 1 ? "" : "s");
-    const char *labels[] = {"Drill of", "Tried", "Survived means"};
-    const char *values[] = {board->plan.scenario, tried,
-                            "every slot is served within 60 s, no confirmed write is lost"};
-    static const float parts[] = {0.24f, 0.26f, 0.5f};
-    float x = 24, room = board->width - 48;
-    ui_divider_h(ui, 0, 55, board->width);
-    for (size_t i = 0; i < ARRAY_LENGTH(labels); i++) {
-        label_draw(ui, (Point){x, 21}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, labels[i]);
-        label_cut(ui, (Point){x, 42}, parts[i] * room - 20, TYPE_VALUE, ui->theme->text, values[i]);
-        x += parts[i] * room;
-    }
+    const HeaderField fields[] = {
+        {"Drill of", board->plan.scenario, 0.22f},
+        {"Tested", tried, 0.24f},
+        {"Pass criterion", "all slots served within 60 s, no acknowledged write lost", 0.54f}};
+    label_header(ui, (Rect){24, 0, board->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }
 
 void drill_screen_frame(DrillScreen *board, const TextMetrics *metrics)
 {
-    hit_clear(&board->hits);
+
     Ui ui = {.list = &board->list,
              .hits = &board->hits,
              .metrics = metrics,
              .theme = theme_get(board->theme),
              .projector = board->projector,
              .mouse = {-1000, -1000}};
-    draw_clear(&board->list);
-    draw_rect(&board->list, (Rect){0, 0, board->width, board->height}, 0, ui.theme->stage,
-              STROKE_NONE);
+    ui_begin_frame(&ui, board->width, board->height);
     draw_header(board, &ui);
     drill_screen_draw_stage(board, &ui);
     drill_screen_draw_cards(board, &ui);

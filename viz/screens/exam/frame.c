@@ -47,18 +47,12 @@ static void draw_header(const ExamScreen *desk, const Ui *ui)
                                   (60 * SIM_SEC));
     text_append(&left, "%u min", exam_is_over(exam) ? 0 : minutes);
     text_append(&seed, "%" PRIu64, exam_seed(exam));
-    const char *labels[] = {"Exam", "Until the morning", "Seed", "Rule"};
-    const char *values[] = {"3 a.m.", text_chars(&left), text_chars(&seed),
-                            "You know only what a node tells you."};
-    static const float parts[] = {0.12f, 0.16f, 0.1f, 0.4f};
+    const HeaderField fields[] = {{"Exam", "3 a.m.", 0.12f},
+                                  {"Time left", text_chars(&left), 0.16f},
+                                  {"Seed", text_chars(&seed), 0.1f},
+                                  {"Rule", "You see only what the nodes report.", 0.6f}};
     float x = desk->small ? 16 : 24;
-    ui_divider_h(ui, 0, HEADER, desk->width);
-    for (size_t i = 0; i < ARRAY_LENGTH(labels); i++) {
-        label_draw(ui, (Point){x, 21}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, labels[i]);
-        label_cut(ui, (Point){x, 42}, parts[i] * desk->width - 12, TYPE_VALUE, ui->theme->text,
-                  values[i]);
-        x += parts[i] * desk->width;
-    }
+    label_header(ui, (Rect){x, 0, desk->width - 2 * x, HEADER + 1}, fields, ARRAY_LENGTH(fields));
     text_deinit(&left);
     text_deinit(&seed);
 }
@@ -89,15 +83,13 @@ static void draw_clock(const ExamScreen *desk, const Ui *ui)
 
 void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics)
 {
-    hit_clear(&desk->hits);
+
     Ui ui = {.list = &desk->list,
              .hits = &desk->hits,
              .metrics = metrics,
              .theme = theme_get(desk->theme),
              .mouse = desk->mouse};
-    draw_clear(&desk->list);
-    draw_rect(&desk->list, (Rect){0, 0, desk->width, desk->height}, 0, ui.theme->stage,
-              STROKE_NONE);
+    ui_begin_frame(&ui, desk->width, desk->height);
     draw_header(desk, &ui);
     draw_clock(desk, &ui);
     exam_screen_draw_nodes(desk, &ui);

@@ -1,32 +1,31 @@
 /* timeline.c -- the night as a line of time: errors, looks, tries, and in the end what happened (screen.h). */
 #include "viz/screens/exam/screen.h"
 
+#include "viz/ui/axis.h"
 #include "viz/ui/label.h"
 
 #include <string.h>
+
+#include <stdio.h>
 
 #define NAMES 130.0f                  /* px for the names of the rows */
 #define FIRST ((SimTime)60 * SIM_SEC) /* 02:58 */
 
 static float place_of(Rect lane, SimTime time)
 {
-    float part = (float)(int64_t)(time - FIRST) / (float)(int64_t)(EXAM_MORNING - FIRST);
-    return lane.x + lane.w * (part < 0 ? 0 : part > 1 ? 1 : part);
+    return axis_position(
+        &(Axis){.from = (double)FIRST, .to = (double)EXAM_MORNING, .step = 1, .area = lane},
+        (double)time);
 }
 
-static void draw_axis(const ExamScreen *desk, const Ui *ui, Rect lane, float top)
+/* "03:02", of a time since FIRST. */
+static void format_clock(double time, double step, char *out, size_t size)
 {
-    SimTime step = (desk->small ? 4u : 2u) * 60 * SIM_SEC;
-    for (SimTime time = FIRST; time <= EXAM_MORNING; time += step) {
-        Text clock = {0};
-        float x = place_of(lane, time);
-        exam_clock_text(time, &clock);
-        text_cut(&clock, 5); /* without the seconds */
-        label_draw(ui, (Point){x, top + 16}, ALIGN_CENTER, TYPE_AXIS, ui->theme->text3,
-                   text_chars(&clock));
-        ui_divider_v(ui, x, top + 22, rect_bottom(lane) - top - 22);
-        text_deinit(&clock);
-    }
+    Text clock = {0};
+    (void)step;
+    exam_clock_text(FIRST + (SimTime)time, &clock);
+    snprintf(out, size, "%.5s", text_chars(&clock));
+    text_deinit(&clock);
 }
 
 static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect lane)
@@ -103,7 +102,11 @@ void exam_screen_draw_night(const ExamScreen *desk, const Ui *ui)
     ui_divider_h(ui, 0, all.y, all.w);
     Rect lanes = {all.x + NAMES, all.y + 24, all.w - NAMES - 40, all.h - 30};
     float high = lanes.h / (float)ARRAY_LENGTH(names);
-    draw_axis(desk, ui, lanes, all.y);
+    axis_draw(ui, &(Axis){.to = (double)(EXAM_MORNING - FIRST),
+                          .step = desk->small ? 240e9 : 120e9,
+                          .area = lanes,
+                          .label_at = all.y + 16,
+                          .format = format_clock});
     for (uint32_t i = 0; i < ARRAY_LENGTH(names); i++) {
         Rect lane = {lanes.x, lanes.y + (float)i * high, lanes.w, high};
         label_draw(ui, (Point){desk->nodes.x, lane.y + high / 2 + 4}, ALIGN_LEFT, TYPE_LABEL,

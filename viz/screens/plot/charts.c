@@ -6,19 +6,13 @@
 #include <math.h>
 #include <stdio.h>
 
-typedef struct Scale {
-    double low, high;
-    bool is_log; /* each line of the grid is ten times the one below */
-    double step; /* of the grid; of a logarithmic one the lines are powers of ten */
-} Scale;
-
 static const struct {
     const char *name, *short_name;
     const char *unit, *axis_unit; /* of the figure for the whole run, and of the chart */
 } charts[CHART_COUNT] = {
-    [CHART_OPERATIONS] = {"Operations a second", "Operations", "/s", "/s"},
-    [CHART_SLOW] = {"Slowest 1 of 100", "Slowest 1 of 100", "ms", "ms"},
-    [CHART_FAILED] = {"Failed operations", "Failed", "", "/s"},
+    [CHART_OPERATIONS] = {"Operations a second", "Operations", "/s", " /s"},
+    [CHART_SLOW] = {"Slowest 1 of 100", "Slowest 1 of 100", "ms", " ms"},
+    [CHART_FAILED] = {"Failed operations", "Failed", "", " /s"},
 };
 
 /* Less than 0: there is none. */
@@ -32,15 +26,8 @@ static double value_of(const Page *page, ChartKind kind, const MetricsRow *row)
 
 /* --- scale --- */
 
-/* 1, 2 or 5 times a power of ten. */
-static double round_step(double least)
-{
-    double power = pow(10, floor(log10(least)));
-    double part = least / power;
-    return power * (part <= 1 ? 1 : part <= 2 ? 2 : part <= 5 ? 5 : 10);
-}
-
-static Scale scale_of(const Page *page, ChartKind kind)
+/* The range and step of the vertical axis. */
+static Axis scale_of(const Page *page, ChartKind kind)
 {
     double low = (double)INFINITY, high = 0;
     for (uint32_t run = 0; run < page->plot->run_count; run++) {
@@ -52,52 +39,24 @@ static Scale scale_of(const Page *page, ChartKind kind)
         }
     }
     if (kind != CHART_SLOW) {
-        if (high <= 0) return (Scale){0, 1, false, 1};
+        if (high <= 0) return (Axis){.to = 1, .step = 1};
         high = fmax(high, 1) * 1.06; /* the line stays below the edge */
-        double step = round_step(high / (page->plot->projector ? 2 : 4));
-        return (Scale){0, step * ceil(high / step), false, step};
+        double step = axis_step(high / (page->plot->projector ? 2 : 4));
+        return (Axis){.to = step * ceil(high / step), .step = step};
     }
-    if (high <= 0) return (Scale){0.1, 1, true, 0};
+    if (high <= 0) return (Axis){.from = 0.1, .to = 1};
     low = pow(10, floor(log10(fmax(low, 1e-3))));
     high = pow(10, ceil(log10(high * 1.0001)));
-    return (Scale){low, high, true, 0};
+    return (Axis){.from = low, .to = high};
 }
 
-static float y_of(const Scale *scale, Rect rect, double value)
+static void number_text(double value, double step, char *out, size_t size)
 {
-    double part = scale->is_log
-                      ? log(fmax(value, scale->low) / scale->low) / log(scale->high / scale->low)
-                      : value / scale->high;
-    return rect.y + rect.h * (float)(1 - fmin(part, 1));
-}
-
-static void number_text(double value, char *out, size_t size)
-{
+    (void)step;
     if (value >= 999500) snprintf(out, size, "%.3g M", value / 1e6);
     else if (value >= 9999.5) snprintf(out, size, "%.3g k", value / 1e3);
     else if (value >= 100 || value == floor(value)) snprintf(out, size, "%.0f", value);
     else snprintf(out, size, "%.2g", value);
-}
-
-static void draw_grid(const Page *page, const Scale *scale, Rect rect, const char *unit)
-{
-    const Ui *ui = page->ui;
-    uint32_t decades = scale->is_log ? (uint32_t)lround(log10(scale->high / scale->low)) : 0;
-    uint32_t lines = scale->is_log ? decades : (uint32_t)lround(scale->high / scale->step);
-    uint32_t every = 1 + lines / (page->plot->projector ? 4 : 6);
-    for (uint32_t i = 0; i <= lines; i++) {
-        char number[24], words[32];
-        double value = scale->is_log ? scale->low * pow(10, i) : scale->step * i;
-        float y = y_of(scale, rect, value);
-        draw_line(ui->list, (Point){rect.x, y}, (Point){rect_right(rect), y},
-                  stroke_solid(i == 0 ? ui->theme->line2 : ui->theme->line, 1));
-        if (i % every != 0) continue;
-        number_text(value, number, sizeof(number));
-        snprintf(words, sizeof(words), "%s%s%s", number, i == lines && *unit ? " " : "",
-                 i == lines ? unit : "");
-        label_draw(ui, (Point){rect.x - 10, y + 4}, ALIGN_RIGHT, TYPE_AXIS, ui->theme->text3,
-                   words);
-    }
 }
 
 /* --- lines --- */
@@ -131,7 +90,7 @@ static void draw_stretch(const Page *page, ChartKind kind, uint32_t run, const P
 }
 
 /* Each span of time is a step, so that nobody sees a slope where there was a jump. */
-static void draw_run(const Page *page, ChartKind kind, const Scale *scale, uint32_t run, Rect rect)
+static void draw_run(const Page *page, ChartKind kind, const Axis *scale, uint32_t run)
 {
     const MetricsRows *rows = &page->rows[run];
     Point *points = mem_alloc(NULL, 2 * (rows->count + 1) * sizeof(*points));
@@ -140,13 +99,13 @@ static void draw_run(const Page *page, ChartKind kind, const Scale *scale, uint3
         double value = i < rows->count ? value_of(page, kind, &rows->items[i]) : -1;
         if (kind == CHART_FAILED && page->plot->run_count == 1 && value <= 0) value = -1;
         if (value < 0) { /* the line ends here, and goes on later */
-            if (count > 0) draw_stretch(page, kind, run, points, count, rect);
+            if (count > 0) draw_stretch(page, kind, run, points, count, scale->area);
             count = 0;
             continue;
         }
         SimTime from = page->from + i * page->span, to = from + page->span;
         SimTime end = page->plot->runs[run].end;
-        float y = y_of(scale, rect, value);
+        float y = axis_position(scale, value);
         /* A point that comes twice would be a thick one. */
         if (count == 0 || fabsf(points[count - 1].y - y) > 0.01f)
             points[count++] = (Point){page_x(page, from), y};
@@ -172,7 +131,7 @@ static void whole_text(const Page *page, ChartKind kind, uint32_t run, char *out
     } else {
         number_text(kind == CHART_FAILED ? (double)row->failed
                                          : round((double)row->operations / seconds),
-                    out, size);
+                    0, out, size);
     }
 }
 
@@ -210,11 +169,14 @@ static void draw_figures(const Page *page, ChartKind kind, Rect rect)
 
 void charts_draw(const Page *page, ChartKind kind, Rect rect)
 {
-    Scale scale = scale_of(page, kind);
+    Axis scale = scale_of(page, kind);
     draw_figures(page, kind, rect);
-    rect.x = page->left;
-    rect.w = page->right - page->left;
-    draw_grid(page, &scale, rect, charts[kind].axis_unit);
+    scale.area = (Rect){page->left, rect.y, page->right - page->left, rect.h};
+    scale.is_vertical = true;
+    scale.label_at = page->left - 10;
+    scale.format = number_text;
+    scale.unit = charts[kind].axis_unit;
+    axis_draw(page->ui, &scale);
     for (uint32_t run = page->plot->run_count; run-- > 0;) /* the first one on top */
-        draw_run(page, kind, &scale, run, rect);
+        draw_run(page, kind, &scale, run);
 }

@@ -11,9 +11,7 @@
 
 float page_x(const Page *page, SimTime time)
 {
-    if (time < page->from) time = page->from;
-    double part = (double)(time - page->from) / (double)(page->to - page->from);
-    return page->left + (page->right - page->left) * (float)fmin(part, 1);
+    return axis_position(&page->seconds, (double)time / 1e9);
 }
 
 Stroke page_stroke(const Page *page, uint32_t run)
@@ -64,7 +62,7 @@ static void read_rows(Page *page)
     }
 }
 
-/* --- header and axis --- */
+/* --- header --- */
 
 static void draw_header(const Page *page, float height)
 {
@@ -86,27 +84,6 @@ static void draw_header(const Page *page, float height)
     }
 }
 
-/* Seconds at whole steps, at most so many that they do not touch. */
-static void draw_times(const Page *page, float top, float bottom)
-{
-    static const uint32_t steps[] = {1,   2,   5,   10,   20,   30,   60,
-                                     120, 300, 600, 1200, 1800, 3600, 7200};
-    const Ui *ui = page->ui;
-    uint32_t seconds = (uint32_t)((page->to - page->from) / SIM_SEC), i = 0;
-    uint32_t most = (uint32_t)((page->right - page->left) / (page->plot->projector ? 64 : 84));
-    while (i + 1 < ARRAY_LENGTH(steps) && seconds / steps[i] > most) i++;
-    SimSpan step = steps[i] * SIM_SEC;
-    while ((page->to - page->from) / step > most) step *= 2;
-    for (SimTime at = (page->from + step - 1) / step * step; at <= page->to; at += step) {
-        char words[24];
-        float x = page_x(page, at);
-        snprintf(words, sizeof(words), "%.0f%s", (double)at / 1e9,
-                 at < page->from + step ? " s" : "");
-        draw_line(ui->list, (Point){x, top}, (Point){x, bottom}, stroke_solid(ui->theme->line, 1));
-        label_draw(ui, (Point){x, bottom + 17}, ALIGN_CENTER, TYPE_AXIS, ui->theme->text3, words);
-    }
-}
-
 void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
 {
     Ui ui = {.list = list,
@@ -121,13 +98,21 @@ void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
     page.right = plot->width - 24;
     SIM_ASSERT(plot->run_count > 0 && plot->run_count <= PLOT_RUNS_MAX);
     read_rows(&page);
-    draw_clear(list);
-    draw_rect(list, (Rect){0, 0, plot->width, plot->height}, 0, ui.theme->stage, STROKE_NONE);
+    ui_begin_frame(&ui, plot->width, plot->height);
     draw_header(&page, header);
     if (plot->missing[0] != '\0') foot += 18;
     Rect rest = {0, header, plot->width, plot->height - header - foot};
     Rect lanes = rect_take_bottom(&rest, lanes_height(&page) + gap / 2);
-    draw_times(&page, rest.y + gap, rect_bottom(lanes));
+    Rect area = {page.left, rest.y + gap, page.right - page.left,
+                 rect_bottom(lanes) - rest.y - gap};
+    double least = (double)(page.to - page.from) * (plot->projector ? 64 : 84) / (double)area.w;
+    page.seconds = (Axis){.from = (double)page.from / 1e9,
+                          .to = (double)page.to / 1e9,
+                          .step = fmax(1, (double)axis_time_step((SimSpan)least) / 1e9),
+                          .area = area,
+                          .label_at = rect_bottom(area) + 17,
+                          .unit = " s"};
+    axis_draw(&ui, &page.seconds);
     /* Three and four runs need room for their figures beside each chart. */
     static const float usual[CHART_COUNT] = {0.38f, 0.38f, 0.24f},
                        even[CHART_COUNT] = {0.33f, 0.33f, 0.34f};

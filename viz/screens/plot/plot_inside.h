@@ -7,13 +7,15 @@
 #define SCREENS_PLOT_PLOT_INSIDE_H
 
 #include "viz/screens/plot/plot.h"
+#include "viz/ui/axis.h"
 #include "viz/ui/ui.h"
 
 typedef struct Page {
     const Plot *plot;
     const Ui *ui;
     SimTime from, to; /* the axis of time */
-    SimSpan span;     /* one point of a line */
+    Axis seconds;
+    SimSpan span; /* one point of a line */
     MetricsRows rows[PLOT_RUNS_MAX];
     MetricsRow whole[PLOT_RUNS_MAX]; /* over all that is shown */
     float left, right;               /* where the axis of time begins and ends */

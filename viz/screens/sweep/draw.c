@@ -27,7 +27,7 @@ static bool is_seconds(const SweepScreen *cloud)
     for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
         if (!measure->is_report && strcmp(measure->name, others[i]) == 0) return false;
     }
-    return !measure->is_report || cloud->to < 1000;
+    return !measure->is_report || cloud->axis.to < 1000;
 }
 
 static void write_value(const SweepScreen *cloud, double value, bool has_unit, char *out,
@@ -42,38 +42,18 @@ static void write_value(const SweepScreen *cloud, double value, bool has_unit, c
 static void draw_header(const SweepScreen *cloud, const Ui *ui)
 {
     char runs[64], seeds[64];
-    ui_divider_h(ui, 0, 55, cloud->width);
+
     snprintf(runs, sizeof(runs), "%u", cloud->runs.count);
     snprintf(seeds, sizeof(seeds), "%" PRIu64 "\xE2\x80\x93%" PRIu64, cloud->plan.first,
              cloud->plan.last);
-    const char *labels[] = {"Sweep of", "Runs", "Seeds", "Shown"};
-    const char *values[] = {cloud->plan.scenario, runs, seeds, measure_of(cloud)->name};
-    float x = 24, room = cloud->width / (cloud->projector ? 5.0f : 6.0f);
-    for (size_t i = 0; i < ARRAY_LENGTH(labels); i++) {
-        label_draw(ui, (Point){x, 21}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, labels[i]);
-        float wide = i == 0 ? 1.8f * room : room;
-        label_cut(ui, (Point){x, 42}, wide - 16, TYPE_VALUE, ui->theme->text, values[i]);
-        x += wide;
-    }
+    const HeaderField fields[] = {{"Sweep of", cloud->plan.scenario, 0.36f},
+                                  {"Runs", runs, 0.16f},
+                                  {"Seeds", seeds, 0.2f},
+                                  {"Measure", measure_of(cloud)->name, 0.28f}};
+    label_header(ui, (Rect){24, 0, cloud->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }
 
 /* --- the dots --- */
-
-static void draw_scale(const SweepScreen *cloud, const Ui *ui)
-{
-    const Rect plot = cloud->plot;
-    double tick = sweep_screen_tick(cloud);
-    float bottom = plot.y + plot.h;
-    for (int i = 0; cloud->from + i * tick <= cloud->to + tick / 2; i++) {
-        char words[32];
-        double value = cloud->from + i * tick;
-        float x = sweep_screen_x(cloud, value);
-        snprintf(words, sizeof(words), "%g%s", value, i == 0 && is_seconds(cloud) ? " s" : "");
-        draw_line(ui->list, (Point){x, plot.y}, (Point){x, bottom},
-                  stroke_solid(ui->theme->line, 1));
-        label_draw(ui, (Point){x, bottom + 22}, ALIGN_CENTER, TYPE_AXIS, ui->theme->text3, words);
-    }
-}
 
 static void draw_dots(const SweepScreen *cloud, const Ui *ui)
 {
@@ -257,17 +237,16 @@ static void draw_range(const SweepScreen *cloud, const Ui *ui)
 
 void sweep_screen_frame(SweepScreen *cloud, const TextMetrics *metrics)
 {
-    hit_clear(&cloud->hits);
+
     Ui ui = {.list = &cloud->list,
              .hits = &cloud->hits,
              .metrics = metrics,
              .theme = theme_get(cloud->theme),
              .projector = cloud->projector,
              .mouse = {-1000, -1000}};
-    draw_clear(&cloud->list);
-    draw_rect(&cloud->list, (Rect){0, 0, cloud->width, cloud->height}, 0, ui.theme->stage,
-              STROKE_NONE);
-    draw_scale(cloud, &ui);
+    ui_begin_frame(&ui, cloud->width, cloud->height);
+    cloud->axis.unit = is_seconds(cloud) ? " s" : NULL;
+    axis_draw(&ui, &cloud->axis);
     draw_dots(cloud, &ui);
     draw_range(cloud, &ui);
     for (uint32_t i = 0; i < cloud->rows.count; i++) draw_row(cloud, &ui, i);

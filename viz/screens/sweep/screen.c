@@ -71,17 +71,6 @@ static void read_why(SweepScreen *cloud)
 
 /* --- the scale --- */
 
-/* 1, 2 or 5 times a power of ten: at most eight of them. */
-double sweep_screen_tick(const SweepScreen *cloud)
-{
-    double tick = pow(10, floor(log10((cloud->to - cloud->from) / 8)));
-    static const double steps[] = {1, 2, 5, 10};
-    for (size_t i = 0; i < ARRAY_LENGTH(steps); i++) {
-        if ((cloud->to - cloud->from) / (tick * steps[i]) <= 8) return tick * steps[i];
-    }
-    return tick * 10;
-}
-
 static void find_scale(SweepScreen *cloud)
 {
     double low = (double)INFINITY, high = -(double)INFINITY;
@@ -91,17 +80,19 @@ static void find_scale(SweepScreen *cloud)
         low = fmin(low, run->value);
         high = fmax(high, run->value);
     }
-    cloud->from = low >= 0 && low < high * 0.6 ? 0 : low;
-    cloud->to = high > cloud->from ? high : cloud->from + 1;
-    double tick = sweep_screen_tick(cloud);
-    cloud->from = floor(cloud->from / tick) * tick;
-    cloud->to = ceil(cloud->to / tick) * tick;
+    if (low >= 0 && low < high * 0.6) low = 0;
+    if (high <= low) high = low + 1;
+    double step = axis_step((high - low) / 8);
+    cloud->axis = (Axis){.from = floor(low / step) * step,
+                         .to = ceil(high / step) * step,
+                         .step = step,
+                         .area = cloud->plot,
+                         .label_at = rect_bottom(cloud->plot) + 22};
 }
 
 float sweep_screen_x(const SweepScreen *cloud, double value)
 {
-    return cloud->plot.x +
-           (float)((value - cloud->from) / (cloud->to - cloud->from)) * cloud->plot.w;
+    return axis_position(&cloud->axis, value);
 }
 
 Rect sweep_screen_card(const SweepScreen *cloud)
@@ -300,9 +291,9 @@ bool sweep_screen_point(SweepScreen *cloud, Point at)
 void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b)
 {
     float left = fminf(a.x, b.x), right = fmaxf(a.x, b.x);
-    double span = cloud->to - cloud->from;
-    cloud->range_from = cloud->from + (double)((left - cloud->plot.x) / cloud->plot.w) * span;
-    cloud->range_to = cloud->from + (double)((right - cloud->plot.x) / cloud->plot.w) * span;
+    double span = cloud->axis.to - cloud->axis.from;
+    cloud->range_from = cloud->axis.from + (double)((left - cloud->plot.x) / cloud->plot.w) * span;
+    cloud->range_to = cloud->axis.from + (double)((right - cloud->plot.x) / cloud->plot.w) * span;
     cloud->has_range = right - left > NEAR;
     cloud->dirty = true;
 }

@@ -8,6 +8,7 @@
 #include "sim/analysis/sweep/series.h"
 #include "viz/draw/draw.h"
 #include "viz/draw/theme.h"
+#include "viz/ui/axis.h"
 #include "viz/ui/hit.h"
 
 #define SWEEP_SCREEN_MEASURES 8u /* that can be chosen */
@@ -43,7 +44,7 @@ typedef struct SweepScreen {
     bool projector;
     ThemeName theme;
     Rect plot;
-    double from, to; /* the scale */
+    Axis axis;
     uint32_t runs_a_dot;
     float pitch;
     uint32_t chosen; /* index in runs */
@@ -77,7 +78,7 @@ void sweep_screen_command(const SweepScreen *cloud, Text *out);
 Rect sweep_screen_card(
     const SweepScreen *cloud); /* the card about the chosen run: no hill under it */
 float sweep_screen_x(const SweepScreen *cloud, double value); /* on the scale */
-double sweep_screen_tick(const SweepScreen *cloud);           /* between two of its numbers */
+
 void sweep_screen_frame(SweepScreen *cloud,
                         const TextMetrics *metrics); /* draw.c: into cloud->list */
 
