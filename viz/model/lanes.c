@@ -84,9 +84,7 @@ LaneSpan *lane_expect(LaneWork *work, Lane *lane, SimTime at, const char *format
 
 const char *lane_due(LaneWork *work, SimTime time)
 {
-    uint64_t hundredths = (time + 5 * SIM_MS) / (10 * SIM_MS);
-    snprintf(work->due, sizeof(work->due), "%llu.%02u", (unsigned long long)(hundredths / 100),
-             (unsigned)(hundredths % 100));
+    snprintf(work->due, sizeof(work->due), "%.2f", (double)time / 1e9);
     return work->due;
 }
 

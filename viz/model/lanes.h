@@ -2,6 +2,7 @@
 #ifndef MODEL_LANES_H
 #define MODEL_LANES_H
 
+#include "sim/base/utf8.h"
 #include "viz/model/inside.h"
 
 /* One build of the lanes: what is read, and where the lanes go. */
@@ -17,17 +18,13 @@ typedef struct LaneWork {
     char name[32], due[32]; /* of lane_node, lane_due */
 } LaneWork;
 
-/* A new lane; the pointer is good until the next one. */
-/* So many bytes of a name, for %.*s: at most `most`, and no half letter. */
-static inline int name_part(const char *name, int most)
+/* The size for %.*s of at most `most` bytes of a name, without a partial character. */
+static inline int name_part(const char *name, uint32_t most)
 {
-    int size = 0;
-    while (size < most && name[size] != '\0') size++;
-    if (name[size] == '\0') return size;
-    while (size > 0 && ((unsigned char)name[size] & 0xC0) == 0x80) size--;
-    return size;
+    return (int)utf8_prefix(slice_of(name), most);
 }
 
+/* A new lane; the pointer is good until the next one. */
 Lane *lane_add(LaneWork *work, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Appends a span; text as of printf, cut when too long. Bars outside of the window are left out and
  * NULL is returned. `to` SIM_TIME_NEVER: open. */

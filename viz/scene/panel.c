@@ -99,6 +99,16 @@ void panel_node_name(const Model *model, NodeId node, Text *out)
     trace_node_name(&model->state, node, out);
 }
 
+void panel_address(const Model *model, HostId host, Text *out)
+{
+    const TraceState *state = &model->state;
+    AddrId addr = host < state->hosts.count ? state->hosts.items[host].addr : ADDR_NONE;
+    if (addr == ADDR_NONE || addr >= state->addrs.count) return;
+    uint32_t ip = state->addrs.items[addr].ip, port = state->addrs.items[addr].port;
+    text_append(out, "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255, ip & 255);
+    if (port != 0) text_append(out, ":%u", port); /* a client has none */
+}
+
 HostId panel_node_host(const Model *model, NodeId node)
 {
     return node < model->state.nodes.count ? model->state.nodes.items[node].host : HOST_NONE;

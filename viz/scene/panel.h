@@ -39,8 +39,10 @@ bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these 
 /* Names for people. */
 const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
 void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
-HostId panel_node_host(const Model *model, NodeId node);          /* where it was born */
-bool panel_is_running(const Model *model, HostId host);           /* or frozen: has beliefs */
+void panel_address(const Model *model, HostId host,
+                   Text *out);                           /* "10.0.0.5:6379"; "" if it has none */
+HostId panel_node_host(const Model *model, NodeId node); /* where it was born */
+bool panel_is_running(const Model *model, HostId host);  /* or frozen: has beliefs */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);
 
 #endif

@@ -1,6 +1,7 @@
 /* procedure.c -- see procedure.h. */
 #include "viz/scene/procedure.h"
 
+#include "sim/base/duration.h"
 #include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
@@ -68,25 +69,6 @@ ProcedureCount procedure_count(const ProcedureModel *procedure)
     for (uint32_t i = 0; i < procedure->now; i++)
         count.done += !has_restarts || procedure->steps.items[i].kind == STEP_RESTART;
     return count;
-}
-
-void procedure_span(Text *text, SimSpan span, bool is_guess)
-{
-    uint32_t seconds = (uint32_t)((span + SIM_SEC / 2) / SIM_SEC);
-    if (span < SIM_SEC && !is_guess) {
-        text_append(text, "%u ms", (unsigned)(span / SIM_MS));
-        return;
-    }
-    if (is_guess) seconds = seconds > 20 ? (seconds + 4) / 5 * 5 : seconds + 1;
-    if (seconds >= 600) { /* whoever waits so long counts no seconds */
-        uint32_t minutes = (seconds + 30) / 60;
-        if (minutes >= 60) text_append(text, "%u h%s", minutes / 60, minutes % 60 ? " " : "");
-        if (minutes < 60 || minutes % 60) text_append(text, "%u min", minutes % 60);
-        return;
-    }
-    if (seconds >= 60) text_append(text, "%u min", seconds / 60);
-    if (seconds < 60 || seconds % 60)
-        text_append(text, "%s%u s", seconds < 60 ? "" : " ", seconds % 60);
 }
 
 /* ---- sentences ---- */
@@ -185,8 +167,8 @@ void procedure_facts(const Model *model, Text *out)
     ProcedureCount count = procedure_count(procedure);
     uint32_t shards;
     if (procedure->ended && procedure->done) {
-        text_append(out, "all is done, in ");
-        procedure_span(out, procedure->ended - procedure->begun, false);
+        text_append(out, "completed in %s",
+                    duration_text(procedure->ended - procedure->begun, DURATION_ELAPSED).chars);
         return;
     }
     if (procedure->ended) {
@@ -247,8 +229,8 @@ static void append_done(const Model *model, const ProcedureStep *step, Text *sec
 {
     if (step->ended == SIM_TIME_NEVER || step->ended > model->time) return;
     text_clear(second);
-    text_append(second, "done in ");
-    procedure_span(second, step->ended - step->begun, false);
+    text_append(second, "done in %s",
+                duration_text(step->ended - step->begun, DURATION_ELAPSED).chars);
 }
 
 void procedure_step_words(const Model *model, uint32_t index, Text *first, Text *second)

@@ -37,8 +37,6 @@ typedef struct ProcedureCount {
     uint32_t done, all;
 } ProcedureCount;
 ProcedureCount procedure_count(const ProcedureModel *procedure);
-/* "1 min 20 s", from ten minutes on "1 h 44 min"; a guess goes down in steps of five seconds. */
-void procedure_span(Text *text, SimSpan span, bool is_guess);
 
 /* What the buttons do (viz/app/procedure.c). Each says what it does now. */
 typedef enum ProcedureAct {

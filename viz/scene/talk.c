@@ -1,6 +1,7 @@
 /* talk.c -- see talk.h. */
 #include "viz/scene/talk.h"
 
+#include "sim/base/duration.h"
 #include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/request.h"
@@ -108,12 +109,8 @@ void talk_question(const Model *model, const Talk *talk, Text *out)
 static const char *node_at(const Model *model, const char *address)
 {
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
-        AddrId addr = model->state.hosts.items[i].addr;
-        if (addr == ADDR_NONE || addr >= model->state.addrs.count) continue;
-        const AddrState *row = &model->state.addrs.items[addr];
         Text text = {0};
-        text_append(&text, "%u.%u.%u.%u:%u", row->ip >> 24, row->ip >> 16 & 255, row->ip >> 8 & 255,
-                    row->ip & 255, row->port);
+        panel_address(model, (HostId)i, &text);
         bool is_it = strcmp(text_chars(&text), address) == 0;
         text_deinit(&text);
         if (is_it) return model->state.hosts.items[i].name;
@@ -150,9 +147,8 @@ void talk_answer(const Model *model, const Talk *talk, Text *out)
 {
     TraceRecord record;
     if (talk->ended == 0) {
-        double ms = (double)(model->time - talk->since) / 1e6;
-        if (ms < 1000) text_append(out, "waits %.0f ms", ms);
-        else text_append(out, "waits %.1f s", ms / 1000);
+        text_append(out, "waiting %s",
+                    duration_text(model->time - talk->since, DURATION_MEASURED).chars);
         return;
     }
     trace_get(model->trace, talk->ended, &record);

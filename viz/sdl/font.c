@@ -206,13 +206,8 @@ static Shaper *shaper_of(FontSet *fonts)
  * shifts the picture by it. */
 static int overhang(TTF_Font *font, const char *chars)
 {
-    const char *next = chars;
-    uint32_t first = (unsigned char)*next;
-    if (first >= 0xC0) { /* UTF-8: 2, 3 or 4 bytes */
-        int rest = first >= 0xF0 ? 3 : first >= 0xE0 ? 2 : 1;
-        first &= 0x3Fu >> rest;
-        for (int i = 0; i < rest && *++next != '\0'; i++) first = (first << 6) | (*next & 0x3F);
-    }
+    uint32_t first = 0;
+    if (*chars != '\0') letter_next(chars, (uint32_t)strlen(chars), &first);
     int left = 0;
     if (TTF_GlyphMetrics32(font, first, &left, NULL, NULL, NULL, NULL) != 0) return 0;
     return left < 0 ? left : 0;

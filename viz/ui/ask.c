@@ -1,6 +1,7 @@
 /* ask.c -- see ask.h. */
 #include "viz/ui/ask.h"
 
+#include "sim/base/utf8.h"
 #include "viz/ui/label.h"
 
 #include <stdarg.h>
@@ -93,8 +94,7 @@ static void draw_line_typed(const Ui *ui, const Ask *ask, Rect rect)
     draw_rect(ui->list, well, 5, ui->theme->well, stroke_solid(ui->theme->line2, 1));
     float room = well.w - 24;
     while (label_width(ui, TYPE_TABLE, from) > room && from < line->chars + line->cursor) {
-        from++;
-        while ((*from & 0xC0) == 0x80) from++;
+        from += utf8_size_at(slice_of(from), 0);
     }
     snprintf(before, sizeof(before), "%.*s", (int)(line->chars + line->cursor - from), from);
     Point at = {well.x + 12, label_middle(ui, well, TYPE_TABLE)};

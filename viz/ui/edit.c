@@ -2,6 +2,7 @@
 #include "viz/ui/edit.h"
 
 #include "sim/base/mem.h"
+#include "sim/base/utf8.h"
 #include "viz/draw/letters.h"
 
 #include <string.h>
@@ -50,18 +51,10 @@ void edit_set(EditLine *line, const char *chars)
     edit_insert(line, chars);
 }
 
-/* The bytes of the first character of a text. */
-static uint32_t character(const char *chars)
-{
-    uint32_t size = 1;
-    while (((unsigned char)chars[size] & 0xC0) == 0x80) size++;
-    return size;
-}
-
 void edit_insert(EditLine *line, const char *chars)
 {
     while (*chars != '\0') {
-        uint32_t size = character(chars);
+        uint32_t size = utf8_size_at(slice_of(chars), 0);
         bool is_control = (unsigned char)*chars < ' ' || *chars == 127;
         if (!is_control) {
             if (line->size + size >= EDIT_SIZE) return;

@@ -6,6 +6,7 @@
 #include "viz/ui/rich.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/utf8.h"
 #include "viz/draw/letters.h"
 #include "viz/ui/label.h"
 
@@ -89,13 +90,6 @@ static void skip_marks(Rich *rich)
         }
         rich->next++;
     }
-}
-
-static uint32_t character_size(const char *chars)
-{
-    uint32_t size = 1;
-    while (((unsigned char)chars[size] & 0xC0u) == 0x80u) size++; /* UTF-8 continuation bytes */
-    return size;
 }
 
 /* ---- runs ---- */
@@ -444,7 +438,7 @@ static void read_word(Rich *rich)
         if (c == '\0' || c == ' ' || c == '\n') return;
         bool is_taken = c == '\\' && rich->next[1] != '\0' && rich->next[1] != '\n';
         const char *shown = rich->next + is_taken;
-        uint32_t size = character_size(shown);
+        uint32_t size = utf8_size_at(slice_of(shown), 0);
         if (!has_room(&rich->word, size)) {
             rich->is_unfinished = true;
             return;
@@ -551,7 +545,7 @@ float rich_line(const Ui *ui, Point at, const RichStyle *style, const char *char
         skip_marks(&rich);
         if (*rich.next == '\0') break;
         if (*rich.next == '\\' && rich.next[1] != '\0') rich.next++;
-        uint32_t size = character_size(rich.next);
+        uint32_t size = utf8_size_at(slice_of(rich.next), 0);
         if (!has_room(&rich.line, size)) break; /* longer than any line on the screen */
         const char *shown = *rich.next == '\n' ? " " : rich.next; /* a break is a space here */
         line_add(&rich.line, rich.face, shown, size);

@@ -1,5 +1,6 @@
 /* operation_card.c -- the whole plan of an operation in steps: a box for each step that counts, the time to
  * go, and three buttons. It stands on the card; beside the words of a script it takes the right half. */
+#include "sim/base/duration.h"
 #include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
 #include "viz/scene/procedure.h"
@@ -264,9 +265,7 @@ static void head_words(const Model *model, Text *out)
     ProcedureCount count = procedure_count(procedure);
     text_append(out, "%u of %u done", count.done, count.all);
     if (procedure->ended || !procedure->is_left_known || procedure->left == 0) return;
-    text_append(out, ", ");
-    procedure_span(out, procedure->left, true);
-    text_append(out, " to go");
+    text_append(out, ", %s left", duration_text(procedure->left, DURATION_ESTIMATE).chars);
 }
 
 /* The small card has no boxes of the stage above it: it says what is waited for. */

@@ -2,6 +2,7 @@
  * got. It has no table of nodes: it believes what nodes tell it. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/base/duration.h"
 #include "viz/scene/asked.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/label.h"
@@ -11,12 +12,6 @@
 
 #define COLUMNS   5u
 #define LOOKED_AT 50000u /* events, for those of one client */
-
-static void took_words(SimSpan span, char *out, size_t size)
-{
-    if (span < SIM_SEC) snprintf(out, size, "%.1f ms", (double)span / 1e6);
-    else snprintf(out, size, "%.1f s", (double)span / 1e9);
-}
 
 static void add_event(const Model *model, TableTexts *table, const ClientEvent *event)
 {
@@ -31,7 +26,8 @@ static void add_event(const Model *model, TableTexts *table, const ClientEvent *
     table_fill(table, 2, TABLE_PLAIN,
                event->operation.to == HOST_NONE ? "-" : panel_host(model, event->operation.to));
     table_fill(table, 3, is_bad ? TABLE_DANGER : TABLE_PLAIN, text_chars(&answer));
-    took_words(asked_took(model, event), words, sizeof(words));
+    snprintf(words, sizeof(words), "%s",
+             duration_text(asked_took(model, event), DURATION_MEASURED).chars);
     table_fill(table, 4, TABLE_PLAIN, words);
     table->rows++;
     text_deinit(&asked);
@@ -61,20 +57,9 @@ void dock_client(const Scene *scene, Rect rect, HostId client)
     TableTexts *table = mem_alloc(NULL, sizeof(*table));
     table->columns = COLUMNS;
     collect(scene, client, table);
-    if (table->rows == 0) {
-        Text text = {0};
-        text_append(&text, "*%s* is a client. It has got no answer yet.",
-                    panel_host(scene->model, client));
-        dock_sentence(scene, rect, text_chars(&text));
-        text_deinit(&text);
-    } else {
-        Rect inside = rect_inset(rect, 24, 8);
-        table_draw(&scene->draw, inside,
-                   &(Table){.columns = columns,
-                            .column_count = COLUMNS,
-                            .cells = table->cells,
-                            .row_count = table->rows,
-                            .chosen_row = -1});
-    }
+    if (table->rows > 0) dock_table(scene, rect, columns, table);
+    else
+        dock_sentence(scene, rect, "*%s* is a client. It has got no answer yet.",
+                      panel_host(scene->model, client));
     mem_free(NULL, table, sizeof(*table));
 }

@@ -7,6 +7,9 @@
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"
 
+#include <stdarg.h>
+#include <stdio.h>
+
 #include <string.h>
 
 #define OVER_MARGIN 24.0f
@@ -23,13 +26,24 @@ const char *dock_faction_letter(uint32_t faction)
     return faction < ARRAY_LENGTH(letters) ? letters[faction] : "";
 }
 
-void dock_sentence(const Scene *scene, Rect rect, const char *sentence)
+void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
 {
+    char sentence[512];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(sentence, sizeof(sentence), format, args);
+    va_end(args);
     const Theme *theme = scene->draw.theme;
     RichStyle style = {.role = TYPE_BODY, .color = theme->text2, .bold_color = theme->text};
     Rect inside = rect_inset(rect, 24, 20);
     if (inside.w > 560) inside.w = 560;
     rich_draw(&scene->draw, inside, &style, sentence);
+}
+
+void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts)
+{
+    Table table = {columns, texts->columns, texts->cells, texts->rows, .chosen_row = -1};
+    table_draw(&scene->draw, rect_inset(rect, 24, 8), &table);
 }
 
 /* --- the bar --- */
@@ -43,11 +57,8 @@ static void address_caption(const Scene *scene, Text *out)
     const HostState *state = &model->state.hosts.items[host];
     text_append(out, "%s%s%s", scene->reason ? scene->reason : "", scene->reason ? " " : "",
                 state->name);
-    if (state->addr == ADDR_NONE || state->addr >= model->state.addrs.count) return;
-    const AddrState *addr = &model->state.addrs.items[state->addr];
-    text_append(out, "  %u.%u.%u.%u", addr->ip >> 24, addr->ip >> 16 & 255, addr->ip >> 8 & 255,
-                addr->ip & 255);
-    if (addr->port != 0) text_append(out, ":%u", addr->port); /* a client listens nowhere */
+    if (state->addr != ADDR_NONE) text_append(out, "  ");
+    panel_address(model, host, out);
 }
 
 void dock_caption(const Scene *scene, Text *out)

@@ -5,6 +5,7 @@
 #define PANELS_DOCK_DOCK_H
 
 #include "viz/scene/panel.h"
+#include "viz/ui/table.h"
 
 /* follow.c: fills in what nobody has chosen, tab and node; returns the reason for the node. */
 const char *dock_follow(const Model *model, UiState *ui);
@@ -33,7 +34,10 @@ void dock_source(const Scene *scene, Rect rect);   /* source.c */
 void dock_commands(const Scene *scene, Rect rect); /* commands.c */
 
 /* A sentence in the middle of a tab that has nothing to show. */
-void dock_sentence(const Scene *scene, Rect rect, const char *sentence);
+void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* A table that fills a tab. */
+void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts);
 /* What stands at the right of the tab bar: "n5  10.0.0.5:6379", "2 factions". */
 void dock_caption(const Scene *scene, Text *out);
 

@@ -3,6 +3,7 @@
 #include "viz/panels/dock/dock.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/duration.h"
 #include "sim/cluster/nodestext.h"
 #include "viz/scene/real.h"
 #include "viz/ui/label.h"
@@ -48,13 +49,6 @@ static void role_text(const Scene *scene, HostId host, Text *out)
     }
 }
 
-static void span_text(SimSpan span, Text *out)
-{
-    if (span < 10 * SIM_MS) text_append(out, "%.1f ms", (double)span / 1e6);
-    else if (span < SIM_SEC) text_append(out, "%.0f ms", (double)span / 1e6);
-    else text_append(out, "%.1f s", (double)span / 1e9);
-}
-
 /* "0.7 ms ago" once votes were asked for, "in 612 ms" before. */
 static void asked_text(const Scene *scene, const HostState *state, Text *out)
 {
@@ -63,13 +57,14 @@ static void asked_text(const Scene *scene, const HostState *state, Text *out)
     const ElectionModel *election = &scene->model->election;
     if (election->active && election->asked_at && election->asked_at <= scene->model->time &&
         election->candidate == scene->ui->selected) {
-        span_text(scene->model->time - election->asked_at, out);
-        text_append(out, " ago");
+        text_append(
+            out, "%s ago",
+            duration_text(scene->model->time - election->asked_at, DURATION_MEASURED).chars);
     } else if (state->auth_sent) {
         text_append(out, "yes");
     } else if (at > now) {
-        text_append(out, "in ");
-        span_text((SimSpan)((at - now) * 1e9), out);
+        text_append(out, "in %s",
+                    duration_text((SimSpan)((at - now) * 1e9), DURATION_MEASURED).chars);
     } else {
         text_append(out, "not yet");
     }
@@ -285,7 +280,7 @@ static void draw_dead(const Scene *scene, Rect rect, HostId host)
             text_append(&text, "\n\n*%u* of the others suspect it, *%u* hold it for failed.",
                         derived->suspected_by, derived->failed_by);
     }
-    dock_sentence(scene, rect, text_chars(&text));
+    dock_sentence(scene, rect, "%s", text_chars(&text));
     text_deinit(&text);
 }
 

@@ -2,6 +2,7 @@
  * became of it. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/base/duration.h"
 #include "viz/scene/message.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/label.h"
@@ -9,28 +10,19 @@
 
 #include <stdio.h>
 
-static void span_words(SimSpan span, char *out, size_t size)
+/* "arrives in" with the time left, "arrived after", ...: returns a label and fills in its value. */
+static const char *fate_words(const Model *model, const MessageView *view, DurationText *value)
 {
-    if (span < 10 * SIM_MS) snprintf(out, size, "%.3f ms", (double)span / 1e6);
-    else if (span < SIM_SEC) snprintf(out, size, "%.1f ms", (double)span / 1e6);
-    else snprintf(out, size, "%.3f s", (double)span / 1e9);
-}
-
-/* "arrives" with its time to go, "arrived after", ...: a label and its value. */
-static const char *fate_words(const Model *model, const MessageView *view, char *value, size_t size)
-{
-    value[0] = '\0';
+    SimSpan left = view->due > model->time ? view->due - model->time : 0;
+    *value = duration_text(view->ended ? view->ended - view->sent : 0, DURATION_MEASURED);
     switch (view->outcome) {
-    case MESSAGE_AHEAD: snprintf(value, size, "later"); return "sent";
-    case MESSAGE_FLYING:
-        span_words(view->due > model->time ? view->due - model->time : 0, value, size);
-        return "arrives in";
-    case MESSAGE_STOPPED: snprintf(value, size, "nothing passes"); return "arrives";
+    case MESSAGE_AHEAD: *value = (DurationText){"later"}; return "sent";
+    case MESSAGE_FLYING: *value = duration_text(left, DURATION_MEASURED); return "arrives in";
+    case MESSAGE_STOPPED: *value = (DurationText){"nothing passes"}; return "status";
     case MESSAGE_ARRIVED:
-        if (view->ended) span_words(view->ended - view->sent, value, size);
-        else snprintf(value, size, "yes");
+        if (!view->ended) *value = (DurationText){"yes"};
         return view->ended ? "arrived after" : "arrived";
-    case MESSAGE_LOST: span_words(view->ended - view->sent, value, size); return "lost after";
+    case MESSAGE_LOST: return "lost after";
     }
     return "";
 }
@@ -57,8 +49,9 @@ void dock_message(const Scene *scene, Rect rect, uint64_t seq)
     x = pair(scene, x, y, "to", TYPE_BODY_STRONG, panel_host(model, view.to));
     panel_time(view.sent, 6, value, sizeof(value));
     x = pair(scene, x, y, "sent at", TYPE_VALUE_MONO, value);
-    const char *label = fate_words(model, &view, value, sizeof(value));
-    x = pair(scene, x, y, label, TYPE_VALUE_MONO, value);
+    DurationText fate;
+    const char *label = fate_words(model, &view, &fate);
+    x = pair(scene, x, y, label, TYPE_VALUE_MONO, fate.chars);
     snprintf(value, sizeof(value), "%u", view.bytes);
     if (x < rect_right(inside) - 60) x = pair(scene, x, y, "bytes", TYPE_VALUE_MONO, value);
     snprintf(value, sizeof(value), "%llu", (unsigned long long)view.epoch);

@@ -29,7 +29,7 @@ static void fill_answer(const Model *model, TableTexts *table, const RealNow *no
         text_append(&text, "%u connection%s lost", now->lost, now->lost == 1 ? "" : "s");
         tone = TABLE_DANGER;
     } else if (now->waiting > 0) {
-        text_append(&text, "%u wait%s for %.1f s", now->waiting, now->waiting == 1 ? "s" : "",
+        text_append(&text, "%u wait%s for %.1f s", now->waiting, now->waiting == 1 ? "" : "s",
                     (double)now->waits / 1e9);
         tone = TABLE_DANGER;
     } else if (reply.size > 0) {
@@ -98,19 +98,9 @@ void dock_program(const Scene *scene, Rect rect, HostId program)
     TableTexts *table = mem_alloc(NULL, sizeof(*table));
     table->columns = COLUMNS;
     collect(scene, program, table);
-    if (table->rows == 0) {
-        Text text = {0};
-        text_append(&text, "*%s* is a real client. It has no connection now.",
-                    real_name(scene->ui, program));
-        dock_sentence(scene, rect, text_chars(&text));
-        text_deinit(&text);
-    } else {
-        table_draw(&scene->draw, rect_inset(rect, PADDING, 8),
-                   &(Table){.columns = columns,
-                            .column_count = COLUMNS,
-                            .cells = table->cells,
-                            .row_count = table->rows,
-                            .chosen_row = -1});
-    }
+    if (table->rows > 0) dock_table(scene, rect, columns, table);
+    else
+        dock_sentence(scene, rect, "*%s* is a real client. It has no connection now.",
+                      real_name(scene->ui, program));
     mem_free(NULL, table, sizeof(*table));
 }

@@ -30,16 +30,6 @@ typedef struct Builder {
     ARRAY_OF(Pending) pending;
 } Builder;
 
-void transcript_address(const Model *model, HostId host, Text *out)
-{
-    const TraceState *state = &model->state;
-    AddrId addr = host < state->hosts.count ? state->hosts.items[host].addr : ADDR_NONE;
-    if (addr == ADDR_NONE || addr >= state->addrs.count) return;
-    const AddrState *row = &state->addrs.items[addr];
-    text_append(out, "%u.%u.%u.%u:%u", row->ip >> 24, row->ip >> 16 & 255, row->ip >> 8 & 255,
-                row->ip & 255, row->port);
-}
-
 uint32_t transcript_wrap(const char *chars, uint32_t size, uint32_t columns)
 {
     return letters_fit(chars, size, columns);
@@ -129,7 +119,7 @@ static bool add_failure(Builder *builder, TraceText reply, HostId host)
     Text address = {0};
     bool is_refused = is_text(reply, "connection refused");
     if (!is_refused && !is_text(reply, "connection closed")) return false;
-    transcript_address(builder->model, host, &address);
+    panel_address(builder->model, host, &address);
     if (is_refused)
         add_sentence(builder, ROW_ERROR, "Could not connect to Redis at %s: Connection refused",
                      text_chars(&address));
@@ -200,7 +190,7 @@ static void add_call(Builder *builder, const TraceRecord *record)
     if (is_request && selected != record->host)
         text_append(&line, "%s at ", panel_host(builder->model, record->host));
     if (selected != host) text_append(&line, "%s ", panel_host(builder->model, host));
-    transcript_address(builder->model, host, &line);
+    panel_address(builder->model, host, &line);
     text_append(&line, known && known->in_multi ? "(TX)> " : "> ");
     uint32_t prompt = line.size;
     text_append_bytes(&line, command.chars, command.size);

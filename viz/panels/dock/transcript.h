@@ -29,8 +29,7 @@ void transcript_deinit(Transcript *transcript);
  * its end: an array has the elements that are there. Texts point into `reply`, which is not empty.
  */
 void transcript_read_plain(TraceText reply, RespValues *values);
-/* The address of a host as redis-cli's prompt has it: "10.0.0.1:6379". */
-void transcript_address(const Model *model, HostId host, Text *out);
+
 /* How many bytes of `chars` make the next row of so many characters, at least one. */
 uint32_t transcript_wrap(const char *chars, uint32_t size, uint32_t columns);
 

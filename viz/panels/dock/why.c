@@ -4,6 +4,7 @@
  * node's last decision, or from the run's. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/base/duration.h"
 #include "sim/trace/record.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"
@@ -53,14 +54,6 @@ static uint64_t cause_of(const Model *model, const TraceRecord *record)
     return record->cause < record->seq ? record->cause : 0;
 }
 
-static void gap_of(SimSpan span, char *chars)
-{
-    Text text = {0};
-    if (span > 0) text_append_span(&text, span);
-    snprintf(chars, 24, "%s", text_chars(&text));
-    text_deinit(&text);
-}
-
 static void follow(const Model *model, uint64_t seq, Chain *chain)
 {
     TraceRecord record;
@@ -78,7 +71,9 @@ static void follow(const Model *model, uint64_t seq, Chain *chain)
         }
         uint32_t at = chain->count++;
         snprintf(chain->times[at], sizeof(chain->times[at]), "%.6f", (double)record.time / 1e9);
-        if (at > 0) gap_of(later - record.time, chain->gaps[at - 1]);
+        if (at > 0 && later > record.time)
+            snprintf(chain->gaps[at - 1], sizeof(chain->gaps[0]), "%.23s",
+                     duration_text(later - record.time, DURATION_EXACT).chars);
         chain->gaps[at][0] = '\0';
         words_of(model, &record, chain->words[at]);
         later = record.time;

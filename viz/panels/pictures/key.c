@@ -3,6 +3,7 @@
 #include "viz/panels/pictures/pictures.h"
 
 #include "sim/base/keyslot.h"
+#include "sim/base/utf8.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
@@ -50,8 +51,8 @@ static KeyWay way_of(const Picture *picture, TraceText key)
 static void draw_letters(const Picture *picture, const KeyWay *way, Rect cell)
 {
     const Theme *theme = picture->ui.theme;
-    uint32_t letters = 0, at = 0;
-    for (uint32_t i = 0; i < way->key.size; i++) letters += (way->key.chars[i] & 0xC0) != 0x80;
+    Slice key = {way->key.chars, way->key.size};
+    uint32_t letters = utf8_length(key), at = 0;
     float side = fminf(fminf(LETTER, cell.h * 0.7f), cell.w / (float)(letters ? letters : 1));
     float x = cell.x + (cell.w - side * (float)letters) / 2, y = cell.y + (cell.h - side) / 2;
     if (side < LETTER_LOW) {
@@ -62,9 +63,7 @@ static void draw_letters(const Picture *picture, const KeyWay *way, Rect cell)
     }
     while (at < way->key.size) {
         char letter[5] = {0};
-        uint32_t size = 1;
-        while (size < 4 && at + size < way->key.size && (way->key.chars[at + size] & 0xC0) == 0x80)
-            size++;
+        uint32_t size = utf8_size_at(key, at);
         memcpy(letter, way->key.chars + at, size);
         bool is_hashed = at >= way->part.start && at < way->part.start + way->part.size;
         Rect box = {x + 1, y, side - 2, side};

@@ -3,6 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/cluster/effect.h"
+#include "viz/scene/panel.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -61,14 +62,7 @@ bool stage_is_present(const Stage *stage, NodeId node)
 
 void stage_seconds(const Stage *stage, SimSpan span, char out[24])
 {
-    uint64_t ms = span / SIM_MS;
-    bool is_fine = stage->state->paused || stage->state->speed_permille <= 100;
-    if (is_fine)
-        snprintf(out, 24, "%llu.%03llu", (unsigned long long)(ms / 1000),
-                 (unsigned long long)(ms % 1000));
-    else
-        snprintf(out, 24, "%llu.%llu", (unsigned long long)(ms / 1000),
-                 (unsigned long long)(ms % 1000 / 100));
+    panel_time(span, stage->state->paused || stage->state->speed_permille <= 100 ? 3 : 1, out, 24);
 }
 
 const char *stage_count_word(uint32_t count, char out[16])

@@ -2,6 +2,7 @@
  *
  * Only what is unusual is said, the most important first; a note that finds no room is left out, as
  * the Inspector says the same. */
+#include "sim/base/duration.h"
 #include "viz/panels/stage/place.h"
 #include "viz/panels/stage/speech.h"
 
@@ -225,12 +226,10 @@ static bool note_machine(const HostState *state, Note *note)
         say(note, TYPE_LABEL, "%u times slower", state->slow_permille / 1000);
     if (state->disk_full) say(note, TYPE_LABEL, "its disk is full");
     if (state->clock_ms != 0) {
-        Text text = {0};
         uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
-        text_append_span(&text, ms * SIM_MS);
-        say(note, TYPE_LABEL, "clock %s %s", text_chars(&text),
+
+        say(note, TYPE_LABEL, "clock %s %s", duration_text(ms * SIM_MS, DURATION_EXACT).chars,
             state->clock_ms < 0 ? "behind" : "ahead");
-        text_deinit(&text);
     }
     if (note->count > 0) note->weight = 50;
     return note->count > 0;

@@ -3,6 +3,7 @@
  * round the one that restarts. */
 #include "viz/panels/stage/stage.h"
 
+#include "sim/base/duration.h"
 #include "viz/scene/film.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
@@ -217,9 +218,7 @@ static void draw_box(const Stage *stage, Rect rect, const Box *box)
 
 static void about(Text *out, const char *words, SimSpan span)
 {
-    if (span == 0) return;
-    text_append(out, "%s", words);
-    procedure_span(out, span, true);
+    if (span > 0) text_append(out, "%s%s", words, duration_text(span, DURATION_ESTIMATE).chars);
 }
 
 static void fill_working(const Stage *stage, Box boxes[3])
@@ -234,8 +233,9 @@ static void fill_working(const Stage *stage, Box boxes[3])
         procedure_sentence(model, now, &boxes[0].sentence);
         SimTime begun = procedure->steps.items[now].begun;
         if (begun != SIM_TIME_NEVER && model->time >= begun + SIM_SEC) {
-            text_append(&boxes[0].more, "for ");
-            procedure_span(&boxes[0].more, (model->time - begun) / SIM_SEC * SIM_SEC, false);
+            text_append(
+                &boxes[0].more, "for %s",
+                duration_text((model->time - begun) / SIM_SEC * SIM_SEC, DURATION_ELAPSED).chars);
         }
     } else {
         text_append(&boxes[0].sentence, "All steps are done");
@@ -262,7 +262,8 @@ static void fill_over(const Stage *stage, Box boxes[3])
     boxes[2].label = "Left to do";
     if (procedure->done) {
         text_append(&boxes[0].sentence, "%u of %u", count.done, count.all);
-        procedure_span(&boxes[1].sentence, procedure->ended - procedure->begun, false);
+        text_append(&boxes[1].sentence, "%s",
+                    duration_text(procedure->ended - procedure->begun, DURATION_ELAPSED).chars);
         text_append(&boxes[2].sentence, "nothing");
         return;
     }

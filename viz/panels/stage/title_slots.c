@@ -2,6 +2,7 @@
 #include "viz/panels/stage/title.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/duration.h"
 #include "viz/panels/stage/atomic.h"
 #include "viz/scene/many.h"
 
@@ -60,16 +61,6 @@ static void title_moves(const Stage *stage, Title *title)
     if (halves > 0) text_append(&title->under, "; %u marked at one end only", halves);
 }
 
-/* "1 min 20 s"; a time to go is a guess and goes down in steps of five seconds. */
-static void append_span(Text *text, SimSpan span, bool is_guess)
-{
-    uint32_t seconds = (uint32_t)((span + SIM_SEC / 2) / SIM_SEC);
-    if (is_guess) seconds = seconds > 20 ? (seconds + 4) / 5 * 5 : seconds + 1;
-    if (seconds >= 60) text_append(text, "%u min", seconds / 60);
-    if (seconds < 60 || seconds % 60)
-        text_append(text, "%s%u s", seconds < 60 ? "" : " ", seconds % 60);
-}
-
 static void title_atomic(const Stage *stage, Title *title, const AtomicModel *atomic)
 {
     const char *source = stage_host_name(stage, atomic->source);
@@ -110,16 +101,16 @@ static void title_many(const Stage *stage, Title *title, const OperationModel *o
         return;
     }
     if (operation->done) {
-        text_append(&title->under, "%u keys went with them, in ", operation->keys);
-        append_span(&title->under, took, false);
+        text_append(&title->under, "%u keys migrated in %s", operation->keys,
+                    duration_text(took, DURATION_ELAPSED).chars);
     } else if (operation->ended) {
         text_append(&title->under, "%u are there; the move has ended too soon", operation->moved);
     } else {
         text_append(&title->under, "%u are there, %llu more each second", operation->moved,
                     (unsigned long long)pace);
-        if (operation->left > 0) text_append(&title->under, ", ");
-        if (operation->left > 0) append_span(&title->under, operation->left, true);
-        if (operation->left > 0) text_append(&title->under, " to go");
+        if (operation->left > 0)
+            text_append(&title->under, ", %s left",
+                        duration_text(operation->left, DURATION_ESTIMATE).chars);
     }
 }
 

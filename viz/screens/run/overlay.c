@@ -1,6 +1,7 @@
 /* overlay.c -- what lies on top of everything: bookmarks, the dock opened over the view, the
  * message line, hover labels, the menu of a node, the overlay of keys. */
 #include "sim/base/assert.h"
+#include "sim/base/utf8.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/panels/slots/panel.h"
 #include "viz/panels/timeline/timeline.h"
@@ -287,8 +288,7 @@ static void draw_remark(const Ui *draw, const UiState *ui, const Layout *layout)
         snprintf(before, sizeof(before), "Say: %.*s", (int)(line->chars + line->cursor - from),
                  from);
         if (label_width(draw, TYPE_BODY_STRONG, words) <= room) break;
-        from++;
-        while ((*from & 0xC0) == 0x80) from++;
+        from += utf8_size_at(slice_of(from), 0);
     } while (from < line->chars + line->cursor);
     Rect rect = draw_line_of_words(draw, ui, layout, 0, TYPE_BODY_STRONG, words);
     float x = rect.x + 16 + label_width(draw, TYPE_BODY_STRONG, before) + 1;
