@@ -33,7 +33,7 @@ void model_derive_versions(Model *model)
 {
     const History *history = &model->cache->history;
     array_clear(&model->versions);
-    if (history->versions.count == 0) return;
+    if (array_until(&history->versions, model->state.seq) == 0) return;
     for (uint32_t i = 0; i < history->version_names.count; i++) {
         VersionModel version = {.name = history->version_names.items[i]};
         array_push(NULL, &model->versions, version);
