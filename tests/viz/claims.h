@@ -25,8 +25,8 @@ typedef struct Reading {
     HostId candidate; /* for whom votes are told */
     int place;        /* the island or zone named last; -1 */
     HostId owner;     /* named last in the list of owners */
-    bool is_reach;    /* the next numbers are those of "Voters within reach" */
-    bool is_count;    /* or of "votes in" */
+    bool is_reach;    /* the next numbers are those of "Reachable voters" */
+    bool is_count;    /* or of "votes received" */
     char said[CLAIMS_SAID_MAX][CLAIM_WORDS_SIZE];
     uint32_t said_count;
 } Reading;

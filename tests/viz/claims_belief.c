@@ -137,16 +137,16 @@ static uint32_t no_replica(Reading *r, const Claim *c)
 
 const ClaimRow belief_rows[] = {
     {"What $ believes", believes, false},
-    {"it knows # nodes and thinks well of all", thinks_well, false},
+    {"it knows # nodes and suspects none", thinks_well, false},
     {"it knows # nodes: # P?, # F!", doubts_some, false},
     {"it knows only itself", knows_itself, false},
-    {"nothing: no process runs there", believes_nothing, false},
-    {"$ has never heard of it", unheard, false},
-    {"failed, as $ believes", held_for_failed, false},
-    {"silent to $", silent_to_it, false},
+    {"nothing: the node is not running", believes_nothing, false},
+    {"unknown to $", unheard, false},
+    {"marked FAIL by $", held_for_failed, false},
+    {"suspected by $", silent_to_it, false},
     {"# of #, # needed", trusted, false},
     {"# slots", slots_of_owner, false},
-    {"$ copies it", copies_it, false},
+    {"$ replicates it", copies_it, false},
     {"no replica", no_replica, false},
 };
 const uint32_t belief_row_count = sizeof(belief_rows) / sizeof(*belief_rows);

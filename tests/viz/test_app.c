@@ -60,7 +60,7 @@ static void fault_without_a_node_asks_for_one(void)
 
     press(&bench, 'k');
 
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Choose a node"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Select a node"));
     CU_ASSERT_STRING_EQUAL(said(&bench), "");
     bench_close(&bench);
 }
@@ -120,7 +120,7 @@ static void undo_leaves_the_run_as_before_the_fault(void)
     CU_ASSERT_EQUAL(bench.app.time, 6 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_RUNNING);
     press_with(&bench, 'z', MODIFIER_CTRL);
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Nothing was done by hand"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "nothing to undo"));
     bench_close(&bench);
 }
 
@@ -134,7 +134,7 @@ static void fault_in_the_past_begins_another_future(void)
     press(&bench, 'k');
 
     CU_ASSERT_EQUAL(source_end(&bench.app.source), 6 * SIM_SEC);
-    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "another future begins"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "a new branch starts"));
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.said, "6.000  c.n1:kill()"));
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
     bench_close(&bench);
@@ -248,7 +248,7 @@ static void question_stops_time_until_it_is_answered(void)
     CU_ASSERT_TRUE(bench.app.ui.question_open);
     press(&bench, KEY_TAB);
     press(&bench, 'k');
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "First your prediction"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Answer the question first"));
     press(&bench, '2');
 
     CU_ASSERT_FALSE(bench.app.ui.question_open);
@@ -366,7 +366,7 @@ static void next_step_goes_through_the_lesson(void)
     CU_ASSERT_TRUE(bench.app.model.state.say_seq > 0);
     CU_ASSERT_TRUE(bench.app.ui.question_open);
     press(&bench, 'n');
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "First your prediction"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Answer the question first"));
     press(&bench, '1');
     press(&bench, KEY_PAGE_DOWN);
     CU_ASSERT_EQUAL(bench.app.index.steps.count, 3);

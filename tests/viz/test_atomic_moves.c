@@ -101,13 +101,13 @@ static void the_stage_tells_stream_pause_and_owner(void)
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 still serves them") > 0);
     story_view_frame(&play.view, paused + 1);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "all writes at n1 wait") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 pauses all writes") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "all slots at once") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes wait") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes paused") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n2 has them all") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "6 of 6 know it") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 slots have moved to n2 at once") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n2 owns the slots") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "6 of 6 updated") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 slots have moved to n2 atomically") > 0);
     script_view_close(&play);
 }
 
@@ -116,8 +116,8 @@ static void a_failed_move_says_so(void)
     ScriptView play;
     script_view_follow(&play, in_vain);
     story_view_frame(&play.view, trace_end(play.view.model.trace));
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "it has failed") > 0);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "n2 has them all"), 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "failed") > 0);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "n2 owns the slots"), 0);
     script_view_close(&play);
 }
 

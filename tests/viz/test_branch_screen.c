@@ -38,7 +38,7 @@ static void fork_by_keys(Bench *bench, const char *keys)
     bench->app.ui.selected = 1;
     press(bench, 'f');
     CU_ASSERT_TRUE(bench->app.what_if.is_open);
-    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 dies") == 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 crashes") == 1);
     type(bench, keys);
     CU_ASSERT_PTR_NOT_NULL_FATAL(bench->app.branches);
     finish(bench);
@@ -101,11 +101,10 @@ static void the_picture_has_the_numbers_of_fork(void)
     number_append(numbers_find(&parting->second, "without_service_s")->value, &without);
     text_append(&without, " s");
     CU_ASSERT_EQUAL(picture->end / (10 * SIM_MS), 707); /* where the later script ends */
-    CU_ASSERT_STRING_EQUAL(value_of(picture, "Clients are without service", 0), "0 s");
-    CU_ASSERT_STRING_EQUAL(value_of(picture, "Clients are without service", 1),
-                           text_chars(&without));
-    CU_ASSERT_STRING_EQUAL(value_of(picture, "Some slots are not served", 0), "0 s");
-    CU_ASSERT_EQUAL(strncmp(value_of(picture, "Some slots are not served", 1), "5.07", 4), 0);
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Client downtime", 0), "0 s");
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Client downtime", 1), text_chars(&without));
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Time with unserved slots", 0), "0 s");
+    CU_ASSERT_EQUAL(strncmp(value_of(picture, "Time with unserved slots", 1), "5.07", 4), 0);
     CU_ASSERT_EQUAL(picture->sides[0].states.count, 1);
     CU_ASSERT_TRUE(picture->sides[1].states.items[0].is_bad);
     text_deinit(&without);
@@ -124,7 +123,7 @@ static void a_lost_majority_is_the_reason(void)
     const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_TRUE(picture->is_reason);
     CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*2 of 3* votes"));
-    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*n1* and *n2* dead"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*n1* and *n2* down"));
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Slots served at the end", 1), "0%");
     bench_close(&bench);
 }
@@ -140,7 +139,7 @@ static void nothing_differs_when_nothing_is_changed(void)
     CU_ASSERT_EQUAL(picture->differences.count, 0);
     for (uint32_t i = 0; i < picture->rows.count; i++)
         CU_ASSERT_FALSE(picture->rows.items[i].differs);
-    CU_ASSERT_STRING_EQUAL(picture->reason, "In both futures the same happens.");
+    CU_ASSERT_STRING_EQUAL(picture->reason, "The two branches are identical.");
     bench_close(&bench);
 }
 
@@ -150,7 +149,7 @@ static void a_fault_comes_later(void)
     Bench bench;
     fork_by_keys(&bench, "3");
     const BranchScreen *picture = &bench.app.branches->picture;
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 dies 1 s later");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 crashes 1 s later");
     CU_ASSERT_EQUAL(picture->fork, 4 * SIM_SEC);
     branch_screen_seek(&bench.app.branches->picture, 4500 * SIM_MS);
     CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[0].status, PROCESS_DEAD);
@@ -179,27 +178,27 @@ static void keys_lead_through_both(void)
     press(&bench, KEY_RIGHT);
     CU_ASSERT_EQUAL(picture->time, before + 100 * SIM_MS);
 
-    CU_ASSERT_STRING_EQUAL(picture->others[1], "n2 returns after 10 s");
+    CU_ASSERT_STRING_EQUAL(picture->others[1], "n2 restarts after 10 s");
     type(&bench, "2");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 dies, and returns after 10 s");
-    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 dies");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes and restarts after 10 s");
+    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 crashes");
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[1].status, PROCESS_RUNNING);
 
     press(&bench, KEY_F1); /* the same as a list; its numbers are those of the keys */
-    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Instead: n2 dies") >= 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Instead: n2 crashes") >= 1);
     type(&bench, "1");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 dies");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes");
 
     press(&bench, KEY_HOME); /* another fork: its own others */
     press(&bench, KEY_RIGHT);
     type(&bench, "f2");
     finish(&bench);
     CU_ASSERT_EQUAL(picture->fork, 5100 * SIM_MS);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is cut off");
-    CU_ASSERT_STRING_EQUAL(picture->others[1], "with other luck");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is isolated");
+    CU_ASSERT_STRING_EQUAL(picture->others[1], "with a new seed");
     bench_close(&bench);
 }
 
@@ -226,7 +225,7 @@ static void two_futures_can_come_first(void)
 {
     Bench bench;
     Error err = {{0}};
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 dies"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
     bench_open(&bench, one_dies);
     CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
     finish(&bench);
@@ -269,7 +268,7 @@ static void a_trace_has_other_futures_too(void)
     bench_close(&bench);
     CU_ASSERT_TRUE_FATAL(app_open(&app, path, &options, &err));
     play_jump(&app, 5 * SIM_SEC);
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 dies"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
     CU_ASSERT_TRUE_FATAL(branch_open(&app, &change, 20 * SIM_SEC, &err));
     while (branch_works(&app)) branch_work(&app);
     const Branch *sides = app.branches->picture.sides;
@@ -392,12 +391,12 @@ static void lines_of_lua_have_words(void)
 {
     static const struct {
         const char *lua, *words;
-    } rows[] = {{"c.n3:kill()", "n3 dies"},
-                {"find(\"n4\"):kill()", "n4 dies"},
-                {"n3:freeze()", "n3 stands still"},
-                {"isolate(c.n1)", "n1 is cut off"},
-                {"reseed(7)", "other random numbers"},
-                {"profile { rules = { [\"rank-delay\"] = false } }", "no rank-delay"},
+    } rows[] = {{"c.n3:kill()", "n3 crashes"},
+                {"find(\"n4\"):kill()", "n4 crashes"},
+                {"n3:freeze()", "n3 freezes"},
+                {"isolate(c.n1)", "n1 is isolated"},
+                {"reseed(7)", "the seed changes"},
+                {"profile { rules = { [\"rank-delay\"] = false } }", "rank-delay is disabled"},
                 {"profile { name = \"valkey-9.1\" }", "all nodes run valkey-9.1"},
                 {"c.n3:kill() c.n2:kill()", "c.n3:kill() c.n2:kill()"},
                 {"wait \"1s\" c.n3:kill()", "wait \"1s\" c.n3:kill()"},

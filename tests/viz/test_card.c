@@ -99,7 +99,7 @@ static void card_without_words_counts_what_is_under_way(void)
 
     told_draw(&told);
 
-    CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "Messages under way now"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "Messages in flight"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "\"AUTH_REQUEST\""), 1);
     told_close(&told);
 }
@@ -155,16 +155,16 @@ static void answer_is_told_when_it_has_come_true(void)
         const char *row, *want;
         int prediction, after;
         bool is_void;
-    } rows[] = {{"only said", "Your prediction stands", 2, SAY, false},
-                {"right", "Right: as you said", 2, STEP, false},
-                {"wrong", "Not so: it went otherwise", 1, STEP, false},
+    } rows[] = {{"only said", "Prediction recorded", 2, SAY, false},
+                {"right", "Correct", 2, STEP, false},
+                {"wrong", "Incorrect", 1, STEP, false},
                 {"not asked", "The answer", 0, STEP, false},
-                {"at the end", "Right: as you said", 2, END, false},
-                {"held back", "Your prediction stands", 2, HELD, false},
-                {"held back at the end", "Your prediction stands", 2, HELD, false},
-                {"none came true", "None of these came true", 2, NONE, false},
-                {"the script knows better now", "Right: as you said", 3, SECOND, false},
-                {"void", "Void: the run was changed by hand", 2, STEP, true}};
+                {"at the end", "Correct", 2, END, false},
+                {"held back", "Prediction recorded", 2, HELD, false},
+                {"held back at the end", "Prediction recorded", 2, HELD, false},
+                {"none came true", "None of these happened", 2, NONE, false},
+                {"the script knows better now", "Correct", 3, SECOND, false},
+                {"void", "Not graded: you changed the run", 2, STEP, true}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Told told;
         told_open(&told, 1920, 1080);

@@ -46,7 +46,7 @@ static void client_that_is_sent_on_has_four_legs(void)
         story_view_stage(&play.view,
                          i ? first->time + rows[i].after_ms * SIM_MS : first->time - SIM_MS);
         CU_ASSERT_EQUAL(says(&play, "GET {cart58}:2"), rows[i].legs >= 1);
-        CU_ASSERT_EQUAL(says(&play, "ASK n2: only this once"), rows[i].legs >= 2);
+        CU_ASSERT_EQUAL(says(&play, "ASK n2: one request"), rows[i].legs >= 2);
         CU_ASSERT_EQUAL(says(&play, "ASKING, GET {cart58}:2"), rows[i].legs >= 3);
         CU_ASSERT_EQUAL(says(&play, "\"two pears\""), rows[i].legs >= 4);
     }
@@ -66,7 +66,8 @@ static void question_without_a_record_has_legs_without_a_key(void)
     scene_stage(&play.view.list, &play.view.model, &play.view.ui, &plan, play.view.layout.stage,
                 &play.view.metrics);
     stage_plan_deinit(&plan);
-    CU_ASSERT_TRUE(says(&play, "asks") && says(&play, "ASKING, asks") && says(&play, "answer"));
+    CU_ASSERT_TRUE(says(&play, "request") && says(&play, "ASKING, request") &&
+                   says(&play, "reply"));
     script_view_close(&play);
 }
 
@@ -82,10 +83,10 @@ static void card_says_what_the_client_knows(void)
     const struct {
         SimTime at;
         const char *map, *news;
-    } rows[] = {{asked - 100 * SIM_MS, "its map: 1179 is n1's", "not sent on yet"},
-                {asked + SIM_MS, "its map: 1179 is n1's", "ASK does not change it"},
-                {moved->time - SIM_US, "its map: 1179 is n1's", "that is old now"},
-                {moved->time + SIM_MS, "its map: 1179 is n2's", "MOVED has changed it"}};
+    } rows[] = {{asked - 100 * SIM_MS, "map: 1179 → n1", "no redirect yet"},
+                {asked + SIM_MS, "map: 1179 → n1", "ASK does not change it"},
+                {moved->time - SIM_US, "map: 1179 → n1", "the entry is stale"},
+                {moved->time + SIM_MS, "map: 1179 → n2", "updated by MOVED"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         story_view_stage(&play.view, rows[i].at);
         CU_ASSERT_TRUE(says(&play, rows[i].map));
@@ -139,7 +140,7 @@ static void errors_of_clients_have_a_lane_beside_many_slots(void)
     CU_ASSERT_EQUAL_FATAL(lane->values.count, 4);
     CU_ASSERT_EQUAL(lane->values.items[1], 0);
     CU_ASSERT_EQUAL(lane->values.items[2], 4);
-    CU_ASSERT_STRING_EQUAL(lanes.lanes.items[0].label, "Slots leave"); /* no lane says "ok" */
+    CU_ASSERT_STRING_EQUAL(lanes.lanes.items[0].label, "Slots sent"); /* no lane says "ok" */
     lanes_deinit(&lanes);
     model_deinit(&model);
     story_close(&story);
@@ -182,7 +183,7 @@ static void metrics_count_all_operations(void)
     CU_ASSERT_EQUAL(play.view.index.clients.count, counts->well + counts->failed);
     draw_metrics(&play, 4500 * SIM_MS);
     snprintf(words, sizeof(words), "%u", count_events(&play, 4 * SIM_SEC, false));
-    CU_ASSERT_TRUE(says(&play, "Requests") && says(&play, "Slowest 1 of 100"));
+    CU_ASSERT_TRUE(says(&play, "Requests") && says(&play, "p99 latency"));
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Cluster bus"), 0);
     CU_ASSERT_TRUE(says(&play, words));
 
@@ -237,10 +238,9 @@ static void the_lens_shows_the_map_of_a_client(void)
     const struct {
         SimTime at;
         const char *title, *news, *list;
-    } rows[] = {
-        {moved->time - SIM_US, "The cluster by the map of cart",
-         "slot 1179 in it is old: n2 has it now", "1179: n2 has it now"},
-        {moved->time + SIM_MS, "The cluster by the map of cart", "all of it is right", NULL}};
+    } rows[] = {{moved->time - SIM_US, "Slot map of client cart",
+                 "slot 1179 is stale: n2 owns it now", "1179: n2 owns it now"},
+                {moved->time + SIM_MS, "Slot map of client cart", "up to date", NULL}};
     play.view.ui.lens = LENS_CLIENT;
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         story_view_frame(&play.view, rows[i].at);
@@ -318,15 +318,15 @@ static void one_slot_has_four_lanes(void)
     expect_lanes(&play, 4 * SIM_SEC,
                  "Slot 1179: 0.000-3.001 'n1'(0) 3.001-4.000 'importing'>(0)\n"
                  "Keys at n1 | n2:\n"
-                 "cart is sent on:\n"
+                 "cart redirects:\n"
                  "Believed owner: 0.000-4.000 'n1'>(0)\n");
     expect_lanes(&play, 20 * SIM_SEC,
                  "Slot 1179: 0.000-3.001 'n1'(0) 3.001-5.001 'importing'(0) "
                  "5.001-17.002 'importing, migrating'(0) 17.002-20.000 'n2'>(1)\n"
                  "Keys at n1 | n2:\n"
-                 "cart is sent on: 9.199 'ASK' 17.050 'MOVED'\n"
-                 "Believed owner: 0.000-17.002 'n1'(0) 17.002-17.004 'n2, not yet for all'(0) "
-                 "17.004-20.000 'n2, for all nodes and cart'>(1)\n");
+                 "cart redirects: 9.199 'ASK' 17.050 'MOVED'\n"
+                 "Believed owner: 0.000-17.002 'n1'(0) 17.002-17.004 'n2, propagating'(0) "
+                 "17.004-20.000 'n2, known to all nodes and cart'>(1)\n");
     script_view_close(&play);
 }
 

@@ -89,7 +89,7 @@ static SimTime first_answer(App *app)
     for (uint32_t i = 0; i < index->redirects.count; i++) {
         if (index->redirects.items[i].ask) return index->redirects.items[i].time + 3 * SIM_SEC;
     }
-    CU_FAIL_FATAL("nobody was sent on");
+    CU_FAIL_FATAL("nobody was redirected");
     return 0;
 }
 
@@ -111,7 +111,7 @@ static void question_is_told_on_every_screen(void)
         for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
             look(&app, i, k, time);
             CU_ASSERT_TRUE(texts_of(&app, k ? "GET :" : "GET {cart58}:") >= 1);
-            CU_ASSERT_TRUE(texts_of(&app, k ? "ASK n2\"" : "ASK n2: only this once\"") == 1);
+            CU_ASSERT_TRUE(texts_of(&app, k ? "ASK n2\"" : "ASK n2: one request\"") == 1);
             CU_ASSERT_TRUE(texts_of(&app, "ASKING") == 1);
             CU_ASSERT_TRUE(draw_occurs(&app.list, " apples\"") >= 1);
         }
@@ -176,7 +176,7 @@ static void client_says_how_many_moves_it_knows(void)
                 bool is_then = redirect->time >= 9 * SIM_SEC && redirect->time < 10 * SIM_SEC;
                 redirects += is_then && !redirect->ask;
             }
-            snprintf(sent, sizeof(sent), "%u MOVED, ", redirects);
+            snprintf(sent, sizeof(sent), "%u MOVED", redirects);
             CU_ASSERT_EQUAL(texts_of(&app, sent), 1);
         }
         app_close(&app);

@@ -39,8 +39,8 @@ static void box_tells_the_last_second_by_shape_and_word(void)
     } rows[] = {
         {"+OK", "\"1/s\"", NULL},
         {"$value", "\"1/s\"", NULL},
-        {"-MOVED 1649 10.0.0.1:6379", "\"1 sent on\"", "\"MOVED 1649: from now on\""},
-        {"-ASK 324 10.0.0.2:6379", "\"1 sent on\"", "\"ASK 324: only this once\""},
+        {"-MOVED 1649 10.0.0.1:6379", "\"1 redir.\"", "\"MOVED 1649: permanent\""},
+        {"-ASK 324 10.0.0.2:6379", "\"1 redir.\"", "\"ASK 324: one request\""},
         {"-CLUSTERDOWN The cluster is down", "\"1 error\"", "\"CLUSTERDOWN\""},
         {"connection refused", "\"1 error\"", "\"connection refused\""},
     };
@@ -169,7 +169,7 @@ static void client_has_no_belief_to_look_through(void)
     view.ui.selected = shop;
     view.ui.lens = LENS_NODE;
     story_view_stage(&view, 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "never heard"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "unknown to"), 0);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"All six agree on the slots\""), 1);
     story_view_close(&view);
     story_close(&story);

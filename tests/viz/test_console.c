@@ -308,7 +308,7 @@ static void past_offers_to_branch_or_to_go_to_the_present(void)
     play_jump(&bench.app, 3 * SIM_SEC);
     frame(&bench);
     CU_ASSERT_EQUAL(bench.app.console.ui.mode, CONSOLE_PAST);
-    CU_ASSERT_EQUAL(shown(&bench, "\"Return: branch here\""), 1);
+    CU_ASSERT_EQUAL(shown(&bench, "\"Enter: branch here\""), 1);
     CU_ASSERT_EQUAL(shown(&bench, "late"), 0);
 
     press(&bench, KEY_RETURN);
@@ -379,7 +379,7 @@ static void recorded_run_is_read_only(void)
 
     CU_ASSERT_FALSE(console_has_focus(&file));
     CU_ASSERT_EQUAL(file.console.ui.mode, CONSOLE_RECORDED);
-    CU_ASSERT_EQUAL(draw_occurs(&file.list, "A recorded run: nobody is there to answer"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&file.list, "This is a recorded run"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&file.list, REPLY_INK "\"\"x\"\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&file.list, "\"(integer) 16287\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&file.list, ERROR_INK "\"(error) WRONGTYPE"), 1);
@@ -432,7 +432,7 @@ static void wheel_and_page_keys_scroll_back_and_stop_at_the_end(void)
     for (int i = 0; i < 20; i++) give(&bench, "PING x");
     CU_ASSERT_EQUAL(shown(&bench, "\"PING oldest\""), 0);
     for (int i = 0; i < 60; i++) press(&bench, KEY_PAGE_UP);
-    CU_ASSERT_TRUE(shown(&bench, "rows further down") == 1);
+    CU_ASSERT_TRUE(shown(&bench, "more rows") == 1);
     uint32_t top = bench.app.ui.dock_first;
     press(&bench, KEY_PAGE_UP);
     CU_ASSERT_EQUAL(bench.app.ui.dock_first, top);

@@ -127,7 +127,7 @@ static void steps_have_words_and_keys(void)
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
     CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_NONE); /* no fault */
-    CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "no fault"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "not an injected fault"));
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, 4 * SIM_SEC);
     press_at(&overview, KEY_LEFT);
@@ -250,7 +250,7 @@ static void a_curve_without_steps_says_so(void)
     make_folder(&folder, drift);
     CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
     const DrawList *list = overview_frame(&overview, 1920, 1080, &metrics);
-    CU_ASSERT_EQUAL(draw_occurs(list, "No single moment decided it"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(list, "No single moment decided the outcome"), 1);
     CU_ASSERT_EQUAL(press_at(&overview, '1'), WISH_NONE);
     CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_NONE);
     CU_ASSERT_FALSE(overview_open_run(&overview, WISH_OPEN, &app, &err));

@@ -55,7 +55,7 @@ static void inspector_says_what_is_wrong_without_a_table(void)
     view.view.ui.selected = 0;
     view_draw(&view, DOCK_INSPECTOR);
 
-    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "is dead since") >= 1);
+    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "has been down since") >= 1);
     cluster_view_close(&view);
 }
 
@@ -113,7 +113,7 @@ static void dock_shows_who_moves_a_slot(void)
     view.ui.dock_follows = true;
     story_view_draw(&view, scene_dock, 20 * SIM_SEC);
 
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"moves a slot: n2"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"migrating: n2"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"7000 → n1\""), 1);
     story_view_close(&view);
     story_close(&story);
@@ -163,7 +163,7 @@ static void why_names_the_fault_behind_a_suspicion(void)
 
         CU_ASSERT_EQUAL(draw_occurs(&view.view.list, " suspects n1 "), 1);
         CU_ASSERT_EQUAL(draw_occurs(&view.view.list, rows[i].because), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "It has no cause"), 0);
+        CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "No recorded cause"), 0);
         cluster_view_close(&view);
     }
 }
@@ -280,7 +280,7 @@ static void source_marks_the_line_now_executing(void)
     ClusterView view;
     cluster_view_open(&view);
     view_draw(&view, DOCK_SOURCE);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "A trace file holds what happened"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "A trace does not contain its script"), 1);
     view.view.ui.source_text = "-- a comment\nc:create()\nwait \"5s\"\n";
     view.view.ui.source_line = 2;
 

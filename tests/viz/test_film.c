@@ -91,7 +91,7 @@ static void first_ask_is_seen_leg_by_leg(void)
         asked = index->redirects.items[0].time;
         if (bench.app.time < asked || bench.app.ui.slow_factor == 0) continue;
         uint32_t legs = 0;
-        legs += draw_occurs(&bench.app.list, "\"ASK n2: only this once\"") > 0;
+        legs += draw_occurs(&bench.app.list, "\"ASK n2: one request\"") > 0;
         legs += draw_occurs(&bench.app.list, "\"ASKING, GET ") > 0;
         frames[legs]++;
     }

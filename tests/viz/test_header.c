@@ -120,7 +120,7 @@ static void state_is_told_by_sign_and_word(void)
                 {0, 5, 6, 7, 0, "fail", "seen by 5 of 5", "6 → 7"},
                 {4, 2, 6, 7, 0, "fail", "seen by 2 of 6", "6 → 7"},
                 {6, 0, 6, 7, 5461, "split", "ok 6 · fail 0", "6 | 7"},
-                {0, 0, 0, 0, 0, "none", "no node runs", "0"}};
+                {0, 0, 0, 0, 0, "none", "no node is up", "0"}};
     for (uint32_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         HeaderBench bench;
         bench_open(&bench, "09-x.lua", "x");

@@ -213,7 +213,7 @@ static void little_heat_changes_nothing(void)
                   3 * SIM_SEC);
     frame(&bench);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"Hot slots\""), 0);
-    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "bright ones get requests") == 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "bright slots get requests") == 1);
     bench_close(&bench);
 }
 

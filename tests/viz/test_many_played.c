@@ -56,7 +56,7 @@ static void pause_shows_the_slot_that_is_open(void)
     press(&bench, ' ');
     char title[60];
     const OpenSlotModel *open = &bench.app.model.open_slots.items[0];
-    snprintf(title, sizeof(title), "\"Slot %u moves from n%u to n7\"", open->slot,
+    snprintf(title, sizeof(title), "\"Slot %u is moving from n%u to n7\"", open->slot,
              open->source + 1u);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, title), 1);
     snprintf(title, sizeof(title), "slot %u of 400\"", bench.app.model.operation.moved + 1);

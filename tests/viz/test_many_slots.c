@@ -149,7 +149,7 @@ static void the_list_tells_now_and_then_and_who_is_behind(void)
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
     story_view_frame(&play.view, ended + SIM_SEC); /* now is then */
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " → "),
-                    draw_occurs(&play.view.list, "now → then"));
+                    draw_occurs(&play.view.list, "now → planned"));
     script_view_close(&play);
 }
 
@@ -175,7 +175,7 @@ static void the_timeline_has_sources_arrivals_and_redirects(void)
     model_seek(&play.view.model, ended);
     lanes_build(&lanes, &play.view.model, &options);
     const OperationModel *operation = &play.view.model.operation;
-    CU_ASSERT_EQUAL(lane_called(&lanes, "Slots leave")->spans.count, 3);
+    CU_ASSERT_EQUAL(lane_called(&lanes, "Slots sent")->spans.count, 3);
 
     for (int back = 0; back < 2; back++) { /* the same lanes, then an earlier moment */
         model_seek(&play.view.model, back ? middle() : ended);
@@ -221,7 +221,7 @@ static void the_metrics_tell_the_last_whole_second(void)
         snprintf(words, sizeof(words), "\"%u\"", metrics[i]);
         CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
     }
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Slowest 1 of 100\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"p99 latency\""), 1);
     script_view_close(&play);
 }
 
@@ -248,8 +248,8 @@ static void the_stage_has_a_field_for_each_source_and_does_not_flicker(void)
         story_view_frame(&play.view, time + frame * 16 * SIM_MS);
         CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"M\""), 1);
         CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"I\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"to go\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Slowest 1 of 100\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"remaining\""), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"p99 latency\""), 1);
         CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "α"), 0); /* letters of factions */
     }
     script_view_close(&play);
@@ -265,7 +265,7 @@ static void the_title_tells_how_far_it_is(void)
     story_view_frame(&play.view, middle());
     snprintf(head, sizeof(head), "\"%u slots move to n4\"", play.view.model.operation.planned);
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, head), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " more each second, "), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " per second, "), 1);
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "dots: planned"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, ", open\""), 0); /* no picture of one slot */
     story_view_frame(&play.view, ended + SIM_SEC);

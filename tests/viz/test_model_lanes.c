@@ -103,19 +103,19 @@ static void a_failover_is_told_as_it_goes(void)
                  "cluster_state: 0.000-0.500 'fail'! 0.500-1.500 'ok'>\n");
     expect_lanes(&told, 3350, options,
                  "Faults: 1.000-3.350 'n1 killed'> ~3.000 'T = 2 s after'\n"
-                 "Beliefs on n1: 3.200 'P? n2' 3.300 'n4'\n"
+                 "Flags for n1: 3.200 'P? n2' 3.300 'n4'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.350 'ok'>\n");
     expect_lanes(&told, 4050, options,
                  "Faults: 1.000-4.050 'n1 killed'> ~3.000 'T = 2 s after'\n"
-                 "Beliefs on n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'!\n"
+                 "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'!\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.050 'fail'!>\n"
-                 "Roles: 4.000-4.050 'n4 asks, epoch 4'>\n");
+                 "Roles: 4.000-4.050 'n4 candidate, epoch 4'>\n");
     expect_lanes(&told, 6000, options,
                  "Faults: 1.000-5.000 'n1 killed' ~3.000 'T = 2 s after'\n"
-                 "Beliefs on n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'! 5.200 'ok n2'\n"
+                 "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'! 5.200 'ok n2'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.100 'fail'! "
-                 "4.100-5.000 'ok' 5.000-5.200 'fail in part'! 5.200-6.000 'ok'>\n"
-                 "Roles: 4.000-4.100 'n4 asks, epoch 4' 4.100 'n4 primary'\n");
+                 "4.100-5.000 'ok' 5.000-5.200 'partly fail'! 5.200-6.000 'ok'>\n"
+                 "Roles: 4.000-4.100 'n4 candidate, epoch 4' 4.100 'n4 primary'\n");
     told_close(&told);
 }
 
@@ -133,8 +133,8 @@ static void nothing_of_the_future_stays(void)
     expect_lanes(&told, 6000, window(4050, 5100),
                  "Faults: 1.000-5.000 'n1 killed'\n"
                  "cluster_state: 3.400-4.100 'fail'! 4.100-5.000 'ok' "
-                 "5.000-5.200 'fail in part'!\n"
-                 "Roles: 4.000-4.100 'n4 asks, epoch 4' 4.100 'n4 primary'\n");
+                 "5.000-5.200 'partly fail'!\n"
+                 "Roles: 4.000-4.100 'n4 candidate, epoch 4' 4.100 'n4 primary'\n");
     told_close(&told);
 }
 
@@ -170,8 +170,8 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
 
     expect_lanes(&told, 2000, options,
                  "Faults: 1.000-2.000 'wall: n1 | n2 n3 n4'> ~3.000 'T = 2 s after'\n"
-                 "Island 1 state: 0.000-2.000 'ok (has not noticed)'> "
-                 "~3.700 'n1 stops itself (timer due 3.70)'\n"
+                 "Island 1 state: 0.000-2.000 'ok (not detected yet)'> "
+                 "~3.700 'n1 stops writes (timer due 3.70)'\n"
                  "Island 2 state: 0.000-2.000 'ok'>\n"
                  "Owners of 866: 0.000-2.000 'n1'>(0)\n");
     expect_lanes(&told, 5500, options,
@@ -184,7 +184,7 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
                  "Roles: 3.600 'n4 primary'\n");
     expect_lanes(&told, 6000, window(5500, 8000),
                  "Faults:\n"
-                 "cluster_state: 3.700-6.000 'fail in part'!>\n");
+                 "cluster_state: 3.700-6.000 'partly fail'!>\n");
     told_close(&told);
 }
 

@@ -126,14 +126,14 @@ static void keys_choose_and_give(void)
     Bench bench;
     bench_open_at(&bench, script, 3 * SIM_SEC);
     press(&bench, 'g');
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Choose slots first: drag over the slot map.");
+    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Select slots first: drag over the slot map.");
     press(&bench, KEY_DOWN);
     press(&bench, KEY_DOWN);
     press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
     press_with(&bench, KEY_DOWN, MODIFIER_SHIFT);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"128–257: 130 slots\""), 1);
     press(&bench, 'g');
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Choose a node first: click it or press Tab.");
+    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Select a node first: click it or press Tab.");
     press(&bench, KEY_TAB);
     press(&bench, KEY_TAB);
 
@@ -155,13 +155,13 @@ static void who_cannot_take_slots_is_told(void)
         uint16_t first, last;
         const char *want;
     } rows[] = {
-        {0, 10, 20, "n1 has these slots already."},
-        {0, 10, 10, "n1 has this slot already."},
+        {0, 10, 20, "n1 already owns these slots."},
+        {0, 10, 10, "n1 already owns this slot."},
         {3, 10, 20, "n4 is a replica. Only primaries have slots."},
         {6, 10, 20, "n7 is not in the cluster of n1."},
         {7, 10, 20, "shop is a client. Only primaries have slots."},
-        {2, 10, 20, "n3 is dead. It cannot take slots."},
-        {0, 10920, 10930, "n3 has slot 10923, and does not answer."},
+        {2, 10, 20, "n3 is down. It cannot receive slots."},
+        {0, 10920, 10930, "n3 owns slot 10923, but is not responding."},
     };
     Bench bench;
     bench_open_at(&bench, script, 3 * SIM_SEC);
@@ -208,11 +208,11 @@ static void refusal_of_redis_cli_is_told(void)
     choose(&bench, 30, 40);
     drag(&bench, slot_point(&bench, 35), place(&bench, 1));
     CU_ASSERT_STRING_EQUAL(bench.app.ui.message,
-                           "Other slots are moving. Wait until they have arrived.");
+                           "Another migration is in progress. Wait until it ends.");
     bench_close(&bench);
 }
 
-/* In the past another future begins; taken back, the run is as if nothing had been done. A move that
+/* In the past a new branch starts; taken back, the run is as if nothing had been done. A move that
  * was begun before a later command is done again with it. */
 static void moves_begin_in_the_past_and_are_taken_back(void)
 {
@@ -222,7 +222,7 @@ static void moves_begin_in_the_past_and_are_taken_back(void)
     choose(&bench, 0, 9);
     drag(&bench, slot_point(&bench, 5), place(&bench, 1));
     CU_ASSERT_EQUAL(source_end(&bench.app.source), 1500 * SIM_MS);
-    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "another future begins"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "a new branch starts"));
     go(&bench, 20 * SIM_SEC);
     CU_ASSERT_EQUAL(owner(&bench, 9), 1);
     uint64_t hash = trace_hash(bench.app.source.trace);
@@ -234,7 +234,7 @@ static void moves_begin_in_the_past_and_are_taken_back(void)
     CU_ASSERT_EQUAL(trace_hash(bench.app.source.trace), hash);
     press_with(&bench, 'z', MODIFIER_CTRL);
 
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Taken back: c:reshard {"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Undone: c:reshard {"));
     go(&bench, 20 * SIM_SEC);
     CU_ASSERT_EQUAL(owner(&bench, 9), 0);
     bench_close(&bench);
@@ -258,7 +258,7 @@ static void trace_file_says_why_not(void)
     drag(&bench, slot_point(&bench, 5), place(&bench, 1));
 
     CU_ASSERT_STRING_EQUAL(bench.app.ui.message,
-                           "A trace file cannot be changed; open the scenario itself for that.");
+                           "A trace file cannot be changed; open the scenario instead.");
     app_close(&bench.app);
     bench.app = live;
     remove(path);

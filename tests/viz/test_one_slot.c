@@ -39,11 +39,11 @@ static void steps_follow_the_marks_and_the_keys(void)
         MoveStep now;
         uint32_t source, target;
         const char *says;
-    } rows[] = {{2500, STEP_IMPORTING, 0, 0, "not told to n1"},
+    } rows[] = {{2500, STEP_IMPORTING, 0, 0, "not set on n1"},
                 {3500, STEP_MIGRATING, 3, 0, "0 of 3 keys"},
                 {5900, STEP_MIGRATE, 2, 1, "1 of 3 keys"},
                 {7900, STEP_MIGRATE, 1, 2, "2 of 3 keys"},
-                {9900, STEP_MIGRATE, 0, 3, "a new owner"},
+                {9900, STEP_MIGRATE, 0, 3, "assign the owner"},
                 {11900, STEP_NODE, 0, 3, "n2 is the owner"}};
     ScriptView play;
     begin(&play, "", "");
@@ -113,7 +113,7 @@ static void broken_move_stays_in_the_picture(void)
     story_view_stage(&play.view, trace_end(play.view.trace));
     CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
     CU_ASSERT_TRUE(slot.is_broken && !slot.is_over);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"nobody goes on\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"interrupted\""), 1);
     script_view_close(&play);
 }
 

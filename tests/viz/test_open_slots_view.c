@@ -107,7 +107,7 @@ static void draw_marks(const MarkRow *row, bool has_second, StoryView *view, Sto
 }
 
 /* A slot that moves alone is striped on the map as soon as its source knows, and beside the map stands
- * who answers what: that a mark is missing is no alarm. */
+ * replies by node: that a mark is missing is no alarm. */
 static void slot_that_moves_alone_is_explained(void)
 {
     for (size_t i = 0; i < ARRAY_LENGTH(mark_rows); i++) {
@@ -117,8 +117,8 @@ static void slot_that_moves_alone_is_explained(void)
         bool any = mark_rows[i].migrating || mark_rows[i].importing;
         CU_ASSERT_EQUAL(draw_occurs(&view.list, " hatch ") > 0, mark_rows[i].migrating);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"slot 324\""), any);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Slot 324: who answers what\""), any);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, "says so"), 0);
+        CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Slot 324: replies by node\""), any);
+        CU_ASSERT_EQUAL(draw_occurs(&view.list, "open only on"), 0);
         story_view_close(&view);
         story_close(&story);
     }
@@ -134,7 +134,7 @@ static void first_of_several_is_magnified(void)
         draw_marks(row, true, &view, &story);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Slot 324, open\""), 1);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, " dots ") > 0, row->importing);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, "says so"), row->migrating != row->importing);
+        CU_ASSERT_EQUAL(draw_occurs(&view.list, "open only on"), row->migrating != row->importing);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"keys left\""), row->migrating);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"keys here\""), row->importing);
         story_view_close(&view);
@@ -158,7 +158,7 @@ static void belief_shows_its_own_marks_only(void)
         draw_frame(&view, 1000);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"keys left\""), rows[i].left);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"keys here\""), rows[i].here);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, "says so"), 0);
+        CU_ASSERT_EQUAL(draw_occurs(&view.list, "open only on"), 0);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"M\""), rows[i].left);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"I\""), rows[i].here);
         story_view_close(&view);
@@ -199,7 +199,7 @@ static void slot_of_nobody_has_a_frame_a_range_has_words(void)
     story_view_open(&view, story.trace, 1920, 1080);
     story_view_draw(&view, scene_slots, SIM_SEC);
 
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"nobody's 8001–9999\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"no owner 8001–9999\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"2000 slots have no owner\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "12 12 fill 0D1014FF line FF8A45FF"), 1);
     story_view_close(&view);
@@ -217,7 +217,7 @@ static void hover_tells_the_move_and_who_does_not_know_of_it(void)
         {true, true, "migrating n1 → n2, 13 keys left, 20 arrived"},
         {true, false, "migrating n1 → n2, 13 keys left; n2 does not import it"},
         {false, true, "importing n2 ← n1, 20 keys here; n1 does not migrate it"},
-        {false, false, "n1 takes writes for it"},
+        {false, false, "n1 accepts writes for it"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = moving();
@@ -242,7 +242,7 @@ static void stage_and_inspector_tell_it_at_both_ends(void)
     story_view_open(&view, story.trace, 1920, 1080);
     view.ui.selected = 0;
     draw_frame(&view, 1000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Slot 324 moves from n1 to n2\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Slot 324 is moving from n1 to n2\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"M\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"I\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"slot 324 to n2\""), 1);

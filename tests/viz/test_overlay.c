@@ -39,11 +39,11 @@ static void lua_lines_are_mono_sentences_are_not(void)
     cluster_view_draw(&view, scene_overlay);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "mono"), 1);
 
-    snprintf(view.view.ui.message, sizeof(view.view.ui.message), "Nothing is cut.");
+    snprintf(view.view.ui.message, sizeof(view.view.ui.message), "There is no partition.");
     cluster_view_draw(&view, scene_overlay);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "mono"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "Nothing is cut."), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "There is no partition."), 1);
     cluster_view_close(&view);
 }
 
@@ -58,12 +58,12 @@ static void hover_tells_of_nodes_and_slots(void)
     view.view.ui.hovered_slot = 866;
     cluster_view_draw(&view, scene_overlay);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "slot 866  shard A"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "n1 takes writes for it"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "n1 accepts writes for it"), 1);
     fixture_kill(&view.fixture, 0, false);
 
     cluster_view_draw(&view, scene_overlay);
 
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "nobody would take a write"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "no node accepts writes"), 1);
     cluster_view_close(&view);
 }
 

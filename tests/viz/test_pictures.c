@@ -92,7 +92,7 @@ static void maps_of_clients(void)
     bench_open(&bench, script);
     CU_ASSERT_EQUAL(shown(&bench, 75 * SIM_SEC, "\"some words\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"0 MOVED\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"old: 1\""), 2);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"stale: 1\""), 2);
     bench_close(&bench);
 }
 

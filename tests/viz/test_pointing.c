@@ -112,7 +112,7 @@ static void message_covers_no_node_in_the_small_form(void)
 
     press(&bench, 'k');
 
-    Point at = draw_text_at(&bench.app.list, "Choose a node first: click it or press Tab.");
+    Point at = draw_text_at(&bench.app.list, "Select a node first: click it or press Tab.");
     CU_ASSERT(at.y > app_layout(&bench.app).timeline.y);
     bench_close(&bench);
 }

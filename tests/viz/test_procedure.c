@@ -173,8 +173,8 @@ static void steps_are_told_with_what_is_waited_for(void)
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Shard C\""), 1); /* comes next */
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"is stopped\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"about 10 s\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"2 of 6 done, 45 s to go\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n5 for n2, planned\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"2 of 6 done, 45 s left\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n5 to replace n2\""), 1);
 
     view.ui.lens = LENS_NODE; /* which knows nothing of operators */
     view.ui.selected = 1;
@@ -215,7 +215,7 @@ static void broken_operation_says_why_until_the_lesson_goes_on(void)
     draw(&view, 80000);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Stopped at\""), 1);
     CU_ASSERT_TRUE(draw_occurs(&view.list, "does not answer after its") >= 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Go on\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Resume\""), 1);
 
     draw(&view, 91000);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Stopped at\""), 0);
@@ -228,7 +228,7 @@ static void buttons_are_where_they_are_drawn(void)
 {
     static const float sizes[][2] = {{1920, 1080}, {853, 480}};
     static const char *const titles[] = {"Stop after this node", "Kill n5 now",
-                                         "Kill the script itself"};
+                                         "Kill the operator"};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         Story story = half_way();
         story_start(&story, 4);

@@ -34,7 +34,7 @@ static void it_stops_after_this_node_and_goes_on(void)
 
     press(&bench, '1');
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "shop:operation():stop_after_step()"));
-    CU_ASSERT_TRUE(procedure_stands(&bench.app.model)); /* it will: the button says "Go on" */
+    CU_ASSERT_TRUE(procedure_stands(&bench.app.model)); /* it will: the button says "Resume" */
     later(&bench, &time);
     later(&bench, &time);
     uint32_t stopped = later(&bench, &time);

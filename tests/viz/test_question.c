@@ -159,7 +159,7 @@ static void hands_are_counted_for_each_choice(void)
     bench_open(&bench, script);
     bench.app.director = false;
     press(&bench, 'a');
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "no question"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "needs a question"));
     play_to_question(&bench);
 
     press(&bench, 'a');

@@ -53,7 +53,7 @@ static void a_box_and_a_line_tell_how_it_goes(void)
         {"quiet", {.connections = 3}, "\"3 open\"", NULL},
         {"busy", {.connections = 3, .answers = 48211}, "\"3 open, 48 000/s\"", NULL},
         {"gone", {.answers = 1}, "\"1/s\"", NULL},
-        {"sent on",
+        {"redirects",
          {.connections = 1, .answers = 1, .moved = 1, .reply = {"-MOVED 5 n2", 11}},
          "\"1 open, 1/s\"",
          "\"MOVED 5\""},
@@ -69,7 +69,7 @@ static void a_box_and_a_line_tell_how_it_goes(void)
         {"frozen",
          {.connections = 2, .waiting = 1, .waits = 1500 * SIM_MS},
          "\"2 open\"",
-         "\"waits for 2.500 s\""},
+         "\"no reply for 2.500 s\""},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = served(6);
@@ -170,7 +170,7 @@ static void the_inspector_lists_trouble_first(void)
     story_view_draw(&view, scene_dock, SIM_SEC);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop\""),
                     1); /* nobody has chosen: it is what the run is about */
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"5 wait for 2.0 s\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"5 requests waiting for 2.0 s\""), 1);
     CU_ASSERT_TRUE(draw_text_at(&view.list, "GET b").y < draw_text_at(&view.list, "GET a").y);
     story_view_close(&view);
     story_close(&story);
@@ -205,8 +205,9 @@ static void the_timeline_tells_when_they_had_trouble(void)
     model_seek(&model, 4 * SIM_SEC);
     lanes_build(&lanes, &model, &options);
     lanes_dump(&lanes, &got);
-    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&got), "Real clients: 1.000-2.000 'wait' 2.000-3.000 "
-                                                    "'errors'! 3.000 '3 lost at n2'\n"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&got),
+                                  "Real clients: 1.000-2.000 'waiting' 2.000-3.000 "
+                                  "'errors'! 3.000 '3 lost at n2'\n"));
     text_deinit(&got);
     lanes_deinit(&lanes);
     model_deinit(&model);
@@ -229,7 +230,7 @@ static void a_node_is_added_and_a_remark_is_made(void)
 
     type(&bench, "yk \"1\" \\");
     press(&bench, KEY_BACKSPACE);
-    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Say: k") == 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Note: k") == 1);
     press(&bench, KEY_RETURN);
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "say \"k \\\"1\\\" \"\n"));
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_RUNNING); /* k was a letter */
@@ -257,13 +258,13 @@ static void a_served_run_is_not_carried_ahead(void)
         CU_ASSERT_EQUAL(source_end(&bench.app.source), 2 * SIM_SEC);
     }
     CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 1000);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "Space lets them go on"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "Space resumes"), 1);
 
     press(&bench, KEY_HOME);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "You look back 2.0 s"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "Showing 2.0 s ago"), 1);
     press(&bench, KEY_TAB);
     press(&bench, 'k');
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "The End key leads to the present"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "End returns to the present"), 1);
     press(&bench, ' ');
     CU_ASSERT_EQUAL(bench.app.time, 2 * SIM_SEC);
     CU_ASSERT_FALSE(bench.app.ui.paused);

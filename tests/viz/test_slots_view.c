@@ -183,7 +183,7 @@ static void contested_slots_show_both_owners(void)
 
     CU_ASSERT_TRUE(draw_lines(&run.list, "polygon") >= 10); /* rows of teeth */
     CU_ASSERT_EQUAL(draw_occurs(&run.list, "contested n"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"writable too\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"also writable\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"bright: the higher epoch\""), 1);
 
     /* A second pair contests the next shard: each is told of its own rival. */
@@ -196,7 +196,7 @@ static void contested_slots_show_both_owners(void)
     CU_ASSERT_EQUAL(draw_occurs(&run.list, want), 1);
     snprintf(want, sizeof(want), "contested n%d | n%d", owner + 1, rival + 1);
     CU_ASSERT_EQUAL(draw_occurs(&run.list, want), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"writable too\""), 2);
+    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"also writable\""), 2);
     view_run_close(&run);
 }
 
@@ -254,7 +254,7 @@ static void owner_who_refuses_is_named(void)
     bitset_add(wall.to, run.model.holder_host[16383]);
     for (int is_cut = 0; is_cut < 2; is_cut++) {
         char refuses[40];
-        snprintf(refuses, sizeof(refuses), "\"n%d refuses keys\"", alone + 1);
+        snprintf(refuses, sizeof(refuses), "\"n%d rejects requests\"", alone + 1);
         for (uint32_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
             view_run_resize(&run, sizes[i][0], sizes[i][1], 1);
             Layout layout = scene_layout(&run.ui, SCENE_LANES);

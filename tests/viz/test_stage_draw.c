@@ -163,15 +163,15 @@ static void election_shows_votes_letters_and_what_each_node_does(void)
     stage_bench_draw(&bench);
 
     CU_ASSERT(shows(&bench, "Epoch 7 election"));
-    CU_ASSERT(shows(&bench, "n5 asks for votes to replace n1"));
+    CU_ASSERT(shows(&bench, "n5 requests votes to replace n1"));
     CU_ASSERT(shows(&bench, "candidate"));
     CU_ASSERT(shows(&bench, "voted for n5"));
     CU_ASSERT(shows(&bench, "has not voted"));
-    CU_ASSERT(shows(&bench, "dead 2.0 s"));
+    CU_ASSERT(shows(&bench, "down 2.0 s"));
     CU_ASSERT(shows(&bench, "F! at all 5 others"));
     CU_ASSERT(shows(&bench, "F!"));
     CU_ASSERT(shows(&bench, "R"));
-    CU_ASSERT(shows(&bench, "AUTH_REQUEST asks"));
+    CU_ASSERT(shows(&bench, "AUTH_REQUEST"));
     stage_bench_deinit(&bench);
 }
 
@@ -183,8 +183,8 @@ static void unnoticed_death_is_told_as_such(void)
 
     stage_bench_draw(&bench);
 
-    CU_ASSERT(shows(&bench, "n1 is silent 2.0 s"));
-    CU_ASSERT(shows(&bench, "nobody has noticed"));
+    CU_ASSERT(shows(&bench, "n1 has been down for 2.0 s"));
+    CU_ASSERT(shows(&bench, "not detected yet"));
     stage_bench_deinit(&bench);
 }
 
@@ -199,7 +199,7 @@ static void all_that_ails_a_machine_is_told(void)
     stage_bench_draw(&bench);
 
     CU_ASSERT(shows(&bench, "50 times slower"));
-    CU_ASSERT(shows(&bench, "its disk is full"));
+    CU_ASSERT(shows(&bench, "disk full"));
     CU_ASSERT(shows(&bench, "clock 20 s behind"));
     stage_bench_deinit(&bench);
 }
@@ -216,7 +216,7 @@ static void lonely_nodes_know_only_themselves(void)
 
     stage_bench_draw(&bench);
 
-    CU_ASSERT(shows(&bench, "Six lonely nodes"));
+    CU_ASSERT(shows(&bench, "Six unconnected nodes"));
     CU_ASSERT_EQUAL(draw_occurs(&bench.list, "\"knows only itself\""), 6);
     CU_ASSERT_EQUAL(draw_lines(&bench.list, "curve"), 0); /* no link between them */
     stage_bench_deinit(&bench);
@@ -251,12 +251,12 @@ static void nothing_waits_for_the_dead(void)
     flight.sent = bench.model.time - SIM_SEC;
     flights_add(NULL, &bench.model.state.flights, flight);
     stage_bench_draw(&bench);
-    CU_ASSERT(shows(&bench, "1 message waits at the cut"));
+    CU_ASSERT(shows(&bench, "1 message blocked by the partition"));
 
     stage_bench_kill(&bench, 0);
     stage_bench_draw(&bench);
 
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "waits at the cut"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "blocked by the partition"), 0);
     stage_bench_deinit(&bench);
 }
 
@@ -316,10 +316,10 @@ static void belief_shows_what_one_node_knows(void)
     stage_bench_draw(&bench);
 
     CU_ASSERT(shows(&bench, "What n2 believes"));
-    CU_ASSERT(shows(&bench, "n2 has never heard of it"));
-    CU_ASSERT(shows(&bench, "silent to n2"));
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "dead"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "nobody has noticed"), 0);
+    CU_ASSERT(shows(&bench, "unknown to n2"));
+    CU_ASSERT(shows(&bench, "suspected by n2"));
+    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "down"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "not detected yet"), 0);
     stage_bench_deinit(&bench);
 }
 
@@ -368,7 +368,7 @@ static void primary_is_drawn_as_the_tokens_say(void)
                       "rect 276.8 172.8 62.4 62.4 radius 11.2 fill 0072B2FF\n"
                       "text 308 205.6 center sans-bold 18 FFFFFFFF \"n1\"\n"
                       "text 308 220.9 center mono-medium 12 FFFFFFFF \"e1\"\n"
-                      "text 24 34 left sans-semibold 16 ECEFF3FF \"One node has every slot\"\n"
+                      "text 24 34 left sans-semibold 16 ECEFF3FF \"One node owns every slot\"\n"
                       "text 24 56 left sans 13 7D8794FF "
                       "\"1 primary and 0 replicas, every slot is served\"\n"
                       "unclip\n"));
@@ -386,7 +386,7 @@ void test_stage_draw_suite(void)
                 election_shows_votes_letters_and_what_each_node_does);
     CU_add_test(suite, "an unnoticed death is told as such", unnoticed_death_is_told_as_such);
     CU_add_test(suite, "all that ails a machine is told", all_that_ails_a_machine_is_told);
-    CU_add_test(suite, "lonely nodes know only themselves", lonely_nodes_know_only_themselves);
+    CU_add_test(suite, "unconnected nodes know only themselves", lonely_nodes_know_only_themselves);
     CU_add_test(suite, "a cut zone becomes an island behind a strait",
                 cut_zone_becomes_an_island_behind_a_strait);
     CU_add_test(suite, "nothing waits for the dead", nothing_waits_for_the_dead);

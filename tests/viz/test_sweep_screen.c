@@ -64,7 +64,7 @@ static void every_run_has_its_dot(void)
             CU_ASSERT_EQUAL(covered, 0);
             CU_ASSERT_EQUAL(cloud.rows.items[1].missing, sizes[i] / 100);
             sweep_screen_frame(&cloud, &metrics);
-            CU_ASSERT_EQUAL(draw_occurs(&cloud.list, " without it\""), 3);
+            CU_ASSERT_EQUAL(draw_occurs(&cloud.list, " no value\""), 3);
         }
         CU_ASSERT_EQUAL(cloud.runs_a_dot == 1, sizes[i] < 1000);
         sweep_screen_close(&cloud);

@@ -66,19 +66,19 @@ static void replica_that_is_behind_answers_with_an_old_value(void)
 
     go(&bench, write + 20 * SIM_MS);
     expect_shown(&bench, "\"SET hello two\"", 2); /* here and in the console */
-    expect_shown(&bench, "\"old: n1 has \"two\"\"", 1);
-    expect_shown(&bench, " lacks ", 1);
+    expect_shown(&bench, "\"stale: n1 has \"two\"\"", 1);
+    expect_shown(&bench, " lags by ", 1);
     expect_shown(&bench, "\"offset ", 2);
 
     go(&bench, asked(&bench, "GET hello", 2) + 10 * SIM_MS); /* the copy is there */
-    expect_shown(&bench, "\"old: ", 0);
-    expect_shown(&bench, " lacks ", 0);
+    expect_shown(&bench, "\"stale: ", 0);
+    expect_shown(&bench, " lags by ", 0);
     expect_shown(&bench, "\"offset ", 2);
 
     app_resize(&bench.app, 1280, 720, 1.5f);
     go(&bench, write + 20 * SIM_MS);
     expect_shown(&bench, "\"SET hello\"", 1);
-    expect_shown(&bench, " lacks ", 1); /* a small screen says it in words, too */
+    expect_shown(&bench, " lags by ", 1); /* a small screen says it in words, too */
     bench_close(&bench);
 }
 
@@ -89,12 +89,12 @@ static void wait_tells_who_has_the_write(void)
     SimTime wait = asked(&bench, "WAIT 1 5000", 1);
 
     go(&bench, wait + 50 * SIM_MS);
-    expect_shown(&bench, "\"waits 50 ms\"", 1);
+    expect_shown(&bench, "\"waiting 50.0 ms\"", 1);
     expect_shown(&bench, " does not have it yet\"", 1);
     go(&bench, wait + 120 * SIM_MS);
-    expect_shown(&bench, " has it, and answers\"", 1);
+    expect_shown(&bench, " has it, ACK pending\"", 1);
     go(&bench, wait + 200 * SIM_MS);
-    expect_shown(&bench, "\"waits ", 0);
+    expect_shown(&bench, "\"waiting ", 0);
     go(&bench, wait + 10 * SIM_SEC); /* long ago */
     expect_shown(&bench, "\"WAIT 1 5000\"", 0);
     bench_close(&bench);
@@ -106,9 +106,9 @@ static void writes_without_a_client_are_counted(void)
     bench_open_at(&bench, script, 40 * SIM_SEC);
     SimTime begin = asked(&bench, "WAIT 1 5000", 1) + 10 * SIM_SEC;
     go(&bench, begin + SIM_SEC);
-    expect_shown(&bench, " writes a second\"", 1);
+    expect_shown(&bench, " writes/s\"", 1);
     go(&bench, begin + 5 * SIM_SEC);
-    expect_shown(&bench, " writes a second\"", 0);
+    expect_shown(&bench, " writes/s\"", 0);
     bench_close(&bench);
 }
 
@@ -163,11 +163,11 @@ static void client_without_answers_says_so(void)
     story_at(&story, 60000);
     story_view_open(&view, story.trace, 1920, 1080);
     draw_stage(&view, &plan, 1500);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last answer"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last reply"), 0);
     draw_stage(&view, &plan, 6000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"last answer 5.000 s ago\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"last reply 5.000 s ago\""), 1);
     draw_stage(&view, &plan, 59000); /* it has ended long ago */
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last answer"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last reply"), 0);
     stage_plan_deinit(&plan);
     story_view_close(&view);
     story_close(&story);
@@ -208,7 +208,7 @@ static void client_at_rest_misses_no_answer(void)
         source_run(&app.source, rows[i].at);
         play_jump(&app, rows[i].at);
         app_frame(&app, &metrics);
-        CU_ASSERT_EQUAL(draw_occurs(&app.list, "\"last answer"), rows[i].silent);
+        CU_ASSERT_EQUAL(draw_occurs(&app.list, "\"last reply"), rows[i].silent);
     }
     app_close(&app);
 }
@@ -267,8 +267,8 @@ static void split_brain_shows_its_writers(void)
         SimSpan after; /* the wall */
         const char *words;
     } rows[] = {{3 * SIM_SEC, "\"10/s\""}, /* the bakery */
-                {3 * SIM_SEC, "\"last answer 3."},
-                {9 * SIM_SEC, "\"write refused\""},
+                {3 * SIM_SEC, "\"last reply 3."},
+                {9 * SIM_SEC, "\"write rejected\""},
                 {14 * SIM_SEC, "\"10/s\""}}; /* the cafe */
     App app;
     Error err = {{0}};

@@ -44,12 +44,12 @@ static void name_sides(App *app)
     const FutureChange *change = &branches->change;
     Branch *sides = picture->sides;
     char time[40];
-    snprintf(sides[0].title, sizeof(sides[0].title), "As it was");
+    snprintf(sides[0].title, sizeof(sides[0].title), "Original run");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
-             app->source.script ? "what happens without the change" : "what was recorded");
+             app->source.script ? "without the change" : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
-    snprintf(sides[1].under, sizeof(sides[1].under), "the only difference, from %s s on", time);
+    snprintf(sides[1].under, sizeof(sides[1].under), "the only change, made at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     const char *file = text_file_name(app->source.name);
     snprintf(picture->name, sizeof(picture->name), "%.*s", (int)strcspn(file, "."), file);
@@ -63,7 +63,7 @@ static void name_sides(App *app)
 bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err)
 {
     Branches *branches = calloc(1, sizeof(*branches));
-    if (!branches) return error_set(err, "there is no memory for another future");
+    if (!branches) return error_set(err, "out of memory for another branch");
     branches->change = *change;
     branches->until = until;
     branches->stride = STRIDE_FIRST;
@@ -235,9 +235,9 @@ static void tell_progress(Branches *branches, SimTime goal)
     BranchScreen *picture = &branches->picture;
     double at = (double)branch_screen_known_to(picture) / 1e9;
     if (goal < LONGEST)
-        snprintf(picture->progress, sizeof(picture->progress), "Played up to %.0f of %.0f s.", at,
+        snprintf(picture->progress, sizeof(picture->progress), "Simulated %.0f of %.0f s.", at,
                  (double)goal / 1e9);
-    else snprintf(picture->progress, sizeof(picture->progress), "Played up to %.0f s.", at);
+    else snprintf(picture->progress, sizeof(picture->progress), "Simulated %.0f s.", at);
 }
 
 /* Another version may play the commands of a recorded run differently. */
@@ -375,11 +375,11 @@ void branch_keep(App *app, uint32_t side)
 {
     BranchScreen *picture = &app->branches->picture;
     if (!picture->is_whole) {
-        branch_screen_say(picture, "It can be kept as soon as it is whole.");
+        branch_screen_say(picture, "A branch can be kept once it is fully simulated.");
         return;
     }
     app->ui.theme = picture->ui.theme;
     app->ui.paused = true;
     take_run(app, side);
-    app_message(app, "This is the run now. Ctrl Z takes the last change back.");
+    app_message(app, "This branch is now the run. Ctrl Z undoes the last change.");
 }

@@ -15,11 +15,11 @@ static void next_difference(BranchScreen *picture, int direction)
 {
     picture->ui.paused = true;
     if (!picture->is_whole)
-        branch_screen_say(picture, "The differences are known when both futures are whole.");
+        branch_screen_say(picture, "Differences are available once both branches are simulated.");
     else if (!branch_screen_step(picture, direction))
         branch_screen_say(picture, "%s",
-                          direction > 0 ? "After this nothing happens in one future only."
-                                        : "Before this both futures are the same.");
+                          direction > 0 ? "There are no later differences."
+                                        : "There are no earlier differences.");
 }
 
 static void select_next(BranchScreen *picture, int direction)

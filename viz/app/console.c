@@ -275,7 +275,7 @@ static void give_up(App *app, ConsoleCall *call)
 
 static void branch_here(App *app)
 {
-    if (hand_stand_here(app)) app_message(app, "Another future begins here.");
+    if (hand_stand_here(app)) app_message(app, "A new branch starts here.");
 }
 
 /* --- keys --- */

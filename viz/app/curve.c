@@ -53,7 +53,7 @@ static OverviewWish without_fault(Curve *curve)
     const CurveStep *step = curve_chosen(curve);
     if (step && step->is_fault) return WISH_WITHOUT;
     snprintf(curve->message, sizeof(curve->message),
-             "This was no fault from outside: nothing can be left out here.");
+             "This step is not an injected fault, so it cannot be removed.");
     curve->dirty = true;
     return WISH_NONE;
 }
@@ -117,13 +117,13 @@ OverviewWish curve_input(Curve *curve, const char *folder, const Input *input)
 /* "n5 does not freeze" */
 static void write_spared(const Trace *trace, CommandKind kind, HostId host, char *out, size_t size)
 {
-    const char *words = kind == CMD_KILL     ? "does not die"
+    const char *words = kind == CMD_KILL     ? "does not crash"
                         : kind == CMD_FREEZE ? "does not freeze"
-                        : kind == CMD_SLOW   ? "stays as fast as it was"
-                                             : "has room on its disk";
+                        : kind == CMD_SLOW   ? "is not slowed down"
+                                             : "keeps free disk space";
     TraceState state;
     if (host == HOST_NONE) {
-        snprintf(out, size, "the network stays as it was");
+        snprintf(out, size, "the network fault does not occur");
         return;
     }
     state_init(&state, NULL);
@@ -165,7 +165,7 @@ bool curve_open_run(const Curve *curve, const char *folder, bool without, App *a
     const CurveStep *step = curve_chosen(curve);
     FutureChange change;
     Text path = {0};
-    if (!step) return error_set(err, "no moment is chosen");
+    if (!step) return error_set(err, "no step is selected");
     AppOptions options = {.source.seed = curve->file.seed, .theme = curve->theme};
     text_append(&path, "%s/run.trace", folder);
     bool fine = app_open(app, text_chars(&path), &options, err);
@@ -177,7 +177,8 @@ bool curve_open_run(const Curve *curve, const char *folder, bool without, App *a
     if (find_fault(app->source.trace, step, &change) &&
         branch_open(app, &change, trace_end(app->source.trace), err))
         return true;
-    if (err->text[0] == '\0') error_set(err, "no command made this fault, so none can be left out");
+    if (err->text[0] == '\0')
+        error_set(err, "no command injected this fault, so it cannot be removed");
     app_close(app);
     return false;
 }

@@ -9,7 +9,7 @@
 static bool has_host(App *app, HostId host)
 {
     if (host < app->model.state.hosts.count) return true;
-    app_message(app, "Choose a node first: click it or press Tab.");
+    app_message(app, "Select a node first: click it or press Tab.");
     return false;
 }
 
@@ -72,7 +72,7 @@ void fault_wall(App *app, Point from, Point to, bool oneway)
         else right++;
     }
     if (left == 0 || right == 0) {
-        app_message(app, "All nodes stand on one side of that wall; draw it between them.");
+        app_message(app, "All nodes are on one side of that line; draw it between them.");
         return;
     }
     if (!hand_stand_here(app)) return;
@@ -88,7 +88,7 @@ void fault_add_node(App *app)
 void fault_heal(App *app)
 {
     if (app->model.state.rules.count == 0) {
-        app_message(app, "Nothing is cut.");
+        app_message(app, "There is no partition.");
         return;
     }
     if (!hand_stand_here(app)) return;

@@ -65,11 +65,11 @@ bool hand_stand_here(App *app)
 {
     Error err = {{0}};
     if (!app->source.script) {
-        app_message(app, "A trace file cannot be changed; open the scenario itself for that.");
+        app_message(app, "A trace file cannot be changed; open the scenario instead.");
         return false;
     }
     if (app->ui.question_open) {
-        app_message(app, "First your prediction: press its number.");
+        app_message(app, "Answer the question first: press a number.");
         return false;
     }
     if (app->time >= source_end(&app->source)) {
@@ -77,8 +77,8 @@ bool hand_stand_here(App *app)
         return true;
     }
     if (app->ui.is_served) {
-        app_message(
-            app, "Real clients have seen what came after this. The End key leads to the present.");
+        app_message(app, "The past cannot be changed while real clients are served. End returns to "
+                         "the present.");
         return false;
     }
     uint32_t kept = 0;
@@ -88,7 +88,7 @@ bool hand_stand_here(App *app)
         app_message(app, "%s.", err.text);
         return false;
     }
-    log_line(app, app->time, "-- back here: another future begins");
+    log_line(app, app->time, "-- rewound: a new branch starts here");
     take_new_run(app);
     return true;
 }
@@ -137,11 +137,11 @@ void hand_undo(App *app)
     Text line = {0};
     uint32_t count = app->source.by_hand.count;
     if (!app->source.script || count == 0) {
-        app_message(app, "Nothing was done by hand that could be taken back.");
+        app_message(app, "There is nothing to undo.");
         return;
     }
     if (app->ui.is_served) {
-        app_message(app, "Real clients have seen it: nothing can be taken back.");
+        app_message(app, "Undo is not available while real clients are served.");
         return;
     }
     uint32_t kept = count - 1;
@@ -154,8 +154,8 @@ void hand_undo(App *app)
     if (source_again(&app->source, time, kept, &err)) {
         take_new_run(app);
         app->ui.paused = true;
-        app_message(app, "Taken back: %s", text_chars(&line));
-        log_line(app, time, "-- the last line is taken back");
+        app_message(app, "Undone: %s", text_chars(&line));
+        log_line(app, time, "-- the last line was undone");
     } else {
         app_message(app, "%s.", err.text);
     }

@@ -51,9 +51,9 @@ void keys_show_tab(App *app, DockTab tab, bool over)
 void keys_show_heat(App *app, int mode)
 {
     static const char *const words[] = {
-        [HEAT_OFF] = "The map shows who owns each slot.",
-        [HEAT_REQUESTS] = "The map shows requests: the brighter, the more.",
-        [HEAT_KEYS] = "The map shows keys that were written: the brighter, the more."};
+        [HEAT_OFF] = "The map shows the owner of each slot.",
+        [HEAT_REQUESTS] = "The map shows the request rate of each slot.",
+        [HEAT_KEYS] = "The map shows the number of keys written to each slot."};
     app->ui.heat_chosen = true;
     app->ui.heat = (uint8_t)mode;
     app->dirty = true;
@@ -89,11 +89,11 @@ static void toggle_mark(App *app)
     for (uint32_t i = 0; i < ui->mark_count; i++) {
         if (ui->marks[i] != app->time) continue;
         ui->marks[i] = ui->marks[--ui->mark_count];
-        app_message(app, "The bookmark is gone.");
+        app_message(app, "Bookmark removed.");
         return;
     }
     if (ui->mark_count == UI_MARKS_MAX) {
-        app_message(app, "%d bookmarks are all there is room for.", UI_MARKS_MAX);
+        app_message(app, "At most %d bookmarks can be set.", UI_MARKS_MAX);
         return;
     }
     ui->marks[ui->mark_count++] = app->time;
@@ -145,9 +145,9 @@ static bool time_key(App *app, const Input *input)
         app->ui.is_reading = false;
         director_look(app);
         app_message(app, app->director
-                             ? "Director on: time slows when something rare flies, and waits "
-                               "until what is said has been read."
-                             : "Director off: time passes evenly.");
+                             ? "Automatic slow motion on: playback slows for rare messages and "
+                               "waits for narration."
+                             : "Automatic slow motion off: playback runs at a constant speed.");
         return true;
     case 'm':
         if (input->modifiers & MODIFIER_SHIFT) go_to_mark(app);

@@ -25,7 +25,7 @@ static bool has_slots(App *app)
 {
     if (!app->ui.has_choice && app->ui.slot_by_key && app->ui.hovered_slot >= 0)
         move_choose(app, (uint16_t)app->ui.hovered_slot, (uint16_t)app->ui.hovered_slot);
-    if (!app->ui.has_choice) app_message(app, "Choose slots first: drag over the slot map.");
+    if (!app->ui.has_choice) app_message(app, "Select slots first: drag over the slot map.");
     return app->ui.has_choice;
 }
 
@@ -36,7 +36,7 @@ void move_to(App *app, HostId host)
     if (!has_slots(app)) return;
     choice_slots(&app->ui, &move.first, &move.last);
     if (host >= app->model.state.hosts.count) {
-        app_message(app, "Choose a node first: click it or press Tab.");
+        app_message(app, "Select a node first: click it or press Tab.");
     } else if (app->source.script && !choice_fits(&app->model, &app->ui, host, &why)) {
         app_message(app, "%s", text_chars(&why));
     } else if (hand_stand_here(app)) {

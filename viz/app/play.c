@@ -21,7 +21,7 @@ static const int64_t speeds[] = {1,    2,    5,    10,    20,    50,    100,    
 void play_speed(App *app, int direction)
 {
     if (app->ui.is_served) {
-        app_message(app, "Real clients live in real time.");
+        app_message(app, "The speed is fixed while real clients are served.");
         return;
     }
     int count = (int)ARRAY_LENGTH(speeds), at = 0;
@@ -199,7 +199,7 @@ static void tell_end(App *app, SimTime target)
     } else if (app->source.status != SCRIPT_RUNNING && !app->ended) {
         app->ended = app->ui.paused = true;
         if (app->source.status == SCRIPT_FAILED) app_message(app, "%s", app->source.failure.text);
-        else app_message(app, "The script has ended. Space lets the cluster go on by itself.");
+        else app_message(app, "The script has ended. Space continues the simulation.");
     }
 }
 
@@ -368,8 +368,8 @@ void play_interesting(App *app, int direction)
     }
     if (seq) go_to_record(app, seq);
     else
-        app_message(app, direction > 0 ? "Nothing more has happened yet."
-                                       : "This is where the run begins.");
+        app_message(app, direction > 0 ? "There is no later event yet."
+                                       : "This is the start of the run.");
 }
 
 /* --- steps of a lesson --- */
@@ -403,7 +403,7 @@ static uint64_t last_word(const App *app, uint64_t seq)
 void play_next_step(App *app)
 {
     if (app->ui.question_open) {
-        app_message(app, "First your prediction: press its number, or Space to go on without.");
+        app_message(app, "Answer the question first: press a number, or Space to skip it.");
         return;
     }
     uint64_t seen = app->model.state.seq, found = next_chapter(app, seen);

@@ -173,7 +173,7 @@ static void end_tally(App *app, const Tally *tally)
         }
     }
     if (!app->ui.question_open) return;
-    if (tie) app_message(app, "No choice has most of the hands: press the number of one.");
+    if (tie) app_message(app, "The count is tied: press the number of a choice.");
     else play_answer(app, best);
 }
 
@@ -181,7 +181,7 @@ static bool begin_tally(App *app)
 {
     const IndexQuestion *shown = run_index_question(&app->index, app->model.state.seq);
     if (!shown) {
-        app_message(app, "There is no question now for which hands could be counted.");
+        app_message(app, "A show of hands needs a question, and there is none now.");
         return true;
     }
     if (!tally_of(app, shown->seq)) array_push(NULL, &app->tallies, (Tally){.seq = shown->seq});

@@ -15,7 +15,7 @@ bool sweep_open(SweepScreen *cloud, const char *folder, Error *err)
     }
     plan_deinit(&plan);
     results_deinit(&results);
-    return error_set(err, "%s: no run has a number that differs from the others", folder);
+    return error_set(err, "%s: nothing to plot, because no metric varies between the runs", folder);
 }
 
 static OverviewWish released(SweepScreen *cloud, const Input *input)

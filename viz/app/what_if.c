@@ -93,12 +93,12 @@ static void add_node_faults(App *app, HostId host)
     bool is_dead = model->state.hosts.items[host].status == PROCESS_DEAD;
     write_command(app, &(Command){.kind = is_dead ? CMD_START : CMD_KILL, .host = host}, lua,
                   sizeof(lua));
-    add_line(&app->what_if, lua, is_dead ? "its process is started" : "its process ends");
+    add_line(&app->what_if, lua, is_dead ? "start its process" : "kill its process");
     if (is_dead) return;
     const char *call = strrchr(lua, ':');
     write(node, sizeof(node), "%.*s", (int)(call ? call - lua : 0), lua);
     write(lua, sizeof(lua), "isolate(%s)", node);
-    add_line(&app->what_if, lua, "no packet passes to and from it");
+    add_line(&app->what_if, lua, "drop all packets to and from it");
 }
 
 /* The last fault of the run before that moment; false: there is none that can be left out. */
@@ -132,7 +132,7 @@ static void add_later(App *app)
     write_command(app, &fault, lua, sizeof(lua));
     change_words(lua, words, sizeof(words));
     ask_add(&app->what_if.ask, "%s 1 s later", words);
-    FutureChange *change = add_answer(&app->what_if, WHAT_IF_CHANGE, "than it did");
+    FutureChange *change = add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last fault");
     change->at = fault.time;
     change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, fault.time};
     write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
@@ -145,11 +145,11 @@ static void list_answers(App *app)
     HostId host = find_node(app);
     if (host != HOST_NONE) add_node_faults(app, host);
     add_later(app);
-    add_line(what_if, "reseed(2)", "the same faults, another run");
-    ask_add(&what_if->ask, "Another rule of the protocol");
-    add_answer(what_if, WHAT_IF_RULES, "switch one off");
+    add_line(what_if, "reseed(2)", "same faults, new seed");
+    ask_add(&what_if->ask, "Change the protocol rules");
+    add_answer(what_if, WHAT_IF_RULES, "disable a rule, or change the version");
     ask_add(&what_if->ask, "Something else");
-    add_answer(what_if, WHAT_IF_LINE, "type a line of a scenario");
+    add_answer(what_if, WHAT_IF_LINE, "enter a line of Lua");
 }
 
 /* Those that decide how a failover goes. */
@@ -157,13 +157,13 @@ static void list_rules(WhatIf *what_if)
 {
     static const struct {
         const char *name, *about;
-    } rules[] = {{"rank-delay", "a replica waits 1 s for each better one"},
-                 {"election-jitter", "and up to 0.5 s more, at random"},
-                 {"vote-spacing", "no second vote about one primary within 2 timeouts"},
+    } rules[] = {{"rank-delay", "1 s of election delay per replica rank"},
+                 {"election-jitter", "up to 0.5 s of random election delay"},
+                 {"vote-spacing", "one vote per failed primary in 2 node timeouts"},
                  {"rejoin-delay", "a primary waits before it serves again"},
                  {"writable-delay", "a new process waits 2 s before it serves"},
-                 {"replica-migration", "a spare replica moves to an orphan"},
-                 {"gossip", "nodes tell each other of third ones"}};
+                 {"replica-migration", "a spare replica moves to an orphaned primary"},
+                 {"gossip", "heartbeats carry the state of other nodes"}};
     char lua[120];
     what_if->ask.count = what_if->ask.chosen = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(rules); i++) {
@@ -183,16 +183,16 @@ void what_if_ask(App *app, SimTime at)
     char time[40];
     WhatIf *what_if = &app->what_if;
     if (app->ui.is_served) {
-        app_message(app, "Real clients live in one time: there is no other future.");
+        app_message(app, "Branches are not available while real clients are served.");
         return;
     }
     if (!app->branches && app->ui.question_open) {
-        app_message(app, "First your prediction: press its number.");
+        app_message(app, "Answer the question first: press a number.");
         return;
     }
     *what_if = (WhatIf){.is_open = true, .at = at};
     panel_time(at, 3, time, sizeof(time));
-    write(what_if->ask.title, sizeof(what_if->ask.title), "What if, from %s s on, ...", time);
+    write(what_if->ask.title, sizeof(what_if->ask.title), "What if, at %s s, ...", time);
     list_answers(app);
     app->ui.paused = app->dirty = true;
 }
@@ -231,15 +231,15 @@ void what_if_list_keys(App *app)
     static const struct {
         uint32_t key;
         const char *words, *about;
-    } rows[] = {{'d', "Next difference", "D; with Shift the last one"},
+    } rows[] = {{'d', "Next difference", "D; with Shift the previous one"},
                 {'f', "Fork at this moment", "F"},
-                {' ', "Go on, or stop", "Space; + and -: faster, slower"},
-                {KEY_RETURN, "Keep only the marked future", "Enter"},
-                {KEY_F10, "Other colours", "F10; F9: another size"},
+                {' ', "Play or pause", "Space; + and -: faster, slower"},
+                {KEY_RETURN, "Keep only the selected branch", "Enter"},
+                {KEY_F10, "Change the theme", "F10; F9: text size"},
                 {KEY_ESCAPE, "Back to the run", "Esc"}};
     WhatIf *what_if = &app->what_if;
     *what_if = (WhatIf){.is_open = true};
-    write(what_if->ask.title, sizeof(what_if->ask.title), "Two futures: what can be done");
+    write(what_if->ask.title, sizeof(what_if->ask.title), "Branch comparison: keys");
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS + ARRAY_LENGTH(rows); i++) {
         bool is_other = i < BRANCH_SCREEN_OTHERS;
         const char *words =
@@ -342,9 +342,10 @@ static void vary_luck(const FutureChange *change, FutureChange variants[BRANCH_V
     for (uint32_t i = 1; i < BRANCH_VARIANTS; i++) {
         char lua[40], words[200], label[40];
         write(lua, sizeof(lua), "reseed(%u)", i + 2);
-        write(label, sizeof(label), "other random numbers %u", i);
-        if (change->spared.is_on) write(words, sizeof(words), "%s, with %s", change->words, label);
-        set_variant(&variants[i], change, lua, change->spared.is_on ? words : label, label);
+        write(label, sizeof(label), "with reseed(%u)", i + 2);
+        write(words, sizeof(words), "%s, %s",
+              change->spared.is_on ? change->words : "the seed changes", label);
+        set_variant(&variants[i], change, lua, words, label);
     }
 }
 
@@ -355,7 +356,7 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
     variants[0] = *change;
     if (variants[0].label[0] == '\0')
         write(variants[0].label, sizeof(variants[0].label), "%s",
-              strlen(change->words) < 24 ? change->words : "as at first");
+              strlen(change->words) < 24 ? change->words : "the first change");
     if (change->lua[0] == '\0' || strncmp(change->lua, "reseed(", 7) == 0) {
         vary_luck(change, variants);
         return;
@@ -367,15 +368,15 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
     if (node > 0) {
         write(lua, sizeof(lua), "%s wait \"" MEND "\" %.*s:restart()", change->lua, node,
               change->lua);
-        write(words, sizeof(words), "%s, and returns after 10 s", change->words);
-        write(label, sizeof(label), "%.*s returns after 10 s", (int)strcspn(change->words, " "),
+        write(words, sizeof(words), "%s and restarts after 10 s", change->words);
+        write(label, sizeof(label), "%.*s restarts after 10 s", (int)strcspn(change->words, " "),
               change->words);
     } else {
         write(lua, sizeof(lua), "reseed(2) %s", change->lua);
-        write(words, sizeof(words), "%s, with other luck", change->words);
-        write(label, sizeof(label), "with other luck");
+        write(words, sizeof(words), "%s, with a new seed", change->words);
+        write(label, sizeof(label), "with a new seed");
     }
     set_variant(&variants[2], change, lua, words, label);
-    set_variant(&variants[3], change, "reseed(2)", "other random numbers", "other random numbers");
+    set_variant(&variants[3], change, "reseed(2)", "the seed changes", "the seed changes");
     variants[3].spared = (ScriptSkippedFault){0};
 }

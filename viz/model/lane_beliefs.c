@@ -87,7 +87,7 @@ void lanes_beliefs(LaneWork *work, uint32_t most)
     for (uint32_t i = 0; i < failed.count; i++) note(&troubles, &failed.items[i], true);
     for (uint32_t i = 0; i < most && troubles.count > 0; i++) {
         Trouble trouble = take_worst(&troubles);
-        Lane *lane = lane_add(work, "Beliefs on %s", lane_node(work, trouble.node));
+        Lane *lane = lane_add(work, "Flags for %s", lane_node(work, trouble.node));
         fill_lane(work, lane, trouble.node);
     }
     array_deinit(NULL, &troubles);
@@ -121,7 +121,7 @@ void lanes_roles(LaneWork *work)
         SimTime end = election_end(work, &asked.items[i], &won);
         if (end < work->from) continue;
         if (!lane) lane = lane_add(work, "Roles");
-        lane_bar(work, lane, asked.items[i].time, end, "%s asks, epoch %llu",
+        lane_bar(work, lane, asked.items[i].time, end, "%s candidate, epoch %llu",
                  lane_host(work, asked.items[i].host), (unsigned long long)asked.items[i].value);
     }
     for (uint32_t i = 0; i < roles.count; i++) {
@@ -130,7 +130,7 @@ void lanes_roles(LaneWork *work)
         if (mark->other == NODE_NONE) {
             lane_tick(work, lane, mark->time, "%s primary", lane_host(work, mark->host));
         } else {
-            lane_tick(work, lane, mark->time, "%s follows %s", lane_host(work, mark->host),
+            lane_tick(work, lane, mark->time, "%s replica of %s", lane_host(work, mark->host),
                       lane_node(work, mark->other));
         }
     }
@@ -138,7 +138,7 @@ void lanes_roles(LaneWork *work)
         const HostModel *host = &work->model->hosts.items[i];
         if (host->deadline != DEADLINE_ELECTION) continue;
         if (!lane) lane = lane_add(work, "Roles");
-        lane_expect(work, lane, host->deadline_at, "%s may ask for votes (timer due %s)",
+        lane_expect(work, lane, host->deadline_at, "%s may request votes (timer due %s)",
                     lane_host(work, (HostId)i), lane_due(work, host->deadline_at));
     }
 }

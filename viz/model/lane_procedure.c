@@ -69,7 +69,7 @@ static void name_step(const LaneWork *work, const ProcedureStep *step, Group *gr
                  other);
         break;
     case STEP_ADD: snprintf(group->text, size, "%s joins", host); break;
-    case STEP_FOLLOW: snprintf(group->text, size, "%s copies", host); break;
+    case STEP_FOLLOW: snprintf(group->text, size, "%s syncs", host); break;
     case STEP_REMOVE: snprintf(group->text, size, "%s leaves", host); break;
     case STEP_PROMOTE: snprintf(group->text, size, "%s takes over", host); break;
     case STEP_RESTART: snprintf(group->text, size, "%s restarts", host); break;
@@ -181,14 +181,14 @@ static void add_owners(LaneWork *work, const ProcedureModel *procedure)
         if (old == HOST_NONE)
             lane_tick(work, lane, mark->time, "%s takes over", lane_host(work, mark->host));
         else
-            lane_tick(work, lane, mark->time, "%s for %s", lane_host(work, mark->host),
+            lane_tick(work, lane, mark->time, "%s replaces %s", lane_host(work, mark->host),
                       host_of(work, old));
     }
     SimTime at = work->now;
     for (uint32_t i = procedure->now; i < procedure->steps.count && procedure->ended == 0; i++) {
         const ProcedureStep *step = &procedure->steps.items[i];
         if (step->kind == STEP_PROMOTE && i > procedure->now) {
-            lane_expect(work, lane, at, "%s for %s, planned", host_of(work, step->host),
+            lane_expect(work, lane, at, "%s to replace %s", host_of(work, step->host),
                         host_of(work, step->other));
             return; /* the next one only */
         }

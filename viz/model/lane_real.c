@@ -45,7 +45,7 @@ void history_real_deinit(History *history)
 static void show(LaneWork *work, Lane *lane, RealLuck luck, SimTime from, SimTime to)
 {
     if (luck == REAL_WELL || from == to) return;
-    LaneSpan *bar = lane_bar(work, lane, from, to, luck == REAL_WAITS ? "wait" : "errors");
+    LaneSpan *bar = lane_bar(work, lane, from, to, luck == REAL_WAITS ? "waiting" : "errors");
     if (bar) bar->danger = luck == REAL_REFUSED;
 }
 

@@ -111,7 +111,7 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
     if (span) span->shard = shard_of(work, moving->source);
     if (spread.owned == SIM_TIME_NEVER) return;
     if (spread.owned < spread.known) {
-        span = lane_bar(work, lane, spread.owned, spread.known, "%s, not yet for all", target);
+        span = lane_bar(work, lane, spread.owned, spread.known, "%s, propagating", target);
         if (span) {
             span->shard = shard_of(work, moving->source);
             span->toward = shard_of(work, moving->target);
@@ -123,8 +123,8 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
         snprintf(clients, sizeof(clients), " and %s", lane_host(work, spread.client));
     else if (spread.clients > 1)
         snprintf(clients, sizeof(clients), " and %u clients", spread.clients);
-    span =
-        lane_bar(work, lane, spread.known, SIM_TIME_NEVER, "%s, for all nodes%s", target, clients);
+    span = lane_bar(work, lane, spread.known, SIM_TIME_NEVER, "%s, known to all nodes%s", target,
+                    clients);
     if (span) span->shard = shard_of(work, moving->target);
 }
 
@@ -168,8 +168,8 @@ static void add_redirects(LaneWork *work, uint32_t first, uint32_t end)
     if (!lane_has_clients(work)) return;
     HostId client = only_client(work);
     const char *name = client == HOST_NONE ? "" : lane_host(work, client);
-    Lane *lane = client == HOST_NONE ? lane_add(work, "Clients sent on")
-                                     : lane_add(work, "%.*s is sent on", name_part(name, 11), name);
+    Lane *lane = client == HOST_NONE ? lane_add(work, "Client redirects")
+                                     : lane_add(work, "%.*s redirects", name_part(name, 11), name);
     lane->curve = CURVE_REDIRECTS_SLOT;
     for (uint32_t i = first; i < end; i++) {
         const SlotNews *news = &work->history->slot_news.items[i];

@@ -86,7 +86,7 @@ static void set_host(Group *group, HostId host, bool running, bool ok)
 /* Adds a bar, or makes the last one longer when the mood is the same. */
 static void close_bar(LaneWork *work, Lane *lane, Mood mood, SimTime from, SimTime to)
 {
-    static const char *const words[] = {"", "ok", "fail in part", "fail"};
+    static const char *const words[] = {"", "ok", "partly fail", "fail"};
     if (mood == MOOD_NONE || from == to) return;
     LaneSpan *last = lane->spans.count ? &lane->spans.items[lane->spans.count - 1] : NULL;
     if (last && last->to == from && strcmp(last->text, words[mood]) == 0) {
@@ -199,14 +199,14 @@ static void add_minority(LaneWork *work, Lane *lane, const Group *group)
     if (island->has_majority || island->hosts == 0) return;
     LaneSpan *last = lane->spans.count ? &lane->spans.items[lane->spans.count - 1] : NULL;
     if (last && last->open && !last->danger) {
-        snprintf(last->text, sizeof(last->text), "ok (has not noticed)");
+        snprintf(last->text, sizeof(last->text), "ok (not detected yet)");
     }
     for (uint32_t i = 0; i < model->hosts.count; i++) {
         const HostModel *host = &model->hosts.items[i];
         if (host->deadline != DEADLINE_WRITE_STOP || host->island != group->island) continue;
         lane_expect(work, lane, host->deadline_at,
-                    host->deadline_at_latest ? "%s stops itself (%s at the latest)"
-                                             : "%s stops itself (timer due %s)",
+                    host->deadline_at_latest ? "%s stops writes (%s at the latest)"
+                                             : "%s stops writes (timer due %s)",
                     lane_host(work, (HostId)i), lane_due(work, host->deadline_at));
         if (host->deadline_at_latest) break; /* all of them at the same moment */
     }

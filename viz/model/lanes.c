@@ -260,7 +260,7 @@ static void fill_rest(LaneWork *work, Split *split)
     if (work->used == before + 1 && is_calm(&work->lanes->lanes.items[before])) work->used = before;
     if (lane_has_clients(work)) {
         lane_add(work, "Requests")->curve = CURVE_REQUESTS;
-        lane_add(work, "Slowest 1 of 100")->curve = CURVE_SLOWEST;
+        lane_add(work, "p99 latency")->curve = CURVE_SLOWEST;
         lane_add(work, "Client errors")->curve = CURVE_ERRORS;
     }
     if (work->used < work->options->max_lanes) lanes_faults(work);

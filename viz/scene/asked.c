@@ -23,7 +23,7 @@ static void append_several(const Model *model, const TraceRecord *record, Text *
             return;
         }
     }
-    text_append(out, "a write of several keys");
+    text_append(out, "a multi-key write");
 }
 
 void asked_question(const Model *model, const ClientEvent *event, Text *out)
@@ -49,8 +49,8 @@ void asked_question(const Model *model, const ClientEvent *event, Text *out)
 static const char *write_answer(WriteEnd end)
 {
     return end == WRITE_ACKED      ? "OK"
-           : end == WRITE_REPEATED ? "OK, after several tries"
-           : end == WRITE_UNKNOWN  ? "no answer"
+           : end == WRITE_REPEATED ? "OK after retries"
+           : end == WRITE_UNKNOWN  ? "no reply"
                                    : write_word(end);
 }
 

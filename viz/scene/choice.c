@@ -28,8 +28,8 @@ static bool can_have_slots(const Model *model, HostId host, Text *why)
     switch (process->status) {
     case PROCESS_NEVER: text_append(why, "%s is a client. Only primaries have slots.", name); break;
     case PROCESS_ABSENT: text_append(why, "%s has not been started yet.", name); break;
-    case PROCESS_DEAD: text_append(why, "%s is dead. It cannot take slots.", name); break;
-    case PROCESS_IS_FROZEN: text_append(why, "%s is frozen. It cannot take slots.", name); break;
+    case PROCESS_DEAD: text_append(why, "%s is down. It cannot receive slots.", name); break;
+    case PROCESS_IS_FROZEN: text_append(why, "%s is frozen. It cannot receive slots.", name); break;
     case PROCESS_RUNNING: {
         const Belief *own = state_belief(&model->state, host, process->node);
         if (!(own->flags & FLAG_REPLICA)) return true;
@@ -49,7 +49,7 @@ static bool can_hand_over(const Model *model, uint16_t first, uint16_t last, Hos
     for (uint32_t slot = first; slot <= last; slot++) {
         HostId owner = model->holder_host[slot];
         if (owner == HOST_NONE) {
-            text_append(why, "Slot %u has no owner that could hand it over.", slot);
+            text_append(why, "Slot %u has no owner to migrate it from.", slot);
             return false;
         }
         if (owner == host || owner == before) continue;
@@ -57,7 +57,7 @@ static bool can_hand_over(const Model *model, uint16_t first, uint16_t last, Hos
         has_all = false;
         const char *name = panel_host(model, owner);
         if (state->hosts.items[owner].status != PROCESS_RUNNING) {
-            text_append(why, "%s has slot %u, and does not answer.", name, slot);
+            text_append(why, "%s owns slot %u, but is not responding.", name, slot);
             return false;
         }
         if (state_belief(state, owner, state->hosts.items[host].node)->known) continue;
@@ -66,7 +66,7 @@ static bool can_hand_over(const Model *model, uint16_t first, uint16_t last, Hos
     }
     if (has_all)
         text_append(why,
-                    first == last ? "%s has this slot already." : "%s has these slots already.",
+                    first == last ? "%s already owns this slot." : "%s already owns these slots.",
                     panel_host(model, host));
     return !has_all;
 }
@@ -79,6 +79,6 @@ bool choice_fits(const Model *model, const UiState *ui, HostId host, Text *why)
     if (!can_have_slots(model, host, why) || !can_hand_over(model, first, last, host, why))
         return false;
     bool is_busy = operation->seq > 0 && operation->ended == 0;
-    if (is_busy) text_append(why, "Other slots are moving. Wait until they have arrived.");
+    if (is_busy) text_append(why, "Another migration is in progress. Wait until it ends.");
     return !is_busy;
 }

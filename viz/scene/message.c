@@ -89,7 +89,7 @@ static void say_heartbeat(const Model *model, const MessageView *view, Text *out
     bool is_known = view->from < model->hosts.count && view->outcome != MESSAGE_AHEAD;
     const HostModel *host = is_known ? &model->hosts.items[view->from] : NULL;
     if (view->kind == MSG_MEET) {
-        text_append(out, "*%s* wants to be in one cluster with *%s*. ", from, to);
+        text_append(out, "*%s* asks *%s* to add it to its cluster. ", from, to);
     } else {
         text_append(out, "*%s* is alive", from);
         if (host && host->is_primary)
@@ -98,9 +98,9 @@ static void say_heartbeat(const Model *model, const MessageView *view, Text *out
         text_append(out, ". ");
     }
     if (others > 0)
-        text_append(out, "It tells what it knows of %u other node%s. ", others,
+        text_append(out, "The message carries gossip about %u other node%s. ", others,
                     others == 1 ? "" : "s");
-    if (view->kind != MSG_PONG) text_append(out, "*%s* shall answer with a PONG.", to);
+    if (view->kind != MSG_PONG) text_append(out, "*%s* replies with a PONG.", to);
 }
 
 static void say_request(const Model *model, const MessageView *view, Text *out)
@@ -108,7 +108,7 @@ static void say_request(const Model *model, const MessageView *view, Text *out)
     NodeId primary = view->from < model->state.hosts.count
                          ? model->state.hosts.items[view->from].repl_primary
                          : NODE_NONE;
-    text_append(out, "*%s* asks for a vote in epoch %llu: it wants to be the primary",
+    text_append(out, "*%s* requests a vote in epoch %llu to become the primary",
                 panel_host(model, view->from), (unsigned long long)view->epoch);
     if (primary != NODE_NONE) {
         text_append(out, " in place of ");
@@ -120,7 +120,7 @@ static void say_request(const Model *model, const MessageView *view, Text *out)
 static void say_update(const Model *model, const MessageView *view, Text *out)
 {
     TraceRecord cause = cause_of(model, view);
-    text_append(out, "What *%s* says of its slots is old. ", panel_host(model, view->to));
+    text_append(out, "*%s* claims slots with a stale epoch. ", panel_host(model, view->to));
     if (cause.type != TRACE_UPDATE_WANTED) return;
     name_node(model, cause.u.UPDATE_WANTED.subject, out);
     text_append(out, " owns them, with epoch %llu.",
@@ -132,7 +132,8 @@ static void say_fail(const Model *model, const MessageView *view, Text *out)
     TraceRecord cause = cause_of(model, view);
     if (cause.type == TRACE_FAILED) name_node(model, cause.u.FAILED.peer, out);
     else text_append(out, "A node");
-    text_append(out, " is down: most primaries say so. Everybody who hears this marks it as FAIL.");
+    text_append(
+        out, " is unreachable for a majority of the primaries. Every receiver marks it as FAIL.");
 }
 
 /* The stream goes to the replica; what comes back tells how much of it is there. */
@@ -143,7 +144,7 @@ static void say_stream(const Model *model, const MessageView *view, Text *out)
     bool is_known = view->from < state->hosts.count && view->to < state->hosts.count;
     if (is_known &&
         state->hosts.items[view->from].repl_primary == state->hosts.items[view->to].node) {
-        text_append(out, "*%s* tells its primary how much of the stream it has.", from);
+        text_append(out, "*%s* acknowledges its replication offset to its primary.", from);
         return;
     }
     TraceRecord cause = cause_of(model, view);
@@ -171,13 +172,13 @@ void message_says(const Model *model, const MessageView *view, Text *out)
         return;
     case MSG_UPDATE: say_update(model, view, out); return;
     case MSG_MFSTART:
-        text_append(out, "*%s* wants to take over: *%s* shall let its clients wait.", from, to);
+        text_append(out, "*%s* starts a manual failover and asks *%s* to pause writes.", from, to);
         return;
     case MSG_REPL: say_stream(model, view, out); return;
     case MSG_PUBLISH:
-    case MSG_PUBLISHSHARD: text_append(out, "A message for those who subscribe to it."); return;
-    case MSG_MODULE: text_append(out, "A message of a module."); return;
-    case MSG_CALL: text_append(out, "A command of *%s*.", from); return;
+    case MSG_PUBLISHSHARD: text_append(out, "A Pub/Sub message."); return;
+    case MSG_MODULE: text_append(out, "A module message."); return;
+    case MSG_CALL: text_append(out, "A command from *%s*.", from); return;
     case MSG_REPLY: text_append(out, "A reply to *%s*.", to); return;
     case MSG_COUNT: return;
     }

@@ -80,12 +80,12 @@ typedef struct Name { /* what an operation is called; %u: how many of its steps 
 
 static const Name names[] = {
     {"rolling_restart", "Rolling restart of %u nodes", STEP_RESTART},
-    {"resize", "%u nodes get another machine", STEP_RESTART},
-    {"scale", "The cluster gets another size", STEP_OTHER},
-    {"replace", "A node is replaced", STEP_OTHER},
-    {"drain", "A node is emptied", STEP_OTHER},
-    {"spread_zones", "Each shard gets nodes in several zones", STEP_OTHER},
-    {"reconcile", "The cluster becomes what is wanted", STEP_OTHER},
+    {"resize", "Resizing %u nodes", STEP_RESTART},
+    {"scale", "Scaling the cluster", STEP_OTHER},
+    {"replace", "Replacing a node", STEP_OTHER},
+    {"drain", "Draining a node", STEP_OTHER},
+    {"spread_zones", "Spreading the shards across zones", STEP_OTHER},
+    {"reconcile", "Reconciling the cluster", STEP_OTHER},
 };
 
 void procedure_title(const Model *model, Text *out)
@@ -104,7 +104,7 @@ void procedure_title(const Model *model, Text *out)
         }
         return;
     }
-    if (out->size == 0) text_append(out, "An operator at work: %s", procedure->name);
+    if (out->size == 0) text_append(out, "Operation: %s", procedure->name);
     for (uint32_t i = 0; i < out->size; i++) {
         if (out->chars[i] == '_') out->chars[i] = ' ';
     }
@@ -172,7 +172,7 @@ void procedure_facts(const Model *model, Text *out)
         return;
     }
     if (procedure->ended) {
-        text_append(out, "nobody goes on; %u of %u done", count.done, count.all);
+        text_append(out, "interrupted; %u of %u done", count.done, count.all);
         return;
     }
     uint32_t begun = shards_begun(procedure, &shards);
@@ -200,7 +200,8 @@ static const char *restart_now(const Model *model, HostId host)
     if (state->status == PROCESS_DEAD || state->status == PROCESS_ABSENT) return "is stopped";
     bool was_stopped = state->since >= procedure->steps.items[procedure->now].begun;
     if (!was_stopped) return "is next";
-    if (state->repl_primary != NODE_NONE && state->repl != REPL_CONNECTED) return "loads its copy";
+    if (state->repl_primary != NODE_NONE && state->repl != REPL_CONNECTED)
+        return "is synchronising";
     return "is back";
 }
 
@@ -251,11 +252,11 @@ void procedure_step_words(const Model *model, uint32_t index, Text *first, Text 
         break;
     case STEP_ADD: text_append(first, "%s joins", host); break;
     case STEP_FOLLOW:
-        text_append(first, "%s copies", host);
+        text_append(first, "%s syncs", host);
         text_append(second, "from %s", other);
         break;
     case STEP_MOVE:
-        text_append(first, "%u slot%s", step->slots, step->slots == 1 ? " goes" : "s go");
+        text_append(first, "%u slot%s", step->slots, step->slots == 1 ? " moves" : "s move");
         text_append(second, "%s to %s", host, other);
         break;
     case STEP_REMOVE: text_append(first, "%s leaves", host); break;
@@ -264,7 +265,7 @@ void procedure_step_words(const Model *model, uint32_t index, Text *first, Text 
     if (index < procedure->now) append_done(model, step, second);
     if (index == procedure->now && procedure->ended) {
         text_clear(second);
-        text_append(second, "nobody goes on");
+        text_append(second, "interrupted");
     }
 }
 
@@ -283,8 +284,8 @@ void procedure_sentence(const Model *model, uint32_t index, Text *out)
     case STEP_FOLLOW: text_append(out, "*%s* becomes a replica of *%s*", host, other); break;
     case STEP_MOVE:
         text_append(out,
-                    step->slots == 1 ? "%u slot goes from *%s* to *%s*"
-                                     : "%u slots go from *%s* to *%s*",
+                    step->slots == 1 ? "%u slot moves from *%s* to *%s*"
+                                     : "%u slots move from *%s* to *%s*",
                     step->slots, host, other);
         break;
     case STEP_REMOVE: text_append(out, "*%s* leaves", host); break;
@@ -310,15 +311,19 @@ void procedure_why(const Model *model, Text *out)
     markup_narration(model, record.u.OPERATION_ENDED.why, out);
 }
 
-/* The words that an operation waits with when somebody has stopped it, or will (56-manager.lua). */
+static bool ends_with(TraceText text, const char *end)
+{
+    size_t size = strlen(end);
+    return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
+}
+
+/* Matches what lua/api/admin/operation.lua waits for; older traces have the second text. */
 bool procedure_stands(const Model *model)
 {
-    static const char stands[] = "somebody lets it go on", stops[] = "; then it stops";
     TraceRecord record;
     if (model->procedure.waits_seq == 0) return false;
     trace_get(model->trace, model->procedure.waits_seq, &record);
     TraceText waits = record.u.OPERATION_STEP.waits;
-    size_t end = strlen(stops);
-    if (waits.size == strlen(stands) && memcmp(waits.chars, stands, waits.size) == 0) return true;
-    return waits.size >= end && memcmp(waits.chars + waits.size - end, stops, end) == 0;
+    return ends_with(waits, "it is resumed") || ends_with(waits, "somebody lets it go on") ||
+           ends_with(waits, "; then it stops");
 }

@@ -210,9 +210,9 @@ static void say_old(const Model *model, const RunIndex *index, HostId host, cons
     bool is_set = command.size == 3 && strncasecmp(command.chars, "set", 3) == 0;
     TraceText value = request_word(line, 2);
     if (is_set && value.size > 0 && value.size <= ANSWER_CHARS)
-        text_append(out, "old: %s has \"%.*s\"", panel_host(model, owner), (int)value.size,
+        text_append(out, "stale: %s has \"%.*s\"", panel_host(model, owner), (int)value.size,
                     value.chars);
-    else text_append(out, "old: %s has a newer value", panel_host(model, owner));
+    else text_append(out, "stale: %s has a newer value", panel_host(model, owner));
 }
 
 /* WAIT asks for copies of all that was written before it. */
@@ -231,9 +231,9 @@ static void say_copies(const Model *model, const RunIndex *index, HostId host, c
         have += replica->repl_offset >= wanted;
         last = (HostId)i;
     }
-    if (replicas == 0) text_append(out, "no replica is there");
+    if (replicas == 0) text_append(out, "no replica is running");
     else if (replicas > 1) text_append(out, "%u of %u replicas have it", have, replicas);
-    else if (have == 1) text_append(out, "%s has it, and answers", panel_host(model, last));
+    else if (have == 1) text_append(out, "%s has it, ACK pending", panel_host(model, last));
     else text_append(out, "%s does not have it yet", panel_host(model, last));
 }
 

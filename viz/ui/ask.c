@@ -131,6 +131,6 @@ void ask_draw(const Ui *ui, const Ask *ask, float width, float height)
         y += WRONG;
     }
     label_cut(ui, (Point){panel.x + MARGIN, y + 24}, panel.w - 2 * MARGIN, TYPE_BODY, theme->text2,
-              ask->is_typing ? "Enter: begin   Esc: back"
-                             : "A number or Enter: choose   Up, Down: another   Esc: back");
+              ask->is_typing ? "Enter: run   Esc: back"
+                             : "Number or Enter: select   Up, Down: move   Esc: back");
 }

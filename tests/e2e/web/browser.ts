@@ -63,7 +63,7 @@ await isAccessible("the page");
 const n2 = await nodeAt("n2");
 await page.mouse.click(n2.x, n2.y);
 await page.keyboard.press("k");
-await page.waitForFunction(() => /n2\s*is dead/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""));
+await page.waitForFunction(() => /n2\s*has been down/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""));
 await picture("killed");
 
 // R starts it again; a wall is drawn by mouse between two nodes.
@@ -97,7 +97,7 @@ await page.keyboard.press("Control+End");
 await page.keyboard.type("\nlocal = 3");
 await page.keyboard.press("Control+Enter");
 assert.ok(await canvas.isVisible());
-assert.match(await page.locator(".status").innerText(), /Mistake in line \d+: .*name/);
+assert.match(await page.locator(".status").innerText(), /Error in line \d+: .*name/);
 assert.match(await words(), /n1/);
 
 // The page can be saved with the script as it is now, and plays again.
@@ -108,7 +108,7 @@ const [saved] = await Promise.all([
 await saved.saveAs(join(pages, "saved.html"));
 await open("saved");
 assert.match(await page.locator(".cm-content").innerText(), /Lesson 9/);
-assert.match(await page.locator(".status").innerText(), /Mistake in line/, "the mistake is still in it");
+assert.match(await page.locator(".status").innerText(), /Error in line/, "the mistake is still in it");
 
 // Texts of a scenario are texts.
 await open("hostile");

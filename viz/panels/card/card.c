@@ -136,8 +136,8 @@ static void draw_filters(const Ui *draw, const Model *model, Rect rect, bool ful
         if (flight->kind < MSG_COUNT) counts[flight->kind]++;
     }
     label_draw(draw, (Point){x, y}, ALIGN_LEFT, TYPE_LABEL, draw->theme->text3,
-               is_recorded(model, MSG_PING) ? "Messages under way now"
-                                            : "Messages under way now (–: not in this trace)");
+               is_recorded(model, MSG_PING) ? "Messages in flight"
+                                            : "Messages in flight (–: not in this trace)");
     float row = y + (full ? 32 : 24);
     for (uint32_t kind = 0; kind < MSG_COUNT; kind++) {
         char count[16];

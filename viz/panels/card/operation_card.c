@@ -73,18 +73,18 @@ static uint32_t buttons(const Model *model, const UiState *ui,
     if (!ui->live || procedure->done) return 0;
     if (procedure->ended) {
         out[0].act = PROCEDURE_AGAIN;
-        snprintf(out[0].title, size, "Go on");
+        snprintf(out[0].title, size, "Resume");
         return 1;
     }
     bool stands = procedure_stands(model);
     out[0].act = stands ? PROCEDURE_GO : PROCEDURE_STOP;
-    snprintf(out[0].title, size, stands ? "Go on" : "Stop after this step");
+    snprintf(out[0].title, size, stands ? "Resume" : "Stop after this step");
     HostId host = host_of_step(model);
     bool is_restart = procedure->now < procedure->steps.count &&
                       procedure->steps.items[procedure->now].kind == STEP_RESTART;
     if (!stands && is_restart) snprintf(out[0].title, size, "Stop after this node");
     out[1].act = PROCEDURE_KILL;
-    snprintf(out[1].title, size, "Kill the script itself");
+    snprintf(out[1].title, size, "Kill the operator");
     if (host == HOST_NONE) return 2;
     out[2] = out[1];
     bool is_down = model->state.hosts.items[host].status == PROCESS_DEAD;
@@ -134,13 +134,13 @@ static const char *short_title(const ProcedureButton *button)
 {
     switch (button->act) {
     case PROCEDURE_STOP: return "Stop after it";
-    case PROCEDURE_KILL: return "Kill the script";
+    case PROCEDURE_KILL: return "Kill operator";
     case PROCEDURE_KILL_NODE: return "Kill the node";
     case PROCEDURE_START_NODE: return "Start the node";
     case PROCEDURE_GO:
     case PROCEDURE_AGAIN: break;
     }
-    return "Go on";
+    return "Resume";
 }
 
 static void draw_buttons(const Ui *draw, const Model *model, const UiState *ui,
@@ -164,7 +164,7 @@ static void draw_buttons(const Ui *draw, const Model *model, const UiState *ui,
     Rect rest = button_rect(layout, card, 1);
     rest.w = rect_right(card) - PADDING - rest.x;
     label_in(draw, rest, ALIGN_LEFT, 8, TYPE_BODY, draw->theme->text2,
-             "looks at the cluster and does what is left");
+             "checks the cluster and runs the remaining steps");
 }
 
 /* ---- the row of boxes ---- */
@@ -281,7 +281,7 @@ static void draw_small_line(const Ui *draw, const Model *model, Rect line)
                        .lines_max = 1};
     Text sentence = {0};
     if (words.size > 0)
-        text_append(&sentence, waits ? "waits until %s" : "stopped: %s", text_chars(&words));
+        text_append(&sentence, waits ? "waiting until %s" : "stopped: %s", text_chars(&words));
     if (sentence.size > 0) rich_draw(draw, line, &style, text_chars(&sentence));
     text_deinit(&words);
     text_deinit(&sentence);
@@ -297,7 +297,7 @@ void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,
     Rect head = rect_take_top(&inside, is_full ? HEAD - 13 : HEAD_SMALL);
     Text words = {0};
     head_words(model, &words);
-    label_in(draw, head, ALIGN_LEFT, 0, TYPE_BODY, theme->text3, "The whole plan");
+    label_in(draw, head, ALIGN_LEFT, 0, TYPE_BODY, theme->text3, "Plan");
     label_in(draw, head, ALIGN_RIGHT, 0, is_full ? TYPE_TITLE : TYPE_BODY_STRONG, theme->text,
              text_chars(&words));
     text_deinit(&words);

@@ -185,14 +185,14 @@ static void draw_choice(const Ui *draw, Rect rect, const CardQuestion *question,
 
 static const char *question_label(const CardQuestion *question, const UiState *ui)
 {
-    if (ui->hands_at > 0) return "Hands for each choice: type a number, then Return";
-    if (question->is_open) return "Predict: press a number or click. A counts hands, Space goes on";
-    if (ui->question_void) return "Void: the run was changed by hand";
+    if (ui->hands_at > 0) return "Show of hands: type the count for each choice, then Enter";
+    if (question->is_open) return "Predict: press a number or click. A: show of hands, Space: skip";
+    if (ui->question_void) return "Not graded: you changed the run";
     if (!question->is_told)
-        return ui->prediction ? "Your prediction stands" : "The answer comes later";
-    if (question->answer == 0) return "None of these came true";
+        return ui->prediction ? "Prediction recorded" : "The answer comes later";
+    if (question->answer == 0) return "None of these happened";
     if (!ui->prediction) return "The answer";
-    return ui->prediction == question->answer ? "Right: as you said" : "Not so: it went otherwise";
+    return ui->prediction == question->answer ? "Correct" : "Incorrect";
 }
 
 /* The small card has no line for the label: it begins the question, once there is something to

@@ -101,7 +101,7 @@ static void draw_thumb_label(const Scene *scene, Point at, HostId host, const No
     while (owners[slot] == other[slot]) slot++;
     Text text = {0};
     if (owners[slot] == NODE_NONE) {
-        text_append(&text, "nobody");
+        text_append(&text, "no owner");
     } else {
         panel_node_name(scene->model, owners[slot], &text);
         text_append(&text, " e%llu",
@@ -211,14 +211,14 @@ static void draw_bars(const Scene *scene, Rect rect, uint32_t differ)
     if (factions == 0) text_append(&words, "No node is running.");
     else if (factions == 1) text_append(&words, "All running nodes agree on every slot.");
     else if (differ == 0)
-        text_append(&words, "%s and %s name the same owners, with other epochs.",
+        text_append(&words, "%s and %s have the same owners, but different epochs.",
                     dock_faction_letter(0), dock_faction_letter(1));
     else
         text_append(&words, "%s and %s differ in %u slot%s.", dock_faction_letter(0),
                     dock_faction_letter(1), differ, differ == 1 ? "" : "s");
     if (contest->count > 0)
-        text_append(&words, "\n*%s and %s both take writes.*", panel_host(scene->model, contest->a),
-                    panel_host(scene->model, contest->b));
+        text_append(&words, "\n*%s and %s both accept writes.*",
+                    panel_host(scene->model, contest->a), panel_host(scene->model, contest->b));
     rich_draw(draw, (Rect){rect.x, rect.y + 107, rect.w, rect.h - 107}, &style, text_chars(&words));
     text_deinit(&words);
 }
@@ -371,7 +371,7 @@ static void draw_folded(const Scene *scene, Rect rect, const HostId *order, uint
                    "who suspects whom");
     else
         label_drawf(&scene->draw, (Point){rect.x, rect.y + 12}, ALIGN_LEFT, TYPE_LABEL,
-                    theme->text3, "who suspects whom, %u x %u a cell", fold, fold);
+                    theme->text3, "who suspects whom, %u x %u per cell", fold, fold);
 }
 
 void dock_agreement(const Scene *scene, Rect rect)

@@ -50,16 +50,16 @@ void dock_client(const Scene *scene, Rect rect, HostId client)
 {
     static const TableColumn columns[COLUMNS] = {
         {.title = "time", .width = 84},
-        {.title = "asked", .width = 250, .is_strong = true},
+        {.title = "request", .width = 250, .is_strong = true},
         {.title = "node", .width = 60},
-        {.title = "answer"},
-        {.title = "after", .width = 80}};
+        {.title = "reply"},
+        {.title = "latency", .width = 80}};
     TableTexts *table = mem_alloc(NULL, sizeof(*table));
     table->columns = COLUMNS;
     collect(scene, client, table);
     if (table->rows > 0) dock_table(scene, rect, columns, table);
     else
-        dock_sentence(scene, rect, "*%s* is a client. It has got no answer yet.",
+        dock_sentence(scene, rect, "*%s* is a client. It has received no reply yet.",
                       panel_host(scene->model, client));
     mem_free(NULL, table, sizeof(*table));
 }

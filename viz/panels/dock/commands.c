@@ -102,7 +102,7 @@ static void emit_command(const Model *model, TraceText command, char line[LINE_S
 static bool tell_reply(const Model *model, const CommandRow *row, char *out, size_t size)
 {
     TraceRecord record;
-    snprintf(out, size, row->reply ? "" : "under way");
+    snprintf(out, size, row->reply ? "" : "pending");
     if (!row->reply) return false;
     trace_get(model->trace, row->reply, &record);
     TraceText reply = record.u.CALL_REPLIED.reply;

@@ -132,7 +132,7 @@ static float draw_transcript(const Terminal *terminal, const Transcript *transcr
     if (skip > 0) {
         char words[48];
         const Ui *draw = &terminal->scene->draw;
-        snprintf(words, sizeof(words), "%u rows further down: PgDn", skip);
+        snprintf(words, sizeof(words), "%u more rows: PgDn", skip);
         float width = control_pill_width(draw, 22, TYPE_BODY, words);
         control_pill(draw, (Point){rect_right(terminal->inside) - width, y - terminal->line}, 22,
                      draw->theme->raised, draw->theme->text2, TYPE_BODY, words);
@@ -206,31 +206,27 @@ static void foot_words(const Terminal *terminal, Text *out)
     switch (mode_of(terminal)) {
     case CONSOLE_NO_NODE:
         if (scene->ui->selected < scene->model->state.hosts.count)
-            text_append(out, "What *%s* has asked; nobody listens on the machine of a client.",
+            text_append(out, "Requests sent by *%s*. A client machine runs no server.",
                         panel_host(scene->model, scene->ui->selected));
-        else text_append(out, "Choose a node to talk to it: click it, or press Tab.");
+        else text_append(out, "Select a node to send it commands: click it, or press Tab.");
         break;
     case CONSOLE_RECORDED:
-        text_append(out, "A recorded run: nobody is there to answer. To type here, open the "
-                         "scenario itself.");
+        text_append(out, "This is a recorded run. To send commands, open the scenario instead.");
         break;
-    case CONSOLE_QUESTION:
-        text_append(out, "First your prediction: what would be asked now is in the future.");
-        break;
+    case CONSOLE_QUESTION: text_append(out, "Answer the question before you send commands."); break;
     case CONSOLE_PAST:
-        text_append(out,
-                    "You look at %.3f s, the run has come to %.3f s. A command belongs to its "
-                    "present.",
-                    (double)scene->model->time / 1e9, (double)scene->ui->known_to / 1e9);
+        text_append(
+            out, "Showing %.3f s; the run has reached %.3f s. A command here would start a branch.",
+            (double)scene->model->time / 1e9, (double)scene->ui->known_to / 1e9);
         break;
     case CONSOLE_WAITING:
         text_append(out, "*waiting* for ");
         text_append_span(out, console->waited);
-        text_append(out, "%s; `Ctrl-C` gives up%s", console->is_frozen ? ", it is frozen" : "",
-                    scene->ui->paused ? ", `Space` lets time pass" : "");
+        text_append(out, "%s; `Ctrl-C` cancels%s", console->is_frozen ? ", the node is frozen" : "",
+                    scene->ui->paused ? ", `Space` resumes" : "");
         break;
     case CONSOLE_READY:
-        if (!console->has_focus) text_append(out, "`Return` or a click: type here");
+        if (!console->has_focus) text_append(out, "Press `Enter` or click to type here");
         break;
     }
 }
@@ -248,7 +244,7 @@ static void draw_foot(const Terminal *terminal, float y)
     if (mode_of(terminal) != CONSOLE_PAST) return;
     float top = y + 4 + type_style(TYPE_BODY, draw->projector).line + 4;
     Rect button = {box.x, top, BUTTON_WIDTH, BUTTON_HEIGHT};
-    control_button(draw, button, "Return: branch here", CONTROL_NORMAL,
+    control_button(draw, button, "Enter: branch here", CONTROL_NORMAL,
                    (Action){.id = ACTION_BRANCH});
     button.x += BUTTON_WIDTH + 8;
     control_button(draw, button, "End: to the present", CONTROL_NORMAL, (Action){.id = ACTION_END});

@@ -116,13 +116,13 @@ static DockStory story_now(const Model *model, const UiState *ui)
     if (model->open_slots.count > 0) {
         const OpenSlotModel *open = &model->open_slots.items[0];
         HostId host = open->source != HOST_NONE ? open->source : open->target;
-        return (DockStory){DOCK_INSPECTOR, host, "moves a slot:"};
+        return (DockStory){DOCK_INSPECTOR, host, "migrating:"};
     }
     const IndexEntry *request = last_request(model, index);
     HostId asked = !request ? HOST_NONE : request->to != HOST_NONE ? request->to : request->host;
     if (!panel_is_running(model, asked)) asked = first_running(model);
     if (request && is_recent(model->time, request->time, TALK_LASTS))
-        return (DockStory){DOCK_CONSOLE, asked, "asked last:"};
+        return (DockStory){DOCK_CONSOLE, asked, "last request:"};
     if (has_reason(model, index)) return (DockStory){DOCK_WHY, HOST_NONE, NULL};
     HostId heir = find_heir(model), program = real_busiest(model, ui);
     if (heir == HOST_NONE && program != HOST_NONE)

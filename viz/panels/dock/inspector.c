@@ -100,9 +100,9 @@ static float election_pairs(const Scene *scene, const HostState *state, float x,
     Text asked = {0};
     x = pair_number(scene, x, y, "auth_epoch", state->auth_epoch);
     snprintf(votes, sizeof(votes), "%u, needs %u", state->votes, state->size / 2u + 1);
-    x = pair(scene, x, y, "votes in", TYPE_VALUE_MONO, theme->text, votes);
+    x = pair(scene, x, y, "votes received", TYPE_VALUE_MONO, theme->text, votes);
     asked_text(scene, state, &asked);
-    x = pair(scene, x, y, "asked", TYPE_VALUE_MONO, theme->text, text_chars(&asked));
+    x = pair(scene, x, y, "requested", TYPE_VALUE_MONO, theme->text, text_chars(&asked));
     text_deinit(&asked);
     return x;
 }
@@ -170,7 +170,7 @@ static void fill_time(NodesTable *table, uint32_t column, const HostState *host,
 {
     char chars[24];
     snprintf(chars, sizeof(chars), "%.3f", clock_seconds(host, node_ms));
-    if (!recorded) fill(table, column, TABLE_FAINT, "not kept");
+    if (!recorded) fill(table, column, TABLE_FAINT, "no data");
     else fill(table, column, TABLE_PLAIN, node_ms == 0 ? "0" : chars);
 }
 
@@ -267,17 +267,16 @@ static void draw_dead(const Scene *scene, Rect rect, HostId host)
     const HostState *state = &scene->model->state.hosts.items[host];
     Text text = {0};
     if (state->status == PROCESS_ABSENT) {
-        text_append(&text, "*%s* has not been started: there is a machine and an empty disk.",
-                    state->name);
+        text_append(&text, "*%s* has not been started. Its disk is empty.", state->name);
     } else {
         text_append(&text,
-                    "*%s* is dead since `%.3f s`. A dead process believes nothing; its "
-                    "nodes.conf is on its disk, and it will read it when it starts again.",
+                    "*%s* has been down since `%.3f s`. It will load the nodes.conf on its disk "
+                    "when it restarts.",
                     state->name, (double)state->since / 1e9);
         const HostModel *derived =
             host < scene->model->hosts.count ? &scene->model->hosts.items[host] : NULL;
         if (derived)
-            text_append(&text, "\n\n*%u* of the others suspect it, *%u* hold it for failed.",
+            text_append(&text, "\n\nOf the other nodes, *%u* suspect it and *%u* mark it as FAIL.",
                         derived->suspected_by, derived->failed_by);
     }
     dock_sentence(scene, rect, "%s", text_chars(&text));
@@ -297,9 +296,8 @@ void dock_inspector(const Scene *scene, Rect rect)
     }
     if (host >= scene->model->state.hosts.count) {
         dock_sentence(scene, rect,
-                      "No node runs yet. Here stands what a node knows of itself, and its own "
-                      "`CLUSTER NODES`.\n\nEvery node has a table of its own. No node knows the "
-                      "truth.");
+                      "No node is running yet. This tab shows the state of a node and its `CLUSTER "
+                      "NODES`.\n\nEvery node has its own table, which can be out of date.");
         return;
     }
     if (scene->model->state.hosts.items[host].status == PROCESS_NEVER) {

@@ -18,7 +18,7 @@ static const char *fate_words(const Model *model, const MessageView *view, Durat
     switch (view->outcome) {
     case MESSAGE_AHEAD: *value = (DurationText){"later"}; return "sent";
     case MESSAGE_FLYING: *value = duration_text(left, DURATION_MEASURED); return "arrives in";
-    case MESSAGE_STOPPED: *value = (DurationText){"nothing passes"}; return "status";
+    case MESSAGE_STOPPED: *value = (DurationText){"link blocked"}; return "status";
     case MESSAGE_ARRIVED:
         if (!view->ended) *value = (DurationText){"yes"};
         return view->ended ? "arrived after" : "arrived";

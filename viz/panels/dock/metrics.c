@@ -106,7 +106,7 @@ static void client_words(const Scene *scene, bool is_short, char *words, size_t 
         failed += how == CLIENT_ERROR || how == CLIENT_LOST;
     }
     const char *noun = is_short ? "" : end - first == 1 ? " request" : " requests";
-    snprintf(words, size, "%u%s ended, %u failed", end - first, noun, failed);
+    snprintf(words, size, "%u%s completed, %u failed", end - first, noun, failed);
 }
 
 static void draw_client(const Scene *scene, Rect rect, float column)
@@ -117,7 +117,7 @@ static void draw_client(const Scene *scene, Rect rect, float column)
     const TraceState *state = &scene->model->state;
     bool is_whole = trace_header(scene->model->trace)->level >= 2;
     snprintf(value, sizeof(value), is_whole ? "%u" : "–", state->flights.count);
-    label_metric(draw, (Point){rect.x, rect.y + 14}, "Under way now", value, "messages");
+    label_metric(draw, (Point){rect.x, rect.y + 14}, "In flight", value, "messages");
     label_draw(draw, (Point){rect.x + column, rect.y + 14}, ALIGN_LEFT, TYPE_LABEL, theme->text3,
                column < 180 ? "Clients" : "Clients, last second");
     client_words(scene, column < 180, words, sizeof(words));
@@ -125,9 +125,9 @@ static void draw_client(const Scene *scene, Rect rect, float column)
                words);
     if (state->expect_held + state->expect_failed == 0) return;
     label_draw(draw, (Point){rect.x, rect.y + 72}, ALIGN_LEFT, TYPE_LABEL, theme->text3,
-               "Expected by the script");
+               "Expectations");
     label_drawf(draw, (Point){rect.x, rect.y + 92}, ALIGN_LEFT, TYPE_BODY_STRONG,
-                state->expect_failed ? theme->danger_text : theme->text, "%u held, %u failed",
+                state->expect_failed ? theme->danger_text : theme->text, "%u passed, %u failed",
                 state->expect_held, state->expect_failed);
 }
 
@@ -175,10 +175,10 @@ static void draw_failures(const Scene *scene, Rect rect, uint32_t skip)
 {
     static const TableColumn all[FAILURE_COLUMNS] = {
         {.title = "node", .width = 70, .is_strong = true},
-        {.title = "gone at", .width = 96},
-        {.title = "P? first", .width = 112},
+        {.title = "down at", .width = 96},
+        {.title = "first P?", .width = 112},
         {.title = "F! by majority", .width = 124},
-        {.title = "votes asked", .width = 112},
+        {.title = "election", .width = 112},
         {.title = "replaced", .width = 112, .is_strong = true},
         {.title = "by"}};
     const RunIndex *index = scene->ui->index;
@@ -203,8 +203,7 @@ static void draw_failures(const Scene *scene, Rect rect, uint32_t skip)
     if (table->rows == 0) {
         label_draw(&scene->draw, (Point){rect.x, rect.y + 22}, ALIGN_LEFT, TYPE_BODY,
                    scene->draw.theme->text2,
-                   "No node has been suspected yet; here stands how long a failure takes to be "
-                   "noticed and answered.");
+                   "No node has been suspected yet. Detection and failover times appear here.");
     } else {
         table_draw(&scene->draw, rect,
                    &(Table){.columns = columns,

@@ -29,8 +29,8 @@ static void fill_answer(const Model *model, TableTexts *table, const RealNow *no
         text_append(&text, "%u connection%s lost", now->lost, now->lost == 1 ? "" : "s");
         tone = TABLE_DANGER;
     } else if (now->waiting > 0) {
-        text_append(&text, "%u wait%s for %.1f s", now->waiting, now->waiting == 1 ? "" : "s",
-                    (double)now->waits / 1e9);
+        text_append(&text, "%u request%s waiting for %.1f s", now->waiting,
+                    now->waiting == 1 ? "" : "s", (double)now->waits / 1e9);
         tone = TABLE_DANGER;
     } else if (reply.size > 0) {
         talk_reply(model, reply, &text);
@@ -91,10 +91,10 @@ void dock_program(const Scene *scene, Rect rect, HostId program)
         {.title = "node", .width = 56, .is_strong = true},
         {.title = "open", .width = 56},
         {.title = "requests/s", .width = 96},
-        {.title = "sent on", .width = 76},
+        {.title = "redirects", .width = 76},
         {.title = "errors", .width = 68},
-        {.title = "asked", .width = is_narrow ? 160 : 240, .is_strong = true},
-        {.title = "answer"}};
+        {.title = "request", .width = is_narrow ? 160 : 240, .is_strong = true},
+        {.title = "reply"}};
     TableTexts *table = mem_alloc(NULL, sizeof(*table));
     table->columns = COLUMNS;
     collect(scene, program, table);

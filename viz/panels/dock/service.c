@@ -180,8 +180,8 @@ void dock_service_caption(const Scene *scene, Text *out)
     SimSpan span = span_of(scene, scene->model->time / SIM_SEC * SIM_SEC);
     unsigned seconds = (unsigned)(POINTS * span / SIM_SEC);
     if (page == 0) text_append(out, "%u s; lines: new owners", seconds);
-    else if (page == 1) text_append(out, "each one, last %u s", seconds);
-    else text_append(out, "the cluster's side");
+    else if (page == 1) text_append(out, "details, last %u s", seconds);
+    else text_append(out, "cluster bus");
 }
 
 void dock_service(const Scene *scene, Rect rect)
@@ -194,11 +194,11 @@ void dock_service(const Scene *scene, Rect rect)
     bool has_reads = index && index->first_read && index->first_read <= model->state.seq;
     bool works = procedure_shown(model, scene->ui) != NULL;
     Metric metrics[] = {{has_reads ? "Requests" : "Writes", "/s", "", service.requests},
-                        {"Slowest 1 of 100", "ms", "", service.slow},
-                        {"Client errors", works ? "in all" : "/s", "", service.errors},
-                        {"Without service", "s", "", service.idle},
-                        {"Sent on (MOVED)", "/s", "", service.moved},
-                        {"Replicas are behind", "ms", "", service.lag}};
+                        {"p99 latency", "ms", "", service.slow},
+                        {"Client errors", works ? "total" : "/s", "", service.errors},
+                        {"Downtime", "s", "", service.idle},
+                        {"MOVED redirects", "/s", "", service.moved},
+                        {"Replication lag", "ms", "", service.lag}};
     bool has_keys = service.has_keys || many_slots(model, scene->ui);
     write_value(&metrics[0], is_known, service.last.operations + service.last.failed);
     write_ms(metrics[1].value, sizeof(metrics[1].value), service.last.p99);
@@ -211,7 +211,7 @@ void dock_service(const Scene *scene, Rect rect)
         snprintf(metrics[5].value, sizeof(metrics[5].value), "%.1f",
                  (double)service.last.lag / 1e6);
     if (has_keys) { /* what a reshard does is of more interest then */
-        metrics[3] = (Metric){"Sent on (ASK)", "in all", "", service.asked};
+        metrics[3] = (Metric){"ASK redirects", "total", "", service.asked};
         metrics[5] = (Metric){"Keys moved", "/s", "", service.keys};
         uint64_t asked = 0;
         if (index && index->measure && service.to > 0)
@@ -264,7 +264,7 @@ static void draw_table(const Scene *scene, const Service *service, MetricKind ki
         {.title = "errors", .width = width},
         {.title = "p50 ms", .width = width},
         {.title = "down s", .width = width},
-        {.title = kind == METRIC_NODE ? "lag ms" : "sent on", .width = width}};
+        {.title = kind == METRIC_NODE ? "lag ms" : "redirects", .width = width}};
     if (count > ROWS_SHOWN) count = ROWS_SHOWN;
     Fields *table = mem_alloc(NULL, sizeof(*table));
     double seconds = (double)(service->to - service->from) / 1e9;

@@ -70,8 +70,8 @@ void dock_source(const Scene *scene, Rect rect)
     const UiState *ui = scene->ui;
     if (!ui->source_text) {
         dock_sentence(scene, rect,
-                      "A trace file holds what happened, not the script that made it happen. Open "
-                      "the scenario itself to read its lines while they run.");
+                      "A trace does not contain its script. Open the scenario to follow its source "
+                      "while it runs.");
         return;
     }
     Rect inside = rect_inset(rect, 24, 10);

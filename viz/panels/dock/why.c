@@ -96,9 +96,8 @@ static uint64_t subject(const Scene *scene)
 
 static void draw_chain(const Scene *scene, Rect rect, const Chain *chain)
 {
-    static const TableColumn columns[] = {{.title = "time", .width = 96},
-                                          {.title = "earlier by", .width = 108},
-                                          {.title = "because"}};
+    static const TableColumn columns[] = {
+        {.title = "time", .width = 96}, {.title = "earlier by", .width = 108}, {.title = "cause"}};
     TableCell cells[(LINKS_MAX + 1) * 3];
     uint32_t rows = chain->count - 1;
     for (uint32_t i = 0; i < rows; i++) {
@@ -108,7 +107,7 @@ static void draw_chain(const Scene *scene, Rect rect, const Chain *chain)
     }
     if (chain->is_cut) {
         cells[rows * 3] = cells[rows * 3 + 1] = (TableCell){NULL, TABLE_FAINT};
-        cells[rows * 3 + 2] = (TableCell){"and so on, further back", TABLE_FAINT};
+        cells[rows * 3 + 2] = (TableCell){"(earlier causes omitted)", TABLE_FAINT};
         rows++;
     }
     uint32_t first = scene->ui->dock_first < rows ? scene->ui->dock_first : 0;
@@ -126,8 +125,8 @@ void dock_why(const Scene *scene, Rect rect)
     uint64_t seq = subject(scene);
     if (seq == 0) {
         dock_sentence(scene, rect,
-                      "Nothing has been decided yet that would need an explanation.\n\nWith a node "
-                      "selected, its own last decision is explained here.");
+                      "No decision has been made yet.\n\nSelect a node to see the causes of its "
+                      "latest decision.");
         return;
     }
     const Theme *theme = scene->draw.theme;
@@ -146,7 +145,7 @@ void dock_why(const Scene *scene, Rect rect)
     } else {
         label_draw(&scene->draw, (Point){inside.x, rect.y + 60}, ALIGN_LEFT, TYPE_BODY,
                    theme->text2,
-                   "It has no cause within the run: it came from outside, or by itself.");
+                   "No recorded cause: an external command or a timer triggered this event.");
     }
     mem_free(NULL, chain, sizeof(*chain));
 }

@@ -184,7 +184,7 @@ static void draw_box(const Picture *picture, const Boxes *boxes, uint32_t server
     if (boxes->missed[server] == 0) return;
     foot.x += label_width(ui, TYPE_BODY_STRONG, words) + 10;
     foot.w = rect_right(inside) - foot.x;
-    const char *what = boxes->rule == BOX_SLOTS ? "have come" : "not found";
+    const char *what = boxes->rule == BOX_SLOTS ? "moved in" : "not found";
     snprintf(words, sizeof(words), "%u %s", boxes->missed[server], what);
     if (label_width(ui, TYPE_BODY, words) <= foot.w)
         label_in(ui, foot, ALIGN_LEFT, 0, TYPE_BODY, ui->theme->text2, words);
@@ -217,11 +217,11 @@ static void rule_words(const Boxes *boxes, char *out, size_t size)
 {
     char key[KEY_SIZE];
     if (boxes->rule == BOX_SLOTS) {
-        snprintf(out, size, "hash of the key / 16384: the remainder is the slot");
+        snprintf(out, size, "slot = hash of the key mod 16384");
         return;
     }
     if (!boxes->is_one) {
-        snprintf(out, size, "hash of the key / %u: the remainder names the server", boxes->servers);
+        snprintf(out, size, "server = hash of the key mod %u", boxes->servers);
         return;
     }
     uint32_t hash = hash_of(boxes, 0, key), by = boxes->servers;
@@ -241,7 +241,7 @@ void picture_draw_boxes(const Picture *picture)
     else place_by_remainder(picture, &boxes, motion);
     picture_title(picture, "Which server has the key?",
                   has_slots ? "a cluster: each slot has an owner"
-                            : "no cluster: each client divides for itself");
+                            : "no cluster: each client computes the server");
     Rect field = picture_field(picture);
     bool is_low = field.h < STAGE_LOW;
     Rect rule = rect_take_top(&field, RULE);

@@ -105,7 +105,7 @@ static void draw_owner(const Picture *picture, const KeyWay *way, Rect cell)
     char name[64], range[32];
     Color ink;
     if (way->owner == HOST_NONE) {
-        label_in(ui, cell, ALIGN_CENTER, 0, TYPE_VALUE, ui->theme->text2, "nobody owns it");
+        label_in(ui, cell, ALIGN_CENTER, 0, TYPE_VALUE, ui->theme->text2, "no owner");
         return;
     }
     Color fill = picture_hue(picture, way->owner, &ink);
@@ -142,8 +142,8 @@ static void draw_part(const Picture *picture, const KeyWay *way, PicturePart par
 
 void picture_draw_key(const Picture *picture)
 {
-    static const char *const names[PARTS] = {"The key", "Its CRC16", "In bits: the last 14 count",
-                                             "Its slot", "Who owns the slot"};
+    static const char *const names[PARTS] = {"Key", "CRC16", "Last 14 bits", "Slot",
+                                             "Owner of the slot"};
     static const char *const short_names[PARTS] = {"key", "CRC16", "last 14 bits", "slot", "owner"};
     const Ui *ui = &picture->ui;
     PictureRow row;

@@ -116,7 +116,7 @@ static void draw_client(const Picture *picture, Known *known, Rect column)
         label_in(ui, head, ALIGN_RIGHT, 0, TYPE_BODY_STRONG, ui->theme->text, known->words);
     draw_cells(ui->list, (Point){block.x, block.y}, SIDE, SIDE, cell, colors, 0, ui->theme->panel);
     draw_rect(ui->list, block, 0, COLOR_NONE, stroke_solid(ui->theme->line2, 1));
-    if (known->old > 0) snprintf(words, sizeof(words), "old: %u", known->old);
+    if (known->old > 0) snprintf(words, sizeof(words), "stale: %u", known->old);
     else if (known->known == SLOT_COUNT) snprintf(words, sizeof(words), "knows all slots");
     else if (known->known == 0) snprintf(words, sizeof(words), "knows no slot");
     else snprintf(words, sizeof(words), "knows %u slots", known->known);
@@ -127,7 +127,7 @@ void picture_draw_maps(const Picture *picture)
 {
     Known known[CLIENTS_MAX];
     uint32_t count = 0;
-    picture_title(picture, "What the clients know", "each has a slot map of its own; hatched: old");
+    picture_title(picture, "What the clients know", "each has its own slot map; hatched: stale");
     while (count < CLIENTS_MAX && read_client(picture, count, &known[count])) count++;
     Rect field = picture_field(picture);
     for (uint32_t i = 0; i < count; i++) {

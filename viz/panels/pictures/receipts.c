@@ -110,7 +110,7 @@ static void draw_receipt(const Picture *picture, const Receipt *receipt, Rect pa
     label_in(ui, head, ALIGN_LEFT, 0, TYPE_BODY_STRONG, ui->theme->text, name);
     rect_take_left(&head, label_width(ui, TYPE_BODY_STRONG, name) + 10);
     head.w -= draw_verdict(picture, receipt, head);
-    snprintf(words, sizeof(words), "%u with OK", count);
+    snprintf(words, sizeof(words), "%u acknowledged", count);
     if (label_width(ui, TYPE_BODY, words) > head.w) snprintf(words, sizeof(words), "%u", count);
     label_in(ui, head, ALIGN_LEFT, 0, TYPE_BODY, ui->theme->text2, words);
     draw_writes(picture, receipt, inside, is_low ? PITCH_LOW : PITCH);

@@ -25,10 +25,10 @@
 #define CHIP_SIZE   12.0f
 #define TURN_MS     160.0f /* of wall time: a tile turns over */
 
-static const char *const questions[ASKED_COUNT] = {"a key still here", "a key that left",
-                                                   "a new key", "with ASKING", "two, one gone"};
-static const char *const answers[ANSWER_COUNT] = {"value",    "nil",  "MOVED",    "ASK",
-                                                  "TRYAGAIN", "DOWN", "no answer"};
+static const char *const questions[ASKED_COUNT] = {"a key still here", "a migrated key",
+                                                   "a new key", "with ASKING", "two keys, split"};
+static const char *const answers[ANSWER_COUNT] = {"value",    "nil",  "MOVED",   "ASK",
+                                                  "TRYAGAIN", "DOWN", "no reply"};
 
 #define OWNERS_AROUND 112.0f /* title and sum of the list of owners */
 #define OWNER_ROW     26.0f
@@ -61,7 +61,7 @@ static float draw_table(const SlotView *view, Rect rect, const MovingSlot *movin
     float y = rect.y;
     float first = rect.x + rect.w - 2 * COLUMN;
     label_in(ui, (Rect){rect.x, y, rect.w, HEAD}, ALIGN_LEFT, 0, TYPE_LABEL, theme->text3,
-             "asked for");
+             "request for");
     for (uint32_t k = 0; k < 2; k++)
         label_in(ui, (Rect){first + COLUMN * (float)k, y, COLUMN, HEAD}, ALIGN_CENTER, 0,
                  TYPE_BODY_STRONG, theme->text, panel_host(view->model, hosts[k]));
@@ -142,7 +142,7 @@ static float draw_sums(const SlotView *view, Rect rect, const MovingSlot *moving
         char words[64];
         uint32_t all, count = moving_slot_believers(view->model, moving->slot, owners[i], &all);
         if (count == 0) continue;
-        snprintf(words, sizeof(words), "%s, say %u of %u nodes", panel_host(view->model, owners[i]),
+        snprintf(words, sizeof(words), "%s for %u of %u nodes", panel_host(view->model, owners[i]),
                  count, all);
         draw_tile(view, (Rect){rect.x, y, rect.w, TILE_HEIGHT}, owners[i], words);
         y += TILE_HEIGHT + TILE_GAP;
@@ -156,7 +156,7 @@ static float draw_holders(const SlotView *view, Rect rect, const MovingSlot *mov
     char words[64];
     uint32_t count = find_believers(view->model, moving, hosts);
     snprintf(words, sizeof(words),
-             count > TILES_MAX ? "Whose is slot %u?" : "Whose is slot %u, for", moving->slot);
+             count > TILES_MAX ? "Owner of slot %u" : "Owner of slot %u, per node", moving->slot);
     label_in(&view->ui, (Rect){rect.x, rect.y + 8, rect.w, HOLDERS - 8}, ALIGN_LEFT, 0, TYPE_TITLE,
              view->palette.theme->text, words);
     rect.y += HOLDERS;
@@ -195,7 +195,7 @@ bool slots_draw_answers(const SlotView *view, Rect rect, float *below)
                     moving.source < view->model->state.hosts.count;
     float room = rect.h - height_of_owners(view) - TITLE - HEAD - ROW * ASKED_COUNT;
     if (!is_alone || room < 0) return false;
-    snprintf(words, sizeof(words), "Slot %u: who answers what", moving.slot);
+    snprintf(words, sizeof(words), "Slot %u: replies by node", moving.slot);
     label_in(&view->ui, (Rect){rect.x, rect.y + 13, rect.w, 24}, ALIGN_LEFT, 0, TYPE_TITLE,
              view->palette.theme->text, words);
     Rect rest = {rect.x, rect.y + TITLE, rect.w, rect.h - TITLE};

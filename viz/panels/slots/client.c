@@ -92,9 +92,9 @@ static float draw_owners(const SlotView *view, Rect rect)
 static void old_words(const SlotView *view, const SlotRun *run, char *out, size_t size)
 {
     HostId now = view->model->holder_host[run->first];
-    const char *who = now == HOST_NONE ? "nobody" : panel_host(view->model, now);
-    if (run->first == run->last) snprintf(out, size, "%u: %s has it now", run->first, who);
-    else snprintf(out, size, "%u–%u: %s has them now", run->first, run->last, who);
+    const char *who = now == HOST_NONE ? "no node" : panel_host(view->model, now);
+    if (run->first == run->last) snprintf(out, size, "%u: %s owns it now", run->first, who);
+    else snprintf(out, size, "%u–%u: %s owns them now", run->first, run->last, who);
 }
 
 static void draw_old_ranges(const SlotView *view, Rect rect)
@@ -121,7 +121,7 @@ static float draw_right(const SlotView *view, Rect rect)
     char words[32];
     snprintf(words, sizeof(words), "%u of %u", view->covered, SLOT_COUNT);
     Rect line = rect_take_top(&rect, 24);
-    label_in(&view->ui, line, ALIGN_LEFT, 0, TYPE_BODY, theme->text2, "Right now");
+    label_in(&view->ui, line, ALIGN_LEFT, 0, TYPE_BODY, theme->text2, "Up to date");
     label_in(&view->ui, line, ALIGN_RIGHT, 0, TYPE_TABLE, theme->text, words);
     meter_bar(&view->ui, (Rect){rect.x, rect.y + 4, rect.w, 7}, (float)view->covered / SLOT_COUNT,
               theme->text2, -1);
@@ -132,7 +132,7 @@ void slots_draw_client_list(const SlotView *view, Rect rect)
 {
     char words[48];
     Rect title = rect_take_top(&rect, TITLE);
-    snprintf(words, sizeof(words), "The map of %s", panel_host(view->model, view->client));
+    snprintf(words, sizeof(words), "Slot map of %s", panel_host(view->model, view->client));
     label_in(&view->ui, (Rect){title.x, title.y + 13, title.w, 24}, ALIGN_LEFT, 0, TYPE_TITLE,
              view->palette.theme->text, words);
     float y = draw_owners(view, (Rect){rect.x, rect.y, rect.w, rect.h * 0.6f}) + 12;

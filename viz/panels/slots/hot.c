@@ -124,7 +124,7 @@ static float draw_busiest(const SlotView *view, Rect rect)
     snprintf(words, sizeof(words), "shard %s", shard);
     Rect under = {rect.x, rect.y + 54, rect.w, 18};
     label_in(ui, under, ALIGN_LEFT, 0, TYPE_LABEL, theme->text2, words);
-    label_in(ui, under, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text2, "as much as the average");
+    label_in(ui, under, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text2, "the average load");
     return rect.y + NODE_HEIGHT;
 }
 
@@ -133,19 +133,19 @@ static void write_advice(const SlotView *view, Text *out)
 {
     const Heat *heat = view->hot;
     if (heat->count == 0) {
-        text_append(out, "No slot stands out: the load is spread well.");
+        text_append(out, "No hot slot: the load is evenly distributed.");
         return;
     }
     const HotSlot *hot = &heat->hottest[0];
     if (hot->percent >= ONE_KEY)
         text_append(out,
-                    "One key makes *slot %u* hot. Moving the slot does not help: the key stays one "
-                    "key. Spread it over several keys.",
+                    "One key makes *slot %u* hot. Moving the slot only moves the load. Split the "
+                    "data over several keys.",
                     hot->slot);
     else
         text_append(out,
-                    "Several keys make *slot %u* hot. They share a slot by their tag: other tags "
-                    "would spread them.",
+                    "Several keys make *slot %u* hot. They share a hash tag; different tags would "
+                    "spread the load.",
                     hot->slot);
 }
 
@@ -156,7 +156,7 @@ void slots_draw_hot_list(const SlotView *view, Rect rect)
     const Heat *heat = view->hot;
     Rect line = {rect.x, rect.y + 13, rect.w, 24};
     label_in(ui, line, ALIGN_LEFT, 0, TYPE_TITLE, theme->text, "Hot slots");
-    label_in(ui, line, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text3, "requests a second");
+    label_in(ui, line, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text3, "requests/s");
     for (uint32_t i = 0; i < heat->count; i++)
         draw_row(view, row_rect(rect, i), &heat->hottest[i], i == 0);
     float y = row_rect(rect, heat->count).y + (heat->count > 0 ? 8 : 0);

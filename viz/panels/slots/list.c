@@ -58,8 +58,9 @@ static void replica_words(const SlotView *view, const SlotOwner *owner, char *ou
                          model->state.hosts.items[i].name);
         used += (size_t)n < size - used ? (size_t)n : 0;
     }
-    if (count > 3) snprintf(out, size, "%u nodes copy it", count);
-    else if (count > 0) snprintf(out + used, size - used, count == 1 ? " copies it" : " copy it");
+    if (count > 3) snprintf(out, size, "%u replicas", count);
+    else if (count > 0)
+        snprintf(out + used, size - used, count == 1 ? " replicates it" : " replicate it");
     else snprintf(out, size, "no replica");
 }
 
@@ -72,14 +73,14 @@ static const char *trouble_words(const SlotView *view, const SlotOwner *owner)
     case MARK_NONE:
     case MARK_CONTESTED: return NULL;
     case MARK_FAIL:
-        if (view->is_belief) return "FAIL: held for failing";
-        return answers ? "FAIL, but it still runs" : "FAIL: no owner answers";
+        if (view->is_belief) return "marked FAIL";
+        return answers ? "FAIL, but still running" : "FAIL: owner is down";
     case MARK_SUSPECT:
-        if (view->is_belief) return "P?: no answer yet";
-        if (status == PROCESS_IS_FROZEN) return "frozen: no owner answers";
-        return answers ? "P?: suspected by some" : "down: no owner answers";
+        if (view->is_belief) return "P?: no reply yet";
+        if (status == PROCESS_IS_FROZEN) return "owner is frozen";
+        return answers ? "P?: suspected by some" : "down, not yet FAIL";
     case MARK_UNCOVERED: return "no owner";
-    case MARK_OLD: return "old"; /* the list of a client says more */
+    case MARK_OLD: return "stale"; /* the list of a client says more */
     }
     return NULL;
 }
@@ -147,7 +148,7 @@ static void draw_rival(const SlotView *view, Rect row, float y, const SlotOwner 
     label_draw(ui, (Point){row.x + columns.name, baseline}, ALIGN_LEFT, TYPE_VALUE, theme->text,
                panel_host(view->model, rival));
     label_draw(ui, (Point){row.x + columns.slots, baseline}, ALIGN_LEFT, TYPE_TABLE,
-               theme->danger_text, "writable too");
+               theme->danger_text, "also writable");
     snprintf(epoch, sizeof(epoch), "%" PRIu64, view->model->hosts.items[rival].epoch);
     label_draw(ui, (Point){row.x + row.w, baseline}, ALIGN_RIGHT, TYPE_HEADER_MONO, theme->text,
                epoch);
@@ -240,7 +241,7 @@ static bool is_pinned(const SlotView *view, uint16_t shard)
 static float draw_summary(const SlotView *view, Rect rect)
 {
     static const char *const words[] = {[MARK_SUSPECT] = "suspected or down",
-                                        [MARK_FAIL] = "held for failing",
+                                        [MARK_FAIL] = "marked FAIL",
                                         [MARK_CONTESTED] = "contested"};
     uint32_t marks[MARK_UNCOVERED + 1] = {0}, least = SLOT_COUNT, most = 0;
     char number[32];
@@ -267,7 +268,7 @@ static float draw_summary(const SlotView *view, Rect rect)
     }
     if (least == most) snprintf(number, sizeof(number), "%u", most);
     else snprintf(number, sizeof(number), "%u–%u", least, most);
-    return draw_sum(view, rect, y, MARK_NONE, "slots of each", number);
+    return draw_sum(view, rect, y, MARK_NONE, "slots per owner", number);
 }
 
 /* ---- covered ---- */
@@ -290,8 +291,8 @@ bool slots_refused_words(const SlotView *view, char *out, size_t size)
         if (state->status != PROCESS_RUNNING || state->state != STATE_FAIL) continue;
         if (count++ == 0) first = host;
     }
-    if (count == 1) snprintf(out, size, "%s refuses keys", panel_host(view->model, first));
-    else snprintf(out, size, "%u owners refuse keys", count);
+    if (count == 1) snprintf(out, size, "%s rejects requests", panel_host(view->model, first));
+    else snprintf(out, size, "%u owners reject requests", count);
     return count > 0;
 }
 
@@ -305,7 +306,7 @@ static float draw_covered(const SlotView *view, Rect rect)
     char words[16];
     slots_covered_words(view, words, sizeof(words));
     Rect line = {rect.x, rect.y + 12, rect.w, 24};
-    label_in(ui, line, ALIGN_LEFT, 0, TYPE_BODY, theme->text2, "Covered now");
+    label_in(ui, line, ALIGN_LEFT, 0, TYPE_BODY, theme->text2, "Slot coverage");
     label_in(ui, line, ALIGN_RIGHT, 0, TYPE_CLOCK, theme->text, words);
     Rect bar = {rect.x, rect.y + 44, rect.w, 7};
     if (view->runs.count > COVERED_PARTS_MAX) {
@@ -348,8 +349,8 @@ static float draw_reason(const SlotView *view, Rect rect)
     if (refuse == 0) return rect.y;
     shard_name(&view->palette, missing->shard, name);
     snprintf(words, sizeof(words),
-             "Full coverage is required: %u of %u nodes refuse%s keys until *%s* has an owner that "
-             "answers.",
+             "Full coverage is required: %u of %u nodes reject%s requests until *%s* has a working "
+             "owner.",
              refuse, model->running, refuse == 1 ? "s" : "", name);
     RichStyle style = {.role = TYPE_BODY,
                        .color = view->palette.theme->text3,
@@ -395,7 +396,7 @@ static float draw_nobodys(const SlotView *view, Rect rect)
 static void draw_open_key(const SlotView *view, Rect rect, float y)
 {
     const OpenSlotModel *shown[2] = {NULL, NULL};
-    static const char *const words[] = {"migrating, by its target",
+    static const char *const words[] = {"migrating (target's colour)",
                                         "importing, at the target only"};
     for (uint32_t i = view->open.count; i-- > 0;) {
         const OpenSlotModel *entry = &view->open.items[i];
@@ -413,10 +414,10 @@ static void draw_open_key(const SlotView *view, Rect rect, float y)
 static void draw_key(const SlotView *view, Rect rect)
 {
     static const char *const words[MARK_UNCOVERED + 1] = {
-        [MARK_SUSPECT] = "owner P? or silent",
+        [MARK_SUSPECT] = "owner P? or down",
         [MARK_FAIL] = "owner FAIL",
         [MARK_CONTESTED] = "bright: the higher epoch",
-        [MARK_UNCOVERED] = "nobody's",
+        [MARK_UNCOVERED] = "unassigned",
     };
     bool used[MARK_UNCOVERED + 1] = {false};
     Color colors[MARK_UNCOVERED + 1];
@@ -431,7 +432,7 @@ static void draw_key(const SlotView *view, Rect rect)
     count += view->open.count > 0;
     if (count == 0 || rect.h < 24 + KEY_PITCH * (float)count) return;
     label_in(&view->ui, (Rect){rect.x, rect.y, rect.w, 20}, ALIGN_LEFT, 0, TYPE_BODY,
-             view->palette.theme->text3, "Key");
+             view->palette.theme->text3, "Legend");
     float y = rect.y + 26;
     for (uint32_t mark = 0; mark <= MARK_UNCOVERED; mark++) {
         if (!used[mark] || words[mark] == NULL) continue;

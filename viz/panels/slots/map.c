@@ -193,7 +193,7 @@ static MapLabel label_of(const SlotView *view, const SlotRun *run)
     if (run->owner == HOST_NONE) {
         label.has_chip = false;
         label.is_danger = true;
-        snprintf(label.words, sizeof(label.words), "nobody's %u–%u", run->first, run->last);
+        snprintf(label.words, sizeof(label.words), "no owner %u–%u", run->first, run->last);
         return label;
     }
     shard_name(&view->palette, run->shard, label.name);

@@ -243,7 +243,7 @@ static void draw_large(const SlotView *view, Rect rect, HostId host, const OpenS
     snprintf(words, sizeof(words), "%u", keys);
     label_in(ui, high, ALIGN_CENTER, 0, TYPE_CLOCK, theme->text, is_marked ? words : "?");
     label_in(ui, (Rect){low.x, low.y - 2, low.w, low.h}, ALIGN_CENTER, 0, TYPE_LABEL, theme->text2,
-             !is_marked  ? (view->is_belief ? "not known" : "no mark")
+             !is_marked  ? (view->is_belief ? "unknown" : "not open")
              : is_source ? (keys == 1 ? "key left" : "keys left")
                          : (keys == 1 ? "key here" : "keys here"));
 }
@@ -288,7 +288,7 @@ float slots_draw_open_section(const SlotView *view, Rect rect)
     if (view->is_belief || (entry->migrating && entry->importing)) return rect.y;
     icon_draw(ui->list, ICON_WARNING, (Point){rect.x + 7, rect.y + DISAGREES_LINE / 2}, 14,
               theme->danger_text);
-    snprintf(words, sizeof(words), "only %s says so",
+    snprintf(words, sizeof(words), "open only on %s",
              panel_host(view->model, entry->migrating ? entry->source : entry->target));
     label_in(ui, (Rect){rect.x + 20, rect.y, rect.w - 20, DISAGREES_LINE}, ALIGN_LEFT, 0,
              TYPE_BODY_STRONG, theme->danger_text, words);

@@ -177,8 +177,8 @@ static void draw_listeners(const SlotView *view, Rect rect)
     RichStyle style = {.role = TYPE_BODY,
                        .color = view->palette.theme->text3,
                        .bold_color = view->palette.theme->text2};
-    const char *note = "The operator tells the primaries, the new owner all others. A client "
-                       "learns it when it asks the old owner.";
+    const char *note = "The operator updates the primaries, and the new owner's heartbeats update "
+                       "the rest. A client learns from MOVED.";
     Rect below = {rect.x, rect.y + NOTE_GAP, rect.w, bottom - rect.y - NOTE_GAP};
     if (rich_height(&view->ui, below.w, &style, note) <= below.h)
         rich_draw(&view->ui, below, &style, note);
@@ -192,11 +192,11 @@ void slots_draw_progress(const SlotView *view, Rect rect)
     Rect title = rect_take_top(&rect, TITLE);
     Rect line = {title.x, title.y + 13, title.w, 24};
     label_in(ui, line, ALIGN_LEFT, 0, TYPE_TITLE, theme->text, "Owners");
-    label_in(ui, line, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text3, "now → then");
+    label_in(ui, line, ALIGN_RIGHT, 0, TYPE_LABEL, theme->text3, "now → planned");
     float y = draw_owners(view, (Rect){rect.x, rect.y, rect.w, rect.h * 0.55f});
     rect = (Rect){rect.x, y + 6, rect.w, rect_bottom(rect) - y - 6};
     if (view->many->moved == 0) return; /* slots that go at once: there is no news yet */
-    snprintf(words, sizeof(words), "Who knows of %u moves", view->many->moved);
+    snprintf(words, sizeof(words), "Propagation of %u moves", view->many->moved);
     label_in(ui, rect_take_top(&rect, 32), ALIGN_LEFT, 0, TYPE_TITLE, theme->text, words);
     draw_listeners(view, rect);
 }

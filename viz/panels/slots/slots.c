@@ -23,22 +23,23 @@ static void caption(const SlotView *view, char *out, size_t size)
     const char *hot = view->palette.theme->name == THEME_LIGHT ? "dark" : "bright";
     if (view->many) snprintf(out, size, "solid: moved, bright: in the last second, dots: planned");
     else if (view->client != HOST_NONE)
-        snprintf(out, size, "as the map of %s has them; hatched: old",
+        snprintf(out, size, "the slot map of %s; hatched: stale",
                  panel_host(view->model, view->client));
     else if (view->is_belief && !view->is_hilbert)
         snprintf(out, size, "owners as %s believes", host);
     else if (view->is_belief) snprintf(out, size, "Hilbert layout, owners as %s believes", host);
-    else if (view->contested > 0) snprintf(out, size, "truth: who would accept a write now");
+    else if (view->contested > 0) snprintf(out, size, "nodes that would accept a write now");
     else if (view->is_hilbert && owners > SLOTS_LIST_MAX && view->heat_total > 0)
         snprintf(out, size, "Hilbert layout, %u owners; %s slots get requests", owners, hot);
     else if (view->is_hilbert && owners > SLOTS_LIST_MAX)
         snprintf(out, size, "Hilbert layout, %u owners, about %u slots each", owners,
                  (SLOT_COUNT + owners / 2) / owners);
     else {
-        const char *where = view->is_hilbert ? "along Hilbert's curve" : "in rows of 128";
+        const char *where = view->is_hilbert ? "in Hilbert layout" : "in rows of 128";
         if (view->heat_total == 0) snprintf(out, size, "16384 %s", where);
-        else if (view->is_hilbert) snprintf(out, size, "Hilbert layout; %s ones get requests", hot);
-        else snprintf(out, size, "16384 %s; %s ones get requests", where, hot);
+        else if (view->is_hilbert)
+            snprintf(out, size, "Hilbert layout; %s slots get requests", hot);
+        else snprintf(out, size, "16384 %s; %s slots get requests", where, hot);
     }
 }
 
@@ -110,7 +111,7 @@ static void small_words(const SlotView *view, char *out, size_t size)
         snprintf(out, size, "hot: slot %u", view->hottest);
     if (view->many) snprintf(out, size, "%u of %u moved", view->many->moved, view->many->planned);
     else if (view->client != HOST_NONE)
-        snprintf(out, size, "as %s has them", panel_host(view->model, view->client));
+        snprintf(out, size, "map of %s", panel_host(view->model, view->client));
     else if (view->is_belief)
         snprintf(out, size, "as %s believes", panel_host(view->model, view->state->selected));
     else if (entry && view->open.count > 1) snprintf(out, size, "%u slots open", view->open.count);

@@ -127,10 +127,11 @@ static void draw_heading(const SlotView *view, Rect line, const VoterList *list,
                  panel_host(view->model, view->model->election.candidate));
     else
         snprintf(words, sizeof(words),
-                 view->is_belief ? "Voters it trusts" : "Voters within reach");
+                 view->is_belief ? "Voters not suspected" : "Reachable voters");
     char count[48];
     if (shows_election(view))
-        snprintf(count, sizeof(count), "%u given, %u needed", view->model->election.given, needed);
+        snprintf(count, sizeof(count), "%u granted, %u needed", view->model->election.given,
+                 needed);
     else snprintf(count, sizeof(count), "%u of %u, %u needed", list->reached, list->count, needed);
     float room = line.w - label_width(ui, TYPE_BODY, count) - 10;
     bool fits = label_width(ui, TYPE_TITLE, words) <= room;
@@ -274,7 +275,7 @@ bool slots_draw_reports(const SlotView *view, Rect rect)
              panel_host(view->model, view->state->selected));
     label_in(ui, (Rect){title.x, title.y + 13, title.w, 24}, ALIGN_LEFT, 0, TYPE_TITLE, theme->text,
              words);
-    snprintf(words, sizeof(words), "by primaries, its own included; %u needed", needed);
+    snprintf(words, sizeof(words), "from primaries and itself; %u needed", needed);
     label_in(ui, (Rect){title.x, title.y + 37, title.w, 20}, ALIGN_LEFT, 0, TYPE_LABEL,
              theme->text3, words);
     do {

@@ -57,16 +57,16 @@ static void tell_steps(const Stage *stage, const AtomicModel *atomic, RailStep *
     uint32_t nodes, heard = is_taken ? count_heard(stage, &nodes) : 0;
     size_t size = sizeof(steps->words);
     snprintf(steps[CONNECT].words, size, "%s and %s", source, target);
-    if (atomic->copied == SIM_TIME_NEVER) snprintf(steps[COPY].words, size, "the keys go");
+    if (atomic->copied == SIM_TIME_NEVER) snprintf(steps[COPY].words, size, "copy the keys");
     else snprintf(steps[COPY].words, size, "%u of %u keys", atomic->came, atomic->keys);
-    snprintf(steps[PAUSE].words, size, "writes at %s wait", source);
+    snprintf(steps[PAUSE].words, size, "%s pauses writes", source);
     snprintf(steps[TAKE_OVER].words, size,
-             is_taken          ? "%s has them all"
-             : atomic->is_lost ? "%s has told nobody"
+             is_taken          ? "%s owns the slots"
+             : atomic->is_lost ? "not announced by %s"
                                : "all slots at once",
              target);
-    if (is_taken) snprintf(steps[GOSSIP].words, size, "%u of %u know it", heard, nodes);
-    else snprintf(steps[GOSSIP].words, size, "the others hear");
+    if (is_taken) snprintf(steps[GOSSIP].words, size, "%u of %u updated", heard, nodes);
+    else snprintf(steps[GOSSIP].words, size, "update all nodes");
     steps[GOSSIP].is_done = is_taken && heard == nodes;
     if (atomic->keys > 0) steps[COPY].part = (float)atomic->came / (float)atomic->keys;
 }
@@ -93,8 +93,7 @@ bool stage_atomic_steps(const Stage *stage, RailStep steps[RAIL_STEPS])
     if (is_taken || !has_ended) return true;
     steps[now].is_broken = true;
     bool is_cancelled = atomic->gives == ATOMIC_CANCELLED || atomic->takes == ATOMIC_CANCELLED;
-    snprintf(steps[now].words, sizeof(steps[now].words),
-             is_cancelled ? "cancelled" : "it has failed");
+    snprintf(steps[now].words, sizeof(steps[now].words), is_cancelled ? "cancelled" : "failed");
     return true;
 }
 
@@ -136,8 +135,8 @@ static void tell_way(const Stage *stage, const AtomicModel *atomic, Point from, 
     char head[48], under[48];
     const char *source = stage_host_name(stage, atomic->source);
     if (atomic_waits(atomic)) {
-        snprintf(head, sizeof(head), "all writes at %s wait", source);
-        snprintf(under, sizeof(under), "reads go on");
+        snprintf(head, sizeof(head), "%s pauses all writes", source);
+        snprintf(under, sizeof(under), "reads continue");
     } else if (atomic->copied != SIM_TIME_NEVER) {
         snprintf(head, sizeof(head), "%u of %u keys", atomic->came, atomic->keys);
         snprintf(under, sizeof(under), "%s still serves them", source);

@@ -48,7 +48,7 @@ static bool find(const Stage *stage, HostId client, Beside *beside)
     snprintf(shorter, sizeof(shorter), "%u of %u known", known, moved);
     choose(stage, beside->left.w, beside->known, shorter);
     ManySentOn sent = many_sent_on(stage->model, stage->state, client);
-    snprintf(beside->sent_on, sizeof(beside->sent_on), "%u MOVED, %u ASK a second", sent.moved,
+    snprintf(beside->sent_on, sizeof(beside->sent_on), "%u MOVED/s, %u ASK/s", sent.moved,
              sent.asked);
     snprintf(shorter, sizeof(shorter), "%u MOVED, %u ASK", sent.moved, sent.asked);
     choose(stage, beside->right.w, beside->sent_on, shorter);

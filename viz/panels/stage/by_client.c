@@ -43,15 +43,15 @@ void stage_client_title(const Stage *stage, Text *head, Text *under)
 {
     if (stage->observer == HOST_NONE) {
         text_append(head, "No client has a slot map yet");
-        text_append(under, "until then this is the truth");
+        text_append(under, "showing the true state");
         return;
     }
     HostId owner = stage->model->holder_host[stage->last_old];
-    text_append(head, "The cluster by the map of %s", stage_host_name(stage, stage->observer));
-    if (stage->old_slots == 0) text_append(under, "all of it is right");
-    else if (stage->old_slots > 1) text_append(under, "%u slots in it are old", stage->old_slots);
-    else if (owner == HOST_NONE) text_append(under, "slot %u in it is old", stage->last_old);
+    text_append(head, "Slot map of client %s", stage_host_name(stage, stage->observer));
+    if (stage->old_slots == 0) text_append(under, "up to date");
+    else if (stage->old_slots > 1) text_append(under, "%u slots are stale", stage->old_slots);
+    else if (owner == HOST_NONE) text_append(under, "slot %u is stale", stage->last_old);
     else
-        text_append(under, "slot %u in it is old: %s has it now", stage->last_old,
+        text_append(under, "slot %u is stale: %s owns it now", stage->last_old,
                     stage_host_name(stage, owner));
 }

@@ -258,8 +258,8 @@ static void rare_words(const Stage *stage, const ClientEvent *event, char *out, 
 {
     TraceRecord record;
     if (event->operation.is_workload) {
-        if (event->operation.end == CLIENT_LOST) snprintf(out, size, "no answer");
-        else snprintf(out, size, event->operation.is_read ? "read refused" : "write refused");
+        if (event->operation.end == CLIENT_LOST) snprintf(out, size, "no reply");
+        else snprintf(out, size, event->operation.is_read ? "read rejected" : "write rejected");
         return;
     }
     trace_get(stage->model->trace, event->seq, &record);
@@ -271,10 +271,7 @@ static void rare_words(const Stage *stage, const ClientEvent *event, char *out, 
     char *cut = is_error ? strchr(words, ' ') : NULL; /* after the word, or the slot */
     if (cut && (is_moved || is_ask)) cut = strchr(cut + 1, ' ');
     if (cut) *cut = '\0';
-    snprintf(out, size, "%s%s", words,
-             is_moved ? ": from now on"
-             : is_ask ? ": only this once"
-                      : "");
+    snprintf(out, size, "%s%s", words, is_moved ? ": permanent" : is_ask ? ": one request" : "");
 }
 
 /* The names of shards, above their capsules. */
@@ -429,7 +426,7 @@ static void draw_silence(const Stage *stage, HostId client, StageWords *covered)
     if (to == HOST_NONE) return;
     char seconds[24], words[64], low_words[40];
     stage_seconds(stage, silence, seconds);
-    snprintf(words, sizeof(words), "last answer %s s ago", seconds);
+    snprintf(words, sizeof(words), "last reply %s s ago", seconds);
     snprintf(low_words, sizeof(low_words), "%s s ago", seconds);
     StagePath line = stage_client_path(stage, client, to);
     client_draw_silence(stage, client, &line, words, low_words, covered);
@@ -476,7 +473,7 @@ bool stage_client_pace(const Stage *stage, HostId client, char out[32])
     out[0] = '\0';
     if (tally.errors > 0)
         snprintf(out, 32, "%u error%s", tally.errors, tally.errors == 1 ? "" : "s");
-    else if (tally.redirects > 0) snprintf(out, 32, "%u sent on", tally.redirects);
+    else if (tally.redirects > 0) snprintf(out, 32, "%u redir.", tally.redirects);
     else if (tally.ok > 0) snprintf(out, 32, "%u/s", steady_rate(stage, &tally));
     return tally.errors > 0;
 }

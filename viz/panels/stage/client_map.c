@@ -143,9 +143,9 @@ static const Redirect *last_redirect(const Stage *stage, HostId client)
 static const char *news_of(const Stage *stage, HostId client, HostId owner)
 {
     const Redirect *last = last_redirect(stage, client);
-    if (!stage->moving.is_over) return last ? "ASK does not change it" : "not sent on yet";
-    if (owner != stage->moving.target) return "that is old now";
-    return last && !last->ask ? "MOVED has changed it" : "it has a new map";
+    if (!stage->moving.is_over) return last ? "ASK does not change it" : "no redirect yet";
+    if (owner != stage->moving.target) return "the entry is stale";
+    return last && !last->ask ? "updated by MOVED" : "map refreshed";
 }
 
 static void one_slot_words(const Stage *stage, HostId client, Rect inside)
@@ -155,9 +155,9 @@ static void one_slot_words(const Stage *stage, HostId client, Rect inside)
     HostId owner = clientmap_host(map, stage->moving.slot);
     if (secret_owners(stage->model, stage->state)) return;
     if (owner == HOST_NONE)
-        snprintf(words, sizeof(words), "its map: %u is nobody's", stage->moving.slot);
+        snprintf(words, sizeof(words), "map: %u → no owner", stage->moving.slot);
     else
-        snprintf(words, sizeof(words), "its map: %u is %s's", stage->moving.slot,
+        snprintf(words, sizeof(words), "map: %u → %s", stage->moving.slot,
                  stage_host_name(stage, owner));
     label_in(&stage->ui, rect_take_top(&inside, 22), ALIGN_LEFT, 0, TYPE_BODY, stage->theme->text,
              words);
@@ -188,8 +188,8 @@ static void many_slots_words(const Stage *stage, HostId client, Rect inside)
                    stage->theme->text2, words);
     }
     label_in(ui, rect_take_top(&inside, 20), ALIGN_LEFT, 0, TYPE_BODY, stage->theme->text3,
-             known < moved ? "hatched: its map is old" : "its map is up to date");
-    snprintf(words, sizeof(words), "%u MOVED, %u ASK a second", sent.moved, sent.asked);
+             known < moved ? "hatched: stale entries" : "its map is up to date");
+    snprintf(words, sizeof(words), "%u MOVED/s, %u ASK/s", sent.moved, sent.asked);
     label_in(ui, rect_take_top(&inside, LINE), ALIGN_LEFT, 0, TYPE_BODY, stage->theme->text2,
              words);
 }

@@ -225,7 +225,7 @@ static void draw_section(const Stage *stage, const Fields *fields, const Section
     Color hue = hue_of(stage, is_target ? fields->target : fields->source);
     char words[48], number[16];
     Rect head = rect_take_top(&rect, HEAD);
-    if (!is_target) snprintf(words, sizeof(words), "to go");
+    if (!is_target) snprintf(words, sizeof(words), "remaining");
     else if (section->from == HOST_NONE) snprintf(words, sizeof(words), "arrived");
     else snprintf(words, sizeof(words), "from %s", stage_host_name(stage, section->from));
     snprintf(number, sizeof(number), "%u",
@@ -319,13 +319,13 @@ static void draw_band(const Stage *stage, const Fields *fields)
     draw_dots(stage, fields, from, to, each);
     char words[64];
     float middle = (from.x + to.x) / 2, y = fminf(from.y, to.y) - BAND_HEIGHT / 2;
-    snprintf(words, sizeof(words), "%llu slots, %llu keys a second", (unsigned long long)slots,
+    snprintf(words, sizeof(words), "%llu slots/s, %llu keys/s", (unsigned long long)slots,
              (unsigned long long)keys);
     if (label_width(&stage->ui, TYPE_BODY_STRONG, words) > to.x - from.x - 8) return;
     if (!stage->map.seats.lifts && y - BAND_WORDS < free_room(stage).y) return;
     label_draw(&stage->ui, (Point){middle, y - 26}, ALIGN_CENTER, TYPE_BODY_STRONG, theme->text,
                words);
-    snprintf(words, sizeof(words), each == 1 ? "a dot is one slot" : "a dot is %u slots", each);
+    snprintf(words, sizeof(words), each == 1 ? "1 dot = 1 slot" : "1 dot = %u slots", each);
     label_draw(&stage->ui, (Point){middle, y - 8}, ALIGN_CENTER, TYPE_BODY, theme->text3, words);
 }
 
@@ -345,7 +345,7 @@ static bool find_other(const Stage *stage, const Fields *fields, uint32_t index,
     if (section->from == fields->source || !is_seated) return false;
     const HostPlace *place = &stage->plan->places.items[section->from];
     other->is_done = section->moved >= section->planned;
-    snprintf(other->words, sizeof(other->words), other->is_done ? "%u gone" : "%u wait",
+    snprintf(other->words, sizeof(other->words), other->is_done ? "%u moved" : "%u pending",
              section->planned - (other->is_done ? 0 : section->moved));
     other->rect = (Rect){place->at.x + place->radius * NODE_REACH + NODE_GAP, place->at.y - 12,
                          label_width(&stage->ui, TYPE_BODY_STRONG, other->words), 24};

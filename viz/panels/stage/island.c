@@ -129,7 +129,7 @@ void stage_strait_words(const Stage *stage)
         Point c = {water.x + water.w / 2, water.y + water.h / 2};
         bool is_wide = water.w > water.h;
         if (!stage_is_cut(stage)) {
-            if (is_wide) wide_words(stage, c, "truth: cut off here (press 1)", "");
+            if (is_wide) wide_words(stage, c, "partition (press 1 to see it)", "");
         } else if (is_wide) {
             wide_words(stage, c, "cut", words);
         } else {

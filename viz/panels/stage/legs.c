@@ -58,15 +58,14 @@ static void leg_words(const Stage *stage, uint32_t leg, char out[WORDS_LEG])
     const char *target = stage_host_name(stage, stage->moving.target);
     Text words = {0};
     if (leg == 1) {
-        text_append(&words, sent->is_ask ? "ASK %s: only this once" : "MOVED %s: from now on",
-                    target);
+        text_append(&words, sent->is_ask ? "ASK %s: one request" : "MOVED %s: permanent", target);
     } else if (leg == 3) {
         if (sent->event) asked_answer(stage->model, sent->event, &words);
-        else text_append(&words, "answer");
+        else text_append(&words, "reply");
     } else {
         if (leg == 2 && sent->is_ask) text_append(&words, "ASKING, ");
         if (sent->event) asked_question(stage->model, sent->event, &words);
-        else text_append(&words, "asks");
+        else text_append(&words, "request");
     }
     snprintf(out, WORDS_LEG, "%s", text_chars(&words));
     text_deinit(&words);

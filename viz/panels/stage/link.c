@@ -184,7 +184,7 @@ static void rule_words(const NetRuleState *rule, char *words, size_t size)
     int used = 0;
     words[0] = '\0';
     if (rule->loss_ppm > 0)
-        used = snprintf(words, size, "%u%% lost", (rule->loss_ppm + 5000) / 10000);
+        used = snprintf(words, size, "%u%% loss", (rule->loss_ppm + 5000) / 10000);
     if (rule->latency > 0)
         snprintf(words + used, size - (size_t)used, "%s+%llu ms", used > 0 ? ", " : "",
                  (unsigned long long)(rule->latency / SIM_MS));

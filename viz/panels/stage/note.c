@@ -64,9 +64,9 @@ static void say_flags(const Stage *stage, Note *note)
     uint32_t others = running_others(stage, note->host);
     uint32_t flagged = host->failed_by > 0 ? host->failed_by : host->suspected_by;
     const char *flag = host->failed_by > 0 ? "F!" : "P?";
-    if (!stage_is_known(stage, note->host)) say(note, TYPE_BODY, "nobody knows it");
-    else if (flagged == 0) say(note, TYPE_BODY, "nobody has noticed");
-    else if (others == 1) say(note, TYPE_BODY, "%s at the only other one", flag);
+    if (!stage_is_known(stage, note->host)) say(note, TYPE_BODY, "unknown to all nodes");
+    else if (flagged == 0) say(note, TYPE_BODY, "not detected yet");
+    else if (others == 1) say(note, TYPE_BODY, "%s at the only other node", flag);
     else if (flagged == others) say(note, TYPE_BODY, "%s at all %u others", flag, others);
     else say(note, TYPE_BODY, "%s at %u of %u others", flag, flagged, others);
 }
@@ -84,9 +84,8 @@ static void note_down(const Stage *stage, Note *note, const char *word)
 
 static void note_dead(const Stage *stage, Note *note)
 {
-    note_down(stage, note, "dead");
-    if (model_ended_badly(stage->model, note->host))
-        say(note, TYPE_LABEL, "it ended with an error");
+    note_down(stage, note, "down");
+    if (model_ended_badly(stage->model, note->host)) say(note, TYPE_LABEL, "exited with an error");
 }
 
 static void note_candidate(const Stage *stage, Note *note)
@@ -94,7 +93,7 @@ static void note_candidate(const Stage *stage, Note *note)
     const HostModel *host = &stage->model->hosts.items[note->host];
     note->weight = 100;
     if (stage->map.is_low) { /* there is no title that says it */
-        say(note, TYPE_ANNOTATION, "asks for votes");
+        say(note, TYPE_ANNOTATION, "requests votes");
         say(note, TYPE_ANNOTATION_MONO, "epoch %llu",
             (unsigned long long)stage->model->election.epoch);
         return;
@@ -105,7 +104,7 @@ static void note_candidate(const Stage *stage, Note *note)
     if (host->deadline != DEADLINE_VOTES || host->deadline_at <= stage->model->time) return;
     char seconds[24];
     stage_seconds(stage, host->deadline_at - stage->model->time, seconds);
-    say(note, TYPE_LABEL, "%s s left to win", seconds);
+    say(note, TYPE_LABEL, "times out in %s s", seconds);
 }
 
 static void note_waiting(const Stage *stage, Note *note)
@@ -115,8 +114,8 @@ static void note_waiting(const Stage *stage, Note *note)
     char seconds[24];
     stage_seconds(stage, host->deadline_at - stage->model->time, seconds);
     note->weight = 95;
-    say(note, TYPE_ANNOTATION, "asks for votes in %s s", seconds);
-    say(note, TYPE_BODY, "rank %u among the replicas", state->rank);
+    say(note, TYPE_ANNOTATION, "election in %s s", seconds);
+    say(note, TYPE_BODY, "replica rank %u", state->rank);
 }
 
 static void note_voter(const Stage *stage, Note *note)
@@ -199,7 +198,7 @@ static void note_stranger(const Stage *stage, Note *note)
     uint32_t shaking = state->hosts.items[note->host].handshakes.count;
     if (known >= stage->map.hosts) return;
     note->weight = 30;
-    if (shaking > 0) say(note, TYPE_LABEL, "knows %u, shaking hands with %u", known, shaking);
+    if (shaking > 0) say(note, TYPE_LABEL, "knows %u, handshake with %u", known, shaking);
     else if (!state_in_cluster(&state->hosts.items[note->host]))
         say(note, TYPE_LABEL, "not in a cluster");
     else if (known <= 1) say(note, TYPE_LABEL, "knows only itself");
@@ -224,7 +223,7 @@ static bool note_machine(const HostState *state, Note *note)
 {
     if (state->slow_permille != 1000 && state->slow_permille != 0)
         say(note, TYPE_LABEL, "%u times slower", state->slow_permille / 1000);
-    if (state->disk_full) say(note, TYPE_LABEL, "its disk is full");
+    if (state->disk_full) say(note, TYPE_LABEL, "disk full");
     if (state->clock_ms != 0) {
         uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
 
@@ -251,11 +250,11 @@ static void note_in_truth(const Stage *stage, Note *note)
     else if (note_moves(stage, note, false) || note_moves(stage, note, true)) return;
     else if (model_refuses_copy(model, note->host)) {
         note->weight = 85;
-        say(note, TYPE_ANNOTATION, "cannot read its copy");
+        say(note, TYPE_ANNOTATION, "cannot load the RDB");
         say(note, TYPE_BODY, "its primary is too new");
     } else if (took_over(stage, note->host)) {
         note->weight = 70;
-        say(note, TYPE_ANNOTATION, "has taken over");
+        say(note, TYPE_ANNOTATION, "promoted");
         say(note, TYPE_ANNOTATION_MONO, "configEpoch %llu", (unsigned long long)host->epoch);
     } else if (host->worst_flag != 0 && model->islands.count <= 1) {
         note->weight = 60;
@@ -274,9 +273,9 @@ static void note_in_map(const Stage *stage, Note *note)
     const char *client = stage_host_name(stage, stage->observer);
     note->weight = 50;
     if (in_map->slots == 0 && host->is_primary && host->slot_count > 0)
-        say(note, TYPE_LABEL, "has slots, but not for %s", client);
-    else if (in_map->old == 1) say(note, TYPE_LABEL, "1 slot is not here any more");
-    else if (in_map->old > 0) say(note, TYPE_LABEL, "%u slots are not here any more", in_map->old);
+        say(note, TYPE_LABEL, "missing from %s's map", client);
+    else if (in_map->old == 1) say(note, TYPE_LABEL, "1 slot has moved away");
+    else if (in_map->old > 0) say(note, TYPE_LABEL, "%u slots have moved away", in_map->old);
 }
 
 static void note_in_belief(const Stage *stage, Note *note)
@@ -291,9 +290,9 @@ static void note_in_belief(const Stage *stage, Note *note)
     if (is_self && (note_moves(stage, note, false) || note_moves(stage, note, true))) return;
     bool is_alone = !state_in_cluster(&stage->model->state.hosts.items[note->host]);
     if (is_alone) say(note, TYPE_LABEL, "not in a cluster");
-    else if (look.is_unknown) say(note, TYPE_LABEL, "%s has never heard of it", name);
-    else if (look.flag == FLAG_FAIL) say(note, TYPE_LABEL, "failed, as %s believes", name);
-    else if (look.flag == FLAG_PFAIL) say(note, TYPE_LABEL, "silent to %s", name);
+    else if (look.is_unknown) say(note, TYPE_LABEL, "unknown to %s", name);
+    else if (look.flag == FLAG_FAIL) say(note, TYPE_LABEL, "marked FAIL by %s", name);
+    else if (look.flag == FLAG_PFAIL) say(note, TYPE_LABEL, "suspected by %s", name);
 }
 
 /* A low stage has room for the news only. */

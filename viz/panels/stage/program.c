@@ -109,9 +109,9 @@ static void draw_words(const Stage *stage, const RealNow *now, Trouble trouble, 
     StagePath line = stage_client_path(stage, now->program, now->to);
     if (trouble == TROUBLE_WAITS) {
         stage_seconds(stage, now->waits, seconds);
-        if (now->waiting == 1) snprintf(words, sizeof(words), "waits for %s s", seconds);
-        else snprintf(words, sizeof(words), "%u wait for %s s", now->waiting, seconds);
-        snprintf(low_words, sizeof(low_words), "waits %s s", seconds);
+        if (now->waiting == 1) snprintf(words, sizeof(words), "no reply for %s s", seconds);
+        else snprintf(words, sizeof(words), "%u waiting for %s s", now->waiting, seconds);
+        snprintf(low_words, sizeof(low_words), "waiting %s s", seconds);
         client_draw_silence(stage, now->program, &line, words, low_words, covered);
         return;
     }

@@ -128,7 +128,7 @@ static void draw_countdown(const Stage *stage, Rect rect, const WriteStop *stop)
     uint32_t way = 0;
     if (!stop->accepts) {
         meter_countdown(&stage->ui, rect, 0,
-                        rect.w < 240 ? "takes no writes" : "no longer accepts writes", "");
+                        rect.w < 240 ? "rejects writes" : "no longer accepts writes", "");
         return;
     }
     char seconds[24], words[32] = "";
@@ -176,7 +176,7 @@ static Rect short_heading(const Stage *stage, uint16_t island, Point at, float w
     model_island_name(stage->model, island, lines[0]);
     snprintf(lines[1], sizeof(lines[1]), "%s", row->has_majority ? "majority" : "no majority");
     bool tells = !row->has_majority && stop.has_primary;
-    if (tells && !stop.accepts) snprintf(lines[2], sizeof(lines[2]), "takes no writes");
+    if (tells && !stop.accepts) snprintf(lines[2], sizeof(lines[2]), "rejects writes");
     if (tells && stop.accepts && stop.at > stage->model->time) {
         char seconds[24];
         stage_seconds(stage, stop.at - stage->model->time, seconds);
@@ -328,7 +328,7 @@ static void capsule_words(const Stage *stage, uint32_t zone)
         at.y += 22;
         const char *words = !island->has_majority        ? "no majority"
                             : is_zone_alone(stage, zone) ? "majority"
-                                                         : "majority together";
+                                                         : "joint majority";
         label_draw(&stage->ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, theme->text, words);
         at.y += 22;
         if (tells) stage_island_opinion(stage, stage->map.zone_island[zone], at, room, false);

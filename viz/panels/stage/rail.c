@@ -88,26 +88,27 @@ static void words_of(const Stage *stage, MoveStep step, char *out, size_t size)
     const char *target = stage_host_name(stage, moving->target);
     bool is_done = moving->done[step];
     if (moving->is_broken && step == moving->now) {
-        snprintf(out, size, "nobody goes on");
+        snprintf(out, size, "interrupted");
         return;
     }
     switch (step) {
     case STEP_IMPORTING:
-        snprintf(out, size, is_done ? "told to %s" : "not told to %s", target);
+        snprintf(out, size, is_done ? "set on %s" : "not set on %s", target);
         break;
     case STEP_MIGRATING:
-        snprintf(out, size, is_done ? "told to %s" : "not told to %s", source);
+        snprintf(out, size, is_done ? "set on %s" : "not set on %s", source);
         break;
     case STEP_MIGRATE:
         if (keys > 0) snprintf(out, size, "%u of %u keys", moving->target_keys, keys);
-        else snprintf(out, size, moving->migrating || moving->is_over ? "no keys" : "the keys go");
+        else
+            snprintf(out, size, moving->migrating || moving->is_over ? "no keys" : "move the keys");
         break;
     case STEP_NODE:
-        snprintf(out, size, moving->is_over ? "%s is the owner" : "a new owner", target);
+        snprintf(out, size, moving->is_over ? "%s is the owner" : "assign the owner", target);
         break;
     case STEP_GOSSIP:
-        if (moving->is_over) snprintf(out, size, "%u of %u know it", moving->heard, moving->nodes);
-        else snprintf(out, size, "the others hear");
+        if (moving->is_over) snprintf(out, size, "%u of %u updated", moving->heard, moving->nodes);
+        else snprintf(out, size, "update all nodes");
         break;
     case STEP_COUNT: break;
     }

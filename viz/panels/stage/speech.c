@@ -90,7 +90,7 @@ static void say_one(const Stage *stage, Speech *speech, Text *text)
     if (!stage->map.is_low)
         talk_remark(stage->model, stage->state->index, speech->host, talk, text);
     if (text->size == 0 && talk->fed > 0)
-        text_append(text, "and %u write%s a second", talk->fed, talk->fed == 1 ? "" : "s");
+        text_append(text, "and %u write%s/s", talk->fed, talk->fed == 1 ? "" : "s");
     take_line(speech, text);
     speech->has_lamp = talk->ended != 0;
     speech->is_error = talk->is_error;
@@ -102,7 +102,7 @@ static void speak(const Stage *stage, Speech *speech)
     const Talk *talk = &speech->talk;
     if (talk->requests > MANY) say_many(speech, talk->requests, talk->errors, "requests", &text);
     else if (talk->asked) say_one(stage, speech, &text);
-    else if (talk->fed) say_many(speech, talk->fed, 0, "writes a second", &text);
+    else if (talk->fed) say_many(speech, talk->fed, 0, "writes/s", &text);
     speech->lamp = speech->is_error ? ICON_CROSS : ICON_CHECK;
     text_deinit(&text);
 }
@@ -346,7 +346,7 @@ static void draw_lag(const Stage *stage, Placer *placer, HostId replica, HostId 
                      uint64_t bytes)
 {
     char words[64];
-    snprintf(words, sizeof(words), "%s lacks %llu bytes", stage_host_name(stage, replica),
+    snprintf(words, sizeof(words), "%s lags by %llu bytes", stage_host_name(stage, replica),
              (unsigned long long)bytes);
     float width = pill_at(stage, (Point){0, 0}, words).w;
     Point at = beside_link(stage, replica, primary, width);

@@ -28,7 +28,7 @@ static void draw_drag(const Stage *stage)
     draw_line(stage->list, ui->drag_from, ui->mouse, stroke);
     draw_disc(stage->list, ui->drag_from, 5, stage->theme->text, STROKE_NONE);
     draw_disc(stage->list, ui->mouse, 5, stage->theme->text, STROKE_NONE);
-    const char *words = "let go: the two sides are cut off from each other";
+    const char *words = "release to partition the network along this line";
     float width = label_width(&stage->ui, TYPE_LABEL, words) + 20;
     Rect plate = {ui->mouse.x + 14, ui->mouse.y + 12, width, 26};
     if (rect_right(plate) > rect_right(stage->rect)) plate.x = ui->mouse.x - 14 - width;

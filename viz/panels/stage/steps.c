@@ -132,8 +132,8 @@ static void next_shard(const Stage *stage, uint32_t index, Text *first, Text *se
     char name[SHARD_NAME_SIZE];
     uint16_t shard = stage->map.steps.procedure->steps.items[index].shard;
     shard_name(&stage->palette, shard, name);
-    text_append(first, shard == SHARD_NONE ? "The others" : "Shard %s", name);
-    text_append(second, "the same again");
+    text_append(first, shard == SHARD_NONE ? "Other nodes" : "Shard %s", name);
+    text_append(second, "same steps");
 }
 
 static void draw_cell(const Stage *stage, Rect cell, uint32_t index, uint32_t told, bool is_next)
@@ -227,7 +227,7 @@ static void fill_working(const Stage *stage, Box boxes[3])
     const ProcedureModel *procedure = stage->map.steps.procedure;
     uint32_t now = procedure->now, count = procedure->steps.count;
     boxes[0].label = "Now";
-    boxes[1].label = "Waits for";
+    boxes[1].label = "Waiting until";
     boxes[2].label = "Next";
     if (now < count) {
         procedure_sentence(model, now, &boxes[0].sentence);
@@ -247,7 +247,7 @@ static void fill_working(const Stage *stage, Box boxes[3])
         procedure_sentence(model, now + 1, &boxes[2].sentence);
         about(&boxes[2].more, "takes about ", procedure->steps.items[now + 1].guess);
     } else {
-        text_append(&boxes[2].sentence, "nothing more");
+        text_append(&boxes[2].sentence, "nothing");
     }
 }
 
@@ -258,8 +258,8 @@ static void fill_over(const Stage *stage, Box boxes[3])
     const ProcedureModel *procedure = stage->map.steps.procedure;
     ProcedureCount count = procedure_count(procedure);
     boxes[0].label = procedure->done ? "Done" : "Stopped at";
-    boxes[1].label = procedure->done ? "It took" : "Why";
-    boxes[2].label = "Left to do";
+    boxes[1].label = procedure->done ? "Duration" : "Reason";
+    boxes[2].label = "Remaining";
     if (procedure->done) {
         text_append(&boxes[0].sentence, "%u of %u", count.done, count.all);
         text_append(&boxes[1].sentence, "%s",
@@ -269,9 +269,9 @@ static void fill_over(const Stage *stage, Box boxes[3])
     }
     if (procedure->now < procedure->steps.count)
         procedure_sentence(model, procedure->now, &boxes[0].sentence);
-    else text_append(&boxes[0].sentence, "its end");
+    else text_append(&boxes[0].sentence, "the last step");
     procedure_why(model, &boxes[1].sentence);
-    if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "the trace does not say");
+    if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "not recorded");
     text_append(&boxes[2].sentence, "%u of %u", count.all - count.done, count.all);
 }
 

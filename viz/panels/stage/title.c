@@ -44,16 +44,16 @@ static void title_election(const Stage *stage, Title *title)
                          ? stage_host_of(stage, state->hosts.items[candidate].repl_primary)
                          : HOST_NONE;
     if (primary != HOST_NONE && primary != candidate) {
-        text_append(&title->under, "%s asks for votes to replace %s", name,
+        text_append(&title->under, "%s requests votes to replace %s", name,
                     stage_host_name(stage, primary));
     } else {
-        text_append(&title->under, "%s asks for votes", name);
+        text_append(&title->under, "%s requests votes", name);
     }
     title->count = stage_votes(stage, title->voters);
     stage_sort_voters(title->voters, title->count);
     if (title->count > 0) title->meter = "Votes";
     title->needed = election->needed;
-    snprintf(title->words, sizeof(title->words), "%u given, %u needed", election->given,
+    snprintf(title->words, sizeof(title->words), "%u granted, %u needed", election->given,
              election->needed);
 }
 
@@ -73,7 +73,7 @@ static void tell_majority(const Stage *stage, Title *title)
     if (able == 0) text_append(&title->under, "none of them has a majority");
     else if (able == 1) text_append(&title->under, "%s has the majority of voters", name);
     else
-        text_append(&title->under, "%s of them have a majority, each by its own table",
+        text_append(&title->under, "%s of them have a majority in their own view",
                     stage_count_word(able, room));
     title->warns = able != 1;
 }
@@ -95,7 +95,7 @@ static void title_cut(const Stage *stage, Title *title)
 {
     uint32_t shown = stage_islands_count(stage->model);
     char room[16], seconds[24], name[ISLAND_NAME_SIZE];
-    text_append(&title->head, "The network is cut into %s islands", stage_count_word(shown, room));
+    text_append(&title->head, "Network partition: %s islands", stage_count_word(shown, room));
     SimTime since = model_cut_since(stage->model);
     if (since != SIM_TIME_NEVER && since <= stage->model->time) {
         stage_seconds(stage, stage->model->time - since, seconds);
@@ -139,7 +139,7 @@ static void title_firewall(const Stage *stage, const NetRuleState *wall, Title *
         text_append(&title->head, "The %s of %s is closed", port, stage_host_name(stage, first));
     else text_append(&title->head, "The %ss of %u nodes are closed", port, count);
     stage_seconds(stage, model->time > since ? model->time - since : 0, seconds);
-    text_append(&title->under, "for %s s; what they send to others passes", seconds);
+    text_append(&title->under, "for %s s; outgoing connections still work", seconds);
 }
 
 /* One way, or between some pairs only: everybody still reaches everybody, over others. */
@@ -153,8 +153,8 @@ static void title_partial_cut(const Stage *stage, Title *title)
     }
     SimTime since = model_cut_since(stage->model);
     stage_seconds(stage, stage->model->time > since ? stage->model->time - since : 0, seconds);
-    text_append(&title->head, "Not everybody reaches everybody");
-    text_append(&title->under, "for %s s; no side is cut off from all others", seconds);
+    text_append(&title->head, "Partial network partition");
+    text_append(&title->under, "for %s s; no group is fully isolated", seconds);
 }
 
 /* ---- nodes in trouble ---- */
@@ -192,15 +192,15 @@ static void under_down(const Stage *stage, Title *title, HostId host)
 {
     const HostModel *model = &stage->model->hosts.items[host];
     if (model->failed_by > 0) {
-        text_append(&title->under, "%u node%s for failed", model->failed_by,
-                    model->failed_by == 1 ? " holds it" : "s hold it");
+        text_append(&title->under, "%u node%s as FAIL", model->failed_by,
+                    model->failed_by == 1 ? " marks it" : "s mark it");
         NodeId node = stage->model->state.hosts.items[host].node;
         for (uint32_t i = 0; i < stage->model->hosts.count; i++) {
             const HostModel *other = &stage->model->hosts.items[i];
             if (other->deadline != DEADLINE_ELECTION || other->deadline_at <= stage->model->time)
                 continue;
             if (other->primary != node) continue;
-            text_append(&title->under, "; %s gets ready to ask for votes",
+            text_append(&title->under, "; %s prepares an election",
                         stage_host_name(stage, (HostId)i));
             break;
         }
@@ -208,7 +208,7 @@ static void under_down(const Stage *stage, Title *title, HostId host)
         text_append(&title->under, "%u node%s it; FAIL needs a majority of the voters",
                     model->suspected_by, model->suspected_by == 1 ? " suspects" : "s suspect");
     } else {
-        text_append(&title->under, "nobody has noticed");
+        text_append(&title->under, "not detected yet");
     }
 }
 
@@ -224,10 +224,10 @@ static void title_down(const Stage *stage, Title *title, HostId host, uint32_t c
         HostId owner = stage->model->shards.items[model->shard].owner;
         text_append(&title->head, "%s has taken over the slots of %s",
                     stage_host_name(stage, owner), name);
-        text_append(&title->under, "%s is down %s s", name, seconds);
+        text_append(&title->under, "%s has been down for %s s", name, seconds);
     } else {
-        text_append(&title->head, "%s is %s %s s", name,
-                    state->status == PROCESS_DEAD ? "silent" : "frozen", seconds);
+        text_append(&title->head, "%s has been %s for %s s", name,
+                    state->status == PROCESS_DEAD ? "down" : "frozen", seconds);
         under_down(stage, title, host);
     }
     if (count > 1) text_append(&title->under, "; %u nodes are down", count);
@@ -267,16 +267,16 @@ static bool title_birth(const Stage *stage, Title *title)
     bool all_met = known >= running * running;
     if (all_met && stage->model->shards.count > 0) return false;
     if (running == 0) {
-        text_append(&title->head, "No process runs");
+        text_append(&title->head, "No node is running");
     } else if (known <= running && shaking == 0) {
         append_count(&title->head, running);
-        text_append(&title->head, running == 1 ? " lonely node" : " lonely nodes");
+        text_append(&title->head, running == 1 ? " unconnected node" : " unconnected nodes");
         text_append(&title->under, "each knows only itself");
     } else if (!all_met) {
         append_count(&title->head, running);
         text_append(&title->head, " nodes meet");
         bool is_guess = stage->model->state.hosts.count > CAPSULES_HOSTS_MAX;
-        text_append(&title->under, "%s%u of %u acquaintances made", is_guess ? "about " : "",
+        text_append(&title->under, "%s%u of %u links established", is_guess ? "about " : "",
                     known - running, running * (running - 1));
     } else {
         append_count(&title->head, running);
@@ -306,12 +306,12 @@ static void title_doubts(const Stage *stage, Title *title, HostId host)
     const HostModel *model = &stage->model->hosts.items[host];
     const char *name = stage_host_name(stage, host);
     if (model->failed_by > 0)
-        text_append(&title->head, "%u node%s %s for failed", model->failed_by,
-                    model->failed_by == 1 ? " holds" : "s hold", name);
+        text_append(&title->head, "%u node%s %s as FAIL", model->failed_by,
+                    model->failed_by == 1 ? " marks" : "s mark", name);
     else
         text_append(&title->head, "%u node%s %s", model->suspected_by,
                     model->suspected_by == 1 ? " suspects" : "s suspect", name);
-    text_append(&title->under, "but it runs");
+    text_append(&title->under, "but it is running");
 }
 
 /* All tables of slots are equal. */
@@ -324,7 +324,7 @@ static void title_agreement(const Stage *stage, Title *title, uint32_t running)
         primaries += state_runs_node(&model->state.hosts.items[i]) &&
                      model->hosts.items[i].is_primary && !model->hosts.items[i].is_apart;
     uint32_t replicas = running - primaries;
-    if (running == 1) text_append(&title->head, "One node has every slot");
+    if (running == 1) text_append(&title->head, "One node owns every slot");
     else text_append(&title->head, "All %s agree on the slots", stage_count_word(running, room));
     text_append(&title->under, "%u primar%s and %u replica%s", primaries,
                 primaries == 1 ? "y" : "ies", replicas, replicas == 1 ? "" : "s");
@@ -345,10 +345,10 @@ static void title_quiet(const Stage *stage, Title *title)
         /* slots move: that is the news */
     } else if (model->opinions > 1) {
         append_count(&title->head, model->opinions);
-        text_append(&title->head, " opinions on who has which slots");
+        text_append(&title->head, " different slot tables");
         if (model->factions.items[0].hosts == 1) text_append(&title->under, "no two nodes agree");
         else
-            text_append(&title->under, "the largest is held by %s of %u nodes",
+            text_append(&title->under, "the most common is shared by %s of %u nodes",
                         stage_count_word(model->factions.items[0].hosts, room), running);
     } else if (doubted != HOST_NONE) {
         title_doubts(stage, title, doubted);
@@ -408,13 +408,13 @@ static void title_belief(const Stage *stage, Title *title)
     title->has_eye = true;
     text_append(&title->head, "What %s believes", name);
     if (!stage_is_believer(stage)) {
-        text_append(&title->under, "nothing: no process runs there");
+        text_append(&title->under, "nothing: the node is not running");
         return;
     }
     if (known <= 1) {
         text_append(&title->under, "it knows only itself");
     } else if (suspected + failed == 0) {
-        text_append(&title->under, "it knows %u nodes and thinks well of all", known);
+        text_append(&title->under, "it knows %u nodes and suspects none", known);
     } else {
         text_append(&title->under, "it knows %u nodes: %u P?, %u F!", known, suspected, failed);
     }
@@ -422,7 +422,7 @@ static void title_belief(const Stage *stage, Title *title)
     uint32_t reached = 0;
     for (uint32_t i = 0; i < title->count; i++) reached += title->voters[i].state == VOTER_REACHED;
     if (title->count == 0 || title->count > 60) return;
-    title->meter = "Voters it trusts";
+    title->meter = "Voters not suspected";
     snprintf(title->words, sizeof(title->words), "%u of %u, %u needed", reached, title->count,
              title->count / 2 + 1);
 }

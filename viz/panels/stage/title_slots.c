@@ -16,13 +16,13 @@ static void title_one_move(const Stage *stage, Title *title)
     if (moving->is_over) {
         text_append(&title->head, "Slot %u has moved from %s to %s", moving->slot, source, target);
         if (!stage->state->question_open)
-            text_append(&title->under, "%u key%s went with it", keys, keys == 1 ? "" : "s");
+            text_append(&title->under, "%u key%s migrated", keys, keys == 1 ? "" : "s");
         return;
     }
-    text_append(&title->head, "Slot %u moves from %s to %s", moving->slot, source, target);
+    text_append(&title->head, "Slot %u is moving from %s to %s", moving->slot, source, target);
     if (moving->is_broken)
-        text_append(&title->under, "the move has ended too soon: the slot is still open");
-    else if (!moving->migrating) text_append(&title->under, "%s does not know of it yet", source);
+        text_append(&title->under, "the migration was interrupted: the slot is still open");
+    else if (!moving->migrating) text_append(&title->under, "%s has not set MIGRATING yet", source);
     else {
         text_append(&title->under, "%u key%s left at %s", moving->source_keys,
                     moving->source_keys == 1 ? "" : "s", source);
@@ -54,11 +54,11 @@ static void title_moves(const Stage *stage, Title *title)
         keys += entry->source_keys;
     }
     if (count == 1)
-        text_append(&title->head, "Slot %u moves from %s to %s", first->slot,
+        text_append(&title->head, "Slot %u is moving from %s to %s", first->slot,
                     stage_host_name(stage, first->source), stage_host_name(stage, first->target));
-    else text_append(&title->head, "%u slots are on the move", count);
+    else text_append(&title->head, "%u slots are migrating", count);
     text_append(&title->under, "%u key%s left at the source", keys, keys == 1 ? "" : "s");
-    if (halves > 0) text_append(&title->under, "; %u marked at one end only", halves);
+    if (halves > 0) text_append(&title->under, "; %u open on one side only", halves);
 }
 
 static void title_atomic(const Stage *stage, Title *title, const AtomicModel *atomic)
@@ -67,14 +67,14 @@ static void title_atomic(const Stage *stage, Title *title, const AtomicModel *at
     const char *target = stage_host_name(stage, atomic->target);
     bool is_taken = atomic->taken != SIM_TIME_NEVER,
          has_failed = atomic->takes == ATOMIC_FAILED || atomic->gives == ATOMIC_FAILED;
-    text_append(&title->head, " at once");
+    text_append(&title->head, " atomically");
     if (is_taken && atomic_waits(atomic))
-        text_append(&title->under, "%s has not heard of it: its writes still wait", source);
-    else if (is_taken) text_append(&title->under, "%u keys went with them", atomic->came);
-    else if (has_failed) text_append(&title->under, "it has failed: %s keeps them", source);
+        text_append(&title->under, "%s has not been notified: its writes are still paused", source);
+    else if (is_taken) text_append(&title->under, "%u keys migrated", atomic->came);
+    else if (has_failed)
+        text_append(&title->under, "the migration failed: %s keeps the slots", source);
     else if (atomic_waits(atomic))
-        text_append(&title->under, "%s lets all writes wait until %s has the slots", source,
-                    target);
+        text_append(&title->under, "%s pauses all writes until %s owns the slots", source, target);
     else text_append(&title->under, "%s copies the keys and still serves them", source);
 }
 
@@ -104,9 +104,9 @@ static void title_many(const Stage *stage, Title *title, const OperationModel *o
         text_append(&title->under, "%u keys migrated in %s", operation->keys,
                     duration_text(took, DURATION_ELAPSED).chars);
     } else if (operation->ended) {
-        text_append(&title->under, "%u are there; the move has ended too soon", operation->moved);
+        text_append(&title->under, "%u moved; the migration was interrupted", operation->moved);
     } else {
-        text_append(&title->under, "%u are there, %llu more each second", operation->moved,
+        text_append(&title->under, "%u moved, %llu per second", operation->moved,
                     (unsigned long long)pace);
         if (operation->left > 0)
             text_append(&title->under, ", %s left",

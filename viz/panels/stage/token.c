@@ -31,12 +31,12 @@ typedef struct TokenStyle {
 static const TokenStyle styles[MSG_COUNT] = {
     [MSG_PING] = {SHAPE_DISC, 4, false, false, "", "PING"},
     [MSG_PONG] = {SHAPE_DISC, 4, true, false, "", "PONG"},
-    [MSG_MEET] = {SHAPE_HEXAGON, 13, false, false, "M", "MEET introduces"},
-    [MSG_FAIL] = {SHAPE_OCTAGON, 12.5f, true, true, "F", "FAIL: it is down"},
+    [MSG_MEET] = {SHAPE_HEXAGON, 13, false, false, "M", "MEET"},
+    [MSG_FAIL] = {SHAPE_OCTAGON, 12.5f, true, true, "F", "FAIL"},
     [MSG_PUBLISH] = {SHAPE_TRIANGLE, 12, true, false, "P", "PUBLISH"},
-    [MSG_AUTH_REQUEST] = {SHAPE_DIAMOND, 14, false, false, "R", "AUTH_REQUEST asks"},
-    [MSG_AUTH_ACK] = {SHAPE_DIAMOND, 14, true, false, "V", "AUTH_ACK votes"},
-    [MSG_UPDATE] = {SHAPE_SQUARE, 14, true, false, "U", "UPDATE corrects"},
+    [MSG_AUTH_REQUEST] = {SHAPE_DIAMOND, 14, false, false, "R", "AUTH_REQUEST"},
+    [MSG_AUTH_ACK] = {SHAPE_DIAMOND, 14, true, false, "V", "AUTH_ACK (vote)"},
+    [MSG_UPDATE] = {SHAPE_SQUARE, 14, true, false, "U", "UPDATE"},
     [MSG_MFSTART] = {SHAPE_SQUARE, 14, false, false, "S", "MFSTART"},
     [MSG_MODULE] = {SHAPE_TRIANGLE, 12, false, false, "X", "MODULE"},
     [MSG_PUBLISHSHARD] = {SHAPE_TRIANGLE, 12, true, false, "P", "PUBLISHSHARD"},
@@ -116,7 +116,7 @@ static float legend_shapes(const Stage *stage, float x, float y)
         x += legend_words(stage, x, y, "restarted");
         draw_disc(stage->list, (Point){x + 8, y}, 8, COLOR_NONE, stroke_solid(theme->text, 1.75f));
         x += 24;
-        x += legend_words(stage, x, y, "restarts now");
+        x += legend_words(stage, x, y, "restarting");
     } else if (stage->map.form == FORM_CAPSULES) {
         draw_rect(stage->list, (Rect){x, y - 9, 12, 18}, 6, COLOR_NONE,
                   stroke_solid(theme->line2, 1.25f));
@@ -131,22 +131,22 @@ static void legend_counts(const Stage *stage, float left, float right, float y)
 {
     Text words = {0};
     if (stage_is_by_client(stage)) return; /* it knows nothing of messages between nodes */
-    if (stage->flashes > 0) text_append(&words, "too fast for tokens: lines flash");
+    if (stage->flashes > 0) text_append(&words, "flashing links: messages too fast to draw");
     if (stage->waiting > 0 && stage->observer == HOST_NONE) {
-        text_append(&words, "%s%u message%s at the cut", words.size > 0 ? "; " : "", stage->waiting,
-                    stage->waiting == 1 ? " waits" : "s wait");
+        text_append(&words, "%s%u message%s by the partition", words.size > 0 ? "; " : "",
+                    stage->waiting, stage->waiting == 1 ? " blocked" : "s blocked");
     }
     if (stage->common > stage->common_shown) {
         const char *gap = words.size > 0 ? "; " : "";
         if (stage->common_shown == 0) {
-            text_append(&words, "%s%u pings and pongs under way, not drawn", gap, stage->common);
+            text_append(&words, "%s%u heartbeats in flight, not drawn", gap, stage->common);
         } else {
-            text_append(&words, "%sshowing %u of %u pings and pongs", gap, stage->common_shown,
+            text_append(&words, "%sshowing %u of %u heartbeats", gap, stage->common_shown,
                         stage->common);
         }
     }
     bool any_rare = stage->rare_of_kind[MSG_AUTH_REQUEST] + stage->rare_of_kind[MSG_AUTH_ACK] > 0;
-    if (words.size == 0 && any_rare) text_append(&words, "hollow asks, solid answers");
+    if (words.size == 0 && any_rare) text_append(&words, "outline: request, filled: reply");
     if (words.size > 0)
         label_facts(&stage->ui, (Point){right, y + type_cap_middle(12)}, ALIGN_RIGHT, right - left,
                     TYPE_LABEL, stage->theme->text3, text_chars(&words));

@@ -200,7 +200,7 @@ static void draw_frame(const Stage *stage, Rect tray, bool is_target)
 static const char *head_words(const MovingSlot *moving, bool is_target)
 {
     if (is_target) return moving->is_over ? "all here" : "arrived";
-    return moving->is_over ? "gone" : "still here";
+    return moving->is_over ? "migrated" : "still here";
 }
 
 static void draw_tray(const Stage *stage, const SlotKeys *keys, Rect tray, bool is_target)

@@ -226,13 +226,13 @@ static void take_out(char *at, const char *part)
  * "zone a + b", "Keys at n1 | n4" is "Keys", and "supermarket is sent on" is "Sent on". */
 static void lane_name(const Plot *plot, const Lane *lane, float width, char *name, size_t size)
 {
-    static const char beliefs[] = "Beliefs on ", state[] = " state", next[] = " + zone ";
-    static const char keys[] = "Keys at ", sent_on[] = " is sent on";
+    static const char beliefs[] = "Flags for ", state[] = " state", next[] = " + zone ";
+    static const char keys[] = "Keys at ", sent_on[] = " redirects";
     snprintf(name, size, "%s", lane->label);
     if (label_width(&plot->ui, TYPE_LABEL, name) <= width) return;
     char *end = strstr(name, state);
     if (strncmp(name, keys, strlen(keys)) == 0) name[strlen("Keys")] = '\0';
-    if (strstr(name, sent_on)) snprintf(name, size, "Sent on");
+    if (strstr(name, sent_on)) snprintf(name, size, "Redirects");
     if (strcmp(name, "Believed owner") == 0) snprintf(name, size, "Owner");
     if (strncmp(name, beliefs, strlen(beliefs)) == 0) take_out(name, beliefs);
     if (end && end[strlen(state)] == '\0') *end = '\0';

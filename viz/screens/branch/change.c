@@ -36,12 +36,9 @@ void change_words(const char *lua, char *out, size_t size)
 {
     static const struct {
         const char *call, *words;
-    } rows[] = {{":kill()", "%s dies"},
-                {":power_off()", "%s loses its power"},
-                {":restart()", "%s starts again"},
-                {":freeze()", "%s stands still"},
-                {":thaw()", "%s goes on"},
-                {":fill_disk()", "the disk of %s is full"}};
+    } rows[] = {{":kill()", "%s crashes"},     {":power_off()", "%s loses power"},
+                {":restart()", "%s restarts"}, {":freeze()", "%s freezes"},
+                {":thaw()", "%s thaws"},       {":fill_disk()", "the disk of %s is full"}};
     char name[40], rule[40];
     unsigned number;
     int end = 0;
@@ -54,15 +51,15 @@ void change_words(const char *lua, char *out, size_t size)
     }
     if (sscanf(lua, "isolate(find(\"%39[A-Za-z0-9_.-]\"))%n", name, &end) == 1 && end > 0 &&
         !lua[end])
-        snprintf(out, size, "%s is cut off", name);
+        snprintf(out, size, "%s is isolated", name);
     else if (sscanf(lua, "isolate(%*[a-z].%39[a-z0-9_])%n", name, &end) == 1 && end > 0 &&
              !lua[end])
-        snprintf(out, size, "%s is cut off", name);
+        snprintf(out, size, "%s is isolated", name);
     else if (sscanf(lua, "reseed(%u)%n", &number, &end) == 1 && end > 0 && !lua[end])
-        snprintf(out, size, "other random numbers");
+        snprintf(out, size, "the seed changes");
     else if (sscanf(lua, "profile { rules = { [\"%39[a-z0-9-]\"] = false } }%n", rule, &end) == 1 &&
              end > 0 && !lua[end])
-        snprintf(out, size, "no %s", rule);
+        snprintf(out, size, "%s is disabled", rule);
     else if (sscanf(lua, "profile { name = \"%39[a-z0-9.-]\" }%n", rule, &end) == 1 && end > 0 &&
              !lua[end])
         snprintf(out, size, "all nodes run %s", rule);

@@ -70,7 +70,7 @@ static void outage_words(const BranchScreen *futures, const Branch *side, const 
         are_whole =
             shard >= HOSTS_MAX || bitset_has(shards, shard) == bitset_has(outage->slots, slot);
     }
-    text_append(out, count == SLOT_COUNT ? "no slot is served" : "nobody serves ");
+    text_append(out, count == SLOT_COUNT ? "no slot is served" : "not served: ");
     if (count == SLOT_COUNT) return;
     if (are_whole) branch_screen_shard_names(&palette, shards, model->shards.count, out);
     else if (count == 1) text_append(out, "slot %u", bitset_next(outage->slots, SLOT_COUNT, 0));
@@ -118,8 +118,8 @@ static void tell_errors(const BranchScreen *futures, Branch *side)
         }
         uint64_t each = (failed + (end - i) / 2) / (end - i);
         if (is_bad)
-            snprintf(words, sizeof(words), "%llu a second%s", (unsigned long long)(each ? each : 1),
-                     fine == 0 ? ": all" : "");
+            snprintf(words, sizeof(words), "%llu errors/s%s", (unsigned long long)(each ? each : 1),
+                     fine == 0 ? " (all requests)" : "");
         SimTime from = rows.items[i].from;
         SimTime to = end < rows.count ? rows.items[end].from : futures->end;
         add_stretch(&side->errors, from, to, 0, words, is_bad);
@@ -155,7 +155,7 @@ static void add_votes(BranchScreen *futures)
     uint32_t counts[2] = {0};
     HostId candidate = HOST_NONE;
     bool is_one = true;
-    char values[2][24], name[64] = "Votes started";
+    char values[2][24], name[64] = "Elections";
     for (int i = 0; i < 2; i++) {
         const Trace *trace = futures->sides[i].trace;
         for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
@@ -169,7 +169,7 @@ static void add_votes(BranchScreen *futures)
         snprintf(values[i], sizeof(values[i]), "%u", counts[i]);
     }
     if (is_one && candidate < futures->sides[0].last.state.hosts.count)
-        snprintf(name, sizeof(name), "Votes started by %s",
+        snprintf(name, sizeof(name), "Elections started by %s",
                  futures->sides[0].last.state.hosts.items[candidate].name);
     add_row(futures, name, values[0], values[1]);
 }
@@ -216,13 +216,13 @@ static BranchRow *add_measure(BranchScreen *futures, const BranchDiff *parting, 
 
 static void add_service(BranchScreen *futures, const BranchDiff *parting, const Outages outages[2])
 {
-    BranchRow *row = add_measure(futures, parting, "unserved_s", "Some slots are not served", " s");
+    BranchRow *row = add_measure(futures, parting, "unserved_s", "Time with unserved slots", " s");
     for (int i = 0; row && i < 2; i++) {
         uint32_t count = outages[i].list.count;
         row->is_bad[i] = count > 0 && outages[i].list.items[count - 1].to >= futures->end;
     }
     if (row && row->is_bad[1]) snprintf(row->note, sizeof(row->note), "until the end");
-    add_measure(futures, parting, "without_service_s", "Clients are without service", " s");
+    add_measure(futures, parting, "without_service_s", "Client downtime", " s");
 }
 
 /* What every run has (docs/howto/sweeps.md), in the words of this screen. */
@@ -232,11 +232,11 @@ static void add_measures(BranchScreen *futures, const BranchDiff *parting)
         const char *name, *title;
     } rows[] = {{"operations_failed", "Client errors"},
                 {"lost", "Lost writes"},
-                {"operations", "Requests that ended well"},
-                {"p99_ms", "Slowest 1 of 100, in ms"},
+                {"operations", "Successful requests"},
+                {"p99_ms", "p99 latency (ms)"},
                 {"failovers", "Failovers"},
-                {"failover", "Last fault to first failover, in s"},
-                {"down", "cluster_state:fail, in s"}};
+                {"failover", "Last fault to first failover (s)"},
+                {"down", "Time in cluster_state:fail (s)"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
         add_measure(futures, parting, rows[i].name, rows[i].title, "");
 }

@@ -78,13 +78,13 @@ static void draw_header(const CurvePage *sheet)
     char runs[64], moments[64], seed[40], when[280];
     bool small = curve->projector;
     snprintf(when, sizeof(when), "%s%s", curve->file.when,
-             curve->file.holds ? "" : " (it did not)");
-    snprintf(runs, sizeof(runs), "%u times, with other luck", curve->file.odds.runs);
-    snprintf(moments, sizeof(moments), "%u moments of this run", curve->file.odds.moments.count);
+             curve->file.holds ? "" : " (not in this run)");
+    snprintf(runs, sizeof(runs), "%u, with different seeds", curve->file.odds.runs);
+    snprintf(moments, sizeof(moments), "%u", curve->file.odds.moments.count);
     const HeaderField fields[] = {{"Point of no return of", curve->file.scenario, 0.24f},
-                                  {"It ended with", when, small ? 0.34f : 0.22f},
-                                  {"Went on from each", runs, small ? 0.4f : 0.2f},
-                                  {"Went back to", moments, 0.2f}};
+                                  {"Outcome", when, small ? 0.34f : 0.22f},
+                                  {"Runs per moment", runs, small ? 0.4f : 0.2f},
+                                  {"Moments sampled", moments, 0.2f}};
     float x = small ? SMALL_MARGIN : MARGIN, room = curve->width - 2 * x;
     float header = small ? SMALL_HEADER : HEADER;
     draw_rect(ui->list, (Rect){0, 0, curve->width, header}, 0, ui->theme->panel, STROKE_NONE);
@@ -318,14 +318,13 @@ static void write_sentence(const Curve *curve, Text *out)
 {
     const CurveStep *step = curve_chosen(curve);
     if (!step) {
-        text_append(out, "No single moment decided it: the share does not jump anywhere.");
+        text_append(out, "No single moment decided the outcome: its probability never jumps.");
         return;
     }
     text_append(out, "At %.3f s: *%s*. ", (double)step->time / 1e9, step->what);
-    text_append(out, "Before it, *%u of 100* runs went on to this end; after it, *%u of 100*.",
-                step->from, step->to);
-    if (step->after[0] && !step->is_fault)
-        text_append(out, " It follows from this: %s.", step->after);
+    text_append(out, "The probability of the outcome goes from *%u%%* to *%u%%*.", step->from,
+                step->to);
+    if (step->after[0] && !step->is_fault) text_append(out, " Cause: %s.", step->after);
 }
 
 static void draw_buttons(const CurvePage *sheet, Rect rect)
@@ -339,8 +338,8 @@ static void draw_buttons(const CurvePage *sheet, Rect rect)
         uint32_t action;
         bool can;
     } buttons[] = {{open, CURVE_OPEN, true},
-                   {"Go on without it", CURVE_WITHOUT, step->is_fault},
-                   {"Make the run smaller", CURVE_SMALLER, true}};
+                   {"Branch without it", CURVE_WITHOUT, step->is_fault},
+                   {"Shrink the run", CURVE_SMALLER, true}};
     Rect all = {rect.x, rect.y, rect.w * 0.76f, rect.h};
     for (uint32_t i = 0; i < 3; i++) {
         ControlState state = !buttons[i].can ? CONTROL_DISABLED
@@ -373,7 +372,7 @@ static void draw_sentence(const CurvePage *sheet)
     ui_card(ui, rect);
     rect = rect_inset(rect, MARGIN, 20);
     label_draw(ui, (Point){rect.x, rect.y + 10}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
-               sheet->curve->message[0] ? "What to type" : "What decided it");
+               sheet->curve->message[0] ? "Command" : "Deciding event");
     rich_draw(ui, (Rect){rect.x, rect.y + 24, rect.w, rect.h}, &style, text_chars(&words));
     draw_buttons(sheet, rect_take_bottom(&rect, 42));
     text_deinit(&words);
@@ -418,9 +417,9 @@ static void draw_list(const CurvePage *sheet)
     rect = rect_inset(rect, MARGIN, 12);
     Rect head = rect_take_top(&rect, 34);
     label_draw(ui, (Point){head.x, head.y + 20}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-               "Steps, the largest first");
+               "Changes in probability, largest first");
     label_draw(ui, (Point){rect_right(head), head.y + 20}, ALIGN_RIGHT, TYPE_BODY, ui->theme->text2,
-               "after what");
+               "cause");
     uint32_t fits = (uint32_t)(rect.h / STEP_ROW), count = curve->steps.count, first = 0, most = 0;
     for (uint32_t i = 0; i < count; i++) {
         const CurveStep *step = &curve->steps.items[i];
@@ -433,7 +432,7 @@ static void draw_list(const CurvePage *sheet)
                   most);
     if (count == 0)
         label_cut(ui, (Point){rect.x, rect.y + 24}, rect.w, TYPE_BODY, ui->theme->text2,
-                  "The share changes little by little, or not at all.");
+                  "The probability changes gradually or not at all.");
 }
 
 /* --- the run --- */
@@ -506,10 +505,11 @@ void curve_frame(Curve *curve, const TextMetrics *metrics)
     draw_header(&sheet);
     if (!curve->projector) {
         label_draw(&sheet.ui, (Point){MARGIN, HEADER + 30}, ALIGN_LEFT, TYPE_STAGE_TITLE,
-                   sheet.ui.theme->text, "How likely was this end?");
+                   sheet.ui.theme->text, "Probability of the outcome");
         label_draw(&sheet.ui, (Point){MARGIN, HEADER + 50}, ALIGN_LEFT, TYPE_BODY,
                    sheet.ui.theme->text2,
-                   "of all runs that go on from a moment, so many end so; grey: how exact that is");
+                   "share of the runs forked at each moment that reach the outcome; grey band: 95% "
+                   "confidence interval");
     }
     axis_draw(&sheet.ui, &(Axis){.to = 100,
                                  .step = curve->projector ? 50 : 25,

@@ -57,7 +57,7 @@ static float draw_speed(const BranchScreen *futures, const Ui *ui, Point at, flo
 static void draw_difference(const BranchScreen *futures, const Ui *ui, Point at, float width)
 {
     uint32_t count = futures->differences.count, index = futures->difference;
-    char label[40] = "Future 2 is made";
+    char label[40] = "Simulating branch 2";
     Text words = {0};
     if (!futures->is_whole) {
         draw_pair(ui, at, width, label, futures->progress);
@@ -71,10 +71,10 @@ static void draw_difference(const BranchScreen *futures, const Ui *ui, Point at,
     }
     const BranchDifference *difference = &futures->differences.items[index];
     branch_screen_difference_words(futures, index, &words);
-    text_append(&words, ", in future %u", difference->side + 1);
+    text_append(&words, ", in branch %u", difference->side + 1);
     if (label_width(ui, TYPE_VALUE, text_chars(&words)) > width - 16) {
         text_clear(&words);
-        text_append(&words, "at %.3f s, in future %u", (double)difference->time / 1e9,
+        text_append(&words, "at %.3f s, in branch %u", (double)difference->time / 1e9,
                     difference->side + 1);
     }
     draw_pair(ui, at, width, label, text_chars(&words));
@@ -98,11 +98,11 @@ static void write_name(const BranchScreen *futures, char *out, size_t size)
 {
     const Model *model = &futures->sides[0].model;
     TraceRecord record;
-    snprintf(out, size, "Two futures of %s", futures->name);
+    snprintf(out, size, "Two branches of %s", futures->name);
     if (model->state.title_seq == 0) return;
     trace_get(model->trace, model->state.title_seq, &record);
     TraceText title = record.u.TITLE.text;
-    snprintf(out, size, "Two futures of %.*s", (int)title.size, title.chars);
+    snprintf(out, size, "Two branches of %.*s", (int)title.size, title.chars);
 }
 
 /* The whole change stands over its stage: what has no room here is no question with a cut end. */
@@ -121,7 +121,7 @@ void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
     draw_rect(ui->list, layout->header, 0, ui->theme->panel, STROKE_NONE);
     ui_divider_h(ui, 0, h - 1, w);
     if (!layout->is_full) {
-        at.x = draw_pair(ui, at, w * 0.34f, "Two futures", question_in(futures, ui, w * 0.34f));
+        at.x = draw_pair(ui, at, w * 0.34f, "Two branches", question_in(futures, ui, w * 0.34f));
         at.x = draw_clock(futures, ui, at);
         at.x = draw_speed(futures, ui, at, h);
         draw_difference(futures, ui, at, w - at.x);
@@ -136,7 +136,7 @@ void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
     at.x = layout->panels[1].x;
     panel_time(futures->fork, 3, past, sizeof(past));
     strncat(past, " s", sizeof(past) - strlen(past) - 1);
-    at.x = draw_pair(ui, at, 150, "One past until", past);
+    at.x = draw_pair(ui, at, 150, "Forked at", past);
     draw_difference(futures, ui, at, w - 24 - seed_width - at.x);
     snprintf(seed, sizeof(seed), "%" PRIu64 ", the same for both",
              trace_header(futures->sides[0].trace)->seed);
@@ -235,10 +235,10 @@ static void part_words(const Model *model, uint16_t shard, const Part *part, cha
     bool refuses = owner < model->state.hosts.count &&
                    model->state.hosts.items[owner].status == PROCESS_RUNNING;
     if (part->host != HOST_NONE)
-        snprintf(out, size, part->served < part->slots ? "%s, in part" : "%s",
+        snprintf(out, size, part->served < part->slots ? "%s, partly" : "%s",
                  panel_host(model, part->host));
     else if (part->slots == 0) snprintf(out, size, "no slots");
-    else if (refuses) snprintf(out, size, "%s refuses", panel_host(model, owner));
+    else if (refuses) snprintf(out, size, "%s rejects", panel_host(model, owner));
     else snprintf(out, size, "no owner");
 }
 
@@ -269,7 +269,7 @@ static void draw_missing(const Ui *ui, Rect rect, const ShardPalette *palette, c
     for (uint32_t i = 0; i < count; i++)
         if (is_unserved(&parts[i])) bitset_add(missing, i);
     if (bitset_count(missing, BITSET_WORDS(HOSTS_MAX)) > 0) {
-        text_append(&words, "nobody serves ");
+        text_append(&words, "not served: ");
         branch_screen_shard_names(palette, missing, count, &words);
         float width = label_width(ui, TYPE_BODY_STRONG, text_chars(&words)) + 16;
         Rect plate = {rect_right(rect) - width - 7, rect.y + 3, width, rect.h - 6};
@@ -287,7 +287,7 @@ static void draw_bar(const BranchScreen *futures, const Ui *ui, Rect rect, const
     ShardPalette palette = shard_palette(model, &futures->ui);
     if (count == 0 || count > HOSTS_MAX) {
         draw_rect(ui->list, rect, 3, theme->well, STROKE_NONE);
-        label_in(ui, rect, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, "nobody has slots");
+        label_in(ui, rect, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, "no slots are assigned");
         return;
     }
     Part parts[HOSTS_MAX];

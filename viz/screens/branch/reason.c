@@ -63,11 +63,11 @@ static void tell_majority(const Model *model, const Names *heirs, const Island *
         add_name(votes ? &voters : &missing, (HostId)i);
         if (!votes) all_dead = all_dead && model->state.hosts.items[i].status == PROCESS_DEAD;
     }
-    text_append(out, "A new owner needs *%u of %u* votes. With ", island->size / 2u + 1,
+    text_append(out, "A failover needs *%u of %u* votes. With ", island->size / 2u + 1,
                 island->size);
     tell_names(&missing, "primaries", out);
-    text_append(out, all_dead ? " dead, " : " out of reach, ");
-    if (voters.count == 0) text_append(out, "nobody");
+    text_append(out, all_dead ? " down, " : " unreachable, ");
+    if (voters.count == 0) text_append(out, "no primary");
     else text_append(out, "only ");
     tell_names(&voters, "others", out);
     text_append(out, " can vote. So ");
@@ -87,8 +87,7 @@ static bool tell_missing(const Model *model, uint16_t shard, Text *out)
     const char *name = model->state.hosts.items[owner].name;
     if (heirs.count == 0) {
         text_append(out,
-                    "*%s* does not run, and neither does a replica of it. So nobody can take over "
-                    "its slots.",
+                    "*%s* is down and has no running replica, so no node can take over its slots.",
                     name);
         return true;
     }
@@ -104,7 +103,7 @@ static bool explain_side(const BranchScreen *futures, uint32_t side, Text *out)
     const Model *model = &futures->sides[side].last, *other = &futures->sides[!side].last;
     for (uint16_t shard = 0; shard < model->shards.count && shard < other->shards.count; shard++) {
         if (is_served(model, shard) || !is_served(other, shard)) continue;
-        if (side == 0) text_append(out, "In future 1: ");
+        if (side == 0) text_append(out, "In branch 1: ");
         if (tell_missing(model, shard, out)) return true;
         text_clear(out);
     }
@@ -134,7 +133,7 @@ static bool tell_owners(const BranchScreen *futures, Text *out)
         bitset_add(one, shard);
         text_append(out, "The slots of ");
         branch_screen_shard_names(&palette, one, first->shards.count, out);
-        text_append(out, " belong to *%s* at the end of future 1, and to *%s* in future 2. ",
+        text_append(out, " belong to *%s* at the end of branch 1, and to *%s* in branch 2. ",
                     first->state.hosts.items[a].name, second->state.hosts.items[b].name);
         return true;
     }
@@ -151,7 +150,7 @@ static void tell_value(const char *value, Text *out)
 
 static void tell_what(const BranchScreen *futures, Text *out)
 {
-    static const char *const counted[] = {"Lost writes", "Clients are", "Some slots",
+    static const char *const counted[] = {"Lost writes", "Client downtime", "Time with unserved",
                                           "Slots served", "Client errors"};
     bool is_told = tell_owners(futures, out);
     for (size_t i = 0; i < ARRAY_LENGTH(counted); i++) {
@@ -159,13 +158,13 @@ static void tell_what(const BranchScreen *futures, Text *out)
         if (!row) continue;
         text_append(out, "%s: ", row->name);
         tell_value(row->values[0], out);
-        text_append(out, " in future 1, ");
+        text_append(out, " in branch 1, ");
         tell_value(row->values[1], out);
-        text_append(out, " in future 2.");
+        text_append(out, " in branch 2.");
         return;
     }
-    if (futures->differences.count == 0) text_append(out, "In both futures the same happens.");
-    else if (!is_told) text_append(out, "Both futures end with the same owners of all slots.");
+    if (futures->differences.count == 0) text_append(out, "The two branches are identical.");
+    else if (!is_told) text_append(out, "Both branches end with the same slot owners.");
 }
 
 void branch_screen_find_reason(BranchScreen *futures)

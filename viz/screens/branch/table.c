@@ -25,8 +25,8 @@ static void draw_head(const BranchScreen *futures, const Ui *ui, Rect rect)
     const Theme *theme = ui->theme;
     char words[80];
     float y = rect.y + 27;
-    float x = rect.x + label_draw(ui, (Point){rect.x, y}, ALIGN_LEFT, TYPE_TITLE, theme->text,
-                                  "What differs");
+    float x = rect.x +
+              label_draw(ui, (Point){rect.x, y}, ALIGN_LEFT, TYPE_TITLE, theme->text, "Comparison");
     snprintf(words, sizeof(words), "from 0 s to %.0f s", (double)futures->end / 1e9);
     label_draw(ui, (Point){x + 14, y}, ALIGN_LEFT, TYPE_BODY, theme->text2, words);
     static const float parts[] = {FIRST_PART, SECOND_PART};
@@ -73,9 +73,9 @@ static void draw_numbers(const BranchScreen *futures, const Ui *ui, Rect rect)
     Rect head = rect_take_top(&rect, HEAD);
     if (!futures->is_whole) {
         label_draw(ui, (Point){head.x, head.y + 27}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-                   "What differs");
+                   "Comparison");
         label_cut(ui, (Point){rect.x, rect.y + 22}, rect.w, TYPE_BODY, ui->theme->text2,
-                  "The numbers come when both futures are whole.");
+                  "Results appear once both branches are simulated.");
         return;
     }
     draw_head(futures, ui, head);
@@ -89,7 +89,8 @@ static void draw_numbers(const BranchScreen *futures, const Ui *ui, Rect rect)
     }
     if (!is_cut) return;
     char words[48]; /* in the head, where it covers nothing */
-    snprintf(words, sizeof(words), "%u\xE2\x80\x93%u of %u: wheel", first + 1, first + fits, count);
+    snprintf(words, sizeof(words), "%u\xE2\x80\x93%u of %u, scroll for more", first + 1,
+             first + fits, count);
     label_draw(ui, (Point){rect_right(rect), head.y + 27}, ALIGN_RIGHT, TYPE_LABEL,
                ui->theme->text3, words);
 }
@@ -106,7 +107,7 @@ static RichStyle prose(const Ui *ui, uint32_t lines)
 
 static const char *reason_title(const BranchScreen *futures)
 {
-    return futures->is_reason ? "Why it ends differently" : "What is different";
+    return futures->is_reason ? "Why the outcomes differ" : "Main difference";
 }
 
 static void draw_reason(const BranchScreen *futures, const Ui *ui, Rect rect)
@@ -120,7 +121,7 @@ static void draw_reason(const BranchScreen *futures, const Ui *ui, Rect rect)
               futures->is_whole ? futures->reason : futures->progress);
     if (futures->others[0][0]) {
         label_draw(ui, (Point){others.x, others.y + 10}, ALIGN_LEFT, TYPE_TITLE, theme->text,
-                   "Try another future");
+                   "Try another branch");
         for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
             Rect row = {others.x, others.y + 22, others.w, BUTTON};
             control_choice(ui, rect_column(row, i, BRANCH_SCREEN_OTHERS, 8), i + 1,
@@ -129,7 +130,7 @@ static void draw_reason(const BranchScreen *futures, const Ui *ui, Rect rect)
     }
     label_cut(
         ui, (Point){others.x, rect_bottom(others) - 16}, others.w, TYPE_BODY, theme->text2,
-        "F: fork at this moment   D: next difference   Enter: keep only this future   Esc: back");
+        "F: fork at this moment   D: next difference   Enter: keep only this branch   Esc: back");
 }
 
 void branch_screen_draw_table(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout)

@@ -165,7 +165,7 @@ void branch_screen_draw_time(BranchScreen *futures, const Ui *ui, const BranchSc
     draw_rect(ui->list, layout->timeline, 0, ui->theme->panel, STROKE_NONE);
     ui_divider_h(ui, 0, layout->timeline.y, layout->timeline.w);
     plot_draw_axis(&plot, handle);
-    draw_label(&plot, past, "one past");
+    draw_label(&plot, past, "common");
     draw_past(&before, past, futures);
     for (uint32_t i = 0; i < 2; i++) {
         const Branch *side = &futures->sides[i];

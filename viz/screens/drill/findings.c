@@ -59,8 +59,7 @@ static void draw_card(const DrillScreen *board, const Ui *ui, uint32_t index, Re
     }
     float line = rect_bottom(card) - 70;
     ui_divider_h(ui, inside.x, line, inside.w);
-    label_draw(ui, (Point){inside.x, line + 20}, ALIGN_LEFT, TYPE_LABEL, theme->text3,
-               "What helps");
+    label_draw(ui, (Point){inside.x, line + 20}, ALIGN_LEFT, TYPE_LABEL, theme->text3, "Remedy");
     float command = draw_command(board, ui, place, card, card.w * 0.6f);
     draw_words(board, ui, place, place_help,
                (Rect){inside.x, line + 32, inside.w - command - 12, 40}, TYPE_BODY_STRONG,

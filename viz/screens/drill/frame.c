@@ -17,7 +17,7 @@ static void draw_header(const DrillScreen *board, const Ui *ui)
         snprintf(tried, sizeof(tried), "%u of %" PRIu64 " runs so far", board->results.lines.count,
                  wanted);
     else
-        snprintf(tried, sizeof(tried), "%u failures, %" PRIu64 " seed%s each", faults, seeds,
+        snprintf(tried, sizeof(tried), "%u faults, %" PRIu64 " seed%s each", faults, seeds,
                  seeds == 1 ? "" : "s");
     const HeaderField fields[] = {
         {"Drill of", board->plan.scenario, 0.22f},

@@ -27,17 +27,17 @@ static void tell_zone(const DrillScreen *board, const Ui *ui, const DrillScreenZ
     char words[80];
     if (zone->fault == DRILL_NONE) return;
     const DrillFault *fault = &board->drill.faults.items[zone->fault];
-    label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, "if it is lost:");
+    label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, "if it fails:");
     at.y += 22;
     if (fault->failed == 0) {
-        snprintf(words, sizeof(words), "all back in %.1f s", fault->longest);
+        snprintf(words, sizeof(words), "recovers in %.1f s", fault->longest);
         icon_draw(ui->list, ICON_CHECK, (Point){at.x + 6, at.y - 4}, 13, ui->theme->text2);
         label_cut(ui, (Point){at.x + 20, at.y}, width - 20, TYPE_BODY_STRONG, ui->theme->text2,
                   words);
         return;
     }
-    if (fault->slots > 0) snprintf(words, sizeof(words), "%u slots are gone", fault->slots);
-    else snprintf(words, sizeof(words), "%s", fault->is_back ? "something is lost" : "no service");
+    if (fault->slots > 0) snprintf(words, sizeof(words), "%u slots unserved", fault->slots);
+    else snprintf(words, sizeof(words), "%s", fault->is_back ? "data loss" : "no service");
     icon_draw(ui->list, ICON_WARNING, (Point){at.x + 6, at.y - 4}, 13, ui->theme->danger_text);
     label_cut(ui, (Point){at.x + 20, at.y}, width - 20, TYPE_BODY_STRONG, ui->theme->danger_text,
               words);
@@ -206,9 +206,9 @@ static void draw_title(const DrillScreen *board, const Ui *ui)
     bool any = false;
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
         any = any || board->drill.rows[kind].tried > 0;
-    if (!any) snprintf(words, sizeof(words), "Nothing was tried to its end yet");
-    else if (weak == 0) snprintf(words, sizeof(words), "No weak place was found");
-    else snprintf(words, sizeof(words), "%u weak place%s", weak, weak == 1 ? "" : "s");
+    if (!any) snprintf(words, sizeof(words), "No test has finished yet");
+    else if (weak == 0) snprintf(words, sizeof(words), "No weakness found");
+    else snprintf(words, sizeof(words), "%u weakness%s", weak, weak == 1 ? "" : "es");
     float wide = label_draw(ui, (Point){board->stage.x, y}, ALIGN_LEFT, TYPE_STAGE_TITLE,
                             ui->theme->text, words);
     snprintf(words, sizeof(words), "%u shards, %u nodes", board->cluster.shards,
@@ -229,7 +229,7 @@ static void draw_title(const DrillScreen *board, const Ui *ui)
     draw_rect(ui->list, (Rect){x + 290, at.y - 7, 26, 14}, 7, COLOR_NONE,
               stroke_solid(ui->theme->danger_text, 2));
     label_draw(ui, (Point){x + 324, y}, ALIGN_LEFT, TYPE_BODY_STRONG, ui->theme->danger_text,
-               "weak place");
+               "weakness");
 }
 
 void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui)

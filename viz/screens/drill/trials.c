@@ -62,10 +62,10 @@ void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
     ui_panel(ui, rest);
     rest = rect_inset(rest, 16, 10);
     Rect head = rect_take_top(&rest, 34);
-    static const char *const titles[] = {"survived", "slowest return", "weak place"};
+    static const char *const titles[] = {"survived", "max recovery", "weakness"};
     static const float ends[] = {0.71f, 0.85f, 1.0f};
     label_draw(ui, (Point){head.x + 8, head.y + 22}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-               "What was tried");
+               "Faults tested");
     for (size_t i = 0; i < ARRAY_LENGTH(titles); i++)
         label_draw(ui, (Point){head.x + head.w * ends[i] - (i == 2 ? 8 : 0), head.y + 22},
                    ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3, titles[i]);
@@ -78,8 +78,7 @@ void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
             draw_row(board, ui, kind, rect_take_top(&rest, high));
     label_cut(ui, (Point){head.x + 8, rect_bottom(board->tried) - 16}, head.w - 16, TYPE_LABEL,
               ui->theme->text3,
-              "A click opens a run that failed, at the moment of the failure. F10: colours   C: "
-              "copy the command");
+              "Click: open a failed run at the fault   C: copy the command   F10: theme");
 }
 
 /* --- the pairs --- */
@@ -131,11 +130,11 @@ static float tell_pairs(const DrillScreen *board, const Ui *ui, Rect rect)
         if (fault->kind != DRILL_PAIRS || fault->failed == 0) continue;
         counts[fault->places & mask ? 0 : has_kind(board, fault, PLACE_HALF) ? 2 : 1]++;
     }
-    snprintf(words, sizeof(words), "%u of %u pairs are not survived", row->tried - row->survived,
+    snprintf(words, sizeof(words), "%u of %u pairs cause an outage", row->tried - row->survived,
              row->tried);
     float y = rect.y + 16;
     label_cut(ui, (Point){rect.x, y}, rect.w, TYPE_VALUE, theme->text, words);
-    const char *lines[] = {"contain a weak place", "are a primary and all its replicas",
+    const char *lines[] = {"involve a weakness", "are a primary and all its replicas",
                            "are a majority of the primaries"};
     for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
         if (counts[i] == 0) continue;
@@ -148,8 +147,7 @@ static float tell_pairs(const DrillScreen *board, const Ui *ui, Rect rect)
         RichStyle style = {
             .role = TYPE_BODY, .color = theme->text3, .bold_color = theme->text3, .lines_max = 3};
         snprintf(words, sizeof(words),
-                 "No cluster survives that. With one more replica for each primary it is rare: %u "
-                 "nodes.",
+                 "No cluster survives that. One more replica per primary (%u nodes) makes it rare.",
                  board->cluster.shards);
         y += 14 + rich_draw(ui, (Rect){rect.x, y + 14, rect.w, 60}, &style, words);
     }
@@ -163,9 +161,9 @@ static void tell_pair(const DrillScreen *board, const Ui *ui, Rect rect)
     const DrillFault *fault = &board->drill.faults.items[board->fault];
     Text text = {0};
     drill_fault_text(&board->drill, fault, &text);
-    if (fault->runs == 0) text_append(&text, ": not tried yet");
+    if (fault->runs == 0) text_append(&text, ": not tested yet");
     else if (fault->failed > 0) text_append(&text, ": not survived");
-    else text_append(&text, ": all back in %.1f s", fault->longest);
+    else text_append(&text, ": recovers in %.1f s", fault->longest);
     label_cut(ui, (Point){rect.x, rect.y}, rect.w, TYPE_BODY_STRONG, ui->theme->text,
               text_chars(&text));
     text_deinit(&text);
@@ -176,11 +174,10 @@ static void tell_repaired(const DrillScreen *board, const Ui *ui, Point at, floa
     char words[80];
     uint32_t weak = board->repaired.weak;
     if (board->is_repairing)
-        snprintf(words, sizeof(words), "Repaired, so far: %u runs", board->repaired_runs);
-    else if (weak == 0) snprintf(words, sizeof(words), "Repaired, it has no weak place.");
+        snprintf(words, sizeof(words), "After repair: %u runs so far", board->repaired_runs);
+    else if (weak == 0) snprintf(words, sizeof(words), "After repair: no weakness.");
     else
-        snprintf(words, sizeof(words), "Repaired, it has %u weak place%s.", weak,
-                 weak == 1 ? "" : "s");
+        snprintf(words, sizeof(words), "After repair: %u weakness%s.", weak, weak == 1 ? "" : "es");
     label_cut(ui, at, width, TYPE_VALUE, ui->theme->text, words);
 }
 
@@ -189,7 +186,7 @@ static void draw_buttons(const DrillScreen *board, const Ui *ui, Rect rect)
     Rect first = {rect.x, rect.y, (rect.w - 8) / 2, 40}, second = first;
     second.x += first.w + 8;
     const char *repair =
-        board->is_repairing ? "The repaired twin is drilled" : "Repair the twin, try again";
+        board->is_repairing ? "Testing the repaired twin" : "Repair the twin and retest";
     bool can_repair = board->drill.weak > 0 && !board->is_repairing && !board->has_repaired;
     if (board->has_repaired && !board->is_repairing) repair = "Repaired";
     control_button(ui, first, repair, can_repair ? CONTROL_CHOSEN : CONTROL_DISABLED,
@@ -198,7 +195,7 @@ static void draw_buttons(const DrillScreen *board, const Ui *ui, Rect rect)
     control_button(ui, second, "Open the run", any ? CONTROL_NORMAL : CONTROL_DISABLED,
                    (Action){DRILL_SCREEN_OPEN, 0, 'o'});
     label_cut(ui, (Point){rect.x, rect.y + 58}, rect.w, TYPE_LABEL, ui->theme->text3,
-              "The twin is a copy. Your cluster is not touched.");
+              "The twin is a copy. Your cluster is not changed.");
 }
 
 void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui)
@@ -208,7 +205,7 @@ void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui)
                      board->cell >= 1;
     ui_panel(ui, panel);
     label_draw(ui, (Point){panel.x + 24, panel.y + 32}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-               has_pairs ? "Two nodes die together" : "What next?");
+               has_pairs ? "Two nodes crash together" : "Next steps");
     Rect rest = {panel.x + 24, panel.y + 44, panel.w - 48, panel.h - 60};
     if (has_pairs) {
         draw_cells_of(board, ui);

@@ -73,7 +73,7 @@ static void draw_clock(const ExamScreen *desk, const Ui *ui)
     icon_draw(ui->list, failing > 0 ? ICON_WARNING : ICON_CHECK, (Point){x - 14, y - size * 0.42f},
               20, failing > 0 ? theme->danger_text : theme->text2);
     label_drawf(ui, (Point){x + 6, y - size * 0.42f}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
-                "%u of 100 requests fail", failing);
+                "%u%% of requests fail", failing);
     label_drawf(ui, (Point){x + 6, y - size * 0.42f + 21}, ALIGN_LEFT, TYPE_BODY, theme->text2,
                 failing > 0 ? "for %u min. Some customers cannot pay."
                             : "The errors lasted for %u min.",

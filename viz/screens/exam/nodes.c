@@ -22,9 +22,9 @@ static const char *role_of(const ExamScreen *desk, uint32_t host)
         if (look->host != host || look->look == EXAM_LOG) continue;
         if (strstr(reply, "role:master") || strstr(reply, "myself,master")) return "says: primary";
         if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return "says: replica";
-        return "no answer";
+        return "no reply";
     }
-    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log seen" : "never seen";
+    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log read" : "not inspected";
 }
 
 static void draw_sign(const ExamScreen *desk, const Ui *ui, uint32_t host, Point center,
@@ -104,12 +104,12 @@ void exam_screen_draw_nodes(const ExamScreen *desk, const Ui *ui)
 {
     Rect rest = desk->nodes;
     Rect head = rect_take_top(&rest, 26);
-    label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-               "Look at a node");
-    label_draw(ui, (Point){head.x + 122, head.y + 16}, ALIGN_LEFT, TYPE_BODY, ui->theme->text2,
-               "each look costs points and half a minute");
+    float title = label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE,
+                             ui->theme->text, "Inspect a node");
+    label_draw(ui, (Point){head.x + title + 12, head.y + 16}, ALIGN_LEFT, TYPE_BODY,
+               ui->theme->text2, "each inspection costs points and 30 s");
     label_draw(ui, (Point){rect_right(head), head.y + 16}, ALIGN_RIGHT, TYPE_LABEL,
-               ui->theme->text3, "Tab: next node   1 2 3: look");
+               ui->theme->text3, "Tab: next node   1 2 3: inspect");
     for (uint32_t host = 0; host < EXAM_HOSTS; host++)
         draw_card(desk, ui, host, rect_column(rest, host, EXAM_HOSTS, 8));
 }
@@ -145,7 +145,7 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
     Rect panel = desk->matrix;
     ui_panel(ui, panel);
     label_draw(ui, (Point){panel.x + 18, panel.y + 28}, ALIGN_LEFT, TYPE_TITLE, theme->text,
-               "Who says what of whom");
+               "Flags reported by each node");
     float pitch = (panel.h - 106) / EXAM_HOSTS, step = (panel.w - 76) / EXAM_HOSTS;
     for (uint32_t row = 0; row < EXAM_HOSTS; row++) {
         char name[8];
@@ -166,7 +166,7 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
         }
     }
     label_draw(ui, (Point){panel.x + 18, rect_bottom(panel) - 14}, ALIGN_LEFT, TYPE_LABEL,
-               theme->text3, "dot: well   ? does not answer   ! has failed");
+               theme->text3, "dot: ok   ?: PFAIL   !: FAIL");
 }
 
 /* --- what the chosen node has said --- */
@@ -174,7 +174,7 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
 /* "cluster_slots_fail:0" is no bad news. */
 static bool is_bad(const char *line)
 {
-    static const char *const signs[] = {"fail",    ":err",       "no answer", "does not answer",
+    static const char *const signs[] = {"fail",    ":err",       "no reply", "does not answer",
                                         "refused", "status:down"};
     size_t size = strlen(line);
     if (size > 2 && strcmp(line + size - 2, ":0") == 0) return false;
@@ -237,14 +237,14 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
     Rect head = rect_take_top(&rest, 28);
     if (!look) {
         label_drawf(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text2,
-                    "n%u has not been asked yet", desk->host + 1);
+                    "n%u has not been inspected yet", desk->host + 1);
         return;
     }
     Text title = {0};
     text_append(&title, "n%u at ", desk->host + 1);
     exam_clock_text(look->time, &title);
     if (exam_now(desk->session.exam) - look->time > 60 * SIM_SEC)
-        text_append(&title, ", may be old");
+        text_append(&title, ", may be stale");
     label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text,
                text_chars(&title));
     text_deinit(&title);
@@ -264,7 +264,7 @@ static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect rest)
     Text words = {0};
     text_append(&words, "%s", exam_truth(exam));
     if (exam_chosen(exam) < EXAM_CAUSES)
-        text_append(&words, " You said: %s.", exam_cause(exam, exam_chosen(exam)));
+        text_append(&words, " Your diagnosis: %s.", exam_cause(exam, exam_chosen(exam)));
     rich_draw(ui, rest, &style, text_chars(&words));
     text_deinit(&words);
 }
@@ -284,7 +284,7 @@ void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
         return;
     }
     label_drawf(ui, (Point){rect_right(head), head.y + 20}, ALIGN_RIGHT, TYPE_BODY, theme->text2,
-                "right: +%d   wrong: -%d   it counts once", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
+                "correct: +%d   wrong: -%d   one attempt", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
     float high = (rest.h - 12) / 2;
     for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
         Rect row = {rest.x, rest.y + 4 + (float)(i / 2) * (high + 6), rest.w, high};

@@ -48,7 +48,7 @@ static void draw_editor(ExamScreen *desk, const Ui *ui, Rect rect)
         draw_code(desk, ui, i, (Point){rect.x + 6, desk->lines.y + (float)i * LINE + 14},
                   rect.w - 12);
     if (is_empty && !desk->types) {
-        static const char *const examples[] = {"Click here, and write what you would do:",
+        static const char *const examples[] = {"Click here and write your repair, for example:",
                                                "c.n1:restart()",
                                                "c.n2:firewall { bus = \"open\" }",
                                                "wait \"10s\"",
@@ -82,7 +82,7 @@ static void draw_tries(const ExamScreen *desk, const Ui *ui, Rect rest)
     static const char *const titles[] = {"lost writes", "errors end after", "actions"};
     static const float ends[] = {0.62f, 0.86f, 1};
     label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_BODY_STRONG, theme->text,
-               "What it came to");
+               "Results");
     for (size_t i = 0; i < ARRAY_LENGTH(titles); i++)
         label_draw(ui, (Point){head.x + head.w * ends[i], head.y + 16}, ALIGN_RIGHT, TYPE_LABEL,
                    theme->text3, titles[i]);
@@ -97,7 +97,7 @@ static void draw_tries(const ExamScreen *desk, const Ui *ui, Rect rest)
             text_append(&script, "%c", *at == '\n' ? ' ' : *at);
         float y = row.y + 17;
         ui_divider_h(ui, row.x, row.y, row.w);
-        snprintf(words, sizeof(words), repair->is_real ? "for real" : "try %u", i + 1);
+        snprintf(words, sizeof(words), repair->is_real ? "applied" : "trial %u", i + 1);
         label_draw(ui, (Point){row.x, y}, ALIGN_LEFT, TYPE_BODY_STRONG, theme->text, words);
         label_cut(ui, (Point){row.x + 64, y}, row.w * 0.36f - 40, TYPE_TABLE, theme->text2,
                   outcome->trouble.text[0] ? outcome->trouble.text : text_chars(&script));
@@ -137,7 +137,7 @@ void exam_screen_draw_script(ExamScreen *desk, const Ui *ui)
     control_button(ui, left, "Try it on a copy", is_over ? CONTROL_DISABLED : CONTROL_NORMAL,
                    (Action){EXAM_SCREEN_TRY, 0, 0});
     label_in(ui, buttons, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, price);
-    control_button(ui, right, desk->asks ? "Really? The exam ends then" : "Do it for real",
+    control_button(ui, right, desk->asks ? "Confirm and end the exam" : "Apply the repair",
                    is_over ? CONTROL_DISABLED : CONTROL_CHOSEN, (Action){EXAM_SCREEN_REPAIR, 0, 0});
     draw_tries(desk, ui, tries);
 }
@@ -158,13 +158,13 @@ void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui)
     draw_text(ui->list, (Point){left.x, left.y + 76}, ALIGN_LEFT, FONT_MONO_SEMIBOLD, 54,
               theme->text, digits);
     label_drawf(ui, (Point){left.x, left.y + 104}, ALIGN_LEFT, TYPE_BODY, theme->text2,
-                exam_is_over(exam) ? "of %d" : "of %d are left", EXAM_MOST);
+                exam_is_over(exam) ? "of %d" : "of %d left", EXAM_MOST);
     if (!exam_is_over(exam))
         label_drawf(ui, (Point){left.x, left.y + 124}, ALIGN_LEFT, TYPE_BODY, theme->text2,
                     "%d to pass", EXAM_PASS);
     else
         control_lamp(ui, (Point){left.x, left.y + 126}, points >= EXAM_PASS,
-                     points >= EXAM_PASS ? "passed" : "not passed");
+                     points >= EXAM_PASS ? "passed" : "failed");
     float high = rest.h / EXAM_ITEMS;
     for (ExamItem item = 0; item < EXAM_ITEMS; item++) {
         uint32_t count;

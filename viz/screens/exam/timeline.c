@@ -93,8 +93,7 @@ static void draw_tries(const ExamScreen *desk, const Ui *ui, Rect lane)
 
 void exam_screen_draw_night(const ExamScreen *desk, const Ui *ui)
 {
-    static const char *const names[] = {"Failed requests", "Your looks", "Your tries",
-                                        "What happened"};
+    static const char *const names[] = {"Failed requests", "Inspections", "Trial repairs", "Cause"};
     static void (*const draw[])(const ExamScreen *, const Ui *, Rect) = {draw_errors, draw_looks,
                                                                          draw_tries, draw_truth};
     const Theme *theme = ui->theme;

@@ -10,8 +10,8 @@ static const struct {
     const char *name, *short_name;
     const char *unit, *axis_unit; /* of the figure for the whole run, and of the chart */
 } charts[CHART_COUNT] = {
-    [CHART_OPERATIONS] = {"Operations a second", "Operations", "/s", " /s"},
-    [CHART_SLOW] = {"Slowest 1 of 100", "Slowest 1 of 100", "ms", " ms"},
+    [CHART_OPERATIONS] = {"Throughput", "Throughput", "/s", " /s"},
+    [CHART_SLOW] = {"p99 latency", "p99 latency", "ms", " ms"},
     [CHART_FAILED] = {"Failed operations", "Failed", "", " /s"},
 };
 

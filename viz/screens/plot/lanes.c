@@ -37,7 +37,7 @@ static uint32_t find_lanes(const Page *page, Lane *lanes)
         lanes[count++] = (Lane){.run = run, .has_gaps = true, .has = {faults, faults, !faults}};
     }
     if (several) return count;
-    lanes[count++] = (Lane){.has_gaps = true, .name = "Without service"};
+    lanes[count++] = (Lane){.has_gaps = true, .name = "Downtime"};
     lanes[count++] =
         (Lane){.has = {[ANNOTATION_FAULT] = true, [ANNOTATION_FAILOVER] = true}, .name = "Nodes"};
     if (has_marks(page, 0, ANNOTATION_OPERATION))
@@ -177,7 +177,7 @@ static void draw_crowd(const Page *page, const Crowd *crowd, float end, Rect rec
         size = snprintf(words, sizeof(words), "%u %s%s", crowd->faults,
                         crowd->restarts ? "restarts" : "faults", crowd->takeovers > 0 ? ", " : "");
     if (crowd->takeovers > 0)
-        snprintf(words + size, sizeof(words) - (size_t)size, "%u takeover%s", crowd->takeovers,
+        snprintf(words + size, sizeof(words) - (size_t)size, "%u failover%s", crowd->takeovers,
                  crowd->takeovers == 1 ? "" : "s");
     Point at = {crowd->x + 6, label_middle(ui, rect, TYPE_LABEL)};
     if (at.x + label_width(ui, TYPE_LABEL, words) + 4 > end)
@@ -246,7 +246,7 @@ void lanes_draw(const Page *page, Rect rect)
     float height = lane_height(page);
     if (page->plot->run_count > 1)
         label_draw(page->ui, (Point){24, rect.y + 8}, ALIGN_LEFT, TYPE_LABEL,
-                   page->ui->theme->text3, "Without service");
+                   page->ui->theme->text3, "Downtime");
     rect.y += heading_height(page);
     for (uint32_t i = 0; i < count; i++) {
         const Lane *lane = &lanes[i];

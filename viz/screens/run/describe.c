@@ -23,17 +23,17 @@ static void tell_moment(const Model *model, Text *out)
     text_append_time(out, model->time);
     text_append(out, " s");
     if (model->election.active)
-        text_append(out, " %s asks for votes, in epoch %llu.\n",
+        text_append(out, " %s requests votes in epoch %llu.\n",
                     panel_host(model, model->election.candidate),
                     (unsigned long long)model->election.epoch);
-    else if (model->running == 0) text_append(out, " no node runs.\n");
+    else if (model->running == 0) text_append(out, " no node is running.\n");
     else if (model->shards.count == 0) text_append(out, " no node owns a slot.\n");
     else if (model->covered < SLOT_COUNT)
-        text_append(out, " %u of 16384 slots have no owner that runs.\n",
+        text_append(out, " %u of 16384 slots have no running owner.\n",
                     SLOT_COUNT - model->covered);
     else if (model->states_fail == 0) text_append(out, " the cluster serves all keys.\n");
     else
-        text_append(out, " %u of %u running nodes say cluster_state:fail.\n", model->states_fail,
+        text_append(out, " %u of %u running nodes report cluster_state:fail.\n", model->states_fail,
                     model->running);
 }
 
@@ -41,7 +41,7 @@ static void tell_moment(const Model *model, Text *out)
 
 static void tell_opinion(const HostModel *host, Text *out)
 {
-    if (host->failed_by > 0) text_append(out, "; %u others say FAIL", host->failed_by);
+    if (host->failed_by > 0) text_append(out, "; %u others mark it as FAIL", host->failed_by);
     else if (host->suspected_by > 0) text_append(out, "; %u others suspect it", host->suspected_by);
 }
 
@@ -60,7 +60,7 @@ static void tell_node(const Model *model, uint32_t index, Text *out)
     const HostModel *host = &model->hosts.items[index];
     text_append(out, "%s\t", state->name);
     if (state->status == PROCESS_DEAD || state->status == PROCESS_IS_FROZEN) {
-        text_append(out, "is %s since ", state->status == PROCESS_DEAD ? "dead" : "frozen");
+        text_append(out, "has been %s since ", state->status == PROCESS_DEAD ? "down" : "frozen");
         text_append_time(out, state->since);
         text_append(out, " s");
     } else {
@@ -70,7 +70,7 @@ static void tell_node(const Model *model, uint32_t index, Text *out)
         else if (host->voted)
             text_append(out, "; has voted for %s",
                         panel_host(model, host_of(model, host->voted_for)));
-        if (state->state == STATE_FAIL) text_append(out, "; says cluster_state:fail");
+        if (state->state == STATE_FAIL) text_append(out, "; reports cluster_state:fail");
     }
     tell_opinion(host, out);
     text_append(out, "\n");

@@ -116,7 +116,7 @@ static StateWords state_words(const Model *model, const UiState *ui, bool is_sho
         snprintf(words.rest, sizeof(words.rest), is_short ? "%u of %u" : "%u of %u nodes", ok, ok);
     } else {
         snprintf(words.word, sizeof(words.word), "none");
-        snprintf(words.rest, sizeof(words.rest), "no node runs");
+        snprintf(words.rest, sizeof(words.rest), "no node is up");
     }
     return words;
 }

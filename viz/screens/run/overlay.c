@@ -41,11 +41,12 @@ static uint32_t run_rows(const Model *model, const UiState *ui, MenuRow *rows)
     uint32_t count = 0;
     bool is_served = ui->is_served;
     menu_row(&rows[count++], ' ', "Space", true,
-             !ui->paused ? (is_served ? "Pause, and let clients wait" : "Pause") : "Go on");
-    menu_row(&rows[count++], 'e', "E", ui->live, "Add a fresh node");
-    menu_row(&rows[count++], 'y', "Y", ui->live, "Say something");
-    menu_row(&rows[count++], 'u', "U", ui->live && model->state.rules.count > 0, "Heal all cuts");
-    menu_row(&rows[count++], 'f', "F", !is_served, "What if? Another future");
+             !ui->paused ? (is_served ? "Pause (clients block)" : "Pause") : "Resume");
+    menu_row(&rows[count++], 'e', "E", ui->live, "Add an empty node");
+    menu_row(&rows[count++], 'y', "Y", ui->live, "Add a note");
+    menu_row(&rows[count++], 'u', "U", ui->live && model->state.rules.count > 0,
+             "Heal all partitions");
+    menu_row(&rows[count++], 'f', "F", !is_served, "What if? Create a branch");
     return count;
 }
 
@@ -57,19 +58,17 @@ uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows)
     bool runs = panel_is_running(model, ui->menu_host), live = ui->live;
     bool frozen = host->status == PROCESS_IS_FROZEN, slow = host->slow_permille != 1000;
     uint32_t count = 0;
-    menu_row(&rows[count++], 's', "S", true, "Select it");
-    menu_row(&rows[count++], '2', "2", runs, "See the cluster as it does");
-    menu_row(&rows[count++], 'k', "K", live && runs, "Kill its process");
-    menu_row(&rows[count++], 'r', "R", live && !runs, "Start its process");
-    menu_row(&rows[count++], 'p', "P", live && runs, frozen ? "Let it go on" : "Freeze it");
-    menu_row(&rows[count++], 'l', "L", live,
-             slow ? "Give it its usual speed" : "Slow it down (x50)");
-    menu_row(&rows[count++], 'd', "D", live,
-             host->disk_full ? "Make room on its disk" : "Fill its disk");
-    menu_row(&rows[count++], 'c', "C", live, "Cut it off from all others");
-    menu_row(&rows[count++], 'u', "U", live && model->state.rules.count > 0, "Heal all cuts");
+    menu_row(&rows[count++], 's', "S", true, "Select");
+    menu_row(&rows[count++], '2', "2", runs, "Show this node's view");
+    menu_row(&rows[count++], 'k', "K", live && runs, "Kill the process");
+    menu_row(&rows[count++], 'r', "R", live && !runs, "Start the process");
+    menu_row(&rows[count++], 'p', "P", live && runs, frozen ? "Thaw" : "Freeze");
+    menu_row(&rows[count++], 'l', "L", live, slow ? "Restore normal speed" : "Slow down (x50)");
+    menu_row(&rows[count++], 'd', "D", live, host->disk_full ? "Free the disk" : "Fill the disk");
+    menu_row(&rows[count++], 'c', "C", live, "Isolate from the network");
+    menu_row(&rows[count++], 'u', "U", live && model->state.rules.count > 0, "Heal all partitions");
     menu_row(&rows[count++], 'g', "G", live && (ui->has_choice || ui->slot_by_key),
-             "Give it the chosen slots");
+             "Move selected slots here");
     SIM_ASSERT(count <= MENU_ROWS_MAX);
     return count;
 }
@@ -129,7 +128,7 @@ static void append_clock(const HostState *state, Text *out)
 {
     uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
     if (ms == 0) return;
-    text_append(out, ", its clock is ");
+    text_append(out, ", clock ");
     text_append_span(out, ms * SIM_MS);
     text_append(out, state->clock_ms < 0 ? " behind" : " ahead");
 }
@@ -149,7 +148,7 @@ static void node_words(const Model *model, HostId host, Text *first, Text *secon
         return;
     }
     if (state->status == PROCESS_DEAD) {
-        text_append(second, "dead for ");
+        text_append(second, "down for ");
         text_append_span(second, model->time > state->since ? model->time - state->since : 0);
     } else {
         const Belief *own = panel_belief(model, host, state->node);
@@ -166,7 +165,7 @@ static void node_words(const Model *model, HostId host, Text *first, Text *secon
         if (state->status == PROCESS_IS_FROZEN) text_append(second, ", frozen");
         if (state->slow_permille != 1000)
             text_append(second, ", x%.1f slower", (double)state->slow_permille / 1000.0);
-        if (state->disk_full) text_append(second, ", its disk is full");
+        if (state->disk_full) text_append(second, ", disk full");
         append_clock(state, second);
     }
     if (derived && derived->failed_by) text_append(second, ", F! at %u", derived->failed_by);
@@ -189,22 +188,22 @@ static void slot_words(const Model *model, const UiState *ui, Text *first, Text 
         return;
     }
     if (owner == HOST_NONE) {
-        text_append(second, "nobody would take a write for it now");
+        text_append(second, "no node accepts writes for it");
         return;
     }
-    text_append(second, "%s takes writes for it", panel_host(model, owner));
+    text_append(second, "%s accepts writes for it", panel_host(model, owner));
     if (model->second_host[slot] != HOST_NONE)
         text_append(second, ", and so does %s", panel_host(model, model->second_host[slot]));
     HostId client = panel_client(model, ui);
     if (client != HOST_NONE) {
         const ClientMap *map = &model->state.hosts.items[client].client_map;
-        text_append(second, "; %s asks %s for it", panel_host(model, client),
+        text_append(second, "; %s routes it to %s", panel_host(model, client),
                     panel_host(model, clientmap_host(map, (uint16_t)slot)));
     }
     uint32_t requests = scene_slot_requests(model, ui, slot);
     if (requests > 0)
-        text_append(second, "; %u request%s lately", requests, requests == 1 ? "" : "s");
-    if (ui->live && !ui->slot_by_key) text_append(second, "; drag to choose slots");
+        text_append(second, "; %u recent request%s", requests, requests == 1 ? "" : "s");
+    if (ui->live && !ui->slot_by_key) text_append(second, "; drag to select slots");
 }
 
 /* Nothing once it has arrived: the mouse points at an empty place. */
@@ -227,7 +226,7 @@ static void message_words(const Model *model, uint64_t seq, Text *first, Text *s
 static void carried_words(const Model *model, const UiState *ui, Text *first, Text *second)
 {
     choice_name(ui, first);
-    if (ui->hovered >= model->state.hosts.count) text_append(second, "onto which node?");
+    if (ui->hovered >= model->state.hosts.count) text_append(second, "drop on a node");
     else if (choice_fits(model, ui, ui->hovered, second))
         text_append(second, "to %s", panel_host(model, ui->hovered));
 }
@@ -284,8 +283,8 @@ static void draw_remark(const Ui *draw, const UiState *ui, const Layout *layout)
     float room = ui->width - 2 * layout->card.x - 32;
     const char *from = line->chars;
     do {
-        snprintf(words, sizeof(words), "Say: %s   Return says it, Esc does not", from);
-        snprintf(before, sizeof(before), "Say: %.*s", (int)(line->chars + line->cursor - from),
+        snprintf(words, sizeof(words), "Note: %s   Enter: add, Esc: cancel", from);
+        snprintf(before, sizeof(before), "Note: %.*s", (int)(line->chars + line->cursor - from),
                  from);
         if (label_width(draw, TYPE_BODY_STRONG, words) <= room) break;
         from += utf8_size_at(slice_of(from), 0);
@@ -305,12 +304,12 @@ static bool held_words(const Model *model, const UiState *ui, char *out, size_t 
     if (!ui->is_served || !(ui->paused || ui->question_open)) return false;
     panel_time(past, 1, ago, sizeof(ago));
     if (ui->question_open)
-        snprintf(out, size, "The nodes stand still, and real clients wait for your prediction.");
+        snprintf(out, size, "The nodes are paused. Real clients block until you predict.");
     else if (past < 50 * SIM_MS)
-        snprintf(out, size, "The nodes stand still, and real clients wait. Space lets them go on.");
+        snprintf(out, size, "The nodes are paused, and real clients block. Space resumes.");
     else
         snprintf(out, size,
-                 "You look back %s s. The nodes stand still, and real clients wait. Space leads to "
+                 "Showing %s s ago. The nodes are paused, and real clients block. Space returns to "
                  "the present.",
                  ago);
     return true;
@@ -359,47 +358,47 @@ typedef struct KeyRow {
 
 static const KeyRow left_keys[] = {
     {NULL, "Time"},
-    {"Space", "pause and go on; pass a question over"},
-    {". ,", "one event on, one back"},
-    {"] [", "next and last interesting event"},
-    {"Left Right", "100 ms (while you do not walk the slots)"},
+    {"Space", "pause or resume; skip a question"},
+    {". ,", "next or previous event"},
+    {"] [", "next or previous important event"},
+    {"Left Right", "step 100 ms (unless a slot has the focus)"},
     {"+ -", "faster, slower"},
-    {"J", "director: time to look and to read"},
-    {"Home End", "the beginning; where the run stands"},
-    {"N PgDn PgUp", "next or last step of the lesson"},
+    {"J", "automatic slow motion on or off"},
+    {"Home End", "start of the run; latest moment"},
+    {"N PgDn PgUp", "next or previous step of the lesson"},
     {"M", "bookmark (Shift+M goes to the next)"},
     {"Wheel", "over the timeline: zoom"},
     {NULL, "Faults, at the selected node"},
-    {"K R", "kill; start again"},
-    {"P L D", "freeze or let go; slow; full disk"},
-    {"C U", "cut off from all; heal all cuts"},
-    {"E Y", "add a fresh node; say something"},
-    {"Drag", "over the stage: a wall; with Alt one-way"},
-    {"Drag", "over the slot map: slots for another node"},
-    {"G", "give it the slots (Shift Up Down: choose)"},
-    {"Ctrl Z", "take the last of these back"},
-    {"Right click", "these as a menu; beside nodes for all"},
+    {"K R", "kill; restart"},
+    {"P L D", "freeze or thaw; slow down; fill the disk"},
+    {"C U", "isolate; heal all partitions"},
+    {"E Y", "add an empty node; add a note"},
+    {"Drag", "on the stage: partition (Alt: one-way)"},
+    {"Drag", "on the slot map: select and move slots"},
+    {"G", "move slots here (Shift Up Down: select)"},
+    {"Ctrl Z", "undo the last action"},
+    {"Right click", "menu for a node or for the cluster"},
 };
 
 static const KeyRow right_keys[] = {
-    {NULL, "What is shown"},
+    {NULL, "Display"},
     {"Click", "a node; a message; a label of the timeline"},
     {"1 2 3", "truth, node, client; an operation's buttons"},
     {"1 .. 5 A", "answer a question; A counts hands"},
-    {"Tab", "next node (with Shift the one before)"},
-    {"Up Down", "walk over the slots; Esc ends it"},
-    {"F", "what if? another future beside this one"},
-    {"H T", "slots as a tape or a curve; their heat"},
+    {"Tab", "next node (Shift: previous)"},
+    {"Up Down", "move through the slots; Esc ends"},
+    {"F", "what if? compare with a branch"},
+    {"H T", "slot layout (rows, Hilbert); heat map"},
     {"I B W", "Inspector, Agreement, Why?"},
-    {"4 .. 9 0", "the tabs; with Shift over everything"},
-    {"F9 F10 F11", "size; palette; full screen"},
-    {"F1 Esc", "these keys; close what is open"},
+    {"4 .. 9 0", "select a tab (Shift: enlarged)"},
+    {"F9 F10 F11", "text size; theme; full screen"},
+    {"F1 Esc", "this help; close"},
     {"Q", "quit"},
     {NULL, "Console, at the selected node"},
-    {"9 Return", "type there; Esc or Tab leaves"},
-    {"Up Down", "lines given before"},
-    {"Ctrl A E W U K", "ends; cut word, before, behind"},
-    {"Ctrl C", "give up what blocks, or the line"},
+    {"9 Enter", "focus the prompt; Esc or Tab leaves"},
+    {"Up Down", "command history"},
+    {"Ctrl A E W U K", "start, end; delete word, left, right"},
+    {"Ctrl C", "cancel the command or the line"},
     {"PgUp PgDn", "scroll (also with the wheel)"},
 };
 

@@ -49,7 +49,7 @@ static void draw_header(const SweepScreen *cloud, const Ui *ui)
     const HeaderField fields[] = {{"Sweep of", cloud->plan.scenario, 0.36f},
                                   {"Runs", runs, 0.16f},
                                   {"Seeds", seeds, 0.2f},
-                                  {"Measure", measure_of(cloud)->name, 0.28f}};
+                                  {"Metric", measure_of(cloud)->name, 0.28f}};
     label_header(ui, (Rect){24, 0, cloud->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }
 
@@ -84,7 +84,7 @@ static void draw_row(const SweepScreen *cloud, const Ui *ui, uint32_t index)
                   ui->theme->text, text_chars(&name));
     text_deinit(&name);
     if (row->missing > 0) { /* no dots: they have no place on the scale */
-        snprintf(words, sizeof(words), "%u without it", row->missing);
+        snprintf(words, sizeof(words), "%u no value", row->missing);
         Point at = {plot.x + plot.w + 28, row->base + 4};
         icon_draw(ui->list, ICON_CROSS, (Point){at.x - 12, at.y - 5}, 10, ui->theme->danger_text);
         label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ui->theme->danger_text, words);
@@ -99,7 +99,7 @@ static void draw_row(const SweepScreen *cloud, const Ui *ui, uint32_t index)
                words);
     if (!cloud->projector)
         label_draw(ui, (Point){row->median_x + 42, top + 30}, ALIGN_LEFT, TYPE_LABEL,
-                   ui->theme->text3, "half of the runs are below");
+                   ui->theme->text3, "median");
 }
 
 static void draw_chosen(const SweepScreen *cloud, const Ui *ui)
@@ -128,7 +128,7 @@ static float draw_run(const SweepScreen *cloud, const Ui *ui, Rect card)
     text_deinit(&name);
     label_cut(ui, (Point){x, y}, card.w - 48, TYPE_TITLE, ui->theme->text, words);
     if (run->has_value) write_value(cloud, run->value, true, words, sizeof(words));
-    else snprintf(words, sizeof(words), "no number");
+    else snprintf(words, sizeof(words), "no value");
     float wide =
         label_draw(ui, (Point){x, y + 42}, ALIGN_LEFT, TYPE_METRIC, ui->theme->text, words);
     label_cut(ui, (Point){x + wide + 14, y + 42}, card.w - wide - 62, TYPE_BODY, ui->theme->text2,
@@ -142,7 +142,7 @@ static float draw_run(const SweepScreen *cloud, const Ui *ui, Rect card)
     }
     if (cloud->projector) return y;
     label_cut(ui, (Point){x, y}, card.w - 48, TYPE_BODY, ui->theme->text3,
-              "Enter or a click opens this run. F goes to the next one that did not hold.");
+              "Enter or a click opens this run. F selects the next failed run.");
     return y + 20;
 }
 
@@ -154,7 +154,7 @@ static void draw_cell(const Ui *ui, float x, float y, const char *words, bool is
 
 static void draw_table(const SweepScreen *cloud, const Ui *ui, Rect card, float y)
 {
-    static const char *const heads[] = {"median", "9 of 10 below", "most", "not held"};
+    static const char *const heads[] = {"median", "p90", "max", "failed"};
     float step = (card.w - 200) / 4;
     ui_divider_h(ui, card.x + 24, y - 6, card.w - 48);
     for (size_t i = 0; i < ARRAY_LENGTH(heads); i++)
@@ -215,9 +215,8 @@ static void draw_foot(const SweepScreen *cloud, const Ui *ui)
         x += control_filter(ui, (Point){x, top + 58}, name, "", state, action) + 8;
     }
     snprintf(words, sizeof(words),
-             "A dot is %u run%s; bright: 8 of 10 runs   Left, Right: the next one   C: copy the "
-             "command   Drag: "
-             "only these count in the table   F10: colours",
+             "1 dot = %u run%s; highlighted: p10 to p90   Left, Right: select a run   C: copy the "
+             "command   Drag: limit the table to a range   F10: theme",
              cloud->runs_a_dot, cloud->runs_a_dot == 1 ? "" : "s");
     label_cut(ui, (Point){24, top + 96}, cloud->width - 48, TYPE_LABEL, ui->theme->text3, words);
 }

@@ -85,7 +85,7 @@ class Page {
       tools = element("nav", "tools");
     document.title = `${this.data.title} - Slotscope`;
     name.append(element("p", "kind", this.data.name.replace(/\.lua$/, "")), element("h1", "", this.data.title));
-    header.append(name, element("p", "promise", "Runs in this page. Nothing is sent."), tools);
+    header.append(name, element("p", "promise", "Runs in your browser. No data is sent."), tools);
     if (this.data.guide) {
       const link = element("a", "button", "Guide");
       link.href = this.data.guide;
@@ -102,7 +102,7 @@ class Page {
     this.canvas.setAttribute("aria-label", "The cluster. F1 lists the keys, Tab leaves the picture.");
     this.canvas.setAttribute("aria-describedby", "in-words");
     this.progress.append(
-      element("p", "", "The run is on its way to this moment."),
+      element("p", "", "Simulating up to this moment."),
       button("Stop here", () => {
         this.wanted = -1;
         this.progress.hidden = true;
@@ -115,7 +115,7 @@ class Page {
     panel.id = "in-words";
     const notices = element("details", "notices");
     notices.append(element("summary", "", "Licenses"), element("pre", "", slotscopeNotices));
-    panel.append(element("h2", "", "The same in words"), this.words);
+    panel.append(element("h2", "", "Text description"), this.words);
     this.status.setAttribute("role", "status");
     this.left.append(panel, notices);
     main.append(this.left, right);
@@ -152,7 +152,7 @@ class Page {
 
   private tell(problem: string): void {
     const told = this.editor?.showMistake(problem);
-    this.status.textContent = problem === "" ? "" : told ? `Mistake in line ${told.line}: ${told.words}` : problem;
+    this.status.textContent = problem === "" ? "" : told ? `Error in line ${told.line}: ${told.words}` : problem;
     this.status.classList.toggle("danger", problem !== "");
   }
 
@@ -177,7 +177,7 @@ class Page {
   private async copyLink(): Promise<void> {
     history.replaceState(null, "", this.moment());
     await navigator.clipboard?.writeText(location.href).catch(() => undefined);
-    this.status.textContent = "The address leads to this moment now.";
+    this.status.textContent = "The URL now links to this moment.";
   }
 
   /** The page as it came, with the script as it is now. */

@@ -108,11 +108,11 @@ writeFileSync(
   page(
     "How Redis Cluster works",
     `<h1>How Redis Cluster works</h1>
-<p>Each lesson is a simulated cluster that you can stop, rewind and break. It runs in this page: nothing is installed, and nothing is sent.
-Below the lessons you find <a href="#incidents">incidents</a>: what goes wrong at night, and what helps.</p>
+<p>Each lesson is a simulated cluster that you can stop, rewind and break. It runs in your browser: nothing is installed, and no data is sent.
+The lessons are followed by <a href="#incidents">incidents</a>, which reproduce production problems.</p>
 <div class="lessons">\n${lessons.map(row).join("\n")}\n</div>
-<h1 id="incidents">What goes wrong at night</h1>
-<p>Incidents: what people saw first, what caused it, and what helps.</p>
+<h1 id="incidents">Incidents</h1>
+<p>Each incident shows the symptoms, the cause and the remedy.</p>
 <div class="lessons">\n${incidents.map(row).join("\n")}\n</div>
 <p><a href="notices.txt">Licenses and third-party notices</a></p>`,
   ),
