@@ -4,8 +4,8 @@
 #   .ci/packages.sh          what `make run` and `make test` need
 #   .ci/packages.sh test     also redis-cli and redis-server, to be compared with (no service is started), and where there is npm, the
 #                              libraries of `clients` for Node.js
-#   .ci/packages.sh lint     also the linters, and clang's libraries for sanitizers and fuzzing. Those that Debian lacks come
-#                              from conda-forge into build/tools
+#   .ci/packages.sh lint     also the linters, and clang's libraries for sanitizers and fuzzing
+#   .ci/packages.sh tools    also the linters that Debian lacks, from conda-forge into build/tools
 #   .ci/packages.sh addresses  also redis-server and ip
 #   .ci/packages.sh compare  also redis-server (its program is in redis-tools; no service is started) and strace
 #   .ci/packages.sh clients  also client libraries: redis-cli, redis-py, and ioredis, node-redis and BullMQ from the npm registry
@@ -86,7 +86,7 @@ test) # a real job queue is one of the tests, where there is npm and its registr
     if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
     ;;
 esac
-if [ "$task" = lint ] && [ ! -x build/tools/bin/ruff ]; then
+if [ "$task" = tools ] && [ ! -x build/tools/bin/ruff ]; then
     command -v micromamba >/dev/null 2>&1 ||
         refuse "the lints need ruff, actionlint and lua-language-server from conda-forge; install micromamba and try again"
     micromamba create --quiet --yes --prefix "$PWD/build/tools" --channel conda-forge ruff=0.16 actionlint=1.7 lua-language-server=3.17

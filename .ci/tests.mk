@@ -73,6 +73,7 @@ TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(L
 .PHONY: lint tidy
 lint: packages
 	@.ci/packages.sh lint
+	@.ci/packages.sh tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
 	@.ci/new_files.sh "$(TIDY_FLAGS)"
@@ -86,6 +87,7 @@ lint: packages
 	  --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
 tidy:
 	@.ci/packages.sh lint
+	@.ci/packages.sh tools
 	@.ci/new_files.sh "$(TIDY_FLAGS)" $(FILES)
 
 FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
