@@ -1,86 +1,15 @@
-/* redis_script.c -- interpreters of a virtual server: made, filled with scripts, run in slices.
+/* redis_script.c -- the ScriptEngine: creates the interpreters of a virtual server, compiles and
+ * starts their scripts, and turns results and errors into replies.
  *
- * A script runs as a coroutine. A hook counts its instructions; at the end of a slice it yields
- * from wherever the script is, and the next slice resumes it there. What the simulator sees in
- * between is memory of the server like any other. */
+ * While a script is running or suspended, its thread is on top of the stack of state->L. */
 #include "lua/eval/redis_script.h"
 
-#include "lua/eval/redis.h"
+#include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#define SCRIPTS      "redis.scripts"   /* registry: functions by hash */
-#define LIBRARIES    "redis.libraries" /* registry: by number, functions by name */
 #define RANDOM_START UINT64_C(0x1234ABCD330E)
-
-ScriptState *redis_state(lua_State *L)
-{
-    return *(ScriptState **)lua_getextraspace(L);
-}
-
-void redis_charge(lua_State *L, uint64_t steps)
-{
-    ScriptState *state = redis_state(L);
-    state->steps += steps < REDIS_STEPS_OVER * 2 ? steps : REDIS_STEPS_OVER * 2;
-    if (state->steps_limit > 0 && state->steps > state->steps_limit) {
-        state->late = true;
-        redis_raise(L, "FUNCTION LOAD timeout");
-    }
-    if (state->steps_end > 0 &&
-        state->steps - state->steps_bounded > state->steps_end + REDIS_STEPS_OVER)
-        luaL_error(L, "a library function runs for too long: it cannot be suspended");
-}
-
-void redis_charge_bounded(lua_State *L, uint64_t steps)
-{
-    redis_state(L)->steps += steps;
-    redis_state(L)->steps_bounded += steps;
-}
-
-void redis_check_size(lua_State *L, const Text *text)
-{
-    if (text->size > 2 * REDIS_MEMORY_MAX) luaL_error(L, "resulting string too large");
-}
-
-Text *redis_scratch(lua_State *L)
-{
-    Text *scratch = &redis_state(L)->scratch;
-    text_clear(scratch);
-    return scratch;
-}
-
-/* The limit holds while a script runs; outside it Lua must not fail: nobody would catch it. */
-static void *allocate(void *owner, void *block, size_t old_size, size_t new_size)
-{
-    ScriptState *state = owner;
-    size_t old = block ? old_size : 0;
-    if (new_size == 0) {
-        state->memory -= old;
-        mem_free(state->mem, block, old);
-        return NULL;
-    }
-    bool too_much = new_size > old && state->memory - old + new_size > REDIS_MEMORY_MAX;
-    if (state->is_inside && too_much) {
-        state->steps += REDIS_STEPS_COLLECT; /* Lua collects all garbage now */
-        return NULL;
-    }
-    /* Texts alone: when a table grows may depend on its hash, which differs in every run. */
-    bool is_text = !block && old_size == LUA_TSTRING;
-    if (is_text && new_size > 1024) state->steps += new_size / 256;
-    state->memory = state->memory - old + new_size;
-    return mem_resize(state->mem, block, old, new_size);
-}
-
-/* Lua aborts after this; it can only happen by a mistake of ours. */
-static int panic(lua_State *L)
-{
-    fprintf(stderr, "slotscope: Lua failed outside a script: %s\n", lua_tostring(L, -1));
-    return 0;
-}
-
-/* --- life --- */
 
 static ScriptState *create(Mem *mem, ScriptKind kind, Server *server)
 {
@@ -89,12 +18,9 @@ static ScriptState *create(Mem *mem, ScriptKind kind, Server *server)
     state->kind = kind;
     state->server = server;
     state->random = RANDOM_START;
-    state->L = lua_newstate(allocate, state);
-    SIM_ASSERT(state->L);
-    lua_atpanic(state->L, panic);
-    *(ScriptState **)lua_getextraspace(state->L) = state;
+    redis_memory_open(state);
     lua_newtable(state->L);
-    lua_setfield(state->L, LUA_REGISTRYINDEX, kind == SCRIPT_EVAL ? SCRIPTS : LIBRARIES);
+    lua_setfield(state->L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
     redis_sandbox_open(state);
     return state;
 }
@@ -109,58 +35,42 @@ static void destroy(ScriptState *state)
     mem_free(mem, state, sizeof(*state));
 }
 
-/* --- limits --- */
+/* --- errors --- */
 
-/* From now on every line and instruction ends in this error: pcall cannot live on. */
-static void raise_for_good(lua_State *L, lua_Hook hook, const char *text)
+/* Pops the value on top, and appends it if it is a string or a number. */
+static void take_string(lua_State *L, Text *out)
 {
-    lua_sethook(L, hook, LUA_MASKLINE | LUA_MASKCOUNT, 1);
-    redis_raise(L, text);
+    size_t size;
+    const char *text = lua_tolstring(L, -1, &size);
+    if (text) text_append_bytes(out, text, (uint32_t)size);
+    lua_pop(L, 1);
 }
 
-static void on_count(lua_State *L, lua_Debug *where)
+/* Pops the error on top, and appends its message: the field `err` of a table, or "ERR " and the
+ * value. */
+static void take_error(lua_State *L, Text *out)
 {
-    ScriptState *state = redis_state(L);
-    if (state->killed) raise_for_good(L, on_count, "Script killed by user with SCRIPT KILL...");
-    if (state->late) raise_for_good(L, on_count, "FUNCTION LOAD timeout");
-    if (where->event != LUA_HOOKCOUNT) return;
-    state->steps += REDIS_STEPS_EACH;
-    if (state->steps_limit > 0 && state->steps > state->steps_limit) {
-        state->late = true;
-        raise_for_good(L, on_count, "FUNCTION LOAD timeout");
+    if (lua_istable(L, -1)) {
+        lua_pushliteral(L, "err");
+        lua_rawget(L, -2);
+        lua_remove(L, -2);
+    } else {
+        text_append(out, "ERR ");
+        if (lua_isboolean(L, -1)) text_append(out, lua_toboolean(L, -1) ? "true" : "false");
+        else if (!lua_isstring(L, -1)) text_append(out, "%s", luaL_typename(L, -1));
     }
-    if (state->steps_end == 0 || state->steps < state->steps_end) return;
-    if (lua_isyieldable(L)) {
-        state->suspending = true;
-        lua_yield(L, 0);
-    } else if (state->steps > state->steps_end + REDIS_STEPS_OVER) {
-        state->killed = true;
-        raise_for_good(L, on_count,
-                       "a function called back from inside a library runs for too "
-                       "long: it cannot be suspended");
-    }
-}
-
-static void begin(ScriptState *state, lua_State *L, uint64_t end, uint64_t limit)
-{
-    state->steps = state->steps_bounded = 0;
-    state->steps_end = end;
-    state->steps_limit = limit;
-    state->is_inside = true;
-    lua_sethook(L, on_count, LUA_MASKCOUNT, REDIS_STEPS_EACH);
+    take_string(L, out);
 }
 
 /* --- compiling --- */
 
-/* False with the compiler's message; else the function is on the stack. */
+/* Pushes the function, or appends the compiler's message. The source is never taken for bytecode:
+ * eval.mk replaces the loader of bytecode by the parser, as Redis does. */
 static bool compile_chunk(ScriptState *state, Slice source, const char *name, Text *error)
 {
-    lua_State *L = state->L;
-    if (redis_compile(L, source, name) == LUA_OK) return true;
-    size_t size;
-    const char *text = lua_tolstring(L, -1, &size);
-    redis_translate((Slice){text ? text : "", text ? (uint32_t)size : 0}, error);
-    lua_pop(L, 1);
+    state->garbage += source.size;
+    if (luaL_loadbuffer(state->L, source.chars, source.size, name) == 0) return true;
+    take_string(state->L, error);
     return false;
 }
 
@@ -168,39 +78,23 @@ static bool compile(ScriptState *state, Slice sha, Slice source, Text *error)
 {
     lua_State *L = state->L;
     if (!compile_chunk(state, source, "@user_script", error)) return false;
-    lua_getfield(L, LUA_REGISTRYINDEX, SCRIPTS);
-    lua_insert(L, -2);
+    lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
     lua_pushlstring(L, sha.chars, sha.size);
-    lua_insert(L, -2);
+    lua_pushvalue(L, -3);
     lua_rawset(L, -3);
-    lua_pop(L, 1);
+    lua_pop(L, 2);
     return true;
 }
 
 /* --- FUNCTION LOAD --- */
 
-/* The error on top, popped, as Redis tells it: that of a table as it stands, a text with "ERR ". */
-static void take_message(lua_State *L, Text *out)
+/* Pops the value on top into the entry of a library. */
+static void set_library(lua_State *L, uint32_t library)
 {
-    size_t size = 0;
-    const char *text = lua_tolstring(L, -1, &size);
-    if (text) {
-        text_append(out, "ERR ");
-        redis_translate((Slice){text, (uint32_t)size}, out);
-    } else if (lua_istable(L, -1)) {
-        lua_pushliteral(L, "err");
-        lua_rawget(L, -2);
-        text = lua_tolstring(L, -1, &size);
-        text_append_bytes(out, text ? text : "", (uint32_t)(text ? size : 0));
-        lua_pop(L, 1);
-    }
+    lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
+    lua_insert(L, -2);
+    lua_rawseti(L, -2, (int)library);
     lua_pop(L, 1);
-}
-
-static void set_globals(ScriptState *state, bool loading)
-{
-    lua_getfield(state->L, LUA_REGISTRYINDEX, loading ? "redis.loading" : "redis.globals");
-    redis_set_globals(state->L);
 }
 
 static bool load(ScriptState *state, uint32_t library, Slice source, uint64_t steps, uint64_t *used,
@@ -214,94 +108,66 @@ static bool load(ScriptState *state, uint32_t library, Slice source, uint64_t st
         text_deinit(&message);
         return false;
     }
-    lua_getfield(L, LUA_REGISTRYINDEX, LIBRARIES);
     lua_newtable(L);
-    lua_rawseti(L, -2, library);
-    lua_pop(L, 1);
+    set_library(L, library);
     state->library = library;
-    set_globals(state, true);
-    state->late = state->killed = false;
-    begin(state, L, 0, steps);
-    int status = lua_pcall(L, 0, 0, 0);
-    state->is_inside = false;
-    lua_sethook(L, NULL, 0, 0);
-    set_globals(state, false);
+    redis_set_loading(L, true);
+    redis_start(state, 0);
+    int status = redis_run(state, 0, steps);
+    redis_set_loading(L, false);
     state->library = 0;
-    state->late = false;
     *used = state->steps;
-    if (status != LUA_OK) {
-        take_message(L, &message);
+    if (status != 0) {
+        lua_xmove(lua_tothread(L, -1), L, 1);
+        take_error(L, &message);
         text_append(error, "Error registering functions: %s", text_chars(&message));
     }
+    lua_pop(L, 1);
     text_deinit(&message);
-    return status == LUA_OK;
+    return status == 0;
 }
 
 static void unload(ScriptState *state, uint32_t library)
 {
-    lua_State *L = state->L;
-    lua_getfield(L, LUA_REGISTRYINDEX, LIBRARIES);
-    lua_pushnil(L);
-    lua_rawseti(L, -2, library);
-    lua_pop(L, 1);
+    lua_pushnil(state->L);
+    set_library(state->L, library);
 }
 
 /* --- runs --- */
 
-static void push_texts(lua_State *L, const Slice *words, uint32_t count)
+static void push_strings(lua_State *L, const Slice *strings, uint32_t count)
 {
     lua_createtable(L, (int)count, 0);
     for (uint32_t i = 0; i < count; i++) {
-        lua_pushlstring(L, words[i].size ? words[i].chars : "", words[i].size);
-        lua_rawseti(L, -2, (lua_Integer)i + 1);
+        lua_pushlstring(L, strings[i].size ? strings[i].chars : "", strings[i].size);
+        lua_rawseti(L, -2, (int)i + 1);
     }
 }
 
-static void push_function(ScriptState *state, const ScriptStart *start)
-{
-    lua_State *L = state->L;
-    bool eval = state->kind == SCRIPT_EVAL;
-    lua_getfield(L, LUA_REGISTRYINDEX, eval ? SCRIPTS : LIBRARIES);
-    if (!eval) {
-        lua_rawgeti(L, -1, start->library);
-        lua_remove(L, -2);
-    }
-    lua_pushlstring(L, start->name.chars, start->name.size);
-    lua_rawget(L, -2);
-    lua_remove(L, -2);
-    SIM_ASSERT(lua_isfunction(L, -1));
-}
-
-/* EVAL finds its keys and arguments in globals, a function gets them. */
+/* A script of EVAL finds its keys and arguments in globals; a function gets them as arguments. */
 static void start(ScriptState *state, const ScriptStart *start)
 {
     lua_State *L = state->L;
-    SIM_ASSERT(!state->thread);
-    state->thread = lua_newthread(L);
-    state->thread_reference = luaL_ref(L, LUA_REGISTRYINDEX);
-    push_function(state, start);
-    if (state->kind == SCRIPT_EVAL) {
-        lua_getfield(L, LUA_REGISTRYINDEX, "redis.globals");
-        lua_pushliteral(L, "KEYS");
-        push_texts(L, start->keys, start->key_count);
-        lua_rawset(L, -3);
-        lua_pushliteral(L, "ARGV");
-        push_texts(L, start->args, start->arg_count);
-        lua_rawset(L, -3);
-        lua_pop(L, 1);
-        state->arguments = 0;
-    } else {
-        push_texts(L, start->keys, start->key_count);
-        push_texts(L, start->args, start->arg_count);
-        state->arguments = 2;
+    bool is_eval = state->kind == SCRIPT_EVAL;
+    SIM_ASSERT(lua_gettop(L) == 0);
+    lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
+    if (!is_eval) lua_rawgeti(L, -1, (int)start->library);
+    lua_pushlstring(L, start->name.chars, start->name.size);
+    lua_rawget(L, -2);
+    SIM_ASSERT(lua_isfunction(L, -1));
+    push_strings(L, start->keys, start->key_count);
+    push_strings(L, start->args, start->arg_count);
+    if (is_eval) {
+        lua_setglobal(L, "ARGV");
+        lua_setglobal(L, "KEYS");
     }
-    lua_xmove(L, state->thread, state->arguments + 1);
-    state->killed = state->late = false;
+    redis_start(state, is_eval ? 0 : 2);
+    state->has_script = true;
 }
 
-/* Where the script failed: the function that raised the error, or its caller if that is C. The
- * stack of a failed coroutine still stands. */
-static bool find_place(lua_State *thread, lua_Debug *where)
+/* Where the script failed: the function that raised the error, or its caller if that one is in C.
+ * A thread that failed keeps its stack. */
+static bool find_position(lua_State *thread, lua_Debug *where)
 {
     for (int level = 0; level < 2; level++) {
         if (!lua_getstack(thread, level, where)) return false;
@@ -311,22 +177,14 @@ static bool find_place(lua_State *thread, lua_Debug *where)
     return true;
 }
 
-static void reply_failure(ScriptState *state, Reply *reply, Slice name)
+/* Replies with the error on top. It names the position in `thread`, unless that is NULL. */
+static void reply_failure(ScriptState *state, Reply *reply, Slice name, lua_State *thread)
 {
-    lua_State *thread = state->thread;
     Text text = {.mem = state->mem};
     lua_Debug where;
-    if (!lua_istable(thread, -1) && !lua_isstring(thread, -1)) {
-        const char *shown = lua_isnil(thread, -1) ? "nil"
-                            : lua_isboolean(thread, -1)
-                                ? lua_toboolean(thread, -1) ? "true" : "false"
-                                : luaL_typename(thread, -1);
-        lua_pop(thread, 1);
-        lua_pushstring(thread, shown);
-    }
-    bool placed = find_place(thread, &where), is_counted = redis_is_counted(thread);
-    take_message(thread, &text);
-    if (placed)
+    bool is_counted = redis_is_counted(state->L);
+    take_error(state->L, &text);
+    if (thread && find_position(thread, &where))
         text_append(&text, " script: %.*s%son %s:%d.", (int)name.size, name.chars,
                     name.size ? ", " : "", where.source, where.currentline);
     if (is_counted) redis_repeat_error(reply, (Slice){text_chars(&text), text.size});
@@ -334,67 +192,47 @@ static void reply_failure(ScriptState *state, Reply *reply, Slice name)
     text_deinit(&text);
 }
 
-/* The value of the script becomes its reply; an error inside (too deep, too large) another one. */
 static int l_reply(lua_State *L)
 {
-    Reply *reply = lua_touserdata(L, 1);
-    lua_remove(L, 1);
-    redis_state(L)->reply_depth = 0;
-    redis_reply_value(L, reply, script_protocol(redis_state(L)->server));
+    ScriptState *state = redis_state(L);
+    state->reply_depth = 0;
+    redis_reply_value(L, lua_touserdata(L, 1), script_protocol(state->server));
     return 0;
 }
 
-static void reply_success(ScriptState *state, Reply *reply, int results)
+/* Replies with the first result of the thread, or with an error if that is too large. */
+static void reply_success(ScriptState *state, Reply *reply, lua_State *thread)
 {
-    lua_State *thread = state->thread, *L = state->L;
+    lua_State *L = state->L;
     uint32_t mark = reply->out.size;
     lua_pushcfunction(L, l_reply);
     lua_pushlightuserdata(L, reply);
-    if (results == 0) lua_pushnil(L);
-    else {
-        lua_settop(thread, lua_gettop(thread) - results + 1); /* the first one */
-        lua_xmove(thread, L, 1);
-    }
-    if (lua_pcall(L, 2, 0, 0) == LUA_OK) return;
-    Text text = {.mem = state->mem};
-    take_message(L, &text);
+    lua_settop(thread, 1);
+    lua_xmove(thread, L, 1);
+    if (lua_pcall(L, 2, 0, 0) == 0) return;
     reply->out.size = mark;
-    redis_reply_error(reply, (Slice){text_chars(&text), text.size});
-    text_deinit(&text);
-}
-
-static void end(ScriptState *state)
-{
-    luaL_unref(state->L, LUA_REGISTRYINDEX, state->thread_reference);
-    state->thread = NULL;
-    lua_gc(state->L, LUA_GCSTEP, 0);
+    reply_failure(state, reply, slice_of(""), NULL);
 }
 
 static bool go_on(ScriptState *state, Slice name, uint64_t steps, uint64_t *used, Reply *reply)
 {
-    int results = 0;
-    begin(state, state->thread, steps, 0);
-    if (state->killed) lua_sethook(state->thread, on_count, LUA_MASKLINE | LUA_MASKCOUNT, 1);
-    state->suspending = false;
-    int status = lua_resume(state->thread, NULL, state->arguments, &results);
-    state->is_inside = false;
-    state->arguments = 0;
-    *used = state->steps;
-    if (status == LUA_YIELD) {
-        SIM_ASSERT(state->suspending && results == 0);
-        return false;
+    lua_State *L = state->L, *thread = lua_tothread(L, -1);
+    int status = redis_run(state, steps, 0);
+    if (status != REDIS_SUSPENDED) {
+        state->fatal = NULL;
+        state->has_script = false;
+        if (status != 0) lua_xmove(thread, L, 1);
+        if (status != 0) reply_failure(state, reply, name, thread);
+        else reply_success(state, reply, thread);
+        lua_settop(L, 0);
     }
-    lua_sethook(state->thread, NULL, 0, 0);
-    if (status == LUA_OK) reply_success(state, reply, results);
-    else reply_failure(state, reply, name);
     *used = state->steps;
-    end(state);
-    return true;
+    return status != REDIS_SUSPENDED;
 }
 
 static void kill_script(ScriptState *state)
 {
-    state->killed = true;
+    state->fatal = "Script killed by user with SCRIPT KILL...";
 }
 
 const struct ScriptEngine *redis_script_engine(void)

@@ -1,5 +1,5 @@
-/* redis_script.h -- the engine of scripts of virtual servers: EVAL and FCALL run in the Lua that is
- * linked anyway, in a sandbox that looks like redis-server's (protocol.md §1.7). */
+/* redis_script.h -- the script engine of virtual servers: EVAL and FCALL run in Lua 5.1, in a
+ * sandbox like that of redis-server (protocol.md §1.7). */
 #ifndef EVAL_REDIS_SCRIPT_H
 #define EVAL_REDIS_SCRIPT_H
 

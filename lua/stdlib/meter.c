@@ -1,4 +1,4 @@
-/* meter.c -- see meter.h; sandbox.c and redis/redis_sandbox.c call it.
+/* meter.c -- see meter.h; it is compiled for Lua 5.4 and for Lua 5.1.
  *
  * The metered function is called directly, as plain C, so that it keeps its name in error messages and
  * may yield. It therefore sees the upvalues of the wrapper: its own come first there. */
@@ -36,7 +36,9 @@ static int call_metered(lua_State *L)
     int count = lua_gettop(L);
     uint64_t steps = (uint64_t)count / meter->values_per_step;
     for (int i = reads->first; i <= count && i <= reads->last; i++) {
-        if (lua_type(L, i) == LUA_TSTRING) steps += lua_rawlen(L, i) / meter->bytes_per_step;
+        size_t size = 0;
+        if (lua_type(L, i) == LUA_TSTRING) lua_tolstring(L, i, &size);
+        steps += size / meter->bytes_per_step;
     }
     if (steps > 0) meter->charge(L, steps);
     int results = lua_tocfunction(L, lua_upvalueindex(UPVALUE_FUNCTION))(L);

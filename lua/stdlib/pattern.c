@@ -3,7 +3,10 @@
  * Lua's matcher can try for years on one line such as ("a*"):rep(20) without a single Lua step, out
  * of reach of the limit on steps. This one charges every try to the script's steps
  * (PatternHost), so that a pattern which never ends is told like any other endless loop. Same
- * patterns, captures and results as the Lua 5.4 manual, §6.4.1. */
+ * patterns, captures and results as the Lua 5.4 manual, §6.4.1.
+ *
+ * The file is compiled a second time for the Lua 5.1 of EVAL. There a NUL ends a pattern, and the
+ * empty string matches once more after a match. */
 #include "lua/stdlib/pattern.h"
 
 #include <lauxlib.h>
@@ -13,6 +16,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define IS_LUA_51    (LUA_VERSION_NUM == 501)
+#define HOST_KEY     "pattern.host" /* in the registry */
 #define CAPTURES_MAX 32
 #define DEPTH_MAX    150 /* nested tries; the C stack is finite */
 #define OPEN_CAPTURE (-1)
@@ -28,7 +33,6 @@ typedef struct Match {
     const PatternHost *host;
     const char *text, *text_end;
     const char *pattern, *pattern_end;
-    bool is_old; /* Lua 5.1 */
     int depth;
     int count; /* captures so far, finished or not */
     Capture captures[CAPTURES_MAX];
@@ -42,7 +46,7 @@ static int fail(const Match *m, const char *old, const char *format, ...)
 static int fail(const Match *m, const char *old, const char *format, ...)
 {
     char text[200];
-    if (m->is_old) return m->host->fail(m->L, old);
+    if (IS_LUA_51) return m->host->fail(m->L, old);
     va_list args;
     va_start(args, format);
     vsnprintf(text, sizeof(text), format, args);
@@ -79,7 +83,7 @@ static bool is_space(int c)
 }
 
 /* Classes of the "C" locale; an upper-case class is everything else. */
-static bool class_has(const Match *m, int class, int c)
+static bool class_has(int class, int c)
 {
     bool has;
     switch (class | 32) {
@@ -87,7 +91,7 @@ static bool class_has(const Match *m, int class, int c)
     case 'c': has = c < 32 || c == 127; break;
     case 'd': has = is_in(c, '0', '9'); break;
     case 'g': /* not of 5.1 */
-        if (m->is_old) return class == c;
+        if (IS_LUA_51) return class == c;
         has = is_in(c, 33, 126);
         break;
     case 'l': has = is_in(c, 'a', 'z'); break;
@@ -97,7 +101,7 @@ static bool class_has(const Match *m, int class, int c)
     case 'w': has = is_letter(c) || is_in(c, '0', '9'); break;
     case 'x': has = is_in(c, '0', '9') || is_in(c | 32, 'a', 'f'); break;
     case 'z': /* of Lua 5.1 */
-        if (!m->is_old) return class == c;
+        if (!IS_LUA_51) return class == c;
         has = c == 0;
         break;
     default: return class == c;
@@ -142,7 +146,7 @@ static bool set_has(const Match *m, int c, const char *p, const char *end)
     for (; p < end; p++) {
         if (*p == '%') {
             p++;
-            if (class_has(m, (unsigned char)*p, c)) return wanted;
+            if (class_has((unsigned char)*p, c)) return wanted;
         } else if (p + 2 < end && p[1] == '-') {
             if (is_in(c, (unsigned char)p[0], (unsigned char)p[2])) return wanted;
             p += 2;
@@ -158,7 +162,7 @@ static bool item_matches(const Match *m, const char *s, const char *p, const cha
     if (s >= m->text_end) return false;
     int c = (unsigned char)*s;
     if (*p == '.') return true;
-    if (*p == '%') return class_has(m, (unsigned char)p[1], c);
+    if (*p == '%') return class_has((unsigned char)p[1], c);
     if (*p == '[') return set_has(m, c, p, end);
     return (unsigned char)*p == c;
 }
@@ -364,21 +368,17 @@ static int push_captures(const Match *m, const char *s, const char *end, bool wh
     return count;
 }
 
-/* Where the registry keeps the host. */
-static const char host_key = 'h';
-
 static Match check_match(lua_State *L)
 {
     size_t text_size, pattern_size;
     Match m = {.L = L};
-    lua_rawgetp(L, LUA_REGISTRYINDEX, &host_key);
+    lua_getfield(L, LUA_REGISTRYINDEX, HOST_KEY);
     m.host = lua_touserdata(L, -1);
     lua_pop(L, 1);
     m.text = luaL_checklstring(L, 1, &text_size);
     m.pattern = luaL_checklstring(L, 2, &pattern_size);
     m.text_end = m.text + text_size;
     m.pattern_end = m.pattern + pattern_size;
-    m.is_old = m.host->number_to_text != NULL;
     return m;
 }
 
@@ -387,18 +387,16 @@ static void cut_old_pattern(Match *m)
 {
     charge_bytes(m, (m->pattern_end - m->pattern) / 16);
     const char *nul = memchr(m->pattern, '\0', (size_t)(m->pattern_end - m->pattern));
-    if (m->is_old && nul) m->pattern_end = nul;
+    if (IS_LUA_51 && nul) m->pattern_end = nul;
 }
 
 /* Where to begin, as an offset; negative counts from the end. Beyond the end: text size + 1, or in
  * 5.1 the end. */
 static size_t check_init(lua_State *L, int arg, const Match *m)
 {
-    size_t size = (size_t)(m->text_end - m->text);
-    lua_Integer init = luaL_optinteger(L, arg, 1);
-    if (init > 0) return (size_t)init - 1 > size ? size + !m->is_old : (size_t)init - 1;
-    if (init == 0 || (size_t)-init > size) return 0;
-    return size - (size_t)-init;
+    lua_Integer size = m->text_end - m->text, init = luaL_optinteger(L, arg, 1);
+    if (init > 0) return (size_t)(init - 1 > size ? size + !IS_LUA_51 : init - 1);
+    return init == 0 || init < -size ? 0 : (size_t)(size + init);
 }
 
 static const char *match_at(Match *m, const char *s)
@@ -432,7 +430,7 @@ static int find_or_match(lua_State *L, bool find)
         return 1;
     }
     const char *s = m.text + init;
-    if (find && (lua_toboolean(L, 4) || (m.is_old && !strpbrk(m.pattern, "^$*+?.([%-")))) {
+    if (find && (lua_toboolean(L, 4) || (IS_LUA_51 && !strpbrk(m.pattern, "^$*+?.([%-")))) {
         s = find_plain(&m, s);
         if (!s) {
             lua_pushnil(L);
@@ -480,8 +478,8 @@ static int next_match(lua_State *L)
     const char *last = m.text + lua_tointeger(L, lua_upvalueindex(4)) - 1;
     for (const char *s = m.text + lua_tointeger(L, lua_upvalueindex(3)); s <= m.text_end; s++) {
         const char *end = match_at(&m, s);
-        if (!end || (end == last && !m.is_old)) continue;
-        lua_pushinteger(L, end - m.text + (m.is_old && end == s));
+        if (!end || (end == last && !IS_LUA_51)) continue;
+        lua_pushinteger(L, end - m.text + (IS_LUA_51 && end == s));
         lua_replace(L, lua_upvalueindex(3));
         lua_pushinteger(L, end - m.text + 1);
         lua_replace(L, lua_upvalueindex(4));
@@ -493,7 +491,7 @@ static int next_match(lua_State *L)
 static int l_gmatch(lua_State *L)
 {
     Match m = check_match(L);
-    size_t init = check_init(L, 3, &m);
+    size_t init = IS_LUA_51 ? 0 : check_init(L, 3, &m);
     lua_settop(L, 2);
     lua_pushinteger(L, (lua_Integer)init);
     lua_pushinteger(L, 0);
@@ -521,10 +519,8 @@ static void add_text(const Match *m, luaL_Buffer *out, const char *s, const char
             luaL_addlstring(out, s, (size_t)(end - s));
         } else if (at < with + size && is_in(*at, '1', '9')) {
             push_capture(m, *at - '1', s, end);
-            luaL_tolstring(m->L, -1, NULL); /* a position is an integer */
-            lua_remove(m->L, -2);
             luaL_addvalue(out);
-        } else if (m->is_old) {
+        } else if (IS_LUA_51) {
             luaL_addchar(out, at < with + size ? *at : '\0');
         } else {
             fail(m, "invalid use of '%' in replacement string",
@@ -553,7 +549,6 @@ static void add_replacement(const Match *m, luaL_Buffer *out, const char *s, con
         lua_pop(L, 1);
         luaL_addlstring(out, s, (size_t)(end - s));
     } else if (lua_isstring(L, -1)) {
-        if (m->is_old && lua_type(L, -1) == LUA_TNUMBER) m->host->number_to_text(L, -1);
         luaL_addvalue(out);
     } else {
         fail(m, lua_pushfstring(L, "invalid replacement value (a %s)", luaL_typename(L, -1)),
@@ -580,12 +575,12 @@ static int l_gsub(lua_State *L)
     while (done < limit) {
         const char *end = match_at(&m, s);
         bool moves = end && end != s;
-        if (end && (end != last || m.is_old)) {
+        if (end && (end != last || IS_LUA_51)) {
             done++;
             add_replacement(&m, &out, s, end);
             s = last = end;
             if (anchored) break;
-            if (!m.is_old || moves) continue;
+            if (!IS_LUA_51 || moves) continue;
         }
         if (s < m.text_end) {
             luaL_addchar(&out, *s++);
@@ -603,8 +598,11 @@ static int l_gsub(lua_State *L)
 void pattern_open(lua_State *L, const PatternHost *host)
 {
     lua_pushlightuserdata(L, (void *)(uintptr_t)host);
-    lua_rawsetp(L, LUA_REGISTRYINDEX, &host_key);
+    lua_setfield(L, LUA_REGISTRYINDEX, HOST_KEY);
     static const luaL_Reg functions[] = {
         {"find", l_find}, {"match", l_match}, {"gmatch", l_gmatch}, {"gsub", l_gsub}, {NULL, NULL}};
-    luaL_setfuncs(L, functions, 0);
+    for (const luaL_Reg *at = functions; at->name; at++) {
+        lua_pushcfunction(L, at->func);
+        lua_setfield(L, -2, at->name);
+    }
 }

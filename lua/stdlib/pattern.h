@@ -8,9 +8,6 @@
 typedef struct PatternHost {
     void (*charge)(lua_State *L, uint64_t steps);    /* may raise a Lua error */
     int (*fail)(lua_State *L, const char *sentence); /* raises one */
-    /* Scripts are in Lua 5.1, whose patterns end at a NUL and match nothing once more behind a
-     * match; this writes a number as 5.1 does. NULL: they are in 5.4. */
-    void (*number_to_text)(lua_State *L, int index);
 } PatternHost;
 
 /* Adds the functions to the table `string` on top. */

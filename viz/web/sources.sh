@@ -1,5 +1,6 @@
 #!/bin/sh
-# Fetches what the player is made from and no package has in a form for browsers: the sources of Debian's Lua and cJSON.
+# Fetches what the player is made from and no package has in a form for browsers: the sources of Debian's Lua 5.4
+# and 5.1, lua-cjson and cJSON.
 #   viz/web/sources.sh FOLDER
 # Many machines have no lists of sources. On Debian a list of our own, under FOLDER, does; it changes nothing of the machine.
 set -eu
@@ -40,8 +41,12 @@ fetch() { # fetch PACKAGE NAME
 }
 
 fetch lua5.4 lua
+fetch lua5.1 lua51
+fetch lua-cjson lua-cjson
 fetch cjson cjson
 mkdir -p "$folder/include/cjson"
 cp "$folder/source/cjson/cJSON.h" "$folder/include/cjson/"
 # Debian's luaconf.h wants to know for which machine it is.
-echo '#define DEB_HOST_MULTIARCH "wasm32"' >"$folder/include/lua5.4-deb-multiarch.h"
+for version in 5.1 5.4; do
+    echo '#define DEB_HOST_MULTIARCH "wasm32"' >"$folder/include/lua$version-deb-multiarch.h"
+done

@@ -3,18 +3,19 @@
 # All of it goes to build/web: the module (our C, Lua and cJSON as WebAssembly), fonts as subsets, and
 # player.js and player.css, which `slotscope page` puts into a page and `make site` beside many.
 WEB := build/web
-WEB_SOURCE := $(WEB)/source# sources of Debian's packages: lua, cjson
+WEB_SOURCE := $(WEB)/source# sources of Debian's packages: lua, lua51, lua-cjson, cjson
 WEB_CC := clang
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
-WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include -I$(WEB_SOURCE)/lua/src \
+WEB_LUA_FLAGS = -I$(WEB_SOURCE)/lua/src
+WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA_FLAGS) \
   -Ibuild/gen -ffp-contract=off $(POSIX) -MMD -MP -w
 # What the player calls of the runtime; functions of page.c are exported where they stand.
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := interrupt.c output.c place.c progress.c report.c
-WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/%,$(LUA_SRC)) viz/web/page.c \
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) viz/web/page.c \
   $(addprefix viz/os/,$(WEB_OS)) \
   $(filter-out viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no folders, and no exam
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))

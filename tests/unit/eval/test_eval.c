@@ -100,7 +100,7 @@ static void scripts_see_the_lua_of_redis_server(void)
         {"EVAL 'return string.rep(\"ab\",2.9)' 0", "$abab"},
         {"EVAL 'local t={} for k in pairs({b=1,a=1,[3]=1,[1]=1}) do t[#t+1]=tostring(k) end return "
          "t' 0",
-         "*4\n  $1\n  $3\n  $a\n  $b"},
+         "*4\n  $a\n  $1\n  $3\n  $b"},
         {"EVAL 'return next({})' 0", "_"},
         {"EVAL 'return {next({x=1,a=2},\"a\")}' 0", "*2\n  $x\n  :1"},
         {"EVAL 'local t={3,1,2} table.sort(t) return t' 0", "*3\n  :1\n  :2\n  :3"},

@@ -330,6 +330,11 @@ static void a_busy_script_is_killed(void)
         "while true do end",
         "while true do pcall(function() while true do end end) end",
         "coroutine.wrap(function() while true do end end)()",
+        "xpcall(function() while true do end end, function() while true do end end)",
+        "xpcall(error, function() while true do end end)",
+        "pcall(pcall, function() while true do end end)",
+        "local function f() pcall(f) pcall(f) end f()",
+        "for _ in function() return 1 end do end",
         "repeat local t = redis.call(\"time\") until false",
         "local s = \"\" while true do s = string.rep(\"x\", 1000) end",
     };
@@ -499,6 +504,9 @@ static void live_with_scripts(Fixture *fixture)
                "#s' 1 bar");
     start_call(fixture, 0, "FCALL look 1 bar");
     start_call(fixture, 1, "EVAL 'while true do end' 0");
+    start_call(fixture, 2,
+               "EVAL 'local n=0 pcall(coroutine.wrap(function() for i=1,30000 do "
+               "n=n+#cjson.decode(cjson.encode({i,{}})) end end)) return n' 0");
     fixture_run(fixture, 30 * SIM_MS);
 }
 
@@ -518,7 +526,7 @@ static void a_snapshot_holds_a_script_half_way(void)
     fixture_close(&fixture);
 }
 
-/* Lua keeps tables in another order in every process, and even in every interpreter. */
+/* The objects of an interpreter have other addresses in every run. */
 static void scripts_do_the_same_in_every_run(void)
 {
     uint64_t hashes[2];

@@ -1,6 +1,6 @@
-/* redis_struct.c -- struct and bit for Redis scripts: binary layouts, and operations on 32 bits,
+/* struct.c -- struct and bit for Redis scripts: binary layouts, and operations on 32 bits,
  * with the results and messages of Lua struct and BitOp (redis-server 7.0: deps/lua/src). */
-#include "lua/eval/redis.h"
+#include "lua/eval/interpreter.h"
 
 #include <string.h>
 
@@ -113,7 +113,7 @@ static void pack_real(const Layout *layout, Text *out, lua_Number number, size_t
 static size_t pack_text(lua_State *L, Text *out, char option, size_t size, int arg)
 {
     size_t have;
-    const char *text = redis_check_text(L, arg, &have);
+    const char *text = luaL_checklstring(L, arg, &have);
     if (size == 0) size = have;
     luaL_argcheck(L, have >= size, arg + 1, "string too short");
     text_append_bytes(out, text, (uint32_t)size);
@@ -124,7 +124,7 @@ static size_t pack_text(lua_State *L, Text *out, char option, size_t size, int a
 
 static int l_pack(lua_State *L)
 {
-    Layout layout = {.L = L, .format = redis_check_text(L, 1, NULL), .align = 1};
+    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
     Text *out = redis_scratch(L);
     int arg = 2;
     lua_pushnil(L); /* what a missing argument is */
@@ -134,7 +134,7 @@ static int l_pack(lua_State *L)
         for (size_t pad = padding(&layout, out->size, option, size); pad > 0; pad--)
             text_append_bytes(out, "", 1);
         redis_charge(L, 1);
-        redis_check_size(L, out);
+        redis_check_size(L, out->size);
         if (is_integer(option))
             put_bytes(&layout, out, redis_unsigned(luaL_checknumber(L, arg++)), size);
         else if (option == 'x') text_append_bytes(out, "", 1);
@@ -204,9 +204,9 @@ static int l_unpack(lua_State *L)
 {
     size_t have;
     int results = 0;
-    Layout layout = {.L = L, .format = redis_check_text(L, 1, NULL), .align = 1};
-    const char *data = redis_check_text(L, 2, &have);
-    lua_Integer offset = redis_optional_integer(L, 3, 1);
+    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
+    const char *data = luaL_checklstring(L, 2, &have);
+    lua_Integer offset = luaL_optinteger(L, 3, 1);
     luaL_argcheck(L, offset > 0, 3, "offset must be 1 or greater");
     size_t at = (size_t)offset - 1;
     while (*layout.format) {
@@ -238,7 +238,7 @@ static int l_unpack(lua_State *L)
 static int l_size(lua_State *L)
 {
     size_t at = 0;
-    Layout layout = {.L = L, .format = redis_check_text(L, 1, NULL), .align = 1};
+    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
     while (*layout.format) {
         char option = *layout.format++;
         size_t size = size_of(&layout, option);
@@ -362,9 +362,9 @@ void redis_struct_open(lua_State *L)
         {"rol", l_rol},     {"ror", l_ror},       {"bswap", l_bswap},   {"tohex", l_tohex},
         {NULL, NULL}};
     lua_newtable(L);
-    luaL_setfuncs(L, layouts, 0);
+    luaL_register(L, NULL, layouts);
     lua_setfield(L, -2, "struct");
     lua_newtable(L);
-    luaL_setfuncs(L, bits, 0);
+    luaL_register(L, NULL, bits);
     lua_setfield(L, -2, "bit");
 }

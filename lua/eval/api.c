@@ -1,7 +1,7 @@
-/* redis_api.c -- the table `redis` of scripts: redis.call, redis.pcall, replies, log, and
+/* api.c -- the table `redis` of scripts: redis.call, redis.pcall, replies, log, and
  * redis.register_function while a library is loaded (redis-server 7.0: script_lua.c,
  * function_lua.c). */
-#include "lua/eval/redis.h"
+#include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
 
 #include <string.h>
@@ -22,7 +22,7 @@ static Slice *take_words(lua_State *L, int count)
     for (int i = 1; i <= count; i++) {
         if (lua_type(L, i) == LUA_TNUMBER) {
             Text *digits = redis_scratch(L);
-            redis_number_text(digits, lua_tonumber(L, i));
+            text_append(digits, "%.17g", lua_tonumber(L, i));
             lua_pushlstring(L, text_chars(digits), digits->size);
             lua_replace(L, i);
         } else if (lua_type(L, i) != LUA_TSTRING) {
@@ -31,7 +31,7 @@ static Slice *take_words(lua_State *L, int count)
             return NULL;
         }
     }
-    Slice *words = lua_newuserdatauv(L, (size_t)count * sizeof(Slice), 0);
+    Slice *words = lua_newuserdata(L, (size_t)count * sizeof(Slice));
     for (int i = 0; i < count; i++) {
         size_t size;
         const char *chars = lua_tolstring(L, i + 1, &size);
@@ -45,7 +45,7 @@ static int call(lua_State *L, bool raise)
     ScriptState *state = redis_state(L);
     uint64_t steps = 0;
     Slice reply;
-    if (!state->thread)
+    if (!state->has_script)
         return redis_raise(L, "redis.call/pcall can only be called inside a script invocation");
     int count = lua_gettop(L);
     Slice *words = take_words(L, count);
@@ -105,7 +105,6 @@ static int l_sha1hex(lua_State *L)
     char hex[SHA1_HEX_SIZE + 1];
     size_t size = 0;
     if (lua_gettop(L) != 1) return redis_raise(L, "wrong number of arguments");
-    if (lua_type(L, 1) == LUA_TNUMBER) redis_number_to_text(L, 1);
     const char *bytes = lua_tolstring(L, 1, &size);
     redis_charge(L, size / 8);
     sha1_hex((Slice){bytes ? bytes : "", (uint32_t)size}, hex);
@@ -128,7 +127,7 @@ static int l_log(lua_State *L)
 static int l_setresp(lua_State *L)
 {
     ScriptState *state = redis_state(L);
-    if (!state->thread)
+    if (!state->has_script)
         return redis_raise(L, "redis.setresp can only be called inside a script invocation");
     if (lua_gettop(L) != 1) return redis_raise(L, "redis.setresp() requires one argument.");
     lua_Number protocol = lua_tonumber(L, 1);
@@ -140,7 +139,7 @@ static int l_setresp(lua_State *L)
 static int l_set_repl(lua_State *L)
 {
     ScriptState *state = redis_state(L);
-    if (!state->thread)
+    if (!state->has_script)
         return redis_raise(L, "redis.set_repl can only be called inside a script invocation");
     if (lua_gettop(L) != 1) return redis_raise(L, "redis.set_repl() requires two arguments.");
     lua_Number flags = lua_tonumber(L, 1);
@@ -153,7 +152,7 @@ static int l_set_repl(lua_State *L)
 
 static int l_acl_check_cmd(lua_State *L)
 {
-    if (!redis_state(L)->thread)
+    if (!redis_state(L)->has_script)
         return redis_raise(L, "redis.acl_check_cmd can only be called inside a script invocation");
     Slice *words = take_words(L, lua_gettop(L));
     if (!words) return lua_error(L);
@@ -220,8 +219,8 @@ void redis_api_push(lua_State *L, ScriptKind kind)
                                     {"replicate_commands", l_true},
                                     {NULL, NULL}};
     lua_newtable(L);
-    luaL_setfuncs(L, all, 0);
-    if (kind == SCRIPT_EVAL) luaL_setfuncs(L, eval, 0);
+    luaL_register(L, NULL, all);
+    if (kind == SCRIPT_EVAL) luaL_register(L, NULL, eval);
     set_numbers(L, true);
 }
 
@@ -237,18 +236,17 @@ static bool take_text(lua_State *L, int index, Slice *text)
 {
     size_t size;
     if (!lua_isstring(L, index)) return false;
-    lua_pushvalue(L, index);
-    if (lua_type(L, -1) == LUA_TNUMBER) redis_number_to_text(L, -1); /* the copy alone */
-    const char *chars = lua_tolstring(L, -1, &size);
+    const char *chars = lua_tolstring(L, index, &size);
     *text = (Slice){chars, (uint32_t)size};
-    return true; /* the copy stays on the stack */
+    return true;
 }
 
 static bool take_flags(lua_State *L, int index, uint32_t *flags)
 {
-    for (lua_Integer i = 1;; i++) {
+    for (int i = 1;; i++) {
         size_t size;
-        if (lua_geti(L, index, i) == LUA_TNIL) break;
+        lua_rawgeti(L, index, i);
+        if (lua_isnil(L, -1)) break;
         if (!lua_isstring(L, -1)) return false;
         const char *name = lua_tolstring(L, -1, &size);
         uint32_t flag = script_flag((Slice){name, (uint32_t)size}, true);
@@ -291,24 +289,18 @@ static const char *take_named(lua_State *L, Slice key, int value, Registration *
     return "unknown argument given to redis.register_function";
 }
 
-/* Named arguments: index 2 receives the callback. The keys are visited in our order. */
+/* Named arguments: index 2 receives the callback. Keys and values stay on the stack. */
 static const char *take_table(lua_State *L, Registration *to)
 {
     if (!lua_istable(L, 1))
         return "calling redis.register_function with a single argument is only applicable to Lua "
                "table (representing named arguments).";
     lua_pushnil(L); /* 2 */
-    int count = redis_sorted_keys(L, 1), keys = lua_gettop(L);
-    for (int i = 1; i <= count; i++) {
-        size_t size;
-        luaL_checkstack(L, 8, "too many named arguments");
-        lua_rawgeti(L, keys, i);
-        if (!lua_isstring(L, -1))
+    for (lua_pushnil(L); redis_next(L, 1); lua_pushvalue(L, -2)) {
+        Slice key;
+        if (!take_text(L, -2, &key))
             return "named argument key given to redis.register_function is not a string";
-        lua_pushvalue(L, -1);
-        lua_rawget(L, 1);
-        const char *key = lua_tolstring(L, -2, &size);
-        const char *against = take_named(L, (Slice){key, (uint32_t)size}, lua_gettop(L), to);
+        const char *against = take_named(L, key, lua_gettop(L), to);
         if (against) return against;
     }
     if (!to->has_name) return "redis.register_function must get a function name argument";
@@ -338,8 +330,8 @@ static int l_register(lua_State *L)
     else against = count == 1 ? take_table(L, &registration) : take_positions(L, &registration);
     if (!against) against = script_register(state->server, &registration.function);
     if (against) return redis_raise(L, against);
-    lua_getfield(L, LUA_REGISTRYINDEX, "redis.libraries");
-    lua_rawgeti(L, -1, state->library);
+    lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
+    lua_rawgeti(L, -1, (int)state->library);
     lua_pushlstring(L, registration.function.name.chars, registration.function.name.size);
     lua_pushvalue(L, 2);
     lua_rawset(L, -3);

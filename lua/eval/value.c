@@ -1,34 +1,16 @@
-/* redis_value.c -- replies of commands as Lua values, and the value of a script as its reply
+/* value.c -- replies of commands as Lua values, and the value of a script as its reply
  * (redis-server 7.0: script_lua.c). */
-#include "lua/eval/redis.h"
+#include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
 #include "sim/store/number.h"
 
-#include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* --- numbers --- */
 
-void redis_number_text(Text *out, lua_Number number)
-{
-    text_append(out, "%.17g", number);
-}
-
-void redis_number_to_text(lua_State *L, int index)
-{
-    char digits[64];
-    lua_Number number = lua_tonumber(L, index);
-    if (isnan(number)) number = copysign(number, -1.0); /* its sign depends on the machine */
-    snprintf(digits, sizeof(digits), "%.14g", number);
-    index = lua_absindex(L, index);
-    lua_pushstring(L, digits);
-    lua_replace(L, index);
-}
-
 /* What does not fit is the smallest. */
-lua_Integer redis_truncated(lua_Number number)
+int64_t redis_truncated(lua_Number number)
 {
     if (number >= -9223372036854775808.0 && number < 9223372036854775808.0) return (int64_t)number;
     return INT64_MIN;
@@ -38,42 +20,6 @@ uint64_t redis_unsigned(lua_Number number)
 {
     if (number >= 18446744073709551616.0) return 0;
     return number >= 9223372036854775808.0 ? (uint64_t)number : (uint64_t)redis_truncated(number);
-}
-
-bool redis_only_blanks(const char *text)
-{
-    while (*text == ' ' || (*text >= '\t' && *text <= '\r')) text++;
-    return *text == '\0';
-}
-
-/* strtod decides what a number is, a NUL ends the text. */
-bool redis_to_number(lua_State *L, int index, lua_Number *number)
-{
-    char *end;
-    if (lua_type(L, index) == LUA_TNUMBER) {
-        *number = lua_tonumber(L, index);
-        return true;
-    }
-    if (lua_type(L, index) != LUA_TSTRING) return false;
-    const char *text = lua_tostring(L, index);
-    *number = strtod(text, &end);
-    return end != text && redis_only_blanks(end);
-}
-
-const char *redis_check_text(lua_State *L, int arg, size_t *size)
-{
-    if (lua_type(L, arg) == LUA_TNUMBER) redis_number_to_text(L, arg);
-    return luaL_checklstring(L, arg, size);
-}
-
-lua_Integer redis_check_integer(lua_State *L, int arg)
-{
-    return redis_truncated(luaL_checknumber(L, arg));
-}
-
-lua_Integer redis_optional_integer(lua_State *L, int arg, lua_Integer otherwise)
-{
-    return lua_isnoneornil(L, arg) ? otherwise : redis_check_integer(L, arg);
 }
 
 /* --- replies of commands --- */
@@ -102,7 +48,7 @@ static void push_elements(lua_State *L, const RespValues *values, uint32_t index
         push_value(L, values, child, protocol);
         child = values->items[child].next;
         if (is_array) {
-            lua_rawseti(L, -2, (lua_Integer)i + 1);
+            lua_rawseti(L, -2, (int)i + 1);
             continue;
         }
         if (value->kind == RESP_MAP) {
@@ -270,30 +216,22 @@ static void append_one_line(Text *out, const char *chars, size_t size)
     text_append_bytes(out, "\r\n", 2);
 }
 
-/* Maps and sets in the order of redis_sorted_keys; redis-server's is that of its Lua. */
 static void reply_pairs(lua_State *L, Reply *reply, uint8_t script_protocol, bool is_map)
 {
-    int table = lua_gettop(L);
-    int count = redis_sorted_keys(L, table);
-    if (is_map) reply_map(reply, (uint32_t)count);
-    else reply_set(reply, (uint32_t)count);
-    for (int i = 1; i <= count; i++) {
-        lua_rawgeti(L, table + 1, i);
-        if (is_map) {
-            lua_pushvalue(L, -1);
-            lua_rawget(L, table);
-            lua_insert(L, -2);
-        }
-        redis_reply_value(L, reply, script_protocol); /* the key, then what is below it */
+    if (is_map) reply_map(reply, redis_count_pairs(L));
+    else reply_set(reply, redis_count_pairs(L));
+    for (lua_pushnil(L); redis_next(L, -2);) {
+        lua_pushvalue(L, -2);
+        redis_reply_value(L, reply, script_protocol);
         if (is_map) redis_reply_value(L, reply, script_protocol);
+        else lua_pop(L, 1);
     }
-    lua_settop(L, table);
 }
 
 static void reply_array_of(lua_State *L, Reply *reply, uint8_t script_protocol)
 {
     uint32_t mark = reply_mark(reply), count = 0;
-    for (lua_Integer i = 1;; i++) {
+    for (int i = 1;; i++) {
         lua_rawgeti(L, -1, i);
         if (lua_isnil(L, -1)) break;
         redis_reply_value(L, reply, script_protocol);
@@ -377,7 +315,7 @@ void redis_reply_value(lua_State *L, Reply *reply, uint8_t script_protocol)
         return;
     }
     redis_charge(L, 1);
-    redis_check_size(L, &reply->out);
+    redis_check_size(L, reply->out.size);
     switch (lua_type(L, -1)) {
     case LUA_TSTRING: {
         const char *text = lua_tolstring(L, -1, &size);

@@ -1,8 +1,6 @@
-/* redis_msgpack.c -- cmsgpack for Redis scripts: values as MessagePack and back, with the results
- * and messages of lua-cmsgpack 0.4 (redis-server 7.0: deps/lua/src/lua_cmsgpack.c).
- *
- * Maps are written in the order of redis_sorted_keys. */
-#include "lua/eval/redis.h"
+/* msgpack.c -- cmsgpack for Redis scripts: values as MessagePack and back, with the results
+ * and messages of lua-cmsgpack 0.4 (redis-server 7.0: deps/lua/src/lua_cmsgpack.c). */
+#include "lua/eval/interpreter.h"
 
 #include <math.h>
 #include <string.h>
@@ -80,14 +78,11 @@ static void pack_number(lua_State *L, Text *out)
 /* Keys are 1 to n without a hole; an empty table is an array, too. */
 static bool is_array(lua_State *L)
 {
-    lua_Integer most = 0, count = 0;
-    lua_pushnil(L);
-    while (lua_next(L, -2)) {
-        lua_pop(L, 1);
-        int whole = 0;
-        lua_Integer key = lua_type(L, -1) == LUA_TNUMBER ? lua_tointegerx(L, -1, &whole) : 0;
-        if (!whole || key <= 0) {
-            lua_pop(L, 1);
+    lua_Number most = 0, count = 0;
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+        lua_Number key = lua_type(L, -2) == LUA_TNUMBER ? lua_tonumber(L, -2) : 0;
+        if (key < 1 || key != floor(key)) {
+            lua_pop(L, 2);
             return false;
         }
         if (key > most) most = key;
@@ -103,28 +98,25 @@ static void pack_table(lua_State *L, Text *out, int level)
     int table = lua_gettop(L);
     luaL_checkstack(L, 8, "in function mp_encode_lua_table_as_array");
     if (is_array(L)) {
-        uint64_t count = lua_rawlen(L, table);
+        uint64_t count = lua_objlen(L, table);
         if (count <= 15) put_head(out, 0x90 | (unsigned)count, 0, 0);
         else if (count <= 0xFFFF) put_head(out, 0xDC, count, 2);
         else put_head(out, 0xDD, count, 4);
         for (uint64_t i = 1; i <= count; i++) {
-            lua_rawgeti(L, table, (lua_Integer)i);
+            lua_rawgeti(L, table, (int)i);
             pack_value(L, out, level + 1);
         }
         return;
     }
-    int count = redis_sorted_keys(L, table);
-    if (count <= 15) put_head(out, 0x80 | (unsigned)count, 0, 0);
-    else if (count <= 0xFFFF) put_head(out, 0xDE, (uint64_t)count, 2);
-    else put_head(out, 0xDF, (uint64_t)count, 4);
-    for (int i = 1; i <= count; i++) {
-        lua_rawgeti(L, table + 1, i);
-        lua_pushvalue(L, -1);
+    uint32_t count = redis_count_pairs(L);
+    if (count <= 15) put_head(out, 0x80 | count, 0, 0);
+    else if (count <= 0xFFFF) put_head(out, 0xDE, count, 2);
+    else put_head(out, 0xDF, count, 4);
+    for (lua_pushnil(L); redis_next(L, table);) {
+        lua_pushvalue(L, -2);
         pack_value(L, out, level + 1);
-        lua_rawget(L, table);
         pack_value(L, out, level + 1);
     }
-    lua_settop(L, table);
 }
 
 /* Takes the value off the stack. Deeper than NESTING_MAX tables are nil. */
@@ -133,7 +125,7 @@ static void pack_value(lua_State *L, Text *out, int level)
     int type = lua_type(L, -1);
     if (type == LUA_TTABLE && level == NESTING_MAX) type = LUA_TNIL;
     redis_charge(L, 1);
-    redis_check_size(L, out);
+    redis_check_size(L, out->size);
     if (type == LUA_TSTRING) pack_text(L, out);
     else if (type == LUA_TBOOLEAN) put_head(out, lua_toboolean(L, -1) ? 0xC3 : 0xC2, 0, 0);
     else if (type == LUA_TNUMBER) pack_number(L, out);
@@ -199,7 +191,7 @@ static void unpack_table(Reader *reader, uint64_t count, bool map)
             unpack_value(reader);
             lua_settable(L, -3);
         } else {
-            lua_rawseti(L, -2, (lua_Integer)i);
+            lua_rawseti(L, -2, (int)i);
         }
     }
     reader->depth--;
@@ -273,7 +265,7 @@ static void unpack_value(Reader *reader)
 static int unpack(lua_State *L, lua_Integer limit, lua_Integer offset)
 {
     size_t size;
-    const char *text = redis_check_text(L, 1, &size);
+    const char *text = luaL_checklstring(L, 1, &size);
     bool all = limit == 0 && offset == 0;
     if (offset < 0 || limit < 0)
         return luaL_error(L, "Invalid request to unpack with offset of %d and limit of %d.",
@@ -299,14 +291,14 @@ static int l_unpack(lua_State *L)
 
 static int l_unpack_one(lua_State *L)
 {
-    lua_Integer offset = redis_optional_integer(L, 2, 0);
+    lua_Integer offset = luaL_optinteger(L, 2, 0);
     lua_settop(L, 1);
     return unpack(L, 1, offset);
 }
 
 static int l_unpack_limit(lua_State *L)
 {
-    lua_Integer limit = redis_check_integer(L, 2), offset = redis_optional_integer(L, 3, 0);
+    lua_Integer limit = luaL_checkinteger(L, 2), offset = luaL_optinteger(L, 3, 0);
     lua_settop(L, 1);
     return unpack(L, limit, offset);
 }
@@ -319,7 +311,7 @@ void redis_msgpack_open(lua_State *L)
                                          {"unpack_limit", l_unpack_limit},
                                          {NULL, NULL}};
     lua_newtable(L);
-    luaL_setfuncs(L, functions, 0);
+    luaL_register(L, NULL, functions);
     lua_pushliteral(L, "cmsgpack");
     lua_setfield(L, -2, "_NAME");
     lua_pushliteral(L, "Copyright (C) 2012, Salvatore Sanfilippo");

@@ -1,0 +1,42 @@
+/* hooks.h -- functions that Lua 5.1 and lua-cjson call in place of their usual ones.
+ *
+ * Redis patches the sources of Lua. Slotscope uses them unchanged, and eval.mk instead redirects
+ * some calls between their object files: a call of NAME goes to hook_NAME. Lua 5.1.5 is the last
+ * release of its series, so its internal functions below will not change. */
+#ifndef EVAL_HOOKS_H
+#define EVAL_HOOKS_H
+
+#include <lua.h>
+
+/* The beginning of Lua's TValue. */
+typedef struct LuaValue {
+    double contents;
+    int type;
+} LuaValue;
+
+/* Internal functions of Lua, and their hooks. */
+void luaD_call(lua_State *L, void *function, int results);
+void *luaH_set(lua_State *L, void *table, const LuaValue *key);
+void *luaH_setnum(lua_State *L, void *table, int key);
+void *luaS_newlstr(lua_State *L, const char *chars, size_t size);
+char *luaZ_openspace(lua_State *L, void *buffer, size_t size);
+
+void hook_luaC_step(lua_State *L);
+void hook_luaD_call(lua_State *L, void *function, int results);
+void *hook_luaH_set(lua_State *L, void *table, const LuaValue *key);
+void *hook_luaH_setnum(lua_State *L, void *table, int key);
+void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size);
+char *hook_luaZ_openspace(lua_State *L, void *buffer, size_t size);
+
+/* Hooks for Lua's public API, as its libraries call it. */
+void hook_lua_rawgeti(lua_State *L, int table, int key);
+int hook_lua_setmetatable(lua_State *L, int index);
+lua_Integer hook_lua_tointeger(lua_State *L, int index);
+int hook_lua_type(lua_State *L, int index);
+
+/* Hooks for the C library. */
+double hook_frexp(double x, int *exponent);
+int hook_sprintf(char *out, const char *format, ...);
+int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...);
+
+#endif

@@ -1,0 +1,163 @@
+/* json.c -- lua-cjson for scripts, within the limits of the interpreter.
+ *
+ * cjson takes its buffers from malloc, and frees them on its own errors only. A snapshot does not
+ * contain them. So no buffer may outlive a call, even one that a limit ends. */
+#include "lua/eval/hooks.h"
+#include "lua/eval/interpreter.h"
+
+#define DEPTH_MAX   1000 /* cjson recurses on the C stack */
+#define VALUE_BYTES 32   /* what a decoded value takes, roughly */
+
+int luaopen_cjson(lua_State *L);
+
+/* Upvalues of a wrapper. cjson's functions expect their configuration in the first. */
+enum { UPVALUE_CONFIG = 1, UPVALUE_FUNCTIONS };
+
+static void push_original(lua_State *L, const char *name)
+{
+    lua_getfield(L, lua_upvalueindex(UPVALUE_FUNCTIONS), name);
+}
+
+/* A direct call, so that error messages have the caller's name and position. */
+static int call_original(lua_State *L, const char *name)
+{
+    push_original(L, name);
+    lua_CFunction function = lua_tocfunction(L, -1);
+    lua_pop(L, 1);
+    return function(L);
+}
+
+/* Allocates or frees the buffer that cjson keeps in its configuration. The memory limit must not
+ * prevent that. */
+static void keep_buffer(lua_State *L, int functions, bool keep)
+{
+    ScriptState *state = redis_state(L);
+    bool was_inside = state->is_inside;
+    state->is_inside = false;
+    lua_getfield(L, functions, "encode_keep_buffer");
+    lua_pushboolean(L, keep);
+    lua_call(L, 1, 0);
+    state->is_inside = was_inside;
+}
+
+/* cjson.encode asks for the type of every value that it writes. */
+int hook_lua_type(lua_State *L, int index)
+{
+    ScriptState *state = redis_state(L);
+    int type = lua_type(L, index);
+    if (!state->is_encoding) return type;
+    size_t size = type == LUA_TSTRING ? lua_objlen(L, index) : 0;
+    state->json_size += 4 + size;
+    redis_check_size(L, state->json_size);
+    redis_charge(L, 1 + size / 8);
+    return type;
+}
+
+/* Encodes into the kept buffer, because that one can be freed after any error. */
+static int l_encode(lua_State *L)
+{
+    ScriptState *state = redis_state(L);
+    int c_calls = state->c_calls;
+    luaL_argcheck(L, lua_gettop(L) == 1, 1, "expected 1 argument");
+    push_original(L, "encode");
+    lua_insert(L, 1);
+    keep_buffer(L, lua_upvalueindex(UPVALUE_FUNCTIONS), true);
+    state->json_size = 0;
+    state->is_encoding = true;
+    int status = lua_pcall(L, 1, 1, 0);
+    state->is_encoding = false;
+    state->c_calls = c_calls;
+    keep_buffer(L, lua_upvalueindex(UPVALUE_FUNCTIONS), false);
+    if (status == 0) return 1;
+    return lua_isstring(L, -1) ? luaL_error(L, "%s", lua_tostring(L, -1)) : lua_error(L);
+}
+
+/* The buffer of cjson.decode is out of reach. So the limits are checked before the call, and do
+ * not apply during it. An error of cjson ends the thread, after which threads.c applies them again. */
+static int l_decode(lua_State *L)
+{
+    size_t size = 0, values = 0;
+    const char *json = lua_type(L, 1) == LUA_TSTRING ? lua_tolstring(L, 1, &size) : "";
+    bool is_quoted = false;
+    for (size_t i = 0; i < size; i++) {
+        if (json[i] == '"') is_quoted = !is_quoted;
+        else if (is_quoted) i += json[i] == '\\';
+        else values += json[i] == ',' || json[i] == ':' || json[i] == '[' || json[i] == '{';
+    }
+    if (values > REDIS_MEMORY_MAX / VALUE_BYTES) return luaL_error(L, "not enough memory");
+    redis_charge(L, 2 * (uint64_t)values);
+    redis_state(L)->is_inside = false;
+    int results = call_original(L, "decode");
+    redis_state(L)->is_inside = true;
+    return results;
+}
+
+static int set_max_depth(lua_State *L, const char *name)
+{
+    if (lua_isnumber(L, 1) && luaL_checkint(L, 1) > DEPTH_MAX) {
+        lua_pushinteger(L, DEPTH_MAX);
+        lua_replace(L, 1);
+    }
+    return call_original(L, name);
+}
+
+static int l_encode_max_depth(lua_State *L)
+{
+    return set_max_depth(L, "encode_max_depth");
+}
+
+static int l_decode_max_depth(lua_State *L)
+{
+    return set_max_depth(L, "decode_max_depth");
+}
+
+/* Only remembers the setting. */
+static int l_encode_keep_buffer(lua_State *L)
+{
+    bool is_query = lua_isnoneornil(L, 1);
+    call_original(L, "encode_keep_buffer");
+    keep_buffer(L, lua_upvalueindex(UPVALUE_FUNCTIONS), false);
+    if (!is_query) lua_setfield(L, lua_upvalueindex(UPVALUE_FUNCTIONS), "is_kept");
+    push_original(L, "is_kept");
+    return 1;
+}
+
+/* Pushes a module with a configuration of its own. */
+static int l_new(lua_State *L)
+{
+    static const luaL_Reg wrappers[] = {{"encode", l_encode},
+                                        {"decode", l_decode},
+                                        {"encode_max_depth", l_encode_max_depth},
+                                        {"decode_max_depth", l_decode_max_depth},
+                                        {"encode_keep_buffer", l_encode_keep_buffer},
+                                        {"new", l_new}};
+    ScriptState *state = redis_state(L);
+    bool was_inside = state->is_inside;
+    if (was_inside) redis_charge(L, 100);
+    state->is_inside = false; /* a new configuration has a buffer */
+    luaopen_cjson(L);
+    int module = lua_gettop(L), functions = module + 1;
+    keep_buffer(L, module, false);
+    state->is_inside = was_inside;
+    lua_newtable(L);
+    lua_pushboolean(L, 1);
+    lua_setfield(L, functions, "is_kept");
+    for (size_t i = 0; i < ARRAY_LENGTH(wrappers); i++) {
+        lua_getfield(L, module, wrappers[i].name);
+        lua_getupvalue(L, -1, UPVALUE_CONFIG);
+        lua_pushnil(L);
+        lua_setmetatable(L, -2); /* no finalizer: a collection must not call anything */
+        lua_pushvalue(L, functions);
+        lua_pushcclosure(L, wrappers[i].func, UPVALUE_FUNCTIONS);
+        lua_setfield(L, module, wrappers[i].name);
+        lua_setfield(L, functions, wrappers[i].name);
+    }
+    lua_pop(L, 1);
+    return 1;
+}
+
+void redis_json_open(lua_State *L)
+{
+    l_new(L);
+    lua_setfield(L, -2, "cjson");
+}

@@ -1,0 +1,116 @@
+/* memory.c -- the memory of an interpreter: its allocator, its limit, and garbage collection.
+ *
+ * A script can observe a collection: through weak tables, and through the order of a table from
+ * which keys were removed. Lua schedules collections by the size of its objects, which depends on
+ * the machine. Here each collection is a full one, and is scheduled by an estimate that is the same
+ * everywhere: so many bytes for each step, string and thread. */
+#include "lua/eval/hooks.h"
+#include "lua/eval/interpreter.h"
+#include "sim/base/assert.h"
+
+#include <stdio.h>
+
+#define HEADER_SIZE   sizeof(uint64_t) /* before every block; a table has its TableFlags there */
+#define THREAD_BYTES  1024
+#define THRESHOLD_MIN (UINT64_C(256) << 10)
+#define THRESHOLD_MAX (UINT64_C(16) << 20)
+
+ScriptState *redis_state(lua_State *L)
+{
+    void *state;
+    lua_getallocf(L, &state);
+    return state;
+}
+
+uint64_t *redis_table_flags(const void *table)
+{
+    return (uint64_t *)(uintptr_t)table - 1;
+}
+
+/* The limit applies only to code of a script: elsewhere nothing would catch the error. Lua 5.1
+ * cannot collect during an allocation, so there is room for as much garbage as live data. */
+static void *allocate(void *owner, void *block, size_t old_size, size_t new_size)
+{
+    ScriptState *state = owner;
+    char *start = block ? (char *)block - HEADER_SIZE : NULL;
+    size_t memory = state->memory - old_size + new_size;
+    bool is_too_much = state->is_full || memory > 2 * REDIS_MEMORY_MAX || memory < new_size;
+    if (state->is_inside && new_size > old_size && is_too_much) {
+        state->is_full = false; /* the error may release the memory */
+        return NULL;
+    }
+    state->memory = memory;
+    if (new_size == 0) {
+        mem_free(state->mem, start, old_size + HEADER_SIZE);
+        return NULL;
+    }
+    start = mem_resize(state->mem, start, old_size + HEADER_SIZE, new_size + HEADER_SIZE);
+    return start + HEADER_SIZE;
+}
+
+static int panic(lua_State *L)
+{
+    fprintf(stderr, "slotscope: Lua failed outside a script: %s\n", lua_tostring(L, -1));
+    SIM_ASSERT(false);
+    return 0;
+}
+
+void redis_memory_open(ScriptState *state)
+{
+    redis_memory_begin(state);
+    state->L = lua_newstate(allocate, state);
+    SIM_ASSERT(state->L);
+    lua_atpanic(state->L, panic);
+    /* Without a pause, Lua calls luaC_step at every point where it could collect. */
+    lua_gc(state->L, LUA_GCSETPAUSE, 0);
+    lua_gc(state->L, LUA_GCCOLLECT, 0);
+}
+
+void redis_memory_begin(ScriptState *state)
+{
+    state->threshold = THRESHOLD_MIN;
+    state->is_full = false;
+}
+
+/* The threshold doubles during a script, because a long script may have many live objects. */
+void hook_luaC_step(lua_State *L)
+{
+    ScriptState *state = redis_state(L);
+    bool is_due = state->garbage >= state->threshold, is_inside = state->is_inside;
+    if (!is_due && !(is_inside && state->memory > REDIS_MEMORY_MAX)) return;
+    state->is_inside = false; /* the collector allocates, too */
+    lua_gc(L, LUA_GCCOLLECT, 0);
+    state->is_inside = is_inside;
+    state->is_full = state->memory > REDIS_MEMORY_MAX;
+    if (is_due) {
+        state->garbage = 0;
+        if (state->threshold < THRESHOLD_MAX) state->threshold *= 2;
+    } else if (state->memory > REDIS_MEMORY_MAX / 4 * 3) {
+        state->steps += REDIS_STEPS_COLLECT; /* near the limit, collections follow each other */
+    }
+}
+
+/* Reserves the buffer for a concatenation. */
+char *hook_luaZ_openspace(lua_State *L, void *buffer, size_t size)
+{
+    redis_check_size(L, size);
+    return luaZ_openspace(L, buffer, size);
+}
+
+lua_State *redis_new_thread(lua_State *L)
+{
+    redis_state(L)->garbage += THREAD_BYTES;
+    return lua_newthread(L);
+}
+
+Text *redis_scratch(lua_State *L)
+{
+    Text *scratch = &redis_state(L)->scratch;
+    text_clear(scratch);
+    return scratch;
+}
+
+void redis_check_size(lua_State *L, size_t size)
+{
+    if (size > REDIS_MEMORY_MAX) luaL_error(L, "resulting string too large");
+}

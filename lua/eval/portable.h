@@ -1,0 +1,16 @@
+/* portable.h -- makes Lua 5.1 behave as it does on 64-bit Linux, where it is compiled from its
+ * sources. eval.mk includes this before Lua's files and before those of lua/eval. */
+#ifndef EVAL_PORTABLE_H
+#define EVAL_PORTABLE_H
+
+#include <stddef.h>
+#include <stdio.h>
+
+/* The type of lua_Integer and of positions in strings. */
+#define ptrdiff_t long long
+
+/* The size of a luaL_Buffer decides which strings are created, and so how many steps it costs. */
+#undef BUFSIZ
+#define BUFSIZ 8192
+
+#endif

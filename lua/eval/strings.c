@@ -1,0 +1,64 @@
+/* strings.c -- creates the strings of Lua 5.1 with the hash of redis-server.
+ *
+ * Lua hashes only a sample of the bytes of a string that has 32 or more; Redis 7 hashes all of them.
+ * The hash decides the order of a table. With the sample, creating n strings that differ only in a
+ * counter also takes time in proportion to n * n. So a long string is moved to the bucket of its
+ * full hash. Every file of Lua that can create a long string must call the hook. */
+#include "lua/eval/hooks.h"
+#include "lua/eval/interpreter.h"
+#include "sim/base/assert.h"
+
+#include <string.h>
+
+#define SAMPLED_FROM 32
+#define STRING_BYTES 32 /* of a string's header, for the estimate of garbage */
+
+/* The layout of Lua's TString; the bytes follow it. */
+typedef struct LuaString {
+    struct LuaString *next;
+    uint8_t unused[3];
+    uint32_t hash;
+    size_t size;
+} LuaString;
+
+/* The beginning of Lua's global_State. */
+typedef struct LuaStringTable {
+    LuaString **buckets;
+    uint32_t count, bucket_count; /* a power of 2 */
+} LuaStringTable;
+
+/* The beginning of lua_State. */
+typedef struct LuaThread {
+    void *unused[4];
+    LuaStringTable *strings;
+} LuaThread;
+
+static LuaString **bucket_of(lua_State *L, uint32_t hash)
+{
+    const LuaStringTable *table = ((const LuaThread *)L)->strings;
+    return &table->buckets[hash & (table->bucket_count - 1)];
+}
+
+/* A string that is found is alive: memory.c never leaves a collection half done. */
+void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size)
+{
+    ScriptState *state = redis_state(L);
+    state->garbage += STRING_BYTES + size;
+    if (size > 1024) state->steps += size / 256; /* one instruction can copy megabytes */
+    if (size < SAMPLED_FROM) return luaS_newlstr(L, chars, size);
+
+    uint32_t hash = (uint32_t)size;
+    for (size_t i = size; i > 0; i--) hash ^= (hash << 5) + (hash >> 2) + (uint8_t)chars[i - 1];
+    for (LuaString *old = *bucket_of(L, hash); old; old = old->next) {
+        if (old->hash == hash && old->size == size && memcmp(old + 1, chars, size) == 0) return old;
+    }
+
+    LuaString *string = luaS_newlstr(L, chars, size), **link = bucket_of(L, string->hash);
+    SIM_ASSERT(string->size == size);
+    while (*link != string) link = &(*link)->next;
+    *link = string->next;
+    string->hash = hash;
+    string->next = *bucket_of(L, hash);
+    *bucket_of(L, hash) = string;
+    return string;
+}

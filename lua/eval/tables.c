@@ -1,0 +1,111 @@
+/* tables.c -- read-only tables, and an iteration order that does not depend on addresses.
+ *
+ * Lua 5.1 hashes numbers, strings and booleans without a random seed, so a table with such keys is
+ * traversed in the order of redis-server. Other keys (objects: tables, functions, coroutines) are
+ * hashed by address, and they displace their neighbours even after they are removed. A table that
+ * ever had one is traversed in sorted order, which exists only if it has at most one. */
+#include "lua/eval/hooks.h"
+#include "lua/eval/interpreter.h"
+
+/* --- writes --- */
+
+void redis_set_readonly(lua_State *L, int index)
+{
+    *redis_table_flags(lua_topointer(L, index)) |= TABLE_READONLY;
+}
+
+static void check_writable(lua_State *L, const void *table)
+{
+    if (!(*redis_table_flags(table) & TABLE_READONLY) || !redis_state(L)->is_inside) return;
+    luaL_where(L, 0); /* empty inside a library function, as in Redis */
+    lua_pushliteral(L, "Attempt to modify a readonly table");
+    lua_concat(L, 2);
+    lua_error(L);
+}
+
+void *hook_luaH_set(lua_State *L, void *table, const LuaValue *key)
+{
+    check_writable(L, table);
+    if (key->type >= LUA_TTABLE) *redis_table_flags(table) |= TABLE_HAS_OBJECT_KEYS;
+    return luaH_set(L, table, key);
+}
+
+void *hook_luaH_setnum(lua_State *L, void *table, int key)
+{
+    check_writable(L, table);
+    return luaH_setnum(L, table, key);
+}
+
+int hook_lua_setmetatable(lua_State *L, int index)
+{
+    if (lua_istable(L, index)) check_writable(L, lua_topointer(L, index));
+    return lua_setmetatable(L, index);
+}
+
+/* --- iteration --- */
+
+/* Keys are sorted by type, then by value. All objects have one rank. */
+static int rank_of(lua_State *L, int index)
+{
+    int type = lua_type(L, index);
+    return type < LUA_TTABLE ? type : LUA_TTABLE;
+}
+
+static bool is_before(lua_State *L, int a, int b)
+{
+    int rank = rank_of(L, a);
+    if (rank != rank_of(L, b)) return rank < rank_of(L, b);
+    if (rank == LUA_TNUMBER || rank == LUA_TSTRING) return lua_lessthan(L, a, b);
+    return lua_toboolean(L, a) < lua_toboolean(L, b);
+}
+
+/* Finds the smallest key after the one on top. What it charges and whether it fails must not
+ * depend on the order in which lua_next visits the keys. */
+static int next_sorted(lua_State *L, int table)
+{
+    int previous = lua_gettop(L), best = previous + 1, objects = 0;
+    uint64_t count = 0;
+    luaL_checkstack(L, 4, "too many nested tables");
+    lua_pushnil(L);
+    for (lua_pushnil(L); lua_next(L, table); count++) {
+        lua_pop(L, 1);
+        objects += rank_of(L, -1) == LUA_TTABLE;
+        if (!is_before(L, previous, -1)) continue; /* nil has the lowest rank */
+        if (!lua_isnil(L, best) && !is_before(L, -1, best)) continue;
+        lua_pushvalue(L, -1);
+        lua_replace(L, best);
+    }
+    redis_charge(L, count);
+    if (objects > 1)
+        luaL_error(L, "a table with several tables or functions as keys has no order here");
+    lua_remove(L, previous);
+    if (lua_isnil(L, -1)) {
+        lua_pop(L, 1);
+        return 0;
+    }
+    lua_pushvalue(L, -1);
+    lua_rawget(L, table);
+    return 1;
+}
+
+int redis_next(lua_State *L, int table)
+{
+    redis_charge(L, 1);
+    if (!(*redis_table_flags(lua_topointer(L, table)) & TABLE_HAS_OBJECT_KEYS))
+        return lua_next(L, table);
+    return next_sorted(L, table < 0 ? lua_gettop(L) + table + 1 : table);
+}
+
+uint32_t redis_count_pairs(lua_State *L)
+{
+    uint32_t count = 0;
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) count++;
+    return count;
+}
+
+/* Every loop of the table library reads elements, so this bounds sort, concat, insert and remove. */
+void hook_lua_rawgeti(lua_State *L, int table, int key)
+{
+    if (++redis_state(L)->table_reads % 2 == 0) redis_charge(L, 1);
+    lua_rawgeti(L, table, key);
+}
