@@ -60,10 +60,10 @@ local function read_fault(cluster, fault)
   local by_name, names = {}, tables.names_of(whole_cluster)
   for _, node in ipairs(cluster.nodes) do by_name[node.name], names[#names + 1] = node, node.name end
   for name in fault:gmatch "%S+" do
-    if not by_name[name] then fail("--set fault=%s: no node or fault is called %s%s", fault, shown(name), errors.hint(name, names)) end
+    if not by_name[name] then fail("--set fault=%s: unknown node or fault %s%s", fault, shown(name), errors.hint(name, names)) end
     victims[#victims + 1] = by_name[name]
   end
-  if #victims == 0 then fail("--set fault wants nodes, as in fault=\"n1 n2\", a zone, as in fault=\"zone a\", or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
+  if #victims == 0 then fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
   return victims, name_list(victims) .. (#victims == 1 and " dies" or " die together"), function() kill_all(victims) end
 end
 
@@ -166,7 +166,7 @@ end
 core.after("repair", function()
   core.setting "repair"
   local cluster, zones = registry.first_cluster, {}
-  if not cluster then fail("--set repair: the scenario has no cluster at its end") end
+  if not cluster then fail("--set repair: the scenario does not create a cluster") end
   narration.step "The cluster is repaired"
   cluster:fix()
   for _, node in ipairs(cluster.nodes) do
@@ -224,7 +224,7 @@ end
 
 core.after("fault", function()
   local fault, cluster = core.setting "fault", registry.first_cluster
-  if not cluster then fail("--set fault=%s: the scenario has no cluster at its end", fault) end
+  if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
   local running = cluster:running()
   local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, refusals = {} }
   local victims, what, begin = read_fault(cluster, fault)

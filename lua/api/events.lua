@@ -25,11 +25,11 @@ end
 ---@param fn fun(event: Event)
 ---@return Task
 function events.on(event, fn)
-  if type(event) ~= "string" then fail("on wants the name of an event, as in on(\"election_won\", function(e) ... end), not %s", shown(event)) end
+  if type(event) ~= "string" then fail("on expects an event name, as in on(\"election_won\", function(e) ... end), not %s", shown(event)) end
   check.callback(fn, "on", "on(\"election_won\", function(e) ... end)")
   local number = core.on(event:upper(), function(seq) fn(event_of(seq)) end)
   if number then return scheduler.new_task(function() core.off(number) end) end
-  fail("there is no event %s%s", shown(event), suggestions.hint("event", event, tables.map(core.types(), string.lower)))
+  fail("unknown event %s%s", shown(event), suggestions.hint("event", event, tables.map(core.types(), string.lower)))
 end
 
 return events

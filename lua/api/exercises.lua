@@ -123,7 +123,7 @@ local function judge_letters(asked, given)
   for letter in asked.question:lower():gmatch "%f[%w]%a%f[%W]" do offered = offered .. letter end
   given = read_letters(given, is_yes_no)
   if #given ~= #right or given:find("[^" .. offered .. "]") then
-    fail("--set %s=%s: %d letters are wanted%s", asked.name, given, #right, #letters > 1 and ", each of " .. letters or "")
+    fail("--set %s=%s: expected %d letters%s", asked.name, given, #right, #letters > 1 and ", each one of " .. letters or "")
   end
   for i = 1, #right do
     if given:sub(i, i) ~= right:sub(i, i) then
@@ -161,7 +161,7 @@ local function read_numbers(asked, given)
     local value = is_fraction and tonumber(reading) / 100 or tonumber(reading)
     found[#found + 1] = { value = value, text = is_fraction and tostring(value) or reading }
   end
-  if not found[1] then fail("--set %s=%s: a number is wanted%s", asked.name, given, readings[1] and ", with nothing after it" or "") end
+  if not found[1] then fail("--set %s=%s: expected a number%s", asked.name, given, readings[1] and " with nothing after it" or "") end
   return found
 end
 
@@ -187,7 +187,7 @@ local function judge_text(asked, given)
   if right:find "^%d+%-%d+$" then
     text = text:gsub("^(%d+)to(%d+)$", "%1-%2"):gsub("^(%d+)%.%.(%d+)$", "%1-%2")
     if text:find "%d" and (text:find "[%a/.]" or text:find "^%d%d%d%d%-%d%d%-%d%d") then
-      fail("--set %s=%s: a range is wanted, as in 3-12; if a spreadsheet made a date of it, format the column as text", asked.name, given)
+      fail("--set %s=%s: expected a range, as in 3-12; if a spreadsheet converted it to a date, format the column as text", asked.name, given)
     end
   end
   local is_right = text == right
@@ -212,8 +212,8 @@ local exercise_options = { [1] = "string", question = "string", answer = "any", 
 local function check_exercise(options)
   check.options(options, exercise_options, "exercise")
   local name, answer, low, high = options[1], options.answer, options.low, options.high
-  if not name or not options.question then fail("exercise wants its name and a question, as in exercise { \"lost\", question = ..., answer = ... }") end
-  if (answer == nil) == (low == nil or high == nil) then fail("exercise \"%s\" wants an answer, or low and high", name) end
+  if not name or not options.question then fail("exercise expects a name and a question, as in exercise { \"lost\", question = ..., answer = ... }") end
+  if (answer == nil) == (low == nil or high == nil) then fail("exercise \"%s\" expects either answer, or low and high", name) end
   if answer ~= nil then low, high = answer, answer end
   if type(answer) == "string" and plain(answer):find "^%a+$" then return plain(answer) end
   if answer == nil or type(answer) ~= "string" then

@@ -23,7 +23,7 @@ local function in_zone(name, what)
   if #hosts == 0 and registry.host_named(name) then return nil end
   if #hosts == 0 then
     for host = 0, registry.host_count - 1 do names[#names + 1] = registry.by_host[host].name end
-    fail("%s: no zone or node is called %s%s", what, shown(name), errors.hint(name, names))
+    fail("%s: unknown zone or node %s%s", what, shown(name), errors.hint(name, names))
   end
   return hosts
 end
@@ -39,7 +39,7 @@ local function group_of(value, what)
   if zone and zone.count == #value then return in_zone(zone.name, what) end
   if registry.members[value] then value = registry.members[value].nodes end
   if type(value) ~= "table" or tables.creation_order[value] then
-    fail("%s must be a node or a list of nodes, as in { c.n1, c.n2 }, or the name of a zone, not %s", what, shown(value))
+    fail("%s must be a node, a list of nodes such as { c.n1, c.n2 }, or a zone name, not %s", what, shown(value))
   end
   if #value == 0 then fail("%s is an empty list; it must have at least one node", what) end
   local hosts = {}
@@ -53,7 +53,7 @@ local function everybody_but(hosts, what)
   for host = 0, registry.host_count - 1 do
     if not listed[host] then rest[#rest + 1] = host end
   end
-  if #rest == 0 then fail("%s: nobody is left on the other side", what) end
+  if #rest == 0 then fail("%s: no host is left for the other side", what) end
   return rest
 end
 
@@ -65,7 +65,7 @@ end
 
 local function add_fault(what, from, to, oneway, is_cut, ...)
   from = group_of(from, what .. ": the first side")
-  to = to ~= nil and group_of(to, what .. ": the other side") or everybody_but(from, what)
+  to = to ~= nil and group_of(to, what .. ": the second side") or everybody_but(from, what)
   local sides = {}
   for _, host in ipairs(from) do sides[host] = true end
   for _, host in ipairs(to) do
@@ -80,7 +80,7 @@ end
 ---@param to Side?
 ---@return Fault
 function faults.cut(from, to, ...)
-  check.no_duration("cut", "local wall = cut(c.n1, c.n2) wait \"5s\" wall:heal()", ...)
+  check.no_duration("cut", "local partition = cut(c.n1, c.n2) wait \"5s\" partition:heal()", ...)
   return add_fault("cut", from, to, false, true, 0, 0, 0, 0)
 end
 
@@ -88,21 +88,21 @@ end
 ---@param to Side?
 ---@return Fault
 function faults.one_way(from, to, ...)
-  check.no_duration("one_way", "local wall = one_way(c.n1, c.n2) wait \"5s\" wall:heal()", ...)
+  check.no_duration("one_way", "local partition = one_way(c.n1, c.n2) wait \"5s\" partition:heal()", ...)
   return add_fault("one_way", from, to, true, true, 0, 0, 0, 0)
 end
 
 ---@param nodes Side
 ---@return Fault
 function faults.isolate(nodes, ...)
-  check.no_duration("isolate", "local wall = isolate(c.n1) wait \"5s\" wall:heal()", ...)
+  check.no_duration("isolate", "local partition = isolate(c.n1) wait \"5s\" partition:heal()", ...)
   return add_fault("isolate", nodes, nil, false, true, 0, 0, 0, 0)
 end
 
 local function servers_of(value, what)
   local hosts = group_of(value, what)
   local servers = tables.filter(hosts, function(host) return registry.is_node(registry.by_host[host]) end)
-  if #servers == 0 then fail("%s: %s is a client, and has no port", what, registry.by_host[hosts[1]].name) end
+  if #servers == 0 then fail("%s: %s is a client and has no listening port", what, registry.by_host[hosts[1]].name) end
   return servers
 end
 
@@ -124,8 +124,8 @@ end
 ---@param options FirewallOptions
 ---@return Fault
 function faults.firewall(nodes, options, ...)
-  check.no_duration("firewall", "local wall = firewall(c.n1, { port = \"bus\" }) wait \"5s\" wall:heal()", ...)
-  if options == nil then fail("firewall wants the port that it closes, as in firewall(c.n1, { port = \"bus\" }) or { port = \"client\" }") end
+  check.no_duration("firewall", "local rule = firewall(c.n1, { port = \"bus\" }) wait \"5s\" rule:heal()", ...)
+  if options == nil then fail("firewall expects the port to block, as in firewall(c.n1, { port = \"bus\" }) or { port = \"client\" }") end
   check.options(options, { port = "any", from = "any", new_only = "boolean" }, "firewall")
   local to = servers_of(nodes, "firewall: the first side")
   local from = options.from ~= nil and group_of(options.from, "firewall: from") or nil
@@ -138,12 +138,12 @@ end
 ---@param nodes Side
 ---@param options PublishOptions
 function faults.publish(nodes, options)
-  if options == nil then fail("publish wants the address for those outside, as in publish(c, { ip = \"192.0.2.10\", port = 7001 })") end
+  if options == nil then fail("publish expects the external address, as in publish(c, { ip = \"192.0.2.10\", port = 7001 })") end
   check.options(options, { ip = "string", port = "any", bus_port = "any", hairpin = "boolean" }, "publish")
   local hosts = group_of(nodes, "publish: the first side")
   local count = #tables.filter(hosts, function(host) return registry.is_node(registry.by_host[host]) end)
   local port = check.integer(options.port == nil and 7001 or options.port, 1, 65536 - count, "publish: port")
-  if options.bus_port == nil and port + 10000 + count > 65536 then fail("publish: the bus ports would be above 65535; give bus_port, too") end
+  if options.bus_port == nil and port + 10000 + count > 65536 then fail("publish: the bus ports (port + 10000) would exceed 65535; set bus_port") end
   local bus_port = options.bus_port ~= nil and check.integer(options.bus_port, 1, 65536 - count, "publish: bus_port") or port + 10000
   local next_one = 0
   for _, host in ipairs(hosts) do
@@ -160,7 +160,7 @@ end
 ---@return Fault
 function faults.link(from, to, quality)
   if type(quality) ~= "table" or core.meta(quality) then
-    fail("link wants the qualities as its third value, as in link(c.n1, c.n2, { latency = \"80ms\" }), not %s", shown(quality))
+    fail("link expects network properties as its third argument, as in link(c.n1, c.n2, { latency = \"80ms\" }), not %s", shown(quality))
   end
   local rest = {}
   for key, value in pairs(quality) do
@@ -175,17 +175,17 @@ end
 ---@param quality NetworkOptions
 function faults.zone_link(a, b, quality)
   for _, zone in ipairs { a == nil and "" or a, b == nil and "" or b } do
-    if not tables.index_of(registry.zone_names, zone) then fail("zone_link: no zone is called %s%s", shown(zone), errors.hint(zone, registry.zone_names)) end
+    if not tables.index_of(registry.zone_names, zone) then fail("zone_link: unknown zone %s%s", shown(zone), errors.hint(zone, registry.zone_names)) end
   end
-  if type(quality) ~= "table" then fail("zone_link wants the qualities as its third value, as in zone_link(\"a\", \"b\", { latency = \"30ms\" })") end
+  if type(quality) ~= "table" then fail("zone_link expects network properties as its third argument, as in zone_link(\"a\", \"b\", { latency = \"30ms\" })") end
   core.zone_profile(a, b, links.properties(quality, "zone_link", 500000, 100000))
 end
 
 ---@param self Fault
 function fault_methods.heal(self)
   local rule = rule_of[self]
-  if not rule then fail("call heal with a colon, as in wall:heal(), or heal() for everything") end
-  if is_healed[self] then fail("this fault was healed before") end
+  if not rule then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
+  if is_healed[self] then fail("the fault is already healed") end
   is_healed[self] = true
   core.rule_remove(rule) -- refused, harmlessly, if the user has healed it interactively
 end
@@ -201,7 +201,7 @@ end
 ---@param number integer
 ---@return Fault
 function faults.fault(number)
-  if #made == 0 then fail("fault: this script has made none") end
+  if #made == 0 then fail("fault: the scenario has not created any fault") end
   return made[check.integer(number, 1, #made, "fault: the number")]
 end
 

@@ -28,17 +28,17 @@ local MODULES = {
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true }
 
 local UNAVAILABLE = {
-  os = "a scenario has no clock and no system; now() is the virtual time",
-  io = "a scenario reaches no files; say and report go to the trace",
-  require = "a scenario is one file", dofile = "a scenario is one file", loadfile = "a scenario is one file",
-  load = "a scenario makes no code from text", loadstring = "a scenario makes no code from text",
-  coroutine = "spawn starts a process, wait lets time pass",
-  debug = "say shows values", collectgarbage = "memory is looked after", xpcall = "pcall is there",
+  os = "scenarios cannot access the operating system; now() returns the virtual time",
+  io = "scenarios cannot access files; use say or report for output",
+  require = "a scenario is a single file", dofile = "a scenario is a single file", loadfile = "a scenario is a single file",
+  load = "scenarios cannot load code", loadstring = "scenarios cannot load code",
+  coroutine = "use spawn to start a task, and wait to suspend it",
+  debug = "use print to show values", collectgarbage = "garbage collection is automatic", xpcall = "use pcall",
   next = "use pairs, which visits keys in order", rawget = "use t[key]", rawset = "use t[key] = value",
-  rawequal = "use ==", rawlen = "use #", package = "a scenario is one file", arg = "setting(\"name\", default) reads --set",
-  sleep = "wait(\"5s\") lets time pass", null = "Lua's word is nil", self = "methods are called with a colon",
+  rawequal = "use ==", rawlen = "use #", package = "a scenario is a single file", arg = "setting(\"name\", default) reads --set",
+  sleep = "use wait(\"5s\")", null = "use nil", self = "define a method with a colon, as in function t:f()",
 }
-local REMOVED = { ["math.randomseed"] = "the run's seed is --seed", ["string.dump"] = "a scenario makes no code from text" }
+local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 
 -- The built-in names have a table of their own, so that an assignment to one of them can be refused.
 local builtins = { seed = core.seed(), picture = require "picture" }
@@ -61,11 +61,11 @@ setmetatable(builtins, { __index = function(_, key)
   local names = tables.names_of(builtins)
   for name in next, scenario do names[#names + 1] = name end
   tables.sort(names)
-  fail("%s is not known here%s", shown(key), suggestions.hint("global", key, names))
+  fail("undefined variable %s%s", shown(key), suggestions.hint("global", key, names))
 end })
 
 setmetatable(scenario, { __metatable = false, __index = builtins, __newindex = function(_, key, value)
-  if rawget(builtins, key) ~= nil and not REPLACEABLE[key] then fail("\"%s\" is a word of the language and cannot be set; choose another name", key) end
+  if rawget(builtins, key) ~= nil and not REPLACEABLE[key] then fail("\"%s\" is a built-in name and cannot be assigned; choose another name", key) end
   rawset(scenario, key, value)
 end })
 

@@ -78,19 +78,19 @@ end
 ---@param holds (fun(): any, string?)?
 ---@return Task
 function invariants.invariant(name, holds)
-  if type(name) ~= "string" or name == "" then fail("invariant wants a name, as in %s, not %s", EXAMPLE, shown(name)) end
-  if #name > 200 then fail("invariant: the name has %d letters; 200 are allowed", #name) end
+  if type(name) ~= "string" or name == "" then fail("invariant expects a name, as in %s, not %s", EXAMPLE, shown(name)) end
+  if #name > 200 then fail("invariant: the name has %d bytes; the limit is 200", #name) end
   local self = { name = name:gsub("[\n\"]", " "), holds = holds, held = 0, over = false }
   if holds == nil then
     self.rules = name == "protocol" and {} or { numbers[name] }
     for i = 1, name == "protocol" and #rules or 0 do self.rules[i] = i end
     if #self.rules == 0 then
-      fail("there is no rule of the protocol called %s (an invariant of your own needs a function, too)%s", shown(name), errors.hint(name, rules))
+      fail("invariant: unknown protocol rule %s (a custom invariant requires a function)%s", shown(name), errors.hint(name, rules))
     end
     core.broken(self.rules[1]) -- fails if the trace level is too low
   else
     check.callback(holds, "invariant", EXAMPLE)
-    if not core.returns(holds) then fail("invariant: its function returns nothing; write return, as in function() return c.n1:status() == \"running\" end") end
+    if not core.returns(holds) then fail("invariant: the function returns nothing; add return, as in function() return c.n1:status() == \"running\" end") end
   end
   active[#active + 1] = self
   if not has_finalizer then scheduler.at_end(report_passed) end

@@ -8,7 +8,7 @@ local keyslot = {}
 ---@param key Key
 ---@return integer
 function keyslot.hash_of(key)
-  if type(key) ~= "string" and type(key) ~= "number" then fail("hash_of wants a key, not %s", shown(key)) end
+  if type(key) ~= "string" and type(key) ~= "number" then fail("hash_of expects a key, not %s", shown(key)) end
   return core.hash_of(tostring(key))
 end
 
@@ -16,7 +16,7 @@ end
 ---@return integer slot
 ---@return string hashed_part
 function keyslot.slot_of(key)
-  if type(key) ~= "string" and type(key) ~= "number" then fail("slot_of wants a key, not %s", shown(key)) end
+  if type(key) ~= "string" and type(key) ~= "number" then fail("slot_of expects a key, not %s", shown(key)) end
   return core.slot_of(tostring(key))
 end
 

@@ -12,13 +12,13 @@ local function measured_time(options)
   check.table(options, "measures", "c:measures { last = \"5s\" }")
   check.options(options, { from = "any", to = "any", last = "any" }, "measures")
   if options.last ~= nil then
-    if options.from ~= nil or options.to ~= nil then fail("measures: either last, or from and to") end
+    if options.from ~= nil or options.to ~= nil then fail("measures: last cannot be combined with from or to") end
     local last = duration.to_ns(options.last, "measures: last")
     return last < time and time - last or 0, time
   end
   local from = options.from and duration.to_ns(options.from, "measures: from") or 0
   local to = options.to and duration.to_ns(options.to, "measures: to") or time
-  if from >= to then fail("measures: from is %s, which is not before %s", duration.format(from), duration.format(to)) end
+  if from >= to then fail("measures: from (%s) must be earlier than to (%s)", duration.format(from), duration.format(to)) end
   return from, to < time and to or time
 end
 
@@ -36,7 +36,7 @@ local function measure(cluster, method)
     measured[cluster], measured_count = measured_count, measured_count + 1
   end
   local level, lag = core.measure(measured[cluster], hosts)
-  if level == 0 then fail("measures: a trace of level 0 tells nothing of operations; run it with --level 1") end
+  if level == 0 then fail("measures: trace level 0 does not record requests; run with --level 1") end
   return measured[cluster], { lag = lag, bus_bytes = level >= 2 }
 end
 
@@ -54,7 +54,7 @@ local function measures_of(row, recorded, kind)
   return setmetatable(row, { __index = function(_, key)
     if type(key) ~= "string" then return nil end
     if has_traffic and recorded[key] == false then
-      fail("the measures have no %s: a trace of level 1 does not tell it; run it with --level 2", key)
+      fail("the measures have no %s: trace level 1 does not record it; run with --level 2", key)
     end
     fail("the measures of a %s have no %s%s", kind, shown(key), errors.hint(key, names))
   end })

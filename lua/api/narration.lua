@@ -13,23 +13,23 @@ narration.TEXT_MAX = 2000
 ---@param ... any
 ---@return string
 function narration.format(what, text, ...)
-  if type(text) ~= "string" then fail("%s wants a text, not %s", what, shown(text)) end
+  if type(text) ~= "string" then fail("%s expects a string, not %s", what, shown(text)) end
   local count = select("#", ...)
   if count > 0 then
     local places = core.places(text)
     if count ~= places then
-      fail("%s: the text has %d place%s for values, as %%s or %%d, but %d value%s given", what, places,
+      fail("%s: the format has %d placeholder%s such as %%s or %%d, but %d value%s given", what, places,
         places == 1 and "" or "s", count, count == 1 and " is" or "s are")
     end
     local ok, result = pcall(format, text, ...)
     if not ok then
       local number, why = result:match("bad argument #(%d+) to '[^']*' %((.*)%)$")
-      if number then fail("%s: value %d does not fit its place in the text: %s", what, number - 1, why) end
-      fail("%s: the text does not fit its values: %s", what, (result:gsub("^[^:]*:%d+: ", "")))
+      if number then fail("%s: value %d does not match its placeholder: %s", what, number - 1, why) end
+      fail("%s: cannot format the values: %s", what, (result:gsub("^[^:]*:%d+: ", "")))
     end
     text = result
   end
-  if #text > narration.TEXT_MAX then fail("%s: the text has %d letters; %d are allowed", what, #text, narration.TEXT_MAX) end
+  if #text > narration.TEXT_MAX then fail("%s: the text has %d bytes; the limit is %d", what, #text, narration.TEXT_MAX) end
   return text
 end
 
@@ -92,7 +92,7 @@ local function judge(self)
     answer = answer()
     narration.answer_keys.fixed = narration.answer_keys.fixed + 1
   end
-  if answer ~= nil then answer = check.integer(answer, 1, question.count, "predict " .. shown(question.text) .. ": what answer() returns") end
+  if answer ~= nil then answer = check.integer(answer, 1, question.count, "predict " .. shown(question.text) .. ": the result of answer()") end
   core.note("outcome", answer or 0, "", "", question.number, true)
 end
 
@@ -110,7 +110,7 @@ end
 
 ---@param self Question
 function Question.methods.reveal(self)
-  if not asked[self] then fail("reveal wants its question, as in q:reveal()") end
+  if not asked[self] then fail("call reveal with a colon, as in question:reveal()") end
   judge(self)
 end
 
@@ -126,16 +126,16 @@ end
 ---@return Question
 function narration.predict(question)
   if type(question) ~= "table" or question[2] ~= nil then
-    fail("predict wants a question and its choices, as in predict { \"Who wins?\", choices = { \"n4\", \"n5\" }, answer = 1 }")
+    fail("predict expects a question and its choices, as in predict { \"Who wins?\", choices = { \"n4\", \"n5\" }, answer = 1 }")
   end
   check.options(question, { [1] = "string", choices = "table", answer = "any" }, "predict")
   local choices, answer = question.choices or {}, question.answer
-  if not question[1] then fail("predict wants its question as the first entry, as in predict { \"Who wins?\", choices = ...}") end
-  if answer == nil then fail("predict wants answer = the number of the right choice, or a function that returns it") end
+  if not question[1] then fail("predict expects the question as its first entry, as in predict { \"Who wins?\", choices = ...}") end
+  if answer == nil then fail("predict expects answer: the number of the correct choice, or a function that returns it") end
   narration.format("predict", question[1])
-  if #choices < 2 or #choices > 5 then fail("predict wants two to five choices, not %d", #choices) end
+  if #choices < 2 or #choices > 5 then fail("predict expects two to five choices, not %d", #choices) end
   for i, choice in ipairs(choices) do
-    if type(choice) ~= "string" then fail("predict: choice %d must be a text, not %s", i, shown(choice)) end
+    if type(choice) ~= "string" then fail("predict: choice %d must be a string, not %s", i, shown(choice)) end
     if choice:find("\n", 1, true) then fail("predict: choice %d must be one line", i) end
   end
   local judged = type(answer) == "function"
@@ -157,7 +157,7 @@ end
 ---@param ... any
 ---@return boolean passed
 function narration.expect(condition, text, ...)
-  if type(condition) == "function" then fail("expect wants a value that is true or not; call the function: expect(f(), ...)") end
+  if type(condition) == "function" then fail("expect takes a condition, not a function; call the function, as in expect(f(), ...)") end
   core.note("expect", condition and 1 or 0, narration.format("expect", text == nil and "as expected" or text, ...))
   return condition and true or false
 end
@@ -165,8 +165,8 @@ end
 ---@param name string
 ---@param value any
 function narration.report(name, value)
-  if type(name) ~= "string" or name == "" then fail("report wants a name, not %s", shown(name)) end
-  if value == nil then fail("report \"%s\" wants a value", name) end
+  if type(name) ~= "string" or name == "" then fail("report expects a name, not %s", shown(name)) end
+  if value == nil then fail("report \"%s\" expects a value", name) end
   value = duration.is(value) and core.span_text(value.ns) or tostring(value)
   core.note("report", 0, narration.format("report", name), narration.format("report", value))
 end

@@ -163,11 +163,11 @@ local instead = { partition = "cut", split = "cut", crash = "kill", stop = "kill
 local function read_kinds(kinds)
   if type(kinds) == "string" then kinds = { kinds } end
   if kinds == nil then return tables.names_of(KINDS) end
-  if type(kinds) ~= "table" or tables.creation_order[kinds] or #kinds == 0 then fail("nemesis: kinds wants a list, as in { \"kill\", \"cut\" }, not %s", shown(kinds)) end
+  if type(kinds) ~= "table" or tables.creation_order[kinds] or #kinds == 0 then fail("nemesis: kinds must be a list, as in { \"kill\", \"cut\" }, not %s", shown(kinds)) end
   for _, kind in ipairs(kinds) do
     if type(kind) ~= "string" or not KINDS[kind] then
       local meant = type(kind) == "string" and instead[kind:lower()]
-      fail("nemesis: there is no kind %s%s", shown(kind), meant and format("; write \"%s\"", meant) or errors.hint(kind, tables.names_of(KINDS)))
+      fail("nemesis: unknown kind %s%s", shown(kind), meant and format("; write \"%s\"", meant) or errors.hint(kind, tables.names_of(KINDS)))
     end
   end
   return { table.unpack(kinds) }
@@ -176,10 +176,10 @@ end
 local function read_zones(zones)
   if zones == nil then return nil end
   if type(zones) == "string" then zones = { zones } end
-  if type(zones) ~= "table" or tables.creation_order[zones] then fail("nemesis: zones wants names of zones, as in { \"a\", \"b\" }, not %s", shown(zones)) end
+  if type(zones) ~= "table" or tables.creation_order[zones] then fail("nemesis: zones must be a list of zone names, as in { \"a\", \"b\" }, not %s", shown(zones)) end
   local set = {}
   for _, name in ipairs(zones) do
-    if not tables.index_of(registry.zone_names, name) then fail("nemesis: no zone is called %s%s", shown(name), errors.hint(name, registry.zone_names)) end
+    if not tables.index_of(registry.zone_names, name) then fail("nemesis: unknown zone %s%s", shown(name), errors.hint(name, registry.zone_names)) end
     set[name] = true
   end
   return set
@@ -189,7 +189,7 @@ local function read_nodes(nodes)
   if nodes == nil then return nil end
   if registry.is_node(nodes) then nodes = { nodes } end
   if registry.members[nodes] then nodes = registry.members[nodes].nodes end
-  if type(nodes) ~= "table" or tables.creation_order[nodes] or #nodes == 0 then fail("nemesis: nodes wants a list of nodes, as in { c.n1, c.n2 }, not %s", shown(nodes)) end
+  if type(nodes) ~= "table" or tables.creation_order[nodes] or #nodes == 0 then fail("nemesis: nodes must be a list of nodes, as in { c.n1, c.n2 }, not %s", shown(nodes)) end
   local set = {}
   for i, node in ipairs(nodes) do set[registry.host_of(node, "nemesis: nodes, entry " .. i)] = true end
   return set

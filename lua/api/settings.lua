@@ -11,17 +11,17 @@ local settings = {}
 ---@param default T
 ---@return T
 function settings.setting(name, default)
-  if type(name) ~= "string" then fail("setting wants a name, not %s", shown(name)) end
+  if type(name) ~= "string" then fail("setting expects a name, not %s", shown(name)) end
   narration.answer_keys.fixed_at_read[name] = narration.answer_keys.fixed_at_read[name] or narration.answer_keys.fixed
   local value = core.setting(name)
   if value == nil then return default end
   if type(default) == "number" then
     local number = tonumber(value)
-    if not number then fail("--set %s=%s: a number is wanted, as in %s", name, value, default) end
+    if not number then fail("--set %s=%s: expected a number, as in %s", name, value, default) end
     return math.tointeger(number) or number
   end
   if type(default) == "boolean" then
-    if value ~= "true" and value ~= "false" then fail("--set %s=%s: true or false is wanted", name, value) end
+    if value ~= "true" and value ~= "false" then fail("--set %s=%s: expected true or false", name, value) end
     return value == "true"
   end
   if duration.is(default) then return duration.from_ns(duration.to_ns(value, "--set " .. name)) end
@@ -31,7 +31,7 @@ end
 ---@param number integer
 function settings.reseed(number)
   if type(number) ~= "number" or number % 1 ~= 0 or number < 0 or number > 4294967295 then
-    fail("reseed wants a whole number from 0 to 4294967295, not %s", shown(number))
+    fail("reseed expects an integer from 0 to 4294967295, not %s", shown(number))
   end
   core.reseed(math.tointeger(number))
 end

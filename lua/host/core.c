@@ -146,7 +146,7 @@ SimTime host_wake_time(lua_State *L)
 {
     SimTime now = sim_now(host_of(L)->sim);
     SimSpan span = host_check_span(L, 1);
-    if (span > NODE_RUN_MAX - now) host_error(L, "the run would become longer than 48 days");
+    if (span > NODE_RUN_MAX - now) host_error(L, "the run would exceed 48 days of virtual time");
     return now + span;
 }
 
@@ -173,9 +173,9 @@ static int l_spawn(lua_State *L)
     TaskKind kind = lua_toboolean(L, 1) ? TASK_BACKGROUND : TASK_SPAWNED;
     luaL_checktype(L, 2, LUA_TFUNCTION);
     if (lua_gettop(L) - 2 > ARGUMENTS_MAX)
-        return host_error(L, "spawn takes at most %d values for its function", ARGUMENTS_MAX);
+        return host_error(L, "spawn passes at most %d arguments to its function", ARGUMENTS_MAX);
     if (host_spawn(host_of(L), L, lua_gettop(L) - 2, kind, host_caller_line(L))) return 0;
-    return host_error(L, "more than %d processes at once", TASKS_MAX);
+    return host_error(L, "more than %d concurrent tasks", TASKS_MAX);
 }
 
 /* core.note(type name, number, text, text2, question, known) -> the number of its record */

@@ -127,7 +127,7 @@ static int l_call(lua_State *L)
         command.u.number = (uint32_t)luaL_checkinteger(L, 4);
     }
     if (!lua_isyieldable(L)) {
-        return host_error(L, "waiting is not possible here, inside a function that Lua calls back");
+        return host_error(L, "cannot wait inside a callback of a library function or a metamethod");
     }
     SimTime limit = host_wake_time(L);
     uint32_t call = host_submit(L, &command);

@@ -44,7 +44,8 @@ static int l_on(lua_State *L)
             continue;
         if (script->options.has_level && script->options.level == 0 &&
             trace_type_level((TraceType)type) > 0)
-            return host_error(L, "on: a run of trace level 0 does not record this event");
+            return host_error(L,
+                              "on: trace level 0 does not record this event; run with --level 1");
         lua_settop(L, 2);
         Handler handler = {.type = (TraceType)type,
                            .function = luaL_ref(L, LUA_REGISTRYINDEX),

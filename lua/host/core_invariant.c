@@ -82,7 +82,8 @@ static int l_broken(lua_State *L)
     lua_Integer rule = luaL_checkinteger(L, 1);
     luaL_argcheck(L, rule >= 1 && rule <= CHECK_RULE_COUNT, 1, "no such rule");
     if (trace_header(sim_trace(script->sim))->level == 0)
-        return host_error(L, "invariant: a run of trace level 0 does not record what nodes decide");
+        return host_error(
+            L, "invariant: trace level 0 does not record protocol decisions; run with --level 1");
     if (!script->check) script->check = check_create(NULL);
     check_trace(script->check, sim_trace(script->sim));
     CheckFinding finding = check_finding(script->check, (CheckRule)(rule - 1));

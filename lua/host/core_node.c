@@ -22,7 +22,7 @@ static void check_name(lua_State *L, int arg, char *name, size_t capacity, const
 {
     const char *chars = luaL_checkstring(L, arg);
     if (strlen(chars) >= capacity)
-        host_error(L, "%s \"%s\" is too long; %d letters are allowed", what, chars,
+        host_error(L, "%s \"%s\" is too long; the limit is %d bytes", what, chars,
                    (int)capacity - 1);
     memcpy(name, chars, strlen(chars) + 1);
 }
@@ -64,7 +64,7 @@ static void choose_ports(lua_State *L, Command *command)
     uint16_t bus_port = conf_port(command->text, "cluster-port");
     port = (uint16_t)luaL_optinteger(L, 4, port ? port : 6379);
     if (bus_port == 0 && port > UINT16_MAX - 10000)
-        host_error(L, "port %d is too high: the port of the cluster bus is 10000 more", (int)port);
+        host_error(L, "port %d is too high: the bus port (port + 10000) exceeds 65535", (int)port);
     command->u.add.port = port;
     command->u.add.bus_port = (uint16_t)luaL_optinteger(L, 7, bus_port ? bus_port : port + 10000);
 }
@@ -122,7 +122,7 @@ static int l_real_place(lua_State *L)
     if (options->real_port == 0) return 0;
     if (port > UINT16_MAX - 10000)
         return host_error(
-            L, "port %d is too high for a node: with 10000 more it has the port of its bus",
+            L, "port %d is too high for a node: the bus port (port + 10000) exceeds 65535",
             (int)port);
     lua_createtable(L, 0, 3);
     host_set_integer(L, "ip", options->real_ip);
@@ -471,7 +471,8 @@ static int l_self(lua_State *L)
 static uint16_t check_slot(lua_State *L, int arg)
 {
     lua_Integer slot = luaL_checkinteger(L, arg);
-    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, arg, "slots are numbers from 0 to 16383");
+    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, arg,
+                  "a slot must be an integer from 0 to 16383");
     return (uint16_t)slot;
 }
 

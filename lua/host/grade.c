@@ -35,7 +35,7 @@ static bool refuse_answer(Script *script, Error *err)
     static const char option[] = "--set ";
     int line;
     const char *text = lua_tostring(script->L, -1);
-    text = text ? host_after_place(script, text, &line) : "it cannot be judged";
+    text = text ? host_after_place(script, text, &line) : "the answer cannot be graded";
     if (strncmp(text, option, sizeof(option) - 1) == 0) text += sizeof(option) - 1;
     return error_set(err, "%s", text);
 }

@@ -41,7 +41,7 @@ static int l_tostring(lua_State *L)
     normalize_nan(L, 1);
     int type = lua_type(L, 1);
     if (luaL_callmeta(L, 1, "__tostring")) {
-        if (!lua_isstring(L, -1)) return host_error(L, "__tostring must return a text");
+        if (!lua_isstring(L, -1)) return host_error(L, "__tostring must return a string");
         return 1;
     }
     if (type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TBOOLEAN || type == LUA_TNIL) {
@@ -67,7 +67,7 @@ static int l_random(lua_State *L)
     }
     lua_Integer low = count == 1 ? 1 : luaL_checkinteger(L, 1);
     lua_Integer high = luaL_checkinteger(L, count == 1 ? 1 : 2);
-    if (count > 2) return host_error(L, "math.random takes at most two numbers");
+    if (count > 2) return host_error(L, "math.random takes at most two arguments");
     if (low > high)
         return host_error(L, "math.random(%lld, %lld): the interval is empty", (long long)low,
                           (long long)high);
@@ -86,7 +86,7 @@ static int call_wrapped(lua_State *L, const char *name)
     int status = lua_pcall(L, lua_gettop(L) - 1, 1, 0);
     if (status == LUA_OK) return 1;
     if (status == LUA_ERRMEM)
-        return host_error(L, "the script wants more than %d MiB of memory",
+        return host_error(L, "the scenario exceeds the memory limit of %d MiB",
                           (int)(MEMORY_MAX >> 20));
     const char *text = lua_tostring(L, -1);
     if (!text) return lua_error(L);
@@ -102,8 +102,7 @@ static int l_rep(lua_State *L)
     lua_Integer count = luaL_checkinteger(L, 2);
     luaL_optlstring(L, 3, "", &between);
     if (count > 0 && size + between > 0 && (size_t)count > MEMORY_MAX / 8 / (size + between)) {
-        return host_error(L, "string.rep would make a text of more than %d MiB",
-                          (int)(MEMORY_MAX >> 23));
+        return host_error(L, "string.rep: the result would exceed %d MiB", (int)(MEMORY_MAX >> 23));
     }
     if (size + between == 0) { /* Lua would copy nothing, `count` times */
         lua_pushliteral(L, "");
@@ -208,7 +207,8 @@ static int l_format(lua_State *L)
     for (int arg = 2; arg <= arguments; arg++) {
         char letter = next_conversion(&at, end);
         if (letter == 'p')
-            return host_error(L, "string.format knows no %%p: addresses mean nothing");
+            return host_error(
+                L, "string.format: %%p is not supported, because addresses are not deterministic");
         if (letter && strchr("eEfFgG", letter))
             host_charge(L, fabs(lua_tonumber(L, arg)) < 1e20 ? 20 : 400); /* for its digits */
         normalize_nan(L, arg);
@@ -243,7 +243,7 @@ static int l_setmetatable(lua_State *L)
     static const char *const refused[] = {"__gc", "__mode"};
     for (size_t i = 0; lua_istable(L, 2) && i < ARRAY_LENGTH(refused); i++) {
         if (has_raw(L, 2, refused[i])) {
-            return host_error(L, "setmetatable: \"%s\" is not possible in a scenario", refused[i]);
+            return host_error(L, "setmetatable: \"%s\" is not supported in a scenario", refused[i]);
         }
     }
     lua_settop(L, 2);

@@ -93,7 +93,7 @@ Slice host_text(lua_State *L, int arg)
 {
     size_t size;
     const char *chars = luaL_optlstring(L, arg, "", &size);
-    luaL_argcheck(L, size <= UINT32_MAX, arg, "a text is too long");
+    luaL_argcheck(L, size <= UINT32_MAX, arg, "the string is too long");
     return (Slice){chars, (uint32_t)size};
 }
 
@@ -193,14 +193,14 @@ static void tell_mistake(Script *script, int status, const Text *source)
     const char *sentence = line > 0 ? strchr(place, ':') : NULL;
     SourceProblem better;
     if (status == LUA_ERRMEM) {
-        host_fail(script, 0, "the script wants too much memory");
+        host_fail(script, 0, "the scenario exceeds the memory limit");
     } else if (sentence &&
                autocorrect_hint((Slice){text_chars(source), source->size}, line, &better)) {
         host_fail(script, better.line, "%s", better.what.text);
     } else if (sentence) {
         host_fail(script, line, "%s", sentence + 2);
     } else if (strstr(text, "binary chunk")) {
-        host_fail(script, 0, "this is a compiled chunk; a scenario is a text");
+        host_fail(script, 0, "this is a compiled Lua chunk; a scenario must be source text");
     } else {
         host_fail(script, 0, "an expression or a block is nested too deeply");
     }
@@ -234,8 +234,8 @@ bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source)
 {
     SourceProblem problem = {0};
     if (bytes.size > SOURCE_MAX) {
-        host_fail(script, 0, "a scenario may have %d MiB; this has %u bytes", SOURCE_MAX >> 20,
-                  bytes.size);
+        host_fail(script, 0, "the scenario exceeds the size limit of %d MiB (%u bytes)",
+                  SOURCE_MAX >> 20, bytes.size);
         return false;
     }
     if (is_compiled(bytes.chars, bytes.size)) text_append_bytes(source, bytes.chars, bytes.size);

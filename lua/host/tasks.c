@@ -26,7 +26,7 @@ void host_charge(lua_State *L, uint64_t steps)
     script->steps += steps;
     if (script->steps <= STEPS_MAX || !script->is_inside) return;
     lua_sethook(L, count_steps, LUA_MASKCOUNT, 1);
-    host_error(L, "more than %d million steps without waiting; an endless loop needs a wait in it",
+    host_error(L, "more than %d million steps without waiting; add a wait to the loop",
                STEPS_MAX / 1000000);
 }
 
@@ -39,7 +39,7 @@ int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
 {
     Script *script = host_of(L);
     if (!lua_isyieldable(L))
-        return host_error(L, "waiting is not possible here, inside a function that Lua calls back");
+        return host_error(L, "cannot wait inside a callback of a library function or a metamethod");
     Task *task = &script->tasks.items[script->current];
     task->wait = wait;
     task->time = time;
@@ -48,8 +48,9 @@ int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
     SimTime second = sim_now(script->sim) / SIM_SEC;
     if (task->second != second) task->second = second, task->waits = 0;
     if (++task->waits > WAITS_MOST)
-        return host_error(L, "more than %u waits within a second; wait longer, as in wait \"1ms\"",
-                          WAITS_MOST);
+        return host_error(
+            L, "more than %u waits in one second of virtual time; wait longer, as in wait \"1ms\"",
+            WAITS_MOST);
     return lua_yield(L, 0);
 }
 
@@ -131,7 +132,7 @@ static void fail_with_value(Script *script, lua_State *thread, int line)
         if (lua_pcall(L, 1, 1, 0) == LUA_OK) contents = lua_tostring(L, -1);
         script->is_inside = false;
     }
-    host_fail(script, line, "error was called with a %s; it wants a text%s%s", type,
+    host_fail(script, line, "error was called with a %s; it expects a string%s%s", type,
               contents[0] ? ", not " : "", contents);
     lua_settop(L, top);
 }
@@ -144,14 +145,15 @@ static void fail(Script *script, const Task *task, int status)
     lua_Debug where;
     if (line == 0) line = task->line;
     if (lua_getstack(thread, DEEP, &where)) { /* it ran out of stack or, on the way, of memory */
-        host_fail(script, line, "functions call each other without end");
+        host_fail(script, line, "stack overflow; check for infinite recursion");
         return;
     }
     /* A coroutine or a function of C may have handed it on as any other mistake. */
     bool is_memory =
         lua_isstring(thread, -1) && strstr(lua_tostring(thread, -1), "not enough memory");
     if (status == LUA_ERRMEM || is_memory) {
-        host_fail(script, line, "the script wants more than %zu MiB of memory", MEMORY_MAX >> 20);
+        host_fail(script, line, "the scenario exceeds the memory limit of %zu MiB",
+                  MEMORY_MAX >> 20);
         return;
     }
     if (!lua_isstring(thread, -1)) {
@@ -159,7 +161,7 @@ static void fail(Script *script, const Task *task, int status)
         return;
     }
     const char *text = host_after_place(script, lua_tostring(thread, -1), &line);
-    host_fail(script, line, "%s", text[0] ? text : "error was called with an empty text");
+    host_fail(script, line, "%s", text[0] ? text : "error was called with an empty string");
 }
 
 static void resume(Script *script, uint32_t index)
@@ -229,7 +231,7 @@ static void call_handlers(Script *script)
             lua_rawgeti(script->L, LUA_REGISTRYINDEX, handler->function);
             lua_pushinteger(script->L, (lua_Integer)record.seq);
             if (host_spawn(script, script->L, 1, TASK_SPAWNED, handler->line)) continue;
-            host_fail(script, handler->line, "more than %d processes at once", TASKS_MAX);
+            host_fail(script, handler->line, "more than %d concurrent tasks", TASKS_MAX);
             return;
         }
     }
@@ -251,10 +253,10 @@ static void run_due(Script *script, bool noticed)
             const Task *task = &script->tasks.items[index];
             int line = host_line(task->thread);
             host_fail(script, line ? line : task->line,
-                      "more than %d %s at one moment; a loop needs a wait that is longer than "
-                      "nothing",
+                      "more than %d %s without virtual time advancing; a loop must wait for longer "
+                      "than 0",
                       turns >= TURNS_MAX ? TURNS_MAX : MOMENT_STEPS_MAX / 1000000,
-                      turns >= TURNS_MAX ? "turns" : "million steps");
+                      turns >= TURNS_MAX ? "task switches" : "million steps");
             return;
         }
         resume(script, index);

@@ -44,7 +44,7 @@ bool script_do(Script *script, const char *line, Error *err)
     text_deinit(&chunk);
     if (!done) {
         const char *why = lua_tostring(script->L, -1);
-        error_set(err, "%s", why ? host_after_place(script, why, &place) : "the line has failed");
+        error_set(err, "%s", why ? host_after_place(script, why, &place) : "the command failed");
         lua_pop(script->L, 1);
         return false;
     }

@@ -31,7 +31,7 @@ static int l_warn(lua_State *L)
     if (script->warnings.count > WARNINGS_MAX || is_repeated(script, &warning)) return 0;
     if (script->warnings.count == WARNINGS_MAX) {
         warning = (ScriptWarning){0};
-        error_set(&warning.summary, "%s: warning: further warnings are left out", script->name);
+        error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);
         error_set(&warning.reason, "there are more than %u", WARNINGS_MAX);
     }
     array_push(NULL, &script->warnings, warning);

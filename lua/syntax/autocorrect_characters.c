@@ -47,7 +47,7 @@ static bool read_number(Reader *r)
     while (after < r->end && autocorrect_is_name(*after)) after++;
     if (comma < r->end && *comma == ',' && is_measure(comma + 1, (size_t)(after - comma - 1)))
         return autocorrect_refuse(
-            r, "%.*s is no number of Lua; write a point and quotes, as in \"%.*s.%.*s\"",
+            r, "%.*s is not a valid number; use a decimal point and quotes, as in \"%.*s.%.*s\"",
             (int)(after - from), from, (int)size, from, (int)(after - comma - 1), comma + 1);
     const char *behind = r->at + 1;
     while (r->at < r->end && *r->at == '%' && behind < r->end && strchr(" \t", *behind)) behind++;
@@ -134,7 +134,7 @@ static bool read_ascii(Reader *r)
     } else if ((close = colour_end(r->at, r->end))) {
         r->at = close;
     } else if (c < ' ' || c == 127) {
-        return autocorrect_refuse(r, "the byte \\x%02X cannot stand here; delete it", (unsigned)c);
+        return autocorrect_refuse(r, "unexpected byte \\x%02X; delete it", (unsigned)c);
     } else {
         bool is_all = r->end - r->at > 2 && memcmp(r->at, "...", 3) == 0;
         bool is_value = is_all || c == ')' || c == ']' || c == '}';
@@ -169,11 +169,10 @@ static bool read_beyond_ascii(Reader *r)
         r->at += size;
         return true;
     }
-    return autocorrect_refuse(
-        r,
-        "the letter %.*s (U+%04X) cannot stand here: names are made of a-z, A-Z, 0-9 and "
-        "_, and texts stand in quotes",
-        (int)size, r->at, (unsigned)letter);
+    return autocorrect_refuse(r,
+                              "unexpected character %.*s (U+%04X); names consist of a-z, A-Z, 0-9 "
+                              "and _, and strings require quotes",
+                              (int)size, r->at, (unsigned)letter);
 }
 
 bool autocorrect_characters(lua_State *L, Slice source, Text *out, SourceProblem *problem)

@@ -113,8 +113,8 @@ bool autocorrect_read_dash(Reader *r, uint32_t size, int32_t letter)
     Verdict verdict = judge(r, rest, false, letter == 0x2014);
     if (verdict == IS_UNCLEAR)
         return autocorrect_refuse(
-            r, "the dash %.*s (U+%04X) can be a minus or begin a comment; write - or --", (int)size,
-            r->at, (unsigned)letter);
+            r, "the dash %.*s (U+%04X) is ambiguous; write - for a minus sign or -- for a comment",
+            (int)size, r->at, (unsigned)letter);
     r->at = rest;
     if (verdict == IS_COMMENT) autocorrect_put_comment(r);
     else autocorrect_put_token(r, "-", 1, BEFORE_OPERATOR);
@@ -127,7 +127,7 @@ bool autocorrect_read_block_comment(Reader *r)
     while (at + 1 < r->end && (at[0] != '*' || at[1] != '/')) at++;
     if (at + 1 >= r->end)
         return autocorrect_refuse(r,
-                                  "the comment that /* opens does not end; Lua's are --[[ ... ]]");
+                                  "unterminated /* comment; Lua comments are written --[[ ... ]]");
     for (; r->at < at + 2; r->at++) autocorrect_put(r, *r->at == '\n' ? "\n" : " ", 1);
     return true;
 }

@@ -101,11 +101,11 @@ static bool hint_sign(const Place *place)
         const char *sign, *says;
     } rows[] = {
         {"=>", "=> is not Lua; a function is function(x) ... end, a field is name = value"},
-        {"->", "-> is not Lua; a function of a thing is called with a colon, as in c.n1:kill()"},
-        {"?", "Lua has no ? : for a choice; write a and b or c"},
-        {"$", "$ is not Lua; names have no sign before them"},
-        {"@", "@ is not Lua; names have no sign before them"},
-        {"\\", "\\ stands in texts only"},
+        {"->", "-> is not Lua; call a method with a colon, as in c.n1:kill()"},
+        {"?", "Lua has no ? : operator; write a and b or c"},
+        {"$", "$ is not Lua; variable names have no prefix"},
+        {"@", "@ is not Lua; variable names have no prefix"},
+        {"\\", "\\ is only valid inside a string"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (token_is(place->tokens, place->at, rows[i].sign))
@@ -121,7 +121,7 @@ static bool hint_table(const Place *place)
     const Tokens *tokens = place->tokens;
     if (token_is(tokens, place->at, "[") &&
         token_is_any(tokens, place->last, values, ARRAY_LENGTH(values)))
-        return !error_set(place->what, "a list stands in curly brackets, as in { 1, 2, 3 }");
+        return !error_set(place->what, "write a list with braces, as in { 1, 2, 3 }");
     if (!token_is(tokens, place->at, ":")) return false;
     uint32_t before = token_before(tokens, place->last), behind = token_after(tokens, place->next);
     bool is_field = token_is(tokens, before, "{") || token_is(tokens, before, ",");
@@ -129,7 +129,7 @@ static bool hint_table(const Place *place)
                  (token_is(tokens, behind, "(") || token_is(tokens, behind, "{") ||
                   is_string(tokens, behind));
     return is_field && !calls &&
-           !error_set(place->what, "a field of a table is written name = value, without a colon");
+           !error_set(place->what, "write a table field as name = value, without a colon");
 }
 
 /* wait 5, c.n1:cli PING, c.n1:kill */
@@ -143,11 +143,10 @@ static bool hint_call(const Place *place)
     const char *name = place->token->chars;
     if (is_number(tokens, place->next) && on_line(place, place->next)) {
         if (is_wait)
-            return !error_set(place->what,
-                              "a duration stands in quotes, with its unit: wait \"%.*ss\"",
+            return !error_set(place->what, "a duration requires quotes and a unit: wait \"%.*ss\"",
                               size_of(next), next->chars);
-        return !error_set(place->what, "a number stands in brackets: %.*s(%.*s)", size, name,
-                          size_of(next), next->chars);
+        return !error_set(place->what, "a numeric argument requires parentheses: %.*s(%.*s)", size,
+                          name, size_of(next), next->chars);
     }
     return false;
 }
@@ -162,9 +161,9 @@ static bool hint_method(const Place *place)
         is_string(tokens, place->next))
         return false;
     if (is_word(tokens, place->next) && on_line(place, place->next))
-        return !error_set(place->what, "a text stands in quotes: %.*s \"%.*s ...\"", size, name,
+        return !error_set(place->what, "a string requires quotes: %.*s \"%.*s ...\"", size, name,
                           size_of(&tokens->items[place->next]), tokens->items[place->next].chars);
-    return !error_set(place->what, "a call has brackets: %.*s()", size, name);
+    return !error_set(place->what, "a function call requires parentheses: %.*s()", size, name);
 }
 
 /* if x = 5 then */
@@ -175,7 +174,7 @@ static bool hint_equals(const Place *place)
     if (!token_is_any(tokens, place->at, asks, ARRAY_LENGTH(asks))) return false;
     uint32_t behind = tokens_pass_expression(tokens, place->next);
     return token_is(tokens, behind, "=") &&
-           !error_set(place->what, "two values are compared with ==, not with =");
+           !error_set(place->what, "compare values with ==, not with =");
 }
 
 /* for i = 1 to 3, 1..3, 1.000.000, local my-node, If */
@@ -186,26 +185,27 @@ static bool hint_word(const Place *place)
     int size = size_of(token);
     if (token_is(tokens, place->at, "to") && is_number(tokens, place->last) &&
         is_number(tokens, place->next))
-        return !error_set(place->what, "a loop counts as in for i = 1, 3 do");
+        return !error_set(place->what, "write a numeric loop as for i = 1, 3 do");
     if (is_number(tokens, place->at)) {
         const char *dot = memchr(token->chars, '.', token->size);
         uint32_t rest = dot ? token->size - (uint32_t)(dot - token->chars) - 1 : 0;
         if (rest > 0 && memchr(dot + 1, '.', rest))
-            return !error_set(place->what, "%.*s is no number; write its digits without marks",
+            return !error_set(place->what,
+                              "%.*s is not a valid number; write the digits without separators",
                               size, token->chars);
         if (token_is(tokens, place->next, "..") &&
             is_number(tokens, token_after(tokens, place->next)))
-            return !error_set(place->what, "a loop counts as in for i = 1, 3 do");
+            return !error_set(place->what, "write a numeric loop as for i = 1, 3 do");
     }
     if (token_is(tokens, place->last, "local") && token_is(tokens, place->next, "-"))
-        return !error_set(place->what, "a name has no - in it; write _, as in %.*s_x", size,
+        return !error_set(place->what, "a name cannot contain -; write _, as in %.*s_x", size,
                           token->chars);
     for (size_t i = 0; i < ARRAY_LENGTH(keywords) && is_word(tokens, place->at); i++) {
         if (strlen(keywords[i]) != token->size ||
             strncasecmp(keywords[i], token->chars, token->size) != 0)
             continue;
-        return !error_set(place->what, "Lua's own words have small letters: %s, not %.*s",
-                          keywords[i], size, token->chars);
+        return !error_set(place->what, "Lua keywords are lowercase: %s, not %.*s", keywords[i],
+                          size, token->chars);
     }
     return false;
 }
@@ -223,8 +223,8 @@ static bool hint_statement(const Place *place)
         {"case", "if ... then ... elseif ... then ... end"},
         {"foreach", "for _, x in ipairs(list) do ... end"},
         {"unless", "if not ... then ... end"},
-        {"try", "local ok, why = pcall(f)"},
-        {"catch", "local ok, why = pcall(f)"},
+        {"try", "local ok, err = pcall(f)"},
+        {"catch", "local ok, err = pcall(f)"},
     };
     bool begins = place->last == NO_TOKEN || !on_line(place, place->last);
     bool is_own = token_is(place->tokens, place->next, "=") ||

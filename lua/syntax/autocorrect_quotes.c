@@ -68,11 +68,10 @@ bool autocorrect_read_curly(Reader *r, Meaning kind, uint32_t size, int32_t lett
     const char *close = find_close(at, r->end, kind, false, &used);
     if (!close) close = find_close(at, r->end, kind, true, &used);
     if (!close)
-        return autocorrect_refuse(
-            r,
-            "the quote %.*s (U+%04X) opens a text that does not end on this line; write "
-            "texts as \"...\"",
-            (int)size, r->at, (unsigned)letter);
+        return autocorrect_refuse(r,
+                                  "the string opened by %.*s (U+%04X) is not closed on this line; "
+                                  "write strings as \"...\"",
+                                  (int)size, r->at, (unsigned)letter);
     r->at = close + used;
     if (letter == 0xAB || letter == 0xBB) { /* French: blanks inside belong to the quotes */
         const char *last = at;
@@ -116,12 +115,11 @@ bool autocorrect_read_backtick(Reader *r)
     }
     const char *at = r->at + 1;
     const char *close = at < r->end ? memchr(at, '`', (size_t)(r->end - at)) : NULL;
-    if (!close)
-        return autocorrect_refuse(r, "the quote ` opens a text that does not end; write \"...\"");
+    if (!close) return autocorrect_refuse(r, "the string opened by ` is not closed; write \"...\"");
     for (const char *c = at; c + 1 < close; c++) {
         if (c[0] == '$' && c[1] == '{')
-            return autocorrect_refuse(r, "`${...}` is not Lua; a value is put into a text as in "
-                                         "say(\"n is %%s\", n)");
+            return autocorrect_refuse(
+                r, "`${...}` is not Lua; format a value as in say(\"n is %%s\", n)");
     }
     r->at = close + 1;
     if (memchr(at, '\n', (size_t)(close - at))) {

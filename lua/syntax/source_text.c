@@ -2,6 +2,7 @@
 #include "lua/syntax/source_text.h"
 
 #include "sim/base/array.h"
+#include "sim/base/utf8.h"
 
 #include <errno.h>
 #include <iconv.h>
@@ -15,25 +16,9 @@ static bool refuse(SourceProblem *problem, int line, const char *sentence)
 
 int32_t source_letter(const char *chars, size_t size, uint32_t *used)
 {
-    static const int32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-    unsigned char first = (unsigned char)chars[0];
-    uint32_t length = first < 0x80   ? 1
-                      : first < 0xC2 ? 0
-                      : first < 0xE0 ? 2
-                      : first < 0xF0 ? 3
-                      : first < 0xF5 ? 4
-                                     : 0;
-    *used = 1;
-    if (length == 0 || length > size) return -1;
-    int32_t letter = length == 1 ? first : first & (0x7F >> length);
-    for (uint32_t i = 1; i < length; i++) {
-        if (((unsigned char)chars[i] & 0xC0) != 0x80) return -1;
-        letter = letter << 6 | (chars[i] & 0x3F);
-    }
-    if (letter < least[length] || letter > 0x10FFFF || (letter >= 0xD800 && letter < 0xE000))
-        return -1;
-    *used = length;
-    return letter;
+    uint32_t code_point = 0, length = utf8_decode((Slice){chars, (uint32_t)size}, 0, &code_point);
+    *used = length > 0 ? length : 1;
+    return length > 0 ? (int32_t)code_point : -1;
 }
 
 /* --- which encoding --- */
@@ -122,13 +107,13 @@ static bool is_document(Slice bytes, SourceProblem *problem)
     static const struct {
         const char *mark, *what;
     } kinds[] = {
-        {"{\\rtf", "a document with formats (RTF); save it as plain text"},
-        {"PK\3\4", "a packed document (docx, odt, zip); save it as plain text"},
-        {"%PDF", "a PDF; copy its text into a file of plain text"},
-        {"\x1F\x8B", "packed (gzip); unpack it first"},
-        {"<!DOCTYPE", "a web page; save the text of the scenario alone"},
-        {"<!doctype", "a web page; save the text of the scenario alone"},
-        {"<html", "a web page; save the text of the scenario alone"},
+        {"{\\rtf", "an RTF document; save it as plain text"},
+        {"PK\3\4", "a ZIP archive or office document (docx, odt); save it as plain text"},
+        {"%PDF", "a PDF; copy its text into a plain text file"},
+        {"\x1F\x8B", "a gzip file; decompress it first"},
+        {"<!DOCTYPE", "a web page; save only the text of the scenario"},
+        {"<!doctype", "a web page; save only the text of the scenario"},
+        {"<html", "a web page; save only the text of the scenario"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
         if (begins(bytes, kinds[i].mark, (uint32_t)strlen(kinds[i].mark)))
@@ -168,9 +153,10 @@ static bool convert(const char *encoding, Slice bytes, Text *out, SourceProblem 
     int line = 1;
     for (uint32_t i = 0; i < out->size; i++) line += out->chars[i] == '\n';
     problem->line = line;
-    return error_set(&problem->what,
-                     "the file begins as %s and goes on as something else here; save it as UTF-8",
-                     encoding);
+    return error_set(
+        &problem->what,
+        "the file starts as %s but has a different encoding from here on; save it as UTF-8",
+        encoding);
 }
 
 static bool decode(Slice bytes, Text *out, SourceProblem *problem)
@@ -186,16 +172,16 @@ static bool decode(Slice bytes, Text *out, SourceProblem *problem)
     }
     if (letters > 0) {
         problem->line = line_of(bytes, foreign);
-        return error_set(&problem->what,
-                         "the byte \\x%02X is no UTF-8, and other letters of the file are; save it "
-                         "as UTF-8",
-                         (unsigned char)*foreign);
+        return error_set(
+            &problem->what,
+            "the byte \\x%02X is invalid in a file that is otherwise UTF-8; save it as UTF-8",
+            (unsigned char)*foreign);
     }
     const char *other = find_no_western(bytes);
     if (!other) return convert("WINDOWS-1252", bytes, out, problem);
     return refuse(problem, line_of(bytes, other),
-                  "these letters are neither UTF-8 nor Windows-1252, and no other encoding can be "
-                  "told from its bytes; save the file as UTF-8");
+                  "the encoding is neither UTF-8 nor Windows-1252 and cannot be detected; save the "
+                  "file as UTF-8");
 }
 
 /* Each end of a line, as Lua counts them, becomes one line feed. */

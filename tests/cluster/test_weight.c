@@ -243,10 +243,10 @@ static void mistakes_are_told(void)
     static const struct {
         const char *source, *word;
     } wrong[] = {
-        {"weight = 2.5", "weight must be a whole number"},
+        {"weight = 2.5", "weight must be an integer"},
         {"weight = 10, pipeline = 5", "has no pipeline"},
         {"weight = 10, mix = { mget = 1 }", "sends SET and GET only"},
-        {"weight = 10 } c:ledger", "the ledger follows single writes"},
+        {"weight = 10 } c:ledger", "cannot track individual writes"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(wrong); i++) {
         char source[200];

@@ -45,7 +45,7 @@ wants 2 drill three.lua --faults zones
 holds "no word about missing zones" grep -q 'this cluster has none of them' err
 wants 2 drill three.lua --set fault=n1
 wants 2 run three.lua --set fault=n9
-holds "no hint at a node" grep -q 'no node or fault is called "n9"' err
+holds "no hint at a node" grep -q 'unknown node or fault "n9"' err
 echo 'node {}' >lone.lua
 wants 2 drill lone.lua
 echo 'while true do wait "1min" end' >endless.lua

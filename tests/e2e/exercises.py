@@ -74,7 +74,7 @@ def find_answers(scenario: Scenario) -> tuple[Answers, Answers]:
                 # Durations are printed rounded, so the middle of the range is taken.
                 times = [float(end[1]) * (1000 if end[2] == "s" else 1) for end in rounded if end]
                 right[name], wrong[name] = f"{sum(times) / len(times):.3f}ms" if times else ends[0], trial
-        form = re.search(rf"{name}=\w*: (\d+) letters are wanted, each of (\w+)", rows[0]["note"])
+        form = re.search(rf"{name}=\w*: expected (\d+) letters, each one of (\w+)", rows[0]["note"])
         if form:
             letters[name] = (int(form[1]), form[2])
     for name, (size, alphabet) in letters.items():

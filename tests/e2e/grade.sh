@@ -34,7 +34,7 @@ holds "UTF-16 is not read" grep -q '^Anna Müller	2	1	3	3' wide/marks.csv
 # A mistake concerns its line alone.
 printf 'Anna,yn,33\nBen,y,33\nCleo,yn,many\nDora,yn,33\n' >class.csv
 wants 2 grade quiz.lua --answers class.csv -o some
-holds "no line and remedy" grep -q '^slotscope: class.csv:2: Ben: answers=y: 2 letters are wanted, each of ny$' err
+holds "no line and remedy" grep -q '^slotscope: class.csv:2: Ben: answers=y: expected 2 letters, each one of ny$' err
 holds "the other answer of Ben is lost" grep -q '^Ben,0,1,1,3,' some/marks.csv
 holds "Dora's marks are lost" grep -q '^Dora,2,1,3,3,' some/marks.csv
 printf 'name,answrs\nAnna,yn\n' >class.csv

@@ -92,14 +92,14 @@ local function plan(state, view, options)
     result.nodes[i] = { node = row.node, before = total > 0 and loads[row] / total or 0, slots = 0 }
     for _, each in ipairs(slots[row]) do
       if each.weight <= total / #rows then break end
-      result.hot[#result.hot + 1] = object.strict({ slot = each.slot, node = row.node, share = each.weight / total }, "a hot slot")
+      result.hot[#result.hot + 1] = object.strict({ slot = each.slot, node = row.node, share = each.weight / total }, "the hot slot")
     end
   end
   local moves = off and choose_moves(slots, loads, rows, wants) or {}
   for i, row in ipairs(rows) do
     result.nodes[i].after = total > 0 and loads[row] / total or 0
     result.nodes[i].slots = #tables.filter(moves, function(move) return move.to == row end)
-    object.strict(result.nodes[i], "a node of the result")
+    object.strict(result.nodes[i], "the entry of nodes")
   end
   return steps_of(moves), result
 end
@@ -110,9 +110,9 @@ end
 ---@return any error
 ---@return string? output
 function balance.rebalance(self, options)
-  if not weigh[options.by] then fail("rebalance: by is \"slots\", \"keys\", \"bytes\" or \"operations\", not %s", shown(options.by)) end
-  if options.atomic then fail("rebalance: atomic = true moves by slots only; leave out by = %s", shown(options.by)) end
-  if options.plan then fail("rebalance: plan = true forecasts moves by slots only; leave out by = %s", shown(options.by)) end
+  if not weigh[options.by] then fail("rebalance: by must be \"slots\", \"keys\", \"bytes\" or \"operations\", not %s", shown(options.by)) end
+  if options.atomic then fail("rebalance: atomic = true requires by = \"slots\"; remove by = %s", shown(options.by)) end
+  if options.plan then fail("rebalance: plan = true requires by = \"slots\"; remove by = %s", shown(options.by)) end
   local last = options.last and duration.to_ns(options.last, "rebalance: last") or 60 * duration.SECOND
   return executor.run(self, "rebalance_by_" .. options.by, options, function(state)
     state.last = last
@@ -130,7 +130,7 @@ function balance.rebalance(self, options)
       put(state, "Slot %d alone has %.1f %% of the %s. It stays at %s: a slot cannot be divided.\n", hot.slot, hot.share * 100, options.by, hot.node)
     end
     result.slots, result.keys, result.took = state.moved.slots, state.moved.keys, duration.from_ns(core.now() - state.began)
-    return object.strict(result, "what rebalance returns")
+    return object.strict(result, "the result of rebalance")
   end)
 end
 

@@ -218,7 +218,7 @@ function admin.info(state)
     primaries[i], sum = { node = member.node, keys = keys, slots = member.slots, replicas = member.replicas }, sum + keys
   end
   put(state, "[OK] %d keys in %d masters.\n%.2f keys per slot on average.\n", sum, #primaries, sum / 16384)
-  return object.strict({ keys = sum, primaries = primaries }, "what info returns")
+  return object.strict({ keys = sum, primaries = primaries }, "the result of info")
 end
 
 ---Whether all members report the same slot owners.

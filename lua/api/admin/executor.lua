@@ -122,7 +122,7 @@ end
 ---@param method string
 function executor.check_member(nodes, node, method)
   registry.host_of(node, method .. ": the node")
-  if not tables.index_of(nodes, node) then fail("%s: %s is no member", method, node.name) end
+  if not tables.index_of(nodes, node) then fail("%s: %s is not a member of the cluster", method, node.name) end
 end
 
 return executor

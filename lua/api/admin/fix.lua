@@ -280,7 +280,7 @@ function cluster_methods.fix(self, options)
     admin.load(state, nodes)
     admin.info(state)
     admin.check(state, false, { open_slot = fix_open, holes = fix_holes })
-    return object.strict(state.fixed, "what fix returns")
+    return object.strict(state.fixed, "the result of fix")
   end)
 end
 

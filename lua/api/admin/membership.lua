@@ -70,7 +70,7 @@ end
 local function await_known(state, nodes)
   local function is_behind(node) return core.known(registry.node_hosts[node]) < #nodes end
   if scheduler.wait_until(function() return not tables.find(nodes, is_behind) end, duration.from_ns(JOIN_TIMEOUT)) then return end
-  core.warn(state.line, state.method .. " is incomplete", "not all nodes know each other after 10 min")
+  core.warn(state.line, state.method .. " is incomplete", "the nodes do not all know each other after 10 min")
 end
 
 -- Like redis-cli, takes the replicas in turn from the nodes after the primaries, the first of them last.
@@ -156,7 +156,7 @@ function cluster_methods.create(self, options)
   local replicas = check.integer(options.replicas or registry.members[self].replicas, 0, 20, "create: replicas")
   if registry.members[self].formed then
     if replicas == registry.members[self].replicas then return end -- so that a scenario only needs to add `formed = true`
-    fail("create: the cluster is formed already, with %d replicas of each primary", registry.members[self].replicas)
+    fail("create: the cluster is already formed, with %d replicas per primary", registry.members[self].replicas)
   end
   local plan = clusters.plan(nodes, replicas, "create")
   local done, err, text = operation.run("create", options, function(state)
@@ -210,7 +210,7 @@ local function add(state, nodes, node, replica_of)
     put(state, ">>> Configure node as replica of %s.\n", primary.address)
     try(state, member, "CLUSTER REPLICATE " .. primary.id)
     local advice = credentials.replication_advice(node, primary.node)
-    if advice ~= "" then core.warn(state.line, format("%s cannot copy the data of %s", node, primary.node), advice:sub(3)) end
+    if advice ~= "" then core.warn(state.line, format("%s cannot replicate %s", node, primary.node), advice:sub(3)) end
   end
   put(state, "[OK] New node added correctly.\n")
   return node
@@ -227,7 +227,7 @@ function cluster_methods.add_node(self, node, options)
   registry.host_of(node, "add_node: the node")
   options = operation.check_options(options or {}, { replica_of = "any" }, "add_node")
   if options.replica_of and options.replica_of ~= true then registry.host_of(options.replica_of, "add_node: replica_of") end
-  if tables.index_of(nodes, node) then fail("add_node: %s is a member already", node.name) end
+  if tables.index_of(nodes, node) then fail("add_node: %s is already a member of the cluster", node.name) end
   servers.check_default_profile(node)
   return operation.run("add_node", options, function(state)
     add(state, nodes, node, options.replica_of)
@@ -270,7 +270,7 @@ function cluster_methods.del_node(self, node, options)
   registry.host_of(node, "del_node: the node")
   options = operation.check_options(options or {}, {}, "del_node")
   local place = tables.index_of(nodes, node)
-  if not place then fail("del_node: %s is no member", node.name) end
+  if not place then fail("del_node: %s is not a member of the cluster", node.name) end
   return operation.run("del_node", options, function(state)
     delete(state, nodes, node)
     table.remove(nodes, place)

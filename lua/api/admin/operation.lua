@@ -61,8 +61,8 @@ end
 ---@param self Operation
 function operation_methods.stop_after_step(self)
   local state = state_of(self, "stop_after_step")
-  if state.over then fail("this operation is over") end
-  if not state.at then fail("only an operation in steps can stop between them, as c:rolling_restart does; operation:pause() stops any") end
+  if state.over then fail("the operation has already ended") end
+  if not state.at then fail("stop_after_step requires a step-wise operation such as c:rolling_restart(); use operation:pause() for others") end
   state.stops = true
   operation.record_step(state)
 end
@@ -71,7 +71,7 @@ end
 ---@return Operation
 function operation_methods.again(self)
   local state = state_of(self, "again")
-  if not state.over then fail("this operation is still at work") end
+  if not state.over then fail("the operation is still running") end
   return state.again()
 end
 
@@ -253,7 +253,7 @@ end
 ---@return Operation
 function cluster_methods.operation(self)
   registry.nodes_of(self, "operation")
-  if not latest then fail("no operator has worked yet; c:rolling_restart() and c:reshard {} are operators") end
+  if not latest then fail("no operation has started yet; start one first, such as c:rolling_restart() or c:reshard {}") end
   return handle_of(latest)
 end
 

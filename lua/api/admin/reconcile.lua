@@ -23,7 +23,7 @@ local function snapshot_of(view)
   for i, row in ipairs(view.rows) do
     snapshot.nodes[i] = object.strict({ node = row.node, zone = row.node.zone, answers = row.answers, is_dead = row.refuses or false,
       role = row.is_replica and "replica" or "primary", primary = row.primary and row.primary.node, slots = row.slots, fails = count_fails(view, row) },
-      "a node of the view", { primary = true })
+      "the node entry", { primary = true })
   end
   return object.strict(snapshot, "the view")
 end
@@ -49,9 +49,9 @@ local function check_action(action)
   local names = tables.names_of(actions)
   names[#names + 1] = "replace"
   if type(action) ~= "table" or tables.creation_order[action] or type(action[1]) ~= "string" then
-    fail("reconcile: the function returns an action such as { \"restart\", node }, or nil, not %s", shown(action))
+    fail("reconcile: the function must return nil or an action such as { \"restart\", node }, not %s", shown(action))
   end
-  if not actions[action[1]] and action[1] ~= "replace" then fail("reconcile: there is no action %s%s", shown(action[1]), errors.hint(action[1], names)) end
+  if not actions[action[1]] and action[1] ~= "replace" then fail("reconcile: unknown action %s%s", shown(action[1]), errors.hint(action[1], names)) end
   registry.host_of(action[2], "reconcile: the node of the action")
 end
 
@@ -115,13 +115,13 @@ end
 function cluster_methods.reconcile(self, desired, options)
   registry.nodes_of(self, "reconcile")
   options = operation.check_options(options or {}, { pace = "any" }, "reconcile")
-  if options.background then fail "reconcile does one small action; spawn or every lets it work beside the script, as in every(\"1s\", function() c:reconcile(f) end)" end
+  if options.background then fail "reconcile does not support background; call it periodically, as in every(\"1s\", function() c:reconcile(f) end)" end
   if type(desired) == "function" then return act_for_function(self, options, desired) end
   if type(desired) ~= "table" or tables.creation_order[desired] then
-    fail("reconcile wants what is desired, as in { primaries = 6, replicas = 1, zones = true }, or a function, not %s", shown(desired))
+    fail("reconcile expects a function or the desired state, as in { primaries = 6, replicas = 1, zones = true }, not %s", shown(desired))
   end
   check.options(desired, { primaries = "number", replicas = "number", zones = "boolean" }, "reconcile", "operation")
-  if (desired.primaries == nil) ~= (desired.replicas == nil) then fail "reconcile wants primaries and replicas together, as in { primaries = 6, replicas = 1 }" end
+  if (desired.primaries == nil) ~= (desired.replicas == nil) then fail "reconcile expects both primaries and replicas, as in { primaries = 6, replicas = 1 }" end
   if desired.primaries then
     check.integer(desired.primaries, 1, 1000, "reconcile: primaries")
     check.integer(desired.replicas, 0, 20, "reconcile: replicas")

@@ -288,7 +288,7 @@ function cluster_methods.drain(self, node, options)
     end)) do
       if step[1] == "promote" then successor = step[2] end
     end
-    return object.strict({ successor = successor, slots = state.moved.slots, keys = state.moved.keys, took = duration.from_ns(core.now() - state.began) }, "what drain returns",
+    return object.strict({ successor = successor, slots = state.moved.slots, keys = state.moved.keys, took = duration.from_ns(core.now() - state.began) }, "the result of drain",
       { successor = true })
   end)
 end

@@ -12,7 +12,7 @@ local move_options = { pipeline = "number", pace = "any", replace = "boolean", p
 local function read_move_options(options, allowed, method)
   for name, kind in pairs(move_options) do allowed[name] = kind end
   operation.check_options(options, allowed, method)
-  if options.atomic and options.plan then fail("%s: there is a forecast only for the classic way; leave out atomic", method) end
+  if options.atomic and options.plan then fail("%s: plan = true cannot forecast an atomic migration; remove atomic", method) end
   return { pipeline = check.integer(options.pipeline or 10, 1, 100000, method .. ": pipeline"), replace = options.replace, plan = options.plan,
     atomic = options.atomic,
     pace = options.pace and duration.to_ns(options.pace, method .. ": pace") }
@@ -88,7 +88,7 @@ local function execute(state, moves, how, after)
     keys = keys + migration.move(state, state.members[moves[i + 1]], state.members[moves[i + 2]], moves[i], how)
     if after then after(i) end
   end
-  return object.strict({ slots = #moves // 3, keys = keys, took = duration.from_ns(core.now() - start) }, "what an operation returns")
+  return object.strict({ slots = #moves // 3, keys = keys, took = duration.from_ns(core.now() - start) }, "the result of the operation")
 end
 
 local function position_of(state, node, method)
@@ -157,7 +157,7 @@ local function read_slots(options)
   if not first then fail("reshard: slots must be a number of slots or a range such as \"100-199\", not %s", shown(options.slots)) end
   first = check.integer(tonumber(first), 0, 16383, "reshard: the first slot")
   last = check.integer(tonumber(last), first, 16383, "reshard: the last slot")
-  if options.from ~= nil then fail("reshard: slots that are named come from their owners; leave out from") end
+  if options.from ~= nil then fail("reshard: a slot range moves from its current owners; remove from") end
   return last - first + 1, first, last
 end
 
@@ -225,7 +225,7 @@ function cluster_methods.rebalance(self, options)
   local weights = options.weights or {}
   for node, weight in pairs(weights) do
     registry.host_of(node, "rebalance: weights")
-    if type(weight) ~= "number" or weight < 0 then fail("rebalance: the weight of %s must be a number from 0, not %s", node.name, shown(weight)) end
+    if type(weight) ~= "number" or weight < 0 then fail("rebalance: the weight of %s must be a non-negative number, not %s", node.name, shown(weight)) end
   end
   if options.by and options.by ~= "slots" then return balance.rebalance(self, options) end
   return operation.run("rebalance", options, function(state)

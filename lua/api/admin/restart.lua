@@ -203,7 +203,7 @@ local function restart_all(state, key, nodes, change)
   all[key] = nil
   local promoted = #tables.filter(steps, function(step) return step[1] == "promote" end)
   return object.strict({ restarted = state.restarted, promoted = promoted, alone = state.alone, took = duration.from_ns(core.now() - state.began) },
-    "what a restart returns")
+    "the result of the restart")
 end
 
 ---@param self Cluster
@@ -214,11 +214,11 @@ end
 ---@return string? output
 function cluster_methods.resize(self, node, options)
   executor.check_member(registry.nodes_of(self, "resize"), node, "resize")
-  if type(options) ~= "table" then fail("resize wants the new machine, as in c:resize(c.n1, { memory = \"16GB\" }), not %s", shown(options)) end
+  if type(options) ~= "table" then fail("resize expects machine options, as in c:resize(c.n1, { memory = \"16GB\" }), not %s", shown(options)) end
   local allowed, machine = { pace = "any" }, {}
   for name, kind in pairs(machines.options) do allowed[name], machine[name] = kind, options[name] end
   operation.check_options(options, allowed, "resize")
-  if next(machine) == nil then fail("resize wants at least one of %s", table.concat(tables.names_of(machines.options), ", ")) end
+  if next(machine) == nil then fail("resize expects at least one of %s", table.concat(tables.names_of(machines.options), ", ")) end
   machines.values(registry.node_hosts[node], machine, "resize") -- validates the options before anything stops
   return executor.run(self, "resize", options, function(state)
     return restart_all(state, "resize " .. node.name, { node }, function() machines.set(registry.node_hosts[node], machine, "resize") end)

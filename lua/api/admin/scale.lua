@@ -205,7 +205,7 @@ function cluster_methods.scale(self, options)
   local nodes = registry.nodes_of(self, "scale")
   check.table(options, "scale", "c:scale { primaries = 6, replicas = 1 }")
   operation.check_options(options, { primaries = "number", replicas = "number", pace = "any" }, "scale")
-  if not options.primaries and not options.replicas then fail "scale wants primaries or replicas, as in c:scale { primaries = 6, replicas = 1 }" end
+  if not options.primaries and not options.replicas then fail "scale expects primaries or replicas, as in c:scale { primaries = 6, replicas = 1 }" end
   local primaries = options.primaries and check.integer(options.primaries, 1, 1000, "scale: primaries")
   local replicas = options.replicas and check.integer(options.replicas, 0, 20, "scale: replicas")
   return executor.run(self, "scale", options, function(state)
@@ -224,7 +224,7 @@ function cluster_methods.scale(self, options)
       if step[1] == "add" then joined = joined + 1 elseif step[1] == "remove" then left = left + 1 end
     end
     return object.strict({ nodes = #nodes, joined = joined, left = left, slots = state.moved.slots, keys = state.moved.keys,
-      took = duration.from_ns(core.now() - state.began) }, "what scale returns")
+      took = duration.from_ns(core.now() - state.began) }, "the result of scale")
   end)
 end
 

@@ -187,7 +187,7 @@ function cluster_methods.spread_zones(self, options)
     end)) do
       if step[1] == "promote" then promoted = promoted + 1 else moved = moved + 1 end
     end
-    return object.strict({ promoted = promoted, moved = moved, took = duration.from_ns(core.now() - state.began) }, "what spread_zones returns")
+    return object.strict({ promoted = promoted, moved = moved, took = duration.from_ns(core.now() - state.began) }, "the result of spread_zones")
   end)
 end
 

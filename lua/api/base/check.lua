@@ -10,7 +10,7 @@ local check = {}
 ---@param example string?
 function check.callback(value, what, example)
   if type(value) ~= "function" then
-    fail("%s wants a function%s, not %s", what, example and ", as in " .. example or "", shown(value))
+    fail("%s expects a function%s, not %s", what, example and ", as in " .. example or "", shown(value))
   end
 end
 
@@ -21,7 +21,7 @@ end
 ---@return integer
 function check.integer(value, low, high, what)
   if type(value) ~= "number" or value ~= math.floor(value) or value < low or value > high then
-    fail("%s must be a whole number from %d to %d, not %s", what, low, high, shown(value))
+    fail("%s must be an integer from %d to %d, not %s", what, low, high, shown(value))
   end
   return math.floor(value)
 end
@@ -37,7 +37,7 @@ function check.fraction(value, what)
     if number then number = number / 100 end
   end
   if type(number) ~= "number" or not (number >= 0 and number <= 1) then
-    fail("%s must be a share from 0 to 1 or a text such as \"5%%\", not %s", what, shown(value))
+    fail("%s must be a number from 0 to 1 or a percentage such as \"5%%\", not %s", what, shown(value))
   end
   return math.floor(number * 1000000 + 0.5)
 end
@@ -55,7 +55,7 @@ function check.rate(value, what)
     if number then number = number * BYTES[unit] end
   end
   if type(number) == "number" and number >= 1000 and number < 1e15 then return math.floor(number) end
-  fail("%s must be bytes a second, from 1000 or \"1KB\" on, not %s", what, shown(value))
+  fail("%s must be at least 1000 bytes per second, as a number or a string such as \"10MB\", not %s", what, shown(value))
 end
 
 ---Checks option names and types ("any": the caller checks it). `kind` selects a list of base/suggestions.lua.
@@ -64,14 +64,14 @@ end
 ---@param what string
 ---@param kind string?
 function check.options(given, allowed, what, kind)
-  if type(given) ~= "table" or core.meta(given) then fail("%s wants a table { ... }, not %s", what, shown(given)) end
+  if type(given) ~= "table" or core.meta(given) then fail("%s expects a table { ... }, not %s", what, shown(given)) end
   for _, key in ipairs(tables.sorted_keys(given)) do
     local want, value = allowed[key], given[key]
     if type(key) == "number" and want == nil then
-      fail("%s: %s stands without a name; a decimal number has a point, as in 2.5", what, shown(value))
+      fail("%s: the value %s has no option name; write decimal numbers with a point, as in 2.5", what, shown(value))
     end
     local names = want == nil and tables.names_of(allowed)
-    if names then fail("%s does not know %s%s", what, shown(key), kind and suggestions.hint(kind, key, names) or errors.hint(key, names)) end
+    if names then fail("%s: unknown option %s%s", what, shown(key), kind and suggestions.hint(kind, key, names) or errors.hint(key, names)) end
     if want ~= "any" and type(value) ~= want then fail("%s: %s must be a %s, not %s", what, key, want, shown(value)) end
   end
 end
@@ -83,7 +83,7 @@ end
 function check.types(options, allowed, what)
   for name, want in pairs(allowed) do
     if options[name] ~= nil and want ~= "any" and type(options[name]) ~= want then
-      fail("%s: %s must be a %s, not %s", what, name, want == "string" and "text" or want, shown(options[name]))
+      fail("%s: %s must be a %s, not %s", what, name, want, shown(options[name]))
     end
   end
 end
@@ -92,14 +92,14 @@ end
 ---@param what string
 ---@param example string
 function check.table(value, what, example)
-  if type(value) ~= "table" or core.meta(value) then fail("%s wants a table, as in %s, not %s", what, example, shown(value)) end
+  if type(value) ~= "table" or core.meta(value) then fail("%s expects a table, as in %s, not %s", what, example, shown(value)) end
 end
 
 ---@param name string
 ---@param what string
 function check.name(name, what)
   if name:find("^[%a_\x80-\xff][%w_\x80-\xff]*$") then return end
-  fail("%s: the name %s must be letters of any script, digits and _, beginning with a letter", what, shown(name))
+  fail("%s: the name %s must start with a letter and contain only letters, digits and _", what, shown(name))
 end
 
 ---Rejects a further argument, as in isolate(c.n1, "5s"), which Lua would ignore.
@@ -107,7 +107,7 @@ end
 ---@param example string
 ---@param ... any
 function check.no_duration(what, example, ...)
-  if select("#", ...) > 0 then fail("%s takes no time; write %s", what, example) end
+  if select("#", ...) > 0 then fail("%s does not take a duration; write %s", what, example) end
 end
 
 return check

@@ -22,7 +22,7 @@ local function part(text, whole, mark, rest, word)
   local unit = units[word] or units[word:lower()]
   if not unit or (mark == "") ~= (rest == "") or whole .. rest == "" then return nil end
   if mark == "," and #rest == 3 then
-    return nil, format("\"%s\" can mean %s.%s or %s%s; write a point, or no mark at all", text, whole, rest, whole, rest)
+    return nil, format("\"%s\" is ambiguous; write %s.%s or %s%s", text, whole, rest, whole, rest)
   end
   return core.parse((whole == "" and "0" or whole) .. (mark == "" and "" or ".") .. rest .. unit)
 end
@@ -60,7 +60,7 @@ function duration.is(value) return type(value) == "table" and core.meta(value) =
 ---@param ns number
 ---@return Duration
 function duration.from_ns(ns)
-  if ns ~= ns or ns >= duration.MAX then fail("a duration became too long") end
+  if ns ~= ns or ns >= duration.MAX then fail("the duration is too long") end
   if ns < 0 then fail("a duration cannot be negative") end
   return setmetatable({ ns = math.floor(ns) }, Duration)
 end
@@ -74,14 +74,14 @@ function duration.to_ns(value, what)
   if type(value) == "string" then
     local ns, err = duration.parse(value)
     if ns then return ns end
-    if value:find("^%s*%-") then fail("%s: %s is negative; time only goes forward", what, shown(value)) end
+    if value:find("^%s*%-") then fail("%s: the duration %s is negative", what, shown(value)) end
     fail("%s: %s", what, err)
   end
   if type(value) == "number" then
     if not (value >= 0 and value < 1e12) then fail("%s must be a duration such as \"5s\", not %s", what, shown(value)) end
     -- Redis and its client libraries count timeouts and latencies in milliseconds.
     local is_ms = what:find "latency$" or what:find "jitter$" or value >= 100 and what:find "timeout$" or value >= 1000 and value % 500 == 0
-    fail("%s is %s; write a duration with its unit, as in " .. (is_ms and "\"%sms\"" or "\"%ss\" or \"%sms\""), what, value, value, value < 100 and 500 or value)
+    fail("%s: %s has no unit; write a duration such as " .. (is_ms and "\"%sms\"" or "\"%ss\" or \"%sms\""), what, value, value, value < 100 and 500 or value)
   end
   fail("%s must be a duration such as \"5s\", not %s", what, shown(value))
 end
@@ -113,15 +113,15 @@ Duration.__sub = function(a, b)
 end
 Duration.__mul = function(a, b)
   if type(a) == "number" then a, b = b, a end
-  if type(b) ~= "number" then fail("a duration can be multiplied by a number only, not by %s", shown(b)) end
+  if type(b) ~= "number" then fail("a duration can only be multiplied by a number, not by %s", shown(b)) end
   return duration.from_ns(a.ns * (b + 0.0) + 0.5)
 end
 Duration.__div = function(a, b)
   if type(b) ~= "number" then return duration.to_ns(a, "the duration") / duration.to_ns(b, "the duration") end
-  if b == 0 or not duration.is(a) then fail("a duration cannot be divided by zero, nor a number by a duration") end
+  if b == 0 or not duration.is(a) then fail("cannot divide a duration by zero, or a number by a duration") end
   return duration.from_ns(a.ns / b + 0.5)
 end
-Duration.__newindex = function() fail("a duration cannot be changed") end
+Duration.__newindex = function() fail("a duration is read-only") end
 
 ---@return number
 function Duration:seconds() return self.ns / 1e9 end

@@ -70,7 +70,7 @@ local function text_of(value, room, open, depth)
     parts[i], room = part, room - #part - 2
   end
   open[value] = nil
-  if #parts < count then parts[#parts + 1] = format(#parts > 0 and "... %d more" or "... %d in all", count - #parts) end
+  if #parts < count then parts[#parts + 1] = format(#parts > 0 and "... %d more" or "... %d entries", count - #parts) end
   return "{ " .. table.concat(parts, ", ") .. " }"
 end
 
@@ -82,7 +82,7 @@ core.table_text(function(value) return contents_of(value, 600) or "table" end) -
 ---@return string
 function errors.shown(value)
   if type(value) == "string" then return "\"" .. errors.shortened(value, 40) .. "\"" end
-  if value == nil then return "nothing" end
+  if value == nil then return "nil" end
   if type(value) == "number" or type(value) == "boolean" then return tostring(value) end
   local meta = core.meta(value)
   local name = type(meta) == "table" and rawget(meta, "__name")

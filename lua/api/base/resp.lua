@@ -67,10 +67,10 @@ end
 ---@return string
 function resp.command_line(what, ...)
   local words, count = { ... }, select("#", ...)
-  if count == 0 then fail("%s wants a command, as in %s(\"CLUSTER INFO\")", what, what) end
+  if count == 0 then fail("%s expects a command, as in %s(\"CLUSTER INFO\")", what, what) end
   for i = 1, count do
     local kind = type(words[i])
-    if kind ~= "string" and kind ~= "number" then fail("%s: word %d must be a text or a number, not %s", what, i, shown(words[i])) end
+    if kind ~= "string" and kind ~= "number" then fail("%s: argument %d must be a string or a number, not %s", what, i, shown(words[i])) end
     words[i] = tostring(words[i])
     if count > 1 then words[i] = resp.quoted(words[i]) end
   end

@@ -17,14 +17,14 @@ function scheduler.wait(time) core.sleep(duration.to_ns(time, "wait")) end
 function scheduler.wait_until(condition, limit)
   check.callback(condition, "wait_until", "wait_until(function() return c:converged() end, \"30s\")")
   if not core.returns(condition) then
-    fail("wait_until: its function returns nothing; write return, as in wait_until(function() return c:converged() end, \"30s\")")
+    fail("wait_until: the function returns nothing; add return, as in wait_until(function() return c:converged() end, \"30s\")")
   end
   local start = core.now()
-  local last = start + (limit == nil and DEFAULT_TIMEOUT or duration.to_ns(limit, "wait_until: the limit"))
+  local last = start + (limit == nil and DEFAULT_TIMEOUT or duration.to_ns(limit, "wait_until: the timeout"))
   while not condition() do
     local time = core.now()
     if time >= last then
-      if limit == nil then fail("wait_until: still not so after an hour; give a limit, as in wait_until(f, \"30s\")") end
+      if limit == nil then fail("wait_until: the condition is still false after 1 h; pass a timeout, as in wait_until(f, \"30s\")") end
       return nil
     end
     core.pause(last - time < POLL_INTERVAL and last - time or POLL_INTERVAL)
@@ -59,7 +59,7 @@ end
 function scheduler.at(time, fn)
   local target = duration.to_ns(time, "at")
   check.callback(fn, "at", "at(\"10s\", function() ... end)")
-  if target < core.now() then fail("at: %s is past; it is %s now", duration.from_ns(target), duration.now()) end
+  if target < core.now() then fail("at: %s is in the past; the current time is %s", duration.from_ns(target), duration.now()) end
   core.spawn(false, function()
     core.sleep(target - core.now())
     fn()
@@ -71,7 +71,7 @@ end
 ---@return Task
 function scheduler.every(time, fn)
   local period = duration.to_ns(time, "every")
-  if period == 0 then fail("every wants a duration longer than nothing") end
+  if period == 0 then fail("every: the period must be greater than 0") end
   check.callback(fn, "every", "every(\"1s\", function() ... end)")
   local running = true
   core.spawn(true, function()

@@ -10,10 +10,10 @@ local stdlib = {}
 ---@param t table
 ---@return function, table, nil
 function stdlib.pairs(t)
-  if type(t) ~= "table" then fail("pairs wants a table, not %s", shown(t)) end
+  if type(t) ~= "table" then fail("pairs expects a table, not %s", shown(t)) end
   local meta = core.meta(t)
-  if tables.creation_order[t] and getmetatable(t) == "cluster" then fail("pairs wants a table, not a cluster; its nodes are in c.nodes") end
-  if tables.creation_order[t] or duration.is(t) then fail("pairs wants a table, not %s", shown(t)) end
+  if tables.creation_order[t] and getmetatable(t) == "cluster" then fail("pairs expects a table, not a cluster; use c.nodes") end
+  if tables.creation_order[t] or duration.is(t) then fail("pairs expects a table, not %s", shown(t)) end
   if type(meta) == "table" and rawget(meta, "__pairs") then return meta.__pairs(t) end
   local keys, at = tables.sorted_keys(t), 0
   return function()
@@ -28,7 +28,7 @@ function stdlib.pairs(t)
 end
 
 local function check_list(value, what)
-  if type(value) ~= "table" or tables.creation_order[value] then fail("%s wants a table, not %s", what, shown(value)) end
+  if type(value) ~= "table" or tables.creation_order[value] then fail("%s expects a table, not %s", what, shown(value)) end
 end
 
 ---@param list any[]
@@ -52,7 +52,7 @@ function stdlib.insert(list, ...)
     for i = size, at, -1 do list[i + 1] = list[i] end
     list[at] = value
   else
-    fail("table.insert wants a table, perhaps a position, and a value")
+    fail("table.insert expects a table, an optional position and a value")
   end
 end
 

@@ -47,7 +47,7 @@ local function rank(key)
   if kind == "boolean" then return 3, key and 1 or 0 end
   if tables.creation_order[key] then return 4, tables.creation_order[key] end
   if getmetatable(key) == "duration" then return 5, key.ns end
-  core.fail(format("pairs cannot put keys in order that are a %s; use numbers, texts or nodes as keys", kind))
+  core.fail(format("pairs cannot order keys of type %s; use numbers, strings or nodes as keys", kind))
 end
 
 ---The order of keys: numbers, strings, booleans, handles in the order of creation, durations.

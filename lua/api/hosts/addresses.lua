@@ -27,7 +27,7 @@ function addresses.from_options(node, options, what)
   local port = options.port == nil and node.port or check.integer(options.port, 1, 65535, what .. ": port")
   local bus_port = options.bus_port ~= nil and check.integer(options.bus_port, 1, 65535, what .. ": bus_port") or 0
   if options.port ~= nil and bus_port == 0 and port > 55535 then
-    fail("%s: the bus port would be %d, port + 10000, and 65535 is the last one; give bus_port, too", what, port + 10000)
+    fail("%s: the bus port %d (port + 10000) exceeds 65535; set bus_port", what, port + 10000)
   end
   return { ip = number_of(options.ip == nil and node.ip or options.ip, what), port = port, bus_port = bus_port }
 end
@@ -40,7 +40,7 @@ end
 function addresses.on_shared_ip(options, index, what)
   if options.ip == nil then return nil end
   local place = addresses.from_options({ port = 6379 }, options, what)
-  if place.port + index - 1 > 55535 then fail("%s: port %d is too high: the port of the cluster bus is 10000 more", what, place.port + index - 1) end
+  if place.port + index - 1 > 55535 then fail("%s: port %d is too high: the bus port (port + 10000) exceeds 65535", what, place.port + index - 1) end
   return { ip = place.ip, port = place.port + index - 1 }
 end
 

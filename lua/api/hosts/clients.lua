@@ -76,7 +76,7 @@ end
 ---@return Connection
 function client_methods.connect(self, node)
   local host = client_host(self, "connect")
-  registry.host_of(node, "connect: the other side")
+  registry.host_of(node, "connect: the argument")
   return connections.open(node, host)
 end
 
@@ -88,7 +88,7 @@ local commands = { set = "number", get = "number", mset = "number", mget = "numb
 local policies = core.policies()
 
 local function policy_number(name)
-  return policies[name] or fail("client: no library is called %s%s", shown(name), errors.hint(name, tables.names_of(policies)))
+  return policies[name] or fail("client: unknown policy %s%s", shown(name), errors.hint(name, tables.names_of(policies)))
 end
 
 local function value_sizes(size)
@@ -105,7 +105,7 @@ local function workload_numbers(options)
   local function time(name, default)
     if options[name] == nil then return own and 0 or duration.to_ns(default, name) end
     local ns = duration.to_ns(options[name], "client: " .. name)
-    return ns > 0 and ns or fail("client: %s must be longer than 0", name)
+    return ns > 0 and ns or fail("client: %s must be greater than 0", name)
   end
   local function weight(name) return check.integer(mix[name] or 0, 0, 1000000, "client: mix." .. name) end
   if options.reads and options.reads ~= "primaries" and options.reads ~= "replicas" then
@@ -149,10 +149,10 @@ function cluster_methods.client(self, options)
   registry.nodes_of(self, "client")
   check.table(options, "client", "c:client { rate = 200 }")
   if options.keys ~= nil and type(options.keys) ~= "string" then
-    fail("client: keys must be a text such as \"order:{1..500}\", not %s", shown(options.keys))
+    fail("client: keys must be a string such as \"order:{1..500}\", not %s", shown(options.keys))
   end
   check.options(options, workload_options, "client", "client option")
-  if options.rate and options.loops then fail("client: either rate or loops, not both: operations begin by the clock, or when others end") end
+  if options.rate and options.loops then fail("client: rate and loops are mutually exclusive; use rate for a fixed request rate, or loops for a fixed concurrency") end
   local numbers = workload_numbers(options)
   return add_workload(self, add_client(options), options.keys or "key:{1..1000}", numbers)
 end
@@ -163,7 +163,7 @@ end
 ---@return integer
 function clients.workload_of(self, method)
   client_host(self, method)
-  return workloads[self] or fail("%s has no workload; c:client { rate = 200 } makes one", client_fields[self].name)
+  return workloads[self] or fail("%s has no workload; create the client with c:client { rate = 200 }", client_fields[self].name)
 end
 
 ---@param self Client
@@ -199,7 +199,7 @@ end
 ---@return string? error
 function client_methods.set(self, key, value)
   clients.workload_of(self, "set")
-  if key == nil or value == nil then fail("set wants a key and a value, as in c:set(\"foo\", 1)") end
+  if key == nil or value == nil then fail("set expects a key and a value, as in c:set(\"foo\", 1)") end
   return client_call(self, resp.command_line("set", "SET", key, value))
 end
 
@@ -209,7 +209,7 @@ end
 ---@return string? error
 function client_methods.get(self, key)
   clients.workload_of(self, "get")
-  if key == nil then fail("get wants a key, as in c:get \"foo\"") end
+  if key == nil then fail("get expects a key, as in c:get \"foo\"") end
   return client_call(self, resp.command_line("get", "GET", key))
 end
 
@@ -253,7 +253,7 @@ function clients.ledger(cluster, acked, only)
     local client = registry.by_host[host]
     if clients.cluster_of[client] == cluster then writers[#writers + 1] = host end
     if clients.cluster_of[client] == cluster and (only or client) == client and (weights[client] or 1) > 1 then
-      fail("ledger: the ledger follows single writes, and one of %s stands for %d; make that client without a weight", client.name, weights[client])
+      fail("ledger: cannot track individual writes of %s, which has weight %d; remove the option weight", client.name, weights[client])
     end
   end
   local total, lost = core.ledger(50000000 + 4 * links.longest_delay, hosts, writers)
@@ -269,7 +269,7 @@ function clients.ledger(cluster, acked, only)
         window = write.window, why = write.word }
     end
   end
-  return object.strict(ledger, "a ledger")
+  return object.strict(ledger, "the ledger")
 end
 
 ---@param self Cluster

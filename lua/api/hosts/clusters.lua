@@ -19,7 +19,7 @@ registry.Cluster.__index = function(self, key)
   if key == "nodes" then return { table.unpack(own.nodes) } end
   for host = 0, registry.host_count - 1 do -- a node from node {}, which may have joined by MEET
     if registry.by_host[host].name == key and registry.node_hosts[registry.by_host[host]] then
-      fail("the cluster has no %s: it was made on its own; c:add_node(find %s) makes it a member, and find %s is the node", shown(key), shown(key), shown(key))
+      fail("the cluster has no %s: that node is not a member; add it with c:add_node(find %s), or refer to it as find %s", shown(key), shown(key), shown(key))
     end
   end
   local names = tables.names_of(cluster_methods)
@@ -39,7 +39,7 @@ local function zones_of(zones, count)
       if type(name) ~= "string" or name == "" then fail("cluster: zone %d must be a name, not %s", i, shown(name)) end
       for j = 1, #zones ~= count and i - 1 or 0 do
         if zones[j] == name then
-          fail("cluster: zone %s is there twice; name each zone once, or one for each of the %d nodes", shown(name), count)
+          fail("cluster: zone %s is listed twice; list each zone once, or one zone for each of the %d nodes", shown(name), count)
         end
       end
       list[i] = name
@@ -85,7 +85,7 @@ end
 local function check_cluster_options(options)
   check.table(options, "cluster", "cluster { primaries = 3, replicas = 1 }")
   if options[1] ~= nil or type(options.nodes) == "number" then
-    fail("cluster wants its numbers by name, as in cluster { primaries = 3, replicas = 1 }: six nodes")
+    fail("cluster expects named counts, as in cluster { primaries = 3, replicas = 1 } for six nodes")
   end
   check.types(options, cluster_options, "cluster")
 end
@@ -101,7 +101,7 @@ local function gather(options)
   local nodes, seen = {}, {}
   for i, each in ipairs(options.nodes) do
     registry.host_of(each, "cluster: nodes, entry " .. i)
-    if seen[each] then fail("cluster: %s is there twice", each.name) end
+    if seen[each] then fail("cluster: %s is listed twice", each.name) end
     nodes[i], seen[each] = each, true
   end
   if #nodes == 0 then fail("cluster: nodes is an empty list") end
@@ -150,7 +150,7 @@ function clusters.create(options)
   local replicas = check.integer(options.replicas or 0, 0, 20, "cluster: replicas")
   local conf = redis_conf.from_options(options, "cluster", cluster_options)
   local nodes, count = {}, primaries * (replicas + 1)
-  if count > core.hosts_max - registry.host_count then fail("cluster: %d nodes are too many; there is room for %d", count, core.hosts_max - registry.host_count) end
+  if count > core.hosts_max - registry.host_count then fail("cluster: cannot create %d nodes; at most %d more hosts are supported", count, core.hosts_max - registry.host_count) end
   local zones = zones_of(options.zones, count)
   links.configure(options)
   for i = 1, count do
@@ -169,7 +169,7 @@ end
 ---@param slot integer
 ---@return Node?
 function cluster_methods.owner(self, slot)
-  if type(slot) == "string" then fail("owner wants a slot; that of a key is slot_of(%s)", shown(slot)) end
+  if type(slot) == "string" then fail("owner expects a slot number; for a key, use slot_of(%s)", shown(slot)) end
   local owner = core.owner(check.integer(slot, 0, 16383, "owner: the slot"), registry.scope(self, "owner"))
   return owner and registry.by_host[owner]
 end
@@ -229,7 +229,7 @@ function cluster_methods.cost(self)
     local _, _, _, _, _, price, spent, runs = core.machine(registry.node_hosts[each])
     so_far, hour = so_far + spent, hour + (runs and price or 0)
   end
-  return object.strict({ so_far = so_far / 1000000, hour = hour / 1000000 }, "a cost")
+  return object.strict({ so_far = so_far / 1000000, hour = hour / 1000000 }, "the result of cost")
 end
 
 ---@param self Cluster

@@ -14,13 +14,13 @@ end
 local function slots_of(method, ...)
   local words = {}
   for i = 1, select("#", ...) do words[i] = check.integer(select(i, ...), 0, 16383, method .. ": the slot") end
-  if #words == 0 then fail("%s wants slots, as in c.n1:%s(0, 1, 2)", method, method) end
+  if #words == 0 then fail("%s expects slots, as in c.n1:%s(0, 1, 2)", method, method) end
   return table.concat(words, " ")
 end
 local function range_of(method, first, last)
   first = check.integer(first, 0, 16383, method .. ": the first slot")
   last = check.integer(last, 0, 16383, method .. ": the last slot")
-  if first > last then fail("%s: the first slot %d comes after the last one %d", method, first, last) end
+  if first > last then fail("%s: the first slot %d is greater than the last slot %d", method, first, last) end
   return first .. " " .. last
 end
 
@@ -29,7 +29,7 @@ end
 ---@return string reply
 function node_methods.meet(self, other)
   registry.self_host(self, "meet")
-  registry.host_of(other, "meet: the other")
+  registry.host_of(other, "meet: the argument")
   return send_or_fail(self, format("CLUSTER MEET %s %d", other.ip, other.port))
 end
 
@@ -38,7 +38,7 @@ end
 ---@return string reply
 function node_methods.forget(self, other)
   registry.self_host(self, "forget")
-  return send_or_fail(self, "CLUSTER FORGET " .. core.id(registry.host_of(other, "forget: the other")))
+  return send_or_fail(self, "CLUSTER FORGET " .. core.id(registry.host_of(other, "forget: the argument")))
 end
 
 ---@param self Node
@@ -125,9 +125,9 @@ function node_methods.setslot(self, slot, state, other)
   slot = check.integer(slot, 0, 16383, "setslot: the slot")
   local words = { importing = "IMPORTING", migrating = "MIGRATING", node = "NODE", stable = "STABLE" }
   local word = type(state) == "string" and words[state:lower()]
-  if not word then fail("setslot: the state is \"importing\", \"migrating\", \"node\" or \"stable\", not %s", shown(state)) end
+  if not word then fail("setslot: the state must be \"importing\", \"migrating\", \"node\" or \"stable\", not %s", shown(state)) end
   if word == "STABLE" then return send_or_warn(self, "setslot", format("CLUSTER SETSLOT %d STABLE", slot)) end
-  registry.host_of(other, "setslot: the other")
+  registry.host_of(other, "setslot: the third argument")
   return send_or_warn(self, "setslot", format("CLUSTER SETSLOT %d %s %s", slot, word, core.id(registry.node_hosts[other])))
 end
 
@@ -138,7 +138,7 @@ end
 ---@return string? error
 function node_methods.migrate(self, to, ...)
   registry.self_host(self, "migrate")
-  if math.type(to or false) then fail("migrate moves keys, as in c.n1:migrate(c.n2, \"user:1\"); a slot goes by c:move_slot(%s, c.n2)", to) end
+  if math.type(to or false) then fail("migrate moves keys, as in c.n1:migrate(c.n2, \"user:1\"); to move a slot, use c:move_slot(%s, c.n2)", to) end
   registry.host_of(to, "migrate: the target")
   local keys, login = { ... }, nil ---@type any[], Credentials?
   if #keys > 1 and type(keys[#keys]) == "table" then
@@ -146,9 +146,9 @@ function node_methods.migrate(self, to, ...)
     login = credentials.given(table.remove(keys), "migrate")
   end
   for i, key in ipairs(keys) do
-    if type(key) ~= "string" then fail("migrate: key %d must be a text, not %s", i, shown(key)) end
+    if type(key) ~= "string" then fail("migrate: key %d must be a string, not %s", i, shown(key)) end
     keys[i] = resp.quoted(key)
   end
-  if #keys == 0 then fail("migrate wants keys, as in c.n1:migrate(c.n2, \"user:1\")") end
+  if #keys == 0 then fail("migrate expects keys, as in c.n1:migrate(c.n2, \"user:1\")") end
   return send_or_warn(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
 end

@@ -17,19 +17,19 @@ local function directive_value(name, value, what)
   local unit = times[name]
   if unit and (duration.is(value) or type(value) == "string" and not value:find("^%s*%d+%s*$")) then
     local ns = duration.to_ns(value, what)
-    if ns % unit ~= 0 then fail("%s: %s is not a whole number of %s, which redis.conf wants", what, shown(value), unit == duration.MILLISECOND and "milliseconds" or "seconds") end
+    if ns % unit ~= 0 then fail("%s: %s is not a whole number of %s, as redis.conf requires", what, shown(value), unit == duration.MILLISECOND and "milliseconds" or "seconds") end
     return ns // unit
   end
   if type(value) == "boolean" then return value and "yes" or "no" end
   if type(value) == "number" and value == math.floor(value) and value >= 0 and value < 1e15 then return format("%d", value) end
   if type(value) == "string" and not value:find("[\r\n]") then return value end
-  fail("%s must be a text, a whole number, true or false, not %s", what, shown(value))
+  fail("%s must be a string, an integer or a boolean, not %s", what, shown(value))
 end
 
 -- `timeout` closes idle clients and counts seconds. A value such as "5s" or 5000 was meant for node_timeout.
 local function check_timeout(value, what)
   if type(value) == "number" and (value < 1000 or value % 1000 ~= 0) then return end
-  fail("%s closes clients that are idle for so many seconds; a node counts as dead after node_timeout, as in node_timeout = \"5s\"", what)
+  fail("%s is the idle timeout of clients, in seconds; for failure detection set node_timeout, as in node_timeout = \"5s\"", what)
 end
 
 -- Expanded redis.conf -> the origin of each line, such as "common.conf, line 3".
@@ -80,7 +80,7 @@ local function check_files(files, what)
   if files == nil then return end
   if type(files) ~= "table" or core.meta(files) then fail("%s: files must be a table, as in files = { [\"common.conf\"] = [[...]] }, not %s", what, shown(files)) end
   for _, name in ipairs(tables.sorted_keys(files)) do
-    if type(name) ~= "string" or type(files[name]) ~= "string" then fail("%s: files has names and texts, as in [\"common.conf\"] = [[...]]", what) end
+    if type(name) ~= "string" or type(files[name]) ~= "string" then fail("%s: files must map file names to strings, as in [\"common.conf\"] = [[...]]", what) end
   end
 end
 
@@ -108,7 +108,7 @@ function redis_conf.from_options(options, what, known)
   if options.conf then lines[1] = redis_conf.expand(options.conf, options.files, what) end
   for _, key in ipairs(tables.sorted_keys(options)) do
     if known[key] == nil and not (key == "port" and options.ip) then -- with `ip`, the port of the first node
-      if type(key) ~= "string" then fail("%s does not know %s", what, shown(key)) end
+      if type(key) ~= "string" then fail("%s: unknown option %s", what, shown(key)) end
       local name, value, place = tostring(key):gsub("_", "-"), options[key], what .. ": " .. tostring(key)
       if name == "node-timeout" then
         name = "cluster-node-timeout"
@@ -125,7 +125,7 @@ function redis_conf.from_options(options, what, known)
           local is_slip = directive and math.abs(#directive - #key) <= 1 + #key // 10
           advice = is_slip and format("; did you mean \"%s\"?", (directive:gsub("-", "_"))) or advice .. ", and the directives of redis.conf"
         end
-        fail("%s does not know %s%s", what, shown(key), advice)
+        fail("%s: unknown option %s%s", what, shown(key), advice)
       end
       if err then fail("%s: %s", what, err) end
       lines[#lines + 1] = name .. " " .. (value == "" and '""' or value)

@@ -19,7 +19,7 @@ local NO_REPLY = { lost = "Error: Server closed the connection", late = "Error: 
 
 -- Narrates each command and its output as in redis-cli. Returns the last output.
 local function cli(prompt, text, send)
-  if type(text) ~= "string" then fail("cli wants a text of command lines, not %s", shown(text)) end
+  if type(text) ~= "string" then fail("cli expects a string of commands, not %s", shown(text)) end
   local printed
   for line in text:gmatch("[^\n]+") do
     line = line:match("^%s*(.-)%s*$")
@@ -64,7 +64,7 @@ local function conn_number(self, method)
   local number
   if self ~= nil then number = conn_numbers[self] end
   if number == nil then fail("call %s with a colon, as in conn:%s(...)", method, method) end
-  if number == false then fail("this connection is closed") end
+  if number == false then fail("the connection is closed") end
   return number
 end
 -- A connection is closed after a timeout.

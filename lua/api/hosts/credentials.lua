@@ -19,10 +19,10 @@ credentials.options = { user = "string", password = "any" }
 function credentials.given(options, what)
   local user, password = options.user, options.password
   if password == nil then
-    if user then fail("%s: user %s needs a password, as in { user = %s, password = \"secret\" }", what, shown(user), shown(user)) end
+    if user then fail("%s: user %s requires a password, as in { user = %s, password = \"secret\" }", what, shown(user), shown(user)) end
     return nil
   end
-  if type(password) ~= "string" and math.type(password) ~= "integer" then fail("%s: password must be a text, not %s", what, shown(password)) end
+  if type(password) ~= "string" and math.type(password) ~= "integer" then fail("%s: password must be a string, not %s", what, shown(password)) end
   return { user = user, password = tostring(password) }
 end
 

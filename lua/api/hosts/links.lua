@@ -33,7 +33,7 @@ end
 function links.configure(options)
   if options.link then core.net_profile(links.properties(options.link, "link", 50000, 50000)) end
   if not options.zone_link then return end
-  if #registry.zone_names < 2 then fail("cluster: zone_link wants at least two zones, as in zones = 3") end
+  if #registry.zone_names < 2 then fail("cluster: zone_link requires at least two zones, as in zones = 3") end
   local latency, jitter, rate, loss = links.properties(options.zone_link, "zone_link", 500000, 100000)
   for i = 1, #registry.zone_names do
     for j = i + 1, #registry.zone_names do core.zone_profile(registry.zone_names[i], registry.zone_names[j], latency, jitter, rate, loss) end

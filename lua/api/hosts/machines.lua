@@ -19,7 +19,7 @@ local function memory_of(value, what)
   end
   if number == 0 then return 0 end
   if type(number) == "number" and number >= 1 << 20 and number <= 1 << 50 then return math.floor(number) end
-  fail("%s must be bytes, from \"1MB\" on, as in \"16GB\", not %s", what, shown(value))
+  fail("%s must be at least 1 MB, as a number of bytes or a string such as \"16GB\", not %s", what, shown(value))
 end
 
 ---The arguments of core.set_machine() for these options; omitted options keep their values.
@@ -72,7 +72,7 @@ function node_methods.machine(self, options)
   local speed, cores, memory, rate, boot_time, price, _, _, _, fork_time = core.machine(host)
   return object.strict({ core_speed = speed / 1000, cores = cores > 0 and cores or nil, memory = memory > 0 and memory or nil,
     bandwidth = rate > 0 and rate or nil, boot_time = duration.from_ns(boot_time), price = price / 1000000,
-    fork_time = duration.from_ns(fork_time > 0 and fork_time or 10000000) }, "a machine", unlimited)
+    fork_time = duration.from_ns(fork_time > 0 and fork_time or 10000000) }, "the machine", unlimited)
 end
 
 return machines

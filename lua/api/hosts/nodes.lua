@@ -14,7 +14,7 @@ local function real_place(number, wanted, what)
   for host = 0, registry.host_count - 1 do
     if registry.is_node(registry.by_host[host]) then taken[registry.by_host[host].port] = registry.by_host[host] end
   end
-  if wanted and taken[wanted] then fail("%s: %s has port %d", what, taken[wanted], wanted) end
+  if wanted and taken[wanted] then fail("%s: %s already uses port %d", what, taken[wanted], wanted) end
   while not wanted and taken[place.port] do place.port = place.port + 1 end
   local port = wanted or place.port
   return { ip = place.ip, port = port, bus_port = port + 10000 }
@@ -36,7 +36,7 @@ function servers.profile(options)
   check.options(options, { name = "string", rules = "table", node = "any" }, "profile")
   for name, on in pairs(options.rules or {}) do
     if type(name) ~= "string" or type(on) ~= "boolean" then
-      fail("profile: rules wants names with true or false, as in rules = { [\"rank-delay\"] = false }")
+      fail("profile: rules must map rule names to booleans, as in rules = { [\"rank-delay\"] = false }")
     end
   end
   local err = core.rules(options.name, options.rules, options.node and registry.host_of(options.node, "profile: node"))
@@ -96,7 +96,7 @@ local node_options = { name = "string", zone = "string", conf = "string", files 
 ---@return Node
 function servers.node(options)
   if type(options) == "string" then options = { conf = options } end
-  if type(options) ~= "table" or core.meta(options) then fail("node wants a redis.conf or a table, as in node { name = \"n7\" }, not %s", shown(options)) end
+  if type(options) ~= "table" or core.meta(options) then fail("node expects the text of a redis.conf or a table, as in node { name = \"n7\" }, not %s", shown(options)) end
   check.types(options, node_options, "node")
   local place = addresses.on_shared_ip(options, 1, "node")
   if options.real_port then
@@ -114,14 +114,14 @@ end
 ---@param name string
 ---@return Node|Client
 function servers.find(name)
-  if type(name) ~= "string" then fail("find wants the name of a node, not %s", shown(name)) end
+  if type(name) ~= "string" then fail("find expects a node name, not %s", shown(name)) end
   local names = {}
   for host = 0, registry.host_count - 1 do
     local machine = registry.by_host[host]
     if machine.name == name then return machine end
     names[#names + 1] = machine.name
   end
-  fail("no node is called %s%s", shown(name), errors.hint(name, names))
+  fail("unknown node %s%s", shown(name), errors.hint(name, names))
 end
 
 return servers

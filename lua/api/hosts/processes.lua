@@ -35,8 +35,8 @@ function node_methods.terminate(self) processes.control("terminate", registry.se
 function node_methods.power_off(self) processes.control("power_off", registry.self_host(self, "power_off")) end
 local function write(self, what, text)
   local host = registry.self_host(self, "write_" .. what)
-  if type(text) ~= "string" then fail("write_%s wants the text of the file, not %s", what, shown(text)) end
-  if text:find("\0", 1, true) then fail("write_%s: a zero byte cannot be in the file", what) end
+  if type(text) ~= "string" then fail("write_%s expects the file contents as a string, not %s", what, shown(text)) end
+  if text:find("\0", 1, true) then fail("write_%s: the file must not contain a NUL byte", what) end
   if what == "conf" then text = redis_conf.expand(text, registry.files.others[host], "write_conf") end
   local err = core.write(what, host, text)
   if what == "conf" and not err then
@@ -92,7 +92,7 @@ function node_methods.thaw(self) processes.control("thaw", registry.self_host(se
 function node_methods.slow(self, factor)
   local host = registry.self_host(self, "slow")
   if type(factor) ~= "number" or not (factor >= 0.001 and factor <= 1000) then
-    fail("slow wants a factor from 0.001 to 1000, as in c.n1:slow(50), not %s", shown(factor))
+    fail("slow expects a factor from 0.001 to 1000, as in c.n1:slow(50), not %s", shown(factor))
   end
   core.slow(host, math.floor(factor * 1000 + 0.5))
 end
@@ -102,11 +102,11 @@ end
 function node_methods.set_clock(self, options)
   local host = registry.self_host(self, "set_clock")
   if type(options) == "string" or type(options) == "number" or duration.is(options) then
-    return fail("set_clock: say c.n1:set_clock { ahead = \"10s\" } or { behind = \"10s\" }")
+    return fail("set_clock expects a table, as in c.n1:set_clock { ahead = \"10s\" } or { behind = \"10s\" }")
   end
   options = options or {}
   check.options(options, { ahead = "any", behind = "any" }, "set_clock")
-  if options.ahead and options.behind then fail "set_clock: a clock is ahead or behind, not both" end
+  if options.ahead and options.behind then fail "set_clock: ahead and behind are mutually exclusive" end
   local why = core.set_clock(host, options.behind ~= nil, duration.to_ns(options.ahead or options.behind or "0s", "set_clock"))
   if why then fail("set_clock: %s", why) end
 end
@@ -124,7 +124,7 @@ function node_methods.free_disk(self) core.fill_disk(registry.self_host(self, "f
 ---@param bytes integer
 function node_methods.feed(self, bytes)
   local host = registry.self_host(self, "feed")
-  local err = core.feed(host, check.integer(bytes, 0, 1 << 40, "feed: the bytes"))
+  local err = core.feed(host, check.integer(bytes, 0, 1 << 40, "feed: the number of bytes"))
   if err and core.status(host) == registry.expected_status[host] then fail("%s", err) end
 end
 

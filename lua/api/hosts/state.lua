@@ -39,9 +39,9 @@ end
 ---@param other Node
 ---@return Belief?
 function node_methods.sees(self, other)
-  local belief = core.belief(registry.self_host(self, "sees"), registry.host_of(other, "sees: the other"))
+  local belief = core.belief(registry.self_host(self, "sees"), registry.host_of(other, "sees: the argument"))
   if belief and belief.follows then belief.follows = registry.by_host[belief.follows] end
-  return belief and object.strict(belief, "what a node sees", { follows = true })
+  return belief and object.strict(belief, "the result of sees", { follows = true })
 end
 
 local function of_itself(self, method, name)

@@ -12,13 +12,13 @@ local said_by_text = { "primaries", "replicas", "nodes", "formed" }
 
 local function check_like(options)
   for _, name in ipairs(said_by_text) do
-    if options[name] ~= nil then fail("cluster: like says what the nodes are; leave %s out", name) end
+    if options[name] ~= nil then fail("cluster: like defines the nodes; remove %s", name) end
   end
   check.types(options, like_options, "cluster")
 end
 
 local function is_meant(pattern, names, what)
-  if type(pattern) ~= "string" then fail("%s must be a text such as \"10.0.1.*\" or a list of them, not %s", what, shown(pattern)) end
+  if type(pattern) ~= "string" then fail("%s must be a pattern such as \"10.0.1.*\" or a list of patterns, not %s", what, shown(pattern)) end
   for _, name in ipairs(names) do
     if name ~= "" and core.matches(pattern, name) then return true end
   end
@@ -30,7 +30,7 @@ local function zone_of(zones, row, name)
   local names = { name, row.host_name, row.ip > 0 and registry.ip_text(row.ip) or "" }
   for zone, patterns in pairs(zones) do
     local what = format("cluster: zone %s", shown(zone))
-    if type(zone) ~= "string" or zone == "" then fail("cluster: with like, zones are written as { a = \"10.0.1.*\", b = \"10.0.2.*\" }") end
+    if type(zone) ~= "string" or zone == "" then fail("cluster: with like, zones must map names to patterns, as in { a = \"10.0.1.*\", b = \"10.0.2.*\" }") end
     for _, pattern in ipairs(type(patterns) == "table" and patterns or { patterns }) do
       if is_meant(pattern, names, what) then return zone end
     end
@@ -62,7 +62,7 @@ local function keys_of(keys, rows, names)
   local places = {}
   for i, name in ipairs(names) do places[name] = i end
   for name, count in pairs(keys) do
-    if not places[name] then fail("cluster: keys: no node is called %s%s", shown(name), errors.hint(name, names)) end
+    if not places[name] then fail("cluster: keys: unknown node %s%s", shown(name), errors.hint(name, names)) end
     list[places[name]] = check.integer(count, 0, 4000000, "cluster: keys of " .. name)
   end
   return list
@@ -95,7 +95,7 @@ local function make_like(options)
   check_like(options)
   local rows, err = core.like(options.like)
   if not rows then fail("cluster: %s", err) end
-  if #rows > core.hosts_max - registry.host_count then fail("cluster: %d nodes are too many; there is room for %d", #rows, core.hosts_max - registry.host_count) end
+  if #rows > core.hosts_max - registry.host_count then fail("cluster: cannot create %d nodes; at most %d more hosts are supported", #rows, core.hosts_max - registry.host_count) end
   local conf = redis_conf.from_options(options, "cluster", like_options)
   local names, zones, places, used, nodes, hosts = {}, {}, {}, {}, {}, {}
   for i, row in ipairs(rows) do

@@ -114,7 +114,7 @@ static void what_is_no_number_or_rule_is_refused(void)
     script_run_refused("cluster { profile = 'valkey' }", "known: redis-7.0, redis-8.6, valkey-9.1");
     script_run_refused(PAST "c.n1:restart { profile = 'redis' }",
                        "restart: profile: there is no profile");
-    script_run_refused("reseed()", "reseed wants a whole number from 0 to 4294967295, not nothing");
+    script_run_refused("reseed()", "reseed expects an integer from 0 to 4294967295, not nil");
     script_run_refused("reseed(1.5)", "not 1.5");
     script_run_refused(PAST "profile { rules = { ['rank-dellay'] = false } }", "rank-delay");
 }

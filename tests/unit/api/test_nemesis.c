@@ -93,8 +93,8 @@ static void an_invariant_tells_once_why_it_fails(void)
 static void what_is_no_invariant_is_refused(void)
 {
     script_run_refused(CLUSTER "invariant 'one vot'", "did you mean \"one vote\"");
-    script_run_refused(CLUSTER "invariant(5)", "invariant wants a name");
-    script_run_refused(CLUSTER "invariant('x', function() c:owner(0) end)", "write return");
+    script_run_refused(CLUSTER "invariant(5)", "invariant expects a name");
+    script_run_refused(CLUSTER "invariant('x', function() c:owner(0) end)", "add return");
     script_run_refused(CLUSTER "nemesis { kinds = { 'partition' } }", "write \"cut\"");
     script_run_refused(CLUSTER "nemesis { kinds = { 'kil' } }", "did you mean \"kill\"");
     script_run_refused(CLUSTER "nemesis { evry = '5s' }", "did you mean \"every\"");

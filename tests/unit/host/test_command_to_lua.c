@@ -236,8 +236,7 @@ static void a_line_by_hand_stands_alone(void)
     Error err = {{0}};
     CU_ASSERT_EQUAL(script_run(script, SIM_MS, &err), SCRIPT_RUNNING);
     CU_ASSERT_FALSE(script_do(script, "c:reshard { slots = 0, to = c.n2 }", &err));
-    CU_ASSERT_STRING_EQUAL(err.text,
-                           "reshard: slots must be a whole number from 1 to 16384, not 0");
+    CU_ASSERT_STRING_EQUAL(err.text, "reshard: slots must be an integer from 1 to 16384, not 0");
     CU_ASSERT_FALSE(script_do(script, "c:reshard {", &err));
     CU_ASSERT_EQUAL(script_run(script, 500 * SIM_MS, &err), SCRIPT_RUNNING);
     CU_ASSERT_EQUAL(script_run(script, 2 * SIM_SEC, &err), SCRIPT_FAILED);

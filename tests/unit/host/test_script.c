@@ -134,7 +134,7 @@ static void settings_reach_the_script(void)
 
     script = open_script("\nsetting('T', 3)", &options);
     CU_ASSERT_EQUAL(script_run(script, SIM_SEC, &err), SCRIPT_FAILED);
-    CU_ASSERT_STRING_EQUAL(err.text, "folder/test.lua:2: --set T=2s: a number is wanted, as in 3");
+    CU_ASSERT_STRING_EQUAL(err.text, "folder/test.lua:2: --set T=2s: expected a number, as in 3");
     script_destroy(script);
 }
 
@@ -142,7 +142,7 @@ static void the_source_may_begin_with_a_shell_line(void)
 {
     ScriptRun run = script_run_text("\xEF\xBB\xBF#!/usr/bin/env slotscope\nsay 'x'\nnonsense()", 1);
     CU_ASSERT_EQUAL(run.status, SCRIPT_FAILED);
-    CU_ASSERT_PTR_NOT_NULL(strstr(run.err.text, "test.lua:3: \"nonsense\""));
+    CU_ASSERT_PTR_NOT_NULL(strstr(run.err.text, "test.lua:3: undefined variable \"nonsense\""));
     script_run_close(&run);
 }
 
@@ -154,7 +154,7 @@ static void a_long_path_is_named_whole(void)
     memcpy(path + strlen(path), "and-a-file-with-a-name-that-is-long-as-well.lua", 48);
     ScriptRun run = script_run_bytes(path, "\nwait(1)", 8, 1);
     CU_ASSERT_EQUAL(strncmp(run.err.text, path, strlen(path)), 0);
-    CU_ASSERT_EQUAL(strncmp(run.err.text + strlen(path), ":2: wait is 1", 13), 0);
+    CU_ASSERT_EQUAL(strncmp(run.err.text + strlen(path), ":2: wait: 1 has no unit", 23), 0);
     script_run_close(&run);
 }
 

@@ -102,10 +102,10 @@ static void mistakes_are_told(void)
         const char *source, *word;
     } wrong[] = {
         {"node { machine = { core = 2 } }", "did you mean \"cores\"?"},
-        {"node { machine = { cores = 2.5 } }", "cores must be a whole number"},
-        {"node { machine = { memory = '16 apples' } }", "as in \"16GB\""},
+        {"node { machine = { cores = 2.5 } }", "cores must be an integer"},
+        {"node { machine = { memory = '16 apples' } }", "such as \"16GB\""},
         {"node { machine = { core_speed = 0 } }", "core_speed must be a number from 0.001 to 100"},
-        {"node { machine = { boot_time = 30 } }", "write a duration with its unit"},
+        {"node { machine = { boot_time = 30 } }", "has no unit"},
         {"node { machine = { price = -1 } }", "price must be a number from 0 to 1000000"},
         {"node { machine = 4 }", "machine must be a table"},
     };

@@ -1,1 +1,1 @@
-Lua -- expect: a compiled chunk
+Lua -- expect: this is a compiled Lua chunk; a scenario must be source text

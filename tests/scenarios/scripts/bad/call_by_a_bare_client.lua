@@ -1,2 +1,2 @@
--- expect: :2: client1 has no workload; c:client { rate = 200 } makes one
+-- expect: :2: client1 has no workload; create the client with c:client { rate = 200 }
 client {}:get "foo"

@@ -1,3 +1,3 @@
--- expect: :3: call wants a command
+-- expect: :3: call expects a command, as in call("CLUSTER INFO")
 local c = cluster { primaries = 3 }
 c.n1:call()

@@ -1,3 +1,3 @@
--- expect: :3: client: no library is called "ioredi"; did you mean "ioredis"?
+-- expect: :3: client: unknown policy "ioredi"; did you mean "ioredis"?
 local c = cluster { primaries = 3, formed = true }
 c:client { policy = "ioredi" }

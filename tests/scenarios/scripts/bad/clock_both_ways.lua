@@ -1,3 +1,3 @@
--- expect: :3: set_clock: a clock is ahead or behind, not both
+-- expect: :3: set_clock: ahead and behind are mutually exclusive
 local c = cluster {}
 c.n1:set_clock { ahead = "1s", behind = "1s" }

@@ -1,2 +1,2 @@
--- expect: :2: cluster wants its numbers by name, as in cluster { primaries = 3, replicas = 1 }
+-- expect: :2: cluster expects named counts, as in cluster { primaries = 3, replicas = 1 } for six nodes
 local c = cluster { 3, 1 }

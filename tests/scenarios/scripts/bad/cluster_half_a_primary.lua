@@ -1,2 +1,2 @@
--- expect: :2: cluster: primaries must be a whole number from 1 to 1000, not 2.5
+-- expect: :2: cluster: primaries must be an integer from 1 to 1000, not 2.5
 local c = cluster { primaries = 2.5 }

@@ -1,2 +1,2 @@
--- expect: :2: cluster does not know "masters"; write primaries = 3
+-- expect: :2: cluster: unknown option "masters"; write primaries = 3
 cluster { masters = 3 }

@@ -1,2 +1,2 @@
--- expect: :2: cluster does not know "primarys"; did you mean "primaries"?
+-- expect: :2: cluster: unknown option "primarys"; did you mean "primaries"?
 local c = cluster { primarys = 3 }

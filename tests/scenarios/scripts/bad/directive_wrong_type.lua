@@ -1,2 +1,2 @@
--- expect: :2: cluster: repl_timeout must be a text, a whole number, true or false, not the table {}
+-- expect: :2: cluster: repl_timeout must be a string, an integer or a boolean, not the table {}
 local c = cluster { primaries = 3, repl_timeout = {} }

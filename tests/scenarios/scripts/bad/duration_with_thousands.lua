@@ -1,2 +1,2 @@
--- expect: :2: wait: "1,500ms" can mean 1.500 or 1500; write a point, or no mark at all
+-- expect: :2: wait: "1,500ms" is ambiguous; write 1.500 or 1500
 wait "1,500ms"

@@ -1,3 +1,3 @@
--- expect: :2: functions call each other without end
+-- expect: :2: stack overflow; check for infinite recursion
 local function f() return 1 + f() end
 f()

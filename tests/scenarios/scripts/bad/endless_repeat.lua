@@ -1,2 +1,2 @@
--- expect: :2: string.rep would make a text of more than 8 MiB
+-- expect: :2: string.rep: the result would exceed 8 MiB
 say(("x"):rep(1 << 40))

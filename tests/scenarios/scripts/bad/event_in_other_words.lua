@@ -1,2 +1,2 @@
--- expect: :2: there is no event "failover"; write on("election_won", function(e) ... end)
+-- expect: :2: unknown event "failover"; write on("election_won", function(e) ... end)
 on("failover", function() end)

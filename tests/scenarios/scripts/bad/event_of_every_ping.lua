@@ -1,2 +1,2 @@
--- expect: :2: there is no event "peer_ping"
+-- expect: :2: unknown event "peer_ping"; did you mean "peer_flags"?
 on("peer_ping", function() end)

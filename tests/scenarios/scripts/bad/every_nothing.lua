@@ -1,2 +1,2 @@
--- expect: :2: every wants a duration longer than nothing
+-- expect: :2: every: the period must be greater than 0
 every("0s", function() end)

@@ -1,2 +1,2 @@
--- expect: exercise wants its name and a question
+-- expect: exercise expects a name and a question, as in exercise { "lost", question = ..., answer = ... }
 exercise { "lost", answer = 3 }

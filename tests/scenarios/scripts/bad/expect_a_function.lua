@@ -1,3 +1,3 @@
--- expect: :3: expect wants a value that is true or not; call the function
+-- expect: :3: expect takes a condition, not a function; call the function, as in expect(f(), ...)
 local function good() return true end
 expect(good, "it is good")

@@ -1,3 +1,3 @@
--- expect: :3: feed: the bytes must be a whole number
+-- expect: :3: feed: the number of bytes must be an integer from 0 to 1099511627776, not "much"
 local c = cluster { primaries = 3 }
 c.n1:feed("much")

@@ -1,4 +1,4 @@
--- expect: :5: this fault was healed before
+-- expect: :5: the fault is already healed
 local c = cluster { primaries = 3 }
 local wall = cut(c.n1, c.n2)
 wall:heal()

@@ -1,4 +1,4 @@
--- expect: :4: call heal with a colon, as in wall:heal()
+-- expect: :4: heal expects a fault, as in partition:heal(); heal() ends all faults
 local c = cluster { primaries = 3 }
 local wall = cut(c.n1, c.n2)
 wall.heal()

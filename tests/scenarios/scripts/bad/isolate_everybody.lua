@@ -1,3 +1,3 @@
--- expect: :3: isolate: nobody is left on the other side
+-- expect: :3: isolate: no host is left for the other side
 local c = cluster { primaries = 3 }
 isolate(c)

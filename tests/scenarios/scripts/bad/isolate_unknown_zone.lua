@@ -1,3 +1,3 @@
--- expect: :3: isolate: the first side: no zone or node is called "pariss"; did you mean "paris"?
+-- expect: :3: isolate: the first side: unknown zone or node "pariss"; did you mean "paris"?
 local c = cluster { primaries = 3, zones = { "paris", "rome", "oslo" } }
 isolate "pariss"

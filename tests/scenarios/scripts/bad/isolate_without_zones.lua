@@ -1,3 +1,3 @@
--- expect: no zone or node is called "paris"
+-- expect: isolate: the first side: unknown zone or node "paris"; valid names
 local c = cluster { primaries = 3 }
 isolate "paris"

@@ -1,3 +1,3 @@
--- expect: :3: a ledger has no "losses"; did you mean
+-- expect: :3: the ledger has no "losses"; did you mean "lost"?
 local c = cluster { primaries = 3, formed = true }
 print(c:ledger().losses)

@@ -1,2 +1,2 @@
--- expect: :2: link does not know "delay"
+-- expect: :2: link: unknown option "delay"; valid names
 local c = cluster { primaries = 3, link = { delay = "5ms" } }

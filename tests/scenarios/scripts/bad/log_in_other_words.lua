@@ -1,3 +1,3 @@
--- expect: :3: "log" is not known here; write say "hello"
+-- expect: :3: undefined variable "log"; write say "hello"
 local c = cluster { primaries = 3 }
 log "hi"

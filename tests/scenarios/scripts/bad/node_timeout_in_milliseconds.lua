@@ -1,2 +1,2 @@
--- expect: node_timeout is 5000; write a duration with its unit, as in "5000ms"
+-- expect: cluster: node_timeout: 5000 has no unit; write a duration such as "5000ms"
 cluster { node_timeout = 5000 }

@@ -1,3 +1,3 @@
--- expect: :3: what an operation returns has no "slot"; did you mean "slots"?
+-- expect: :3: the result of the operation has no "slot"; did you mean "slots"?
 local c = cluster { primaries = 3, formed = true }
 print(c:move_slot(5, c.n2).slot)

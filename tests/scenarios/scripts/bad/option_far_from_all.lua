@@ -1,2 +1,2 @@
--- expect: profile does not know "banana"; valid names: name, node, rules
+-- expect: profile: unknown option "banana"; valid names: name, node, rules
 profile { banana = true }

@@ -1,3 +1,3 @@
--- expect: :3: owner wants a slot; that of a key is slot_of("hello")
+-- expect: :3: owner expects a slot number; for a key, use slot_of("hello")
 local c = cluster { primaries = 3 }
 print(c:owner "hello")

@@ -1,3 +1,3 @@
--- expect: :3: pairs wants a table, not a cluster; its nodes are in c.nodes
+-- expect: :3: pairs expects a table, not a cluster; use c.nodes
 local c = cluster { primaries = 3 }
 for name, n in pairs(c) do n:kill() end

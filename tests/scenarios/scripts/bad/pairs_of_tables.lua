@@ -1,2 +1,2 @@
--- expect: :2: pairs cannot put keys in order that are a table
+-- expect: :2: pairs cannot order keys of type table; use numbers, strings or nodes as keys
 for k in pairs { [{}] = 1, [{}] = 2 } do end

@@ -1,3 +1,3 @@
--- expect: :3: client1 has no workload; c:client { rate = 200 } makes one
+-- expect: :3: client1 has no workload; create the client with c:client { rate = 200 }
 local shop = client()
 picture.receipts { shop }

@@ -1,2 +1,2 @@
--- expect: :2: predict wants two to five choices, not 1
+-- expect: :2: predict expects two to five choices, not 1
 predict { "Who?", choices = { "a" }, answer = 1 }

@@ -1,2 +1,2 @@
--- expect: :2: predict wants answer = the number of the right choice
+-- expect: :2: predict expects answer: the number of the correct choice, or a function that returns it
 predict { "Who?", choices = { "a", "b" } }

@@ -1,2 +1,2 @@
--- expect: :2: string.format knows no %p
+-- expect: :2: string.format: %p is not supported, because addresses are not deterministic
 say(string.format("%p", {}))

@@ -1,2 +1,2 @@
--- expect: :2: "os" is not available: a scenario has no clock
+-- expect: :2: "os" is not available: scenarios cannot access the operating system; now() returns the virtual time
 say(os.time())

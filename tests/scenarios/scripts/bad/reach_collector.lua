@@ -1,2 +1,2 @@
--- expect: :2: setmetatable: "__gc" is not possible in a scenario
+-- expect: :2: setmetatable: "__gc" is not supported in a scenario
 setmetatable({}, { __gc = function() end })

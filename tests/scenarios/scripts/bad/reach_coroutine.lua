@@ -1,2 +1,2 @@
--- expect: :2: "coroutine" is not available: spawn starts a process
+-- expect: :2: "coroutine" is not available: use spawn to start a task, and wait to suspend it
 coroutine.create(function() end)

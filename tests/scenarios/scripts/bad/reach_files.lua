@@ -1,2 +1,2 @@
--- expect: :2: "io" is not available: a scenario reaches no files
+-- expect: :2: "io" is not available: scenarios cannot access files; use say or report for output
 io.open("/etc/passwd")

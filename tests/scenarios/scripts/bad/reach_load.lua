@@ -1,2 +1,2 @@
--- expect: :2: "load" is not available: a scenario makes no code from text
+-- expect: :2: "load" is not available: scenarios cannot load code
 load("return 1")()

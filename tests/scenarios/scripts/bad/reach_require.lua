@@ -1,2 +1,2 @@
--- expect: :2: "require" is not available: a scenario is one file
+-- expect: :2: "require" is not available: a scenario is a single file
 local json = require "json"

@@ -1,2 +1,2 @@
--- expect: :2: math.randomseed is not available: the run's seed is --seed
+-- expect: :2: math.randomseed is not available: set the seed with --seed
 math.randomseed(42)

@@ -1,3 +1,3 @@
--- expect: :3: rebalance: by is "slots", "keys", "bytes" or "operations", not "luck"
+-- expect: :3: rebalance: by must be "slots", "keys", "bytes" or "operations", not "luck"
 local c = cluster { primaries = 3, formed = true }
 c:rebalance { by = "luck" }

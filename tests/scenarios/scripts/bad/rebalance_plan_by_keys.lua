@@ -1,3 +1,3 @@
--- expect: :3: rebalance: plan = true forecasts moves by slots only
+-- expect: :3: rebalance: plan = true requires by = "slots"; remove by = "keys"
 local c = cluster { primaries = 3, formed = true }
 c:rebalance { by = "keys", plan = true }

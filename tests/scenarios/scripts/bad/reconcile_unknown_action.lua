@@ -1,3 +1,3 @@
--- expect: :3: reconcile: there is no action "reboot"
+-- expect: :3: reconcile: unknown action "reboot"; valid names
 local c = cluster { primaries = 3, formed = true }
 c:reconcile(function(view) return { "reboot", view.nodes[1].node } end)

@@ -1,3 +1,3 @@
--- expect: :3: replace: n7 is no member
+-- expect: :3: replace: n7 is not a member of the cluster
 local c = cluster { primaries = 3, replicas = 1, formed = true }
 c:replace(node {})

@@ -1,2 +1,2 @@
--- expect: :2: report "took" wants a value
+-- expect: :2: report "took" expects a value
 report("took", nil)

@@ -1,3 +1,3 @@
--- expect: :3: reveal wants its question, as in q:reveal()
+-- expect: :3: call reveal with a colon, as in question:reveal()
 local q = predict { "Who?", choices = { "a", "b" }, answer = 1 }
 q.reveal()

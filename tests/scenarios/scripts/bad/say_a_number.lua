@@ -1,2 +1,2 @@
--- expect: :2: say wants a text, not 5
+-- expect: :2: say expects a string, not 5
 say(5)

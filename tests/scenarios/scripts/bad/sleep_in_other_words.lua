@@ -1,2 +1,2 @@
--- expect: :2: "sleep" is not available: wait("5s") lets time pass
+-- expect: :2: "sleep" is not available: use wait("5s")
 sleep(5)

@@ -1,3 +1,3 @@
--- expect: :3: addslotsrange: the first slot 10 comes after the last one 5
+-- expect: :3: addslotsrange: the first slot 10 is greater than the last slot 5
 local c = cluster { primaries = 3 }
 c.n1:addslotsrange(10, 5)

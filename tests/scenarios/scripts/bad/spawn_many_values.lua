@@ -1,2 +1,2 @@
--- expect: :2: spawn takes at most 15 values
+-- expect: :2: spawn passes at most 15 arguments to its function
 spawn(function() end, table.unpack({}, 1, 200000))

@@ -1,3 +1,3 @@
--- expect: :2: wait is 5; write a duration
+-- expect: :2: wait: 5 has no unit; write a duration such as "5s" or "500ms"
 spawn(wait, 5)
 say "x"

@@ -1,2 +1,2 @@
--- expect: : wait is 5; write a duration
+-- expect: wait: 5 has no unit; write a duration such as "5s" or "500ms"
 return wait(5)

@@ -1,2 +1,2 @@
--- expect: __tostring must return a text
+-- expect: say: cannot format the values: __tostring must return a string
 say('%s', setmetatable({}, { __tostring = function() end }))

@@ -1,2 +1,2 @@
--- expect: :2: there is no event "election_one"; did you mean "election_won"?
+-- expect: :2: unknown event "election_one"; did you mean "election_won"?
 on("election_one", function() end)

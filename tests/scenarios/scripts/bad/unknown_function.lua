@@ -1,2 +1,2 @@
--- expect: :2: "predikt" is not known here; did you mean "predict"?
+-- expect: :2: undefined variable "predikt"; did you mean "predict"?
 predikt { "x", choices = { "a", "b" }, answer = 1 }

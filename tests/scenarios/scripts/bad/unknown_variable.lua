@@ -1,3 +1,3 @@
--- expect: :3: "primaris" is not known here; did you mean "primaries"?
+-- expect: :3: undefined variable "primaris"; did you mean "primaries"?
 primaries = 3
 local c = cluster { primaries = primaris }

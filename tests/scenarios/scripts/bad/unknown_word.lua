@@ -1,2 +1,2 @@
--- expect: :2: "frobnicate" is not known here
+-- expect: :2: undefined variable "frobnicate"; the nearest of
 frobnicate()

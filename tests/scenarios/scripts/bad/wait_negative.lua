@@ -1,2 +1,2 @@
--- expect: :2: wait: "-5s" is negative; time only goes forward
+-- expect: :2: wait: the duration "-5s" is negative
 wait "-5s"

@@ -1,2 +1,2 @@
--- expect: :2: the run would become longer than 48 days
+-- expect: :2: the run would exceed 48 days of virtual time
 wait "60d"

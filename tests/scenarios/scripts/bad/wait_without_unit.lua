@@ -1,2 +1,2 @@
--- expect: :2: wait is 5; write a duration with its unit, as in "5s" or "500ms"
+-- expect: :2: wait: 5 has no unit; write a duration such as "5s" or "500ms"
 wait(5)

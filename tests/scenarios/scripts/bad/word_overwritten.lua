@@ -1,2 +1,2 @@
--- expect: :2: "step" is a word of the language and cannot be set; choose another name
+-- expect: :2: "step" is a built-in name and cannot be assigned; choose another name
 step = 5

@@ -28,9 +28,9 @@ expect(setting("unknown", 3) == 3 and setting("unknown") == nil, "settings have 
 expect(not pcall(math.random, 2, 1), "an empty interval")
 
 local ok, why = pcall(wait, 5)
-expect(not ok and why:find("write a duration with its unit", 1, true), "%s", why)
+expect(not ok and why:find("has no unit; write a duration", 1, true), "%s", why)
 ok, why = pcall(function() return duration "1s" - "2s" end)
 expect(not ok and why:find("cannot be negative", 1, true), "%s", why)
 ok, why = pcall(function() (duration "1s").ns2 = 4 end)
-expect(not ok and why:find("cannot be changed", 1, true), "%s", why)
+expect(not ok and why:find("is read-only", 1, true), "%s", why)
 expect(getmetatable(duration "1s") == "duration" and getmetatable("") == false, "metatables are out of reach")
