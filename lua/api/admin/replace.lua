@@ -288,8 +288,8 @@ function cluster_methods.drain(self, node, options)
     end)) do
       if step[1] == "promote" then successor = step[2] end
     end
-    return object.strict({ successor = successor, slots = state.moved.slots, keys = state.moved.keys, took = duration.from_ns(core.now() - state.began) }, "the result of drain",
-      { successor = true })
+    return object.strict({ heir = successor, slots = state.moved.slots, keys = state.moved.keys, took = duration.from_ns(core.now() - state.began) }, "the result of drain",
+      { heir = true })
   end)
 end
 
