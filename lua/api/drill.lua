@@ -31,7 +31,7 @@ local whole_cluster = { -- setting -> description, action
     stop_all(running)
     start_all(running)
   end },
-  rolling = { "the nodes restart one after the other", function(cluster) return cluster:rolling_restart() end },
+  rolling = { "the nodes restart one at a time", function(cluster) return cluster:rolling_restart() end },
   addresses = { "all nodes restart with new addresses", function(cluster, running)
     stop_all(running)
     cluster:restart_all { new_addresses = true }
@@ -64,7 +64,7 @@ local function read_fault(cluster, fault)
     victims[#victims + 1] = by_name[name]
   end
   if #victims == 0 then fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
-  return victims, name_list(victims) .. (#victims == 1 and " dies" or " die together"), function() kill_all(victims) end
+  return victims, name_list(victims) .. (#victims == 1 and " crashes" or " crash together"), function() kill_all(victims) end
 end
 
 -- The primary of a replica, according to the replica or, if it is down, to the other nodes.
@@ -205,7 +205,7 @@ local function watch(state, begin)
     local hopeless = state.doomed > 0 and vacant == state.doomed and settled
     if gap_began and (hopeless or now - gap_began >= OUTAGE_MAX) then return longest, false end
     if over and not gap_began and now - start >= OUTAGE_MAX then return longest, true end
-    if now - start >= DURATION_MAX then state.err = state.err or "it takes more than an hour" return longest, false end
+    if now - start >= DURATION_MAX then state.err = state.err or "the operation took more than an hour" return longest, false end
   end
 end
 
@@ -218,8 +218,8 @@ local function report_result(what, longest, is_back, causes, sum, lost, last)
   narration.report("writes lost", lost)
   narration.report("last writes lost", last)
   if #causes > 0 then narration.report("causes", table.concat(causes, "; ")) end
-  if sum.slots > 0 then narration.say("%d slots have no owner any more.", sum.slots) end
-  narration.expect(is_back and #causes == 0, "the cluster survives it when %s", what)
+  if sum.slots > 0 then narration.say("%d slots have no owner.", sum.slots) end
+  narration.expect(is_back and #causes == 0, "the cluster survives when %s", what)
 end
 
 core.after("fault", function()

@@ -132,7 +132,7 @@ local function judge_letters(asked, given)
     end
   end
   if type(why) == "string" and err > 0 then whys = { why } end
-  return #right - err, #right, format("%d of %d are right", #right - err, #right), table.concat(whys, "\n"), given
+  return #right - err, #right, format("%d of %d are correct", #right - err, #right), table.concat(whys, "\n"), given
 end
 
 ---@param asked Exercise
@@ -171,7 +171,7 @@ end
 local function judge_range(asked, given)
   local low, high = asked.low, asked.high
   local exact = duration.is(low) and function(time) return core.span_text(time.ns) end or tostring
-  local sentence = format("it was %s%s", exact(low), low == high and "" or " to " .. exact(high))
+  local sentence = format("the correct answer is %s%s", exact(low), low == high and "" or " to " .. exact(high))
   local readings = (duration.is(low) and read_durations or read_numbers)(asked, given)
   for _, reading in ipairs(readings) do
     if low <= reading.value and reading.value <= high then return 1, 1, sentence, asked.why, reading.text end
@@ -197,7 +197,7 @@ local function judge_text(asked, given)
       is_right = is_right or tonumber(reading) == tonumber(asked.answer)
     end
   end
-  return is_right and 1 or 0, 1, "it was " .. asked.answer, asked.why, is_right and asked.answer or given
+  return is_right and 1 or 0, 1, "the correct answer is " .. asked.answer, asked.why, is_right and asked.answer or given
 end
 
 ---@param asked Exercise
@@ -237,7 +237,7 @@ function exercises.exercise(options)
   core.exercise(asked.name, options.question, asked.low == nil and #asked.answer or 1)
   local given = core.setting(asked.name)
   if given == nil then
-    narration.say("Exercise: %s\nTo answer, run this again in your terminal, with `--set %s=...` at the end.", options.question, asked.name)
+    narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
     return nil
   end
   if is_grading then

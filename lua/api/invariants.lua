@@ -22,7 +22,7 @@ local function report_violation(self, why, from, to, earlier)
   self.over = true
   core.note("expect", 0, narration.first_piece(format("invariant \"%s\": %s", self.name, why), narration.TEXT_MAX))
   local evidence = to > 0 and core.evidence(from, to, earlier) or ""
-  if evidence ~= "" then core.note("say", 0, narration.first_piece("What happened last to the nodes concerned:\n" .. evidence, narration.TEXT_MAX)) end
+  if evidence ~= "" then core.note("say", 0, narration.first_piece("Last events of the nodes involved:\n" .. evidence, narration.TEXT_MAX)) end
 end
 
 local function evaluate_rules(self)
@@ -37,7 +37,7 @@ local function evaluate(self, last)
   local holds, why = self.holds()
   if holds then self.held = last return end
   if self.over then return end -- it was stopped while it waited
-  report_violation(self, type(why) == "string" and why or "it does not hold", math.min(self.held + 1, last), last, 0)
+  report_violation(self, type(why) == "string" and why or "the condition is false", math.min(self.held + 1, last), last, 0)
 end
 
 local function evaluate_all(last)

@@ -118,7 +118,7 @@ local function breaks_paths(name, make, options)
     local more, more_words = nil, ""
     if options then more, more_words = options(state) end
     local fault = make(some, others, more)
-    return format("local wall = %s(%s, %s%s)", name, words, other_words, more_words), "wall:heal()", function() fault:heal() end
+    return format("local net_fault = %s(%s, %s%s)", name, words, other_words, more_words), "net_fault:heal()", function() fault:heal() end
   end
 end
 KINDS.cut = breaks_paths("cut", function(some, others) return faults.cut(some, others) end)
@@ -133,7 +133,7 @@ local function breaks_node(name, make, words)
     local host = pick(state, hosts_of(state))
     if not host or registry.host_count < 2 then return end
     local fault = make(registry.by_host[host])
-    return format("local wall = %s(%s%s)", name, core.word(host), words), "wall:heal()", function() fault:heal() end
+    return format("local net_fault = %s(%s%s)", name, core.word(host), words), "net_fault:heal()", function() fault:heal() end
   end
 end
 KINDS.isolate = breaks_node("isolate", faults.isolate, "")

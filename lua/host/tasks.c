@@ -26,7 +26,7 @@ void host_charge(lua_State *L, uint64_t steps)
     script->steps += steps;
     if (script->steps <= STEPS_MAX || !script->is_inside) return;
     lua_sethook(L, count_steps, LUA_MASKCOUNT, 1);
-    host_error(L, "more than %d million steps without waiting; add a wait to the loop",
+    host_error(L, "more than %d million steps without waiting; an endless loop must contain a wait",
                STEPS_MAX / 1000000);
 }
 

@@ -182,19 +182,19 @@ static void append_wait(SimSpan span, Text *out)
 /* A line for each; those that need a name for their healing get one of their own. */
 static void append_drawn(const ScriptFault *fault, uint32_t number, SimTime end, Text *out)
 {
-    static const char named[] = "local wall = ";
+    static const char named[] = "local net_fault = ";
     const char *begin = text_chars(&fault->begin);
     bool heals = fault->healed < end && fault->heal.size > 0,
          is_named = strncmp(begin, named, sizeof(named) - 1) == 0;
     text_append(out, "spawn(function() ");
     append_wait(fault->at - fault->since, out);
     if (is_named) begin += sizeof(named) - 1;
-    if (is_named && heals) text_append(out, "local wall%u = ", number);
+    if (is_named && heals) text_append(out, "local net_fault%u = ", number);
     text_append(out, "%s", begin);
     if (heals) {
         text_append(out, " ");
         append_wait(fault->healed - fault->at, out);
-        if (is_named) text_append(out, "wall%u:heal()", number);
+        if (is_named) text_append(out, "net_fault%u:heal()", number);
         else text_append(out, "%s", text_chars(&fault->heal));
     }
     text_append(out, " end)\n");

@@ -19,7 +19,7 @@ holds "the mended cluster does not survive" grep -q '^One zone is lost  *3 of 3 
 
 # The half-moved slot: n10 waits for it for ever when n9 dies.
 wants 1 run twin.lua --set fault=n9 --quiet
-holds "n9 may die" grep -q 'the cluster survives it when n9 dies' out
+holds "n9 may die" grep -q 'the cluster survives when n9 crashes' out
 wants 0 run twin.lua --set fault=n1 --quiet
 
 cat >three.lua <<'END'

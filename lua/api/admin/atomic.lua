@@ -44,7 +44,7 @@ local over = { success = true, failed = true, cancelled = true }
 local function wait_for(state, from, to, name)
   while true do
     local found = with_name(migrations(state, from), name) or with_name(migrations(state, to), name)
-    if not found then return "failed", "nobody knows of this migration any more" end
+    if not found then return "failed", "neither node reports the migration" end
     if over[found.state] then return found.state, found.message end
     core.sleep(POLL_INTERVAL)
   end
@@ -67,8 +67,7 @@ end
 local function way_of(from, to)
   local way = core.atomic_way(registry.node_hosts[from.node], registry.node_hosts[to.node])
   if way then return way end
-  operation.stop(format("%s and %s have no atomic slot migration in common: leave out atomic = true, or choose a profile that has it, such as " ..
-    "profile \"redis-8.6\"", from.node.name, to.node.name))
+  operation.stop(format("%s and %s have no atomic slot migration in common; remove atomic = true, or use a profile such as \"redis-8.6\"", from.node.name, to.node.name))
 end
 
 -- Valkey: the source starts all of its migrations at once.
@@ -84,7 +83,7 @@ end
 
 -- Redis: the targets import their slots one after another, and retry on their own.
 local function task_at(state, member, id)
-  return migrations(state, member, "CLUSTER MIGRATION STATUS ID " .. id)[1] or { state = "canceled", last_error = "the node has forgotten the task" }
+  return migrations(state, member, "CLUSTER MIGRATION STATUS ID " .. id)[1] or { state = "canceled", last_error = "the node no longer reports the task" }
 end
 local function fetch(state, from, to, group)
   way_of(from, to)

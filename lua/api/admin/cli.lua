@@ -38,7 +38,7 @@ local function log_in(state, member, limit)
   member.login = nil
   if status == "done" or not state.login then return nil end -- without explicit credentials the connection is trusted
   admin.print_error(state, member, reply)
-  operation.stop(format("%s answered \"%s\" to AUTH as user %s; check the options user and password, or leave them out", member.node.name, reply,
+  operation.stop(format("%s replied \"%s\" to AUTH as user %s; check the options user and password, or omit them", member.node.name, reply,
     state.login.user or "default"))
 end
 
@@ -60,7 +60,7 @@ function admin.ask(state, member, line, timeout)
   if state.over then error({ failure = state.err }, 0) end
   if status == "error" and reply:find "^NOPERM" then -- no caller can do without the command
     admin.print_error(state, member, reply)
-    operation.stop(format("%s answered \"%s\"", member.node.name, reply))
+    operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
   if status == "done" then return reply end
   if status == "error" then return nil, reply end
@@ -76,7 +76,7 @@ function admin.try(state, member, line)
   local reply, err = admin.ask(state, member, line)
   if reply ~= nil then return reply end
   admin.print_error(state, member, err or "nothing")
-  error({ failure = format("%s answered \"%s\" to %s", member.node.name, err or "nothing", errors.shortened(line, 60)) }, 0)
+  error({ failure = format("%s replied \"%s\" to %s", member.node.name, err or "nothing", errors.shortened(line, 60)) }, 0)
 end
 
 ---Reads a line of CLUSTER NODES into `member`.
@@ -153,7 +153,7 @@ function admin.load_from(state, member)
   local _, err, unreachable = admin.ask(state, member, "INFO")
   if unreachable then operation.abort(state, "Could not connect to Redis at %s: Connection refused", member.address) end
   local text = not err and admin.load_member(state, member)
-  if not text then operation.abort(state, "[ERR] Node %s %s", member.address, err or "gives no CLUSTER NODES") end
+  if not text then operation.abort(state, "[ERR] Node %s %s", member.address, err or "did not reply to CLUSTER NODES") end
   for line in text:gmatch "[^\n]+" do
     if not line:find("myself", 1, true) then load_peer(state, line) end
   end
@@ -179,7 +179,7 @@ end
 ---@param except Node?
 function admin.load(state, nodes, except)
   local through = admin.first_running(nodes, except)
-  if not through then operation.abort(state, "Could not connect to Redis: no node runs") end
+  if not through then operation.abort(state, "Could not connect to Redis: no node is running") end
   admin.load_from(state, admin.connect(state, through))
 end
 

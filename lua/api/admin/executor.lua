@@ -13,10 +13,10 @@ local executor = {}
 local labels = {
   restart = function(step) return format("%s restarts", step[2]) end,
   promote = function(step) return format("%s takes over from %s", step[2], step.other) end,
-  add = function(step) return format(step.again and "%s leaves its primary, and joins again without data" or "%s joins", step[2]) end,
+  add = function(step) return format(step.again and "%s is reset and rejoins without data" or "%s joins", step[2]) end,
   follow = function(step) return format("%s becomes a replica of %s", step[2], step.other) end,
   move = function(step)
-    return format(#step.slots == 1 and "%d slot goes from %s to %s" or "%d slots go from %s to %s", #step.slots, step[2], step.other)
+    return format(#step.slots == 1 and "%d slot moves from %s to %s" or "%d slots move from %s to %s", #step.slots, step[2], step.other)
   end,
   remove = function(step) return format("%s leaves", step[2]) end,
 }
@@ -82,7 +82,7 @@ function executor.execute(state, plan, once)
       break
     end
     if #state.done >= most then
-      operation.abort(state, "After %d steps this is still to do: %s. Something undoes what the operator does.", #state.done, executor.step_text(rest[1]))
+      operation.abort(state, "The operation does not converge: after %d steps, this step remains: %s. Check for a concurrent change that reverts it.", #state.done, executor.step_text(rest[1]))
     end
     do_step(state, rest[1], view)
     if once then break end

@@ -61,7 +61,7 @@ local function wait_for_join(state)
       print_links(state)
       turns = 0
     end
-    if core.now() - start > JOIN_TIMEOUT then operation.stop("the nodes do not agree after 10 min; can all reach each other?") end
+    if core.now() - start > JOIN_TIMEOUT then operation.stop("the nodes do not agree after 10 min; check that they can reach each other") end
   end
   put(state, "\n")
 end

@@ -72,7 +72,7 @@ local function move_keys(state, from, to, slot, how)
     if not reply then
       put(state, "\n")
       admin.print_error(state, from, err)
-      operation.stop(format("%s answered \"%s\" to MIGRATE%s", from.node.name, err, state.login and "" or credentials.migrate_advice(to.node)))
+      operation.stop(format("%s replied \"%s\" to MIGRATE%s", from.node.name, err, state.login and "" or credentials.migrate_advice(to.node)))
     end
     keys = keys + #names
     if not how.quiet then put(state, ("."):rep(#names)) end
@@ -85,7 +85,7 @@ local function assign_at_source(state, from, to, slot)
   local reply, err = ask(state, from, format("CLUSTER SETSLOT %d NODE %s", slot, to.id))
   if reply or err:find("Please use SETSLOT only with masters", 1, true) then return end
   admin.print_error(state, from, err)
-  operation.stop(format("%s answered \"%s\" to CLUSTER SETSLOT", from.node.name, err))
+  operation.stop(format("%s replied \"%s\" to CLUSTER SETSLOT", from.node.name, err))
 end
 
 ---`how`: quiet (no output), cold (move only the keys), pipeline, replace, fix.

@@ -7,6 +7,7 @@ local narration = require "narration"
 local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
 
 local operation = {}
+local PAUSED = "somebody lets it go on" -- released scenarios compare operation.waits_for with this value
 local Operation = object.class("operation")
 local operation_methods, states = Operation.methods, {}
 Operation.__index = function(self, key)
@@ -79,7 +80,7 @@ end
 ---@param state table
 function operation.record_step(state)
   if state.over or not state.at then return end
-  local words = state.waits_for
+  local words = state.waits_for == PAUSED and "it is resumed" or state.waits_for
   if state.stops then words = words == "" and "the end of this step; then it stops" or words .. "; then it stops" end
   core.operation(5, state.number, words, state.at)
 end
@@ -87,7 +88,7 @@ end
 ---@param state table
 function operation.await_resume(state)
   local before = state.waits_for
-  state.waits_for = "somebody lets it go on"
+  state.waits_for = PAUSED
   operation.record_step(state)
   scheduler.wait_until(function() return state.over or not state.paused end)
   if state.over then return end

@@ -36,12 +36,12 @@ local actions = {
   end,
   promote = function(state, node)
     local _, err = session.command(state, node, "CLUSTER FAILOVER")
-    return err and format("%s answers \"%s\" to CLUSTER FAILOVER", node, err) or format("%s is told to take over", node)
+    return err and format("%s replied \"%s\" to CLUSTER FAILOVER", node, err) or format("%s accepted CLUSTER FAILOVER", node)
   end,
   follow = function(state, node, primary)
     registry.host_of(primary, "reconcile: the primary to follow")
     local _, err = session.command(state, node, "CLUSTER REPLICATE " .. (session.request(state, primary, "CLUSTER MYID") or ""))
-    return err and format("%s answers \"%s\" to CLUSTER REPLICATE", node, err) or format("%s is told to copy %s", node, primary)
+    return err and format("%s replied \"%s\" to CLUSTER REPLICATE", node, err) or format("%s is configured to replicate %s", node, primary)
   end,
 }
 

@@ -70,20 +70,20 @@ end
 function executor.actions.add(state, step, view)
   local node = step[2]
   if core.status(registry.node_hosts[node]) == "dead" then processes.control("start", registry.node_hosts[node]) end
-  local id = session.await(state, format("%s has started", node), START_TIMEOUT, format("%s does not start.", node), function()
+  local id = session.await(state, format("%s has started", node), START_TIMEOUT, format("%s failed to start.", node), function()
     return session.request(state, node, "CLUSTER MYID")
   end)
   local row = view.of[node]
   if row and row.is_replica then
     local primary = row.primary
-    if primary and #topology.replicas(view, primary) == 1 then put(state, "  %s has no replica now.\n", primary.node) end
+    if primary and #topology.replicas(view, primary) == 1 then put(state, "  %s has no replica left.\n", primary.node) end
     executor.notes(state.cluster).joining = node
     session.command(state, node, "CLUSTER RESET SOFT")
   end
   copy_functions(state, view.speaker.node, node)
   local _, err = session.command(state, node, format("CLUSTER MEET %s %d", view.speaker.node.ip, view.speaker.node.port))
-  if err then operation.abort(state, "%s answered \"%s\" to CLUSTER MEET", node, err) end
-  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT, format("Not all nodes know %s after %s. Can all of them reach it?", node, duration.from_ns(JOIN_TIMEOUT)),
+  if err then operation.abort(state, "%s replied \"%s\" to CLUSTER MEET", node, err) end
+  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT, format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)),
     function() return all_know(state, node, id) end)
   -- The other nodes remember it with the epoch of its old primary, which is higher than its own.
   if row then session.command(state, node, "CLUSTER BUMPEPOCH") end
@@ -97,7 +97,7 @@ function executor.actions.follow(state, step)
   local node, primary = step[2], step.other
   local id, answer = session.request(state, primary, "CLUSTER MYID"), "nothing"
   session.await(state, format("%s knows %s", node, primary), JOIN_TIMEOUT, function()
-    return format("%s answered \"%s\" to CLUSTER REPLICATE", node, answer)
+    return format("%s replied \"%s\" to CLUSTER REPLICATE", node, answer)
   end, function()
     local reply, err = session.command(state, node, "CLUSTER REPLICATE " .. (id or ""))
     answer = err or answer
@@ -109,10 +109,10 @@ end
 -- The owner is down and had no replica: the new owner claims the slots without their keys, and bumps its epoch.
 local function adopt(state, step)
   local words = tables.map(tables.ranges(step.slots), function(range) return table.concat(range, " ") end)
-  put(state, "  %s does not answer, and has no replica: its keys are lost.\n", step[2])
+  put(state, "  %s is unreachable and has no replica: its keys are lost.\n", step[2])
   for _, word in ipairs { "DELSLOTSRANGE", "ADDSLOTSRANGE" } do session.command(state, step.other, format("CLUSTER %s %s", word, table.concat(words, " "))) end
   local _, err = session.command(state, step.other, "CLUSTER BUMPEPOCH")
-  if err then operation.abort(state, "%s answered \"%s\" to CLUSTER BUMPEPOCH", step.other, err) end
+  if err then operation.abort(state, "%s replied \"%s\" to CLUSTER BUMPEPOCH", step.other, err) end
 end
 
 local function record_moves(state)
@@ -153,7 +153,7 @@ function executor.actions.remove(state, step, view)
   local node = step[2]
   local row = view.of[node]
   executor.notes(state.cluster).leaving = node
-  session.await(state, format("all nodes have forgotten %s", node), FORGET_TIMEOUT, format("Not all nodes forget %s.", node), function()
+  session.await(state, format("all nodes have forgotten %s", node), FORGET_TIMEOUT, format("CLUSTER FORGET of %s did not succeed on all nodes.", node), function()
     local forgotten = row.id ~= ""
     for _, each in ipairs(state.nodes) do
       local text = each ~= node and forgotten and session.request(state, each, "CLUSTER NODES")
@@ -283,7 +283,7 @@ function cluster_methods.drain(self, node, options)
   return executor.run(self, "drain", options, function(state)
     local successor
     for _, step in ipairs(executor.execute(state, function(view)
-      if not view.of[node].answers then operation.abort(state, "%s does not answer. c:replace(%s) puts a new node in its place.", node, node) end
+      if not view.of[node].answers then operation.abort(state, "%s is unreachable. Replace it with c:replace(%s).", node, node) end
       return plan_drain(view, node)
     end)) do
       if step[1] == "promote" then successor = step[2] end

@@ -63,13 +63,13 @@ local function forecast(state, moves, how)
   end
   local takes = commands + ways + work + sum.epochs * FSYNC + pauses
   put(state, "\nForecast: %d slots with %d keys (%d bytes) will take %s\n", #moves // 3, sum.keys, sum.bytes, core.span_text(takes))
-  put(state, "  = %s for %d commands + %s on the way for %d MIGRATE + %s of work on keys + %s for %d new epochs", core.span_text(commands),
+  put(state, "  = %s for %d commands + %s of network time for %d MIGRATE + %s of work on keys + %s for %d new epochs", core.span_text(commands),
     sum.commands, core.span_text(ways), sum.migrates, core.span_text(work), core.span_text(sum.epochs * FSYNC), sum.epochs)
   put(state, how.pace and " + %s of pauses\n" or "\n", how.pace and core.span_text(pauses) or nil)
   for _, member in ipairs(state.members) do
     local busy = blocked[member.node]
     if busy then
-      put(state, "  %s answers nobody for %s in all, for %s at most at once\n", member.node.name, core.span_text(busy.total),
+      put(state, "  %s is blocked for %s in total, and for at most %s at a time\n", member.node.name, core.span_text(busy.total),
         core.span_text(busy.longest))
       blocked[member.node] = { total = duration.from_ns(busy.total), longest = duration.from_ns(busy.longest) }
     end
@@ -120,7 +120,7 @@ function cluster_methods.move_slot(self, slot, to, options)
   return operation.run("move_slot", options, function(state)
     admin.load_healthy(state, nodes, "resharding")
     local from, target = owner_places(state)[slot + 1], position_of(state, to, "move_slot")
-    if from == target then operation.abort(state, "slot %d is at %s already", slot, to.name) end
+    if from == target then operation.abort(state, "slot %d is already on %s", slot, to.name) end
     return execute(state, { slot, from, target }, how)
   end, options.plan)
 end
@@ -183,7 +183,7 @@ function cluster_methods.reshard(self, options)
     local sources, target = {}, position_of(state, options.to, "reshard")
     if first then
       local moves, owners = plan_range(owner_places(state), first, last, target)
-      if #moves == 0 then operation.abort(state, "slots %s are at %s already", options.slots, options.to.name) end
+      if #moves == 0 then operation.abort(state, "slots %s are already on %s", options.slots, options.to.name) end
       print_plan(state, #moves // 3, owners, target, moves)
       return execute(state, moves, how)
     end

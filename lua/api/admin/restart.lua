@@ -23,7 +23,7 @@ end
 local function await_voters(state, node, old)
   local view = topology.inspect(state)
   local id, role = view.of[node].id, "slave " .. view.of[old].id
-  session.poll(state, format("all primaries know that %s copies %s", node, old), VOTERS_TIMEOUT, function()
+  session.poll(state, format("all primaries know that %s replicates %s", node, old), VOTERS_TIMEOUT, function()
     for _, row in ipairs(view.rows) do
       if row.slots > 0 and row.answers then
         local text = session.request(state, row.node, "CLUSTER NODES")
@@ -48,9 +48,9 @@ function executor.actions.promote(state, step)
     if session.poll(state, format("%s is a primary", node), FAILOVER_TIMEOUT, function() return role_of(state, node) == "master" end) then break end
   end
   if role_of(state, node) ~= "master" then
-    operation.abort(state, "%s is still a replica after %d times CLUSTER FAILOVER. Can it reach %s and a majority of the primaries?", node, TRIES, old)
+    operation.abort(state, "%s is still a replica after %d attempts of CLUSTER FAILOVER. Check that it can reach %s and a majority of the primaries.", node, TRIES, old)
   end
-  session.await(state, format("%s follows %s", old, node), START_TIMEOUT, format("%s does not follow %s, which took over from it.", old, node), function()
+  session.await(state, format("%s replicates %s", old, node), START_TIMEOUT, format("%s did not become a replica of %s after the failover.", old, node), function()
     local role, host = role_of(state, old)
     return role == "slave" and host == node.ip or not role -- a crashed node follows when it restarts
   end)
@@ -100,7 +100,7 @@ local function stop(state, row, alone)
   local node, host = row.node, registry.node_hosts[row.node]
   if row.answers then
     local _, err, silent = session.command(state, node, alone and "SHUTDOWN SAVE" or "SHUTDOWN", true)
-    if not silent then operation.abort(state, "%s does not shut down: %s", node, err or "no reason is given") end
+    if not silent then operation.abort(state, "%s refused to shut down: %s", node, err or "no reason given") end
   end
   local status = core.status(host)
   if status == "running" or status == "frozen" then processes.control("kill", host) end
@@ -108,7 +108,7 @@ end
 
 local function pause(state)
   if not state.rest or state.restarted == 0 then return end
-  state.waits_for = format("the pause of %s is over", duration.from_ns(state.rest))
+  state.waits_for = format("the pause of %s has elapsed", duration.from_ns(state.rest))
   operation.record_step(state)
   core.sleep(state.rest)
   state.waits_for = ""
@@ -120,7 +120,7 @@ local function stop_and_start(state, row, alone)
   local node = row.node
   pause(state)
   if alone then
-    put(state, "  %s has no replica: nobody serves its slots until it is back. It saves its keys first.\n", node)
+    put(state, "  %s has no replica: its slots are unavailable until it has restarted. It saves its data first.\n", node)
     state.alone[#state.alone + 1] = node
   end
   stop(state, row, alone)
@@ -133,7 +133,7 @@ end
 ---@param state table
 ---@param node Node
 function restart.await_serving(state, node)
-  session.await(state, format("%s says cluster_state:ok", node), START_TIMEOUT, format("%s says cluster_state:fail for %s.", node, duration.from_ns(START_TIMEOUT)), function()
+  session.await(state, format("%s reports cluster_state:ok", node), START_TIMEOUT, format("%s still reports cluster_state:fail after %s.", node, duration.from_ns(START_TIMEOUT)), function()
     return (session.request(state, node, "CLUSTER INFO") or ""):find("cluster_state:ok", 1, true)
   end)
 end
@@ -146,10 +146,10 @@ function executor.actions.restart(state, step, view)
   local row = view.of[node]
   restart.await_others(state, view, row)
   if notes.started ~= node then stop_and_start(state, row, row.slots > 0 and #topology.replicas(view, row) == 0) end
-  session.await(state, format("%s answers again", node), START_TIMEOUT, format("%s does not answer %s after its start.", node, duration.from_ns(START_TIMEOUT)), function()
+  session.await(state, format("%s is reachable again", node), START_TIMEOUT, format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT)), function()
     if core.ended_badly(registry.node_hosts[node]) then
       notes.started = nil -- the next attempt starts it again
-      operation.abort(state, "%s has ended with an error right after its start. Its log says why.", node)
+      operation.abort(state, "%s exited with an error during startup. See its log.", node)
     end
     return session.info(state, node, "server")
   end)

@@ -110,7 +110,7 @@ end
 local function must_answer(state, view)
   for _, row in ipairs(view.rows) do
     if not row.answers then
-      operation.abort(state, "%s does not answer. Start it with %s:restart(), or let c:replace(%s) put a new node in its place.", row.node, row.node, row.node)
+      operation.abort(state, "%s is unreachable. Start it with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node)
     end
   end
 end

@@ -65,7 +65,7 @@ function session.poll(state, label, limit, met)
   if result then return result end
   state.waits_for = label
   operation.record_step(state)
-  put(state, "  waits until %s\n", label)
+  put(state, "  waiting until %s\n", label)
   while not result and core.now() - start < limit do
     core.sleep(pause)
     pause = math.min(pause * 3 // 2, duration.SECOND // 2)

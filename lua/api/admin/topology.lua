@@ -81,7 +81,7 @@ function topology.inspect(state)
     end
     rows[i], of[node] = row, row
   end
-  if not speaker then operation.abort(state, "No node answers.") end
+  if not speaker then operation.abort(state, "No node is reachable.") end
   local by_id = {}
   for _, row in ipairs(rows) do
     if not row.answers then
@@ -126,7 +126,7 @@ end
 ---@return string? error
 function topology.no_majority(view)
   local all, reached = topology.voters(view)
-  if reached <= all // 2 then return format("Only %d of %d primaries can be reached. Without a majority the operator does nothing.", reached, all) end
+  if reached <= all // 2 then return format("Only %d of %d primaries are reachable. The operation requires a majority.", reached, all) end
 end
 
 ---@param view table
@@ -162,7 +162,7 @@ function topology.await_stable(state)
   if is_stable() then return view end
   local vacant = is_vacant(view)
   session.await(state, vacant and not topology.no_majority(view) and format("a replica has taken over from %s", vacant.node) or
-    "a majority of the primaries answers", ELECTION_TIMEOUT, function()
+    "a majority of the primaries is reachable", ELECTION_TIMEOUT, function()
     return topology.no_majority(view) or format("No replica has taken over from %s after %s.", is_vacant(view).node, duration.from_ns(ELECTION_TIMEOUT))
   end, function()
     view = topology.inspect(state)
@@ -177,7 +177,7 @@ end
 ---@param owner Node
 function topology.await_epoch(state, node, owner)
   local epoch = "^%x+ %S+ %S+ %S+ %S+ %S+ (%d+)"
-  session.await(state, format("%s knows the epoch of %s", node, owner), ELECTION_TIMEOUT, format("%s does not hear from %s.", node, owner), function()
+  session.await(state, format("%s knows the epoch of %s", node, owner), ELECTION_TIMEOUT, format("%s has not received the current epoch of %s.", node, owner), function()
     local member, other = session.request(state, owner, "CLUSTER NODES"), session.request(state, node, "CLUSTER NODES")
     local line = topology.line_with(member or "", "myself")
     local seen = line and topology.line_with(other or "", line:match "^%x+")
@@ -209,10 +209,10 @@ local SYNC_TIMEOUT = 600 * duration.SECOND
 ---@param primary Node
 function topology.await_sync(state, replica, primary)
   local mark = {}
-  session.await(state, format("%s has all writes of %s", replica, primary), SYNC_TIMEOUT, function()
+  session.await(state, format("%s has caught up with %s", replica, primary), SYNC_TIMEOUT, function()
     local info = session.info(state, replica, "replication")
-    return format("%s has no copy of %s after %s: %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), not info and "it does not answer" or
-      info.role ~= "slave" and "it is no replica" or "its link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
+    return format("%s is not synchronized with %s after %s: %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), not info and "it is unreachable" or
+      info.role ~= "slave" and "it is not a replica" or "its replication link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
   end, function() return topology.is_synced(state, replica, primary, mark) end)
 end
 

@@ -25,8 +25,8 @@ local function impossible(shards, zones)
   local most = most_of(shards)
   if #shards > most * #zones then
     local part = (#shards + #zones - 1) // #zones
-    return format("%d primaries in %d zones: one zone has at least %d of them, and the %d others are no majority of %d. %s", #shards, #zones, part,
-      #shards - part, #shards, #zones == 2 and "Two zones are never enough; three are." or
+    return format("%d primaries in %d zones: one zone has at least %d of them, which leaves %d, not a majority of %d. %s", #shards, #zones, part,
+      #shards - part, #shards, #zones == 2 and "At least three zones are required." or
       format("%d primaries can be spread over %d zones.", #shards + 1, #zones))
   end
   local replicas, alone = 0, nil
@@ -160,7 +160,7 @@ function placement.plan(view)
   if why then return steps, why end
   while badness(shards, zones) >= 500 do
     local moves = best_exchange(shards, zones)
-    if not moves then return {}, "No exchange of replicas leads to a layout in which each zone may fail. More replicas, in other zones, would." end
+    if not moves then return {}, "No reassignment of replicas survives the loss of every single zone. Add replicas in other zones." end
     for _, move in ipairs(moves) do
       steps[#steps + 1] = { "follow", move[1].node, other = move[2].node }
       follow(shards, move[1], move[2])

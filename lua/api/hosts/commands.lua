@@ -8,7 +8,7 @@ local fail, shown, format, node_methods = errors.fail, errors.shown, string.form
 local function send_or_fail(self, line)
   local reply, err = resp.result(core.call(resp.TIMEOUT, line, registry.node_hosts[self], nil, false, true))
   if reply ~= nil then return reply end
-  fail("%s answered \"%s\" to %s", registry.fields[self].name, err, errors.shortened(line, 60))
+  fail("%s replied \"%s\" to %s", registry.fields[self].name, err, errors.shortened(line, 60))
 end
 
 local function slots_of(method, ...)

@@ -58,7 +58,7 @@ end
 ---@return string
 function credentials.migrate_advice(target)
   if credentials.of(target, "migrate") ~= false then return "" end
-  return format("; no password is known of a user that may restore keys at %s: give the options user and password", target)
+  return format("; no password is known for a user that may restore keys on %s: set the options user and password", target)
 end
 
 ---What to do when a node cannot log in to another one as a replica; "" when it has a password for that or needs none.

@@ -85,10 +85,10 @@ static void failed_operations_are_warnings_with_line_and_reason(void)
     static const char *const wanted[][2] = {
         {"test.lua:2: warning: n4 has the profile redis-7.0, but the cluster has valkey-9.1",
          "profile = \"valkey-9.1\""},
-        {"test.lua:3: warning: move_slot failed", "slot 0 is at n1 already"},
+        {"test.lua:3: warning: move_slot failed", "slot 0 is already on n1"},
         {"test.lua:4: warning: del_node failed", "is not empty"},
         {"test.lua:5: warning: failover of n1 failed", "ERR You should send CLUSTER FAILOVER"},
-        {"test.lua:8: warning: info failed", "no node runs"}};
+        {"test.lua:8: warning: info failed", "no node is running"}};
     ScriptRun run =
         script_run_text("local c = cluster { formed = true, profile = 'valkey-9.1' }\n"
                         "node {} node { profile = 'redis-7.0' }\n"

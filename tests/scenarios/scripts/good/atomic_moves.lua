@@ -5,7 +5,7 @@ local shop = c:client { rate = 500, keys = "order:{1..2000}", mix = { set = 1 } 
 wait "5s"
 
 local done, wrong = c:reshard { slots = 10, to = c.n2, atomic = true }
-expect(not done and wrong:find 'choose a profile that has it, such as profile "redis%-8%.6"', "7.0 has no such command: %s", wrong)
+expect(not done and wrong:find 'use a profile such as "redis%-8%.6"', "7.0 has no such command: %s", wrong)
 profile { rules = { ["atomic-slot-migration"] = true } }
 
 local keys = c.n1:call "DBSIZE"

@@ -19,7 +19,7 @@ end
 local a = start("a", { requirepass = [["with \"a\" blank"]], masterauth = [["with \"a\" blank"]] })
 moves(a, a.a2)
 moves(a, a.a3, { password = 'with "a" blank' })
-fails(a, a.a1, { password = "wrong" }, 'answered "WRONGPASS invalid username-password pair or user is disabled." to AUTH as user default')
+fails(a, a.a1, { password = "wrong" }, 'replied "WRONGPASS invalid username-password pair or user is disabled." to AUTH as user default')
 expect(a:check(), "a wrong password leaves no slot open")
 
 -- One step after the other, and fix for the rest.
@@ -54,7 +54,7 @@ expect(not done and why:find "WRONGPASS", "an operation in steps names the cause
 -- Only the hash of "root" is known.
 local h = start("h", { conf = "user default off\nuser admin on #4813494d137e1631bba301d5acab6e7bb7aa74ce1185d456565ef51d737677b2 ~* +@all" })
 moves(h, h.h2, { user = "admin", password = "root" })
-fails(h, h.h3, nil, "give the options user and password")
+fails(h, h.h3, nil, "set the options user and password")
 
 for name, profile in pairs { r = "redis-8.6", v = "valkey-9.1" } do
   local c = start(name, { profile = profile, requirepass = "secret", masterauth = "secret" })

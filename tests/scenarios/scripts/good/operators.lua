@@ -20,7 +20,7 @@ expect(fresh:slots() == 1001, "n7 has them")
 done = c:reshard { slots = "5400-5500", to = c.n2 }
 expect(done and c:owner(5400) == c.n2 and c:owner(5500) == c.n2, "those of a range that it did not have: %d", done.slots)
 done, wrong = c:reshard { slots = "5400-5500", to = c.n2 }
-expect(done == nil and wrong == "slots 5400-5500 are at n2 already", "%s", wrong)
+expect(done == nil and wrong == "slots 5400-5500 are already on n2", "%s", wrong)
 done, wrong = c:rebalance {}
 expect(done and fresh:slots() == 4096, "an equal share: %s", wrong or done.slots)
 expect(c:rebalance().slots == 0, "nothing to do")

@@ -28,7 +28,7 @@ for turn = 1, 14 do
   else
     refused = refused + 1
     say("%d: %s", turn, why)
-    expect(why:find "no majority" or why:find "No exchange", "cluster %d: %s", turn, why)
+    expect(why:find "not a majority" or why:find "No reassignment", "cluster %d: %s", turn, why)
   end
   for _, each in ipairs(c.nodes) do each:power_off() end
 end
