@@ -104,6 +104,11 @@ golden: packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	GOLDEN=write $(OUT)/tests test_golden
 
+.PHONY: cli-docs
+cli-docs: packages
+	@$(MAKE) $(SUB) programs
+	.ci/cli_docs.py $(OUT)
+
 .PHONY: pictures
 pictures: packages
 	@$(MAKE) $(SUB) programs

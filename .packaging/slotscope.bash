@@ -1,10 +1,5 @@
 # bash completion for slotscope and slotscope-view. Commands, options and lessons come from the program itself.
 
-# The words behind option $2 in the help text $1: "dark, light or contrast" or dark|light|contrast.
-_slotscope_choices() {
-    sed -n "s/^  $2 NAME  *\([a-z][a-z, ]*\).*/\1/p; s/^  $2 \([a-z]*|[a-z|]*\).*/\1/p" <<<"$1" | sed 's/[,|]/ /g; s/ or / /g'
-}
-
 # File names and folders; $1 is a pattern of the names that fit.
 _slotscope_files() {
     compopt -o filenames 2>/dev/null
@@ -12,7 +7,7 @@ _slotscope_files() {
 }
 
 _slotscope() {
-    local program=$1 cur=$2 previous=$3 command="" help
+    local program=$1 cur=$2 previous=$3 command="" help value
     COMPREPLY=()
     if [[ ${program##*/} == slotscope-view ]]; then
         help=$("$program" --help 2>/dev/null)
@@ -24,19 +19,23 @@ _slotscope() {
         command=${COMP_WORDS[1]}
         help=$("$program" help "$command" 2>/dev/null)
     fi
-    case $previous in
-    --lens | --tab | --theme)
-        mapfile -t COMPREPLY < <(compgen -W "$(_slotscope_choices "$help" "$previous")" -- "$cur")
-        return
-        ;;
-    --trace | --json | --measures | --record | --answers | --hand-in | --rdb | -o)
+    # The help line of the previous option, if it takes a value: "FILE  ..." or "NAME  colours: dark, light".
+    value=$(awk -v option="$previous" '$1 == option && /^  -[^ ]+ [^ ]/ { $1 = ""; print }' <<<"$help")
+    case $value in
+    "") ;;
+    " FILE "* | " DIR "*)
         _slotscope_files '*'
         return
         ;;
-    --seed | --seeds | --faults | --port | --bind | --jobs | --vary | --shard | --measure | --patience | --until | --set | --level | --from | --at | --select | --as | --client | --node | --title | --size | --scale) return ;;
+    " NAME "*": "*)
+        value=${value#*: }
+        mapfile -t COMPREPLY < <(compgen -W "${value//,/}" -- "$cur")
+        return
+        ;;
+    *) return ;;
     esac
     if [[ $cur == -* ]]; then
-        mapfile -t COMPREPLY < <(compgen -W "$(sed -n 's/^  \(--*[a-z][a-z]*\) .*/\1/p' <<<"$help")" -- "$cur")
+        mapfile -t COMPREPLY < <(compgen -W "$(sed -n 's/^  \(--*[a-z][a-z-]*\) .*/\1/p' <<<"$help")" -- "$cur")
         return
     fi
     case $command in

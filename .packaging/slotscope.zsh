@@ -25,14 +25,14 @@ _slotscope() {
         ((CURRENT--))
     fi
     for line in ${(f)"$(tr '[]' '()' <<<$help)"}; do # brackets have a meaning for _arguments
-        [[ $line =~ '^  (--?[a-z]+)( ([^ ]+))?  +(.*)$' ]] || continue
+        [[ $line =~ '^  (-[a-z-]+)( ([^ ]+))?  +(.*)$' ]] || continue
         name=$match[1] value=$match[3] about=$match[4]
         action=' '
-        case $name in
-        --trace|--json|--measures|--record|--answers|--hand-in|--rdb|-o) action=_files ;;
-        --lens|--tab|--theme) action="(${${about//,/ }// or / })" ;;
+        case $value in
+        FILE|DIR) action=_files ;;
+        NAME) [[ $about == *': '* ]] && action="(${${about#*: }//,/})" ;;
         esac
-        [[ $name == --set ]] && name='*--set'
+        [[ $about == *'may be repeated' ]] && name="*$name"
         options+=("${name}[$about]${value:+:$value:$action}")
     done
     [[ $command == (list|slot) ]] || options+=('*:file:_slotscope_file')

@@ -1,5 +1,5 @@
 /* client.c -- clients with a workload: the options of c:client { ... } that give the same numbers
- * (workload_numbers in lua/prelude/55-clients.lua). */
+ * (workload_numbers in lua/api/hosts/clients.lua). */
 #include "lua/codegen/writer.h"
 
 #include "sim/base/bitset.h"

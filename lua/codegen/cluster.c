@@ -199,7 +199,7 @@ static void append_conf(ScriptWriter *writer, Group *group)
         return;
     }
     if (conf->chars[conf->size - 1] == '\n')
-        text_cut(conf, conf->size - 1); /* the prelude adds it */
+        text_cut(conf, conf->size - 1); /* lua/api adds it */
     next_option(writer, group);
     text_append(&writer->text, "conf = ");
     quote_lua_lines(&writer->text, (Slice){conf->chars, conf->size});
@@ -217,7 +217,7 @@ static void append_address(ScriptWriter *writer, Group *group)
     text_append(&writer->text, "port = %u", group->add.u.add.port);
 }
 
-/* Who is where when cluster { } spreads its nodes over zones (zone_place in lua/prelude/50-clusters.lua). */
+/* Who is where when cluster { } spreads its nodes over zones (zone_place in lua/api/hosts/clusters.lua). */
 static uint32_t zone_place(uint32_t index, uint32_t primaries, uint32_t replicas, uint32_t zones)
 {
     if (index < primaries) return index;
@@ -398,7 +398,7 @@ static void append_node(ScriptWriter *writer, Group *group)
     text_append(&writer->text, writer->text.chars[writer->text.size - 1] == '{' ? "}" : " }");
 }
 
-/* The address that a node gets when nothing is said (add_host in lua/prelude/40-nodes.lua). */
+/* The address that a node gets when nothing is said (servers.add in lua/api/hosts/nodes.lua). */
 static bool has_usual_address(const Group *group)
 {
     uint32_t number = group->before + 1;

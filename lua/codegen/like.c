@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The plan of a cluster that is like a real one names IDs (lua/prelude/51-like.lua). */
+/* The plan of a cluster that is like a real one names IDs (lua/api/hosts/twin.lua). */
 bool like_is_meant(const Recording *recording, uint32_t index)
 {
     Text texts = {0};

@@ -2,6 +2,7 @@
 #include "lua/grading/gradebook.h"
 
 #include "sim/base/quote.h"
+#include "sim/base/utf8.h"
 
 #include <string.h>
 #include <strings.h>
@@ -86,10 +87,7 @@ bool gradebook_is_table(const char *head)
 static void clean_name(const GradeReport *paper, Text *out)
 {
     const char *name = text_chars(&paper->student);
-    uint32_t size = paper->student.size;
-    if (size > NAME_MAX_SIZE) size = NAME_MAX_SIZE;
-    while (size < paper->student.size && ((unsigned char)name[size] & 0xC0) == 0x80)
-        size--; /* whole letters */
+    uint32_t size = utf8_prefix((Slice){name, paper->student.size}, NAME_MAX_SIZE);
     for (uint32_t i = 0; i < size; i++) {
         bool is_fine =
             (unsigned char)name[i] >= ' ' && name[i] != 127 && !strchr("/\\:*?\"<>|", name[i]);

@@ -1,6 +1,8 @@
 /* words.c -- see words.h. */
 #include "lua/grading/words.h"
 
+#include "sim/base/utf8.h"
+
 #include <string.h>
 
 static char lower(char c)
@@ -38,8 +40,9 @@ void words_fold(const char *text, Text *out)
         }
         if (has_gap) text_append_bytes(out, " ", 1);
         has_word = true, has_gap = false;
-        if (at[0] >= 0xC3 && at[0] <= 0xDF && (at[1] & 0xC0) == 0x80) {
-            uint32_t code = lower_wide((at[0] & 0x1Fu) << 6 | (at[1] & 0x3Fu));
+        uint32_t code;
+        if (utf8_decode((Slice){(const char *)at, 2}, 0, &code) == 2) {
+            code = lower_wide(code);
             uint8_t bytes[] = {(uint8_t)(0xC0 | code >> 6), (uint8_t)(0x80 | (code & 0x3F))};
             text_append_bytes(out, bytes, 2);
             at += 2;

@@ -61,8 +61,3 @@ bool api_open(lua_State *L, Error *err)
     lua_settop(L, globals - 1);
     return ok;
 }
-
-void script_compile_prelude(Text *out)
-{
-    (void)out;
-}

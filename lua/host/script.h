@@ -37,12 +37,7 @@ typedef struct ScriptOptions {
     uint16_t real_port;
     uint64_t unix_ms; /* at virtual time 0; 0: the usual one */
     ScriptSkippedFault spared;
-    Slice
-        prelude; /* of script_compile_prelude, for many short runs; borrowed; empty: it is compiled anew */
 } ScriptOptions;
-
-/* Compiling the language of scenarios takes longer than a short run. */
-void script_compile_prelude(Text *out);
 
 typedef struct Script Script; /* opaque; lua/host/script.c */
 

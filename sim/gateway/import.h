@@ -2,10 +2,11 @@
 #ifndef GATEWAY_IMPORT_H
 #define GATEWAY_IMPORT_H
 
+#include "sim/base/bytes.h"
 #include "sim/world/sim.h"
 
-/* The keys of this file go to the nodes that own their slots (sim/world/import.c). The first nodes exist already. False
- * and *err, with the name of the file, when it cannot be read or has no place for a key. */
-bool import_file(Sim *sim, const char *path, Error *err);
+/* Loads the keys of an RDB file into the nodes that own their slots (sim/world/import.c). `path` is
+ * for the error, which is set if the file is invalid or a key has no owner. */
+bool import_rdb(Sim *sim, const char *path, const ByteWriter *contents, Error *err);
 
 #endif

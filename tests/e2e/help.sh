@@ -1,8 +1,10 @@
 #!/bin/sh
-# Every command's help has an example that works, and `list` shows names that work.
+# Every command's help has an example that works, the reference and the man pages match the help,
+# and `list` shows names that work.
 #   tests/e2e/help.sh BUILD
 set -u
 suite=help
+root=$PWD
 . tests/e2e/wants.sh
 
 wants 0 --help
@@ -19,6 +21,21 @@ while read -r command; do
         holds "slotscope $example: $(cat err)" grep -q '"--no-such-option" is unknown' err
     done <examples
 done <commands
+
+# --patience is the older name of --timeout.
+for command in sweep drill odds shrink; do
+    wants 2 "$command" 9 --timeout 5 --patience 5
+    holds "$command: $(cat err)" grep -q 'option --patience is given twice' err
+done
+
+if [ -x "$program-view" ]; then
+    (cd "$root" && .ci/cli_docs.py "$1" --check) >stale 2>&1
+    holds "$(cat stale)" test ! -s stale
+fi
+if command -v groff >/dev/null 2>&1; then
+    groff -man -Tutf8 -ww -z "$root"/docs/man/*.1 >warnings 2>&1
+    holds "groff: $(cat warnings)" test ! -s warnings
+fi
 
 mkdir scenarios
 echo 'title "My own"' >"scenarios/my own.lua"

@@ -39,8 +39,8 @@ head -c 1000 "$work/busy.trace" >"$work/half.trace"
 refused "half.trace: trace file" run "$work/half.trace" --measures "$work/x.json"
 
 group "measures as a picture"
-refused "which file?" plot -o "$work/plot.png"
-refused "plot wants -o PNG" plot "$work/busy.trace"
+refused "missing file" plot -o "$work/plot.png"
+refused "option -o FILE is required" plot "$work/busy.trace"
 if [ -x "$out/slotscope-view" ]; then
     wants 0 plot "$work/busy.trace" "$work/busy.lua" -o "$work/plot.png" --size 640x360 --theme light
     [ "$(head -c 4 "$work/plot.png" | tail -c 3)" = PNG ] || fail "plot wrote no PNG"
@@ -58,6 +58,6 @@ if [ -x "$out/slotscope-view" ]; then
     wants 2 plot "$work/busy.trace" "$work/busy.lua" -o "$work/busy.lua"
     prints "would write over" "$work/err"
     wants 2 plot "$story" "$story" "$story" "$story" "$story" -o "$work/none.png"
-    prints "one too many" "$work/err"
+    prints "unexpected argument" "$work/err"
     [ -e "$work/none.png" ] && fail "a plot that was refused leaves a picture"
 fi

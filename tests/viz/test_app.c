@@ -4,7 +4,6 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/keys.h"
-#include "viz/app/options.h"
 #include "viz/panels/timeline/timeline.h"
 #include "viz/screens/run/screen.h"
 
@@ -632,66 +631,6 @@ static void time_passes_slower_in_a_storm(void)
 
 /* --- the command line --- */
 
-static void options_refuse_in_one_sentence(void)
-{
-    static const struct {
-        const char *words[6];
-        const char *want;
-    } rows[] = {
-        {{"a.lua", "b.lua"}, "\"b.lua\" is a second file; one is shown at a time"},
-        {{"a.lua", "--nonsense", "1"}, "option \"--nonsense\" is unknown; --help lists them all"},
-        {{"a.lua", "--seed"}, "option --seed wants a value"},
-        {{"a.lua", "--seed", "-1"}, "option --seed wants a whole number from 0"},
-        {{"a.lua", "--size", "12"}, "option --size wants WIDTHxHEIGHT from 320x240 to 7680x4320"},
-        {{"a.lua", "--theme", "pink"}, "option --theme wants dark, light or contrast"},
-        {{"a.lua", "--scale", "9"}, "option --scale wants a number from 0.5 to 4"},
-        {{"a.lua", "--set", "T"}, "option --set wants NAME=VALUE"},
-        {{"a.lua", "--from", "soon"}, "option --from wants a time: 12.5, 800ms or end"},
-        {{"--render", "a.lua"}, "--render wants --at T[,T...] and -o PNG"},
-        {{NULL}, "which file? Give a scenario (.lua) or a trace file; --help says more"},
-    };
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        char words[6][32];
-        char *argv[7] = {words[0]};
-        int argc = 1;
-        Options options;
-        Error err = {{0}};
-        snprintf(words[0], sizeof(words[0]), "slotscope-view");
-        for (size_t k = 0; k < 5 && rows[i].words[k]; k++, argc++) {
-            snprintf(words[argc], sizeof(words[0]), "%s", rows[i].words[k]);
-            argv[argc] = words[argc];
-        }
-
-        CU_ASSERT_FALSE(options_read(argc, argv, &options, &err));
-
-        if (strcmp(err.text, rows[i].want) != 0) {
-            printf("\n  got  %s\n  want %s", err.text, rows[i].want);
-            CU_FAIL("the sentence");
-        }
-    }
-}
-
-static void from_reads_a_time_as_at_does(void)
-{
-    static const struct {
-        const char *word;
-        SimTime want;
-    } rows[] = {{"11.0", 11 * SIM_SEC}, {"11", 11 * SIM_SEC},    {"11s", 11 * SIM_SEC},
-                {"0.25", 250 * SIM_MS}, {"800ms", 800 * SIM_MS}, {"end", SIM_TIME_MAX}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        char words[4][16] = {"slotscope-view", "a.lua", "--from"};
-        char *argv[5] = {words[0], words[1], words[2], words[3]};
-        Options options;
-        Error err = {{0}};
-        snprintf(words[3], sizeof(words[3]), "%s", rows[i].word);
-
-        CU_ASSERT_TRUE(options_read(4, argv, &options, &err));
-
-        CU_ASSERT_TRUE(options.has_from);
-        CU_ASSERT_EQUAL(options.from, rows[i].want);
-    }
-}
-
 static void missing_file_and_broken_script_are_one_sentence(void)
 {
     static const AppOptions options = {.source.seed = 1};
@@ -766,8 +705,6 @@ void test_app_suite(void)
     CU_add_test(suite, "header buttons", header_buttons_do_what_their_keys_do);
     CU_add_test(suite, "trace file", trace_file_shows_the_same_and_cannot_be_changed);
     CU_add_test(suite, "a storm", time_passes_slower_in_a_storm);
-    CU_add_test(suite, "options", options_refuse_in_one_sentence);
-    CU_add_test(suite, "--from", from_reads_a_time_as_at_does);
     CU_add_test(suite, "missing file", missing_file_and_broken_script_are_one_sentence);
     CU_add_test(suite, "scale", scale_follows_the_size_of_the_window);
     CU_add_test(suite, "next size", next_size_comes_back_to_the_natural_one);

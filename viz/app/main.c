@@ -9,8 +9,8 @@
 #include "viz/app/overview.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
+#include "viz/os/files.h"
 #include "viz/os/interrupt.h"
-#include "viz/os/output.h"
 #include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 #include "viz/sdl/window.h"
@@ -330,15 +330,6 @@ static int run_exam(const Options *options)
     return status;
 }
 
-static bool write_record(const App *app, const char *path, Error *err)
-{
-    ByteWriter bytes = {0};
-    trace_write(app->source.trace, &bytes);
-    bool ok = file_write(path, bytes.bytes, bytes.size, err);
-    bytes_deinit(&bytes);
-    return ok;
-}
-
 static int run_window(App *app, const Options *options)
 {
     Screen screen;
@@ -352,7 +343,7 @@ static int run_window(App *app, const Options *options)
     if (gateway) serve(app, gateway, screen.window, screen.painter);
     else if (options->port > 0) status = refuse(err.text);
     else loop(app, screen.window, screen.painter);
-    if (gateway && options->record && !write_record(app, options->record, &err))
+    if (gateway && options->record && !file_write_trace(options->record, app->source.trace, &err))
         status = refuse(err.text);
     gateway_destroy(gateway);
     painter_destroy(screen.painter);
@@ -360,29 +351,34 @@ static int run_window(App *app, const Options *options)
     return app->source.status == SCRIPT_FAILED ? 2 : status;
 }
 
-int main(int argc, char **argv)
+static int run(Options *options)
 {
     static App app;
+    Error err = {{0}};
+    if (options->plot) return plot_pictures(options);
+    if (options->exam) return options->render ? render_exam(options) : run_exam(options);
+    if (overview_is_folder(options->file))
+        return options->render ? render_overview(options) : run_overview(options);
+    if (options->port > 0) serve_options(options);
+    if (!app_open(&app, options->file, &options->app, &err)) return refuse(err.text);
+    app.log = stdout;
+    int status = !options->render    ? run_window(&app, options)
+                 : options->has_fork ? render_futures(&app, options)
+                                     : render_pictures(&app, options);
+    app_close(&app);
+    return status;
+}
+
+int main(int argc, char **argv)
+{
+    CommandLine line;
     Options options;
     Error err = {{0}};
+    int status = 0;
     signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
-    if (!options_read(argc, argv, &options, &err)) return refuse(err.text);
-    if (options.help) {
-        fputs(options_usage, stdout);
-        return 0;
-    }
-    options.fork.ends_with_scripts = true; /* the numbers are those of `slotscope fork` */
-    if (options.record && !output_check(options.record, &err)) return refuse(err.text);
-    if (options.plot) return plot_pictures(&options);
-    if (options.exam) return options.render ? render_exam(&options) : run_exam(&options);
-    if (overview_is_folder(options.file))
-        return options.render ? render_overview(&options) : run_overview(&options);
-    if (options.port > 0) serve_options(&options);
-    if (!app_open(&app, options.file, &options.app, &err)) return refuse(err.text);
-    app.log = stdout;
-    int status = !options.render    ? run_window(&app, &options)
-                 : options.has_fork ? render_futures(&app, &options)
-                                    : render_pictures(&app, &options);
-    app_close(&app);
+    if (!options_parse(argc, argv, &line, &options, &err)) status = refuse(err.text);
+    else if (line.wants_help) cli_print_help(line.command);
+    else status = run(&options);
+    command_line_deinit(&line);
     return status;
 }

@@ -3,6 +3,7 @@
 #define APP_OPTIONS_H
 
 #include "viz/app/app.h"
+#include "viz/os/commands.h"
 
 typedef struct RenderOptions {
     const char *times;  /* "12.5,14": seconds or durations; "end" */
@@ -19,7 +20,7 @@ typedef struct PlotOptions {
 typedef struct Options {
     AppOptions app;
     const char *file;
-    bool render, plot, help;
+    bool render, plot;
     bool exam; /* file: a recorded one, or NULL */
     RenderOptions pictures;
     PlotOptions plots;
@@ -36,12 +37,12 @@ typedef struct Options {
     bool has_fork;
     SimTime until; /* of both; SIM_TIME_MAX: until their scripts have ended */
 } Options;
-/* False and *err for what cannot be understood. */
-bool options_read(int argc, char **argv, Options *options, Error *err);
+/* Parses the arguments into *line and, unless it asks for help, fills *options, which borrows from
+ * it. Call command_line_deinit in either case. */
+bool options_parse(int argc, char *const *argv, CommandLine *line, Options *options, Error *err);
 /* The number of times in the value of --at. */
 uint32_t options_picture_count(const char *times);
 /* out.png, or out-2.png for the second of several. */
 void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name);
-extern const char options_usage[];
 
 #endif

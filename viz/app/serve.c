@@ -5,6 +5,7 @@
 #include "sim/gateway/control.h"
 #include "sim/gateway/import.h"
 #include "viz/app/serve.h"
+#include "viz/os/files.h"
 #include "viz/os/interrupt.h"
 
 #include <stdio.h>
@@ -54,8 +55,13 @@ Gateway *serve_open(App *app, const Options *options, Error *err)
     }
     interrupt_catch(); /* a signal ends it as closing the window does: the record is written */
     source_run(&app->source, 1);
-    for (uint32_t i = 0; i < options->rdb_count; i++)
-        if (!import_file(script_sim(app->source.script), options->rdb[i], err)) return NULL;
+    for (uint32_t i = 0; i < options->rdb_count; i++) {
+        ByteWriter rdb = {0};
+        bool ok = file_read(options->rdb[i], TRACE_SIZE_MAX, &rdb, err) &&
+                  import_rdb(script_sim(app->source.script), options->rdb[i], &rdb, err);
+        bytes_deinit(&rdb);
+        if (!ok) return NULL;
+    }
     app->ui.is_served = true;
     return gateway_create(script_sim(app->source.script), &config, err);
 }

@@ -4,7 +4,7 @@
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
 #include "lua/syntax/source_text.h"
-#include "viz/os/output.h"
+#include "viz/os/files.h"
 #include "viz/os/progress.h"
 
 #include <stdio.h>
@@ -12,40 +12,16 @@
 #include <string.h>
 #include <strings.h>
 
-#define FILE_MAX    ((size_t)2 << 30) /* bytes of a trace or script */
-#define SCRIPT_STEP SIM_SEC           /* how far a script runs at a time when its end is wanted */
-#define SCRIPT_END  (3600 * SIM_SEC)  /* and how far at most */
+#define SCRIPT_STEP SIM_SEC          /* how far a script runs at a time when its end is wanted */
+#define SCRIPT_END  (3600 * SIM_SEC) /* and how far at most */
 
 char *source_read_file(const char *path, size_t *size, Error *err)
 {
-    FILE *file = fopen(path, "rb");
-    if (!file) {
-        error_set(err, "%s cannot be opened; give a scenario (.lua) or a trace file", path);
-        return NULL;
-    }
-    char *bytes = NULL;
-    *size = 0;
+    ByteWriter bytes = {0};
     output_protect(path);
-    for (;;) {
-        char *grown = realloc(bytes, *size + 65536 + 1);
-        if (!grown || *size > FILE_MAX) {
-            free(grown ? grown : bytes);
-            fclose(file);
-            error_set(err, "%s is too large; %zu bytes are allowed", path, FILE_MAX);
-            return NULL;
-        }
-        bytes = grown;
-        size_t got = fread(bytes + *size, 1, 65536, file);
-        *size += got;
-        if (got == 0) break;
-    }
-    bool failed = ferror(file) != 0;
-    fclose(file);
-    bytes[*size] = '\0';
-    if (!failed) return bytes;
-    error_set(err, "%s cannot be read; give a scenario (.lua) or a trace file", path);
-    free(bytes);
-    return NULL;
+    if (!file_load(path, TRACE_SIZE_MAX, &bytes, err)) bytes_deinit(&bytes);
+    *size = bytes.size;
+    return (char *)bytes.bytes;
 }
 
 /* By its name, or because it is a text: a trace has bytes that are 0. */

@@ -49,9 +49,9 @@ static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercis
     uint32_t at = 0;
     while (at < origin->setting_count && strcmp(origin->settings[at].name, text_chars(name)) != 0)
         at++;
-    if (at == CLI_SETTINGS_MAX)
+    if (at == RUN_SETTINGS_MAX)
         return error_set(err, "%s has more than %u exercises and settings",
-                         text_chars(&origin->path), CLI_SETTINGS_MAX);
+                         text_chars(&origin->path), RUN_SETTINGS_MAX);
     origin->setting_count += at == origin->setting_count;
     origin->settings[at].name = keep(run, name);
     origin->settings[at].value = keep(run, answer);

@@ -1,16 +1,14 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "viz/cli/cli.h"
 
-#include "sim/base/quote.h"
 #include "sim/gateway/import.h"
 #include "viz/cli/wrong_file.h"
-#include "viz/os/output.h"
+#include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 
 #include <uv.h>
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,23 +27,18 @@ int cli_refuse(const char *format, ...)
     return EXIT_BAD_INPUT;
 }
 
-bool cli_settings(const CommandLine *line, ScriptSetting settings[CLI_SETTINGS_MAX], Error *err)
-{
-    if (line->settings.count > CLI_SETTINGS_MAX)
-        return error_set(err, "--set is given %u times; %u are allowed", line->settings.count,
-                         CLI_SETTINGS_MAX);
-    for (uint32_t i = 0; i < line->settings.count; i++)
-        settings[i] = (ScriptSetting){line->settings.items[i].name, line->settings.items[i].value};
-    return true;
-}
-
 bool cli_import(const CommandLine *line, Script *script, Error *err)
 {
     if (line->files.count == 0) return true;
     if (script_run(script, 1, err) == SCRIPT_FAILED) return false; /* its first nodes exist then */
-    for (uint32_t i = 0; i < line->files.count; i++)
-        if (!import_file(script_sim(script), line->files.items[i], err)) return false;
-    return true;
+    bool ok = true;
+    for (uint32_t i = 0; ok && i < line->files.count; i++) {
+        ByteWriter rdb = {0};
+        ok = file_read(line->files.items[i], TRACE_SIZE_MAX, &rdb, err) &&
+             import_rdb(script_sim(script), line->files.items[i], &rdb, err);
+        bytes_deinit(&rdb);
+    }
+    return ok;
 }
 
 bool cli_find_file(const CommandLine *line, const char *what, Text *path)
@@ -58,24 +51,14 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path)
         if (!found) cli_refuse("%s", err.text);
         return found;
     }
-    if (line->operands.count == 0) cli_refuse("which file? %s is wanted", what);
-    else cli_refuse("\"%s\" is one too many; one file at a time", line->operands.items[1]);
+    if (line->operands.count == 0) cli_refuse("missing file; expected %s", what);
+    else cli_refuse("unexpected argument \"%s\"; expected one file", line->operands.items[1]);
     return false;
 }
 
 uint32_t cli_jobs(uint32_t asked)
 {
     return asked > 0 ? asked : uv_available_parallelism();
-}
-
-void cli_command(Text *out, const char *command, const char *path, uint64_t seed,
-                 const ScriptSetting *settings, uint32_t count)
-{
-    text_append(out, "slotscope %s ", command);
-    quote_shell_path(out, path);
-    text_append(out, " --seed %" PRIu64, seed);
-    for (uint32_t i = 0; i < count; i++)
-        quote_shell_setting(out, settings[i].name, settings[i].value);
 }
 
 bool cli_wants_colour(void)

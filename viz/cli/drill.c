@@ -15,7 +15,6 @@
 
 #include <string.h>
 
-#define PATIENCE   600.0 /* seconds on the wall for one run: a zone of 600 nodes needs a minute */
 #define PAIRS_MOST 5000u /* that are tried without being asked for: those of 100 nodes */
 
 typedef struct Drilling {
@@ -23,8 +22,8 @@ typedef struct Drilling {
     /* The scenario at its end, with this seed; NULL: none was run yet. */
     Script *script;
     uint64_t seed;
-    Error mistake;                                /* "" when it came to its end */
-    ScriptSetting settings[CLI_SETTINGS_MAX + 2]; /* perhaps `repair`; the last one is the fault */
+    Error mistake;                            /* "" when it came to its end */
+    ScriptSetting settings[RUN_SETTINGS_MAX]; /* perhaps `repair`; the last one is the fault */
     uint32_t setting_count;
 } Drilling;
 
@@ -44,8 +43,8 @@ static void prepare(Drilling *drilling, uint64_t seed)
                              .setting_count = drilling->setting_count,
                              .reproduce = drilling->runs.path};
     const ByteWriter *source = &drilling->runs.source;
-    drilling->script = script_create(drilling->runs.path, (const char *)source->bytes,
-                                     source->size - 1, &options, &drilling->mistake);
+    drilling->script = script_create(drilling->runs.path, (const char *)source->bytes, source->size,
+                                     &options, &drilling->mistake);
     if (!drilling->script) return;
     if (script_run(drilling->script, RUNS_LONGEST, &drilling->mistake) == SCRIPT_RUNNING)
         error_set(&drilling->mistake,
@@ -82,8 +81,8 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
         line_write_end(group, seed, "mistake", drilling->mistake.text, line);
         return;
     }
-    unsigned patience = (unsigned)drilling->runs.patience + 1; /* nobody waits for it any longer */
-    ChildEnd end = run_in_child(play, &failure, patience, line, &signal_number);
+    unsigned timeout = (unsigned)drilling->runs.timeout + 1; /* nobody waits for it any longer */
+    ChildEnd end = run_in_child(play, &failure, timeout, line, &signal_number);
     if (end == CHILD_DONE) return;
     text_clear(line);
     line_write_end(group, seed, "crashed",
@@ -95,16 +94,15 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
 
 static bool take_settings(Drilling *drilling, const CommandLine *line, Error *err)
 {
-    if (!cli_settings(line, drilling->settings, err)) return false;
+    if (line->settings.count > RUN_SETTINGS_MAX - 2)
+        return error_set(err, "too many settings; the limit is %u", RUN_SETTINGS_MAX - 2);
     for (uint32_t i = 0; i < line->settings.count; i++) {
-        const Setting *setting = &line->settings.items[i];
-        if (strcmp(setting->name, "fault") == 0)
-            return error_set(err,
-                             "--set fault: the drill sets it; --faults says which kinds are tried");
-        plan_set(&drilling->runs.plan.fixed, setting->name, setting->value, strlen(setting->value));
+        drilling->settings[i] = line->settings.items[i];
+        if (strcmp(drilling->settings[i].name, "fault") == 0)
+            return error_set(err, "--set fault: the drill sets this itself; use --faults");
     }
     uint32_t count = line->settings.count;
-    if (line->values[DRILL_OPTION_REPAIR].given) {
+    if (line->values[OPTION_REPAIR].given) {
         drilling->settings[count++] = (ScriptSetting){"repair", "yes"};
         plan_set(&drilling->runs.plan.fixed, "repair", "yes", 3);
     }
@@ -156,25 +154,13 @@ int cmd_drill(const CommandLine *line)
     DrillCluster cluster = {0};
     const OptionValue *values = line->values;
     if (!cli_find_file(line, "a scenario (.lua)", &path)) return EXIT_BAD_INPUT;
-    Drilling drilling = {.runs = {.path = text_chars(&path),
-                                  .folder = values[DRILL_OPTION_FOLDER].given
-                                                ? values[DRILL_OPTION_FOLDER].text
-                                                : NULL,
-                                  .jobs = (uint32_t)values[DRILL_OPTION_JOBS].number,
-                                  .patience = values[DRILL_OPTION_PATIENCE].given
-                                                  ? (double)values[DRILL_OPTION_PATIENCE].number
-                                                  : PATIENCE,
-                                  .by_seed = true,
-                                  .run = run_one}};
+    Drilling drilling = {.runs = {.path = text_chars(&path), .by_seed = true, .run = run_one}};
     Runs *runs = &drilling.runs;
     runs->state = &drilling;
     runs->cluster = &cluster;
-    plan_init(&runs->plan, text_file_name(runs->path));
-    const OptionValue *seeds = &values[DRILL_OPTION_SEEDS], *faults = &values[DRILL_OPTION_FAULTS];
-    bool fine = runs_read_seeds(runs, seeds->given ? seeds->text : "1..20", &err) &&
-                runs_read_scenario(runs, &err) && take_settings(&drilling, line, &err) &&
-                plan_faults(&drilling, faults->given ? faults->text : NULL, &cluster, &err) &&
-                runs_carry_out(runs, values[DRILL_OPTION_RESUME].given, &err);
+    bool fine = runs_init(runs, line, &err) && take_settings(&drilling, line, &err) &&
+                plan_faults(&drilling, values[OPTION_FAULTS].text, &cluster, &err) &&
+                runs_carry_out(runs, values[OPTION_RESUME].given, &err);
     int status = fine ? tell(&drilling, &cluster) : cli_refuse("%s", err.text);
     script_destroy(drilling.script);
     cluster_deinit(&cluster);

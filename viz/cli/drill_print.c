@@ -88,7 +88,7 @@ bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path)
     tell_cluster(drill->cluster);
     if (drill->broken > 0)
         report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
-                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; --patience gives them more"
+                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; --timeout gives them more"
                                                                   : "");
     if (tried == 0) {
         printf("no failure was tried to its end\n");

@@ -216,14 +216,13 @@ static int sit(Sitting *sitting, const ExamRecord *record)
 int cmd_exam(const CommandLine *line)
 {
     Error err = {{0}};
-    if (line->values[EXAM_VIEW].given) return view_exam(line);
-    const OptionValue *seed = &line->values[EXAM_SEED], *output = &line->values[EXAM_OUTPUT];
-    ExamRecord record = {.seed = seed->given ? seed->number : 1};
+    if (line->values[OPTION_VIEW].given) return cli_start_view(line);
+    const OptionValue *seed = &line->values[OPTION_SEED], *output = &line->values[OPTION_RECORD];
+    ExamRecord record = {.seed = seed->number};
     const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
     bool is_live = strcmp(path, "-") == 0;
-    Sitting sitting = {.output = output->given ? output->text : NULL,
-                       .is_terminal = is_live && isatty(STDIN_FILENO),
-                       .is_live = is_live};
+    Sitting sitting = {
+        .output = output->text, .is_terminal = is_live && isatty(STDIN_FILENO), .is_live = is_live};
     output_protect(path);
     bool ok = line->operands.count <= 1 || error_set(&err, "one recorded exam at a time");
     ok = ok && (is_live || read_record(path, seed, &record, &err)) &&

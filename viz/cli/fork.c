@@ -3,7 +3,6 @@
  * Both are whole runs of the scenario with the same seed; one of them gets a line of Lua at the moment of the fork. So
  * each can be played again by itself. */
 #include "sim/analysis/branch/diff.h"
-#include "sim/base/quote.h"
 #include "sim/trace/record.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/fork_rules.h"
@@ -26,72 +25,6 @@ typedef struct Fork {
         [2]; /* when the script of each met something that it had not reckoned with; 0: it did not */
     Error why[2];
 } Fork;
-
-/* --- what is different --- */
-
-/* "vote-spacing=off", in the words of a scenario. */
-static bool add_rule(const Setting *rule, bool is_first, Text *change, Error *err)
-{
-    static const char *const yes[] = {"on", "true", "yes", "1"}, *const no[] = {"off", "false",
-                                                                                "no", "0"};
-    int is_on = -1;
-    for (size_t i = 0; i < ARRAY_LENGTH(yes); i++) {
-        if (strcmp(rule->value, yes[i]) == 0) is_on = 1;
-        if (strcmp(rule->value, no[i]) == 0) is_on = 0;
-    }
-    if (is_on < 0)
-        return error_set(err, "--rule %s=%s: a rule is on or off", rule->name, rule->value);
-    text_append(change, "%s[", is_first ? "rules = { " : ", ");
-    quote_lua(change, slice_of(rule->name));
-    text_append(change, "] = %s", is_on ? "true" : "false");
-    return true;
-}
-
-/* profile { name = "valkey-9.1", rules = { ["vote-spacing"] = true } } */
-static bool read_profile(Fork *fork, const CommandLine *line, Error *err)
-{
-    const OptionValue *profile = &line->values[FORK_PROFILE];
-    bool has_rules = false;
-    Rules rules;
-    Text text = {0};
-    if (profile->given && !rules_profile(profile->text, &rules, err)) return false;
-    for (uint32_t i = 0; i < line->settings.count; i++) {
-        const Setting *setting = &line->settings.items[i];
-        if (setting->option != FORK_RULE) continue;
-        if (!add_rule(setting, !has_rules, &text, err)) return false;
-        has_rules = true;
-    }
-    if (has_rules) text_append(&text, " }");
-    if (profile->given) {
-        text_append(&fork->change, "profile { name = ");
-        quote_lua(&fork->change, slice_of(profile->text));
-        text_append(&fork->change, "%s%s }", has_rules ? ", " : "", text_chars(&text));
-    } else if (has_rules) {
-        text_append(&fork->change, "profile { %s }", text_chars(&text));
-    }
-    text_deinit(&text);
-    return true;
-}
-
-/* One line from all that was said. */
-static bool read_change(Fork *fork, const CommandLine *line, Error *err)
-{
-    const OptionValue *values = line->values;
-    if (!read_profile(fork, line, err)) return false;
-    const OptionValue *other = &values[FORK_RESEED];
-    if (!other->given && fork->change.size == 0 && !values[FORK_DO].given) {
-        other = &values[FORK_SEED];
-        origin_set_seed(&fork->origin, 1);
-    }
-    const char *gap = fork->change.size > 0 ? " " : "";
-    if (other->given)
-        text_append(&fork->change, "%sreseed(%" PRIu64 ")", gap, other->number % UINT32_MAX);
-    gap = fork->change.size > 0 ? " " : "";
-    if (values[FORK_DO].given) text_append(&fork->change, "%s%s", gap, values[FORK_DO].text);
-    return fork->change.size > 0 ||
-           error_set(err, "nothing differs in the second future; say what does: --do "
-                          "'c.n1:kill()', --rule NAME=off, --profile valkey-9.1 or --reseed 2");
-}
 
 /* --- the two runs --- */
 
@@ -257,7 +190,7 @@ static bool tell(const Fork *fork, const CommandLine *line, Error *err)
     tell_difference(fork, &printer);
     tell_stops(fork, &printer);
     tell_numbers(&parting, &printer);
-    if (line->values[FORK_BY_RULE].given) fine = tell_rules(fork, &parting, &printer, err);
+    if (line->values[OPTION_BY_RULE].given) fine = tell_rules(fork, &parting, &printer, err);
     fwrite(text_chars(&printer.out), 1, printer.out.size, stdout);
     text_deinit(&printer.out);
     text_deinit(&text);
@@ -288,11 +221,8 @@ static bool write_traces(const Fork *fork, const char *name, Error *err)
     bool fine = true;
     for (int i = 0; fine && i < 2; i++) {
         Text path = {0};
-        ByteWriter bytes = {0};
         text_append(&path, "%s-%d.trace", name, i + 1);
-        trace_write(sim_trace(script_sim(fork->futures[i])), &bytes);
-        fine = file_write(text_chars(&path), bytes.bytes, bytes.size, err);
-        bytes_deinit(&bytes);
+        fine = file_write_trace(text_chars(&path), sim_trace(script_sim(fork->futures[i])), err);
         text_deinit(&path);
     }
     return fine;
@@ -301,26 +231,24 @@ static bool write_traces(const Fork *fork, const char *name, Error *err)
 int cmd_fork(const CommandLine *line)
 {
     Error err = {{0}};
-    Fork fork = {.at = line->values[FORK_AT].number};
-    const OptionValue *trace = &line->values[FORK_TRACE];
-    OriginOptions options = {.seed = FORK_SEED, .until = FORK_UNTIL, .set = FORK_SET};
-    if (!origin_read(&fork.origin, line, options)) return EXIT_BAD_INPUT;
-    bool fine = line->values[FORK_AT].given || error_set(&err, "at which moment? --at 12s says it");
-    bool is_shown = line->values[FORK_VIEW].given || line->values[FORK_PICTURE].given;
-    fine = fine && read_change(&fork, line, &err);
+    Fork fork = {.at = line->values[OPTION_FORK].number};
+    const OptionValue *trace = &line->values[OPTION_TRACE];
+    if (!origin_read(&fork.origin, line)) return EXIT_BAD_INPUT;
+    bool is_shown = line->values[OPTION_VIEW].given || line->values[OPTION_OUTPUT].given;
+    uint64_t seed = 1;
+    bool fine = cli_branch_change(line, &fork.change, &seed, &err);
+    if (!fork.origin.is_retold) origin_set_seed(&fork.origin, seed); /* a trace has its own */
     fine = fine && (!trace->given || check_traces(trace->text, &err));
-    if (fine && line->values[FORK_PICTURE].given)
-        fine = output_check(line->values[FORK_PICTURE].text, &err);
-    if (fine && (!is_shown || trace->given || line->values[FORK_BY_RULE].given)) {
+    if (fine && line->values[OPTION_OUTPUT].given)
+        fine = output_check(line->values[OPTION_OUTPUT].text, &err);
+    if (fine && (!is_shown || trace->given || line->values[OPTION_BY_RULE].given)) {
         fine = play(&fork, 0, &err) && play(&fork, 1, &err);
         if (fine) level_out(&fork);
         fine = fine && tell(&fork, line, &err);
         fine = fine && (!trace->given || write_traces(&fork, trace->text, &err));
     }
     int status = EXIT_FINE;
-    if (fine && is_shown) /* the other program plays both itself */
-        status = view_fork(line, text_chars(&fork.origin.path), fork.origin.seed,
-                           text_chars(&fork.change));
+    if (fine && is_shown) status = cli_start_view(line); /* it runs both branches itself */
     for (int i = 0; i < 2; i++) script_destroy(fork.futures[i]);
     text_deinit(&fork.change);
     origin_deinit(&fork.origin);

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #define DRAWS     12u /* runs with other random numbers for each set of rules */
-#define PATIENCE  600u
+#define TIMEOUT   600u
 #define MATTERS   0.05 /* a number that differs by less is not explained */
 #define HAS_PART  0.2  /* of the difference, so that a rule is named */
 #define SURE      2.0  /* standard errors */
@@ -96,7 +96,7 @@ static void work(void *state, uint32_t task, Text *result)
 {
     Branch future = {state, task};
     int signal_number = 0;
-    if (run_in_child(play, &future, PATIENCE, result, &signal_number) == CHILD_DONE) return;
+    if (run_in_child(play, &future, TIMEOUT, result, &signal_number) == CHILD_DONE) return;
     text_clear(result);
     text_append(result, "!a future could not be played");
 }
@@ -133,7 +133,7 @@ static bool play_all(Search *search, Error *err)
     const RulesQuestion *question = search->question;
     Pool pool = {.jobs = cli_jobs(0),
                  .count = search->variants * DRAWS,
-                 .limit = PATIENCE + 2.0,
+                 .limit = TIMEOUT + 2.0,
                  .state = search,
                  .work = work,
                  .take = take,

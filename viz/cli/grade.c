@@ -30,8 +30,7 @@ static bool read_text(const char *path, size_t max, const char *refusal, Text *t
 {
     ByteWriter bytes = {0};
     SourceProblem problem = {0};
-    output_protect(path); /* also if it cannot be read */
-    bool ok = file_read_output(path, max, &bytes, err);
+    bool ok = file_read(path, max, &bytes, err);
     if (ok && is_document(&bytes)) ok = error_set(err, "%s %s", path, refusal);
     if (ok &&
         !source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text, &problem))
@@ -60,11 +59,10 @@ bool grade_read_table(const char *path, Text *text, Error *err)
 static int grade_scenario(const CommandLine *line)
 {
     Grading grading = {0};
-    OriginOptions options = {.seed = GRADE_SEED, .until = GRADE_UNTIL, .set = GRADE_SET};
     int status = EXIT_BAD_INPUT;
-    if (origin_read(&grading.origin, line, options))
-        status = line->values[GRADE_HAND_IN].given ? grade_hand_in(&grading, line)
-                                                   : grade_table(&grading, line);
+    if (origin_read(&grading.origin, line))
+        status = line->values[OPTION_SUBMISSION].given ? grade_hand_in(&grading, line)
+                                                       : grade_table(&grading, line);
     grading_deinit(&grading);
     return status;
 }
@@ -72,11 +70,12 @@ static int grade_scenario(const CommandLine *line)
 int cmd_grade(const CommandLine *line)
 {
     const OptionValue *values = line->values;
-    if (values[GRADE_ZIP].given) return grade_make_zip(line);
-    if (values[GRADE_ANSWERS].given && values[GRADE_HAND_IN].given)
+    if (values[OPTION_ZIP].given) return grade_make_zip(line);
+    if (values[OPTION_ANSWERS].given && values[OPTION_SUBMISSION].given)
         return cli_refuse(
             "--answers grades a class and --hand-in one student; leave one of them out");
-    if (values[GRADE_ANSWERS].given || (values[GRADE_HAND_IN].given && line->operands.count > 0))
+    if (values[OPTION_ANSWERS].given ||
+        (values[OPTION_SUBMISSION].given && line->operands.count > 0))
         return grade_scenario(line);
     return grade_exams(line);
 }

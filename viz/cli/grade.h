@@ -40,8 +40,6 @@ bool grade_jobs_run(const GradeJobs *jobs, Error *err);
 
 /* --- output --- */
 
-/* One line on standard output. */
-void grade_print(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Prints the errors of a paper after this place; returns whether it has any. */
 bool grade_print_errors(const char *place, const GradeReport *paper);
 /* Notes on each paper whose identity another one has, too, and prints it. Both arrays have a text for each paper. */

@@ -181,7 +181,7 @@ static bool add_folder(Submissions *submissions, const char *folder, const Optio
             array_push(NULL, submissions, found.items[i]);
             continue;
         }
-        grade_print("%s is no recorded exam, and is left out", text_chars(&found.items[i].path));
+        report_line("%s is no recorded exam, and is left out", text_chars(&found.items[i].path));
         submission_deinit(&found.items[i]);
     }
     array_deinit(NULL, &is_skipped);
@@ -212,7 +212,7 @@ static bool is_lesson(const char *name)
 
 static bool read_class(Submissions *submissions, const CommandLine *line, Error *err)
 {
-    const OptionValue *seed = &line->values[GRADE_SEED];
+    const OptionValue *seed = &line->values[OPTION_SEED];
     for (uint32_t i = 0; i < line->operands.count; i++) {
         struct stat about;
         const char *name = line->operands.items[i];
@@ -267,7 +267,7 @@ static bool print_messages(const Submissions *submissions, Gradebook *book)
         const Text *path = &submissions->items[i].path;
         has_error |= grade_print_errors(text_chars(path), paper);
         if (paper->errors.size == 0 && paper->note.size > 0)
-            grade_print("%s: %s", text_chars(path), text_chars(&paper->note));
+            report_line("%s: %s", text_chars(path), text_chars(&paper->note));
         array_push(NULL, &names, paper->student);
         array_push(NULL, &paths, *path);
     }
@@ -318,7 +318,7 @@ static int mark_folder(const CommandLine *line)
     GradeReport paper = {0};
     double begun = progress_clock();
     bool ok =
-        read_folder(&files, line->values[GRADE_HAND_IN].text, &line->values[GRADE_SEED], &err);
+        read_folder(&files, line->values[OPTION_SUBMISSION].text, &line->values[OPTION_SEED], &err);
     Submission *chosen = choose_record(&files);
     begin_paper(chosen ? chosen : &none, &paper);
     if (chosen && files.count > 1)
@@ -335,7 +335,7 @@ static int mark_folder(const CommandLine *line)
 
 int grade_exams(const CommandLine *line)
 {
-    if (line->values[GRADE_HAND_IN].given)
+    if (line->values[OPTION_SUBMISSION].given)
         return line->settings.count > 0 ? cli_refuse("an exam takes no --set") : mark_folder(line);
     if (line->operands.count == 0)
         return cli_refuse("which files? A scenario with --answers class.csv, or recorded exams");

@@ -1,24 +1,10 @@
 /* grade_output.c -- writes the folder of grades and results.json, and prints messages about them (grade.h). */
-#include "sim/base/quote.h"
 #include "viz/cli/grade.h"
 
 #include <string.h>
 #include <sys/stat.h>
 
 /* --- messages --- */
-
-void grade_print(const char *format, ...)
-{
-    va_list args;
-    Error line;
-    Text safe = {0};
-    va_start(args, format);
-    error_vset(&line, format, args);
-    va_end(args);
-    quote_terminal(&safe, slice_of(line.text), TERMINAL_LINE);
-    puts(text_chars(&safe));
-    text_deinit(&safe);
-}
 
 bool grade_print_errors(const char *place, const GradeReport *paper)
 {
@@ -42,7 +28,7 @@ void grade_note_repeats(Gradebook *book, const Text *identities, const Text *pla
         if (count < 2) continue;
         grade_report_add_note(&book->papers.items[i], "submission %u of %u under this name",
                               position, count);
-        grade_print("%s: submission %u of %u under this name; each is graded",
+        report_line("%s: submission %u of %u under this name; each is graded",
                     text_chars(&places[i]), position, count);
     }
 }
@@ -104,7 +90,7 @@ static bool write_folder(const char *folder, const Gradebook *book, Error *err)
 bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err)
 {
     const char *folder =
-        line->values[GRADE_OUTPUT].given ? line->values[GRADE_OUTPUT].text : "marks";
+        line->values[OPTION_OUTPUT].given ? line->values[OPTION_OUTPUT].text : "marks";
     uint32_t sum = 0, most = 0, graded = 0, count = book->papers.count;
     for (uint32_t i = 0; i < count; i++) {
         sum += grade_report_points(&book->papers.items[i]);
@@ -114,11 +100,11 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
     if (graded == 0 || most == 0)
         return error_set(err, "no student could be graded, so nothing was written");
     if (!write_folder(folder, book, err)) return false;
-    grade_print("%u student%s, on average %.1f of %.1f points", count, count == 1 ? "" : "s",
+    report_line("%u student%s, on average %.1f of %.1f points", count, count == 1 ? "" : "s",
                 (double)sum / count, (double)most / count);
     if (graded < count)
-        grade_print("%u of them could not be graded and got 0 points", count - graded);
-    grade_print("%s/" GRADEBOOK_TABLE_NAME " has all marks; each student has a folder beside it",
+        report_line("%u of them could not be graded and got 0 points", count - graded);
+    report_line("%s/" GRADEBOOK_TABLE_NAME " has all marks; each student has a folder beside it",
                 folder);
     return true;
 }
@@ -127,7 +113,7 @@ bool grade_write_results(const CommandLine *line, const GradeReport *paper, doub
                          Error *err)
 {
     Text results = {0};
-    const OptionValue *output = &line->values[GRADE_OUTPUT];
+    const OptionValue *output = &line->values[OPTION_OUTPUT];
     grade_report_results(paper, (uint32_t)(progress_clock() - begun) + 1, &results);
     bool ok =
         file_write(output->given ? output->text : "-", text_chars(&results), results.size, err);

@@ -69,7 +69,7 @@ int grade_hand_in(Grading *grading, const CommandLine *line)
     GradeReport paper = {0};
     Submission submission = {.grading = grading};
     double begun = progress_clock();
-    const char *folder = line->values[GRADE_HAND_IN].text;
+    const char *folder = line->values[OPTION_SUBMISSION].text;
     bool ok = submission_files_list(&files, folder, &err) && grading_play(grading, &err);
     if (ok) {
         GradeJobs jobs = {&paper, 1, &submission, cpu_seconds, grade_submission};

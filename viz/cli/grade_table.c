@@ -128,7 +128,7 @@ static void print_missing(const Table *table)
             text_append(&names, "%s%s", names.size > 0 ? ", " : "",
                         text_chars(&questions->items[i].name));
     }
-    if (names.size > 0) grade_print("%s has no column for: %s", table->file, text_chars(&names));
+    if (names.size > 0) report_line("%s has no column for: %s", table->file, text_chars(&names));
     text_deinit(&names);
 }
 
@@ -139,7 +139,7 @@ static bool print_messages(Table *table)
     for (uint32_t i = 0; i < table->sheet.remarks.count; i++) {
         const ColumnRemark *remark = &table->sheet.remarks.items[i];
         if (remark->is_error) cli_refuse("%s:%u: %s", table->file, remark->line, remark->text.text);
-        else grade_print("%s:%u: %s", table->file, remark->line, remark->text.text);
+        else report_line("%s:%u: %s", table->file, remark->line, remark->text.text);
         has_error |= remark->is_error;
     }
     print_missing(table);
@@ -153,7 +153,7 @@ static bool print_messages(Table *table)
 int grade_table(Grading *grading, const CommandLine *line)
 {
     Error err = {{0}};
-    Table table = {.grading = grading, .file = line->values[GRADE_ANSWERS].text};
+    Table table = {.grading = grading, .file = line->values[OPTION_ANSWERS].text};
     bool ok = read_table(&table, &err);
     GradeJobs jobs = {table.book.papers.items, table.book.papers.count, &table, cpu_seconds,
                       grade_student};

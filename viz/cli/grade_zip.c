@@ -117,19 +117,14 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
                        "exec \"$program/lib/loader\" --library-path \"$program/lib\" "
                        "\"$program/slotscope\" grade \\\n"
                        "    --hand-in submission -o results/results.json");
-    if (line->values[GRADE_SEED].given)
-        text_append(&text, " --seed %" PRIu64, line->values[GRADE_SEED].number);
-    if (line->values[GRADE_UNTIL].given) {
+    if (line->values[OPTION_SEED].given)
+        text_append(&text, " --seed %" PRIu64, line->values[OPTION_SEED].number);
+    if (line->values[OPTION_UNTIL].given) {
         text_append(&text, " --until ");
-        quote_shell(&text, slice_of(line->values[GRADE_UNTIL].text));
+        quote_shell(&text, slice_of(line->values[OPTION_UNTIL].text));
     }
-    for (uint32_t i = 0; i < line->settings.count; i++) {
-        Text setting = {0};
-        text_append(&setting, "%s=%s", line->settings.items[i].name, line->settings.items[i].value);
-        text_append(&text, " --set ");
-        quote_shell(&text, slice_of(text_chars(&setting)));
-        text_deinit(&setting);
-    }
+    for (uint32_t i = 0; i < line->settings.count; i++)
+        quote_shell_setting(&text, line->settings.items[i].name, line->settings.items[i].value);
     text_append(&text, "%s\n", has_scenario ? " source/scenario.lua" : "");
     add_script(zip, "run_autograder", &text);
     text_deinit(&text);
@@ -139,11 +134,10 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
 static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
 {
     Grading grading = {0};
-    OriginOptions options = {.seed = GRADE_SEED, .until = GRADE_UNTIL, .set = GRADE_SET};
-    if (!origin_read(&grading.origin, line, options)) return false;
+    if (!origin_read(&grading.origin, line)) return false;
     bool fine = grading_play(&grading, err);
     const ByteWriter *source = &grading.origin.source;
-    if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size - 1, false);
+    if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size, false);
     if (fine) {
         Text summary = {0};
         const Questions *questions = grading_questions(&grading);
@@ -151,8 +145,8 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
         text_append(&summary, "It grades %s:", text_chars(&grading.title));
         for (uint32_t i = 0; i < exercises; i++)
             text_append(&summary, " %s=...", text_chars(&questions->items[i].name));
-        grade_print("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
-        grade_print("Students hand in a file answers.txt with such lines.");
+        report_line("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
+        report_line("Students hand in a file answers.txt with such lines.");
         text_deinit(&summary);
     }
     grading_deinit(&grading);
@@ -163,12 +157,12 @@ int grade_make_zip(const CommandLine *line)
 {
     Zip zip = {0};
     Error err = {{0}};
-    const OptionValue *output = &line->values[GRADE_OUTPUT];
+    const OptionValue *output = &line->values[OPTION_OUTPUT];
     const char *path = output->given ? output->text : "autograder.zip";
     bool has_scenario = line->operands.count > 0;
-    if (line->values[GRADE_ANSWERS].given || line->values[GRADE_HAND_IN].given)
+    if (line->values[OPTION_ANSWERS].given || line->values[OPTION_SUBMISSION].given)
         return cli_refuse("--zip makes an autograder, which gets its answers later; leave %s out",
-                          line->values[GRADE_ANSWERS].given ? "--answers" : "--hand-in");
+                          line->values[OPTION_ANSWERS].given ? "--answers" : "--hand-in");
     if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
     add_notices(&zip);
     add_setup(&zip);
@@ -176,7 +170,7 @@ int grade_make_zip(const CommandLine *line)
     bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);
     if (fine) zip_finish(&zip);
     fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
-    if (fine) grade_print("%s is ready to be uploaded (%zu MB)", path, (zip.bytes.size >> 20) + 1);
+    if (fine) report_line("%s is ready to be uploaded (%zu MB)", path, (zip.bytes.size >> 20) + 1);
     zip_deinit(&zip);
     if (fine) return EXIT_FINE;
     return err.text[0] ? cli_refuse("%s", err.text) : EXIT_BAD_INPUT;

@@ -17,15 +17,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#define RUNS     200u
-#define PATIENCE 60.0
-#define BAR      40 /* letters of a line of 100 % */
+#define BAR 40 /* letters of a line of 100 % */
 
 typedef struct Search {
     Origin origin;
     const char *condition;
     uint32_t jobs;
-    double patience;
+    double timeout;
     Odds odds;
     Script *run;     /* at its end */
     Script *script;  /* stands at a moment */
@@ -63,7 +61,7 @@ static void work(void *state, uint32_t task, Text *result)
     Branch future = {search, task + 1};
     int signal_number = 0;
     ChildEnd end =
-        run_in_child(play, &future, (unsigned)search->patience + 1, result, &signal_number);
+        run_in_child(play, &future, (unsigned)search->timeout + 1, result, &signal_number);
     if (end == CHILD_DONE) return;
     text_clear(result);
     text_append(result, end == CHILD_CRASHED ? "a future crashed: %s" : "%s",
@@ -76,8 +74,8 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     (void)task, (void)signal_number;
     search->played++;
     if (end == POOL_TOO_SLOW)
-        error_set(&search->mistake, "a future did not end within %.0f s; --patience gives more",
-                  search->patience);
+        error_set(&search->mistake, "a future did not end within %.0f s; --timeout gives more",
+                  search->timeout);
     else if (end == POOL_CRASHED) error_set(&search->mistake, "a future crashed");
     else if (strlen(result) != 1) error_set(&search->mistake, "%s", result);
     else search->hits += result[0] == '1';
@@ -95,7 +93,7 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
 {
     Pool pool = {.jobs = cli_jobs(search->jobs),
                  .count = search->odds.runs,
-                 .limit = search->patience + 2,
+                 .limit = search->timeout + 2,
                  .state = search,
                  .work = work,
                  .take = take,
@@ -285,20 +283,16 @@ int cmd_odds(const CommandLine *line)
 {
     Error err = {{0}};
     const OptionValue *values = line->values;
-    OriginOptions options = {.seed = ODDS_SEED, .until = ODDS_UNTIL, .set = ODDS_SET};
-    Search search = {.condition = values[ODDS_WHEN].text,
-                     .jobs = (uint32_t)values[ODDS_JOBS].number,
-                     .patience = values[ODDS_PATIENCE].given ? (double)values[ODDS_PATIENCE].number
-                                                             : PATIENCE,
+    Search search = {.condition = values[OPTION_WHEN].text,
+                     .jobs = (uint32_t)values[OPTION_JOBS].number,
+                     .timeout = (double)values[OPTION_TIMEOUT].number,
                      .progress = progress_begin()};
-    uint32_t runs = values[ODDS_RUNS].given ? (uint32_t)values[ODDS_RUNS].number : RUNS;
+    uint32_t runs = (uint32_t)values[OPTION_RUNS].number;
     bool holds = false;
-    if (!origin_read(&search.origin, line, options)) return EXIT_BAD_INPUT;
+    if (!origin_read(&search.origin, line)) return EXIT_BAD_INPUT;
     interrupt_catch();
-    bool fine = values[ODDS_WHEN].given || error_set(&err, "which end? --when 'lost > 0' says it");
-    fine = fine && (runs >= 10 || error_set(&err, "--runs %u: fewer than 10 say nothing", runs));
-    const char *folder = values[ODDS_FOLDER].given ? values[ODDS_FOLDER].text : NULL;
-    fine = fine && (!folder || open_folder(folder, &err));
+    const char *folder = values[OPTION_OUTPUT].text;
+    bool fine = !folder || open_folder(folder, &err);
     fine = fine && play_run(&search, runs, &holds, &err) && find_moment(&search, &err);
     if (fine) tell(&search, holds);
     fine = fine && (!folder || write_folder(&search, folder, holds, &err));

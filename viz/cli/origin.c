@@ -27,7 +27,8 @@ static bool retell_trace(Origin *origin, Error *err)
     trace_destroy(recorded);
     bytes_deinit(&origin->source);
     origin->source = (ByteWriter){0};
-    if (fine) bytes_put_raw(&origin->source, text_chars(&text), text.size);
+    bytes_put_raw(&origin->source, text_chars(&text), text.size + 1);
+    origin->source.size--; /* the NUL is not counted */
     text_deinit(&text);
     return fine;
 }
@@ -41,36 +42,24 @@ static bool read_source(Origin *origin, Error *err)
     if (origin->is_retold && !retell_trace(origin, err)) return false;
     if (origin->source.size > SCRIPT_SIZE_MAX)
         return error_set(err, "%s is too long a run: as a scenario it has more than 1 MiB", path);
-    bytes_put_u8(&origin->source, 0);
     return true;
 }
 
-static bool read_settings(Origin *origin, const CommandLine *line, uint32_t option, Error *err)
-{
-    for (uint32_t i = 0; i < line->settings.count; i++) {
-        const Setting *setting = &line->settings.items[i];
-        if (setting->option != option) continue;
-        if (origin->setting_count == CLI_SETTINGS_MAX)
-            return error_set(err, "--set is given more than %u times", CLI_SETTINGS_MAX);
-        origin->settings[origin->setting_count++] = (ScriptSetting){setting->name, setting->value};
-    }
-    return true;
-}
-
-bool origin_read(Origin *origin, const CommandLine *line, OriginOptions options)
+bool origin_read(Origin *origin, const CommandLine *line)
 {
     Error err = {{0}};
-    const OptionValue *seed = &line->values[options.seed], *until = &line->values[options.until];
+    const OptionValue *seed = &line->values[OPTION_SEED], *until = &line->values[OPTION_UNTIL];
     *origin = (Origin){.seed = seed->given ? seed->number : 1,
                        .until = until->given ? until->number : LONGEST,
                        .has_until = until->given};
+    for (uint32_t i = 0; i < line->settings.count; i++)
+        origin->settings[origin->setting_count++] = line->settings.items[i];
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
-    if (!read_settings(origin, line, options.set, &err) || !read_source(origin, &err)) {
+    if (!read_source(origin, &err)) {
         cli_refuse("%s", err.text);
         return false;
     }
     origin_set_seed(origin, origin->seed);
-    script_compile_prelude(&origin->prelude);
     return true;
 }
 
@@ -78,8 +67,8 @@ void origin_set_seed(Origin *origin, uint64_t seed)
 {
     origin->seed = seed;
     text_clear(&origin->reproduce);
-    cli_command(&origin->reproduce, "run", text_chars(&origin->path), seed, origin->settings,
-                origin->setting_count);
+    run_command_line(&origin->reproduce, "run", text_chars(&origin->path), seed, origin->settings,
+                     origin->setting_count);
 }
 
 void origin_deinit(Origin *origin)
@@ -87,7 +76,6 @@ void origin_deinit(Origin *origin)
     text_deinit(&origin->path);
     text_deinit(&origin->reproduce);
     bytes_deinit(&origin->source);
-    text_deinit(&origin->prelude);
 }
 
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
@@ -98,10 +86,9 @@ Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
                              .tells_lag = true,
                              .settings = origin->settings,
                              .setting_count = origin->setting_count,
-                             .reproduce = text_chars(&origin->reproduce),
-                             .prelude = {origin->prelude.chars, origin->prelude.size}};
+                             .reproduce = text_chars(&origin->reproduce)};
     return script_create(text_chars(&origin->path), (const char *)origin->source.bytes,
-                         origin->source.size - 1, &options, err);
+                         origin->source.size, &options, err);
 }
 
 bool origin_end(const Origin *origin, Script *script, Error *err)

@@ -9,9 +9,8 @@
 typedef struct Origin {
     Text path;
     Text reproduce;    /* the command line that does the same once */
-    ByteWriter source; /* with a NUL */
-    Text prelude;      /* compiled once for all runs */
-    ScriptSetting settings[CLI_SETTINGS_MAX];
+    ByteWriter source; /* followed by a NUL */
+    ScriptSetting settings[RUN_SETTINGS_MAX];
     uint32_t setting_count;
     uint64_t seed;
     SimTime until; /* no run goes on after that */
@@ -20,13 +19,8 @@ typedef struct Origin {
         is_retold; /* from a trace, which has no conditions: its expects hold or fail as they did */
 } Origin;
 
-/* Which options of the command say these things. */
-typedef struct OriginOptions {
-    uint32_t seed, until, set;
-} OriginOptions;
-
 /* False after telling why. */
-bool origin_read(Origin *origin, const CommandLine *line, OriginOptions options);
+bool origin_read(Origin *origin, const CommandLine *line);
 void origin_set_seed(Origin *origin, uint64_t seed); /* another one than the command line says */
 void origin_deinit(Origin *origin);
 /* At time 0, with a trace of that level. NULL and *err for a mistake in it. */

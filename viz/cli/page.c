@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define PLAYER_SIZE_MAX ((size_t)64 << 20)
 #define TRACE_PAGE_MAX  ((size_t)64 << 20) /* a browser reads no more in reasonable time */
@@ -37,11 +38,9 @@ static bool find_player(Text *folder)
         if (!program_folder(folder)) return false;
         text_append(folder, "%s", places[i]);
         text_append(&file, "%s/player.js", text_chars(folder));
-        FILE *stream = fopen(text_chars(&file), "rb");
+        bool found = access(text_chars(&file), R_OK) == 0;
         text_deinit(&file);
-        if (!stream) continue;
-        fclose(stream);
-        return true;
+        if (found) return true;
     }
     return false;
 }
@@ -104,10 +103,8 @@ static bool add_trace(Page *page, Error *err)
 /* Runs its first moment: a mistake is told now, and not by the page. */
 static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error *err)
 {
-    ScriptSetting settings[CLI_SETTINGS_MAX];
-    if (!cli_settings(line, settings, err)) return false;
     ScriptOptions options = {.seed = seed,
-                             .settings = settings,
+                             .settings = line->settings.items,
                              .setting_count = line->settings.count,
                              .reproduce = page->path};
     Script *script =
@@ -116,7 +113,6 @@ static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error
     bool fine = script_run(script, 0, err) != SCRIPT_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
     script_destroy(script);
-    bytes_put_u8(&page->file, 0);
     cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
     return fine;
 }
@@ -124,16 +120,16 @@ static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error
 static bool add_run(Page *page, const CommandLine *line, Error *err)
 {
     const OptionValue *values = line->values;
-    uint64_t seed = values[PAGE_SEED].given ? values[PAGE_SEED].number : 1;
+    uint64_t seed = values[OPTION_SEED].number;
     const char *name = text_file_name(page->path);
     char number[24];
     page->run = cJSON_CreateObject();
     snprintf(number, sizeof(number), "%" PRIu64, seed);
     cJSON_AddStringToObject(page->run, "name", name);
     cJSON_AddStringToObject(page->run, "seed", number); /* a number of JSON is too small for it */
-    cJSON_AddNumberToObject(page->run, "from", (double)values[PAGE_FROM].number / 1e9);
-    if (values[PAGE_GUIDE].given)
-        cJSON_AddStringToObject(page->run, "guide", values[PAGE_GUIDE].text);
+    cJSON_AddNumberToObject(page->run, "from", (double)values[OPTION_FROM].number / 1e9);
+    if (values[OPTION_GUIDE].given)
+        cJSON_AddStringToObject(page->run, "guide", values[OPTION_GUIDE].text);
     cJSON *settings = cJSON_AddObjectToObject(page->run, "settings");
     for (uint32_t i = 0; i < line->settings.count; i++)
         cJSON_AddStringToObject(settings, line->settings.items[i].name,
@@ -224,16 +220,17 @@ static int make_page(Page *page, const CommandLine *line)
     Error err = {{0}};
     Text folder = {0}, output = {0};
     OutFile file = {0};
-    const char *player = line->values[PAGE_PLAYER].text;
+    const char *player = line->values[OPTION_PLAYER].text;
     int status = EXIT_FINE;
-    if (line->values[PAGE_OUTPUT].given) text_append(&output, "%s", line->values[PAGE_OUTPUT].text);
+    if (line->values[OPTION_OUTPUT].given)
+        text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
     else name_output(page->path, &output);
     if (!player && !find_player(&folder))
         status = cli_refuse("the player for browsers is missing; `make web` builds it");
     else if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, &err))
         status = cli_refuse("%s", err.text);
     page->is_trace = status == EXIT_FINE && file_is_trace(&page->file);
-    bool is_named = line->values[PAGE_OUTPUT].given;
+    bool is_named = line->values[OPTION_OUTPUT].given;
     bool fine = status == EXIT_FINE && add_run(page, line, &err) &&
                 (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
                 outfile_open(&file, text_chars(&output), &err);

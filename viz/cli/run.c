@@ -25,10 +25,9 @@
 #define SLICE (100 * SIM_MS)
 
 typedef struct Run {
-    Text found;                               /* where the scenario lies */
-    const char *path;                         /* the same */
-    Text reproduce;                           /* the command line that a failed assert prints */
-    ScriptSetting settings[CLI_SETTINGS_MAX]; /* the script borrows them */
+    Text found;       /* where the scenario lies */
+    const char *path; /* the same */
+    Text reproduce;   /* the command line that a failed assert prints */
     Script *script;
     Printer printer;
     Narrator *narrator;
@@ -68,34 +67,21 @@ static bool start(Run *run, const CommandLine *line, Error *err)
 {
     ByteWriter source = {0};
     const OptionValue *values = line->values;
-    ScriptOptions options = {.seed = values[RUN_SEED].given ? values[RUN_SEED].number : 1,
-                             .has_level = values[RUN_LEVEL].given,
-                             .level = (uint8_t)values[RUN_LEVEL].number,
-                             .settings = run->settings,
+    ScriptOptions options = {.seed = values[OPTION_SEED].number,
+                             .has_level = values[OPTION_LEVEL].given,
+                             .level = (uint8_t)values[OPTION_LEVEL].number,
+                             .settings = line->settings.items,
                              .setting_count = line->settings.count};
-    if (!cli_settings(line, run->settings, err)) return false;
-    cli_command(&run->reproduce, "run", run->path, options.seed, run->settings,
-                options.setting_count);
+    run_command_line(&run->reproduce, "run", run->path, options.seed, options.settings,
+                     options.setting_count);
     for (uint32_t i = 0; i < line->files.count; i++) {
         text_append(&run->reproduce, " --rdb ");
         quote_shell_path(&run->reproduce, line->files.items[i]);
     }
     options.reproduce = text_chars(&run->reproduce);
-    if (!file_read(run->path, SCRIPT_SIZE_MAX, &source, err)) {
-        bytes_deinit(&source);
-        return false;
-    }
-    if (file_is_trace(&source)) {
-        error_set(err,
-                  "%s is a trace, not a scenario; `slotscope view` shows it, `slotscope check` "
-                  "judges it, and --measures FILE writes its numbers",
-                  run->path);
-    } else {
-        const char *name = strcmp(run->path, "-") == 0 ? "stdin" : run->path;
-        bytes_put_u8(&source, 0);
-        run->script =
-            script_create(name, (const char *)source.bytes, source.size - 1, &options, err);
-    }
+    const char *name = strcmp(run->path, "-") == 0 ? "stdin" : run->path;
+    if (file_read_scenario(run->path, &source, err))
+        run->script = script_create(name, (const char *)source.bytes, source.size, &options, err);
     bytes_deinit(&source);
     return run->script != NULL;
 }
@@ -153,13 +139,7 @@ static bool sink_write(ExportSink *sink, const char *chars, size_t size)
 
 static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Error *err)
 {
-    if (run->trace.stream) {
-        ByteWriter bytes = {0};
-        trace_write(trace, &bytes);
-        bool written = outfile_write(&run->trace, bytes.bytes, bytes.size, err);
-        bytes_deinit(&bytes);
-        if (!written) return false;
-    }
+    if (run->trace.stream && !outfile_write_trace(&run->trace, trace, err)) return false;
     if (run->json.stream) {
         FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
         if (!export_jsonl(trace, &sink.sink, err)) return false;
@@ -214,9 +194,9 @@ static int finish(Run *run, bool ended, Error *err)
 
 static bool open_files(Run *run, const CommandLine *line, Error *err)
 {
-    const OptionValue *trace = &line->values[RUN_TRACE], *json = &line->values[RUN_JSON];
-    const OptionValue *measures = &line->values[RUN_MEASURES];
-    if (line->values[RUN_STORY].given && line->values[RUN_LOG].given)
+    const OptionValue *trace = &line->values[OPTION_TRACE], *json = &line->values[OPTION_JSON];
+    const OptionValue *measures = &line->values[OPTION_MEASURES];
+    if (line->values[OPTION_STORY].given && line->values[OPTION_LOG].given)
         return error_set(err, "--story leaves out what --log shows; give one of them");
     if (trace->given && !outfile_open(&run->trace, trace->text, err)) return false;
     if (json->given && !outfile_open(&run->json, json->text, err)) return false;
@@ -243,20 +223,18 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
 
 /* --- a recorded run --- */
 
-/* What would steer a run has no meaning for one that is over. */
+/* A recorded run cannot be changed, and --lua prints nothing but the scenario. */
 static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
 {
-    uint32_t count;
-    const Option *options = cli_options("run", &count);
-    for (uint32_t i = 0; i < count; i++) {
-        bool given = line->values[i].given || (i == RUN_SET && line->settings.count > 0);
-        if (!given || i == RUN_JSON || i == RUN_MEASURES || i == RUN_QUIET || i == RUN_STORY ||
-            i == RUN_LOG || i == RUN_LUA)
-            continue;
-        bool is_profile = i == RUN_SET && strcmp(line->settings.items[0].name, "profile") == 0;
-        return error_set(err,
-                         "%s is a trace: its run is over, and %s changes nothing; leave it out",
-                         run->path, is_profile ? "--profile" : options[i].name);
+    for (const Option *option = line->command->options; option->name; option++) {
+        OptionId id = option->id;
+        if (!line->values[id].given || id == OPTION_LUA) continue;
+        if (id != OPTION_JSON && id != OPTION_MEASURES && id != OPTION_QUIET &&
+            id != OPTION_STORY && id != OPTION_LOG)
+            return error_set(err, "%s is a trace of a finished run, so %s has no effect; remove it",
+                             run->path, option->name);
+        if (line->values[OPTION_LUA].given)
+            return error_set(err, "--lua cannot be combined with %s", option->name);
     }
     return true;
 }
@@ -299,8 +277,10 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     Trace *trace = ok ? file_read_trace(run->path, err) : NULL;
     if (!trace) return cli_refuse("%s", err->text);
     Metrics *measure = metrics_create();
-    metrics_expect_reads(measure, sim_recorded_reads(trace));
-    metrics_read(measure, trace);
+    if (run->measures.stream || (!run->quiet && !run->json.stream)) {
+        metrics_expect_reads(measure, sim_recorded_reads(trace));
+        metrics_read(measure, trace);
+    }
     if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
     else if (run->measures.stream && !run->quiet) metrics_print(measure, &run->printer);
     write_text(run);
@@ -324,26 +304,12 @@ static bool refuse_no_trace(const char *path, Error *err)
                                 path);
 }
 
-/* --lua prints a scenario and nothing else. */
-static bool allow_lua(const Run *run, const CommandLine *line, bool is_over, Error *err)
-{
-    static const int others[] = {RUN_JSON, RUN_MEASURES, RUN_QUIET, RUN_STORY, RUN_LOG};
-    uint32_t count;
-    const Option *options = cli_options("run", &count);
-    if (!is_over) return refuse_no_trace(run->path, err);
-    for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
-        if (line->values[others[i]].given)
-            return error_set(err, "--lua prints a scenario and nothing else; leave %s out",
-                             options[others[i]].name);
-    return allow_trace(run, line, err);
-}
-
 int cmd_run(const CommandLine *line)
 {
     Error err = {{0}};
     Run run = {.printer = {.width = cli_width(), .colour = cli_wants_colour()},
-               .has_level = line->values[RUN_LEVEL].given,
-               .quiet = line->values[RUN_QUIET].given,
+               .has_level = line->values[OPTION_LEVEL].given,
+               .quiet = line->values[OPTION_QUIET].given,
                .progress = progress_begin(),
                .until = SIM_TIME_MAX};
     if (!cli_find_file(line, "a scenario (.lua)", &run.found)) {
@@ -351,14 +317,15 @@ int cmd_run(const CommandLine *line)
         return EXIT_BAD_INPUT;
     }
     run.path = text_chars(&run.found);
-    run.tells_story =
-        !line->values[RUN_LOG].given && (line->values[RUN_STORY].given || isatty(STDOUT_FILENO));
-    run.chose_story = line->values[RUN_STORY].given;
-    if (line->values[RUN_UNTIL].given) run.until = line->values[RUN_UNTIL].number;
+    run.tells_story = !line->values[OPTION_LOG].given &&
+                      (line->values[OPTION_STORY].given || isatty(STDOUT_FILENO));
+    run.chose_story = line->values[OPTION_STORY].given;
+    if (line->values[OPTION_UNTIL].given) run.until = line->values[OPTION_UNTIL].number;
     int status = EXIT_BAD_INPUT;
     bool is_over = file_holds_trace(run.path);
-    bool prints_lua = line->values[RUN_LUA].given;
-    if (prints_lua && !allow_lua(&run, line, is_over, &err)) cli_refuse("%s", err.text);
+    bool prints_lua = line->values[OPTION_LUA].given;
+    if (prints_lua && !(is_over ? allow_trace(&run, line, &err) : refuse_no_trace(run.path, &err)))
+        cli_refuse("%s", err.text);
     else if (prints_lua) status = replay_print_lua(run.path);
     else if (is_over) status = read_trace(&run, line, &err);
     else if (!open_files(&run, line, &err)) cli_refuse("%s", err.text);

@@ -19,7 +19,7 @@ static uint64_t seed_count(const Runs *runs)
     return runs->plan.last - runs->plan.first + 1;
 }
 
-uint64_t runs_count(const Runs *runs)
+static uint64_t runs_count(const Runs *runs)
 {
     return seed_count(runs) * runs->plan.groups.count;
 }
@@ -51,7 +51,7 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     const SweepGroup *group = group_and_seed(runs, task, &seed);
     if (end == POOL_DONE) text_append(&line, "%s", result);
     if (end == POOL_CRASHED) text_append(&why, "signal %d", signal_number);
-    if (end == POOL_TOO_SLOW) text_append(&why, "no end within %.0f s", runs->patience);
+    if (end == POOL_TOO_SLOW) text_append(&why, "no end within %.0f s", runs->timeout);
     if (end != POOL_DONE)
         line_write_end(group, seed, end == POOL_CRASHED ? "crashed" : "endless", text_chars(&why),
                        &line);
@@ -77,7 +77,7 @@ static void show_progress(void *state)
 
 /* --- what is asked for --- */
 
-bool runs_read_seeds(Runs *runs, const char *text, Error *err)
+static bool read_seeds(Runs *runs, const char *text, Error *err)
 {
     char first[32];
     const char *dots = strstr(text, "..");
@@ -94,14 +94,21 @@ bool runs_read_seeds(Runs *runs, const char *text, Error *err)
     return error_set(err, "--seeds %s: from and to are wanted, as in 1..1000", text);
 }
 
-bool runs_read_scenario(Runs *runs, Error *err)
+bool runs_init(Runs *runs, const CommandLine *line, Error *err)
 {
-    if (!file_read(runs->path, SCRIPT_SIZE_MAX, &runs->source, err)) return false;
-    if (file_is_trace(&runs->source))
-        return error_set(err, "%s is a trace; a scenario is wanted here", runs->path);
+    const OptionValue *values = line->values;
+    runs->folder = values[OPTION_OUTPUT].text;
+    runs->jobs = (uint32_t)values[OPTION_JOBS].number;
+    runs->timeout = (double)values[OPTION_TIMEOUT].number;
+    plan_init(&runs->plan, text_file_name(runs->path));
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        const RunSetting *setting = &line->settings.items[i];
+        plan_set(&runs->plan.fixed, setting->name, setting->value, strlen(setting->value));
+    }
+    if (!read_seeds(runs, values[OPTION_SEEDS].text, err) ||
+        !file_read_scenario(runs->path, &runs->source, err))
+        return false;
     runs->plan.hash = hash_bytes(HASH_START, runs->source.bytes, (uint32_t)runs->source.size);
-    bytes_put_u8(&runs->source, 0);
-    script_compile_prelude(&runs->prelude);
     return true;
 }
 
@@ -131,7 +138,7 @@ static bool run_all(Runs *runs, Error *err)
 {
     Pool pool = {.jobs = cli_jobs(runs->jobs),
                  .count = runs->todo.count,
-                 .limit = runs->patience,
+                 .limit = runs->timeout,
                  .state = runs,
                  .work = run_one,
                  .take = take,
@@ -168,5 +175,4 @@ void runs_deinit(Runs *runs)
     array_deinit(NULL, &runs->todo);
     results_deinit(&runs->results);
     bytes_deinit(&runs->source);
-    text_deinit(&runs->prelude);
 }

@@ -1,7 +1,7 @@
 /* runs.h -- many runs of one scenario, each in a process of its own, kept in a folder: what sweeps and drills share.
  *
- *     Runs runs = {.path = ..., .plan = ..., .run = ...};
- *     fine = runs_read_scenario(&runs, &err) && runs_carry_out(&runs, false, &err);
+ *     Runs runs = {.path = ..., .run = ...};
+ *     ok = runs_init(&runs, line, &err) && runs_carry_out(&runs, false, &err);
  *     runs.results has a line for each run, sorted */
 #ifndef CLI_RUNS_H
 #define CLI_RUNS_H
@@ -12,17 +12,15 @@
 #include "viz/os/options.h"
 #include "viz/os/progress.h"
 
-#define RUNS_LONGEST  PLAN_LONGEST
-#define RUNS_PATIENCE 60.0 /* seconds on the wall for one run */
+#define RUNS_LONGEST PLAN_LONGEST
 
 typedef struct Runs {
     const char *path, *folder; /* folder NULL: nothing is kept */
     SweepPlan plan;
-    ByteWriter source;    /* of the scenario, with a NUL */
-    Text prelude;         /* compiled once for all runs */
-    uint64_t part, parts; /* only the second of four: 2, 4 */
-    uint32_t jobs;        /* processes; 0: as many as there are cores */
-    double patience;
+    ByteWriter source;           /* of the scenario, followed by a NUL */
+    uint64_t part, parts;        /* only the second of four: 2, 4 */
+    uint32_t jobs;               /* processes; 0: as many as there are cores */
+    double timeout;              /* seconds of real time for one run */
     const DrillCluster *cluster; /* of a drill: it is kept, too */
     bool by_seed; /* all groups with one seed, then all with the next; else group by group */
     void *state;
@@ -37,11 +35,8 @@ typedef struct Runs {
     Progress progress;
 } Runs;
 
-/* "1..1000", or "1000" for the same. */
-bool runs_read_seeds(Runs *runs, const char *text, Error *err);
-/* Reads the file, and notes its hash in the plan. */
-bool runs_read_scenario(Runs *runs, Error *err);
-uint64_t runs_count(const Runs *runs); /* all that the plan has */
+/* Reads the scenario and the options that sweep and drill share. Call runs_deinit in either case. */
+bool runs_init(Runs *runs, const CommandLine *line, Error *err);
 /* Opens the folder, does what is not done yet, and writes the results. Ctrl-C keeps what is done: interrupt_signal. */
 bool runs_carry_out(Runs *runs, bool resume, Error *err);
 void runs_deinit(Runs *runs);

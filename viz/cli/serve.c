@@ -12,13 +12,11 @@
 #include <time.h>
 #include <unistd.h>
 
-#define WAIT_MOST 100 /* ms */
-#define PORT      7000
+#define WAIT_MOST 100   /* ms */
 #define FILES     16384 /* open ones that clients may need */
 
 typedef struct Serving {
     Text found, reproduce;
-    ScriptSetting settings[CLI_SETTINGS_MAX];
     Script *script;
     bool is_over; /* the script has come to its end; the cluster goes on */
     Gateway *gateway;
@@ -88,30 +86,25 @@ static uint32_t announced_ip(const char *address)
 static bool start(Serving *serving, const CommandLine *line, Error *err)
 {
     const OptionValue *values = line->values;
-    const char *address = values[SERVE_BIND].given ? values[SERVE_BIND].text : "127.0.0.1",
-               *path = text_chars(&serving->found);
+    const char *address = values[OPTION_BIND].text, *path = text_chars(&serving->found);
     ByteWriter source = {0};
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
-    ScriptOptions options = {
-        .seed = values[SERVE_SEED].given ? values[SERVE_SEED].number : 1,
-        .has_level = true,
-        .level = 1,
-        .settings = serving->settings,
-        .setting_count = line->settings.count,
-        .real_ip = announced_ip(address),
-        .real_port = values[SERVE_PORT].given ? (uint16_t)values[SERVE_PORT].number : PORT,
-        .unix_ms = (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
-    if (!cli_settings(line, serving->settings, err)) return false;
-    cli_command(&serving->reproduce, "serve", path, options.seed, serving->settings,
-                options.setting_count);
+    ScriptOptions options = {.seed = values[OPTION_SEED].number,
+                             .has_level = true,
+                             .level = 1,
+                             .settings = line->settings.items,
+                             .setting_count = line->settings.count,
+                             .real_ip = announced_ip(address),
+                             .real_port = (uint16_t)values[OPTION_PORT].number,
+                             .unix_ms =
+                                 (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
+    run_command_line(&serving->reproduce, "serve", path, options.seed, options.settings,
+                     options.setting_count);
     options.reproduce = text_chars(&serving->reproduce);
-    if (!file_read(path, SCRIPT_SIZE_MAX, &source, err)) return false;
-    if (file_is_trace(&source))
-        return error_set(err, "%s is a trace; real clients need a scenario", path);
-    bytes_put_u8(&source, 0);
-    serving->script =
-        script_create(path, (const char *)source.bytes, source.size - 1, &options, err);
+    if (file_read_scenario(path, &source, err))
+        serving->script =
+            script_create(path, (const char *)source.bytes, source.size, &options, err);
     bytes_deinit(&source);
     if (!serving->script) return false;
     run_to(serving, 1); /* its first nodes exist */
@@ -146,16 +139,6 @@ static void say_hello(const Serving *serving, uint16_t port, bool is_fresh)
     fflush(stdout);
 }
 
-static bool write_record(Serving *serving, Error *err)
-{
-    ByteWriter bytes = {0};
-    if (!serving->record.stream) return true;
-    trace_write(sim_trace(script_sim(serving->script)), &bytes);
-    bool ok = outfile_write(&serving->record, bytes.bytes, bytes.size, err);
-    bytes_deinit(&bytes);
-    return ok;
-}
-
 static void allow_clients(void)
 {
     struct rlimit files;
@@ -168,7 +151,7 @@ static bool find_nodes(const CommandLine *line, Text *path)
 {
     Error err = {{0}};
     if (line->operands.count > 0) return cli_find_file(line, "a scenario (.lua)", path);
-    if (scenario_find(line->files.count > 0 ? "whole" : "fresh", path, &err)) return true;
+    if (scenario_find(cli_served_scenario(line), path, &err)) return true;
     cli_refuse("%s", err.text);
     return false;
 }
@@ -176,21 +159,22 @@ static bool find_nodes(const CommandLine *line, Text *path)
 int cmd_serve(const CommandLine *line)
 {
     Error err = {{0}};
-    const OptionValue *record = &line->values[SERVE_RECORD], *port = &line->values[SERVE_PORT];
+    const OptionValue *record = &line->values[OPTION_RECORD], *port = &line->values[OPTION_PORT];
     Serving serving = {.printer = {.width = cli_width(), .colour = cli_wants_colour()}};
     int status = EXIT_BAD_INPUT;
     if (!find_nodes(line, &serving.found)) return status;
     allow_clients();
-    if (line->values[SERVE_VIEW].given) return view_serve(line, text_chars(&serving.found));
+    if (line->values[OPTION_VIEW].given) return cli_start_view(line);
     output_protect(text_chars(&serving.found));
     bool fine = !record->given || outfile_open(&serving.record, record->text, &err);
     interrupt_catch();
     if (fine && start(&serving, line, &err)) {
-        say_hello(&serving, port->given ? (uint16_t)port->number : PORT,
-                  line->operands.count + line->files.count == 0);
+        say_hello(&serving, (uint16_t)port->number, line->operands.count + line->files.count == 0);
         serving.narrator = narrator_create(sim_trace(script_sim(serving.script)), &serving.printer);
         bool served = serve(&serving, &err); /* the record is written even after an error */
-        if (write_record(&serving, &err) && served) status = EXIT_FINE;
+        const Trace *trace = sim_trace(script_sim(serving.script));
+        if ((!record->given || outfile_write_trace(&serving.record, trace, &err)) && served)
+            status = EXIT_FINE;
     }
     if (status != EXIT_FINE) cli_refuse("%s", err.text);
     gateway_destroy(serving.gateway);

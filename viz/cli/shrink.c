@@ -20,8 +20,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RUNS     10000u
-#define PATIENCE 60.0
 #define TOGETHER 16u /* runs between two decisions */
 #define SEEDS    12u /* other random numbers with which a smaller text may fail */
 #define DRAWS    48u /* the same while its faults are drawn, too */
@@ -35,7 +33,7 @@ typedef struct Shrink {
     uint64_t seed;
     uint32_t seeds; /* that each change is tried with */
     uint32_t jobs, runs, runs_max;
-    double patience;
+    double timeout;
     Progress progress;
     /* of the changes that are played now */
     const ShrinkEdits *changes;
@@ -122,7 +120,7 @@ static uint32_t try_changes(Shrink *shrink, const ShrinkEdits *changes, uint32_t
         if (shrink->runs + count > shrink->runs_max) break;
         Pool pool = {.jobs = shrink->jobs,
                      .count = count,
-                     .limit = shrink->patience,
+                     .limit = shrink->timeout,
                      .state = shrink,
                      .work = work,
                      .take = take,
@@ -437,11 +435,11 @@ static void tell_good_run(const Shrink *shrink, const Trace *bad, Text *out)
 /* With the settings that the reduced scenario still reads: `run` refuses the others. */
 static void append_command(const Shrink *shrink, const Script *script, const char *path, Text *out)
 {
-    ScriptSetting used[CLI_SETTINGS_MAX];
+    ScriptSetting used[RUN_SETTINGS_MAX];
     uint32_t count = 0;
     for (uint32_t i = 0; i < shrink->origin.setting_count; i++)
         if (script_uses_setting(script, i)) used[count++] = shrink->origin.settings[i];
-    cli_command(out, "run", path, shrink->seed, used, count);
+    run_command_line(out, "run", path, shrink->seed, used, count);
 }
 
 /* The scenario, with what it shows in comments: so it can be run as it is. */
@@ -496,8 +494,7 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
     Error trouble = {{0}};
     OutFile file;
     if (!outfile_open_scenario(&file, path ? path : "-", err)) return false;
-    text_append_bytes(&source, shrink->origin.source.bytes,
-                      (uint32_t)shrink->origin.source.size - 1);
+    text_append_bytes(&source, shrink->origin.source.bytes, (uint32_t)shrink->origin.source.size);
     bool fine = find_failure(shrink, &source, &before, err);
     if (fine && shrink->origin.is_retold && !shrink->trial.condition)
         fine = restore_invariant(&shrink->trial.wanted, &source, err);
@@ -518,23 +515,18 @@ int cmd_shrink(const CommandLine *line)
 {
     Error err = {{0}};
     const OptionValue *values = line->values;
-    OriginOptions options = {.seed = SHRINK_SEED, .until = SHRINK_UNTIL, .set = SHRINK_SET};
-    Shrink shrink = {
-        .jobs = cli_jobs((uint32_t)values[SHRINK_JOBS].number),
-        .runs_max = values[SHRINK_RUNS].given ? (uint32_t)values[SHRINK_RUNS].number : RUNS,
-        .patience =
-            values[SHRINK_PATIENCE].given ? (double)values[SHRINK_PATIENCE].number : PATIENCE,
-        .progress = progress_begin()};
-    if (!origin_read(&shrink.origin, line, options)) return EXIT_BAD_INPUT;
+    Shrink shrink = {.jobs = cli_jobs((uint32_t)values[OPTION_JOBS].number),
+                     .runs_max = (uint32_t)values[OPTION_RUNS].number,
+                     .timeout = (double)values[OPTION_TIMEOUT].number,
+                     .progress = progress_begin()};
+    if (!origin_read(&shrink.origin, line)) return EXIT_BAD_INPUT;
     interrupt_catch();
     shrink.seed = shrink.origin.seed;
     shrink.trial = (Trial){.origin = &shrink.origin,
-                           .condition = values[SHRINK_WHEN].given ? values[SHRINK_WHEN].text : NULL,
+                           .condition = values[OPTION_WHEN].text,
                            .limit = shrink.origin.until};
     bool fine = !shrink.trial.condition || condition_check(shrink.trial.condition, NULL, &err);
-    fine =
-        fine &&
-        shrink_run(&shrink, values[SHRINK_OUTPUT].given ? values[SHRINK_OUTPUT].text : NULL, &err);
+    fine = fine && shrink_run(&shrink, values[OPTION_OUTPUT].text, &err);
     text_deinit(&shrink.text);
     trial_forget(&shrink.trial.wanted);
     origin_deinit(&shrink.origin);

@@ -2,7 +2,7 @@
 #include "viz/cli/submission_files.h"
 
 #include "lua/grading/grade_report.h"
-#include "viz/os/output.h"
+#include "viz/os/files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -20,12 +20,10 @@ static int compare(const void *a, const void *b)
 /* The results of an earlier run in the same folder are no part of the submission, and may be replaced. */
 static bool is_results(const char *path)
 {
-    char head[64] = "";
-    FILE *file = fopen(path, "rb");
-    if (!file) return false;
-    head[fread(head, 1, sizeof(head) - 1, file)] = '\0';
-    fclose(file);
-    return grade_report_is_results(head);
+    Text head = {0};
+    bool found = file_read_head(path, 64, &head) && grade_report_is_results(text_chars(&head));
+    text_deinit(&head);
+    return found;
 }
 
 static bool list(SubmissionFiles *files, const char *folder, uint32_t depth)

@@ -25,21 +25,17 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
 {
     const Runs *runs = state;
     Error err = {{0}};
-    ScriptSetting settings[SCRIPT_SETTINGS_MAX];
-    SweepSetting setting;
-    uint32_t count = 0;
-    while (count < SCRIPT_SETTINGS_MAX && plan_setting(&runs->plan, group, count, &setting))
-        settings[count++] = (ScriptSetting){setting.name, setting.value};
+    RunSetting settings[RUN_SETTINGS_MAX];
+    uint32_t count = plan_settings(&runs->plan, group, settings);
     ScriptOptions options = {.seed = seed,
                              .has_level = true,
                              .level = wants_traffic(runs) ? 2 : 1,
                              .tells_lag = true,
                              .settings = settings,
                              .setting_count = count,
-                             .reproduce = runs->path,
-                             .prelude = {runs->prelude.chars, runs->prelude.size}};
+                             .reproduce = runs->path};
     const char *text = (const char *)runs->source.bytes;
-    Script *script = script_create(runs->path, text, runs->source.size - 1, &options, &err);
+    Script *script = script_create(runs->path, text, runs->source.size, &options, &err);
     if (!script) {
         line_write_end(group, seed, "mistake", err.text, result);
         return;
@@ -77,23 +73,11 @@ static bool read_shard(Runs *runs, const char *text, Error *err)
 static bool read_line(Runs *runs, const CommandLine *line, Error *err)
 {
     const OptionValue *values = line->values;
-    runs->plan.until = values[SWEEP_UNTIL].given ? values[SWEEP_UNTIL].number : RUNS_LONGEST;
-    runs->jobs = (uint32_t)values[SWEEP_JOBS].number;
-    runs->patience =
-        values[SWEEP_PATIENCE].given ? (double)values[SWEEP_PATIENCE].number : RUNS_PATIENCE;
-    if (!runs_read_seeds(runs, values[SWEEP_SEEDS].given ? values[SWEEP_SEEDS].text : "1..1000",
-                         err))
-        return false;
-    if (values[SWEEP_SHARD].given && !read_shard(runs, values[SWEEP_SHARD].text, err)) return false;
-    if (line->settings.count > CLI_SETTINGS_MAX)
-        return error_set(err, "%u settings are given; %u are allowed", line->settings.count,
-                         CLI_SETTINGS_MAX);
-    for (uint32_t i = 0; i < line->settings.count; i++) {
-        const Setting *setting = &line->settings.items[i];
-        if (setting->option == SWEEP_VARY) plan_vary(&runs->plan, setting->name, setting->value);
-        else plan_set(&runs->plan.fixed, setting->name, setting->value, strlen(setting->value));
-    }
-    return runs_read_scenario(runs, err);
+    if (!runs_init(runs, line, err)) return false;
+    if (values[OPTION_UNTIL].given) runs->plan.until = values[OPTION_UNTIL].number;
+    for (uint32_t i = 0; i < line->variants.count; i++)
+        plan_vary(&runs->plan, line->variants.items[i].name, line->variants.items[i].value);
+    return !values[OPTION_SHARD].given || read_shard(runs, values[OPTION_SHARD].text, err);
 }
 
 int cmd_sweep(const CommandLine *line)
@@ -102,14 +86,10 @@ int cmd_sweep(const CommandLine *line)
     const OptionValue *values = line->values;
     Text path = {0};
     if (!cli_find_file(line, "a scenario (.lua)", &path)) return EXIT_BAD_INPUT;
-    Runs runs = {.path = text_chars(&path),
-                 .folder = values[SWEEP_FOLDER].given ? values[SWEEP_FOLDER].text : NULL,
-                 .run = run_one,
-                 .state = &runs};
-    plan_init(&runs.plan, text_file_name(runs.path));
+    Runs runs = {.path = text_chars(&path), .run = run_one, .state = &runs};
     int status = EXIT_BAD_INPUT;
-    if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[SWEEP_RESUME].given, &err)) {
-        const char *measure = values[SWEEP_MEASURE].given ? values[SWEEP_MEASURE].text : NULL;
+    if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[OPTION_RESUME].given, &err)) {
+        const char *measure = values[OPTION_MEASURE].text;
         uint32_t bad = sweep_print(&runs.plan, runs.path, &runs.results, measure);
         status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     } else cli_refuse("%s", err.text);
@@ -147,7 +127,6 @@ static bool merge(const CommandLine *line, const char *folder, const SweepPlan *
     results_sort(results);
     text_append(&path, "%s/scenario.lua", line->operands.items[0]);
     fine = fine && file_read(text_chars(&path), SCRIPT_SIZE_MAX, &source, err);
-    if (fine) bytes_put_u8(&source, 0);
     fine = fine && folder_open(folder, plan, &source, false, err) &&
            folder_write_results(folder, plan, results, err);
     bytes_deinit(&source);
@@ -161,9 +140,9 @@ int cmd_merge(const CommandLine *line)
     Error err = {{0}};
     SweepPlan plan;
     SweepResults results = {0};
-    const OptionValue *folder = &line->values[0];
-    if (line->operands.count == 0 || !folder->given)
-        return cli_refuse("merge wants the folders of the parts and a new one: merge a b -o all");
+    const OptionValue *folder = &line->values[OPTION_OUTPUT];
+    if (line->operands.count == 0)
+        return cli_refuse("missing folders; expected the parts of a sweep, as in merge a b -o all");
     if (!folder_read_plan(line->operands.items[0], &plan, &err)) return cli_refuse("%s", err.text);
     int status = EXIT_FINE;
     Text scenario = {0};

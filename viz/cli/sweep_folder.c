@@ -21,8 +21,7 @@ static bool read_text(const char *folder, const char *name, ByteWriter *bytes, E
 {
     Text path = {0};
     name_in(folder, name, &path);
-    bool fine = file_read_output(text_chars(&path), TRACE_SIZE_MAX, bytes, err);
-    if (fine) bytes_put_u8(bytes, 0);
+    bool fine = file_load(text_chars(&path), TRACE_SIZE_MAX, bytes, err);
     text_deinit(&path);
     return fine;
 }
@@ -73,7 +72,7 @@ static bool create(const char *folder, const Text *wanted, const ByteWriter *sou
     for (size_t i = 0; i < ARRAY_LENGTH(later); i++)
         if (!output_check_in(folder, later[i], NULL, err)) return false;
     return (has_scenario(folder, source) ||
-            file_write_in(folder, "scenario.lua", NULL, source->bytes, source->size - 1, err)) &&
+            file_write_in(folder, "scenario.lua", NULL, source->bytes, source->size, err)) &&
            file_write_in(folder, "sweep.json", NULL, text_chars(wanted), wanted->size, err);
 }
 

@@ -98,8 +98,8 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
     ScriptStatus status = SCRIPT_RUNNING;
     origin.seed = seed;
     origin.source = (ByteWriter){0};
-    bytes_put_raw(&origin.source, text_chars(text), text->size);
-    bytes_put_u8(&origin.source, 0);
+    bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
+    origin.source.size--; /* the NUL is not counted */
     Script *script = origin_begin(&origin, 1, err);
     bytes_deinit(&origin.source);
     if (!script) return NULL;

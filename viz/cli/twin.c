@@ -6,11 +6,9 @@
 #include "viz/cli/cli.h"
 #include "viz/os/files.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #define TEXT_SIZE_MAX ((size_t)64 << 20)
 
@@ -20,8 +18,6 @@ static bool read_one(Twin *twin, const char *path, Error *err)
     Text text = {0};
     SourceProblem problem = {0};
     const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
-    if (strcmp(path, "-") != 0 && access(path, F_OK) != 0) /* file_read would look for a scenario */
-        return error_set(err, "%s cannot be read: %s", path, strerror(errno));
     bool fine = file_read(path, TEXT_SIZE_MAX, &bytes, err);
     if (fine) {
         Slice raw = {(const char *)bytes.bytes, (uint32_t)bytes.size};
@@ -48,7 +44,7 @@ static bool write_script(const Twin *twin, const char *path, Error *err)
 int cmd_twin(const CommandLine *line)
 {
     Error err = {{0}};
-    const char *output = line->values[TWIN_OUTPUT].given ? line->values[TWIN_OUTPUT].text : "-";
+    const char *output = line->values[OPTION_OUTPUT].given ? line->values[OPTION_OUTPUT].text : "-";
     if (line->operands.count == 0)
         return cli_refuse(
             "which cluster? Save what redis-cli says to CLUSTER NODES, then: slotscope "
@@ -58,7 +54,7 @@ int cmd_twin(const CommandLine *line)
     for (uint32_t i = 0; fine && i < line->operands.count; i++)
         fine = read_one(twin, line->operands.items[i], &err);
     fine = fine && twin_finish(twin, &err);
-    if (fine && line->values[TWIN_ANONYMOUS].given) twin_hide(twin);
+    if (fine && line->values[OPTION_ANONYMOUS].given) twin_hide(twin);
     fine = fine && write_script(twin, output, &err);
     if (fine && strcmp(output, "-") != 0) {
         Text word = {0};

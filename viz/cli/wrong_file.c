@@ -7,19 +7,8 @@
 #include "viz/os/files.h"
 
 #include <string.h>
-#include <sys/stat.h>
 
 #define HEAD_SIZE 65536
-
-/* Only a regular file: a pipe can be read once. */
-static void read_head(const char *path, Text *head)
-{
-    struct stat about;
-    FILE *stream = stat(path, &about) == 0 && S_ISREG(about.st_mode) ? fopen(path, "rb") : NULL;
-    if (!stream) return;
-    text_wrote(head, (uint32_t)fread(text_room(head, HEAD_SIZE), 1, HEAD_SIZE, stream));
-    fclose(stream);
-}
 
 static bool begins_with_number(const char *text, const char *prefix)
 {
@@ -44,7 +33,7 @@ bool wrong_file_check(const char *path, Error *err)
     Text head = {0}, text = {0}, word = {0};
     SourceProblem problem = {0};
     size_t size = strlen(path);
-    if (size < 4 || strcmp(path + size - 4, ".lua") != 0) read_head(path, &head);
+    if (size < 4 || strcmp(path + size - 4, ".lua") != 0) file_read_head(path, HEAD_SIZE, &head);
     const char *raw = text_chars(&head);
     bool is_text = head.size > 0 && source_text_read((Slice){raw, head.size}, &text, &problem);
     quote_shell_path(&word, path);

@@ -1,11 +1,7 @@
 /* files.c -- see files.h. */
 #include "viz/os/files.h"
 
-#include "viz/os/scenarios.h"
-
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -16,39 +12,33 @@ static const char *shown(const char *path)
 
 static bool refuse_size(const char *path, size_t max, Error *err)
 {
-    bool in_gib = max >= (size_t)1 << 30;
-    return error_set(err, "%s is larger than %zu %s, the most that is read", shown(path),
-                     in_gib ? max >> 30 : max >> 20, in_gib ? "GiB" : "MiB");
+    size_t mib = (max >> 20) + (max % (1 << 20) > 0);
+    return error_set(err, "%s exceeds the size limit of %zu %s", shown(path),
+                     mib >= 1024 ? mib / 1024 : mib, mib >= 1024 ? "GiB" : "MiB");
 }
 
 static bool read_stream(FILE *stream, const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
     static const size_t piece = 65536;
-    uint8_t *buffer = mem_alloc(NULL, piece);
-    bool fits = true;
-    for (;;) {
-        size_t size = fread(buffer, 1, piece, stream);
-        fits = bytes->size + size <= max;
-        if (size == 0 || !fits) break;
-        bytes_put_raw(bytes, buffer, size);
+    for (size_t size = 1; size > 0;) {
+        uint8_t *at = bytes_begin(bytes, piece + 1);
+        size = fread(at, 1, piece, stream);
+        at[size] = '\0';
+        bytes_end(bytes, at + size);
+        if (bytes->size > max) return refuse_size(path, max, err);
     }
-    mem_free(NULL, buffer, piece);
-    if (!fits) return refuse_size(path, max, err);
-    if (ferror(stream))
-        return error_set(err, "%s cannot be read: %s", shown(path), strerror(errno));
-    if (bytes->size == 0) return error_set(err, "%s is empty", shown(path));
-    return true;
+    return !ferror(stream) || error_set(err, "%s cannot be read: %s", shown(path), strerror(errno));
 }
 
-bool file_read_output(const char *path, size_t max, ByteWriter *bytes, Error *err)
+bool file_load(const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
     struct stat about;
     if (strcmp(path, "-") == 0) return read_stream(stdin, path, max, bytes, err);
     if (stat(path, &about) != 0)
         return error_set(err, "%s cannot be read: %s", path, strerror(errno));
-    if (S_ISDIR(about.st_mode)) return error_set(err, "%s is a folder; a file is wanted", path);
+    if (S_ISDIR(about.st_mode)) return error_set(err, "%s is a folder, not a file", path);
     if (!S_ISREG(about.st_mode) && !S_ISFIFO(about.st_mode))
-        return error_set(err, "%s is a device; a file is wanted", path);
+        return error_set(err, "%s is a device, not a file", path);
     if (S_ISREG(about.st_mode) && (uint64_t)about.st_size > max) return refuse_size(path, max, err);
     FILE *stream = fopen(path, "rb");
     if (!stream) return error_set(err, "%s cannot be read: %s", path, strerror(errno));
@@ -57,14 +47,31 @@ bool file_read_output(const char *path, size_t max, ByteWriter *bytes, Error *er
     return read;
 }
 
-bool file_read(const char *name, size_t max, ByteWriter *bytes, Error *err)
+bool file_read(const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
-    Text path = {0};
-    bool read =
-        scenario_find(name, &path, err) && file_read_output(text_chars(&path), max, bytes, err);
-    if (read) output_protect(text_chars(&path));
-    text_deinit(&path);
-    return read;
+    output_protect(path);
+    return file_load(path, max, bytes, err) &&
+           (bytes->size > 0 || error_set(err, "%s is empty", shown(path)));
+}
+
+bool file_read_scenario(const char *path, ByteWriter *bytes, Error *err)
+{
+    if (!file_holds_trace(path) && !file_read(path, SCRIPT_SIZE_MAX, bytes, err)) return false;
+    return (bytes->size > 0 && !file_is_trace(bytes)) ||
+           error_set(
+               err,
+               "%s is a trace, not a scenario; `slotscope run FILE --lua` converts a trace file",
+               shown(path));
+}
+
+bool file_read_head(const char *path, uint32_t max, Text *head)
+{
+    struct stat about;
+    FILE *stream = stat(path, &about) == 0 && S_ISREG(about.st_mode) ? fopen(path, "rb") : NULL;
+    if (!stream) return false;
+    text_wrote(head, (uint32_t)fread(text_room(head, max), 1, max, stream));
+    fclose(stream);
+    return true;
 }
 
 bool file_is_trace(const ByteWriter *bytes)
@@ -75,14 +82,11 @@ bool file_is_trace(const ByteWriter *bytes)
 
 bool file_holds_trace(const char *path)
 {
-    uint8_t first[8];
-    struct stat about; /* what is read once only stays as it is */
-    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode)) return false;
-    FILE *stream = fopen(path, "rb");
-    size_t size = stream ? fread(first, 1, sizeof(first), stream) : 0;
-    ByteWriter bytes = {.bytes = first, .size = size};
-    if (stream) fclose(stream);
-    return file_is_trace(&bytes);
+    Text head = {0};
+    bool is_trace = file_read_head(path, 8, &head) &&
+                    file_is_trace(&(ByteWriter){.bytes = (uint8_t *)head.chars, .size = head.size});
+    text_deinit(&head);
+    return is_trace;
 }
 
 Trace *file_read_trace(const char *path, Error *err)
@@ -96,4 +100,19 @@ Trace *file_read_trace(const char *path, Error *err)
     }
     bytes_deinit(&bytes);
     return trace;
+}
+
+bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err)
+{
+    ByteWriter bytes = {0};
+    trace_write(trace, &bytes);
+    bool ok = outfile_write(file, bytes.bytes, bytes.size, err);
+    bytes_deinit(&bytes);
+    return ok;
+}
+
+bool file_write_trace(const char *name, const Trace *trace, Error *err)
+{
+    OutFile file;
+    return outfile_open(&file, name, err) && outfile_write_trace(&file, trace, err);
 }

@@ -1,7 +1,6 @@
 /* options.c -- see options.h. */
 #include "viz/os/options.h"
 
-#include "sim/base/text.h"
 #include "sim/config/rules.h"
 
 #include <inttypes.h>
@@ -21,153 +20,157 @@ bool options_number(const char *chars, uint64_t high, uint64_t *number)
     return value <= high;
 }
 
-static bool is_called(const Option *option, const char *word, size_t size)
+const char *command_line_copy(CommandLine *line, const char *text, size_t size)
 {
-    return strlen(option->name) == size && memcmp(option->name, word, size) == 0;
+    Text copy = {0};
+    text_append_bytes(&copy, text, (uint32_t)size);
+    array_push(NULL, &line->copies, copy);
+    return text_chars(&copy);
 }
 
-/* "--sed" -> "--seed": the nearest name, or the only one that begins so. */
-static const char *guess(const Option *options, uint32_t option_count, const char *word)
+static const Option *find_option(const CliCommand *command, const char *name)
 {
-    const char *names[OPTIONS_MAX + 1];
-    const char *begins = NULL;
-    uint32_t beginning = 0;
-    for (uint32_t i = 0; i < option_count; i++) {
-        names[i] = options[i].name;
-        if (strlen(word) < 3 || strncmp(names[i], word, strlen(word)) != 0) continue;
-        begins = names[i];
-        beginning++;
-    }
-    names[option_count] = "--help";
-    const char *near = text_nearest(word, names, option_count + 1);
-    return beginning == 1 ? begins : near;
+    for (const Option *option = command->options; option->name; option++)
+        if (strcmp(option->name, name) == 0 || (option->alias && strcmp(option->alias, name) == 0))
+            return option;
+    return NULL;
 }
 
-static bool refuse_unknown(const Option *options, uint32_t option_count, const char *word,
-                           size_t size, Error *err)
+/* Suggests the only name that begins like this one, or else the nearest. */
+static bool refuse_unknown(const CliCommand *command, const char *name, Error *err)
 {
-    Text name = {0};
-    text_append_bytes(&name, word, (uint32_t)size);
-    const char *near = guess(options, option_count, text_chars(&name));
-    if (near) {
-        error_set(err, "option \"%s\" is unknown; did you mean %s?", text_chars(&name), near);
-    } else if (option_count == 0) {
-        error_set(err, "option \"%s\" is unknown; there are none here", text_chars(&name));
-    } else {
-        error_set(err, "option \"%s\" is unknown; --help lists those there are", text_chars(&name));
+    const char *names[OPTION_COUNT + 1], *completed = NULL;
+    uint32_t count = 0, completions = 0;
+    for (const Option *option = command->options; option->name; option++) {
+        names[count++] = option->name;
+        if (strlen(name) < 3 || strncmp(option->name, name, strlen(name)) != 0) continue;
+        completed = option->name;
+        completions++;
     }
-    text_deinit(&name);
-    return false;
+    names[count] = "--help";
+    const char *near = completions == 1 ? completed : text_nearest(name, names, count + 1);
+    if (near) return error_set(err, "option \"%s\" is unknown; did you mean %s?", name, near);
+    return error_set(err, "option \"%s\" is unknown; %s", name,
+                     count > 0 ? "--help lists the options" : "this command has no options");
 }
 
-static bool add_setting(CommandLine *line, const Option *option, uint32_t index, const char *value,
-                        Error *err)
+static bool add_setting(CommandLine *line, const Option *option, RunSetting setting, Error *err)
 {
-    const char *equals = strchr(value, '=');
-    if (!equals || equals == value)
-        return error_set(err, "%s %s: name=value is wanted, as in %s replicas=2", option->name,
-                         value, option->name);
-    size_t name_size = (size_t)(equals - value), size = strlen(value) + 1;
-    for (uint32_t i = 0; i < line->settings.count; i++) {
-        const char *name = line->settings.items[i].name;
-        if (strlen(name) == name_size && memcmp(name, value, name_size) == 0)
-            return error_set(err, "%s %s is given twice", option->name, name);
+    uint32_t fixed = line->settings.count, count = fixed + line->variants.count;
+    for (uint32_t i = 0; i < count && !line->command->is_lenient; i++) {
+        RunSetting other = i < fixed ? line->settings.items[i] : line->variants.items[i - fixed];
+        if (strcmp(other.name, setting.name) == 0)
+            return error_set(err, "%s %s is given twice", option->name, setting.name);
     }
-    Setting setting = {.name = mem_alloc(NULL, size), .size = size, .option = index};
-    memcpy(setting.name, value, size);
-    setting.name[name_size] = '\0';
-    setting.value = setting.name + name_size + 1;
-    array_push(NULL, &line->settings, setting);
+    if (count == RUN_SETTINGS_MAX)
+        return error_set(err, "too many settings; the limit is %u", RUN_SETTINGS_MAX);
+    if (option->id == OPTION_SET || option->id == OPTION_PROFILE)
+        array_push(NULL, &line->settings, setting);
+    else array_push(NULL, &line->variants, setting);
     return true;
 }
 
-/* `--profile NAME` is `--set profile=NAME`, but the name must be known. So it goes wherever settings go. */
-static bool add_profile(CommandLine *line, const Option *options, const char *name, Error *err)
+static bool parse_choice(const char *choices, const char *text, uint64_t *position)
 {
+    for (*position = 0; *choices; ++*position) {
+        size_t size = strcspn(choices, ",");
+        if (strlen(text) == size && strncmp(choices, text, size) == 0) return true;
+        choices += size + strspn(choices + size, ", ");
+    }
+    return false;
+}
+
+static bool parse_value(CommandLine *line, const Option *option, const char *text, Error *err)
+{
+    OptionValue *value = &line->values[option->id];
+    size_t name_size = strcspn(text, "=");
+    Error why = {{0}};
     Rules rules;
-    Text text = {0};
-    uint32_t set = 0;
-    if (!rules_profile(name, &rules, err)) return false;
-    while (strcmp(options[set].name, "--set") != 0) set++; /* stands in the same table */
-    text_append(&text, "profile=%s", name);
-    bool fine = add_setting(line, &options[set], set, text_chars(&text), err);
-    text_deinit(&text);
-    return fine;
-}
-
-static bool take_value(const Option *option, uint32_t index, const char *value, CommandLine *line,
-                       Error *err)
-{
-    OptionValue *place = &line->values[index];
-    if (option->kind == OPTION_SETTING) return add_setting(line, option, index, value, err);
-    if (option->kind == OPTION_FILES) array_push(NULL, &line->files, value);
-    else if (place->given) return error_set(err, "option %s is given twice", option->name);
-    place->given = true;
-    place->text = value;
-    if (option->kind == OPTION_NUMBER && !options_number(value, option->high, &place->number)) {
-        return error_set(err, "%s %s: a whole number from 0 to %" PRIu64 " is wanted", option->name,
-                         value, option->high);
+    value->text = text;
+    switch (option->kind) {
+    case KIND_NUMBER:
+        return (options_number(text, option->high, &value->number) &&
+                value->number >= option->low) ||
+               error_set(err, "%s %s: expected an integer from %" PRIu64 " to %" PRIu64,
+                         option->name, text, option->low, option->high);
+    case KIND_TIME:
+        return text_parse_time(text, &value->number, &why) ||
+               error_set(err, "%s: %s", option->name, why.text);
+    case KIND_CHOICE:
+        return parse_choice(option->choices, text, &value->number) ||
+               error_set(err, "%s %s: expected one of %s", option->name, text, option->choices);
+    case KIND_SETTING:
+        if (name_size == 0 || text[name_size] != '=')
+            return error_set(err, "%s %s: expected %s", option->name, text, option->value);
+        return add_setting(
+            line, option,
+            (RunSetting){command_line_copy(line, text, name_size), text + name_size + 1}, err);
+    case KIND_PROFILE:
+        return rules_profile(text, &rules, err) &&
+               add_setting(line, option, (RunSetting){"profile", text}, err);
+    case KIND_FILES: array_push(NULL, &line->files, text); break;
+    case KIND_FLAG:
+    case KIND_TEXT: break;
     }
-    if (option->kind == OPTION_TIME) {
-        Error why = {{0}};
-        if (!text_parse_time(value, &place->number, &why))
-            return error_set(err, "%s: %s", option->name, why.text);
-    }
-    if ((option->kind == OPTION_TEXT || option->kind == OPTION_FILES) && value[0] == '\0')
-        return error_set(err, "option %s wants %s, not an empty text", option->name, option->value);
-    return true;
+    return *text != '\0' || line->command->is_lenient ||
+           error_set(err, "option %s requires a value that is not empty: %s", option->name,
+                     option->value);
 }
 
-/* In `--json --quiet` the value is missing; no file is meant to be called --quiet. */
-static bool is_long_option(const Option *options, uint32_t option_count, const char *word)
+/* Parses the option at arguments[*at], and advances *at to its last argument. */
+static bool parse_option(CommandLine *line, int count, char *const *arguments, int *at, Error *err)
 {
-    for (uint32_t i = 0; i < option_count; i++)
-        if (word[0] == '-' && word[1] == '-' && strcmp(options[i].name, word) == 0) return true;
-    return false;
+    const CliCommand *command = line->command;
+    const char *name = arguments[*at], *text = name[1] == '-' ? strchr(name, '=') : NULL;
+    if (text) name = command_line_copy(line, name, (size_t)(text++ - name));
+    const Option *option = find_option(command, name);
+    if (!option) return refuse_unknown(command, name, err);
+    bool is_repeat = line->values[option->id].given && !command->is_lenient;
+    line->values[option->id].given = true;
+    if (option->kind == KIND_FLAG) return !text || error_set(err, "option %s takes no value", name);
+    if (is_repeat && option->kind != KIND_SETTING && option->kind != KIND_FILES)
+        return error_set(err, "option %s is given twice", name);
+    if (text) return parse_value(line, option, text, err);
+
+    /* In `--json --quiet` the value is missing; no file is meant to be called --quiet. */
+    text = ++*at < count ? arguments[*at] : NULL;
+    if (!text ||
+        (!command->is_lenient && strncmp(text, "--", 2) == 0 && find_option(command, text)))
+        return error_set(err, "option %s requires a value: %s", name, option->value);
+    return parse_value(line, option, text, err);
 }
 
-bool options_read(const Option *options, uint32_t option_count, int count, char *const *words,
-                  CommandLine *line, Error *err)
+bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
+                        char *const *arguments, Error *err)
 {
-    SIM_ASSERT(option_count <= OPTIONS_MAX);
     bool only_operands = false;
+    *line = (CommandLine){.command = command};
+    for (int i = 0; i < count && strcmp(arguments[i], "--") != 0; i++)
+        line->wants_help |= strcmp(arguments[i], "--help") == 0 || strcmp(arguments[i], "-h") == 0;
+    if (line->wants_help) return true;
     for (int i = 0; i < count; i++) {
-        const char *word = words[i];
-        if (only_operands || word[0] != '-' || word[1] == '\0') {
-            array_push(NULL, &line->operands, word);
-            continue;
-        }
-        if (strcmp(word, "--") == 0) {
-            only_operands = true;
-            continue;
-        }
-        const char *equals = word[1] == '-' ? strchr(word, '=') : NULL;
-        size_t size = equals ? (size_t)(equals - word) : strlen(word);
-        uint32_t at = 0;
-        while (at < option_count && !is_called(&options[at], word, size)) at++;
-        if (at == option_count) return refuse_unknown(options, option_count, word, size, err);
-
-        const Option *option = &options[at];
-        if (option->kind == OPTION_FLAG) {
-            if (equals) return error_set(err, "option %s takes no value", option->name);
-            line->values[at].given = true;
-            continue;
-        }
-        if (!equals && (i + 1 >= count || is_long_option(options, option_count, words[i + 1])))
-            return error_set(err, "option %s wants a value: %s", option->name, option->value);
-        const char *value = equals ? equals + 1 : words[++i];
-        bool fine = option->kind == OPTION_PROFILE ? add_profile(line, options, value, err)
-                                                   : take_value(option, at, value, line, err);
-        if (!fine) return false;
+        const char *argument = arguments[i];
+        if (only_operands || argument[0] != '-' || argument[1] == '\0')
+            array_push(NULL, &line->operands, argument);
+        else if (strcmp(argument, "--") == 0) only_operands = true;
+        else if (!parse_option(line, count, arguments, &i, err)) return false;
+    }
+    for (const Option *option = command->options; option->name; option++) {
+        if (line->values[option->id].given) continue;
+        if (option->is_required)
+            return error_set(err, "option %s %s is required: %s", option->name, option->value,
+                             option->help);
+        if (option->fallback && !parse_value(line, option, option->fallback, err)) return false;
     }
     return true;
 }
 
-void options_deinit(CommandLine *line)
+void command_line_deinit(CommandLine *line)
 {
-    for (uint32_t i = 0; i < line->settings.count; i++)
-        mem_free(NULL, line->settings.items[i].name, line->settings.items[i].size);
+    for (uint32_t i = 0; i < line->copies.count; i++) text_deinit(&line->copies.items[i]);
+    array_deinit(NULL, &line->copies);
     array_deinit(NULL, &line->settings);
+    array_deinit(NULL, &line->variants);
     array_deinit(NULL, &line->files);
     array_deinit(NULL, &line->operands);
 }

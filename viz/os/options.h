@@ -1,61 +1,94 @@
-/* options.h -- a command line read against a table: strict, with a hint at the nearest name.
+/* options.h -- the command line parser of both programs; commands.def is its table.
  *
- * `--seed 7`, `--seed=7` and `-o FILE` are understood; `--` ends the options; `-` is an operand.
- * Each mistake is one sentence on standard error. */
+ * It accepts `--seed 7`, `--seed=7` and `-o FILE`. `--` ends the options, and `-` is an operand. */
 #ifndef OS_OPTIONS_H
 #define OS_OPTIONS_H
 
 #include "sim/base/array.h"
-#include "sim/base/error.h"
-#include "sim/base/time.h"
+#include "sim/base/run_setting.h"
 
-#define OPTIONS_MAX 16 /* of one command */
+/* What an option means. Commands may spell it differently: OPTION_RECORD is `exam -o` and
+ * `serve --record`. */
+/* clang-format off */
+typedef enum OptionId {
+    /* the run */
+    OPTION_SEED, OPTION_PROFILE, OPTION_SET, OPTION_UNTIL, OPTION_LEVEL, OPTION_RDB,
+    /* output */
+    OPTION_OUTPUT, OPTION_TRACE, OPTION_JSON, OPTION_MEASURES, OPTION_RECORD, OPTION_QUIET,
+    OPTION_STORY, OPTION_LOG, OPTION_LUA, OPTION_ANONYMOUS, OPTION_PLAYER, OPTION_GUIDE,
+    /* many runs */
+    OPTION_SEEDS, OPTION_RUNS, OPTION_JOBS, OPTION_TIMEOUT, OPTION_VARY, OPTION_RESUME,
+    OPTION_SHARD, OPTION_MEASURE, OPTION_FAULTS, OPTION_REPAIR, OPTION_WHEN,
+    /* branches */
+    OPTION_FORK, OPTION_DO, OPTION_RULE, OPTION_BRANCH_PROFILE, OPTION_BY_RULE, OPTION_RESEED,
+    /* grading and serving */
+    OPTION_ANSWERS, OPTION_ZIP, OPTION_SUBMISSION, OPTION_PORT, OPTION_BIND,
+    /* the view */
+    OPTION_VIEW, OPTION_RENDER, OPTION_PLOT, OPTION_EXAM, OPTION_FROM, OPTION_AT, OPTION_SELECT,
+    OPTION_AS, OPTION_LENS, OPTION_TAB, OPTION_SIZE, OPTION_SCALE, OPTION_THEME, OPTION_CLIENT,
+    OPTION_NODE, OPTION_TITLE,
+    OPTION_COUNT
+} OptionId;
+/* clang-format on */
 
 typedef enum OptionKind {
-    OPTION_FLAG,
-    OPTION_TEXT,
-    OPTION_NUMBER,  /* from 0 to `high` */
-    OPTION_TIME,    /* a moment of the run: "90", "1.5min", "end" */
-    OPTION_SETTING, /* name=value; may be given many times */
-    OPTION_FILES,   /* a name of a file; the same */
-    OPTION_PROFILE, /* whose rules the nodes follow: the setting `profile`, as --set would give it */
+    KIND_FLAG,
+    KIND_TEXT,
+    KIND_NUMBER,  /* from `low` to `high` */
+    KIND_TIME,    /* a virtual time: "90", "1.5min", "end" */
+    KIND_CHOICE,  /* one of `choices`; its number is its position there */
+    KIND_SETTING, /* name=value; may be repeated */
+    KIND_FILES,   /* a file name; may be repeated */
+    KIND_PROFILE, /* a known profile; the same as --set profile=NAME */
 } OptionKind;
 
 typedef struct Option {
-    const char *name; /* "--seed" or "-o" */
+    OptionId id;
     OptionKind kind;
-    uint64_t high;
-    const char *value; /* what its value is called in the help: "N" */
-    const char *help;  /* one line */
+    const char *name;  /* "--seed" or "-o"; NULL ends a list */
+    const char *value; /* the placeholder in the help; shells complete FILE and DIR */
+    const char *help;
+    const char *fallback; /* the default, as it would be typed */
+    const char *alias;    /* an older name, which the help does not list */
+    const char *choices;  /* "dark, light, contrast" */
+    uint64_t low, high;
+    bool is_required;
 } Option;
+
+typedef struct CliCommand {
+    const char *name, *operands, *summary;
+    const char *text, *examples; /* whole lines */
+    const Option *options;
+    bool is_lenient; /* a value may be any text, and a repeated option replaces the earlier one */
+} CliCommand;
 
 typedef struct OptionValue {
     bool given;
-    const char *text;
-    uint64_t number; /* NUMBER, TIME */
+    const char *text; /* as given, or the default, or NULL */
+    uint64_t number;
 } OptionValue;
 
-typedef struct Setting {
-    char *name; /* own copy; the value stands behind its NUL */
-    const char *value;
-    size_t size;     /* of the copy */
-    uint32_t option; /* index of the option that gave it */
-} Setting;
-
-/* What was said: values by the index of their option, and what is no option. */
+/* It borrows the arguments. */
 typedef struct CommandLine {
-    OptionValue values[OPTIONS_MAX];
-    ARRAY_OF(Setting) settings;
-    ARRAY_OF(const char *) files; /* OPTION_FILES; a command has one such option */
+    const CliCommand *command;
+    char **argv; /* of the process, if main() has set it */
+    bool wants_help;
+    OptionValue values[OPTION_COUNT];
+    ARRAY_OF(RunSetting) settings; /* --set and --profile */
+    ARRAY_OF(RunSetting) variants; /* --vary or --rule */
+    ARRAY_OF(const char *) files;  /* --rdb */
     ARRAY_OF(const char *) operands;
+    ARRAY_OF(Text) copies;
 } CommandLine;
 
-/* Reads `count` words. False and *err, which names the word and what is allowed. */
-bool options_read(const Option *options, uint32_t option_count, int count, char *const *words,
-                  CommandLine *line, Error *err);
-void options_deinit(CommandLine *line);
+/* Parses the arguments that follow the command's name. Call command_line_deinit in either case. */
+bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
+                        char *const *arguments, Error *err);
+void command_line_deinit(CommandLine *line);
+/* A copy of the text that lives as long as the command line. */
+const char *command_line_copy(CommandLine *line, const char *text, size_t size);
 
-/* A whole number in decimal digits, from 0 to `high`, and nothing else. */
+/* Parses a decimal integer from 0 to `high`, and nothing else. */
 bool options_number(const char *chars, uint64_t high, uint64_t *number);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "viz/os/files.h"
 #include "viz/os/place.h"
 
 #include <errno.h>
@@ -302,13 +303,10 @@ void output_remove_temporaries(void)
 
 static bool is_recognized(const char *name, OutputRecognizer *is_own)
 {
-    FILE *stream = is_own ? fopen(name, "rb") : NULL;
-    if (!stream) return false;
-    char *head = mem_alloc(NULL, OUTPUT_HEAD_SIZE + 1);
-    head[fread(head, 1, OUTPUT_HEAD_SIZE, stream)] = '\0';
-    fclose(stream);
-    bool recognized = is_own(head);
-    mem_free(NULL, head, OUTPUT_HEAD_SIZE + 1);
+    Text head = {0};
+    bool recognized =
+        is_own && file_read_head(name, OUTPUT_HEAD_SIZE, &head) && is_own(text_chars(&head));
+    text_deinit(&head);
     return recognized;
 }
 

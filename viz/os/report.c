@@ -11,21 +11,37 @@ void report_error(const char *program, const char *message)
     report_print(stderr, "%s: %s\n", program, message);
 }
 
-void report_print(FILE *stream, const char *format, ...)
+__attribute__((format(printf, 3, 0))) static void print_quoted(FILE *stream, TerminalText kind,
+                                                               const char *format, va_list args)
 {
     Text raw = {0}, quoted = {0};
-    va_list args, again;
-    va_start(args, format);
+    va_list again;
     va_copy(again, args);
     int size = vsnprintf(NULL, 0, format, args);
     if (size > 0) {
         char *chars = text_room(&raw, (uint32_t)size + 1);
         vsnprintf(chars, (size_t)size + 1, format, again);
-        quote_terminal(&quoted, (Slice){chars, (uint32_t)size}, TERMINAL_LINES);
+        quote_terminal(&quoted, (Slice){chars, (uint32_t)size}, kind);
         fputs(text_chars(&quoted), stream);
     }
     va_end(again);
-    va_end(args);
     text_deinit(&raw);
     text_deinit(&quoted);
+}
+
+void report_print(FILE *stream, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    print_quoted(stream, TERMINAL_LINES, format, args);
+    va_end(args);
+}
+
+void report_line(const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    print_quoted(stdout, TERMINAL_LINE, format, args);
+    va_end(args);
+    putchar('\n');
 }

@@ -9,5 +9,7 @@ void report_error(const char *program, const char *message);
 
 /* As fprintf, but control characters other than line feed and tab are escaped. */
 void report_print(FILE *stream, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Prints exactly one line to standard output: line feeds in the text are escaped, too. */
+void report_line(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 #endif

@@ -128,7 +128,6 @@ static void read_titles(Scenarios *scenarios)
         ByteWriter bytes = {0};
         Error err = {{0}};
         if (file_read(text_chars(&scenario->path), SCRIPT_SIZE_MAX, &bytes, &err)) {
-            bytes_put_u8(&bytes, 0);
             read_title((const char *)bytes.bytes, &scenario->title);
         } else {
             text_append(&scenario->title, "(%s)", err.text);

@@ -14,10 +14,10 @@ WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
-WEB_OS := interrupt.c output.c place.c progress.c report.c
+WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) viz/web/page.c \
   $(addprefix viz/os/,$(WEB_OS)) \
-  $(filter-out viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no folders, and no exam
+  $(filter-out viz/app/options.c viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no command line, folders or exam
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The first word of a cause, as 71-drill.lua writes it. */
+/* The first word of a cause, as lua/api/drill.lua writes it. */
 static const char *const cause_words[PLACE_KINDS] = {
     [PLACE_MAJORITY] = "majority", [PLACE_ZONE] = "zone",         [PLACE_ALONE] = "alone",
     [PLACE_OPEN] = "open",         [PLACE_STUCK] = "stuck",       [PLACE_KEYS] = "keys",

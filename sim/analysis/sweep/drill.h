@@ -1,7 +1,7 @@
 /* drill.h -- a drill (docs/howto/drill.md): one failure after the other, each with many seeds, and which weak places
  * of the cluster explain what was not survived. A drill is a sweep whose groups are the failures: setting `fault`.
  *
- * The runs tell their causes as words (lua/prelude/71-drill.lua); here they are joined to places. */
+ * The runs tell their causes as words (lua/api/drill.lua); here they are joined to places. */
 #ifndef ANALYSIS_SWEEP_DRILL_H
 #define ANALYSIS_SWEEP_DRILL_H
 

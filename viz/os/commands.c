@@ -1,0 +1,183 @@
+/* commands.c -- see commands.h. */
+#include "viz/os/commands.h"
+
+#include "sim/base/quote.h"
+#include "sim/config/rules.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* --- the table --- */
+
+/* clang-format off */
+/* The help may be followed by more fields of Option. */
+#define OPTION(ID, KIND, NAME, VALUE, ...) \
+    {.id = OPTION_##ID, .kind = KIND_##KIND, .name = (NAME), .value = (VALUE), .help = __VA_ARGS__}
+#define FLAG(ID, NAME, HELP) {.id = OPTION_##ID, .kind = KIND_FLAG, .name = (NAME), .help = (HELP)}
+#define REQUIRED .is_required = true
+#define END      {.name = NULL}
+
+#define SEED    OPTION(SEED, NUMBER, "--seed", "N", "the random seed", .fallback = "1", .high = UINT64_MAX)
+#define PROFILE OPTION(PROFILE, PROFILE, "--profile", "NAME", "redis-7.0 (default), redis-8.6 or valkey-9.1")
+#define SET     OPTION(SET, SETTING, "--set", "name=value", "override a setting of the scenario; may be repeated")
+#define UNTIL   OPTION(UNTIL, TIME, "--until", "T", "stop at this virtual time, such as 12.5, 800ms or 2min")
+#define FROM    OPTION(FROM, TIME, "--from", "T", "start at this virtual time, such as 12.5, 800ms or end")
+#define LEVEL   OPTION(LEVEL, NUMBER, "--level", "N", "trace detail: 0 faults, 1 also decisions, 2 also messages", .high = 2)
+#define RDB     OPTION(RDB, FILES, "--rdb", "FILE", "load the keys of an RDB file first; may be repeated")
+#define JOBS    OPTION(JOBS, NUMBER, "--jobs", "N", "parallel processes (default: one per core)", .high = 250)
+#define RESUME  FLAG(RESUME, "--resume", "continue from the results in the output folder")
+#define DO      OPTION(DO, TEXT, "--do", "LUA", "run this code in the second branch: 'c.n1:kill()'")
+#define BIND    OPTION(BIND, TEXT, "--bind", "IP", "the address to listen on", .fallback = "127.0.0.1")
+#define TIMES   OPTION(AT, TEXT, "--at", "T[,T...]", "the virtual times to draw, such as 12.5,800ms,end")
+#define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the PNG image to write", MORE)
+#define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))
+#define TIMEOUT(DEFAULT) \
+    OPTION(TIMEOUT, NUMBER, "--timeout", "SECONDS", "limit on the real time of one run", \
+           .fallback = (DEFAULT), .alias = "--patience", .high = 86400)
+#define SCENARIO_OUTPUT OPTION(OUTPUT, TEXT, "-o", "FILE", "write the scenario to this file, not to standard output")
+/* The choices are in the order of Lens, DockTab and ThemeName. */
+#define FOCUS \
+    OPTION(SELECT, TEXT, "--select", "NODE", "show this node in the inspector"), \
+    OPTION(AS, TEXT, "--as", "NODE", "show the cluster as this node sees it"), \
+    OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
+    OPTION(TAB, CHOICE, "--tab", "NAME", "tab", .choices = "inspector, why, agreement, metrics, console, source, commands")
+#define APPEARANCE \
+    OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
+    OPTION(SCALE, TEXT, "--scale", "F", "text scale from 0.5 to 4 (default: depends on the size)"), \
+    OPTION(THEME, CHOICE, "--theme", "NAME", "colours", .choices = "dark, light, contrast")
+#define SUBJECT \
+    OPTION(CLIENT, TEXT, "--client", "NAME", "plot only this client"), \
+    OPTION(NODE, TEXT, "--node", "NAME", "plot only this node"), \
+    OPTION(TITLE, TEXT, "--title", "TEXT", "the title of the plot (default: that of the scenario)")
+
+const CliCommand cli_commands[] = {
+#define COMMAND(name, operands, summary, text, examples, ...) \
+    {#name, operands, summary, text, examples, (const Option[]){__VA_ARGS__}, false},
+#include "viz/os/commands.def"
+#undef COMMAND
+};
+
+const CliCommand cli_view_program = {
+    "slotscope-view", "FILE", "show a run in a window or draw it as images",
+    "The commands view, render and plot of slotscope start this program, as does\n"
+    "the option --view. FILE is a scenario, a trace, or the output folder of sweep,\n"
+    "drill or odds. F1 in the window lists the keys.\n",
+    "  slotscope-view split.trace --from 12.5 --select n1\n"
+    "  slotscope-view split.trace --render --at 14,end -o split.png\n",
+    (const Option[]){
+        SEED, PROFILE, SET, LEVEL, FROM, FOCUS, APPEARANCE,
+        FLAG(RENDER, "--render", "draw images instead of opening a window"), TIMES, IMAGE(),
+        FLAG(PLOT, "--plot", "plot the metrics of up to four files"), SUBJECT,
+        OPTION(FORK, TIME, "--fork", "T", "show a second branch that diverges at this time"), DO, UNTIL,
+        FLAG(EXAM, "--exam", "take the exam; FILE is an optional record to continue"),
+        OPTION(PORT, NUMBER, "--serve", "PORT", "accept real clients; n1 listens on this port", .high = 55535),
+        BIND, RDB,
+        OPTION(RECORD, TEXT, "--record", "FILE", "record the exam, or with --serve a trace"), END},
+    true};
+/* clang-format on */
+
+#define COMMAND_COUNT ARRAY_LENGTH(cli_commands)
+
+const CliCommand *cli_find_command(const char *name, Error *err)
+{
+    const char *names[COMMAND_COUNT + 1] = {[COMMAND_COUNT] = "help"};
+    for (size_t i = 0; i < COMMAND_COUNT; i++) {
+        if (strcmp(cli_commands[i].name, name) == 0) return &cli_commands[i];
+        names[i] = cli_commands[i].name;
+    }
+    const char *near = text_nearest(name, names, (uint32_t)COMMAND_COUNT + 1);
+    if (near) error_set(err, "there is no command \"%s\"; did you mean %s?", name, near);
+    else error_set(err, "there is no command \"%s\"; `slotscope --help` lists them", name);
+    return NULL;
+}
+
+/* --- help --- */
+
+void cli_print_commands(void)
+{
+    puts("slotscope - a flight simulator for Redis Cluster\n\nUsage:");
+    for (const CliCommand *each = cli_commands; each < cli_commands + COMMAND_COUNT; each++)
+        printf("  slotscope %s %-*s %s\n", each->name, 13 - (int)strlen(each->name), each->operands,
+               each->summary);
+    puts("  slotscope help COMMAND   show the options of a command\n"
+         "  slotscope --version\n\n"
+         "Example:\n"
+         "  slotscope run 9");
+}
+
+void cli_print_help(const CliCommand *command)
+{
+    bool has_options = command->options->name != NULL;
+    printf("%s%s%s%s%s - %s\n\n%s%s", command == &cli_view_program ? "" : "slotscope ",
+           command->name, has_options ? " [options]" : "", *command->operands ? " " : "",
+           command->operands, command->summary, command->text, has_options ? "\n" : "");
+    for (const Option *option = command->options; option->name; option++) {
+        printf("  %s %-*s  %s", option->name, 17 - (int)strlen(option->name),
+               option->value ? option->value : "", option->help);
+        if (option->choices) printf(": %s", option->choices);
+        if (option->fallback) printf(" (default %s)", option->fallback);
+        puts(option->is_required ? " (required)" : "");
+    }
+    printf("\nExample:\n%s", command->examples);
+}
+
+/* --- derived values --- */
+
+const char *cli_served_scenario(const CommandLine *line)
+{
+    if (line->operands.count > 0) return line->operands.items[0];
+    return line->files.count > 0 ? "whole" : "fresh";
+}
+
+/* Appends `["vote-spacing"] = false` for vote-spacing=off. */
+static bool append_rule(const RunSetting *rule, Text *lua, Error *err)
+{
+    static const char *const states[] = {"off", "on", "false", "true", "no", "yes", "0", "1"};
+    for (size_t i = 0; i < ARRAY_LENGTH(states); i++) {
+        if (strcmp(rule->value, states[i]) != 0) continue;
+        text_append(lua, "[");
+        quote_lua(lua, slice_of(rule->name));
+        text_append(lua, "] = %s", i % 2 ? "true" : "false");
+        return true;
+    }
+    return error_set(err, "--rule %s=%s: expected on or off", rule->name, rule->value);
+}
+
+/* Appends `profile { name = "valkey-9.1", rules = { ["vote-spacing"] = true } }`. */
+static bool append_profile(const CommandLine *line, Text *lua, Error *err)
+{
+    const char *profile = line->values[OPTION_BRANCH_PROFILE].text;
+    uint32_t count = line->variants.count;
+    Rules rules;
+    if (!profile && count == 0) return true;
+    text_append(lua, "profile { ");
+    if (profile) {
+        if (!rules_profile(profile, &rules, err)) return false;
+        text_append(lua, "name = ");
+        quote_lua(lua, slice_of(profile));
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        text_append(lua, "%s%s", profile || i > 0 ? ", " : "", i == 0 ? "rules = { " : "");
+        if (!append_rule(&line->variants.items[i], lua, err)) return false;
+    }
+    text_append(lua, "%s }", count > 0 ? " }" : "");
+    return true;
+}
+
+bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err)
+{
+    const OptionValue *reseed = &line->values[OPTION_RESEED];
+    const char *code = line->values[OPTION_DO].text;
+    if (!append_profile(line, lua, err)) return false;
+    bool is_seed_alone = !reseed->given && lua->size == 0 && !code;
+    *seed = is_seed_alone ? 1 : line->values[OPTION_SEED].number;
+    if (is_seed_alone) reseed = &line->values[OPTION_SEED];
+    if (reseed->given)
+        text_append(lua, "%sreseed(%" PRIu64 ")", lua->size > 0 ? " " : "",
+                    reseed->number % UINT32_MAX);
+    if (code) text_append(lua, "%s%s", lua->size > 0 ? " " : "", code);
+    return lua->size > 0 ||
+           error_set(err, "the second branch needs a change: give --do 'c.n1:kill()', --rule "
+                          "NAME=off, --profile valkey-9.1 or --reseed 2");
+}

@@ -1,0 +1,25 @@
+/* commands.h -- the commands of both programs (commands.def), their help, and the values that both
+ * programs derive from a command line. */
+#ifndef OS_COMMANDS_H
+#define OS_COMMANDS_H
+
+#include "viz/os/options.h"
+
+/* The commands of `slotscope`, in the order of commands.def. */
+extern const CliCommand cli_commands[];
+/* The options of `slotscope-view` when it is started directly. */
+extern const CliCommand cli_view_program;
+
+/* `slotscope` starts slotscope-view with its own arguments, and with this text as argv[0]. */
+#define COMMAND_PROGRAM "slotscope"
+
+const CliCommand *cli_find_command(const char *name, Error *err);
+void cli_print_commands(void);
+void cli_print_help(const CliCommand *command);
+
+/* The scenario of `serve`: its operand, or the default one. */
+const char *cli_served_scenario(const CommandLine *line);
+/* For `fork`: the line of Lua that changes the second branch, and the seed of both branches. */
+bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
+
+#endif
