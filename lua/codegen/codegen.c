@@ -113,10 +113,10 @@ static void append_left_out(const ScriptWriter *writer, Text *out)
     const struct {
         uint32_t count;
         const char *what;
-    } parts[] = {{writer->quiet, "questions such as PING and CLUSTER NODES"},
-                 {writer->elsewhere, "requests that were answered with MOVED or ASK"},
-                 {writer->refused, "requests that were answered with another error"}};
-    const char *separator = "-- Left out, because they changed nothing: ";
+    } parts[] = {{writer->quiet, "queries such as PING and CLUSTER NODES"},
+                 {writer->elsewhere, "requests redirected with MOVED or ASK"},
+                 {writer->refused, "requests that failed with another error"}};
+    const char *separator = "-- Omitted because they changed nothing: ";
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
         if (parts[i].count == 0) continue;
         text_append(out, "%s%s (%u)", separator, parts[i].what, parts[i].count);
@@ -128,23 +128,22 @@ static void append_left_out(const ScriptWriter *writer, Text *out)
 static void append_head(const ScriptWriter *writer, const char *name, Text *out)
 {
     uint64_t seed = trace_header(writer->recording.recorded)->seed;
-    text_append(out, "-- What came into the run of ");
+    text_append(out, "-- The inputs of the run in ");
     quote_terminal(out, slice_of(name), TERMINAL_LINE);
     text_append(out, ", as a scenario.\n");
     if (seed != 1)
-        text_append(out, "-- With --seed %llu its nodes draw the same random numbers.\n",
+        text_append(out, "-- Run it with --seed %llu to get the same random numbers.\n",
                     (unsigned long long)seed);
     append_left_out(writer, out);
     if (writer->has_expect)
-        text_append(out, "-- The trace knows that an expect held, not what it asked: put your "
-                         "condition in the place of true.\n");
-    text_append(out, "-- With another version of Slotscope than the one that recorded it, the "
-                     "timing may differ.\n");
+        text_append(out, "-- A trace stores only the result of an expectation: replace true with "
+                         "your condition.\n");
+    text_append(out, "-- The timing may differ in other versions of Slotscope.\n");
     if (writer->recording.has_diverged)
         text_append(out, "-- This version does not reproduce the recorded run, so the replies that "
                          "the trace does not store are estimates.\n");
     if (writer->by_clock)
-        text_append(out, "\n-- Waits until that time of the run.\n"
+        text_append(out, "\n-- Waits until the given virtual time.\n"
                          "local function till(time)\n"
                          "  if now() < time then wait(duration(time) - now()) end\n"
                          "end\n");
@@ -197,7 +196,7 @@ bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngin
 {
     if (trace_command_count(recorded) == 0)
         return error_set(err,
-                         "%s does not hold what came into its run; record it again, with "
+                         "%s does not contain the inputs of its run; record it again, with "
                          "--trace or --record",
                          name);
     ScriptWriter *writer = mem_alloc(NULL, sizeof(*writer));

@@ -327,9 +327,9 @@ void emit_operation(ScriptWriter *writer, uint32_t index, const Command *command
         }
     } else {
         writer_begin(writer, command->time, command->time);
-        text_append(&writer->text, "-- The script did ");
+        text_append(&writer->text, "-- The scenario called ");
         quote_terminal(&writer->text, command->text, TERMINAL_LINE);
-        text_append(&writer->text, " here. This is what its operator sent:");
+        text_append(&writer->text, " here. Its operator sent these commands:");
     }
     writer_end(writer);
     work_deinit(&work);

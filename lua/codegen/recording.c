@@ -180,7 +180,7 @@ static bool read_commands(Recording *recording, Numbering *numbering, Error *err
         array_push(NULL, &recording->outcomes, outcome_of(recorded, numbering, i, &command));
         ok = (command.time >= time && command.time <= trace_end(recorded) &&
               numbering->hosts <= recording->state.hosts.count) ||
-             error_set(err, "the trace is damaged: command %u does not fit its records", i);
+             error_set(err, "the trace is damaged: command %u does not match its records", i);
         time = command.time;
     }
     text_deinit(&texts);

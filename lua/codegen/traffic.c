@@ -193,8 +193,8 @@ void emit_traffic(ScriptWriter *writer)
     append_keys(&traffic, &keys);
     writer_begin(writer, traffic.first, traffic.first);
     text_append(&writer->text,
-                "-- An application sent %u requests, %u of them reads. This client sends as many a "
-                "second.\n",
+                "-- An application sent %u requests, %u of them reads. This client sends at the "
+                "same rate.\n",
                 traffic.count, reads);
     HostId node = writer->recording.callers.items[writer->recording.asked.items[0].conn].host;
     line_workload(writer, node, "application", (Slice){keys.chars, keys.size}, &traffic.config,

@@ -133,9 +133,8 @@ bool exam_look(Exam *exam, uint32_t host, ExamLook what, Text *reply, Error *err
 bool exam_choose_cause(Exam *exam, uint32_t cause, Error *err)
 {
     if (!is_possible(exam, err)) return false;
-    if (cause >= EXAM_CAUSES) return error_set(err, "a number from 1 to %d is wanted", EXAM_CAUSES);
-    if (exam->chosen < EXAM_CAUSES)
-        return error_set(err, "you have said what is broken; it counts once");
+    if (cause >= EXAM_CAUSES) return error_set(err, "expected a number from 1 to %d", EXAM_CAUSES);
+    if (exam->chosen < EXAM_CAUSES) return error_set(err, "you have already selected a diagnosis");
     exam->chosen = cause;
     return true;
 }

@@ -63,13 +63,13 @@ uint32_t exam_points(const Exam *exam)
 
 void exam_item_text(const Exam *exam, ExamItem item, Text *out)
 {
-    static const char *const words[EXAM_ITEMS][2] = {{"look", "looks"},
-                                                     {"try on a copy", "tries on a copy"},
+    static const char *const words[EXAM_ITEMS][2] = {{"inspection", "inspections"},
+                                                     {"trial repair", "trial repairs"},
                                                      {"minute of errors", "minutes of errors"},
                                                      {"lost write", "lost writes"},
-                                                     {"action for real", "actions for real"},
-                                                     {"the errors go on", "the errors go on"},
-                                                     {"what was broken", "what was broken"}};
+                                                     {"repair action", "repair actions"},
+                                                     {"errors continue", "errors continue"},
+                                                     {"diagnosis", "diagnosis"}};
     uint32_t count;
     exam_item(exam, item, &count);
     if (item < EXAM_UNREPAIRED) text_append(out, "%u ", count);

@@ -29,20 +29,20 @@ local function log(node, text, ...)
   if lines then lines[#lines + 1] = clock_of(node) .. "  " .. string.format(text, ...) end
 end
 
-on("process_started", function(e) log(e.node, "redis-server starts") end)
-on("suspected", function(e) log(e.node, "%s does not answer", e.peer) end)
-on("failed", function(e) log(e.node, "%s has failed: %d of %d primaries say so", e.peer, e.reports, e.quorum) end)
-on("fail_heard", function(e) log(e.node, "%s has failed, says %s", e.peer, e.from) end)
-on("cleared", function(e) log(e.node, "%s answers again", e.peer) end)
-on("election_started", function(e) log(e.node, "I ask for votes in epoch %d", e.epoch) end)
-on("election_refused", function(e) log(e.node, "takeover: %s", e.reason) end)
-on("election_expired", function(e) log(e.node, "I got too few votes in epoch %d", e.epoch) end)
-on("election_won", function(e) log(e.node, "I am elected in epoch %d", e.epoch) end)
-on("vote_granted", function(e) log(e.node, "I vote for %s in epoch %d", e.candidate, e.epoch) end)
-on("vote_refused", function(e) log(e.node, "I do not vote for %s in epoch %d: %s", e.candidate, e.epoch, e.reason) end)
-on("role_changed", function(e) log(e.node, e.primary and "I am a replica of %s now" or "I am a primary now", e.primary) end)
+on("process_started", function(e) log(e.node, "redis-server started") end)
+on("suspected", function(e) log(e.node, "%s does not answer (PFAIL)", e.peer) end)
+on("failed", function(e) log(e.node, "%s has failed: %d reports, quorum %d", e.peer, e.reports, e.quorum) end)
+on("fail_heard", function(e) log(e.node, "%s has failed, as reported by %s", e.peer, e.from) end)
+on("cleared", function(e) log(e.node, "%s is reachable again", e.peer) end)
+on("election_started", function(e) log(e.node, "starting an election for epoch %d", e.epoch) end)
+on("election_refused", function(e) log(e.node, "cannot take over: %s", e.reason) end)
+on("election_expired", function(e) log(e.node, "election for epoch %d expired without enough votes", e.epoch) end)
+on("election_won", function(e) log(e.node, "election won for epoch %d", e.epoch) end)
+on("vote_granted", function(e) log(e.node, "vote granted to %s for epoch %d", e.candidate, e.epoch) end)
+on("vote_refused", function(e) log(e.node, "vote denied to %s for epoch %d: %s", e.candidate, e.epoch, e.reason) end)
+on("role_changed", function(e) log(e.node, e.primary and "role changed to replica of %s" or "role changed to primary", e.primary) end)
 on("self_state", function(e) log(e.node, "cluster_state is %s", e.state) end)
-on("repl_synced", function(e) log(e.node, "I have a copy of the data of %s", e.primary) end)
+on("repl_synced", function(e) log(e.node, "synchronised with primary %s", e.primary) end)
 on("logged", function(e) log(e.node, "%s", e.text) end)
 
 -- Customers -----------------------------------------------------------------------------------------------------------------------
@@ -118,9 +118,9 @@ local words_of = {
   port = function(_, replica) return "the bus port of " .. replica .. " is closed" end,
   disk = function(primary) return "the disk of " .. primary .. " is full" end,
   clock = function(_, _, second) return "the clock of " .. second .. " is wrong" end,
-  cut = function(primary, _, second) return primary .. " and " .. second .. " are cut off" end,
-  frozen = function(primary) return "the process of " .. primary .. " hangs" end,
-  slot = function(primary, _, second) return "a slot is half-way from " .. primary .. " to " .. second end,
+  cut = function(primary, _, second) return primary .. " and " .. second .. " are partitioned from the cluster" end,
+  frozen = function(primary) return "the process of " .. primary .. " is frozen" end,
+  slot = function(primary, _, second) return "a slot is partly migrated from " .. primary .. " to " .. second end,
   copy = function(primary, replica) return replica .. " has no copy of the data of " .. primary end,
   address = function(primary) return primary .. " announces an old address" end,
   memory = function(primary) return "the memory of " .. primary .. " is full" end,
@@ -129,43 +129,43 @@ local words_of = {
 -- Each fault: what happens in the evening, and what at three o'clock; the whole story.
 local faults = {
   port = { function() block(ar, "bus", firewall(ar, { port = "bus" })) end, function() destroy(a) end,
-    "The machine of " .. a .. " is dead. Its replica " .. ar .. " could not take over: a firewall closes its bus port, and no vote arrives." },
+    "The machine of " .. a .. " is down. Its replica " .. ar .. " could not take over: a firewall blocks its bus port, so it receives no votes." },
   disk = { nil, function() a:fill_disk() end,
-    "The disk of " .. a .. " is full. It cannot write its append-only file, and refuses all writes." },
+    "The disk of " .. a .. " is full. It cannot write its append-only file, so it rejects all writes." },
   clock = { nil, function()
       b:set_clock { behind = "4h" }
       wrong[b] = -4 * 3600
       destroy(a)
     end,
-    "The machine of " .. a .. " is dead. The clock of " .. b .. " jumped back by four hours, so it does not miss " .. a .. ", and without it there is no majority." },
+    "The machine of " .. a .. " is down. The clock of " .. b .. " jumped back by four hours, so it does not detect the failure of " .. a .. ", and there is no quorum." },
   cut = { nil, function()
       block(a, "cable", isolate(a))
       block(b, "cable", isolate(b))
     end,
-    "The network of " .. a .. " and " .. b .. " has failed. One primary of three is no majority, so no replica could take over." },
+    "The network of " .. a .. " and " .. b .. " has failed. One primary of three is not a quorum, so no replica could take over." },
   frozen = { function() ar:kill() end, function() a:freeze() end,
-    "The process of " .. a .. " hangs, and its replica " .. ar .. " had crashed before." },
+    "The process of " .. a .. " is frozen, and its replica " .. ar .. " had crashed earlier." },
   slot = { nil, function()
       b:setslot(slot, "importing", a)
       a:setslot(slot, "migrating", b)
       for i = 1, 60 do a:migrate(b, TAG .. "c:" .. i .. ":2") end
     end,
-    "Somebody began to move slot " .. slot .. " from " .. a .. " to " .. b .. ", and never finished. Requests with several keys find only a part of them." },
+    "The migration of slot " .. slot .. " from " .. a .. " to " .. b .. " was never finished. Multi-key requests find only some of their keys." },
   copy = { function()
       block(a, "client", firewall(a, { port = "client", from = ar }))
       ar:restart()
     end, function() a:kill() end,
-    "The process of " .. a .. " has crashed. Its replica " .. ar .. " never got a copy of the data, because a firewall was in the way." },
+    "The process of " .. a .. " has crashed. Its replica " .. ar .. " never received the data, because a firewall blocked replication." },
   address = { function() ar:kill() end, function()
       a:call "CONFIG SET cluster-announce-ip 10.0.9.9"
       a:call "CONFIG REWRITE"
     end,
-    a .. " tells everybody an address that it no longer has (cluster-announce-ip). Its process is well, but clients do not find it." },
+    a .. " announces a stale address (cluster-announce-ip). Its process is healthy, but clients cannot reach it." },
   memory = { nil, function()
       a:call "CONFIG SET maxmemory 1mb"
       a:call "CONFIG REWRITE"
     end,
-    "The memory of " .. a .. " is limited to 1 MB (maxmemory), so it refuses all writes." },
+    "The memory of " .. a .. " is limited to 1 MB (maxmemory), so it rejects all writes." },
 }
 
 -- What an administrator sees --------------------------------------------------------------------------------------------------------
@@ -177,13 +177,13 @@ local base = tonumber(c.n1:call("TIME")[1]) - math.floor(now():seconds()) -- Uni
 -- What the process answers within five seconds; nil and why not.
 local function ask(node, line)
   local is_over, answer, why = false, nil, nil
-  if is_off[node] then return nil, "no answer within 5 s" end
+  if is_off[node] then return nil, "no reply within 5 s" end
   spawn(function()
     answer, why = node:call(line)
     is_over = true
   end)
   wait_until(function() return is_over end, "5s")
-  if not is_over then return nil, "no answer within 5 s" end
+  if not is_over then return nil, "no reply within 5 s" end
   return answer, why
 end
 
@@ -194,7 +194,7 @@ local shown = { "role", "master_host", "master_link_status", "connected_slaves",
 local function info(node)
   local text, why = ask(node, "INFO")
   local more = text and ask(node, "CLUSTER INFO")
-  if not more then return nil, why or "no answer within 5 s" end
+  if not more then return nil, why or "no reply within 5 s" end
   text = text .. more
   local lines = { "clock:" .. clock_of(node) }
   for _, field in ipairs(shown) do
@@ -221,7 +221,7 @@ end
 
 -- A log file can be read when the process is dead, but not when the machine is.
 local function log_file(node)
-  if is_off[node] then return nil, "no answer within 5 s" end
+  if is_off[node] then return nil, "no reply within 5 s" end
   local lines = logs[node]
   return #lines > 0 and table.concat(lines, "\n", math.max(1, #lines - 24)) or "(nothing since 02:57)"
 end
@@ -251,7 +251,7 @@ end
 local real, methods = {}, {}
 local Node = { __metatable = "node", __tostring = function(self) return real[self].name end }
 Node.__concat = function(x, y) return tostring(x) .. tostring(y) end
-Node.__newindex = function() refuse "a node cannot be changed so" end
+Node.__newindex = function() refuse "the fields of a node are read-only" end
 Node.__index = function(_, key)
   if methods[key] then return methods[key] end
   local all = {}
@@ -312,7 +312,7 @@ action("firewall", function(node, options)
 end)
 action("failover", function(node, options) return node:failover(options) end)
 local function other_of(value, method)
-  return real[value] or error(method .. " wants the other node, as in c.n1:" .. method .. "(c.n2)")
+  return real[value] or error(method .. " requires the other node, as in c.n1:" .. method .. "(c.n2)")
 end
 action("replicate", function(node, other) return node:call("CLUSTER", "REPLICATE", other_of(other, "replicate"):id()) end)
 action("forget", function(node, other) return node:call("CLUSTER", "FORGET", other_of(other, "forget"):id()) end)
@@ -365,7 +365,7 @@ local allowed = { c = strict("c", cluster_words), wait = wait, wait_until = wait
   tostring = tostring, tonumber = tonumber, type = type, string = copy(string), table = copy(table), math = copy(math), slot_of = slot_of, say = silent, print = silent }
 words = setmetatable({}, { __metatable = "words", __index = function(_, key)
   if allowed[key] ~= nil then return allowed[key] end
-  refuse("\"%s\" is not known in the exam", tostring(key))
+  refuse("\"%s\" is not available in the exam", tostring(key))
 end })
 
 -- What it has come to: no errors for ten seconds, or a minute after the end of the script.

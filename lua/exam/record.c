@@ -53,7 +53,7 @@ static bool read_command(const char *word, ExamLine *line, Error *err)
     const char *near =
         strlen(word) < 20 ? text_nearest(word, words, ARRAY_LENGTH(words) - 2) : NULL;
     return near ? error_set(err, "there is no command \"%s\"; did you mean %s?", word, near)
-                : error_set(err, "there is no command \"%s\"; help lists those there are", word);
+                : error_set(err, "there is no command \"%s\"; help lists the commands", word);
 }
 
 static bool read_argument(const char *rest, ExamLine *line, Error *err)
@@ -63,14 +63,14 @@ static bool read_argument(const char *rest, ExamLine *line, Error *err)
         bool ok = (*rest == 'n' || *rest == 'N') && read_number(rest + 1, &line->number) &&
                   line->number >= 1 && line->number <= EXAM_HOSTS;
         line->number--;
-        return ok || error_set(err, "which node? n1 to n%d are there, as in info n1", EXAM_HOSTS);
+        return ok || error_set(err, "expected a node from n1 to n%d, as in info n1", EXAM_HOSTS);
     }
     if (line->kind == EXAM_LINE_CAUSE && *rest != '\0')
         return (read_number(rest + (*rest == '+'), &line->number) && line->number >= 1 &&
                 line->number <= EXAM_CAUSES) ||
-               error_set(err, "a number from 1 to %d is wanted, as in cause 1", EXAM_CAUSES);
+               error_set(err, "expected a number from 1 to %d, as in cause 1", EXAM_CAUSES);
     return line->kind != EXAM_LINE_SEED || read_number(rest, &line->number) ||
-           error_set(err, "a number is wanted, as in seed 7");
+           error_set(err, "expected a number, as in seed 7");
 }
 
 bool exam_line_read(const char *text, ExamLine *line, Error *err)

@@ -9,13 +9,13 @@
 static void append_state(const Exam *exam, Text *out)
 {
     exam_clock_text(exam_now(exam), out);
-    text_append(out, "  %u of 100 requests fail. %u points are left.\n", exam_failing(exam),
+    text_append(out, "  %u%% of requests fail. %u points left.\n", exam_failing(exam),
                 exam_points(exam));
 }
 
 static void append_causes(const Exam *exam, Text *out)
 {
-    text_append(out, "What is broken?\n");
+    text_append(out, "Possible causes:\n");
     for (uint32_t i = 0; i < EXAM_CAUSES; i++)
         text_append(out, "  %u  %s%s\n", i + 1, exam_cause(exam, i),
                     exam_chosen(exam) == i ? "  (your choice)" : "");
@@ -24,15 +24,15 @@ static void append_causes(const Exam *exam, Text *out)
 static void append_help(Text *out)
 {
     text_append(out,
-                "  info n1     what n1 says about itself                     -%u\n"
-                "  nodes n1    what n1 says about the other nodes            -%u\n"
+                "  info n1     INFO and CLUSTER INFO of n1                   -%u\n"
+                "  nodes n1    CLUSTER NODES of n1                           -%u\n"
                 "  log n1      the log file of n1                            -%u\n"
-                "  cause 2     say what is broken, once                      +%d or -%d\n"
-                "  try ...     a repair, on a copy of the cluster            -%d\n"
-                "  repair ...  the same for real, once; the exam is over then\n"
-                "  points      where your points are\n"
-                "A repair is a line of Lua: try c.n1:restart(). For more lines, type try alone, "
-                "and a dot after the last line.\n"
+                "  cause 2     select a diagnosis, once                      +%d or -%d\n"
+                "  try ...     test a repair on a copy of the cluster        -%d\n"
+                "  repair ...  repair the cluster and end the exam\n"
+                "  points      show your score\n"
+                "A repair is a line of Lua, as in try c.n1:restart(). For several lines, type "
+                "try\nalone, then the script, then a line with only a dot.\n"
                 "  c.n1:restart()  :thaw()  :free_disk()  :set_clock()  :plug_in()  :firewall { "
                 "bus = \"open\" }\n"
                 "  c.n1:failover { force = true }  :replicate(c.n2)  :meet(c.n2)  :call \"CONFIG "
@@ -43,14 +43,13 @@ static void append_help(Text *out)
 
 void session_greet(const Session *session, Text *out)
 {
-    text_append(out,
-                "It is three in the morning, and a shop cannot sell. Its six nodes are n1 to n6.\n"
-                "You know only what they say, and each look costs points. Find out what is broken, "
-                "and repair it.\n\n");
+    text_append(out, "It is 03:00, and the requests of an online shop are failing. Its cluster has "
+                     "the\nnodes n1 to n6. You see only what they report, and each inspection "
+                     "costs points.\nDiagnose the fault and repair it.\n\n");
     append_state(session->exam, out);
     text_append(out, "\n");
     append_causes(session->exam, out);
-    text_append(out, "\nhelp lists what you can do.\n");
+    text_append(out, "\nType help for a list of commands.\n");
 }
 
 void session_points(const Exam *exam, Text *out)
@@ -58,14 +57,14 @@ void session_points(const Exam *exam, Text *out)
     text_append(out, "Points: %u of %d%s\n", exam_points(exam), EXAM_MOST,
                 !exam_is_over(exam)              ? ""
                 : exam_points(exam) >= EXAM_PASS ? ", passed"
-                                                 : ", not passed");
+                                                 : ", failed");
     for (ExamItem item = 0; item < EXAM_ITEMS; item++) {
         uint32_t count;
         Text words = {0};
         int points = exam_item(exam, item, &count);
         exam_item_text(exam, item, &words);
         if (count > 0 && item == EXAM_CAUSE && !exam_is_over(exam))
-            text_append(out, "  %-22s %s\n", text_chars(&words), "is told at the end");
+            text_append(out, "  %-22s %s\n", text_chars(&words), "graded at the end");
         else if (count > 0) text_append(out, "  %-22s %+4d\n", text_chars(&words), points);
         text_deinit(&words);
     }
@@ -75,23 +74,22 @@ void session_points(const Exam *exam, Text *out)
 
 static void append_outcome(const ExamOutcome *outcome, Text *out)
 {
-    if (outcome->trouble.text[0])
-        text_append(out, "  your script ended: %s\n", outcome->trouble.text);
+    if (outcome->trouble.text[0]) text_append(out, "  script error: %s\n", outcome->trouble.text);
     if (outcome->is_served) {
-        text_append(out, "  the errors end ");
-        if (outcome->after < SIM_SEC) text_append(out, "at once\n");
+        text_append(out, "  errors stop ");
+        if (outcome->after < SIM_SEC) text_append(out, "immediately\n");
         else text_append(out, "after %u s\n", (unsigned)(outcome->after / SIM_SEC));
     } else {
-        text_append(out, "  the errors go on\n");
+        text_append(out, "  errors continue\n");
     }
     text_append(out, "  lost writes: %u\n  actions: %u\n", outcome->lost, outcome->actions);
 }
 
 static void append_end(const Exam *exam, Text *out)
 {
-    text_append(out, "\nThe exam is over. What was broken:\n  %s\n", exam_truth(exam));
+    text_append(out, "\nThe exam is over. Cause:\n  %s\n", exam_truth(exam));
     if (exam_chosen(exam) < EXAM_CAUSES)
-        text_append(out, "You said: %s\n", exam_cause(exam, exam_chosen(exam)));
+        text_append(out, "Your diagnosis: %s\n", exam_cause(exam, exam_chosen(exam)));
     text_append(out, "\n");
     session_points(exam, out);
 }
@@ -100,7 +98,7 @@ void session_end(Session *session, Text *out)
 {
     if (exam_is_over(session->exam)) return;
     exam_give_up(session->exam);
-    text_append(out, "Nobody has repaired it.\n");
+    text_append(out, "The cluster was not repaired.\n");
     append_end(session->exam, out);
 }
 
@@ -118,7 +116,7 @@ static bool do_look(Session *session, ExamLook look, uint32_t host, Text *out, E
         text_append(out, "%s\n\n", text_chars(&reply));
         append_state(session->exam, out);
         if (exam_is_over(session->exam)) {
-            text_append(out, "The morning has come, and nobody has repaired it.\n");
+            text_append(out, "Time is up, and the cluster was not repaired.\n");
             append_end(session->exam, out);
         }
     }
@@ -134,7 +132,8 @@ static bool do_cause(Session *session, uint32_t number, Text *out, Error *err)
         return true;
     }
     if (!exam_choose_cause(session->exam, number - 1, err)) return false;
-    text_append(out, "You say: %s. The end will show it.\n", exam_cause(session->exam, number - 1));
+    text_append(out, "Your diagnosis: %s. It is graded at the end.\n",
+                exam_cause(session->exam, number - 1));
     return true;
 }
 
@@ -149,7 +148,7 @@ static bool do_script(Session *session, SessionScript kind, const char *text, Te
     SessionRepair repair = {.time = time, .outcome = outcome, .is_real = is_real};
     text_append(&repair.script, "%s", text);
     array_push(NULL, &session->repairs, repair);
-    text_append(out, is_real ? "For real:\n" : "On a copy:\n");
+    text_append(out, is_real ? "Repair:\n" : "Trial repair:\n");
     append_outcome(&outcome, out);
     if (is_real) append_end(session->exam, out);
     else {

@@ -38,7 +38,7 @@ static bool read_letters(const Questions *questions, const char *text, Text *let
     if (columns_is_blank(text_chars(letters))) return false;
     if (letters->size != count)
         grade_report_add_error(
-            paper, "predictions=%s: a letter for each of %u questions is wanted, - for no answer",
+            paper, "predictions=%s: expected a letter for each of %u questions, or - for no answer",
             text, count);
     return letters->size == count;
 }
@@ -68,12 +68,12 @@ static void check_row(const AnswerColumns *sheet, uint32_t number, GradeReport *
     const CsvRow *row = &sheet->cells->rows.items[number];
     if (row->has_open_quote)
         grade_report_add_error(paper,
-                               "a quotation mark has no second one; remove it, or add the other");
+                               "a quotation mark is unmatched; remove it or add the closing one");
     else if (row->used > sheet->columns.count)
-        grade_report_add_error(paper,
-                               "%u cells, and there are %u columns; an answer with \"%c\" in it "
-                               "stands between quotation marks",
-                               row->used, sheet->columns.count, sheet->cells->separator);
+        grade_report_add_error(
+            paper,
+            "%u cells, but %u columns; put an answer that contains \"%c\" in quotation marks",
+            row->used, sheet->columns.count, sheet->cells->separator);
 }
 
 void answers_from_row(Answers *answers, const Questions *questions, const AnswerColumns *sheet,
@@ -157,9 +157,9 @@ static void note_unknown(Reader *reader, const char *name)
     const char *near = columns_near_name(reader->quiz->questions, name);
     if (reader->paper->note.size >= NOTES_MAX) return;
     if (near && !words_same(near, name))
-        grade_report_add_note(reader->paper, "\"%s\" is no exercise; did you mean \"%s\"?", name,
-                              near);
-    else grade_report_add_note(reader->paper, "\"%s\" is no exercise.", name);
+        grade_report_add_note(reader->paper, "\"%s\" is not an exercise; did you mean \"%s\"?",
+                              name, near);
+    else grade_report_add_note(reader->paper, "\"%s\" is not an exercise.", name);
 }
 
 /* Where only one answer is wanted, it needs no name. A greeting beside it must not replace it. */
@@ -250,7 +250,7 @@ void answers_from_text(Answers *answers, const ColumnQuiz *quiz, const char *tex
     if (!is_answered && reader.bare.size > 0) take_named(&reader, first, text_chars(&reader.bare));
     if (reader.lines == 0)
         grade_report_add_note(
-            paper, "No answer was handed in. A file answers.txt with this line is wanted: %s = ...",
+            paper, "No answer was submitted. Submit a file answers.txt with this line: %s = ...",
             first);
     text_deinit(&reader.bare);
     text_deinit(&line);

@@ -102,17 +102,17 @@ static bool guess_columns(AnswerColumns *sheet, const Questions *questions, Erro
     const CsvRow *first = &cells->rows.items[0];
     while (first->count < 2 && first + 1 < cells->rows.items + cells->rows.count) first++;
     if (first->count < 2)
-        return error_set(err, "%u: one column; a line wants a student and answers, as in Anna;nyn",
-                         cells->rows.items[0].line);
+        return error_set(
+            err, "%u: only one column; each line needs a student and answers, as in Anna;nyn",
+            cells->rows.items[0].line);
     uint32_t exercises = questions_exercise_count(questions);
     if (first->used > exercises + 1 || exercises == 0) {
         Text names = {0};
         questions_append_names(questions, (const char[]){cells->separator, '\0'}, &names);
-        error_set(
-            err,
-            "%u: %u columns, but there are %u exercises; a first line with headings says what "
-            "each column is, as in name%c%s",
-            first->line, first->used, exercises, cells->separator, text_chars(&names));
+        error_set(err,
+                  "%u: %u columns, but there are %u exercises; add a first line with column "
+                  "headings, as in name%c%s",
+                  first->line, first->used, exercises, cells->separator, text_chars(&names));
         text_deinit(&names);
         return false;
     }
@@ -281,12 +281,12 @@ void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out)
 bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err)
 {
     *sheet = (AnswerColumns){.cells = cells};
-    if (cells->rows.count == 0) return error_set(err, "1: no student is in this file");
+    if (cells->rows.count == 0) return error_set(err, "1: this file contains no students");
     find_heading(sheet, quiz);
     if (!sheet->has_heading && !guess_columns(sheet, quiz->questions, err)) return false;
     find_students(sheet);
     if (sheet->students.count == 0)
-        return error_set(err, "%u: no student is in this file",
+        return error_set(err, "%u: this file contains no students",
                          cells->rows.items[sheet->heading_row].line);
     if (!sheet->has_heading) return true;
     find_names(sheet);

@@ -351,12 +351,13 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     questions_append_names(questions, ", ", &names);
     if (near)
         error_set(add_remark(sheet, true),
-                  "the heading \"%s\" is no exercise; did you mean \"%s\"?", heading, near);
+                  "the heading \"%s\" is not an exercise; did you mean \"%s\"?", heading, near);
     else
-        error_set(add_remark(sheet, true),
-                  "column %u, \"%.200s\", is not graded: its heading names no single question; "
-                  "delete it, or name it one of %s",
-                  i + 1, heading, text_chars(&names));
+        error_set(
+            add_remark(sheet, true),
+            "column %u, \"%.200s\", is not graded: its heading does not identify one question; "
+            "delete it, or name it one of %s",
+            i + 1, heading, text_chars(&names));
     text_deinit(&names);
 }
 
@@ -369,9 +370,10 @@ bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *e
         const Column *column = &sheet->columns.items[i];
         if (looks_like_answer(sheet, quiz, i)) report_column(sheet, questions, i);
         else if (column->kind == COLUMN_ANSWER && questions->items[column->question].most == 0)
-            error_set(add_remark(sheet, true),
-                      "column %u, \"%.200s\", is not graded: no choice came true in this run",
-                      i + 1, columns_heading(sheet, i));
+            error_set(
+                add_remark(sheet, true),
+                "column %u, \"%.200s\", is not graded: none of the choices is correct in this run",
+                i + 1, columns_heading(sheet, i));
     }
     if (has_answers(sheet)) return true;
     uint32_t line = sheet->cells->rows.items[sheet->heading_row].line;

@@ -88,7 +88,7 @@ static void append_report(const GradeReport *paper, Text *out)
 {
     uint32_t most = grade_report_most(paper);
     append_line(out, text_chars(&paper->student));
-    if (paper->student.size + paper->title.size == 0) append_line(out, "Without a name");
+    if (paper->student.size + paper->title.size == 0) append_line(out, "Unnamed");
     append_line(out, text_chars(&paper->title));
     text_append(out, ": %u of %u point%s\n", grade_report_points(paper), most, plural(most));
     if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));

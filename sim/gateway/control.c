@@ -19,7 +19,7 @@ static void append_nodes(const Slices *words, Text *line);
 static void append_text(const Slices *words, Text *line);
 static void append_conf(const Slices *words, Text *line);
 
-#define NODES "names of nodes, as in n1 n2", append_nodes
+#define NODES "node names, as in n1 n2", append_nodes
 
 static const Verb verbs[] = {
     {"kill", "for _, node in ipairs({}) do node:kill() end", 1, 64, NODES},
@@ -28,9 +28,9 @@ static const Verb verbs[] = {
     {"freeze", "for _, node in ipairs({}) do node:freeze() end", 1, 64, NODES},
     {"thaw", "for _, node in ipairs({}) do node:thaw() end", 1, 64, NODES},
     {"cut", "isolate({})", 1, 64, NODES},
-    {"heal", "heal()", 0, 0, "nothing more", append_nothing},
+    {"heal", "heal()", 0, 0, "no arguments", append_nothing},
     {"addnode", "node {}", 0, 256, "a port and lines of redis.conf", append_conf},
-    {"say", "say(\"%s\", {})", 1, 1, "one text; put it in quotes", append_text},
+    {"say", "say(\"%s\", {})", 1, 1, "one argument; quote the text", append_text},
 };
 
 static const Verb *find_verb(Slice word)
@@ -81,11 +81,12 @@ bool control_line(const Slices *words, Text *line, Error *err)
 {
     const Verb *verb = words->count > 1 ? find_verb(words->items[1]) : NULL;
     if (!verb)
-        return error_set(err, "SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
-                              "SLOTSCOPE KILL n2; CUT nodes, HEAL, ADDNODE, NODES, SAY text");
+        return error_set(err,
+                         "expected SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
+                         "SLOTSCOPE KILL n2; CUT nodes, HEAL, ADDNODE, NODES, SAY text");
     uint32_t given = words->count - 2;
     if (given < verb->least || given > verb->most)
-        return error_set(err, "SLOTSCOPE %s wants %s", verb->word, verb->wants);
+        return error_set(err, "SLOTSCOPE %s takes %s", verb->word, verb->wants);
     const char *place = strstr(verb->lua, "{}");
     text_append_bytes(line, verb->lua,
                       (uint32_t)(place ? (size_t)(place - verb->lua) : strlen(verb->lua)));

@@ -423,8 +423,9 @@ static bool open_port(Listener *listener, Error *err)
     int status = uv_tcp_bind(&listener->tcp, (const struct sockaddr *)&at, 0);
     if (status == 0) status = uv_listen((uv_stream_t *)&listener->tcp, BACKLOG, on_connection);
     return status == 0 ||
-           error_set(err, "port %u of %s cannot be had for %s: %s", port, gateway->config.address,
-                     sim_host_name(gateway->sim, listener->host), uv_strerror(status));
+           error_set(err, "port %u of %s cannot be opened for %s: %s", port,
+                     gateway->config.address, sim_host_name(gateway->sim, listener->host),
+                     uv_strerror(status));
 }
 
 static void on_port_closed(uv_handle_t *handle)
@@ -529,9 +530,9 @@ Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err)
     gateway->sim = sim;
     gateway->config = *config;
     int status = uv_ip4_addr(config->address, 0, &gateway->address);
-    if (status != 0) error_set(err, "%s is no IPv4 address, as 127.0.0.1 is one", config->address);
+    if (status != 0) error_set(err, "%s is not an IPv4 address such as 127.0.0.1", config->address);
     if (status == 0 && (status = uv_loop_init(&gateway->loop)) != 0)
-        error_set(err, "no sockets can be had: %s", uv_strerror(status));
+        error_set(err, "sockets cannot be created: %s", uv_strerror(status));
     if (status != 0) {
         mem_free(NULL, gateway, sizeof(*gateway));
         return NULL;

@@ -98,7 +98,7 @@ static void take_name(Slice word, char *out)
 
 bool line_read_address(Slice word, TwinNode *node, Error *err)
 {
-    static const char wanted[] = "an address is written as 10.0.0.1:6379@16379";
+    static const char wanted[] = "expected an address such as 10.0.0.1:6379@16379";
     Slice rest = word, place = cut(&rest, ',');
     uint32_t colon = place.size;
     while (colon > 0 && place.chars[colon - 1] != ':') colon--;
@@ -109,7 +109,7 @@ bool line_read_address(Slice word, TwinNode *node, Error *err)
     if (!read_number(port_word, UINT16_MAX, &port)) return refuse(err, wanted, word);
     bus_port = port > 0 ? port + BUS_PORT_STEP : 0;
     if (bus.size > 0 && !read_number(bus, UINT16_MAX, &bus_port)) return refuse(err, wanted, word);
-    if (bus_port > UINT16_MAX) return refuse(err, "a bus port is at most 65535", word);
+    if (bus_port > UINT16_MAX) return refuse(err, "the bus port must be at most 65535", word);
     bool is_plain = ip.size == 0 || slice_ip(ip, &node->ip);
     if (!is_plain && !memchr(ip.chars, ':', ip.size)) take_name(ip, node->host_name);
     node->port = (uint16_t)port;
@@ -156,7 +156,7 @@ static bool read_flags(Slice word, uint16_t *flags)
 
 bool line_read_slots(Slice word, uint64_t *slots, Error *err)
 {
-    static const char wanted[] = "slots are written as 0-5460 or 7, from 0 to 16383";
+    static const char wanted[] = "expected slots such as 0-5460 or 7, from 0 to 16383";
     uint64_t first, last;
     Slice rest = word, start = cut(&rest, '-');
     if (!read_number(start, SLOT_COUNT - 1, &first)) return refuse(err, wanted, word);
@@ -171,7 +171,7 @@ bool line_read_slots(Slice word, uint64_t *slots, Error *err)
 /* [slot->-id] or [slot-<-id] */
 static bool read_move(Slice word, const TwinNode *node, Twin *twin, Error *err)
 {
-    static const char wanted[] = "an open slot is written as [100->-ID] or [100-<-ID]";
+    static const char wanted[] = "expected an open slot such as [100->-ID] or [100-<-ID]";
     uint64_t slot;
     Slice id, rest = {word.chars + 1, word.size - 1}, number = cut(&rest, '-');
     if (word.chars[word.size - 1] != ']' || rest.size < 3 || !is_in(rest.chars[0], "<>"))
@@ -203,31 +203,30 @@ bool line_read_node(const Slice *words, uint32_t count, TwinNode *node, Twin *tw
 {
     uint64_t time;
     Slice id = {0};
-    if (!line_id(words[0], &id)) return refuse(err, "a node ID has 40 letters", words[0]);
+    if (!line_id(words[0], &id)) return refuse(err, "a node ID must have 40 characters", words[0]);
     line_copy(id, node->id, sizeof(node->id));
     if (!line_read_address(words[1], node, err)) return false;
     if (count < LINE_FIELDS)
-        return error_set(
-            err,
-            "the line of node %.8s... has %u words, and at least %d are wanted: was it "
-            "copied whole?",
-            node->id, count, LINE_FIELDS);
+        return error_set(err,
+                         "the line of node %.8s... has %u fields, but at least %d are required; "
+                         "copy the whole line",
+                         node->id, count, LINE_FIELDS);
     if (!read_flags(words[2], &node->flags))
-        return refuse(err, "flags are written as myself,master or slave,fail", words[2]);
+        return refuse(err, "expected flags such as myself,master or slave,fail", words[2]);
     if (!slice_is(words[3], "-")) {
         if (!line_id(words[3], &id))
-            return refuse(err, "behind the flags comes the ID of the primary, or -", words[3]);
+            return refuse(err, "expected the ID of the primary, or -, after the flags", words[3]);
         line_copy(id, node->primary, sizeof(node->primary));
     }
     for (uint32_t i = 4; i < 6; i++) {
         if (!read_number(words[i], INT64_MAX, &time))
-            return refuse(err, "the times of ping and pong are numbers", words[i]);
+            return refuse(err, "the ping and pong times must be numbers", words[i]);
     }
     if (!read_number(words[6], INT64_MAX, &node->epoch))
-        return refuse(err, "the config epoch is a number", words[6]);
+        return refuse(err, "the config epoch must be a number", words[6]);
     node->has_epoch = true;
     if (!slice_is(words[7], "connected") && !slice_is(words[7], "disconnected"))
-        return refuse(err, "behind the epoch comes connected or disconnected", words[7]);
+        return refuse(err, "expected connected or disconnected after the epoch", words[7]);
     for (uint32_t i = LINE_FIELDS; i < count; i++) {
         bool is_move = words[i].chars[0] == '[';
         if (is_move ? !read_move(words[i], node, twin, err)

@@ -12,9 +12,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-static const char WANTED[] =
-    "wanted is the output of CLUSTER NODES, a nodes.conf, or the output of "
-    "redis-cli --cluster check";
+static const char WANTED[] = "expected the output of CLUSTER NODES, a nodes.conf, or the output of "
+                             "redis-cli --cluster check";
 
 /* How a program has broken long lines: between words, or wherever the row was full. */
 typedef enum Break { BREAK_WORDS, BREAK_ANYWHERE } Break;
@@ -219,8 +218,7 @@ static bool parse(Reading *reading, uint32_t first, const Text *text, TwinNode *
     line_split((Slice){text_chars(text), text->size}, &reading->words);
     uint32_t start = line_node_start(&reading->words);
     *node = (TwinNode){.file = reading->file, .line = reading->paste.lines.items[first].number};
-    if (start == reading->words.count)
-        return error_set(why, "a node ID stands without its address");
+    if (start == reading->words.count) return error_set(why, "a node ID has no address");
     uint32_t moves = reading->twin->moves.count;
     bool fine = line_read_node(reading->words.items + start, reading->words.count - start, node,
                                reading->twin, why);
@@ -483,7 +481,7 @@ static bool read_line(Reading *reading, uint32_t *i)
         reading->understood++;
     else if (!read_dbsize(reading, *i) && !read_info(reading, *i) && is_damaged(words))
         return refuse(reading, *i,
-                      "this line of a node is damaged; it begins with an ID of 40 letters and an "
+                      "this node line is damaged; it must begin with an ID of 40 characters and an "
                       "address such as 10.0.0.1:6379@16379");
     return true;
 }
@@ -497,7 +495,7 @@ static bool refuse_text(Reading *reading)
     if (reading->paste.lines.count == 0 || reading->paste.lines.items[i].size == 0)
         return error_set(reading->err, "%s is empty; %s", name, WANTED);
     Slice line = paste_line(&reading->paste, i);
-    return error_set(reading->err, "%s, line %" PRIu32 ": \"%.*s\" is no text of a cluster; %s",
+    return error_set(reading->err, "%s, line %" PRIu32 ": \"%.*s\" does not describe a cluster; %s",
                      name, reading->paste.lines.items[i].number,
                      line.size < 40 ? (int)line.size : 40, line.chars, WANTED);
 }

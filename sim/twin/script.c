@@ -23,9 +23,8 @@ static void say_dead(const Twin *twin, Text *out)
         uint32_t slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT));
         if (!twin_is_dead(node)) continue;
         text_append(out, "--   n%u %s", i + 1,
-                    node->flags & FLAG_NOADDR ? "has no address any more: it does not run"
-                                              : "is dead");
-        if (slots > 0) text_append(out, ", and %u slots are still its own", slots);
+                    node->flags & FLAG_NOADDR ? "has no address, so it is not started" : "is down");
+        if (slots > 0) text_append(out, " and still owns %u slots", slots);
         text_append(out, "\n");
     }
 }
@@ -42,18 +41,19 @@ static void say_moves(const Twin *twin, Text *out)
                                         other->node == move->to && other->to == move->node);
             }
             if (!has_both)
-                text_append(out, "--   n%u imports slot %u from n%u, which does not migrate it\n",
+                text_append(out, "--   n%u imports slot %u from n%u, which is not migrating it\n",
                             move->node + 1, move->slot, move->to + 1);
             continue;
         }
-        text_append(out, "--   slot %u is half-moved from n%u to n%u\n", move->slot, move->node + 1,
-                    move->to + 1);
+        text_append(out, "--   slot %u is partly migrated from n%u to n%u\n", move->slot,
+                    move->node + 1, move->to + 1);
     }
     for (uint32_t i = 0; i < twin->moves.count; i++) {
         const TwinMove *move = &twin->moves.items[i];
         if (move->is_guessed)
-            text_append(out, "--   (no text of n%u was there: that it %s slot %u is a guess)\n",
-                        move->node + 1, move->importing ? "imports" : "migrates", move->slot);
+            text_append(
+                out, "--   (the input has no output of n%u, so it is assumed that it %s slot %u)\n",
+                move->node + 1, move->importing ? "imports" : "migrates", move->slot);
     }
 }
 
@@ -64,7 +64,7 @@ static void say_zones(const Twin *twin, Text *out)
         const TwinNode *node = &twin->nodes.items[i];
         if (node->follows == TWIN_NO_NODE || !node->zone[0] || twin_is_dead(node)) continue;
         if (strcmp(node->zone, twin->nodes.items[node->follows].zone) == 0)
-            text_append(out, "--   n%u is in zone %s, as its primary n%u is\n", i + 1, node->zone,
+            text_append(out, "--   n%u is in zone %s, like its primary n%u\n", i + 1, node->zone,
                         node->follows + 1);
     }
 }
@@ -92,7 +92,7 @@ static void say_settings(const Twin *twin, Text *out)
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
         if (!setting->differs) continue;
-        text_append(out, "--   nodes differ in %s; all have ", setting->name);
+        text_append(out, "--   the nodes differ in %s; all use ", setting->name);
         quote_terminal(out, slice_of(setting->value), TERMINAL_LINE);
         text_append(out, " here\n");
     }
@@ -130,7 +130,7 @@ static void say_head(const Twin *twin, Text *out)
     }
     if (speakers == 1)
         text_append(out,
-                    "-- The text came from n%u: compare it with c.n%u:cli \"CLUSTER NODES\".\n",
+                    "-- The input came from n%u: compare it with c.n%u:cli \"CLUSTER NODES\".\n",
                     speaker + 1, speaker + 1);
     Text odd = {0};
     say_dead(twin, &odd);
@@ -139,7 +139,7 @@ static void say_head(const Twin *twin, Text *out)
     say_slots(twin, &odd);
     say_settings(twin, &odd);
     say_notes(twin, &odd);
-    if (odd.size > 0) text_append(out, "--\n-- What is odd:\n");
+    if (odd.size > 0) text_append(out, "--\n-- Anomalies:\n");
     quote_terminal(out, slice_of(text_chars(&odd)), TERMINAL_LINES); /* each line is a comment */
     text_deinit(&odd);
 }
@@ -260,8 +260,8 @@ void twin_script(const Twin *twin, Text *out)
     text_append(out, " }\n");
     text_append(
         out, "\nwait \"10s\"\n"
-             "say(\"%%d nodes run. All agree: %%s.\", #c:running(), c:converged())\n\n"
-             "-- Now break something, for example:\n"
+             "say(\"%%d nodes are running. Converged: %%s.\", #c:running(), c:converged())\n\n"
+             "-- Inject a fault here, for example:\n"
              "-- c.n1:kill()\n"
              "-- expect(wait_until(function() return c:owner(0) end, \"60s\"), \"slot 0 is served "
              "again\")\n");

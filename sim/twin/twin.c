@@ -79,7 +79,7 @@ static void drop_handshakes(Twin *twin)
         const TwinNode *node = &twin->nodes.items[i];
         if (!(node->flags & FLAG_HANDSHAKE)) continue;
         twin_note(twin,
-                  "%s, line %" PRIu32 ": a node in handshake is no member yet, and is left out",
+                  "%s, line %" PRIu32 ": a node in handshake is not a member yet and is skipped",
                   file_of(twin, node), node->line);
         array_remove(&twin->nodes, i);
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
@@ -111,8 +111,10 @@ static void add_unlisted(Twin *twin)
         if (!is_checked || twin_find(twin, replica->primary) != TWIN_NO_NODE) continue;
         memcpy(node.id, replica->primary, sizeof(node.id));
         array_push(NULL, &twin->nodes, node);
-        twin_note(twin, "redis-cli --cluster check says nothing of node %.8s..., so it is dead",
-                  node.id);
+        twin_note(
+            twin,
+            "redis-cli --cluster check does not list node %.8s..., so it is assumed to be down",
+            node.id);
     }
     if (twin->nodes.count != count + 1) return;
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
@@ -120,8 +122,7 @@ static void add_unlisted(Twin *twin)
         bitset_add(twin->nodes.items[count].slots, slot);
         slots++;
     }
-    if (slots > 0)
-        twin_note(twin, "the %u slots that nobody else has are taken for its own", slots);
+    if (slots > 0) twin_note(twin, "it is assumed to own the %u unassigned slots", slots);
 }
 
 /* Who follows whom. A replica of a replica, which lasts for a moment, follows the primary of both. */
@@ -132,9 +133,8 @@ static bool find_primaries(Twin *twin, Error *err)
         node->follows = node->primary[0] ? twin_find(twin, node->primary) : TWIN_NO_NODE;
         if (!node->primary[0] || node->follows != TWIN_NO_NODE) continue;
         return error_set(err,
-                         "%s, line %" PRIu32
-                         ": node %.8s... replicates %.8s..., and no line is that "
-                         "of %.8s...: copy the whole text",
+                         "%s, line %" PRIu32 ": node %.8s... replicates %.8s..., but there is no "
+                                             "line for %.8s...; copy the whole output",
                          file_of(twin, node), node->line, node->id, node->primary, node->primary);
     }
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
@@ -160,7 +160,7 @@ static void drop_replica_slots(Twin *twin)
         uint32_t slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT));
         if (slots == 0) continue;
         memset(node->slots, 0, sizeof(node->slots));
-        twin_note(twin, "%s, line %" PRIu32 ": %" PRIu32 " slots of a replica are left out",
+        twin_note(twin, "%s, line %" PRIu32 ": %" PRIu32 " slots of a replica are ignored",
                   file_of(twin, node), node->line, slots);
     }
 }
@@ -179,7 +179,7 @@ static void make_epochs(Twin *twin)
         TwinNode *node = &twin->nodes.items[i];
         if (node->follows != TWIN_NO_NODE) node->epoch = twin->nodes.items[node->follows].epoch;
     }
-    if (made) twin_note(twin, "no text says the config epochs: they are made up");
+    if (made) twin_note(twin, "the input has no config epochs, so they are generated");
 }
 
 /* --- order --- */
@@ -275,8 +275,8 @@ static void settle_moves(Twin *twin)
             twin->nodes.items[move.node].follows != TWIN_NO_NODE;
         if (is_copy) continue;
         twin_note(twin,
-                  "slot %u is open at node %.8s..., but the texts do not say with whom, or it is "
-                  "over: left out",
+                  "slot %u is open at node %.8s..., but the other node is unknown or the migration "
+                  "has ended; ignored",
                   move.slot, move.id);
     }
     twin->moves.count = kept;
@@ -338,8 +338,9 @@ static void settle_keys(Twin *twin)
             continue;
         }
         twin_note(twin,
-                  "%s, line %" PRIu32 ": whose %" PRIu64 " keys are these? Left out; copy the "
-                  "prompt too, or put CLUSTER NODES of the same node into the file",
+                  "%s, line %" PRIu32 ": the count of %" PRIu64
+                  " keys is ignored because its node is unknown; copy the prompt too, or add "
+                  "CLUSTER NODES of the same node to the file",
                   text_chars(&twin->files.items[keys->file]), keys->line, keys->keys);
     }
     for (uint32_t i = 0; i < twin->nodes.count; i++) { /* a replica has those of its primary */
@@ -357,10 +358,9 @@ bool twin_finish(Twin *twin, Error *err)
     drop_handshakes(twin);
     if (twin->nodes.count == 0)
         return error_set(err,
-                         "no text says which nodes there are; the output of CLUSTER NODES of any "
-                         "node does");
+                         "the input lists no nodes; add the output of CLUSTER NODES of any node");
     if (twin->nodes.count > TWIN_NODES_MAX)
-        return error_set(err, "there are %" PRIu32 " nodes; a twin has at most %d",
+        return error_set(err, "there are %" PRIu32 " nodes; the limit for a twin is %d",
                          twin->nodes.count, TWIN_NODES_MAX);
     give_slots(twin);
     add_unlisted(twin);

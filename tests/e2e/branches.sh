@@ -15,33 +15,33 @@ wait "5s"
 END
 
 wants 0 fork shop.lua --at 6s --do 'c.n2:kill()'
-holds "the change is not named" grep -q '^future 2  the same until 6.000 s; there c.n2:kill()$' out
-holds "no first difference" grep -q '^First difference, in future 2:  6.000 n2 dies (killed)$' out
+holds "the change is not named" grep -q '^branch 2  identical until 6.000 s, then c.n2:kill()$' out
+holds "no first difference" grep -q '^First difference, in branch 2:  6.000 n2 dies (killed)$' out
 holds "without a majority somebody took over" grep -Eq '^failovers +1 +0$' out
-holds "what is equal is not told" grep -q '^the same in both: ' out
+holds "what is equal is not told" grep -q '^equal in both: ' out
 
 # Nothing happens otherwise: no number may differ.
 wants 0 fork shop.lua --at 6s --do 'say "hello"'
-holds "a word has changed the run" grep -q '^In both futures the same happens.$' out
-holds "numbers differ all the same" test "$(grep -c 'future 1 .*future 2' out)" = 0
+holds "a word has changed the run" grep -q '^The two branches are identical.$' out
+holds "numbers differ all the same" test "$(grep -c 'branch 1 .*branch 2' out)" = 0
 
 wants 0 fork shop.lua --at 3s --seed 4
-holds "the seed alone is no change" grep -q 'there reseed(4)$' out
-holds "the first future has another seed" grep -q '^future 1  slotscope run shop.lua --seed 1$' out
+holds "the seed alone is no change" grep -q 'then reseed(4)$' out
+holds "the first future has another seed" grep -q '^branch 1  slotscope run shop.lua --seed 1$' out
 wants 0 fork shop.lua --at 3s --seed 4 --set T=1s --rule election-jitter=off --do 'wait "1s" c.n3:freeze()'
 tr -s ' \n' ' ' <out >line
 holds "not all changes are named" grep -q 'profile { rules = { \["election-jitter"\] = false } } wait "1s" c.n3:freeze()' line
 
 # Valkey 9 serves again sooner, since its best replica asks for votes at once. A client does not matter.
 wants 0 fork shop.lua --at 3s --rule best-replica-at-once=on --rule light-publish=on --by-rule
-sed '1,/^Which rules/d' out >rules
+sed '1,/^Effect of each rule/d' out >rules
 holds "the rule that shortens the outage is not named" sh -c "sed -n '/^down /,/^[a-z]/p' rules | grep -q '^  best-replica-at-once '"
 holds "a rule without effect is named" test "$(grep -c '^  light-publish' rules)" = 0
 # The rules at the fork count, also if both futures end with the same ones.
 { cat shop.lua; echo 'profile "valkey-9.1"'; } >later.lua
 wants 0 fork later.lua --at 3s --rule best-replica-at-once=on --by-rule
 wants 2 fork shop.lua --at 3s --do 'c.n2:kill()' --by-rule
-holds "no word about equal rules" grep -q 'both futures follow the same rules' err
+holds "no word about equal rules" grep -q 'both branches follow the same rules' err
 
 # Both futures can be played again, and a recorded run can have another one.
 wants 0 fork shop.lua --at 6s --do 'c.n2:kill()' --trace two
@@ -62,7 +62,7 @@ wants 0 render curve -o curve.png
 holds "there is no picture of the curve" test -s curve.png
 
 wants 2 fork shop.lua --do 'c.n2:kill()'
-holds "no word about the moment" grep -q -e '--at 12s says it' err
+holds "no word about the moment" grep -q -e '--at T is required' err
 wants 2 fork shop.lua --at 5s
 wants 2 fork shop.lua --at 9min --do 'c.n2:kill()'
 holds "no end of the run" grep -q 'this run ends at' err
@@ -81,7 +81,7 @@ wait "5s"
 report("winner", c:owner(0))
 END
 wants 0 odds race.lua --when 'winner = n5' --runs 40 --jobs 2 -o odds
-holds "no moment" grep -Eq '^decided .* n[56] schedules an election' out
+holds "no moment" grep -Eq '^decisive .* n[56] schedules an election' out
 grep -E '^ +[0-9.]+ s +[0-9]+%' out | tail -1 >last
 holds "the curve does not end at 0 or 100 %" grep -Eq ' (0|100)%' last
 wants 0 odds race.lua --when 'winner = n5' --runs 40 --jobs 1 -o alone

@@ -47,7 +47,7 @@ group() { echo "e2e: $1"; }
 group "options and commands that are not there"
 refused "did you mean run?" rum "$story"
 refused "there is no command" xyzzy
-refused "unknown here" --frobnicate
+refused "expected a command" --frobnicate
 refused "did you mean --seed?" run "$story" --sed 7
 refused "did you mean --quiet?" run "$story" --qui
 refused "did you mean --until?" run --untill=5s "$story"
@@ -56,13 +56,13 @@ refused "unknown" run "$story" -x
 refused "requires a value: N" run "$story" --seed
 refused "requires a value: FILE" run "$story" --trace
 refused "requires a value: FILE" run "$story" --json --quiet
-refused "a whole number" run "$story" --seed x
-refused "a whole number" run "$story" --seed -1
-refused "a whole number" run "$story" --seed 1.5
-refused "a whole number" run "$story" --seed=
-refused "a whole number" run "$story" --seed 0x10
-refused "a whole number" run "$story" --seed 18446744073709551616
-refused "a whole number from 0 to 2" run "$story" --level 3
+refused "an integer" run "$story" --seed x
+refused "an integer" run "$story" --seed -1
+refused "an integer" run "$story" --seed 1.5
+refused "an integer" run "$story" --seed=
+refused "an integer" run "$story" --seed 0x10
+refused "an integer" run "$story" --seed 18446744073709551616
+refused "an integer from 0 to 2" run "$story" --level 3
 refused "--until" run "$story" --until 5x
 refused "--until" run "$story" --until soon
 refused "takes no value" run "$story" --quiet=yes
@@ -71,13 +71,12 @@ refused "is given twice" run "$story" --set a=1 --set a=2
 refused "name=value" run "$story" --set name
 refused "name=value" run "$story" --set =5
 refused "no such setting" run "$story" --quiet --set nosuch=5
-refused "not an empty text" run "$story" --trace=
+refused "that is not empty" run "$story" --trace=
 refused "missing file" run
 refused "unexpected argument" run "$story" "$story"
 refused "the same file" run "$story" --trace "$work/same" --json "$work/same"
-refused "which key?" slot
+refused "missing key" slot
 refused "list takes no file" list here
-[ ! -x "$out/slotscope-view" ] || refused "option --at T[,T...] is required" render "$story" -o "$work/none.png"
 refused "option -o FILE is required" render "$story" --at 5
 refused "missing file" view
 refused "did you mean --theme?" view "$story" --them dark
@@ -164,8 +163,8 @@ wants 0 run "$story" --seed 7 --trace -
 cmp -s "$work/out" "$work/a" || fail "--trace - writes something else"
 lines=$("$helper" json "$work/a.json") || fail "the JSON lines cannot be parsed: $lines"
 wants 0 check "$work/a"
-prints "rules      none broken" "$work/out"
-records=$(sed -n 's/^holds *\([0-9]*\) records.*/\1/p' "$work/out")
+prints "rules      no violations" "$work/out"
+records=$(sed -n 's/^contents *\([0-9]*\) records.*/\1/p' "$work/out")
 [ "$lines" = $((records + 1)) ] || fail "$lines JSON lines for $records records"
 [ -z "$(find "$work" -name '*.part')" ] || fail "a temporary file was left"
 
@@ -244,6 +243,8 @@ prints "there is no" "$work/err"
 if [ -x "$out/slotscope-view" ]; then
     wants 0 render "$work/a" --at=14s -o "$work/picture.png" --size 640x360
     [ "$(head -c 4 "$work/picture.png" | tail -c 3)" = PNG ] || fail "render wrote no PNG"
+    wants 2 render "$story" -o "$work/none.png"
+    prints "option --at T[,T...] is required" "$work/err"
     wants 2 render "$work/broken/magic-..." --at 14s -o "$work/none.png"
 fi
 

@@ -13,8 +13,8 @@ checks=$((checks + 1))
 cmp -s "$work/told.trace" "$work/again.trace" || fail "the scenario of a trace gives another trace"
 "$program" run - <"$work/again/${story##*/}" >"$work/out" 2>"$work/err" || fail "standard input: $(cat "$work/err")"
 
-refused "is no trace, and --lua makes a scenario of one" run "$story" --lua
+refused "is not a trace, which --lua requires" run "$story" --lua
 refused "cannot be read" run "$work/nosuch.trace" --lua
-refused "from a file, not standard input" run - --lua
-refused "leave --quiet out" run "$work/told.trace" --lua --quiet
-refused "--seed changes nothing" run "$work/told.trace" --lua --seed 3
+refused "a trace file, not standard input" run - --lua
+refused "cannot be combined with --quiet" run "$work/told.trace" --lua --quiet
+refused "--seed has no effect" run "$work/told.trace" --lua --seed 3

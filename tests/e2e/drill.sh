@@ -12,7 +12,7 @@ wants 1 drill twin.lua --seeds 1..1 --faults zones,restart -o zones
 holds "not two zones that are lost for good" grep -q '^One zone is lost  *1 of 3 ' out
 holds "no word about the shard in one zone" grep -q '^1  n18 and its replicas are in zone c$' out
 holds "no word about the primary without a replica" grep -q '^2  n26 has no working replica$' out
-holds "no command to look at it" grep -q "^   Look: slotscope view twin.lua --seed 1 --set 'fault=zone c'$" out
+holds "no command to look at it" grep -q "^   Reproduce: slotscope view twin.lua --seed 1 --set 'fault=zone c'$" out
 holds "a restart of all is not survived" grep -q '^All nodes restart at once  *1 of 1 ' out
 wants 0 drill twin.lua --seeds 1..1 --faults zones --repair
 holds "the mended cluster does not survive" grep -q '^One zone is lost  *3 of 3 ' out
@@ -29,8 +29,8 @@ on("process_exited", function() report("heard", "yes") end) -- the script is ove
 wait(setting("calm", "1s"))
 END
 wants 1 drill three.lua --seeds 1..3 -o whole --jobs 2
-holds "one node may not die" grep -q '^One node dies  *6 of 6 ' out
-holds "not 6 of 15 pairs" grep -q '^Two nodes die together  *9 of 15 ' out
+holds "one node may not die" grep -q '^One node crashes  *6 of 6 ' out
+holds "not 6 of 15 pairs" grep -q '^Two nodes crash at once  *9 of 15 ' out
 holds "three primaries and their replicas are a weak place" grep -q '^0 weak places$' out
 wants 1 drill three.lua --seeds 1..3 -o alone --jobs 1
 holds "one process gives other results" diff -r whole alone
@@ -42,7 +42,7 @@ holds "the script still listens" test "$(grep -c '"heard"' records.jsonl)" = 0
 wants 2 drill three.lua --faults zone
 holds "no hint at zones" grep -q 'did you mean zones?' err
 wants 2 drill three.lua --faults zones
-holds "no word about missing zones" grep -q 'this cluster has none of them' err
+holds "no word about missing zones" grep -q 'none of these failures applies' err
 wants 2 drill three.lua --set fault=n1
 wants 2 run three.lua --set fault=n9
 holds "no hint at a node" grep -q 'unknown node or fault "n9"' err

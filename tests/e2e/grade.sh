@@ -173,7 +173,7 @@ for signal in TERM HUP KILL; do
     "$program" exam --seed 3 -o "$signal.txt" <typed >"$signal.out" 2>&1 &
     exec 3>typed
     echo 'cause 2' >&3
-    while ! grep -qs 'You say' "$signal.out" && kill -0 $!; do sleep 0.05; done
+    while ! grep -qs 'Your diagnosis' "$signal.out" && kill -0 $!; do sleep 0.05; done
     kill -s $signal $!
     wait $! 2>/dev/null
     exec 3>&-

@@ -27,12 +27,12 @@ prints "--level 1 keeps them" "$work/zero.json"
 grep -q '"operations":' "$work/zero.json" && fail "level 0 has no operations, and tells some"
 
 wants 0 run "$work/busy.trace" --quiet # played again
-refused "its run is over, and --seed changes nothing" run "$work/busy.trace" --seed 5
-refused "its run is over, and --seed changes nothing" run "$work/busy.trace" --measures "$work/x.json" --seed 5
-refused "its run is over, and --set changes nothing" run "$work/busy.trace" --measures "$work/x.json" --set a=5
+refused "finished run, so --seed has no effect" run "$work/busy.trace" --seed 5
+refused "finished run, so --seed has no effect" run "$work/busy.trace" --measures "$work/x.json" --seed 5
+refused "finished run, so --set has no effect" run "$work/busy.trace" --measures "$work/x.json" --set a=5
 [ -e "$work/x.json" ] && fail "a refused command leaves a file"
 cp "$work/busy.trace" "$work/kept.trace"
-refused "would write over" run "$work/busy.trace" --measures "$work/busy.trace"
+refused "would overwrite" run "$work/busy.trace" --measures "$work/busy.trace"
 cmp -s "$work/busy.trace" "$work/kept.trace" || fail "a trace was written over"
 refused "the same file" run "$work/busy.lua" --measures "$work/x.json" --json "$work/x.json"
 head -c 1000 "$work/busy.trace" >"$work/half.trace"
@@ -50,13 +50,13 @@ if [ -x "$out/slotscope-view" ]; then
     wants 2 plot "$work/busy.trace" -o "$work/none.png" --node n9
     prints "it has n1, n2, n3" "$work/err"
     wants 2 plot "$work/busy.trace" -o "$work/none.png" --node n1 --client shop
-    prints "give one of them" "$work/err"
+    prints "cannot be combined" "$work/err"
     wants 2 plot "$story" -o "$work/none.png"
-    prints "has no client that works" "$work/err"
+    prints "has no client workload" "$work/err"
     wants 2 plot "$work/busy.lua" --level 0 -o "$work/none.png"
-    prints "--level 1 keeps them" "$work/err"
+    prints "use --level 1" "$work/err"
     wants 2 plot "$work/busy.trace" "$work/busy.lua" -o "$work/busy.lua"
-    prints "would write over" "$work/err"
+    prints "would overwrite" "$work/err"
     wants 2 plot "$story" "$story" "$story" "$story" "$story" -o "$work/none.png"
     prints "unexpected argument" "$work/err"
     [ -e "$work/none.png" ] && fail "a plot that was refused leaves a picture"

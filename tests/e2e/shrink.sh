@@ -20,7 +20,7 @@ END
 # The result fails as it says, and holds with the rule.
 wants 0 shrink told.lua --seed 2 --jobs 2 -o small.lua
 holds "the failure is not named" grep -q 'found for: invariant "failure is told"' out
-holds "the good run is not named" grep -q '^With the rules of Redis it holds. The first difference' out
+holds "the good run is not named" grep -q '^With the standard rules it passes. First difference' out
 holds "no word about the size" grep -Eq '^It has 1 fault, [1-6] nodes, 0 clients' out
 seed=$(sed -n 's/^-- It fails at .* with: slotscope run small.lua --seed //p' small.lua)
 wants 1 run small.lua --seed "$seed" --quiet
@@ -50,7 +50,7 @@ END
 wants 0 shrink lost.lua --jobs 2
 holds "the expect is gone" grep -q '^expect(took' out
 holds "a fault is gone" test "$(grep -Ec 'kill\(\)|freeze\(\)' out)" = 2
-holds "the good run is not named" grep -q '^-- Without one of its faults it holds. The first difference' out
+holds "the good run is not named" grep -q '^-- Without one of its faults it passes. First difference' out
 holds "the client is still there" test "$(grep -c 'client' out)" = 1 # in the comment
 wants 0 shrink lost.lua --jobs 2 --when 'failovers > 0'
 holds "no fault is left" grep -Eq '(kill|freeze)\(\)' out
@@ -59,14 +59,14 @@ holds "no fault is left" grep -Eq '(kill|freeze)\(\)' out
 wants 1 run told.lua --seed 2 --trace told.trace --quiet
 wants 0 shrink told.trace --jobs 2 --runs 300
 holds "the rule is not asked for" grep -q '^invariant "failure is told"$' out
-holds "the good run of a trace is not named" grep -q '^-- With the rules of Redis it holds' out
+holds "the good run of a trace is not named" grep -q '^-- With the standard rules it passes' out
 wants 1 run lost.lua --trace lost.trace --quiet
 wants 2 shrink lost.trace
-holds "no word about --when" grep -q 'a trace does not hold what this expect asks' err
+holds "no word about --when" grep -q 'a trace does not store the condition' err
 
 echo 'local c = cluster { formed = true } wait "1s"' >fine.lua
 wants 2 shrink fine.lua
-holds "no word about --seed" grep -q 'every expect and every invariant holds' err
+holds "no word about --seed" grep -q 'passes every expectation and invariant' err
 wants 2 shrink fine.lua --when 'lost >'
 wants 2 shrink fine.lua --when 'failovers > 3'
 

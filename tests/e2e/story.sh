@@ -18,11 +18,11 @@ prints "The old primary comes back" "$work/out"
 prints "held: the old primary is a replica now" "$work/out"
 prints "report  unserved" "$work/out"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says what a run does not say: $line"; done <"$work/out"
-refused "give one of them" run "$story" --story --log
+refused "cannot be combined" run "$story" --story --log
 if command -v script >/dev/null 2>&1; then
     on_a_terminal run "$story"
     grep -q "learn that 5461 slots belong" "$work/out" && fail "a terminal gets the log of events"
-    prints "--log also shows what the nodes did" "$work/out"
+    prints "--log also prints the events of the nodes" "$work/out"
     on_a_terminal run "$story" --log
     prints "learn that 5461 slots belong" "$work/out"
 fi

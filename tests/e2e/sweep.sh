@@ -16,7 +16,7 @@ expect(took < "2.5s" or seed % 7 > 0, "seed %d is slow", seed)
 END
 
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o whole --jobs 2
-holds "no number of runs" grep -q '^80 runs, 7[0-9] held$' out
+holds "no number of runs" grep -q '^80 runs, 7[0-9] passed$' out
 holds "no command for a failed run" grep -q '^    slotscope run heal.lua --seed [0-9]* --set T=2s$' out
 holds "not 80 lines" test "$(wc -l <whole/results.jsonl)" = 80
 holds "no table" grep -q '^T,seed,end,why,took,failover,' whole/results.csv
@@ -40,9 +40,9 @@ wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o stopped --resume
 holds "a stopped sweep gives other results" diff -r whole stopped
 
 wants 2 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o whole
-holds "no remedy for a folder in use" grep -q 'whole has a sweep already; --resume goes on with it' err
+holds "no remedy for a folder in use" grep -q 'whole already contains a sweep; --resume continues it' err
 wants 2 sweep heal.lua --seeds 1..41 --vary T=1s,2s -o whole --resume
-holds "no remedy for another sweep" grep -q 'give another folder' err
+holds "no remedy for another sweep" grep -q 'choose another folder' err
 wants 2 merge part1 whole/nothing -o other
 wants 2 sweep heal.lua --seeds 9..1
 wants 2 sweep heal.lua --shard 3/2

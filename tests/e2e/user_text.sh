@@ -48,7 +48,7 @@ wants 1 merge half -o merged
 holds "merge does not report a missing part" grep -q '2 of 4 runs are missing' err
 repeats 2 out
 wants 1 sweep "my sweep.lua" --seeds 1..2 --until 500ms --measure formla
-holds "an unknown measure is not reported" grep -q 'no run has a number called "formla"' err
+holds "an unknown measure is not reported" grep -q 'no run has a measure named "formla"' err
 
 # --- shrink and twin ---
 cat >lines.lua <<'END'

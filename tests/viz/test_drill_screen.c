@@ -104,7 +104,7 @@ static void causes_become_places(void)
     place_what(drill, &drill->places.items[1], &text);
     CU_ASSERT_STRING_EQUAL(
         text_chars(&text),
-        "If n1 dies, 546 slots have no owner. n7 should copy it, but does not run.");
+        "If n1 crashes, 546 slots have no owner. Its replica n7 is not running.");
     text_deinit(&text);
     drill_screen_close(&board);
 }

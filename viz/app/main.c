@@ -64,7 +64,7 @@ static void take_next_size(App *app, Window *window)
     float next = app_next_scale(width, height, scale);
     app->wants_size = false;
     window_set_scale(window, next);
-    app_message(app, "Type is drawn %.2g times as large. F10 changes the colours.", (double)next);
+    app_message(app, "Text scale: %.2g. F10 changes the theme.", (double)next);
 }
 
 /* Pasting, F9 and F11 belong to the window, not to the picture. */

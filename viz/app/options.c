@@ -35,13 +35,15 @@ static bool check_picture(const char *name, Error *err)
 {
     Place place;
     struct stat about;
-    if (strcmp(name, "-") == 0) return error_set(err, "-o - is no name; a picture goes to a file");
+    if (strcmp(name, "-") == 0)
+        return error_set(err,
+                         "-o -: an image cannot be written to standard output; specify a file");
     if (!output_check(name, err) || !place_find(name, &place, err)) return false;
     bool is_open =
         place.descriptor >= 0 && fstat(place.descriptor, &about) == 0 && S_ISREG(about.st_mode);
     place_deinit(&place);
     return !is_open ||
-           error_set(err, "-o %s is a file that is open already; give a name of its own", name);
+           error_set(err, "-o %s refers to a file that is already open; specify a file name", name);
 }
 
 /* Refuses an output before any work is done. */

@@ -61,13 +61,11 @@ static bool open_run(const Options *options, const char *path, Opened *opened, P
     name_of(path, run->name, sizeof(run->name));
     if (!metrics_has_operations(opened->measure))
         return error_set(
-            err,
-            "%s has a trace of level 0, which tells nothing of operations; --level 1 keeps them",
-            path);
+            err, "%s has a trace of level 0, which omits client operations; use --level 1", path);
     if (!metrics_active(opened->measure, &from, &to))
         return error_set(err,
-                         "%s has no client that works, so there is nothing to plot; c:client { "
-                         "rate = 200 } makes one",
+                         "%s has no client workload, so there is nothing to plot; add one with "
+                         "c:client { rate = 200 }",
                          path);
     return find_subject(options, path, run, err);
 }
@@ -87,7 +85,7 @@ static void set_words(const Options *options, const Opened *opened, Plot *plot)
                  record.u.TITLE.text.chars);
     }
     state_deinit(&state);
-    if (plot->run_count > 1) snprintf(plot->title, sizeof(plot->title), "What clients got");
+    if (plot->run_count > 1) snprintf(plot->title, sizeof(plot->title), "Client metrics by run");
     if (options->plots.title)
         snprintf(plot->title, sizeof(plot->title), "%s", options->plots.title);
     const char *who = options->plots.client ? options->plots.client : options->plots.node;

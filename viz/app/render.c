@@ -120,7 +120,7 @@ int render_pictures(App *app, const Options *options)
     const char *times = options->pictures.times;
     uint32_t count = options_picture_count(times);
     if (count == 0) {
-        error_set(&err, "--at wants one or more times, as in --at 12.5,14.25s,end");
+        error_set(&err, "--at requires one or more times, as in --at 12.5,14.25s,end");
         return fail(&err);
     }
     float scale =

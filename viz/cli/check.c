@@ -25,12 +25,12 @@ static void print_contents(const Trace *trace)
     Text end = {0};
     text_append_time(&end, trace_end(trace));
     report_print(stdout, "scenario   %s\n", header->scenario);
-    report_print(stdout, "written by %s, rules %s\n", header->program, header->profile);
+    report_print(stdout, "written by %s, profile %s\n", header->program, header->profile);
     printf("seed       %" PRIu64 ", level %u\n", header->seed, header->level);
     printf("length     %s s, %" PRIu64 " hosts\n", text_chars(&end), hosts);
-    printf("holds      %" PRIu64 " records, %" PRIu32 " keyframes, %" PRIu32 " commands\n",
+    printf("contents   %" PRIu64 " records, %" PRIu32 " keyframes, %" PRIu32 " commands\n",
            trace_count(trace), trace_keyframe_count(trace), trace_command_count(trace));
-    printf("expects    %" PRIu64 " held, %" PRIu64 " failed\n", held, failed);
+    printf("expect     %" PRIu64 " passed, %" PRIu64 " failed\n", held, failed);
     printf("hash       %016" PRIx64 "\n", trace_hash(trace));
     text_deinit(&end);
 }
@@ -39,11 +39,11 @@ static int judge(const Trace *trace)
 {
     Check *check = check_create(NULL);
     uint32_t violations = check_trace(check, trace);
-    printf("fold       every record follows, every keyframe agrees\n"); /* trace_read saw to it */
-    if (violations == 0) printf("rules      none broken\n");
+    printf("integrity  all records and keyframes are consistent\n"); /* trace_read saw to it */
+    if (violations == 0) printf("rules      no violations\n");
     else
-        report_print(stdout, "rules      broken %" PRIu32 " times:\n%s", violations,
-                     check_text(check));
+        report_print(stdout, "rules      %" PRIu32 " violation%s:\n%s", violations,
+                     violations == 1 ? "" : "s", check_text(check));
     check_destroy(check);
     return violations == 0 ? EXIT_FINE : EXIT_NOT_HELD;
 }

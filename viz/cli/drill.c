@@ -47,8 +47,9 @@ static void prepare(Drilling *drilling, uint64_t seed)
                                      &options, &drilling->mistake);
     if (!drilling->script) return;
     if (script_run(drilling->script, RUNS_LONGEST, &drilling->mistake) == SCRIPT_RUNNING)
-        error_set(&drilling->mistake,
-                  "the scenario goes on after an hour; a drill begins at its end");
+        error_set(
+            &drilling->mistake,
+            "the scenario did not end within an hour of virtual time; a drill begins at its end");
 }
 
 /* --- one failure --- */
@@ -116,7 +117,9 @@ static uint32_t kinds_for(const DrillCluster *cluster, const char *asked, uint32
 {
     uint64_t nodes = cluster->nodes.count, pairs = nodes * (nodes - 1) / 2;
     if (asked || pairs <= PAIRS_MOST) return kinds;
-    fprintf(stderr, "slotscope: %u nodes are too many for all pairs; --faults pairs tries them\n",
+    fprintf(stderr,
+            "slotscope: %u nodes are too many to test all pairs by default; --faults pairs tests "
+            "them\n",
             cluster->nodes.count);
     return kinds & ~(1u << DRILL_PAIRS);
 }
@@ -130,11 +133,13 @@ static bool plan_faults(Drilling *drilling, const char *asked, DrillCluster *clu
     if (drilling->mistake.text[0] != '\0') return error_set(err, "%s", drilling->mistake.text);
     drill_survey(script_sim(drilling->script), cluster);
     if (cluster->nodes.count == 0 || cluster->shards == 0)
-        return error_set(err, "%s has no cluster with slots at its end, so nothing can be drilled",
-                         drilling->runs.path);
+        return error_set(
+            err, "%s does not end with a cluster that has slots, so there is nothing to test",
+            drilling->runs.path);
     drill_plan(cluster, kinds_for(cluster, asked, kinds), &drilling->runs.plan);
     return drilling->runs.plan.groups.count > 0 ||
-           error_set(err, "--faults %s: this cluster has none of them", asked ? asked : "");
+           error_set(err, "--faults %s: none of these failures applies to this cluster",
+                     asked ? asked : "");
 }
 
 static int tell(const Drilling *drilling, const DrillCluster *cluster)

@@ -19,14 +19,14 @@ static void tell_cluster(const DrillCluster *cluster)
             is_known = strcmp(node->zone, cluster->nodes.items[k].zone) == 0;
         zones += !is_known;
     }
-    printf("%u nodes run, %u shards", running, cluster->shards);
+    printf("%u nodes running, %u shards", running, cluster->shards);
     if (zones > 0) printf(", %u zone%s", zones, zones == 1 ? "" : "s");
     printf("\n\n");
 }
 
 static void tell_rows(const Drill *drill)
 {
-    printf("%-32s %14s %16s   %s\n", "What was tried", "survived", "slowest return", "weak places");
+    printf("%-32s %14s %16s   %s\n", "Failure", "survived", "longest outage", "weak places");
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
         const DrillRow *row = &drill->rows[kind];
         char survived[40], slowest[24] = "-";
@@ -57,11 +57,11 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const char *pa
     snprintf(number, sizeof(number), "\n%u  ", index + 1);
     print_text(number, place_title, drill, place);
     print_text("\n   ", place_what, drill, place);
-    print_text("\n   What helps: ", place_help, drill, place);
+    print_text("\n   Remedy: ", place_help, drill, place);
     print_text("   ", place_command, drill, place);
     Text command = {0};
     plan_command(plan, place->fault, "view", path, fault->seed, &command);
-    report_print(stdout, "\n   Look: %s\n", text_chars(&command));
+    report_print(stdout, "\n   Reproduce: %s\n", text_chars(&command));
     text_deinit(&command);
 }
 
@@ -88,10 +88,9 @@ bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path)
     tell_cluster(drill->cluster);
     if (drill->broken > 0)
         report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
-                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; --timeout gives them more"
-                                                                  : "");
+                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; increase --timeout" : "");
     if (tried == 0) {
-        printf("no failure was tried to its end\n");
+        printf("no test has finished\n");
         return false;
     }
     tell_rows(drill);
@@ -99,15 +98,12 @@ bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path)
     for (uint32_t i = 0; i < drill->weak; i++) tell_place(drill, plan, path, i);
     tell_usual(drill);
     if (drill->pending > 0)
-        printf(
-            "\nIn %u runs all slots were served again, but requests of a client were still pending "
-            "at the end.\nTheir time without service counts as the return; give the client a "
-            "timeout.\n",
-            drill->pending);
+        printf("\nIn %u runs all slots recovered, but client requests were still pending at the "
+               "end.\nTheir waiting time counts as an outage; give the client a timeout.\n",
+               drill->pending);
     if (drill->last_writes > 0)
-        printf("\nIn %u runs a primary had confirmed a write that no replica had yet when it died. "
-               "Every Redis "
-               "Cluster\ncan lose such a write, so it does not count here.\n",
+        printf("\nIn %u runs a primary crashed after acknowledging a write and before replicating "
+               "it.\nAny Redis Cluster can lose such a write, so the drill does not count it.\n",
                drill->last_writes);
     printf("\n%u failures in %u runs, %u survived with every seed\n", tried, runs, survived);
     return survived == tried && drill->broken == 0;

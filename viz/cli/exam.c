@@ -191,10 +191,10 @@ static bool read_record(const char *path, const OptionValue *seed, ExamRecord *r
     text_deinit(&text);
     if (!ok) return false;
     if (record->seed_line == 0)
-        return error_set(err, "%s is no recorded exam: its first line says no seed, as in seed 7",
-                         path);
+        return error_set(
+            err, "%s is not a recorded exam: its first line must be a seed, as in seed 7", path);
     return !seed->given || seed->number == record->seed ||
-           error_set(err, "%s has seed %" PRIu64 "; leave --seed out", path, record->seed);
+           error_set(err, "%s has seed %" PRIu64 "; remove --seed", path, record->seed);
 }
 
 static int sit(Sitting *sitting, const ExamRecord *record)
@@ -224,7 +224,8 @@ int cmd_exam(const CommandLine *line)
     Sitting sitting = {
         .output = output->text, .is_terminal = is_live && isatty(STDIN_FILENO), .is_live = is_live};
     output_protect(path);
-    bool ok = line->operands.count <= 1 || error_set(&err, "one recorded exam at a time");
+    bool ok = line->operands.count <= 1 ||
+              error_set(&err, "too many arguments; expected one recorded exam");
     ok = ok && (is_live || read_record(path, seed, &record, &err)) &&
          begin_record(&sitting, record.seed, &err) &&
          (sitting.session.exam = exam_create(record.seed, &err)) != NULL;

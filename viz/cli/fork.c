@@ -93,7 +93,7 @@ static void tell_difference(const Fork *fork, Printer *printer)
     const Trace *traces[2] = {sim_trace(script_sim(fork->futures[0])),
                               sim_trace(script_sim(fork->futures[1]))};
     if (!trace_difference(traces[0], traces[1], 1, &found)) {
-        printer_wrap(printer, "", STYLE_PLAIN, "In both futures the same happens.", STYLE_HEADING);
+        printer_wrap(printer, "", STYLE_PLAIN, "The two branches are identical.", STYLE_HEADING);
         return;
     }
     uint64_t seqs[2] = {found.first, found.second};
@@ -104,7 +104,7 @@ static void tell_difference(const Fork *fork, Printer *printer)
     int earlier = records[1].time <= records[0].time;
     Text text = {0}, first = {0};
     record_print(traces[earlier], seqs[earlier], &text);
-    text_append(&first, "First difference, in future %d:  ", earlier + 1);
+    text_append(&first, "First difference, in branch %d:  ", earlier + 1);
     printer_wrap(printer, text_chars(&first), STYLE_PLAIN, text_chars(&text), STYLE_HEADING);
     text_deinit(&text);
     text_deinit(&first);
@@ -116,7 +116,7 @@ static void tell_stops(const Fork *fork, Printer *printer)
     for (int i = 0; i < 2; i++) {
         Text text = {0};
         if (fork->stopped[i] == 0) continue;
-        text_append(&text, "In future %d the script ends at ", i + 1);
+        text_append(&text, "In branch %d the scenario stops at ", i + 1);
         text_append_time(&text, fork->stopped[i]);
         text_append(&text, " s: ");
         printer_wrap(printer, text_chars(&text), STYLE_PLAIN, fork->why[i].text, STYLE_DOUBT);
@@ -142,7 +142,7 @@ static void tell_numbers(const BranchDiff *parting, Printer *printer)
         const BranchDiffRow *row = &parting->rows.items[i];
         text_clear(&line);
         if (row->differs && !has_head)
-            text_append(&printer->out, "\n%-30s %13s %13s\n", "", "future 1", "future 2");
+            text_append(&printer->out, "\n%-30s %13s %13s\n", "", "branch 1", "branch 2");
         has_head |= row->differs;
         if (row->differs) {
             text_append(&line, "%-30s", row->name);
@@ -157,7 +157,7 @@ static void tell_numbers(const BranchDiff *parting, Printer *printer)
     }
     text_append(&printer->out, "\n");
     if (same.size > 0)
-        printer_wrap(printer, "the same in both: ", STYLE_FAINT, text_chars(&same), STYLE_FAINT);
+        printer_wrap(printer, "equal in both: ", STYLE_FAINT, text_chars(&same), STYLE_FAINT);
     text_deinit(&same);
     text_deinit(&line);
 }
@@ -180,12 +180,12 @@ static bool tell(const Fork *fork, const CommandLine *line, Error *err)
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text text = {0};
     diff_read(&parting, script_sim(fork->futures[0]), script_sim(fork->futures[1]));
-    printer_wrap(&printer, "future 1  ", STYLE_HEADING, text_chars(&fork->origin.reproduce),
+    printer_wrap(&printer, "branch 1  ", STYLE_HEADING, text_chars(&fork->origin.reproduce),
                  STYLE_PLAIN);
-    text_append(&text, "the same until ");
+    text_append(&text, "identical until ");
     text_append_time(&text, fork->at);
-    text_append(&text, " s; there %s", text_chars(&fork->change));
-    printer_wrap(&printer, "future 2  ", STYLE_HEADING, text_chars(&text), STYLE_PLAIN);
+    text_append(&text, " s, then %s", text_chars(&fork->change));
+    printer_wrap(&printer, "branch 2  ", STYLE_HEADING, text_chars(&text), STYLE_PLAIN);
     text_append(&printer.out, "\n");
     tell_difference(fork, &printer);
     tell_stops(fork, &printer);

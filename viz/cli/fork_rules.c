@@ -98,7 +98,7 @@ static void work(void *state, uint32_t task, Text *result)
     int signal_number = 0;
     if (run_in_child(play, &future, TIMEOUT, result, &signal_number) == CHILD_DONE) return;
     text_clear(result);
-    text_append(result, "!a future could not be played");
+    text_append(result, "!a branch crashed or could not be started");
 }
 
 static void keep(const Search *search, uint32_t task, const char *name, size_t size, double value)
@@ -115,7 +115,7 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     Search *search = state;
     (void)signal_number;
     search->played++;
-    if (end != POOL_DONE) error_set(&search->mistake, "a future did not end");
+    if (end != POOL_DONE) error_set(&search->mistake, "a branch did not finish");
     if (result[0] == '!') error_set(&search->mistake, "%s", result + 1);
     if (end != POOL_DONE || result[0] == '!') return;
     for (const char *line = result, *tab; (tab = strchr(line, '\t')); line = strchr(tab, '\n') + 1)
@@ -125,7 +125,7 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 static void show_progress(void *state)
 {
     Search *search = state;
-    progress_count(&search->progress, search->played, search->variants * DRAWS, "futures", "");
+    progress_count(&search->progress, search->played, search->variants * DRAWS, "runs", "");
 }
 
 static bool play_all(Search *search, Error *err)
@@ -227,7 +227,8 @@ static bool tell_row(const Search *search, uint32_t row, Printer *printer)
         append_number(parts[i].means[WITHOUT], &printer->out);
         text_append(&printer->out, "\n");
     }
-    if (count == 0) text_append(&printer->out, "  many rules, none of them a fifth\n");
+    if (count == 0)
+        text_append(&printer->out, "  no single rule explains 20%% of the difference\n");
     return true;
 }
 
@@ -235,17 +236,16 @@ static void tell(const Search *search, Printer *printer)
 {
     bool has_any = false;
     text_append(&printer->out, "\n");
-    printer_wrap(
-        printer, "", STYLE_PLAIN,
-        "Which rules make the difference? Means of 12 runs with other random numbers. Below each "
-        "number stand the rules that matter: its value when only this rule changes, and when all "
-        "others do.",
-        STYLE_PLAIN);
-    text_append(&printer->out, "\n%-30s %13s %13s\n", "", "future 1", "future 2");
+    printer_wrap(printer, "", STYLE_PLAIN,
+                 "Effect of each rule, as the mean of 12 runs with different random numbers. Below "
+                 "each result are the rules that affect it, with its value when only that rule "
+                 "changes and when all other rules change.",
+                 STYLE_PLAIN);
+    text_append(&printer->out, "\n%-30s %13s %13s\n", "", "branch 1", "branch 2");
     text_append(&printer->out, "%-30s %13s %13s\n", "  rule", "only this", "all others");
     for (uint32_t i = 0; i < search->question->parting->rows.count; i++)
         has_any |= tell_row(search, i, printer);
-    if (!has_any) text_append(&printer->out, "No number differs by more than chance.\n");
+    if (!has_any) text_append(&printer->out, "No result differs significantly.\n");
 }
 
 bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err)
@@ -256,8 +256,8 @@ bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err
             search.rules[search.count++] = (Rule)i;
     }
     if (search.count == 0)
-        return error_set(err, "--by-rule: both futures follow the same rules; --profile or --rule "
-                              "gives the second one others");
+        return error_set(err, "--by-rule: both branches follow the same rules; change the second "
+                              "with --profile or --rule");
     search.variants = OF_RULES + search.count * WAYS;
     size_t room = (size_t)question->parting->rows.count * search.variants * DRAWS;
     search.values = mem_alloc(NULL, room * sizeof(double));

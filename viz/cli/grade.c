@@ -43,14 +43,14 @@ static bool read_text(const char *path, size_t max, const char *refusal, Text *t
 bool grade_read_text(const char *path, Text *text, Error *err)
 {
     return read_text(path, SCRIPT_SIZE_MAX,
-                     "is a document or an archive; a plain text file is wanted", text, err);
+                     "is a document or an archive; expected a plain text file", text, err);
 }
 
 bool grade_read_table(const char *path, Text *text, Error *err)
 {
     return read_text(
         path, TABLE_SIZE_MAX,
-        "is a workbook or an archive, not a text; save the sheet as CSV, or unpack the CSV file",
+        "is a workbook or an archive, not text; save the sheet as CSV, or unpack the CSV file",
         text, err);
 }
 
@@ -73,7 +73,7 @@ int cmd_grade(const CommandLine *line)
     if (values[OPTION_ZIP].given) return grade_make_zip(line);
     if (values[OPTION_ANSWERS].given && values[OPTION_SUBMISSION].given)
         return cli_refuse(
-            "--answers grades a class and --hand-in one student; leave one of them out");
+            "--answers grades a class and --hand-in one student; specify only one of them");
     if (values[OPTION_ANSWERS].given ||
         (values[OPTION_SUBMISSION].given && line->operands.count > 0))
         return grade_scenario(line);

@@ -37,10 +37,10 @@ static Submission read_submission(const char *path, const OptionValue *seed)
         exam_record_read(&submission.record, text_chars(&text));
         if (submission.record.seed_line == 0)
             error_set(&submission.unusable,
-                      "this is no recorded exam: its first line says no seed, as in seed 7");
+                      "this is not a recorded exam: its first line must be a seed, as in seed 7");
         else if (seed->given && submission.record.seed != seed->number)
             error_set(&submission.unusable,
-                      "this exam has seed %" PRIu64 ", and seed %" PRIu64 " was set",
+                      "this exam has seed %" PRIu64 ", but seed %" PRIu64 " is required",
                       submission.record.seed, seed->number);
     }
     text_deinit(&text);
@@ -114,13 +114,13 @@ static void play(Session *session, const ExamRecord *record, GradeReport *paper)
 static void fill_mark(const Exam *exam, QuestionGrade *mark)
 {
     mark->points = exam_points(exam);
-    text_append(&mark->question, "Find and repair what is broken (seed %" PRIu64 ").\n",
+    text_append(&mark->question, "Diagnose and repair the fault (seed %" PRIu64 ").\n",
                 exam_seed(exam));
     session_points(exam, &mark->question);
     text_append(&mark->given, "%s",
                 exam_chosen(exam) < EXAM_CAUSES ? exam_cause(exam, exam_chosen(exam))
-                                                : "not said what is broken");
-    text_append(&mark->sentence, "It was: %s", exam_truth(exam));
+                                                : "no diagnosis");
+    text_append(&mark->sentence, "Cause: %s", exam_truth(exam));
 }
 
 static uint32_t cpu_seconds(void *submissions, uint32_t number)
@@ -181,7 +181,7 @@ static bool add_folder(Submissions *submissions, const char *folder, const Optio
             array_push(NULL, submissions, found.items[i]);
             continue;
         }
-        report_line("%s is no recorded exam, and is left out", text_chars(&found.items[i].path));
+        report_line("%s is not a recorded exam; skipped", text_chars(&found.items[i].path));
         submission_deinit(&found.items[i]);
     }
     array_deinit(NULL, &is_skipped);
@@ -194,7 +194,7 @@ static bool refuse_scenario(const char *name, Error *err)
     Text word = {0};
     quote_shell_path(&word, name);
     error_set(err,
-              "%s is a scenario, not a recorded exam; name the answers of the class, as in "
+              "%s is a scenario, not a recorded exam; specify the answers of the class, as in "
               "slotscope grade %s --answers class.csv",
               name, text_chars(&word));
     text_deinit(&word);
@@ -230,7 +230,7 @@ static bool read_class(Submissions *submissions, const CommandLine *line, Error 
         if (dot && strcmp(dot, ".lua") == 0) return refuse_scenario(name, err);
         if (dot && strcmp(dot, ".csv") == 0 && line->operands.count == 1)
             return error_set(err,
-                             "%s is a table, not a recorded exam; name its scenario, as in "
+                             "%s is a table, not a recorded exam; specify its scenario, as in "
                              "slotscope grade 10 --answers class.csv",
                              name);
     }
@@ -314,7 +314,7 @@ static int mark_folder(const CommandLine *line)
     Error err = {{0}};
     Submissions files = {0};
     Submission none = {
-        .unusable = {"No recorded exam was handed in. slotscope exam -o exam.txt records one."}};
+        .unusable = {"No recorded exam was submitted. slotscope exam -o exam.txt records one."}};
     GradeReport paper = {0};
     double begun = progress_clock();
     bool ok =
@@ -338,6 +338,7 @@ int grade_exams(const CommandLine *line)
     if (line->values[OPTION_SUBMISSION].given)
         return line->settings.count > 0 ? cli_refuse("an exam takes no --set") : mark_folder(line);
     if (line->operands.count == 0)
-        return cli_refuse("which files? A scenario with --answers class.csv, or recorded exams");
+        return cli_refuse(
+            "missing file; expected a scenario with --answers class.csv, or recorded exams");
     return mark_class(line);
 }

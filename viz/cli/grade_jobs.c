@@ -44,9 +44,8 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal, const char
     paper->is_ungraded = true;
     if (signal == SIGXCPU)
         grade_report_add_error(
-            paper, "not graded: it exceeded the limit of CPU time; look for a loop without an end");
-    else if (signal == 0)
-        grade_report_add_error(paper, "not graded: it exceeded the limit of memory");
+            paper, "not graded: it exceeded the CPU time limit; look for an infinite loop");
+    else if (signal == 0) grade_report_add_error(paper, "not graded: it exceeded the memory limit");
     else
         grade_report_add_error(paper, "not graded: its process ended with signal %d (%s)", signal,
                                strsignal(signal));

@@ -104,7 +104,8 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
                 (double)sum / count, (double)most / count);
     if (graded < count)
         report_line("%u of them could not be graded and got 0 points", count - graded);
-    report_line("%s/" GRADEBOOK_TABLE_NAME " has all marks; each student has a folder beside it",
+    report_line("%s/" GRADEBOOK_TABLE_NAME
+                " contains all grades; each student has a folder beside it",
                 folder);
     return true;
 }

@@ -59,7 +59,8 @@ static void add_student(Table *table, uint32_t row)
     columns_identity(&table->sheet, row, &identity);
     if (paper.student.size == 0) {
         text_append(&paper.student, "line %u", line);
-        grade_report_add_error(&paper, "the line has no name; its marks are kept under its number");
+        grade_report_add_error(&paper,
+                               "the line has no name; its grades are stored under the line number");
     }
     text_append(&identity, "%s", text_chars(&paper.student));
     text_append(&place, "%s:%u: %s", table->file, line, text_chars(&paper.student));
@@ -89,7 +90,7 @@ static bool read_table(Table *table, Error *err)
     Error why = {{0}};
     bool ok = grade_read_table(table->file, &text, err);
     if (ok && gradebook_is_table(text_chars(&text)))
-        ok = error_set(err, "%s is a table of grades; --answers wants the table of answers",
+        ok = error_set(err, "%s is a table of grades; --answers requires the table of answers",
                        table->file);
     ok = ok && grading_play(table->grading, err);
     if (ok) csv_read(&table->cells, text_chars(&text), text.size);

@@ -55,8 +55,8 @@ static bool add_program(Zip *zip, Error *err)
     if (libraries.failed) return false;
     return add_file(zip, "/proc/self/exe", "program/slotscope", err) &&
            (libraries.has_loader ||
-            error_set(err, "this program has no loader of its own; an autograder "
-                           "needs a program that was linked as Debian does it"));
+            error_set(err, "this program has no dynamic loader; an autograder requires a "
+                           "dynamically linked build"));
 }
 
 /* --- notices --- */
@@ -95,7 +95,7 @@ static void add_setup(Zip *zip)
     Text text = {0};
     text_append(&text,
                 "#!/bin/sh\n"
-                "# Everything is in the archive. This only tries whether the program runs here.\n"
+                "# Everything is in the archive. This script only checks that the program runs.\n"
                 "set -eu\n"
                 "cd \"$(dirname \"$0\")\"\n"
                 "chmod 755 run_autograder program/slotscope program/lib/*\n"
@@ -107,16 +107,16 @@ static void add_setup(Zip *zip)
 static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
 {
     Text text = {0};
-    text_append(&text, "#!/bin/sh\n"
-                       "# Marks what a student has handed in. It is called in the folder that has "
-                       "source, submission\n"
-                       "# and results.\n"
-                       "set -eu\n"
-                       "program=source/program\n"
-                       "mkdir -p results\n"
-                       "exec \"$program/lib/loader\" --library-path \"$program/lib\" "
-                       "\"$program/slotscope\" grade \\\n"
-                       "    --hand-in submission -o results/results.json");
+    text_append(&text,
+                "#!/bin/sh\n"
+                "# Grades one submission. Run it in the folder that contains source, submission\n"
+                "# and results.\n"
+                "set -eu\n"
+                "program=source/program\n"
+                "mkdir -p results\n"
+                "exec \"$program/lib/loader\" --library-path \"$program/lib\" "
+                "\"$program/slotscope\" grade \\\n"
+                "    --hand-in submission -o results/results.json");
     if (line->values[OPTION_SEED].given)
         text_append(&text, " --seed %" PRIu64, line->values[OPTION_SEED].number);
     if (line->values[OPTION_UNTIL].given) {
@@ -146,7 +146,7 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
         for (uint32_t i = 0; i < exercises; i++)
             text_append(&summary, " %s=...", text_chars(&questions->items[i].name));
         report_line("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
-        report_line("Students hand in a file answers.txt with such lines.");
+        report_line("Students submit a file answers.txt with these lines.");
         text_deinit(&summary);
     }
     grading_deinit(&grading);
@@ -161,8 +161,9 @@ int grade_make_zip(const CommandLine *line)
     const char *path = output->given ? output->text : "autograder.zip";
     bool has_scenario = line->operands.count > 0;
     if (line->values[OPTION_ANSWERS].given || line->values[OPTION_SUBMISSION].given)
-        return cli_refuse("--zip makes an autograder, which gets its answers later; leave %s out",
-                          line->values[OPTION_ANSWERS].given ? "--answers" : "--hand-in");
+        return cli_refuse(
+            "--zip cannot be combined with %s: an autograder receives its answers later",
+            line->values[OPTION_ANSWERS].given ? "--answers" : "--hand-in");
     if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
     add_notices(&zip);
     add_setup(&zip);
@@ -170,7 +171,7 @@ int grade_make_zip(const CommandLine *line)
     bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);
     if (fine) zip_finish(&zip);
     fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
-    if (fine) report_line("%s is ready to be uploaded (%zu MB)", path, (zip.bytes.size >> 20) + 1);
+    if (fine) report_line("%s is ready to upload (%zu MB)", path, (zip.bytes.size >> 20) + 1);
     zip_deinit(&zip);
     if (fine) return EXIT_FINE;
     return err.text[0] ? cli_refuse("%s", err.text) : EXIT_BAD_INPUT;

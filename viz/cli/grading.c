@@ -36,7 +36,7 @@ bool grading_play(Grading *grading, Error *err)
         CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC);
     read_title(grading);
     return grading_questions(grading)->count > 0 ||
-           error_set(err, "%s asks nothing that could be graded: it has no exercise and no predict",
+           error_set(err, "%s has nothing to grade: it calls neither exercise nor predict",
                      text_chars(&grading->origin.path));
 }
 
@@ -134,9 +134,9 @@ static void judge_prediction(const Question *question, const Answer *answer, Que
 {
     uint32_t choice = answer_choice(answer, question);
     mark->points = choice == question->answer;
-    text_append(&mark->sentence, "It was %c.", (char)('a' + question->answer - 1));
+    text_append(&mark->sentence, "The correct answer is %c.", (char)('a' + question->answer - 1));
     if (choice == 0)
-        grade_report_add_error(paper, "%s=%s: the letter of a choice is wanted, as in a",
+        grade_report_add_error(paper, "%s=%s: expected the letter of a choice, such as a",
                                text_chars(&question->name), text_chars(&mark->given));
 }
 

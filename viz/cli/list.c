@@ -36,16 +36,17 @@ int cmd_list(const CommandLine *line)
 {
     Scenarios scenarios = {0};
     if (line->operands.count > 0)
-        return cli_refuse("list takes no file, and \"%s\" is one", line->operands.items[0]);
+        return cli_refuse("unexpected argument \"%s\"; list takes no file",
+                          line->operands.items[0]);
     bool found = scenarios_list(&scenarios);
     for (uint32_t i = 0; i < scenarios.count;) i = print_group(&scenarios, i);
     if (scenarios.count > 0) {
         const char *name = text_chars(&scenarios.items[0].name);
         report_print(stdout,
-                     "Give the first column to a command: slotscope run %s, slotscope view %s\n",
+                     "Pass the first column to a command: slotscope run %s, slotscope view %s\n",
                      name, name);
     }
     scenarios_deinit(&scenarios);
     return found ? EXIT_FINE
-                 : cli_refuse("there is no folder scenarios here or beside the program");
+                 : cli_refuse("no scenarios folder was found, here or beside the program");
 }

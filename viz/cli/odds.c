@@ -64,8 +64,8 @@ static void work(void *state, uint32_t task, Text *result)
         run_in_child(play, &future, (unsigned)search->timeout + 1, result, &signal_number);
     if (end == CHILD_DONE) return;
     text_clear(result);
-    text_append(result, end == CHILD_CRASHED ? "a future crashed: %s" : "%s",
-                end == CHILD_CRASHED ? strsignal(signal_number) : "no process can be started");
+    text_append(result, end == CHILD_CRASHED ? "a branch crashed: %s" : "%s",
+                end == CHILD_CRASHED ? strsignal(signal_number) : "a process cannot be started");
 }
 
 static void take(void *state, uint32_t task, PoolEnd end, int signal_number, const char *result)
@@ -74,9 +74,9 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     (void)task, (void)signal_number;
     search->played++;
     if (end == POOL_TOO_SLOW)
-        error_set(&search->mistake, "a future did not end within %.0f s; --timeout gives more",
+        error_set(&search->mistake, "a branch did not finish within %.0f s; increase --timeout",
                   search->timeout);
-    else if (end == POOL_CRASHED) error_set(&search->mistake, "a future crashed");
+    else if (end == POOL_CRASHED) error_set(&search->mistake, "a branch crashed");
     else if (strlen(result) != 1) error_set(&search->mistake, "%s", result);
     else search->hits += result[0] == '1';
 }
@@ -174,12 +174,12 @@ static void tell_steps(const Search *search, Printer *printer)
     const Odds *odds = &search->odds;
     if (odds->steps.count == 0)
         printer_wrap(printer, "", STYLE_PLAIN,
-                     "No single moment decided it: the share does not jump anywhere.",
+                     "No single moment decided the outcome: the probability never jumps.",
                      STYLE_HEADING);
     for (uint32_t i = 0; i < odds->steps.count; i++) {
         const OddsStep *step = &odds->steps.items[i];
         Text head = {0}, text = {0};
-        text_append(&head, "%s%3u%% -> %3u%%  ", i == 0 ? "decided   " : "          ",
+        text_append(&head, "%s%3u%% -> %3u%%  ", i == 0 ? "decisive  " : "          ",
                     percent(search, step->before), percent(search, step->at));
         if (step->at - step->before > 1) {
             text_append(&text, "after ");
@@ -243,7 +243,8 @@ static bool open_folder(const char *folder, Error *err)
     text_append(&path, "%s/odds.json", folder);
     bool is_there = access(text_chars(&path), F_OK) == 0;
     text_deinit(&path);
-    if (is_there) return error_set(err, "%s has such a curve already; give another folder", folder);
+    if (is_there)
+        return error_set(err, "%s already contains results of odds; choose another folder", folder);
     return output_make_folder(folder, err) && output_check_in(folder, "run.trace", NULL, err);
 }
 
@@ -266,9 +267,9 @@ static void tell(const Search *search, bool holds)
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     printer_wrap(&printer, "", STYLE_PLAIN, text_chars(&search->origin.reproduce), STYLE_HEADING);
     text_append(&text,
-                "This run %s so: %s. From each moment, %u futures go on with other random "
-                "numbers. So many of them end so:",
-                holds ? "ends" : "does not end", search->condition, search->odds.runs);
+                "This run %s the condition %s. At each moment, %u branches continue with different "
+                "random numbers. Percentage that satisfy the condition:",
+                holds ? "satisfies" : "does not satisfy", search->condition, search->odds.runs);
     printer_wrap(&printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     text_append(&printer.out, "\n");
     tell_curve(search, &printer);

@@ -41,7 +41,8 @@ static bool read_source(Origin *origin, Error *err)
     origin->is_retold = file_is_trace(&origin->source);
     if (origin->is_retold && !retell_trace(origin, err)) return false;
     if (origin->source.size > SCRIPT_SIZE_MAX)
-        return error_set(err, "%s is too long a run: as a scenario it has more than 1 MiB", path);
+        return error_set(
+            err, "the run in %s is too long: as a scenario it exceeds the limit of 1 MiB", path);
     return true;
 }
 
@@ -103,5 +104,6 @@ bool origin_end(const Origin *origin, Script *script, Error *err)
         if (status == SCRIPT_FINISHED) return true;
     }
     return origin->has_until ||
-           error_set(err, "this run goes on after an hour; --until ends it at a time of yours");
+           error_set(err,
+                     "the run did not end within an hour of virtual time; limit it with --until");
 }

@@ -87,8 +87,9 @@ static void append_base64(Text *out, const uint8_t *bytes, size_t size)
 static bool add_trace(Page *page, Error *err)
 {
     if (page->file.size > TRACE_PAGE_MAX)
-        return error_set(err, "%s has %zu bytes, and a page takes %zu; use --level 1 for its run",
-                         page->path, page->file.size, TRACE_PAGE_MAX);
+        return error_set(
+            err, "%s has %zu bytes, but the limit for a page is %zu; record it with --level 1",
+            page->path, page->file.size, TRACE_PAGE_MAX);
     Trace *trace = trace_read(page->file.bytes, page->file.size, err);
     if (!trace) return false;
     take_title(trace, &page->title);
@@ -184,8 +185,8 @@ static bool write_page(const Page *page, const char *player, const Text *folder,
         if (!copy_player(folder, "player.css", out, err)) return false;
         fputs("</style>\n", out);
     }
-    fputs("</head>\n<body>\n<noscript>This page runs a simulator, for which the browser needs "
-          "JavaScript.</noscript>\n<script type=\"application/json\" id=\"run\">",
+    fputs("</head>\n<body>\n<noscript>This page requires JavaScript.</noscript>\n<script "
+          "type=\"application/json\" id=\"run\">",
           out);
     write_json(page->run, out);
     if (player) {
@@ -226,7 +227,7 @@ static int make_page(Page *page, const CommandLine *line)
         text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
     else name_output(page->path, &output);
     if (!player && !find_player(&folder))
-        status = cli_refuse("the player for browsers is missing; `make web` builds it");
+        status = cli_refuse("the browser player is missing; `make web` builds it");
     else if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, &err))
         status = cli_refuse("%s", err.text);
     page->is_trace = status == EXIT_FINE && file_is_trace(&page->file);

@@ -44,11 +44,10 @@ int replay_print_lua(const char *path)
                                              &text, &err);
     if (fine) fwrite(text_chars(&text), 1, text.size, stdout);
     if (text.size > SCRIPT_SIZE_MAX)
-        fprintf(
-            stderr,
-            "slotscope: this scenario has %u MiB, and 1 MiB is the most that is read; leave out "
-            "what is not needed\n",
-            (text.size >> 20) + 1);
+        fprintf(stderr,
+                "slotscope: this scenario has %u MiB, but the limit is 1 MiB; shorten it before "
+                "you run it\n",
+                (text.size >> 20) + 1);
     text_deinit(&text);
     trace_destroy(recorded);
     return fine ? EXIT_FINE : cli_refuse("%s", err.text);

@@ -97,7 +97,7 @@ static void print_warnings(Run *run)
             !run->quiet && (warning->is_said || (warning->is_logged && !run->tells_story));
         Text message = {0};
         text_append(&message, "%s", warning->summary.text);
-        if (is_shown) text_append(&message, "; the output of the run has the reason");
+        if (is_shown) text_append(&message, "; see the output of the run for the reason");
         else text_append(&message, ": %s", warning->reason.text);
         progress_clear(&run->progress);
         report_error("slotscope", text_chars(&message));
@@ -186,7 +186,7 @@ static int finish(Run *run, bool ended, Error *err)
     const char *unused = script_unused_setting(run->script);
     if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
     if (run->tells_story && !run->chose_story && !run->quiet)
-        puts("  --log also shows what the nodes did");
+        puts("  --log also prints the events of the nodes");
     if (run->progress.is_terminal && !run->quiet)
         fprintf(stderr, "(%.2f s of real time)\n", progress_clock() - run->progress.begun);
     return status;
@@ -197,7 +197,7 @@ static bool open_files(Run *run, const CommandLine *line, Error *err)
     const OptionValue *trace = &line->values[OPTION_TRACE], *json = &line->values[OPTION_JSON];
     const OptionValue *measures = &line->values[OPTION_MEASURES];
     if (line->values[OPTION_STORY].given && line->values[OPTION_LOG].given)
-        return error_set(err, "--story leaves out what --log shows; give one of them");
+        return error_set(err, "--story cannot be combined with --log");
     if (trace->given && !outfile_open(&run->trace, trace->text, err)) return false;
     if (json->given && !outfile_open(&run->json, json->text, err)) return false;
     if (measures->given && !outfile_open(&run->measures, measures->text, err)) return false;
@@ -295,11 +295,11 @@ static bool refuse_no_trace(const char *path, Error *err)
 {
     ByteWriter source = {0};
     bool is_input = strcmp(path, "-") == 0;
-    if (is_input) return error_set(err, "--lua takes a trace from a file, not standard input");
+    if (is_input) return error_set(err, "--lua requires a trace file, not standard input");
     bool is_read = file_read(path, SCRIPT_SIZE_MAX, &source, err);
     bytes_deinit(&source);
     return is_read && error_set(err,
-                                "%s is no trace, and --lua makes a scenario of one; `slotscope run "
+                                "%s is not a trace, which --lua requires; `slotscope run "
                                 "FILE --trace x.trace` writes one",
                                 path);
 }

@@ -91,7 +91,7 @@ static bool read_seeds(Runs *runs, const char *text, Error *err)
     if (fine && runs->plan.first <= runs->plan.last &&
         runs->plan.last - runs->plan.first < COUNT_MOST)
         return true;
-    return error_set(err, "--seeds %s: from and to are wanted, as in 1..1000", text);
+    return error_set(err, "--seeds %s: expected a range, as in 1..1000", text);
 }
 
 bool runs_init(Runs *runs, const CommandLine *line, Error *err)
@@ -155,9 +155,9 @@ bool runs_carry_out(Runs *runs, bool resume, Error *err)
 {
     if (runs->parts == 0) runs->part = runs->parts = 1;
     if (resume && !runs->folder)
-        return error_set(err, "--resume wants the folder to go on in: -o DIR");
+        return error_set(err, "--resume requires the folder of the earlier results: -o DIR");
     if (runs_count(runs) > COUNT_MOST)
-        return error_set(err, "%" PRIu64 " runs are too many; %u are allowed", runs_count(runs),
+        return error_set(err, "%" PRIu64 " runs are too many; the limit is %u", runs_count(runs),
                          COUNT_MOST);
     if (runs->folder && !open_folder(runs, resume, err)) return false;
     list_runs(runs);

@@ -34,7 +34,8 @@ static void run_to(void *state, SimTime time)
     Sim *sim = script_sim(serving->script);
     if (time <= sim_now(sim)) return;
     ScriptStatus status = script_run(serving->script, time, &err);
-    if (status == SCRIPT_FAILED && !serving->is_over) cli_refuse("%s; the nodes go on", err.text);
+    if (status == SCRIPT_FAILED && !serving->is_over)
+        cli_refuse("%s; the nodes keep running", err.text);
     serving->is_over = serving->is_over || status != SCRIPT_RUNNING;
     if (sim_now(sim) < time) sim_run_until(sim, time);
 }
@@ -117,8 +118,8 @@ static bool start(Serving *serving, const CommandLine *line, Error *err)
     serving->gateway = gateway_create(script_sim(serving->script), &config, err);
     if (serving->gateway && !is_loopback(address))
         fprintf(stderr,
-                "slotscope: %s is open to other machines. Whoever reaches it can do all that "
-                "redis-cli can.\n",
+                "slotscope: %s is reachable from other machines; any client that connects can run "
+                "every command\n",
                 address);
     return serving->gateway != NULL;
 }
@@ -129,7 +130,7 @@ static void say_hello(const Serving *serving, uint16_t port, bool is_fresh)
     const Sim *sim = script_sim(serving->script);
     for (uint32_t i = 0; i < sim_host_count(sim); i++) nodes += !sim_host_is_client(sim, (HostId)i);
     if (nodes == 0) return;
-    printf("%u nodes, ports %u to %u. Ctrl-C ends them.\n", nodes, port, port + nodes - 1);
+    printf("%u nodes, ports %u to %u. Press Ctrl-C to stop.\n", nodes, port, port + nodes - 1);
     if (is_fresh) {
         printf("\n  redis-cli --cluster create");
         for (uint32_t i = 0; i < nodes; i++) printf(" 127.0.0.1:%u", port + i);

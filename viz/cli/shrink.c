@@ -281,12 +281,10 @@ static bool restore_invariant(const Failure *failure, Text *text, Error *err)
     text_deinit(&rest);
     text_deinit(text);
     *text = plain;
-    return is_known ||
-           error_set(
-               err,
-               "a trace does not hold what this expect asks: %s. Take the scenario itself, or "
-               "say with --when which end is meant",
-               text_chars(&failure->what));
+    return is_known || error_set(err,
+                                 "a trace does not store the condition of the expectation \"%s\"; "
+                                 "shrink the original scenario, or specify the failure with --when",
+                                 text_chars(&failure->what));
 }
 
 static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Error *err)
@@ -302,11 +300,13 @@ static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Err
         return false; /* *err says what is wrong */
     }
     if (!fails && trial->condition)
-        error_set(err, "this run does not end so: %s. `slotscope sweep` finds seeds that do",
-                  trial->condition);
+        error_set(
+            err,
+            "this run does not satisfy the condition %s; `slotscope sweep` finds seeds that do",
+            trial->condition);
     else if (!fails)
-        error_set(err, "in this run every expect and every invariant holds; --seed takes a run "
-                       "that fails, and --when asks for something else");
+        error_set(err, "this run passes every expectation and invariant; select a failing run with "
+                       "--seed, or specify the failure with --when");
     trial->limit = sim_now(sim) + SIM_SEC;
     script_destroy(script);
     return fails;
@@ -399,8 +399,7 @@ static void tell_difference(const Trace *bad, const Trace *good, const char *wha
     for (int i = 0; i < 2; i++)
         if (seqs[i] <= trace_count(traces[i])) trace_get(traces[i], seqs[i], &records[i]);
     int earlier = records[1].time < records[0].time;
-    text_append(out, "-- %s it holds. The first difference%s: ", what,
-                earlier ? ", in that run" : "");
+    text_append(out, "-- %s it passes. First difference%s: ", what, earlier ? ", in that run" : "");
     Text record = {0};
     record_print(traces[earlier], seqs[earlier], &record);
     end_comment(&record, out);
@@ -424,7 +423,7 @@ static void tell_good_run(const Shrink *shrink, const Trace *bad, Text *out)
         is_told = good && !failure.is_there;
         if (is_told)
             tell_difference(bad, sim_trace(script_sim(good)),
-                            by_rules ? "With the rules of Redis" : "Without one of its faults",
+                            by_rules ? "With the standard rules" : "Without one of its faults",
                             out);
         script_destroy(good);
         trial_forget(&failure);
@@ -453,7 +452,7 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     Weight after = weigh(sim_trace(script_sim(script)));
     Text command = {0};
     append_command(shrink, script, path && strcmp(path, "-") != 0 ? path : "FILE", &command);
-    text_append(out, "-- The smallest scenario that was found for: ");
+    text_append(out, "-- The smallest scenario found for: ");
     end_comment(&failure.what, out);
     text_append(out, "-- It fails at ");
     text_append_time(out, failure.at);
@@ -461,11 +460,11 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     end_comment(&command, out);
     text_append(out, "-- It has ");
     append_counts(&after, out);
-    text_append(out, "; the run had ");
+    text_append(out, "; the original had ");
     append_counts(before, out);
-    text_append(out, ". %u runs were played.\n", shrink->runs);
+    text_append(out, ". The search took %u runs.\n", shrink->runs);
     if (shrink->trial.proof == PROOF_NONE)
-        text_append(out, "-- It fails without any fault, too.\n");
+        text_append(out, "-- It also fails without any fault.\n");
     else tell_good_run(shrink, sim_trace(script_sim(script)), out);
     text_append(out, "\n%s", text_chars(&shrink->text));
     text_deinit(&command);

@@ -38,7 +38,7 @@ static bool print_input(void)
 int cmd_slot(const CommandLine *line)
 {
     if (line->operands.count == 0)
-        return cli_refuse("which key? As in: slotscope slot user:1001 '{trip:42}:rider'");
+        return cli_refuse("missing key; for example: slotscope slot user:1001 '{trip:42}:rider'");
     for (uint32_t i = 0; i < line->operands.count; i++) {
         const char *key = line->operands.items[i];
         if (strcmp(key, "-") != 0) print_slot(key, (uint32_t)strlen(key));

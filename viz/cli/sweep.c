@@ -67,7 +67,7 @@ static bool read_shard(Runs *runs, const char *text, Error *err)
             runs->part <= runs->parts)
             return true;
     }
-    return error_set(err, "--shard %s: which of how many parts, as in 2/4", text);
+    return error_set(err, "--shard %s: expected K/N for part K of N, as in 2/4", text);
 }
 
 static bool read_line(Runs *runs, const CommandLine *line, Error *err)
@@ -111,7 +111,7 @@ static bool add_part(const char *folder, const Text *wanted, const SweepPlan *pl
     bool same = strcmp(text_chars(&text), text_chars(wanted)) == 0;
     plan_deinit(&part);
     text_deinit(&text);
-    if (!same) return error_set(err, "%s is part of another sweep", folder);
+    if (!same) return error_set(err, "%s belongs to a different sweep", folder);
     return folder_read_results(folder, plan, results, err);
 }
 
@@ -155,7 +155,7 @@ int cmd_merge(const CommandLine *line)
     if (status != EXIT_BAD_INPUT && results.lines.count < planned)
         report_print(stderr,
                      "slotscope: %" PRIu64 " of %" PRIu64
-                     " runs are missing; give the folders of all parts\n",
+                     " runs are missing; specify the folders of all parts\n",
                      planned - results.lines.count, planned);
     text_deinit(&scenario);
     results_deinit(&results);

@@ -33,7 +33,7 @@ bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err)
     bool fine = read_text(folder, "sweep.json", &bytes, &why) &&
                 plan_read(plan, (const char *)bytes.bytes, &why);
     bytes_deinit(&bytes);
-    return fine || error_set(err, "%s is no folder of a sweep: %s", folder, why.text);
+    return fine || error_set(err, "%s is not the folder of a sweep: %s", folder, why.text);
 }
 
 /* --- the files that a sweep may replace --- */
@@ -86,11 +86,13 @@ static bool reopen(const char *folder, const Text *wanted, bool resume, Error *e
     bool same = strcmp(text_chars(&found), text_chars(wanted)) == 0;
     plan_deinit(&plan);
     text_deinit(&found);
-    if (!resume) return error_set(err, "%s has a sweep already; --resume goes on with it", folder);
+    if (!resume)
+        return error_set(err, "%s already contains a sweep; --resume continues it", folder);
     if (!same)
-        return error_set(
-            err, "%s has another sweep: scenario, seeds or settings differ; give another folder",
-            folder);
+        return error_set(err,
+                         "%s contains a sweep with a different scenario, seeds or settings; choose "
+                         "another folder",
+                         folder);
     return output_check_in(folder, "results.csv", is_results_table, err);
 }
 

@@ -46,9 +46,8 @@ int cmd_twin(const CommandLine *line)
     Error err = {{0}};
     const char *output = line->values[OPTION_OUTPUT].given ? line->values[OPTION_OUTPUT].text : "-";
     if (line->operands.count == 0)
-        return cli_refuse(
-            "which cluster? Save what redis-cli says to CLUSTER NODES, then: slotscope "
-            "twin nodes.txt -o twin.lua");
+        return cli_refuse("missing file; save the output of CLUSTER NODES, then run slotscope "
+                          "twin nodes.txt -o twin.lua");
     Twin *twin = mem_alloc(NULL, sizeof(*twin));
     bool fine = true;
     for (uint32_t i = 0; fine && i < line->operands.count; i++)

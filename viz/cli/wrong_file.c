@@ -50,7 +50,7 @@ bool wrong_file_check(const char *path, Error *err)
     else if (is_text && is_cluster_text(text_chars(&text)))
         ok = error_set(err,
                        "%s describes a real cluster and is not a scenario; `slotscope twin %s -o "
-                       "twin.lua` makes one from it",
+                       "twin.lua` generates one from it",
                        path, text_chars(&word));
     text_deinit(&head);
     text_deinit(&text);

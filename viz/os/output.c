@@ -68,7 +68,8 @@ bool output_check_stdout(Error *err)
     struct stat about;
     const Protected *input = fstat(STDOUT_FILENO, &about) == 0 ? find_input(&about) : NULL;
     return !input ||
-           error_set(err, "standard output goes to %s, which is read; send it to another file",
+           error_set(err,
+                     "standard output goes to %s, which is an input; redirect it to another file",
                      text_chars(&input->name));
 }
 
@@ -126,17 +127,16 @@ static bool may_replace(const OutFile *file, const Target *target, Error *err)
         return error_set(err, "%s is a folder; it cannot be written as a file", name);
     if (input)
         return error_set(err,
-                         "the output %s would write over %s, which is read; choose another name",
+                         "the output %s would overwrite %s, which is an input; choose another name",
                          name, text_chars(&input->name));
     if (target->place.descriptor >= 0) return true;
     if (access(path, W_OK) != 0) return refuse_errno(name, errno, err); /* rename would not ask */
     if (!is_renamed(target)) return true;
     if (!file->is_scenario && (has_lua_suffix(name) || has_lua_suffix(path)))
-        return error_set(err, "the output %s would write over a scenario; choose another name",
+        return error_set(err, "the output %s would overwrite a scenario; choose another name",
                          name);
     if (fstat(STDOUT_FILENO, &out) == 0 && is_same_file(&out, &target->about))
-        return error_set(
-            err, "%s is the file that standard output goes to, too; choose another name", name);
+        return error_set(err, "%s is also the standard output; choose another name", name);
     return true;
 }
 
@@ -145,7 +145,7 @@ static bool may_write(const OutFile *file, const Target *target, Error *err)
     if (target->exists && !may_replace(file, target, err)) return false;
     for (const OutFile *other = open_outputs; other; other = other->next) {
         if (other != file && collides(file, target, other))
-            return error_set(err, "the outputs %s and %s are the same file; give them two names",
+            return error_set(err, "the outputs %s and %s are the same file; choose different names",
                              other->name, file->name);
     }
     return true;
@@ -316,8 +316,8 @@ bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err)
     bool has_contents = stat(name, &about) == 0 && S_ISREG(about.st_mode) && about.st_size > 0;
     if (has_contents && !find_input(&about) && !is_recognized(name, is_own))
         return error_set(err,
-                         "%s exists, and this command did not write it; move it away, or give "
-                         "another output with -o",
+                         "%s exists, and this command did not write it; move it, or choose another "
+                         "output with -o",
                          name);
     return check_output(&(OutFile){.name = name, .is_scenario = true}, err);
 }
@@ -338,9 +338,10 @@ bool output_make_folder(const char *folder, Error *err)
     struct stat about;
     if (mkdir(folder, 0777) == 0) return true;
     if (errno != EEXIST)
-        return error_set(err, "the folder %s cannot be made: %s", folder, strerror(errno));
+        return error_set(err, "the folder %s cannot be created: %s", folder, strerror(errno));
     return (stat(folder, &about) == 0 && S_ISDIR(about.st_mode)) ||
-           error_set(err, "%s is a file, and the output is a folder; choose another name", folder);
+           error_set(err, "%s is a file, but the output must be a folder; choose another name",
+                     folder);
 }
 
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,

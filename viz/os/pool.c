@@ -125,14 +125,14 @@ static bool start(Run *run, Worker *worker, Error *err)
 {
     int ends[2];
     *worker = (Worker){.pipe = -1};
-    if (pipe(ends) != 0) return error_set(err, "no process can be started: %s", strerror(errno));
+    if (pipe(ends) != 0) return error_set(err, "a process cannot be started: %s", strerror(errno));
     fflush(
         NULL); /* a process that runs out of memory calls exit, and would write the buffers again */
     pid_t process = fork();
     if (process < 0) {
         close(ends[0]);
         close(ends[1]);
-        return error_set(err, "no process can be started: %s", strerror(errno));
+        return error_set(err, "a process cannot be started: %s", strerror(errno));
     }
     if (process == 0) {
         for (uint32_t i = 0; i < run->workers.count; i++)
@@ -259,7 +259,8 @@ static bool turn(Run *run, uint32_t *alive, Error *err)
 bool pool_run(const Pool *pool, Error *err)
 {
     Run run = {.pool = pool};
-    if (pipe(run.tasks) != 0) return error_set(err, "no pipe can be had: %s", strerror(errno));
+    if (pipe(run.tasks) != 0)
+        return error_set(err, "a pipe cannot be created: %s", strerror(errno));
     fcntl(run.tasks[1], F_SETFL, O_NONBLOCK);
     bool fine = true;
     for (uint32_t i = 0; fine && i < pool->jobs && i < pool->count; i++) {

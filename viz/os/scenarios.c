@@ -261,8 +261,8 @@ static bool find_at(Place place, const Wanted *wanted, Text *path, Error *err)
     read_place(&scenarios, place);
     const Scenario *first = find_in(&scenarios, wanted, &second);
     if (second)
-        error_set(err, "%s may be %s or %s; give one of these names", wanted->name,
-                  text_chars(&first->path), text_chars(&second->path));
+        error_set(err, "%s is ambiguous; specify %s or %s", wanted->name, text_chars(&first->path),
+                  text_chars(&second->path));
     else if (first) text_append(path, "%s", text_chars(&first->path));
     scenarios_deinit(&scenarios);
     return second == NULL;
@@ -273,7 +273,7 @@ static bool is_nowhere(const Wanted *wanted, Error *err)
 {
     bool slip = false;
     if (wanted->is_number)
-        return error_set(err, "there is no lesson %s; `slotscope list` shows those there are",
+        return error_set(err, "there is no lesson %s; `slotscope list` shows the lessons",
                          wanted->name);
     if (strchr(wanted->name, '/')) return true;
     for (Place place = PLACE_HERE; place < PLACE_COUNT && !slip; place++) {

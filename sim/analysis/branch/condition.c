@@ -66,8 +66,9 @@ static void refuse_name(Reader *reader, const char *name)
         names[count++] = reader->numbers->items.items[i].name;
     const char *near = text_nearest(name, names, count);
     if (near)
-        error_set(reader->err, "this run has no number \"%s\"; did you mean \"%s\"?", name, near);
-    else error_set(reader->err, "this run has no number \"%s\"", name);
+        error_set(reader->err, "this run has no measure or report \"%s\"; did you mean \"%s\"?",
+                  name, near);
+    else error_set(reader->err, "this run has no measure or report \"%s\"", name);
     reader->failed = true;
 }
 
@@ -91,9 +92,9 @@ static bool read_name(Reader *reader, Value *value)
     while (quote ? *to && *to != quote : is_letter(*to)) to++;
     size_t size = (size_t)(to - from);
     *value = (Value){0};
-    if (quote && !*to) return refuse(reader, "a quote has no end");
-    if (size == 0) return refuse(reader, "a name or a number is wanted");
-    if (size >= sizeof(value->chars)) return refuse(reader, "a name is too long");
+    if (quote && !*to) return refuse(reader, "unterminated quote");
+    if (size == 0) return refuse(reader, "expected a name or a number");
+    if (size >= sizeof(value->chars)) return refuse(reader, "name too long");
     memcpy(value->chars, from, size);
     reader->at = to + (quote != '\0');
     look_up(reader, value);
@@ -127,7 +128,7 @@ static bool read_number(Reader *reader, Value *value)
     snprintf(word, sizeof(word), "%.*s%.*s", (int)digits, reader->at,
              (int)(unit - strspn(end, " ") * (unit > 0)), end + strspn(end, " "));
     if (unit > 0 && !is_share && !text_parse_span(word, &span, &err))
-        return refuse(reader, "this is no number or time");
+        return refuse(reader, "invalid number or duration");
     *value = (Value){.exists = true, .number = number};
     if (is_share) value->number = number / 100;
     else if (unit > 0) value->number = (double)span / 1e9;
@@ -179,12 +180,12 @@ static bool read_any(Reader *reader);
 
 static bool read_part(Reader *reader)
 {
-    if (reader->depth++ == DEPTH_MAX) return refuse(reader, "too many brackets");
+    if (reader->depth++ == DEPTH_MAX) return refuse(reader, "too many nested parentheses");
     bool holds;
     if (take(reader, "not")) holds = !read_part(reader);
     else if (take(reader, "(")) {
         holds = read_any(reader);
-        if (!take(reader, ")")) refuse(reader, "a bracket has no end");
+        if (!take(reader, ")")) refuse(reader, "missing closing parenthesis");
     } else holds = read_test(reader);
     reader->depth--;
     return holds;
@@ -209,7 +210,7 @@ bool condition_check(const char *text, const RunNumbers *known, Error *err)
     Reader reader = {.at = text, .numbers = known, .checks = true, .err = err};
     read_any(&reader);
     skip_space(&reader);
-    if (!reader.failed && *reader.at) refuse(&reader, "\"and\" or \"or\" is wanted");
+    if (!reader.failed && *reader.at) refuse(&reader, "expected \"and\" or \"or\"");
     return !reader.failed;
 }
 

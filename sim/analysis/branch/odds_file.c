@@ -98,7 +98,7 @@ bool odds_file_read(OddsFile *file, const char *json, Error *err)
     cJSON_Delete(root);
     if (fits) return true;
     odds_file_deinit(file);
-    return error_set(err, "this odds.json is not one that slotscope odds has written");
+    return error_set(err, "odds.json was not written by slotscope odds, or is damaged");
 }
 
 void odds_file_deinit(OddsFile *file)

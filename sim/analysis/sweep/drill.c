@@ -64,9 +64,9 @@ void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out)
     else if (fault->kind == DRILL_ZONES)
         text_append(out, "Zone %s is lost", nodes[fault->nodes[0]].zone);
     else if (fault->nodes[1] == DRILL_NONE)
-        text_append(out, "%s dies", nodes[fault->nodes[0]].name);
+        text_append(out, "%s crashes", nodes[fault->nodes[0]].name);
     else
-        text_append(out, "%s and %s die together", nodes[fault->nodes[0]].name,
+        text_append(out, "%s and %s crash at once", nodes[fault->nodes[0]].name,
                     nodes[fault->nodes[1]].name);
 }
 

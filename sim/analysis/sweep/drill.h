@@ -13,12 +13,12 @@
 /* name on the command line, what it is called in a table, is it tried when nothing is said */
 #define DRILL_KINDS_TABLE(V)                                                                       \
     V(DRILL_ZONES, "zones", "One zone is lost", true)                                              \
-    V(DRILL_NODES, "nodes", "One node dies", true)                                                 \
+    V(DRILL_NODES, "nodes", "One node crashes", true)                                              \
     V(DRILL_RESTART, "restart", "All nodes restart at once", true)                                 \
     V(DRILL_ROLLING, "rolling", "Rolling restart", true)                                           \
     V(DRILL_ADDRESSES, "addresses", "All restart with new addresses", false)                       \
     V(DRILL_POWER, "power", "All machines lose power", false)                                      \
-    V(DRILL_PAIRS, "pairs", "Two nodes die together", true)
+    V(DRILL_PAIRS, "pairs", "Two nodes crash at once", true)
 #define DRILL_NAME(name, word, title, usual) name,
 typedef enum DrillKind { DRILL_KINDS_TABLE(DRILL_NAME) DRILL_KINDS } DrillKind;
 #undef DRILL_NAME

@@ -41,8 +41,8 @@ static bool add_kind(const char *word, size_t size, uint32_t *kinds, Error *err)
     const char *near = text_nearest(copy, names, DRILL_KINDS);
     Text list = {0};
     for (uint32_t i = 0; i < DRILL_KINDS; i++) text_append(&list, "%s%s", i ? ", " : "", names[i]);
-    error_set(err, "--faults: \"%s\" is unknown; %s%s%s there are %s", copy,
-              near ? "did you mean " : "", near ? near : "", near ? "?" : "", text_chars(&list));
+    error_set(err, "--faults: \"%s\" is unknown; %s%s%sthe kinds are %s", copy,
+              near ? "did you mean " : "", near ? near : "", near ? "? " : "", text_chars(&list));
     text_deinit(&list);
     return false;
 }
@@ -128,7 +128,7 @@ bool cluster_read(DrillCluster *cluster, const char *text, Error *err)
     cJSON_Delete(root);
     if (fine) return true;
     cluster_deinit(cluster);
-    return error_set(err, "this is no description of a cluster");
+    return error_set(err, "cluster.json is not a valid cluster description");
 }
 
 void cluster_deinit(DrillCluster *cluster)

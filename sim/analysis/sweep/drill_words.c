@@ -64,18 +64,16 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_OPEN:
         text_append(out, "Slot ");
         append_slot(place, out);
-        text_append(out, " is half-moved");
+        text_append(out, " is partly migrated");
         break;
     case PLACE_STUCK: text_append(out, "%s does not take over from %s", second, first); break;
-    case PLACE_KEYS: text_append(out, "The replica of %s does not have all keys", first); break;
-    case PLACE_WRITES: text_append(out, "Confirmed writes are lost"); break;
-    case PLACE_OPERATOR: text_append(out, "The work cannot be done"); break;
-    case PLACE_ADDRESSES:
-        text_append(out, "With new addresses the nodes do not find each other");
-        break;
-    case PLACE_UNSAVED: text_append(out, "The newest keys are on no disk"); break;
-    case PLACE_SHARD: text_append(out, "A primary and all its replicas die"); break;
-    case PLACE_HALF: text_append(out, "The majority of the primaries dies"); break;
+    case PLACE_KEYS: text_append(out, "The replica of %s is missing keys", first); break;
+    case PLACE_WRITES: text_append(out, "Acknowledged writes are lost"); break;
+    case PLACE_OPERATOR: text_append(out, "The operation fails"); break;
+    case PLACE_ADDRESSES: text_append(out, "Nodes with new addresses cannot reconnect"); break;
+    case PLACE_UNSAVED: text_append(out, "The newest keys are not persisted"); break;
+    case PLACE_SHARD: text_append(out, "A primary and all its replicas crash"); break;
+    case PLACE_HALF: text_append(out, "A majority of the primaries crashes"); break;
     case PLACE_KINDS: break;
     }
 }
@@ -83,9 +81,9 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
 static void append_loss(const WeakPlace *place, Text *out)
 {
     text_append(out, "%u slots have no owner", place->slots);
-    if (place->keys > 0) text_append(out, " and %u keys are gone", place->keys);
+    if (place->keys > 0) text_append(out, " and %u keys are lost", place->keys);
     text_append(out, ".");
-    if (place->refused > 0) text_append(out, " Then all others refuse requests, too.");
+    if (place->refused > 0) text_append(out, " The other nodes then reject requests too.");
 }
 
 void place_what(const Drill *drill, const WeakPlace *place, Text *out)
@@ -95,49 +93,51 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_MAJORITY:
         text_append(out, "If ");
         append_fault(drill, place, out);
-        text_append(out, " is lost, the others are no majority: no replica takes over.");
+        text_append(out,
+                    " is lost, the other primaries have no quorum, so no replica is promoted.");
         break;
     case PLACE_ZONE:
         text_append(out, "If zone %s is lost, ", zone_of(drill, place->nodes[0]));
         append_loss(place, out);
         break;
     case PLACE_ALONE:
-        text_append(out, "If %s dies, ", first);
+        text_append(out, "If %s crashes, ", first);
         append_loss(place, out);
         if (place->nodes[1] != DRILL_NONE)
-            text_append(out, " %s should copy it, but does not run.", second);
+            text_append(out, " Its replica %s is not running.", second);
         break;
     case PLACE_OPEN:
-        text_append(out, "Its move from %s to %s has stopped in the middle. ", first, second);
+        text_append(out, "Its migration from %s to %s was interrupted. ", first, second);
         if (place->keys > 0)
-            text_append(out, "If one of them dies, %u keys cannot be found.", place->keys);
-        else text_append(out, "If %s dies, %s refuses all requests.", first, second);
+            text_append(out, "If either crashes, %u keys become unreachable.", place->keys);
+        else text_append(out, "If %s crashes, %s rejects all requests.", first, second);
         break;
     case PLACE_STUCK: {
         const char *why = strchr(place->words, ' ');
         why = why ? strchr(why + 1, ' ') : NULL;
-        text_append(out, "If %s dies, ", first);
+        text_append(out, "If %s crashes, ", first);
         append_loss(place, out);
-        if (why) text_append(out, " The reason:%s.", why);
+        if (why) text_append(out, " Reason:%s.", why);
         break;
     }
-    case PLACE_KEYS: text_append(out, "When it takes over, %u keys are gone.", place->keys); break;
+    case PLACE_KEYS: text_append(out, "When it is promoted, %u keys are lost.", place->keys); break;
     case PLACE_WRITES:
-        text_append(out, "The window: %s. See protocol.md, section 10.5.", place->words);
+        text_append(out, "Cause: %s. See section 10.5 of the protocol description.", place->words);
         break;
     case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
     case PLACE_ADDRESSES:
-        text_append(out, "Each knows the old addresses of the others from its nodes.conf.");
+        text_append(out, "Each nodes.conf has only the old addresses of the other nodes.");
         break;
     case PLACE_UNSAVED:
-        text_append(out, "%u keys were written after the last save, and are gone.", place->keys);
+        text_append(out, "%u keys were written after the last save and are lost.", place->keys);
         break;
     case PLACE_SHARD:
         text_append(out,
-                    "No cluster survives that. With one more replica for each primary it is rare.");
+                    "No cluster survives this. One more replica per primary makes it less likely.");
         break;
     case PLACE_HALF:
-        text_append(out, "The others may not promote a replica. With five primaries two may die.");
+        text_append(
+            out, "Without a quorum no replica is promoted. Five primaries tolerate two crashes.");
         break;
     case PLACE_KINDS: break;
     }
@@ -153,15 +153,15 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
         if (place->nodes[1] != DRILL_NONE) text_append(out, "Forget %s. ", second);
         text_append(out, "Give %s a new replica.", first);
         break;
-    case PLACE_OPEN: text_append(out, "Let the move finish before anything else."); break;
-    case PLACE_STUCK: text_append(out, "Play the run, and look at %s.", second); break;
-    case PLACE_KEYS: text_append(out, "Wait until the copy is complete."); break;
-    case PLACE_WRITES: text_append(out, "Ask for WAIT after writes that count."); break;
+    case PLACE_OPEN: text_append(out, "Complete the migration first."); break;
+    case PLACE_STUCK: text_append(out, "Reproduce the run and inspect %s.", second); break;
+    case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
+    case PLACE_WRITES: text_append(out, "Use WAIT after important writes."); break;
     case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
     case PLACE_ADDRESSES:
-        text_append(out, "Let one node meet all others at their new addresses.");
+        text_append(out, "Introduce the nodes to each other at their new addresses.");
         break;
-    case PLACE_UNSAVED: text_append(out, "Switch on the append-only file."); break;
+    case PLACE_UNSAVED: text_append(out, "Enable the append-only file."); break;
     case PLACE_SHARD:
     case PLACE_HALF:
     case PLACE_KINDS: break;

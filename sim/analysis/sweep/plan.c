@@ -193,5 +193,5 @@ bool plan_read(SweepPlan *plan, const char *text, Error *err)
     cJSON_Delete(root);
     if (fine) return true;
     plan_deinit(plan);
-    return error_set(err, "this is no description of a sweep");
+    return error_set(err, "sweep.json is not a valid sweep description");
 }

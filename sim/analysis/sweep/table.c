@@ -230,7 +230,7 @@ static void put_constants(const SeriesList *list, Text *out)
         const Series *series = &list->items.items[i];
         if (!is_constant(series)) continue;
         double value = series->values.items[0];
-        text_append(out, any ? ", " : "\nthe same in all runs: ");
+        text_append(out, any ? ", " : "\nequal in all runs: ");
         quote_terminal(out, slice_of(series->name), TERMINAL_LINE);
         text_append(out, json_is_exact_integer(value) ? " %.0f" : " %.6g", value);
         any = true;

@@ -136,6 +136,6 @@ holds "what was said is not told" grep -q 'a b' out
 
 wants 2 serve formed.lua --port 60000
 wants 2 serve --bind here
-holds "no word about the address" grep -q 'is no IPv4 address' err
+holds "no word about the address" grep -q 'is not an IPv4 address' err
 
 verdict "clients at real ports"

@@ -66,15 +66,16 @@ static void what_is_no_condition_is_refused(void)
     static const struct {
         const char *text, *part;
     } rows[] = {
-        {"", "a name or a number is wanted"},
+        {"", "expected a name or a number"},
         {"tok > 2", "did you mean \"took\"?"},
         {"'lost order' > 2", "did you mean \"lost orders\"?"},
-        {"took > ", "a name or a number is wanted at \"the end\""},
-        {"took > 2 share", "\"and\" or \"or\" is wanted at \"share\""},
-        {"took > 2parsecs", "no number or time"},
-        {"(took > 2", "a bracket has no end"},
-        {"'took > 2", "a quote has no end"},
-        {"((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((1", "too many brackets"},
+        {"took > ", "expected a name or a number at \"the end\""},
+        {"took > 2 share", "expected \"and\" or \"or\" at \"share\""},
+        {"took > 2parsecs", "invalid number or duration"},
+        {"(took > 2", "missing closing parenthesis"},
+        {"'took > 2", "unterminated quote"},
+        {"((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((1",
+         "too many nested parentheses"},
     };
     ScriptRun run = script_run_whole(RUN, 1);
     RunNumbers numbers = {0};

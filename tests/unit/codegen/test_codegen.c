@@ -281,7 +281,7 @@ static void requests_of_clients_are_calls(void)
     check_has(&text, ":call(\"SET\", \"{06S}\", \"a  b\\013\\nc\")\n");
     check_has(&text, ":call \"SET {06S}2 plain\"\n");
     check_has(&text, ":call \"MULTI\"\n");
-    check_has(&text, "questions such as PING and CLUSTER NODES (1)");
+    check_has(&text, "queries such as PING and CLUSTER NODES (1)");
     text_append(&text, "expect(c.n1:call 'GET {06S}2' == 'plain', 'written')\n"
                        "expect(c.n1:call 'GET {06S}' == nil, 'deleted')");
     ScriptRun again = script_run_whole(text_chars(&text), 3);
@@ -335,7 +335,7 @@ static void a_run_without_commands_is_refused(void)
     Text text = {0};
     Trace *trace = trace_create(NULL, &(TraceHeader){.level = 1});
     CU_ASSERT_FALSE(codegen_scenario(trace, "x.trace", redis_script_engine(), &text, &err));
-    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "x.trace does not hold what came into its run"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "x.trace does not contain the inputs of its run"));
     CU_ASSERT_EQUAL(text.size, 0);
     trace_destroy(trace);
 }

@@ -28,17 +28,17 @@ static Exam *begin(uint64_t seed)
 static const struct {
     const char *story, *repair;
 } repairs[] = {
-    {"The machine of %2s is dead. Its replica %2s could",
+    {"The machine of %2s is down. Its replica %2s could",
      "c.%2$s:firewall { bus = 'open' } wait '20s' c.%2$s:failover { force = true }"},
     {"The disk of %2s is full", "c.%1$s:free_disk()"},
-    {"The machine of %2s is dead. The clock of %2s jumped",
+    {"The machine of %2s is down. The clock of %2s jumped",
      "c.%2$s:set_clock() wait '15s' for _, n in ipairs(c.nodes) do if n:role() == 'replica' and "
      "n:replication() ~= 'connected' then n:failover { force = true } end end"},
     {"The network of %2s and %2s has", "c.%1$s:plug_in() c.%2$s:plug_in()"},
-    {"The process of %2s hangs", "c.%1$s:thaw()"},
-    {"Somebody began to move slot %*d from %2s to", "c:fix()"},
+    {"The process of %2s is frozen", "c.%1$s:thaw()"},
+    {"The migration of slot %*d from %2s to", "c:fix()"},
     {"The process of %2s has crashed", "c.%1$s:restart()"},
-    {"%2s tells everybody an address", "c.%1$s:call('CONFIG SET cluster-announce-ip \"\"')"},
+    {"%2s announces a stale address", "c.%1$s:call('CONFIG SET cluster-announce-ip \"\"')"},
     {"The memory of %2s is limited", "c.%1$s:call 'CONFIG SET maxmemory 0'"},
 };
 
@@ -219,7 +219,7 @@ static void students_get_the_marks_that_they_deserve(void)
         const char *path;
         uint32_t points;
         const char *part;
-    } rows[] = {{"tests/scenarios/exams/careful.txt", 93, "1 try on a copy          -5"},
+    } rows[] = {{"tests/scenarios/exams/careful.txt", 93, "1 trial repair           -5"},
                 {"tests/scenarios/exams/quick.txt", 100, "lost writes: 0"},
                 {"tests/scenarios/exams/hasty.txt", 36, " lost writes         -40"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
@@ -254,7 +254,7 @@ static void sixty_points_are_enough_to_pass(void)
     static const struct {
         uint32_t looks;
         const char *want;
-    } rows[] = {{40, "Points: 60 of 100, passed\n"}, {41, "Points: 59 of 100, not passed\n"}};
+    } rows[] = {{40, "Points: 60 of 100, passed\n"}, {41, "Points: 59 of 100, failed\n"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Text out = {0};
         Exam exam = {.is_over = true,

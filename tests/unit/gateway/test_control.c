@@ -44,8 +44,8 @@ static void requests_become_lua(void)
         {{"SLOTSCOPE", "ADDNODE", "a"}, "node { conf = " A " .. \"\\n\" .. \"\" }", false},
         {{"SLOTSCOPE"}, "ADDNODE, NODES, SAY text", true},
         {{"SLOTSCOPE", "KILL"}, "names of nodes", true},
-        {{"SLOTSCOPE", "HEAL", "n1"}, "nothing more", true},
-        {{"SLOTSCOPE", "SAY", "a", "a"}, "put it in quotes", true},
+        {{"SLOTSCOPE", "HEAL", "n1"}, "no arguments", true},
+        {{"SLOTSCOPE", "SAY", "a", "a"}, "quote the text", true},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Slice items[5];

@@ -195,13 +195,12 @@ static const struct {
     {"name,layouts,Seat,Tutor\nA,nyn,5,Ben", "A:nyn|?|?"},
     /* Refused. */
     {"name,layuots\nAnna,nyn",
-     "1: the heading \"layuots\" is no exercise; did you mean \"layouts\"?"},
-    {"Anna\nBen", "1: one column; a line wants a student and answers, as in Anna;nyn"},
-    {"Anna,nyn,5,7",
-     "1: 4 columns, but there are 2 exercises; a first line with headings says what each "
-     "column is, as in name,layouts,lost,predictions"},
-    {"name,layouts\n", "1: no student is in this file"},
-    {"", "1: no student is in this file"},
+     "1: the heading \"layuots\" is not an exercise; did you mean \"layouts\"?"},
+    {"Anna\nBen", "1: only one column; each line needs a student and answers, as in Anna;nyn"},
+    {"Anna,nyn,5,7", "1: 4 columns, but there are 2 exercises; add a first line with column "
+                     "headings, as in name,layouts,lost,predictions"},
+    {"name,layouts\n", "1: this file contains no students"},
+    {"", "1: this file contains no students"},
 };
 
 static void tables_give_students_and_their_answers(void)

@@ -275,7 +275,7 @@ static void copied_texts_say_the_same(void)
     }
 }
 
-/* --- what is no text of a cluster, and what is damaged --- */
+/* --- what does not describe a cluster, and what is damaged --- */
 
 #define A "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
 #define B "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"
@@ -285,23 +285,24 @@ static void a_wrong_text_is_refused_with_one_sentence(void)
     static const struct {
         const char *text, *why;
     } rows[] = {
-        {"", "x is empty; wanted is the output of CLUSTER NODES"},
-        {"\n\nDear all,\nsee below.\n",
-         "x, line 3: \"Dear all,\" is no text of a cluster; wanted is the output of CLUSTER NODES"},
+        {"", "x is empty; expected the output of CLUSTER NODES"},
+        {"\n\nDear all,\nsee below.\n", "x, line 3: \"Dear all,\" does not describe a cluster; "
+                                        "expected the output of CLUSTER NODES"},
         {A " 10.0.0.1:6379@16379 myself,master - 0 0 1 conected 0-16383\n",
-         "x, line 1: behind the epoch comes connected or disconnected, not \"conected\""},
+         "x, line 1: expected connected or disconnected after the epoch, not \"conected\""},
         {A " 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-16384\n",
-         "x, line 1: slots are written as 0-5460 or 7, from 0 to 16383, not \"0-16384\""},
+         "x, line 1: expected slots such as 0-5460 or 7, from 0 to 16383, not \"0-16384\""},
         {A " 10.0.0.1:6379@16379 myself,master -\n",
          "x, line 1: the line of node aaaaaaaa... has 4"},
         {A " 10.0.0.1:6379@16379 myself,boss - 0 0 1 connected\n",
-         "x, line 1: flags are written as"},
+         "x, line 1: expected flags such as"},
         {A " 10.0.0.1:6379@16379 master - 0 0 1 connected 0-16383\n"
            "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 10.0.0.2:6379@16379 slave " A " 0 0 1 connected\n",
-         "x, line 2: this line of a node is damaged"},
+         "x, line 2: this node line is damaged"},
         {A " 10.0.0.1:6379@16379 slave " B " 0 0 1 connected\n",
-         "x, line 1: node aaaaaaaa... replicates bbbbbbbb..., and no line is that of bbbbbbbb..."},
-        {"cluster-node-timeout 5000\n", "no text says which nodes there are"},
+         "x, line 1: node aaaaaaaa... replicates bbbbbbbb..., but there is no line for "
+         "bbbbbbbb..."},
+        {"cluster-node-timeout 5000\n", "the input lists no nodes"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};
@@ -337,9 +338,9 @@ static void files_of_several_nodes_make_one_cluster(void)
     Text script = {0};
     make_script(files, false, &script);
     expect_part(&script, "6 nodes, 3 with slots, 3 replicas");
-    expect_part(&script, "n3 is dead, and 5461 slots are still its own");
-    expect_part(&script, "slot 100 is half-moved from n1 to n2");
-    expect_part(&script, "n4 is in zone zone-0, as its primary n1 is");
+    expect_part(&script, "n3 is down and still owns 5461 slots");
+    expect_part(&script, "slot 100 is partly migrated from n1 to n2");
+    expect_part(&script, "n4 is in zone zone-0, like its primary n1");
     expect_part(&script, "node_timeout = \"5000ms\"");
     expect_part(&script, "cluster_require_full_coverage = \"no\"");
     expect_part(&script, "keys = { n1 = 18, n2 = 20 }");
@@ -354,7 +355,7 @@ static void old_and_new_files_are_read(void)
     } rows[] = {
         {"redis-3.0-nodes.conf", "127.0.0.1:7002@17002 master - 0 0 3 connected 10923-16383"},
         {"redis-8.8-nodes.conf", "127.0.0.1:17102@27102,node-2.example.com master,fail"},
-        {"valkey-9.1-check.txt", "no text says the config epochs: they are made up"},
+        {"valkey-9.1-check.txt", "the input has no config epochs, so they are generated"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         const char *const files[] = {rows[i].file, NULL};
@@ -391,7 +392,7 @@ static void an_anonymous_twin_has_other_names(void)
     make_script(files, true, &script);
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
         CU_ASSERT_PTR_NULL(strstr(text_chars(&script), names[i]));
-    expect_part(&script, "slot 100 is half-moved from n1 to n2");
+    expect_part(&script, "slot 100 is partly migrated from n1 to n2");
     ScriptRun run = script_run_whole(text_chars(&script), 1);
     script_run_close(&run);
     text_deinit(&script);
