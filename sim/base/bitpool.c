@@ -84,7 +84,8 @@ uint32_t bitpool_intern(BitPool *pool, const uint64_t *words)
     size_t size = pool->words * sizeof(uint64_t);
     uint64_t hash = HASH_START;
     for (uint32_t i = 0; i < pool->words; i++) {
-        hash = (hash ^ words[i]) * UINT64_C(0x9FB21C651E98DF25);
+        if (i > 0 && words[i] == words[i - 1]) continue; /* inside a range of slots */
+        hash = ((hash + i) ^ words[i]) * UINT64_C(0x9FB21C651E98DF25);
         hash ^= hash >> 29; /* the place in the table is taken from the low bits */
     }
     uint32_t mask = pool->table_size - 1;

@@ -14,7 +14,11 @@ void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end)
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < word_count; i++) count += (uint32_t)__builtin_popcountll(words[i]);
+    for (uint32_t i = 0; i < word_count; i++) {
+        /* Slots lie in ranges, so most words are empty or full; popcount may be a library call. */
+        if (words[i] == UINT64_MAX) count += 64;
+        else if (words[i] != 0) count += (uint32_t)__builtin_popcountll(words[i]);
+    }
     return count;
 }
 

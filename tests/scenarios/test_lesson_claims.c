@@ -9,6 +9,7 @@
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 #include "sim/trace/record.h"
+#include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>
 
@@ -30,10 +31,11 @@ typedef struct Claims {
     uint32_t count;
 } Claims;
 
-static uint32_t seed_count(void)
+static uint32_t seed_count(const char *lesson)
 {
     const char *wanted = getenv("CLAIMS_SEEDS");
-    return wanted ? (uint32_t)strtoul(wanted, NULL, 10) : SEEDS;
+    if (wanted) return (uint32_t)strtoul(wanted, NULL, 10);
+    return test_skips_scenario(lesson) ? 1 : SEEDS;
 }
 
 static void add_file(Text *source, const char *path)
@@ -91,7 +93,7 @@ static void compare_lesson(const char *path, void *state)
     add_file(&source, FOLDER "/claims.lua");
     add_file(&source, path);
     add_file(&source, lesson);
-    for (uint32_t seed = 1; seed <= seed_count(); seed++) {
+    for (uint32_t seed = 1; seed <= seed_count(lesson); seed++) {
         ScriptRun run = script_run_bytes(name, text_chars(&source), source.size, seed);
         bool good = run.status == SCRIPT_FINISHED && script_expects(&run, false) == 0;
         if (!good) fprintf(stderr, "  %s, seed %u: not so. %s\n", name, seed, run.err.text);

@@ -7,6 +7,7 @@
  * nodes. A new sentence of that kind gets
  * a row in claims.c; a row whose sentence never occurs fails, so none can fall asleep. */
 #include "sim/trace/record.h"
+#include "tests/support/depth.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/claims.h"
 #include "viz/scene/film.h"
@@ -23,7 +24,7 @@
 
 void test_claims_suite(void);
 
-#define SEEDS         2
+#define SEEDS         test_depth(1, 2)
 #define STRIDE        4  /* of the other seeds only every fourth moment is looked at */
 #define BELIEF_STRIDE 3  /* every third moment is seen as a node believes, too */
 #define SHOWN_MAX     20 /* false sentences that are printed */
@@ -215,8 +216,9 @@ static void plan_looks(Claims *claims)
     }
 }
 
-#define LONG_RUN  300000 /* records; of such a lesson one seed is looked at */
-#define LOOKS_MAX 1500   /* about so many moments of one run, unless CLAIMS_SEEDS wants them all */
+#define LONG_RUN 300000 /* records; of such a lesson one seed is looked at */
+/* About so many moments of one run, unless CLAIMS_SEEDS wants them all. */
+#define LOOKS_MAX test_depth(250, 1500)
 
 /* A run to look at. */
 typedef struct Run {
@@ -297,6 +299,7 @@ static void what_lessons_show_is_true(void)
         for (size_t i = 0; i < lessons.gl_pathc; i++) {
             const char *only = getenv("CLAIMS_LESSON");
             if ((only && !strstr(lessons.gl_pathv[i], only)) || is_long[i]) continue;
+            if (!only && test_skips_scenario(lessons.gl_pathv[i])) continue;
             uint64_t records =
                 look_at_run(&claims, &(Run){lessons.gl_pathv[i], NULL, stride}, seed);
             is_long[i] = records > LONG_RUN && !getenv("CLAIMS_SEEDS");

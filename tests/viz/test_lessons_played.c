@@ -2,6 +2,7 @@
  * a class that answers all questions rightly and by one that answers them wrongly: nothing stands
  * still, no answer is told before its time, and every choice can be read whole. */
 #include "sim/trace/record.h"
+#include "tests/support/depth.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 
@@ -143,7 +144,8 @@ static void play_all(const char *pattern, bool wrongly)
 {
     glob_t lessons;
     CU_ASSERT_EQUAL_FATAL(glob(pattern, 0, NULL, &lessons), 0);
-    for (size_t i = 0; i < lessons.gl_pathc; i++) play(lessons.gl_pathv[i], wrongly);
+    for (size_t i = 0; i < lessons.gl_pathc; i++)
+        if (!test_skips_scenario(lessons.gl_pathv[i])) play(lessons.gl_pathv[i], wrongly);
     globfree(&lessons);
 }
 

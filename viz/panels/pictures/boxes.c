@@ -104,9 +104,12 @@ static void place_by_slot(const Picture *picture, Boxes *boxes, float motion)
     const Theme *theme = picture->ui.theme;
     const OperationModel *operation = &picture->model->operation;
     char key[KEY_SIZE];
+    ARRAY_OF(uint16_t) slots = {0};
+    for (uint32_t i = 0; i < until; i++)
+        array_push(NULL, &slots, (uint16_t)(hash_of(boxes, i, key) % SLOT_COUNT));
     for (int turn = 0; turn < 3; turn++) { /* what was here, what has come, what comes now */
         for (uint32_t i = 0; i < until; i++) {
-            uint16_t slot = (uint16_t)(hash_of(boxes, i, key) % SLOT_COUNT);
+            uint16_t slot = slots.items[i];
             bool has_moved = bitset_has(operation->moved_slots, slot);
             bool is_recent = bitset_has(operation->recent_slots, slot);
             if (turn != (is_recent ? 2 : has_moved ? 1 : 0)) continue;
@@ -120,6 +123,7 @@ static void place_by_slot(const Picture *picture, Boxes *boxes, float motion)
             }
         }
     }
+    array_deinit(NULL, &slots);
 }
 
 static float choose_cell(const Boxes *boxes, float width, float height)
