@@ -49,7 +49,7 @@ static void name_sides(App *app)
              app->source.script ? "without the change" : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
-    snprintf(sides[1].under, sizeof(sides[1].under), "the only change, made at %s s", time);
+    snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     const char *file = text_file_name(app->source.name);
     snprintf(picture->name, sizeof(picture->name), "%.*s", (int)strcspn(file, "."), file);
@@ -207,7 +207,7 @@ static void tell_stop(Branches *branches, uint32_t side)
     size_t used = strlen(future->under);
     run->stopped = end_of(run);
     panel_time(run->stopped, 3, time, sizeof(time));
-    snprintf(future->under + used, sizeof(future->under) - used, "; its script stops at %s s",
+    snprintf(future->under + used, sizeof(future->under) - used, "; script stops at %s s",
              time);
 }
 

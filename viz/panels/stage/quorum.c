@@ -180,7 +180,7 @@ static Rect short_heading(const Stage *stage, uint16_t island, Point at, float w
     if (tells && stop.accepts && stop.at > stage->model->time) {
         char seconds[24];
         stage_seconds(stage, stop.at - stage->model->time, seconds);
-        snprintf(lines[2], sizeof(lines[2]), "writes %s s", seconds);
+        snprintf(lines[2], sizeof(lines[2]), "stops in %s s", seconds);
     }
     Rect used = {at.x, at.y, 0, 0}, line = {at.x, at.y, 0, 0};
     float room = stage->map.has_zones ? stage->map.head - SHORT_TOP : 200; /* above the nodes */

@@ -241,7 +241,7 @@ static void fill_working(const Stage *stage, Box boxes[3])
         text_append(&boxes[0].sentence, "All steps are done");
     }
     procedure_waits(model, &boxes[1].sentence);
-    if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "nothing");
+    if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "not waiting");
     else about(&boxes[1].more, "about ", model_step_left(model));
     if (now + 1 < count) {
         procedure_sentence(model, now + 1, &boxes[2].sentence);
