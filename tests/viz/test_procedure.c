@@ -241,7 +241,9 @@ static void buttons_are_where_they_are_drawn(void)
             CU_ASSERT_EQUAL(scene_procedure_at(&view.model, &view.ui, &view.layout, at), k + 1);
         }
         view.ui.live = false; /* a file cannot be changed */
-        CU_ASSERT_FALSE(scene_procedure_has_buttons(&view.model, &view.ui, &view.layout));
+        CU_ASSERT_EQUAL(scene_procedure_at(&view.model, &view.ui, &view.layout,
+                                           draw_text_at(&view.list, titles[0])),
+                        0);
         story_view_close(&view);
         story_close(&story);
     }

@@ -25,10 +25,10 @@ static void button_is_hit_unless_disabled_or_without_action(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         UiBench bench;
         bench_init(&bench);
-        Action action = {.id = rows[i].action, .argument = 3, .key = ' '};
+        Action action = {.id = rows[i].action, .argument = 3};
         control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", rows[i].state, action);
         if (bench.hits.items.count != rows[i].want) CU_FAIL(rows[i].row);
-        if (rows[i].want == 1) CU_ASSERT_EQUAL(hit_by_key(&bench.hits, ' ')->argument, 3);
+        if (rows[i].want == 1) CU_ASSERT_EQUAL(hit_at(&bench.hits, (Point){20, 20})->argument, 3);
         bench_deinit(&bench);
     }
 }
@@ -50,24 +50,6 @@ static void button_is_brighter_under_the_mouse(void)
     bench_deinit(&bench);
 }
 
-static void button_with_the_focus_has_a_ring(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    bench.ui.focus = ACTION_PRESS;
-    bench.ui.focus_argument = 2;
-
-    control_button(&bench.ui, (Rect){10, 10, 80, 30}, "1", CONTROL_NORMAL,
-                   (Action){ACTION_PRESS, 1, 0});
-    uint32_t without = draw_lines(&bench.list, "rect");
-    control_button(&bench.ui, (Rect){10, 10, 80, 30}, "2", CONTROL_NORMAL,
-                   (Action){ACTION_PRESS, 2, 0});
-
-    CU_ASSERT_EQUAL(without, 1);
-    CU_ASSERT_EQUAL(draw_lines(&bench.list, "rect"), 3);
-    bench_deinit(&bench);
-}
-
 static void button_without_a_hit_list_is_only_a_picture(void)
 {
     UiBench bench;
@@ -76,7 +58,7 @@ static void button_without_a_hit_list_is_only_a_picture(void)
     bench.ui.mouse = (Point){20, 20};
 
     control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", CONTROL_NORMAL,
-                   (Action){ACTION_PRESS, 0, 0});
+                   (Action){ACTION_PRESS, 0});
 
     CU_ASSERT_EQUAL(bench.list.items.items[0].fill, bench.ui.theme->raised);
     CU_ASSERT_EQUAL(bench.hits.items.count, 0);
@@ -133,7 +115,7 @@ static void pill_and_filter_are_as_wide_as_they_say(void)
     CU_ASSERT_DOUBLE_EQUAL(pill, control_pill_width(&bench.ui, 22, TYPE_BODY_STRONG, "n244"),
                            0.001);
     float filter = control_filter(&bench.ui, (Point){10, 90}, "F FAIL", "0", CONTROL_CHOSEN,
-                                  (Action){ACTION_PRESS, 4, 0});
+                                  (Action){ACTION_PRESS, 4});
     CU_ASSERT_DOUBLE_EQUAL(bench.hits.items.items[0].rect.w, filter, 0.001);
     bench_deinit(&bench);
 }
@@ -189,7 +171,6 @@ void test_ui_control_suite(void)
     CU_pSuite suite = CU_add_suite("ui: controls and marks", NULL, NULL);
     CU_ADD_TEST(suite, button_is_hit_unless_disabled_or_without_action);
     CU_ADD_TEST(suite, button_is_brighter_under_the_mouse);
-    CU_ADD_TEST(suite, button_with_the_focus_has_a_ring);
     CU_ADD_TEST(suite, button_without_a_hit_list_is_only_a_picture);
     CU_ADD_TEST(suite, segments_lie_side_by_side_and_one_is_inverted);
     CU_ADD_TEST(suite, tabs_underline_the_chosen_one);

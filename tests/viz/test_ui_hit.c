@@ -52,8 +52,8 @@ static HitList three_hits(void)
 {
     HitList list = {0};
     hit_add(&list, (Rect){0, 0, 100, 100}, 1, 11);
-    hit_add_key(&list, (Rect){20, 20, 40, 40}, 2, 22, 'k');
-    hit_add_key(&list, (Rect){40, 40, 40, 40}, 3, 33, 'k');
+    hit_add(&list, (Rect){20, 20, 40, 40}, 2, 22);
+    hit_add(&list, (Rect){40, 40, 40, 40}, 3, 33);
     return list;
 }
 
@@ -78,32 +78,12 @@ static void hit_is_the_topmost_under_the_mouse(void)
     hit_deinit(&list);
 }
 
-static void hit_by_key_and_by_action(void)
+static void hit_is_found_by_action(void)
 {
     HitList list = three_hits();
 
-    CU_ASSERT_EQUAL(hit_by_key(&list, 'k')->action, 3);
-    CU_ASSERT_PTR_NULL(hit_by_key(&list, 'x'));
-    CU_ASSERT_PTR_NULL(hit_by_key(&list, 0));
     CU_ASSERT_EQUAL(hit_find(&list, 2, 22)->rect.x, 20);
     CU_ASSERT_PTR_NULL(hit_find(&list, 2, 23));
-    hit_deinit(&list);
-}
-
-static void hit_next_walks_around_both_ways(void)
-{
-    HitList list = three_hits();
-    const Hit *hit = NULL;
-
-    static const uint32_t forwards[] = {1, 2, 3, 1};
-    for (size_t i = 0; i < ARRAY_LENGTH(forwards); i++) {
-        hit = hit_next(&list, hit, 1);
-        CU_ASSERT_EQUAL(hit->action, forwards[i]);
-    }
-    CU_ASSERT_EQUAL(hit_next(&list, hit, -1)->action, 3);
-    CU_ASSERT_EQUAL(hit_next(&list, NULL, -1)->action, 3);
-    hit_clear(&list);
-    CU_ASSERT_PTR_NULL(hit_next(&list, NULL, 1));
     hit_deinit(&list);
 }
 
@@ -115,6 +95,5 @@ void test_ui_hit_suite(void)
     CU_ADD_TEST(suite, rect_columns_share_the_width_without_the_gaps);
     CU_ADD_TEST(suite, rect_contains_left_and_top_edge_only);
     CU_ADD_TEST(suite, hit_is_the_topmost_under_the_mouse);
-    CU_ADD_TEST(suite, hit_by_key_and_by_action);
-    CU_ADD_TEST(suite, hit_next_walks_around_both_ways);
+    CU_ADD_TEST(suite, hit_is_found_by_action);
 }

@@ -68,38 +68,6 @@ static void label_fit_respects_a_small_buffer(void)
     CU_ASSERT_STRING_EQUAL(got, "prim…");
 }
 
-static void label_digits_are_all_as_wide_as_a_zero(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    Ui *ui = &bench.ui;
-    float zero = label_width(ui, TYPE_TITLE, "0");
-    float dot = label_width(ui, TYPE_TITLE, ".");
-
-    float ones = label_digits(ui, (Point){100, 50}, ALIGN_LEFT, TYPE_TITLE, 0xFFFFFFFF, "11.1 s");
-
-    CU_ASSERT_DOUBLE_EQUAL(ones, label_digits_width(ui, TYPE_TITLE, "80.8 s"), 0.001);
-    CU_ASSERT_EQUAL(draw_lines(&bench.list, "text"), 5); /* 1 1 . 1 and " s" */
-    const DrawItem *items = bench.list.items.items;
-    CU_ASSERT_EQUAL(items[0].align, ALIGN_CENTER);
-    CU_ASSERT_DOUBLE_EQUAL(items[0].rect.x, 100 + zero / 2, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(items[3].rect.x, 100 + 2 * zero + dot + zero / 2, 0.001);
-    bench_deinit(&bench);
-}
-
-static void label_digits_end_where_they_are_aligned(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    Ui *ui = &bench.ui;
-    float zero = label_width(ui, TYPE_TITLE, "0");
-
-    label_digits(ui, (Point){100, 50}, ALIGN_RIGHT, TYPE_TITLE, 0xFFFFFFFF, "42");
-
-    CU_ASSERT_DOUBLE_EQUAL(bench.list.items.items[1].rect.x, 100 - zero / 2, 0.001);
-    bench_deinit(&bench);
-}
-
 /* View tokens §3: label above value, baselines 21 px apart in the header. */
 static void label_pair_stands_label_above_value(void)
 {
@@ -135,8 +103,6 @@ void test_ui_label_suite(void)
     CU_ADD_TEST(suite, type_bold_is_heavier_or_the_same);
     CU_ADD_TEST(suite, label_fit_cuts_where_it_must);
     CU_ADD_TEST(suite, label_fit_respects_a_small_buffer);
-    CU_ADD_TEST(suite, label_digits_are_all_as_wide_as_a_zero);
-    CU_ADD_TEST(suite, label_digits_end_where_they_are_aligned);
     CU_ADD_TEST(suite, label_pair_stands_label_above_value);
     CU_ADD_TEST(suite, label_in_a_box_stands_in_its_middle);
 }

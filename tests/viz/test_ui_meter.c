@@ -147,19 +147,6 @@ static void parts_of_nothing_are_an_empty_track(void)
     bench_deinit(&bench);
 }
 
-/* Vermillion from the threshold on, not before (view tokens §1.2). */
-static void reports_turn_to_danger_at_the_threshold(void)
-{
-    for (uint32_t count = 0; count <= 5; count++) {
-        UiBench bench;
-        bench_init(&bench);
-        meter_reports(&bench.ui, origin, count, 3, 5);
-        CU_ASSERT_EQUAL(draw_occurs(&bench.list, "fill C84E00FF"), count >= 3 ? count : 0);
-        CU_ASSERT_EQUAL(draw_lines(&bench.list, "rect"), 5);
-        bench_deinit(&bench);
-    }
-}
-
 static void spark_spans_its_rect_and_clamps(void)
 {
     UiBench bench;
@@ -252,7 +239,6 @@ void test_ui_meter_suite(void)
     CU_ADD_TEST(suite, countdown_is_as_full_as_time_is_left);
     CU_ADD_TEST(suite, parts_share_the_width_by_weight);
     CU_ADD_TEST(suite, parts_of_nothing_are_an_empty_track);
-    CU_ADD_TEST(suite, reports_turn_to_danger_at_the_threshold);
     CU_ADD_TEST(suite, spark_spans_its_rect_and_clamps);
     CU_ADD_TEST(suite, table_aligns_colours_and_cuts_its_cells);
     CU_ADD_TEST(suite, table_shows_only_rows_that_fit);

@@ -155,20 +155,6 @@ static void rich_never_exceeds_its_width(void)
     bench_deinit(&bench);
 }
 
-static void rich_line_does_not_wrap(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    float width = rich_line(&bench.ui, (Point){10, 20}, &mono_style, "*n5* asks\nall");
-
-    CU_ASSERT_DOUBLE_EQUAL(width, 11 * 7.5, 0.001);
-    CU_ASSERT_TRUE(draw_is("line", &bench.list,
-                           "text 10 20 left mono-semibold 12.5 00000022 \"n5\"\n"
-                           "text 25 20 left mono 12.5 00000011 \" asks all\"\n"));
-    bench_deinit(&bench);
-}
-
 void test_ui_rich_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: rich text", NULL, NULL);
@@ -178,5 +164,4 @@ void test_ui_rich_suite(void)
     CU_ADD_TEST(suite, rich_ends_in_an_ellipsis_at_the_last_line);
     CU_ADD_TEST(suite, rich_height_is_what_drawing_uses);
     CU_ADD_TEST(suite, rich_never_exceeds_its_width);
-    CU_ADD_TEST(suite, rich_line_does_not_wrap);
 }

@@ -10,21 +10,12 @@
 #define FLIGHTS_MOST   1000u                  /* with more under way nobody follows one */
 #define CAUSES         4u                     /* followed from a message back to a request */
 
-/* Between two slots of one operation none is open. */
-static bool slots_move(const Model *model)
-{
-    const MigrationModel *migration = &model->migration;
-    bool goes_on = migration->ended == SIM_TIME_NEVER;
-    return migration->nodes.count > 0 &&
-           (goes_on || model->time < migration->ended + MIGRATION_PAUSE);
-}
-
 /* Which rare messages the director slows down for. A cluster being born sends a MEET to everybody,
  * and while slots move each of them is announced by PONG, or corrected by UPDATE. */
 bool director_cares(const App *app, uint8_t kind)
 {
     bool is_news = kind == MSG_PONG || kind == MSG_UPDATE;
-    return kind != MSG_MEET && !(is_news && slots_move(&app->model));
+    return kind != MSG_MEET && !(is_news && model_is_migrating(&app->model));
 }
 
 /* Wall ms for which what is said now should still stand. */

@@ -104,26 +104,23 @@ static void tell_done(App *app)
     play_jump(app, source_end(&app->source));
 }
 
+static bool report(App *app, bool ok, const Error *err)
+{
+    if (ok) tell_done(app);
+    else app_message(app, "%s.", err->text);
+    return ok;
+}
+
 bool hand_act(App *app, const Command *command, uint32_t *number)
 {
     Error err = {{0}};
-    if (!source_submit(&app->source, command, number, &err)) {
-        app_message(app, "%s.", err.text);
-        return false;
-    }
-    tell_done(app);
-    return true;
+    return report(app, source_submit(&app->source, command, number, &err), &err);
 }
 
 bool hand_do(App *app, const char *line)
 {
     Error err = {{0}};
-    if (!source_do(&app->source, line, &err)) {
-        app_message(app, "%s.", err.text);
-        return false;
-    }
-    tell_done(app);
-    return true;
+    return report(app, source_do(&app->source, line, &err), &err);
 }
 
 static bool is_connect(const Source *source, uint32_t i)

@@ -28,12 +28,6 @@ uint64_t lanes_moves_key(const LaneWork *work)
     return track->seq << 16 | news << 1 | is_over;
 }
 
-static uint16_t shard_of(const LaneWork *work, HostId host)
-{
-    const Model *model = work->model;
-    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
 static void add_sources(LaneWork *work, const OperationTrack *track)
 {
     Lane *lane = lane_add(work, "Slots sent");
@@ -46,7 +40,7 @@ static void add_sources(LaneWork *work, const OperationTrack *track)
         SimTime to = end < count || is_over ? track->moves.items[end - 1].time : SIM_TIME_NEVER;
         LaneSpan *span = lane_bar(work, lane, begun, to, "%s: %u slot%s", lane_host(work, from),
                                   end - first, end - first == 1 ? "" : "s");
-        if (span) span->shard = shard_of(work, from);
+        if (span) span->shard = model_shard_of(work->model, from);
     }
 }
 
@@ -79,7 +73,7 @@ static void add_pauses(LaneWork *work, const OperationTrack *track)
             if (is_end) end = later->time;
         }
         LaneSpan *span = lane_bar(work, lane, news->time, end, "%s", lane_host(work, news->source));
-        if (span) span->shard = shard_of(work, news->source);
+        if (span) span->shard = model_shard_of(work->model, news->source);
     }
 }
 
@@ -94,7 +88,7 @@ void lanes_moves(LaneWork *work)
                                  : lane_add(work, "Slots of %s", lane_host(work, to));
     lane->curve = CURVE_ARRIVED;
     lane->curve_host = to;
-    lane->curve_shard = shard_of(work, to);
+    lane->curve_shard = model_shard_of(work->model, to);
     if (lane_marks_all(work, MARK_REDIRECTED).count > 0)
         lane_add(work, "MOVED, ASK")->curve = CURVE_REDIRECTS;
     if (lane_has_clients(work)) lane_add(work, "Client errors")->curve = CURVE_ERRORS;

@@ -20,12 +20,6 @@ uint64_t lanes_slot_key(const LaneWork *work)
     return ((uint64_t)array_until(&work->history->slot_news, work->seq) + 1) << 16 | slot;
 }
 
-static uint16_t shard_of(const LaneWork *work, HostId host)
-{
-    const Model *model = work->model;
-    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
 /* --- owner and marks --- */
 
 typedef struct SlotMarks { /* at one moment */
@@ -44,8 +38,8 @@ static void add_state(LaneWork *work, Lane *lane, SlotMarks marks, SimTime from,
     if (from == to) return;
     LaneSpan *span = lane_bar(work, lane, from, to, "%s", words);
     if (!span) return;
-    span->shard = shard_of(work, owner);
-    span->toward = is_open ? shard_of(work, moving->target) : SHARD_NONE;
+    span->shard = model_shard_of(work->model, owner);
+    span->toward = is_open ? model_shard_of(work->model, moving->target) : SHARD_NONE;
     span->texture = !is_open ? LANE_PLAIN : marks.migrates ? LANE_STRIPES : LANE_DOTS;
 }
 
@@ -108,13 +102,13 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
     Lane *lane = lane_add(work, "Believed owner");
     char clients[32] = "";
     LaneSpan *span = lane_bar(work, lane, 0, spread.owned, "%s", lane_host(work, moving->source));
-    if (span) span->shard = shard_of(work, moving->source);
+    if (span) span->shard = model_shard_of(work->model, moving->source);
     if (spread.owned == SIM_TIME_NEVER) return;
     if (spread.owned < spread.known) {
         span = lane_bar(work, lane, spread.owned, spread.known, "%s, propagating", target);
         if (span) {
-            span->shard = shard_of(work, moving->source);
-            span->toward = shard_of(work, moving->target);
+            span->shard = model_shard_of(work->model, moving->source);
+            span->toward = model_shard_of(work->model, moving->target);
             span->texture = LANE_STRIPES;
         }
     }
@@ -125,7 +119,7 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
         snprintf(clients, sizeof(clients), " and %u clients", spread.clients);
     span = lane_bar(work, lane, spread.known, SIM_TIME_NEVER, "%s, known to all nodes%s", target,
                     clients);
-    if (span) span->shard = shard_of(work, moving->target);
+    if (span) span->shard = model_shard_of(work->model, moving->target);
 }
 
 /* --- keys and clients --- */
@@ -137,8 +131,8 @@ static void add_keys(LaneWork *work)
     Lane *lane = lane_add(work, "Keys at %.*s | %.*s", name_part(source, 5), source,
                           name_part(target, 5), target);
     lane->curve = CURVE_KEYS;
-    lane->curve_shard = shard_of(work, moving->target);
-    lane->under_shard = shard_of(work, moving->source);
+    lane->curve_shard = model_shard_of(work->model, moving->target);
+    lane->under_shard = model_shard_of(work->model, moving->source);
 }
 
 /* Who was sent on for the slot since it moves, or may be; HOST_NONE: several. */

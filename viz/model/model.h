@@ -220,11 +220,11 @@ typedef struct Model {
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* by slot, source, target: the union of all marks */
     uint16_t owner_shard[SLOT_COUNT];   /* shard of holder_host; SHARD_NONE uncovered */
-    HostId holder_host[SLOT_COUNT];     /* whose claim counts (docs/internals/model.md); HOST_NONE */
-    HostId owner_host[SLOT_COUNT];      /* would accept a write now; HOST_NONE */
-    HostId second_host[SLOT_COUNT];     /* another one that would (contested), HOST_NONE */
-    uint32_t covered;                   /* slots whose holder runs */
-    ARRAY_OF(VersionModel) versions;    /* empty: all nodes have run the same all the time */
+    HostId holder_host[SLOT_COUNT];  /* whose claim counts (docs/internals/model.md); HOST_NONE */
+    HostId owner_host[SLOT_COUNT];   /* would accept a write now; HOST_NONE */
+    HostId second_host[SLOT_COUNT];  /* another one that would (contested), HOST_NONE */
+    uint32_t covered;                /* slots whose holder runs */
+    ARRAY_OF(VersionModel) versions; /* empty: all nodes have run the same all the time */
     ElectionModel election;
     OperationModel operation;
     MigrationModel migration;
@@ -391,5 +391,19 @@ void lanes_deinit(Lanes *lanes);
 /* A line a lane, times in seconds; danger is marked by !, bars that end now by >, what is expected
  * by ~; then the density. */
 void lanes_dump(const Lanes *lanes, Text *out);
+
+/* SHARD_NONE for HOST_NONE and for clients. */
+static inline uint16_t model_shard_of(const Model *model, uint32_t host)
+{
+    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
+}
+
+/* True during a migration, also between two of its slots. */
+static inline bool model_is_migrating(const Model *model)
+{
+    const MigrationModel *migration = &model->migration;
+    return migration->nodes.count > 0 &&
+           (migration->ended == SIM_TIME_NEVER || model->time < migration->ended + MIGRATION_PAUSE);
+}
 
 #endif

@@ -59,11 +59,6 @@ const OperationTrack *history_procedure(const History *history, uint64_t seq)
 
 /* --- deriving --- */
 
-static uint16_t shard_of(const Model *model, HostId host)
-{
-    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
 /* A model's moment, or a later one that was seen before somebody went back. */
 typedef struct Until {
     const Model *model;
@@ -81,8 +76,8 @@ static void add_steps(const Model *model, const StepList *list, ProcedureModel *
                               .begun = SIM_TIME_NEVER,
                               .ended = SIM_TIME_NEVER};
         /* Slots are of interest to whoever gets them; a newcomer belongs to whom it follows. */
-        step.shard = shard_of(model, told->kind == STEP_MOVE ? told->other : told->host);
-        if (step.shard == SHARD_NONE) step.shard = shard_of(model, told->other);
+        step.shard = model_shard_of(model, told->kind == STEP_MOVE ? told->other : told->host);
+        if (step.shard == SHARD_NONE) step.shard = model_shard_of(model, told->other);
         array_push(NULL, &procedure->steps, step);
     }
 }

@@ -16,11 +16,6 @@ static void pin(ShardPalette *palette, uint16_t shard)
     palette->pins[palette->pin_count++] = shard;
 }
 
-static uint16_t shard_of(const Model *model, HostId host)
-{
-    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
 /* A shard is in trouble when a process that should serve it is dead, frozen or held for failing. */
 static void pin_troubled(ShardPalette *palette, const Model *model)
 {
@@ -42,10 +37,10 @@ ShardPalette shard_palette(const Model *model, const UiState *ui)
     palette.all_have_hues = palette.count <= SHARD_HUES && at_work == 0;
     if (palette.all_have_hues) return palette;
     for (uint32_t i = 0; i < at_work; i++) pin(&palette, shards[i]);
-    if (model->contest.count > 0) pin(&palette, shard_of(model, model->contest.a));
-    if (model->election.active) pin(&palette, shard_of(model, model->election.candidate));
+    if (model->contest.count > 0) pin(&palette, model_shard_of(model, model->contest.a));
+    if (model->election.active) pin(&palette, model_shard_of(model, model->election.candidate));
     pin_troubled(&palette, model);
-    pin(&palette, shard_of(model, ui->selected));
+    pin(&palette, model_shard_of(model, ui->selected));
     return palette;
 }
 

@@ -19,14 +19,7 @@ static Color mix_hover(const Ui *ui, Rect rect, Color fill, bool can_click)
     return color_mix(fill, ui->theme->text, HOVER_MIX);
 }
 
-static void focus_ring(const Ui *ui, Rect rect, float radius, Action action)
-{
-    if (!ui_is_focused(ui, action)) return;
-    Rect outside = {rect.x - 3, rect.y - 3, rect.w + 6, rect.h + 6};
-    draw_rect(ui->list, outside, radius + 3, COLOR_NONE, stroke_solid(ui->theme->text, 1.5f));
-}
-
-/* Fill, edge, focus ring and hit of anything like a button; returns the colour of its text. */
+/* Fill, edge and hit of anything like a button; returns the colour of its text. */
 static Color button_body(const Ui *ui, Rect rect, float radius, ControlState state, Action action)
 {
     const Theme *theme = ui->theme;
@@ -35,7 +28,6 @@ static Color button_body(const Ui *ui, Rect rect, float radius, ControlState sta
     bool needs_edge = theme->name == THEME_CONTRAST;
     draw_rect(ui->list, rect, radius, mix_hover(ui, rect, fill, can_click),
               needs_edge ? stroke_solid(theme->line2, 1) : STROKE_NONE);
-    focus_ring(ui, rect, radius, action);
     if (can_click) ui_hit(ui, rect, action);
     if (state == CONTROL_CHOSEN) return theme->ink;
     return state == CONTROL_DISABLED ? theme->text3 : theme->text;
@@ -101,7 +93,6 @@ float control_segments(const Ui *ui, Point top_left, const char *const *titles, 
         }
         Color ink = is_chosen ? theme->ink : is_hovered ? theme->text : theme->text2;
         label_in(ui, segment, ALIGN_CENTER, 2, TYPE_BODY_STRONG, ink, titles[i]);
-        focus_ring(ui, segment, SEGMENT_RADIUS, act);
         ui_hit(ui, segment, act);
     }
     return width;
@@ -128,7 +119,6 @@ void control_tabs(const Ui *ui, Rect rect, const char *const *titles, uint32_t c
         if (i == chosen) {
             draw_rect(ui->list, (Rect){x, bottom - 2, width, 2}, 0, theme->text, STROKE_NONE);
         }
-        focus_ring(ui, rect_inset(tab, 8, 8), SEGMENT_RADIUS, act);
         ui_hit(ui, tab, act);
         x += width + TAB_GAP;
     }
@@ -153,7 +143,6 @@ float control_filter(const Ui *ui, Point left_middle, const char *title, const c
                TYPE_BODY_STRONG, is_bright ? theme->text : theme->text3, title);
     label_draw(ui, (Point){x + words + 9, label_middle(ui, rect, TYPE_TABLE)}, ALIGN_LEFT,
                TYPE_TABLE, is_bright ? theme->text2 : theme->text3, count);
-    focus_ring(ui, rect, FILTER_HEIGHT / 2.0f, action);
     if (can_click) ui_hit(ui, rect, action);
     return width;
 }

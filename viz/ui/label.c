@@ -147,67 +147,6 @@ TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, flo
     return roles[i];
 }
 
-/* ---- digits ---- */
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-/* Bytes up to the next digit, or 1 if this is one. */
-static uint32_t digit_run(const char *chars)
-{
-    if (is_digit(chars[0])) return 1;
-    uint32_t size = 0;
-    while (chars[size] != '\0' && !is_digit(chars[size])) size++;
-    return size;
-}
-
-/* Walks the runs; draws them from `at` on if asked to. Returns the width. Letters that join or run
- * to the left are no runs between digits: such a text stays whole. */
-static float digits_walk(const Ui *ui, const Point *at, TypeStyle style, Color color,
-                         const char *chars)
-{
-    if (!letters_are_plain(chars, (uint32_t)strlen(chars))) {
-        if (at != NULL) draw_text(ui->list, *at, ALIGN_LEFT, style.face, style.size, color, chars);
-        return width_of(ui, style, chars);
-    }
-    float box = width_of(ui, style, "0");
-    float width = 0;
-    while (*chars != '\0') {
-        char run[LINE_SIZE_MAX];
-        uint32_t size = digit_run(chars);
-        if (size >= sizeof(run)) size = (uint32_t)sizeof(run) - 1;
-        memcpy(run, chars, size);
-        run[size] = '\0';
-        bool digit = is_digit(chars[0]);
-        if (at != NULL) {
-            Point start = {at->x + width + (digit ? box / 2 : 0), at->y};
-            draw_text(ui->list, start, digit ? ALIGN_CENTER : ALIGN_LEFT, style.face, style.size,
-                      color, run);
-        }
-        width += digit ? box : width_of(ui, style, run);
-        chars += size;
-    }
-    return width;
-}
-
-float label_digits_width(const Ui *ui, TypeRole role, const char *chars)
-{
-    return digits_walk(ui, NULL, type_style(role, ui->projector), COLOR_NONE, chars);
-}
-
-float label_digits(const Ui *ui, Point at, TextAlign align, TypeRole role, Color color,
-                   const char *chars)
-{
-    TypeStyle style = type_style(role, ui->projector);
-    float width = digits_walk(ui, NULL, style, color, chars);
-    float shift = align == ALIGN_LEFT ? 0 : align == ALIGN_CENTER ? width / 2 : width;
-    Point start = {at.x - shift, at.y};
-    digits_walk(ui, &start, style, color, chars);
-    return width;
-}
-
 /* ---- boxes and pairs ---- */
 
 float label_middle(const Ui *ui, Rect rect, TypeRole role)

@@ -1,4 +1,4 @@
-/* label.h -- single lines of text: in a role, cut with an ellipsis, digit by digit, label above
+/* label.h -- single lines of text: in a role, cut with an ellipsis, label above
  * value.
  *
  * `at` is always a point on the baseline. Functions that draw return the x (or the width) where the
@@ -31,12 +31,6 @@ TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, flo
  * true if all of it fitted. */
 bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char *chars,
                float width, char *out, uint32_t out_size);
-
-/* A number in a proportional face that does not jitter: each digit stands in a box as wide as "0",
- * other characters keep their width. Returns the width. */
-float label_digits(const Ui *ui, Point at, TextAlign align, TypeRole role, Color color,
-                   const char *chars);
-float label_digits_width(const Ui *ui, TypeRole role, const char *chars);
 
 /* The baseline that centres a line of this role in the rect. */
 float label_middle(const Ui *ui, Rect rect, TypeRole role);

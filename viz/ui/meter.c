@@ -6,10 +6,8 @@
 
 #include <stddef.h>
 
-#define PART_GAP     2
-#define REPORT_WIDTH 7
-#define REPORT_GAP   2.5f
-#define SPARK_MAX    1024u /* points of one line; more are thinned out by the caller */
+#define PART_GAP  2
+#define SPARK_MAX 1024u /* points of one line; more are thinned out by the caller */
 
 static float clamp01(float value)
 {
@@ -107,23 +105,6 @@ void meter_bar(const Ui *ui, Rect rect, float value, Color color, float tick)
     float x = rect.x + rect.w * clamp01(tick);
     draw_line(ui->list, (Point){x, rect.y - 3}, (Point){x, rect_bottom(rect) + 3},
               stroke_solid(ui->theme->text, 2));
-}
-
-float meter_reports(const Ui *ui, Point left_middle, uint32_t count, uint32_t needed,
-                    uint32_t total)
-{
-    const Theme *theme = ui->theme;
-    const float pitch = REPORT_WIDTH + REPORT_GAP;
-    Color color = count >= needed ? theme->danger : theme->text2;
-    for (uint32_t i = 0; i < total; i++) {
-        Rect bar = {left_middle.x + (float)i * pitch, left_middle.y - 7, REPORT_WIDTH, 14};
-        if (i < count) draw_rect(ui->list, bar, 2, color, STROKE_NONE);
-        else draw_track(ui, bar, 2);
-    }
-    float x = left_middle.x + (float)needed * pitch - REPORT_GAP / 2;
-    draw_line(ui->list, (Point){x, left_middle.y - 12}, (Point){x, left_middle.y + 12},
-              stroke_solid(theme->text, 2));
-    return (float)total * pitch - REPORT_GAP;
 }
 
 /* ---- lines and columns ---- */

@@ -1,4 +1,4 @@
-/* meter.h -- quantities as bars and boxes: quorum, countdown, share, failure reports, sparkline.
+/* meter.h -- quantities as bars and boxes: quorum, countdown, share, sparkline.
  *
  * View tokens §9. What is filled is said a second time in words by the caller. */
 #ifndef UI_METER_H
@@ -43,11 +43,6 @@ void meter_parts(const Ui *ui, Rect rect, const MeterPart *parts, uint32_t count
 
 /* A track with a fill and, if 0..1, a tick of the text colour (plan targets). `tick` < 0: none. */
 void meter_bar(const Ui *ui, Rect rect, float value, Color color, float tick);
-
-/* Failure reports: `count` bars 7 x 14 of `total`, a line at `needed`; danger from `needed` on.
- * Returns the width. */
-float meter_reports(const Ui *ui, Point left_middle, uint32_t count, uint32_t needed,
-                    uint32_t total);
 
 /* A line through `values` scaled to low..high, a dot at the end, a base line. Equal low and high:
  * flat. */

@@ -7,11 +7,6 @@
 
 #include "viz/draw/draw.h"
 
-static inline Rect rect_of(float x, float y, float w, float h)
-{
-    return (Rect){x, y, w, h};
-}
-
 static inline float rect_right(Rect rect)
 {
     return rect.x + rect.w;

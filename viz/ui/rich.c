@@ -536,21 +536,3 @@ float rich_width(const Ui *ui, float width, const RichStyle *style, const char *
     rich_run(&rich);
     return rich.width_max;
 }
-
-float rich_line(const Ui *ui, Point at, const RichStyle *style, const char *chars)
-{
-    Rich rich;
-    rich_init(&rich, ui, (Rect){at.x, at.y, 0, 0}, style, chars);
-    while (*rich.next != '\0') {
-        skip_marks(&rich);
-        if (*rich.next == '\0') break;
-        if (*rich.next == '\\' && rich.next[1] != '\0') rich.next++;
-        uint32_t size = utf8_size_at(slice_of(rich.next), 0);
-        if (!has_room(&rich.line, size)) break; /* longer than any line on the screen */
-        const char *shown = *rich.next == '\n' ? " " : rich.next; /* a break is a space here */
-        line_add(&rich.line, rich.face, shown, size);
-        rich.next += size;
-    }
-    draw_runs(&rich, at, &rich.line);
-    return runs_width(&rich, &rich.line);
-}

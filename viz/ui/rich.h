@@ -23,7 +23,5 @@ float rich_draw(const Ui *ui, Rect rect, const RichStyle *style, const char *cha
 float rich_height(const Ui *ui, float width, const RichStyle *style, const char *chars);
 /* The width of the widest line when wrapped to `width`. */
 float rich_width(const Ui *ui, float width, const RichStyle *style, const char *chars);
-/* One line with markup, not wrapped, from a point on the baseline; returns its width. */
-float rich_line(const Ui *ui, Point at, const RichStyle *style, const char *chars);
 
 #endif

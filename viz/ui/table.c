@@ -82,9 +82,7 @@ static void draw_row(const Ui *ui, Rect rect, const Table *table, uint32_t row, 
     if (table->chosen_row == (int64_t)row || is_hovered) {
         draw_rect(ui->list, bar, 3, ui->theme->raised, STROKE_NONE);
     }
-    if (ui_is_focused(ui, action)) {
-        draw_rect(ui->list, bar, 3, COLOR_NONE, stroke_solid(ui->theme->text, 1.5f));
-    }
+
     ui_hit(ui, bar, action);
     Rect rest = rect;
     for (uint32_t i = 0; i < table->column_count; i++) {

@@ -8,15 +8,10 @@ bool ui_is_hovered(const Ui *ui, Rect rect)
     return ui->hits != NULL && rect_contains(rect, ui->mouse);
 }
 
-bool ui_is_focused(const Ui *ui, Action action)
-{
-    return action.id != HIT_NONE && action.id == ui->focus && action.argument == ui->focus_argument;
-}
-
 void ui_hit(const Ui *ui, Rect rect, Action action)
 {
     if (ui->hits == NULL || action.id == HIT_NONE) return;
-    hit_add_key(ui->hits, rect, action.id, action.argument, action.key);
+    hit_add(ui->hits, rect, action.id, action.argument);
 }
 
 void ui_begin_frame(const Ui *ui, float width, float height)

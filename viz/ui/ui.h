@@ -19,23 +19,20 @@ typedef struct Ui {
     const Theme *theme;
     bool projector; /* the projector's type scale */
     Point mouse;    /* logical px; far outside when there is none */
-    uint32_t focus; /* the action that has the keyboard focus, with its argument; HIT_NONE */
-    int64_t focus_argument;
+
 } Ui;
 
 /* What a click does: added to the hit list with the widget's rect; ACTION_NONE for nothing. */
 typedef struct Action {
     uint32_t id;
     int64_t argument;
-    uint32_t key; /* shortcut, 0: none */
+
 } Action;
 
 #define ACTION_NONE ((Action){0})
 
 /* Is the mouse over it (and can it be clicked at all)? */
 bool ui_is_hovered(const Ui *ui, Rect rect);
-/* Has it the keyboard focus? Widgets draw a ring of text colour round it. */
-bool ui_is_focused(const Ui *ui, Action action);
 /* Adds a hit for the rect unless there is no hit list or no action. */
 void ui_hit(const Ui *ui, Rect rect, Action action);
 

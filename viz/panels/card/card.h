@@ -33,9 +33,7 @@ float scene_card_more(const Model *model, const UiState *ui);
 /* The choice of the open question under a point: 1.., 0 for none. */
 int scene_choice_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
 
-/* The button of an operation in steps under a point: 1.., 0 for none; and whether there are any now, so
- * that the digits are theirs. */
+/* The button of an operation in steps under a point: 1.., 0 for none. */
 int scene_procedure_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
-bool scene_procedure_has_buttons(const Model *model, const UiState *ui, const Layout *layout);
 
 #endif

@@ -103,12 +103,6 @@ uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *
     return buttons(model, ui, out);
 }
 
-bool scene_procedure_has_buttons(const Model *model, const UiState *ui, const Layout *layout)
-{
-    ProcedureButton all[PROCEDURE_BUTTONS];
-    return procedure_buttons(model, ui, layout, all) > 0;
-}
-
 /* Equal columns, so that the mouse finds them without a font. */
 static Rect button_rect(const Layout *layout, Rect card, uint32_t index)
 {
@@ -151,7 +145,7 @@ static void draw_buttons(const Ui *draw, const Model *model, const UiState *ui,
     static const TypeRole roles[] = {TYPE_TITLE, TYPE_BODY_STRONG, TYPE_LABEL};
     for (uint32_t i = 0; i < count; i++) {
         Rect rect = button_rect(layout, card, i);
-        Action action = {ACTION_PROCEDURE, (int64_t)i + 1, '1' + i};
+        Action action = {ACTION_PROCEDURE, (int64_t)i + 1};
         control_choice(draw, rect, i + 1, "", CONTROL_NORMAL, action);
         Rect words = rect;
         rect_take_left(&words, 28);

@@ -163,8 +163,7 @@ static void draw_choice(const Ui *draw, Rect rect, const CardQuestion *question,
     ControlState state = chosen                                 ? CONTROL_CHOSEN
                          : question->is_open || (told && right) ? CONTROL_NORMAL
                                                                 : CONTROL_DISABLED;
-    Action action =
-        question->is_open ? (Action){ACTION_CHOICE, number, '0' + (uint32_t)number} : ACTION_NONE;
+    Action action = question->is_open ? (Action){ACTION_CHOICE, number} : ACTION_NONE;
     Color ink = chosen ? theme->ink : state == CONTROL_DISABLED ? theme->text3 : theme->text;
     float behind = (told && (right || chosen) ? VERDICT_WIDTH : 6) +
                    (ui->hands ? HANDS_WIDTH + VERDICT_WIDTH : 0);

@@ -95,14 +95,6 @@ static bool has_orders(const Model *model, const RunIndex *index)
     return index && array_until(&index->orders, model->state.seq) > 0;
 }
 
-static bool slots_move(const Model *model)
-{
-    const MigrationModel *migration = &model->migration;
-    bool goes_on = migration->ended == SIM_TIME_NEVER;
-    return migration->nodes.count > 0 &&
-           (goes_on || model->time < migration->ended + MIGRATION_PAUSE);
-}
-
 static DockStory story_now(const Model *model, const UiState *ui)
 {
     const RunIndex *index = ui->index;
@@ -111,7 +103,7 @@ static DockStory story_now(const Model *model, const UiState *ui)
     if (is_cut(model)) return (DockStory){DOCK_AGREEMENT, first_running(model), NULL};
     if (many_slots(model, ui)) return (DockStory){DOCK_METRICS, HOST_NONE, NULL};
     if (procedure_shown(model, ui)) return (DockStory){DOCK_METRICS, HOST_NONE, NULL};
-    if (slots_move(model) && has_orders(model, index))
+    if (model_is_migrating(model) && has_orders(model, index))
         return (DockStory){DOCK_COMMANDS, HOST_NONE, NULL};
     if (model->open_slots.count > 0) {
         const OpenSlotModel *open = &model->open_slots.items[0];

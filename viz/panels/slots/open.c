@@ -48,13 +48,13 @@ static bool is_same_move(const OpenSlotModel *a, const OpenSlotModel *b)
            a->migrating == b->migrating && a->importing == b->importing;
 }
 
-static void draw_move(const SlotView *view, Rect rect, const OpenSlotModel *entry)
+static void draw_move(const SlotView *view, Rect rect, float radius, const OpenSlotModel *entry)
 {
     if (entry->migrating)
-        draw_pattern(view->ui.list, rect, 0, PATTERN_HATCH, slots_host_hue(view, entry->target),
-                     STRIPE_PERIOD, STRIPE_WEIGHT);
+        draw_pattern(view->ui.list, rect, radius, PATTERN_HATCH,
+                     slots_host_hue(view, entry->target), STRIPE_PERIOD, STRIPE_WEIGHT);
     else
-        draw_pattern(view->ui.list, rect, 0, PATTERN_DOTS, dots_of(view, entry->target),
+        draw_pattern(view->ui.list, rect, radius, PATTERN_DOTS, dots_of(view, entry->target),
                      DOTS_PERIOD, DOTS_RADIUS);
 }
 
@@ -64,7 +64,7 @@ static void draw_frame(const SlotView *view, Rect frame, const OpenSlotModel *en
     const Theme *theme = view->palette.theme;
     Point middle = rect_center(frame);
     draw_rect(view->ui.list, frame, 0, slots_cell_color(view, entry->slot), STROKE_NONE);
-    if (entry->migrating) draw_move(view, frame, entry);
+    if (entry->migrating) draw_move(view, frame, 0, entry);
     for (uint32_t i = 0; i < 4 && !entry->migrating; i++) { /* so few must lie well */
         Point dot = {middle.x + (i % 2 ? 2.1f : -2.1f), middle.y + (i / 2 ? 2.1f : -2.1f)};
         draw_disc(view->ui.list, dot, DOTS_RADIUS, dots_of(view, entry->target), STROKE_NONE);
@@ -89,7 +89,7 @@ void slots_draw_open(const SlotView *view)
         uint32_t end = run_end(view, i), last = view->open.items[end - 1].slot;
         Rect rects[SLOTS_RECTS_MAX];
         uint32_t count = slots_rects(view->is_hilbert, entry->slot, last, rects);
-        for (uint32_t k = 0; k < count; k++) draw_move(view, slots_px(view, rects[k]), entry);
+        for (uint32_t k = 0; k < count; k++) draw_move(view, slots_px(view, rects[k]), 0, entry);
         i = end;
     }
 }
@@ -299,12 +299,7 @@ float slots_draw_open_section(const SlotView *view, Rect rect)
 void slots_open_swatch(const SlotView *view, Rect rect, const OpenSlotModel *entry)
 {
     draw_rect(view->ui.list, rect, 4, slots_cell_color(view, entry->slot), STROKE_NONE);
-    if (entry->migrating)
-        draw_pattern(view->ui.list, rect, 4, PATTERN_HATCH, slots_host_hue(view, entry->target),
-                     STRIPE_PERIOD, STRIPE_WEIGHT);
-    else
-        draw_pattern(view->ui.list, rect, 4, PATTERN_DOTS, dots_of(view, entry->target),
-                     DOTS_PERIOD, DOTS_RADIUS);
+    draw_move(view, rect, 4, entry);
 }
 
 void slots_open_words(const Model *model, const OpenSlotModel *entry, Text *out)

@@ -114,11 +114,6 @@ static float drift_now(const Model *model, const UiState *ui)
 
 /* ---- seats ---- */
 
-static uint16_t shard_of(const Model *model, uint32_t host)
-{
-    return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
 /* How many primaries so many nodes will probably have, before anybody owns a slot. */
 static uint32_t guess_columns(const StageMap *map)
 {
@@ -140,7 +135,7 @@ static uint32_t seat_known(StageMap *map, const Model *model, uint16_t *next)
 {
     uint32_t known = 0;
     for (uint32_t i = 0; i < map->hosts; i++) {
-        uint16_t shard = shard_of(model, i);
+        uint16_t shard = model_shard_of(model, i);
         if (shard == SHARD_NONE || shard >= model->shards.count) continue;
         known++;
         map->column[i] = shard;
@@ -157,7 +152,7 @@ static void seat_others(StageMap *map, const Model *model, uint16_t *next)
     uint32_t columns = map->columns;
     uint32_t depth = (map->nodes - columns + columns - 1) / columns, node = 0;
     for (uint32_t i = 0; i < map->hosts; i++) {
-        uint16_t shard = shard_of(model, i);
+        uint16_t shard = model_shard_of(model, i);
         if (stage_is_seatless(map, i)) continue;
         uint32_t n = node++;
         if (shard != SHARD_NONE && shard < model->shards.count) continue;

@@ -346,7 +346,7 @@ static void draw_buttons(const CurvePage *sheet, Rect rect)
                              : i == 0        ? CONTROL_CHOSEN
                                              : CONTROL_NORMAL;
         control_choice(&sheet->ui, rect_column(all, i, 3, 8), i + 1, buttons[i].title, state,
-                       (Action){buttons[i].action, 0, 0});
+                       (Action){buttons[i].action, 0});
     }
     label_draw(&sheet->ui, (Point){rect_right(rect), label_middle(&sheet->ui, rect, TYPE_BODY)},
                ALIGN_RIGHT, TYPE_BODY, sheet->ui.theme->text2, "Left, Right: next step");
@@ -390,7 +390,7 @@ static void draw_step(const CurvePage *sheet, Rect rect, uint32_t index, uint32_
     char words[32];
     float y = label_middle(ui, rect, TYPE_VALUE_MONO);
     ui_divider_h(ui, rect.x, rect.y, rect.w);
-    ui_hit(ui, rect, (Action){CURVE_STEP, index, 0});
+    ui_hit(ui, rect, (Action){CURVE_STEP, index});
     snprintf(words, sizeof(words), "%+d", size);
     label_draw(ui, (Point){rect.x + 50, y}, ALIGN_RIGHT, TYPE_VALUE_MONO, theme->text, words);
     Rect bar = {rect.x + 66, rect.y + rect.h / 2 - 6, 140, 12};

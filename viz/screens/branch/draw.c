@@ -44,7 +44,7 @@ static float draw_speed(const BranchScreen *futures, const Ui *ui, Point at, flo
     bool stands = futures->ui.paused;
     Rect button = {at.x, (header - side) / 2, side, side};
     control_icon_button(ui, button, stands ? ICON_PLAY : ICON_PAUSE, CONTROL_NORMAL,
-                        (Action){BRANCH_SCREEN_PAUSE, 0, 0});
+                        (Action){BRANCH_SCREEN_PAUSE, 0});
     panel_speed(futures->ui.speed_permille, speed, sizeof(speed));
     label_draw(ui, (Point){at.x + side + 12, at.y}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
                stands ? "Paused" : "Speed");
@@ -330,6 +330,6 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchS
         draw_bar(futures, ui, layout->bars[i], &side->model);
         Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
         draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));
-        ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i, 0});
+        ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i});
     }
 }

@@ -26,9 +26,9 @@
 enum {                          /* what can be clicked */
        BRANCH_SCREEN_OTHER = 1, /* argument: which one */
        BRANCH_SCREEN_PAUSE,
-       BRANCH_SCREEN_LENS,  /* Lens */
-       BRANCH_SCREEN_SIDE,  /* a stage: 0 or 1 */
-       BRANCH_SCREEN_MOMENT /* of the timeline */
+       BRANCH_SCREEN_LENS, /* Lens */
+       BRANCH_SCREEN_SIDE, /* a stage: 0 or 1 */
+
 };
 
 /* A time in which something was so. */

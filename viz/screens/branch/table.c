@@ -125,7 +125,7 @@ static void draw_reason(const BranchScreen *futures, const Ui *ui, Rect rect)
         for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
             Rect row = {others.x, others.y + 22, others.w, BUTTON};
             control_choice(ui, rect_column(row, i, BRANCH_SCREEN_OTHERS, 8), i + 1,
-                           futures->others[i], CONTROL_NORMAL, (Action){BRANCH_SCREEN_OTHER, i, 0});
+                           futures->others[i], CONTROL_NORMAL, (Action){BRANCH_SCREEN_OTHER, i});
         }
     }
     label_cut(

@@ -45,7 +45,7 @@ static void draw_card(const DrillScreen *board, const Ui *ui, uint32_t index, Re
     bool chosen = index == board->place;
     draw_rect(ui->list, card, 10, theme->panel,
               stroke_solid(chosen ? theme->text2 : theme->line2, chosen ? 2 : 1));
-    ui_hit(ui, card, (Action){DRILL_SCREEN_PLACE, index, 0});
+    ui_hit(ui, card, (Action){DRILL_SCREEN_PLACE, index});
     drill_screen_number(ui, (Point){card.x + 36, card.y + 32}, 14, index);
     bool narrow = card.w < 420;
     float title =

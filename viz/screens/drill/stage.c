@@ -63,7 +63,7 @@ static void draw_zone(const DrillScreen *board, const Ui *ui, uint32_t index)
               weak == DRILL_NONE ? STROKE_NONE : stroke_solid(ui->theme->danger_text, 1.75f));
     if (weak != DRILL_NONE)
         drill_screen_number(ui, (Point){band.x + band.w - 22, band.y + 22}, 11, weak);
-    if (zone->fault != DRILL_NONE) ui_hit(ui, band, (Action){DRILL_SCREEN_ZONE, index, 0});
+    if (zone->fault != DRILL_NONE) ui_hit(ui, band, (Action){DRILL_SCREEN_ZONE, index});
     if (zone->name[0] == '\0') return;
     bool has_word = strncmp(zone->name, "zone", 4) == 0;
     snprintf(words, sizeof(words), "%s%s", has_word ? "" : "zone ", zone->name);
@@ -115,7 +115,7 @@ static void draw_capsules(const DrillScreen *board, const Ui *ui, bool weak)
         Stroke edge = weak ? stroke_solid(ui->theme->danger_text, chosen ? 3 : 1.75f)
                            : stroke_solid(ui->theme->line2, 1.25f);
         draw_rect(ui->list, rect, fminf(rect.w, rect.h) / 2, ui->theme->panel, edge);
-        if (weak) ui_hit(ui, rect, (Action){DRILL_SCREEN_PLACE, place, 0});
+        if (weak) ui_hit(ui, rect, (Action){DRILL_SCREEN_PLACE, place});
     }
 }
 

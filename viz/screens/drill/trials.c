@@ -32,7 +32,7 @@ static void draw_row(const DrillScreen *board, const Ui *ui, uint32_t kind, Rect
     char words[40];
     float y = rect.y + rect.h / 2 + 5;
     if (chosen) draw_rect(ui->list, rect, 6, theme->raised, STROKE_NONE);
-    ui_hit(ui, rect, (Action){DRILL_SCREEN_ROW, kind, 0});
+    ui_hit(ui, rect, (Action){DRILL_SCREEN_ROW, kind});
     icon_draw(ui->list, all ? ICON_CHECK : ICON_WARNING, (Point){rect.x + 18, y - 5}, 15,
               all ? theme->text2 : theme->danger_text);
     label_cut(ui, (Point){rect.x + 36, y}, rect.w * 0.32f, TYPE_VALUE, theme->text,
@@ -107,7 +107,7 @@ static void draw_cells_of(const DrillScreen *board, const Ui *ui)
     draw_cells(ui->list, (Point){board->cells.x, board->cells.y}, (uint16_t)side, (uint16_t)side,
                board->cell, colors, board->cell >= 4 ? 1 : 0, ui->theme->panel);
     mem_free(NULL, colors, (size_t)side * side * sizeof(*colors));
-    ui_hit(ui, board->cells, (Action){DRILL_SCREEN_PAIRS, 0, 0});
+    ui_hit(ui, board->cells, (Action){DRILL_SCREEN_PAIRS, 0});
 }
 
 static bool has_kind(const DrillScreen *board, const DrillFault *fault, PlaceKind kind)
@@ -190,10 +190,10 @@ static void draw_buttons(const DrillScreen *board, const Ui *ui, Rect rect)
     bool can_repair = board->drill.weak > 0 && !board->is_repairing && !board->has_repaired;
     if (board->has_repaired && !board->is_repairing) repair = "Repaired";
     control_button(ui, first, repair, can_repair ? CONTROL_CHOSEN : CONTROL_DISABLED,
-                   (Action){DRILL_SCREEN_REPAIR, 0, 'r'});
+                   (Action){DRILL_SCREEN_REPAIR, 0});
     bool any = drill_screen_chosen(board) != DRILL_NONE;
     control_button(ui, second, "Open the run", any ? CONTROL_NORMAL : CONTROL_DISABLED,
-                   (Action){DRILL_SCREEN_OPEN, 0, 'o'});
+                   (Action){DRILL_SCREEN_OPEN, 0});
     label_cut(ui, (Point){rect.x, rect.y + 58}, rect.w, TYPE_LABEL, ui->theme->text3,
               "The twin is a copy. Your cluster is not changed.");
 }

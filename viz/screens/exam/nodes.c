@@ -54,8 +54,7 @@ static void draw_look(const ExamScreen *desk, const Ui *ui, uint32_t host, ExamL
     char price[8];
     draw_rect(ui->list, rect, 5, is_done ? theme->well : theme->raised,
               ui_is_hovered(ui, rect) && !is_over ? stroke_solid(theme->text3, 1) : STROKE_NONE);
-    if (!is_over)
-        ui_hit(ui, rect, (Action){EXAM_SCREEN_LOOK, (int64_t)host * EXAM_LOOKS + look, 0});
+    if (!is_over) ui_hit(ui, rect, (Action){EXAM_SCREEN_LOOK, (int64_t)host * EXAM_LOOKS + look});
     snprintf(price, sizeof(price), "-%u", exam_price(look));
     label_in(ui, rect, ALIGN_LEFT, 8, TYPE_LABEL, ink, look_titles[look]);
     label_in(ui, rect, ALIGN_RIGHT, 8, TYPE_TABLE, theme->text2, price);
@@ -73,7 +72,7 @@ static void draw_card(const ExamScreen *desk, const Ui *ui, uint32_t host, Rect 
                   : last    ? STROKE_NONE
                             : stroke_dashed(theme->line2, 1, 4, 4);
     draw_rect(ui->list, card, 9, last ? theme->panel : theme->stage, edge);
-    ui_hit(ui, card, (Action){EXAM_SCREEN_NODE, host, 0});
+    ui_hit(ui, card, (Action){EXAM_SCREEN_NODE, host});
     Rect rest = rect_inset(card, 8, 8);
     Rect head = rect_take_top(&rest, desk->small ? 30 : 46);
     float radius = desk->small ? 12 : 16;
@@ -221,7 +220,7 @@ static void draw_kinds(const ExamScreen *desk, const Ui *ui, const SessionLook *
         Rect title = {x - width, head.y, width - 4, 22};
         bool is_shown = look == shown->look;
         draw_rect(ui->list, title, 5, is_shown ? ui->theme->line2 : ui->theme->raised, STROKE_NONE);
-        ui_hit(ui, title, (Action){EXAM_SCREEN_READ, look, 0});
+        ui_hit(ui, title, (Action){EXAM_SCREEN_READ, look});
         label_in(ui, title, ALIGN_CENTER, 2, TYPE_BODY_STRONG,
                  is_shown ? ui->theme->text : ui->theme->text2, look_titles[look]);
         x -= width;
@@ -293,6 +292,6 @@ void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
                        is_chosen ? CONTROL_CHOSEN
                        : is_open ? CONTROL_NORMAL
                                  : CONTROL_DISABLED,
-                       (Action){EXAM_SCREEN_CAUSE, i, 0});
+                       (Action){EXAM_SCREEN_CAUSE, i});
     }
 }

@@ -42,7 +42,7 @@ static void draw_editor(ExamScreen *desk, const Ui *ui, Rect rect)
     desk->lines = (Rect){rect.x, rect.y + 6 - (float)first * LINE, rect.w, rect.h};
     draw_rect(ui->list, rect, 7, theme->well,
               stroke_solid(desk->types ? theme->text3 : theme->line2, 1));
-    ui_hit(ui, rect, (Action){EXAM_SCREEN_SCRIPT, 0, 0});
+    ui_hit(ui, rect, (Action){EXAM_SCREEN_SCRIPT, 0});
     draw_clip(ui->list, rect);
     for (uint32_t i = first; i < desk->editor.lines.count && i < first + room; i++)
         draw_code(desk, ui, i, (Point){rect.x + 6, desk->lines.y + (float)i * LINE + 14},
@@ -135,10 +135,10 @@ void exam_screen_draw_script(ExamScreen *desk, const Ui *ui)
     char price[40];
     snprintf(price, sizeof(price), "-%u points", EXAM_PRICE_TRY);
     control_button(ui, left, "Try it on a copy", is_over ? CONTROL_DISABLED : CONTROL_NORMAL,
-                   (Action){EXAM_SCREEN_TRY, 0, 0});
+                   (Action){EXAM_SCREEN_TRY, 0});
     label_in(ui, buttons, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, price);
     control_button(ui, right, desk->asks ? "Confirm and end the exam" : "Apply the repair",
-                   is_over ? CONTROL_DISABLED : CONTROL_CHOSEN, (Action){EXAM_SCREEN_REPAIR, 0, 0});
+                   is_over ? CONTROL_DISABLED : CONTROL_CHOSEN, (Action){EXAM_SCREEN_REPAIR, 0});
     draw_tries(desk, ui, tries);
 }
 

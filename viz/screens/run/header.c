@@ -195,7 +195,7 @@ static void draw_hints(const Strip *strip, float x, float right)
                    hints[i].name);
         draw_label(strip, x + name, hints[i].what);
         ui_hit(ui, (Rect){x - 4, 0, width + 8, strip->label_y + 6},
-               (Action){ACTION_HEADER_KEY, hints[i].key, 0});
+               (Action){ACTION_HEADER_KEY, hints[i].key});
         x += width + HINT_GAP;
     }
 }
@@ -246,7 +246,7 @@ static void draw_speed(const Strip *strip, float x)
     /* The sign says what a click does; the word beside it, what is. */
     control_icon_button(&strip->ui, button, stands ? ICON_PLAY : ICON_PAUSE,
                         strip->state->question_open ? CONTROL_DISABLED : CONTROL_NORMAL,
-                        (Action){ACTION_HEADER_KEY, ' ', 0});
+                        (Action){ACTION_HEADER_KEY, ' '});
     if (strip->state->is_reading) snprintf(speed, sizeof(speed), "reading");
     else if (strip->state->slow_factor > 0)
         snprintf(speed, sizeof(speed), "×1/%" PRIu32, strip->state->slow_factor);

@@ -211,7 +211,7 @@ static void draw_foot(const SweepScreen *cloud, const Ui *ui)
     for (uint32_t i = 0; i < cloud->measure_count; i++) {
         const char *name = cloud->series.items.items[cloud->measures[i]].name;
         ControlState state = i == cloud->measure ? CONTROL_CHOSEN : CONTROL_NORMAL;
-        Action action = {SWEEP_SCREEN_MEASURE, i, 0};
+        Action action = {SWEEP_SCREEN_MEASURE, i};
         x += control_filter(ui, (Point){x, top + 58}, name, "", state, action) + 8;
     }
     snprintf(words, sizeof(words),
