@@ -2,7 +2,8 @@
  *
  *     12.460 n2 suspects n1 (silence 5.1 s)
  *
- * Each type has a phrase with its fields in braces, or a function at the end of this file. In a phrase
+ * Each type has a phrase with its fields in braces, or a function at the end of this file; fault_text.c
+ * has the sentences of faults. In a phrase
  *     {peer}          is the value of the field `peer`
  *     {up?up:down}    is the first word when the field is not 0, no and none, else the second
  *     {primary|none}  is the value, or the word when it is 0, no or none
@@ -10,8 +11,8 @@
 #include "sim/trace/state.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/bitset.h"
 #include "sim/base/quote.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
@@ -22,10 +23,8 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_HOST_ADDED] = "is added at {addr}{zone? in zone :}{zone|} (node timeout {node_timeout_ms} ms)",
     [TRACE_NODE_DEFINED] = "is node {id}",
     [TRACE_PROCESS_STARTED] = "starts as {node} {fresh?with an empty disk:from its disk}",
-    [TRACE_PROCESS_EXITED] = "dies ({reason})",
-    [TRACE_PROCESS_FROZEN] = "freezes",
-    [TRACE_PROCESS_THAWED] = "thaws",
-    [TRACE_PROCESS_SLOWED] = "takes {permille}/1000 of its usual time",
+    [TRACE_NET_RULE_ADDED] = "network rule {rule} starts",
+    [TRACE_FIREWALL_ADDED] = "network rule {rule} starts",
     [TRACE_NET_RULE_REMOVED] = "network rule {rule} ends",
     [TRACE_TITLE] = "title \"{text}\"",
     [TRACE_STEP] = "step \"{text}\"",
@@ -98,8 +97,6 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_WORKLOAD_RESTS] = "{rests?has nothing more to ask:goes on asking}",
     [TRACE_HOST_MOVED] = "has the address {addr} now",
     [TRACE_PUBLISHED] = "is a container that others reach at {addr}",
-    [TRACE_CLOCK_SET] = "has a clock that is {by} {behind?behind:ahead}",
-    [TRACE_DISK_FULL] = "has {full?a full disk:room on its disk again}",
     [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} answers a second, {moved} MOVED, "
         "{ask} ASK, {errors} errors{lost?, :}{lost|}{lost? connections lost:}{waiting?, :}{waiting|}"
         "{waiting? waiting for :}{waits|}{question?, asked :}{question|}{reply?, got :}{reply|}",
@@ -361,61 +358,6 @@ static void append_slots_defined(const TraceRecord *record, Text *out)
 
 #define HOSTS_SHOWN 6
 
-static void append_hosts(Text *out, const TraceState *state, TraceText ranges)
-{
-    Text chars = {0};
-    uint64_t words[BITSET_WORDS_HOSTS];
-    text_append_bytes(&chars, ranges.chars, ranges.size);
-    bool read = text_parse_ranges(text_chars(&chars), words, HOSTS_MAX, NULL);
-    text_deinit(&chars);
-    uint32_t count = read ? bitset_count(words, BITSET_WORDS_HOSTS) : 0;
-    if (count == 0 || count > HOSTS_SHOWN) {
-        text_append(out, "%" PRIu32 " hosts", count);
-        return;
-    }
-    const char *separator = "";
-    uint32_t host = bitset_next(words, HOSTS_MAX, 0);
-    for (; host < HOSTS_MAX; host = bitset_next(words, HOSTS_MAX, host + 1)) {
-        text_append(out, "%s", separator);
-        append_host(out, state, (HostId)host);
-        separator = " ";
-    }
-}
-
-static void append_rule(const TraceRecord *record, const TraceState *state, Text *out)
-{
-    const TraceNET_RULE_ADDED *rule = &record->u.NET_RULE_ADDED;
-    text_append(out, "network rule %" PRIu32 ": ", rule->rule);
-    append_hosts(out, state, rule->from);
-    text_append(out, rule->oneway ? " -> " : " <-> ");
-    append_hosts(out, state, rule->to);
-    if (rule->cut) text_append(out, ", cut");
-    if (rule->loss_ppm > 0) text_append(out, ", loss %" PRIu32 " ppm", rule->loss_ppm);
-    if (rule->latency > 0) {
-        text_append(out, ", latency +");
-        text_append_span(out, rule->latency);
-    }
-    if (rule->jitter > 0) {
-        text_append(out, ", jitter +");
-        text_append_span(out, rule->jitter);
-    }
-    if (rule->bytes_per_s > 0) text_append(out, ", at most %" PRIu64 " B/s", rule->bytes_per_s);
-}
-
-static void append_firewall(const TraceRecord *record, const TraceState *state, Text *out)
-{
-    const TraceFIREWALL_ADDED *wall = &record->u.FIREWALL_ADDED;
-    NetRuleState rule;
-    bool is_for_all = rule_read(record, &rule, NULL) && rule_is_for_all(&rule);
-    text_append(out, "network rule %" PRIu32 ": ", wall->rule);
-    if (is_for_all) text_append(out, "all");
-    else append_hosts(out, state, wall->from);
-    text_append(out, " -> ");
-    append_hosts(out, state, wall->to);
-    text_append(out, ", %s port closed%s", wall->bus ? "bus" : "client",
-                wall->only_new ? " to new connections" : "");
-}
-
 /* What a client learns, with the names of the hosts. */
 static void append_client_map(const TraceRecord *record, const TraceState *state, Text *out)
 {
@@ -442,6 +384,16 @@ static void append_client_map(const TraceRecord *record, const TraceState *state
     array_deinit(NULL, &changes);
 }
 
+static bool append_fault(const TraceRecord *record, const TraceState *state, Text *out)
+{
+    Text sentence = {0};
+    bool is_fault = fault_host_sentence(record, 1, &sentence) ||
+                    fault_network_sentence(record, state, &sentence);
+    append_text(out, (TraceText){text_chars(&sentence), sentence.size}); /* escapes the names */
+    text_deinit(&sentence);
+    return is_fault;
+}
+
 void trace_record_text(const TraceRecord *record, const TraceState *state, Text *out)
 {
     SIM_ASSERT(record->type < TRACE_TYPE_COUNT);
@@ -463,8 +415,6 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
         phrase = "follows the rules {rules} from now on";
     if (record->type == TRACE_ADDR_DEFINED) append_addr_defined(record, out);
     else if (record->type == TRACE_SLOTS_DEFINED) append_slots_defined(record, out);
-    else if (record->type == TRACE_NET_RULE_ADDED) append_rule(record, state, out);
-    else if (record->type == TRACE_FIREWALL_ADDED) append_firewall(record, state, out);
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);
-    else append_phrase(record, state, phrase, out);
+    else if (!append_fault(record, state, out)) append_phrase(record, state, phrase, out);
 }

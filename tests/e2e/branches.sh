@@ -16,7 +16,7 @@ END
 
 wants 0 fork shop.lua --at 6s --do 'c.n2:kill()'
 holds "the change is not named" grep -q '^branch 2  identical until 6.000 s, then c.n2:kill()$' out
-holds "no first difference" grep -q '^First difference, in branch 2:  6.000 n2 dies (killed)$' out
+holds "no first difference" grep -q '^First difference, in branch 2:  6.000 n2 is killed (kill -9)$' out
 holds "without a majority somebody took over" grep -Eq '^failovers +1 +0$' out
 holds "what is equal is not told" grep -q '^equal in both: ' out
 

@@ -64,7 +64,7 @@ static void one_past_has_two_futures(void)
     CU_ASSERT_EQUAL(picture->differences.items[0].time, 5 * SIM_SEC);
     CU_ASSERT_EQUAL(picture->differences.items[0].side, 1);
     branch_screen_difference_words(picture, 0, &words);
-    CU_ASSERT_STRING_EQUAL(text_chars(&words), "n2 dies (killed)");
+    CU_ASSERT_STRING_EQUAL(text_chars(&words), "n2 is killed (kill -9)");
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Slots served at the end", 0), "100%");
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Failovers", 0), "1");
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Failovers", 1),

@@ -58,7 +58,8 @@ static uint64_t find(const Trace *trace, TraceType type, SimTime *time)
 }
 
 /* A real run with a curve that is made up: 20, 60 and 95 of 100, then all. */
-static void make_folder(Folder *folder, const char *json)
+static void make_folder_of(Folder *folder, const char *script, TraceType second_fault,
+                           const char *json)
 {
     Bench bench;
     ByteWriter bytes = {0};
@@ -66,10 +67,10 @@ static void make_folder(Folder *folder, const char *json)
     char made[1200];
     *folder = (Folder){.path = "/tmp/slotscope-curve-XXXXXX"};
     CU_ASSERT_PTR_NOT_NULL_FATAL(mkdtemp(folder->path));
-    bench_open_at(&bench, one_dies, 16 * SIM_SEC);
+    bench_open_at(&bench, script, 16 * SIM_SEC);
     const Trace *trace = bench.app.source.trace;
     folder->death = find(trace, TRACE_PROCESS_EXITED, &time);
-    folder->rest = find(trace, TRACE_PROCESS_FROZEN, &time);
+    folder->rest = find(trace, second_fault, &time);
     folder->won = find(trace, TRACE_ELECTION_WON, &folder->won_at);
     trace_write(trace, &bytes);
     write_file(folder, "run.trace", bytes.bytes, bytes.size);
@@ -89,6 +90,11 @@ static void make_folder(Folder *folder, const char *json)
     write_file(folder, "odds.json", json, strlen(json));
     bytes_deinit(&bytes);
     bench_close(&bench);
+}
+
+static void make_folder(Folder *folder, const char *json)
+{
+    make_folder_of(folder, one_dies, TRACE_PROCESS_FROZEN, json);
 }
 
 static void remove_folder(const Folder *folder)
@@ -117,13 +123,13 @@ static void steps_have_words_and_keys(void)
     CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
     const Curve *curve = &overview.curve;
     CU_ASSERT_EQUAL_FATAL(curve->steps.count, 3);
-    CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n1 dies (killed)");
+    CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n1 is killed (kill -9)");
     CU_ASSERT_TRUE(curve_chosen(curve)->is_fault);
     CU_ASSERT_EQUAL(curve_chosen(curve)->from, 20);
     CU_ASSERT_EQUAL(curve_chosen(curve)->to, 60);
 
     press_at(&overview, KEY_RIGHT);
-    CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n4 freezes");
+    CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n4 freezes (SIGSTOP)");
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
     CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_NONE); /* no fault */
@@ -258,11 +264,58 @@ static void a_curve_without_steps_says_so(void)
     remove_folder(&folder);
 }
 
+/* The second branch has the kill, and not the fault after it. */
+static void every_kind_of_fault_can_be_left_out(void)
+{
+    static const struct {
+        const char *lua;
+        TraceType type;
+    } rows[] = {
+        {"firewall(c.n6, { port = 'bus' })", TRACE_FIREWALL_ADDED},
+        {"link(c.n2, c.n6, { loss = '5%' })", TRACE_NET_RULE_ADDED},
+        {"c.n6:set_clock { ahead = '1s' }", TRACE_CLOCK_SET},
+        {"c.n6:slow(2)", TRACE_PROCESS_SLOWED},
+        {"c.n6:fill_disk()", TRACE_DISK_FULL},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Folder folder;
+        Overview overview;
+        App app;
+        Error err = {{0}};
+        char script[300];
+        snprintf(
+            script, sizeof(script),
+            "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true } "
+            "wait '4s' c.n1:kill() wait '500ms' %s wait '12s'",
+            rows[i].lua);
+        make_folder_of(&folder, script, rows[i].type, NULL);
+        CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
+
+        press_at(&overview, KEY_RIGHT);
+        CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_WITHOUT);
+        CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
+        while (branch_works(&app)) branch_work(&app);
+
+        for (int side = 0; side < 2; side++) {
+            const TraceState *state = &app.branches->picture.sides[side].last.state;
+            const HostState *n6 = &state->hosts.items[5];
+            bool has_fault = state->rules.count > 0 || n6->clock_ms != 0 ||
+                             n6->slow_permille != 1000 || n6->disk_full;
+            CU_ASSERT_EQUAL(has_fault, side == 0);
+            CU_ASSERT_EQUAL(state->hosts.items[0].status, PROCESS_DEAD);
+        }
+        app_close(&app);
+        overview_close(&overview);
+        remove_folder(&folder);
+    }
+}
+
 void test_curve_suite(void)
 {
     CU_pSuite suite = CU_add_suite("curve", NULL, NULL);
     CU_add_test(suite, "steps", steps_have_words_and_keys);
     CU_add_test(suite, "without the fault", the_run_goes_on_without_its_fault);
+    CU_ADD_TEST(suite, every_kind_of_fault_can_be_left_out);
     CU_add_test(suite, "readable", the_curve_can_be_read);
     CU_add_test(suite, "other files", other_files_are_refused);
     CU_add_test(suite, "no steps", a_curve_without_steps_says_so);

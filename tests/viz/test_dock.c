@@ -147,8 +147,8 @@ static void why_names_the_fault_behind_a_suspicion(void)
     static const struct {
         bool kill;
         const char *because;
-    } rows[] = {{true, "\"n1 dies (killed)\""},
-                {false, "\"network rule 1: n1 <-> n2 n3 n4 n5 n6, cut\""}};
+    } rows[] = {{true, "\"n1 is killed (kill -9)\""},
+                {false, "\"the network is cut: n1 on one side, n2-n6 on the other\""}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         ClusterView view;
         cluster_view_open(&view);

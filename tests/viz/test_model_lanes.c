@@ -169,13 +169,13 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
     options.slot = 866;
 
     expect_lanes(&told, 2000, options,
-                 "Faults: 1.000-2.000 'wall: n1 | n2 n3 n4'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-2.000 'cut: n1 | n2-n4'> ~3.000 'T = 2 s after'\n"
                  "Island 1 state: 0.000-2.000 'ok (not detected yet)'> "
                  "~3.700 'n1 stops writes (timer due 3.70)'\n"
                  "Island 2 state: 0.000-2.000 'ok'>\n"
                  "Owners of 866: 0.000-2.000 'n1'>(0)\n");
     expect_lanes(&told, 5500, options,
-                 "Faults: 1.000-5.000 'wall: n1 | n2 n3 n4' ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-5.000 'cut: n1 | n2-n4' ~3.000 'T = 2 s after'\n"
                  "Island 1 state: 0.000-3.700 'ok' 3.500 'P? n2' 3.700-5.500 'fail'!> "
                  "3.700 'P? n3'\n"
                  "Island 2 state: 0.000-5.500 'ok'>\n"

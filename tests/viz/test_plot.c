@@ -124,7 +124,7 @@ static void figures_are_those_of_the_run(void)
     CU_ASSERT_EQUAL(draw_occurs(&list, words), 1);
     snprintf(words, sizeof(words), "\"%.1f s\"", (double)all.without_service / 1e9);
     CU_ASSERT_EQUAL(draw_occurs(&list, words), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&list, "n1 is down"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&list, "n1 killed"), 1);
     draw_deinit(&list);
     close_run(&run);
 }

@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "viz/app/overview.h"
 
@@ -114,37 +115,32 @@ OverviewWish curve_input(Curve *curve, const char *folder, const Input *input)
 
 /* --- the run --- */
 
-/* "n5 does not freeze" */
-static void write_spared(const Trace *trace, CommandKind kind, HostId host, char *out, size_t size)
+static void write_spared(const Trace *trace, const TraceRecord *record, char *out, size_t size)
 {
-    const char *words = kind == CMD_KILL     ? "does not crash"
-                        : kind == CMD_FREEZE ? "does not freeze"
-                        : kind == CMD_SLOW   ? "is not slowed down"
-                                             : "keeps free disk space";
     TraceState state;
-    if (host == HOST_NONE) {
-        snprintf(out, size, "the network fault does not occur");
-        return;
-    }
+    Text label = {0};
     state_init(&state, NULL);
-    trace_state_at(trace, trace_count(trace), &state);
-    snprintf(out, size, "%s %s", state.hosts.items[host].name, words);
+    trace_state_at(trace, record->seq, &state);
+    fault_label(record, &state, &label);
+    snprintf(out, size, "without \"%s\"", text_chars(&label));
+    text_deinit(&label);
     state_deinit(&state);
 }
 
 /* The command that made the fault: of its kind, at its moment. */
 static bool find_fault(const Trace *trace, const CurveStep *step, FutureChange *change)
 {
+    static const CommandKind commands[] = {
+        [FAULT_EXIT] = CMD_KILL,   [FAULT_FREEZE] = CMD_FREEZE,
+        [FAULT_SLOW] = CMD_SLOW,   [FAULT_DISK_FULL] = CMD_DISK_FULL,
+        [FAULT_CLOCK] = CMD_CLOCK, [FAULT_NETWORK] = CMD_RULE_ADD,
+    };
     TraceRecord record;
     trace_get(trace, step->record, &record);
-    CommandKind kind = record.type == TRACE_PROCESS_EXITED   ? CMD_KILL
-                       : record.type == TRACE_PROCESS_FROZEN ? CMD_FREEZE
-                       : record.type == TRACE_PROCESS_SLOWED ? CMD_SLOW
-                       : record.type == TRACE_DISK_FULL      ? CMD_DISK_FULL
-                                                             : CMD_RULE_ADD;
+    CommandKind kind = commands[fault_started_by(&record)];
     HostId host = kind == CMD_RULE_ADD ? HOST_NONE : record.host;
     *change = (FutureChange){.at = step->time, .spared = {true, kind, host, step->time}};
-    write_spared(trace, kind, host, change->words, sizeof(change->words));
+    write_spared(trace, &record, change->words, sizeof(change->words));
     for (uint32_t i = 0; i < trace_command_count(trace); i++) {
         uint32_t size;
         Text texts = {0};

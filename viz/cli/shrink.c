@@ -13,6 +13,7 @@
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/check/check.h"
 #include "sim/base/quote.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
@@ -251,15 +252,8 @@ static Weight weigh(const Trace *trace)
         switch ((int)record.type) {
         case TRACE_HOST_ADDED: weight.nodes++; break;
         case TRACE_CLIENT_ADDED: weight.clients++; break;
-        case TRACE_PROCESS_EXITED:
-        case TRACE_PROCESS_FROZEN:
-        case TRACE_NET_RULE_ADDED:
-        case TRACE_FIREWALL_ADDED: weight.faults++; break;
-        case TRACE_PROCESS_SLOWED: weight.faults += record.u.PROCESS_SLOWED.permille != 1000; break;
-        case TRACE_DISK_FULL: weight.faults += record.u.DISK_FULL.full; break;
-        case TRACE_CLOCK_SET: weight.faults += record.u.CLOCK_SET.by > 0; break;
         case TRACE_CALL_SENT: weight.faults += is_failover(&record); break;
-        default: break;
+        default: weight.faults += fault_started_by(&record) != FAULT_NONE; break;
         }
     }
     return weight;

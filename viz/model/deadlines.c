@@ -144,11 +144,10 @@ static void set_write_stop(Model *model, HostId id)
 /* When the last cut that is in force fell. */
 static SimTime last_cut(const Model *model)
 {
-    const Marks *marks = &model->cache->history.marks[MARK_RULE];
-    for (uint32_t i = array_until(marks, model->state.seq); i > 0; i--) {
-        const RuleTrack *track = &model->cache->history.rules.items[marks->items[i - 1].value];
-        bool ended = track->end_seq != 0 && track->end_seq <= model->state.seq;
-        if (rule_stops(&track->rule) && !ended) return track->time;
+    const FaultList *faults = &model->cache->history.faults;
+    for (uint32_t i = array_until(&faults->all, model->state.seq); i-- > 0;) {
+        const Fault *fault = &faults->all.items[i];
+        if (fault_is_cut(fault) && fault_is_active(fault, model->state.seq)) return fault->from;
     }
     return model->time;
 }

@@ -22,7 +22,7 @@ void history_deinit(History *history)
     }
     array_deinit(NULL, &history->hosts);
     array_deinit(NULL, &history->nodes);
-    array_deinit(NULL, &history->rules);
+    faults_deinit(&history->faults);
     operations_deinit(history);
     array_deinit(NULL, &history->versions);
     array_deinit(NULL, &history->version_names);
@@ -152,38 +152,22 @@ static void read_process(History *history, const TraceRecord *record)
         history_mark(history, MARK_TIMEOUT, record, host->node,
                      record->u.NODE_TIMEOUT.node_timeout_ms);
         break;
-    case TRACE_PROCESS_SLOWED:
-        history_mark(history, MARK_SLOWED, record, host->node, record->u.PROCESS_SLOWED.permille);
-        break;
-    case TRACE_DISK_FULL:
-        history_mark(history, MARK_DISK, record, host->node, record->u.DISK_FULL.full);
-        break;
     default: return;
     }
     note_interesting(history, record);
 }
 
-static void read_rule(History *history, const TraceRecord *record)
+/* Called after read_record(), which has already noted the faults that change the status of a process. */
+static void read_fault(History *history, const TraceRecord *record)
 {
-    if (rule_begins(record)) {
-        RuleTrack track = {.seq = record->seq, .time = record->time};
-        bool is_read = rule_read(record, &track.rule, NULL);
-        SIM_ASSERT(is_read);
-        history_mark(history, MARK_RULE, record, NODE_NONE, history->rules.count);
-        array_push(NULL, &history->rules, track);
-    } else {
-        uint32_t i = history->rules.count;
-        while (i > 0) {
-            RuleTrack *track = &history->rules.items[--i];
-            if (track->end_seq || track->rule.rule != record->u.NET_RULE_REMOVED.rule) continue;
-            track->end_seq = record->seq;
-            track->end = record->time;
-            history_mark(history, MARK_RULE_ENDS, record, NODE_NONE, i);
-            break;
-        }
-        for (i = 0; i < history->nodes.count; i++) history->nodes.items[i].doubted = 0;
-    }
+    faults_read(&history->faults, record);
+    if (!fault_changes(record) ||
+        array_until(&history->interesting, record->seq - 1) < history->interesting.count)
+        return;
+    array_push(NULL, &history->changes, record->seq);
     note_interesting(history, record);
+    if (record->type != TRACE_NET_RULE_REMOVED) return;
+    for (uint32_t i = 0; i < history->nodes.count; i++) history->nodes.items[i].doubted = 0;
 }
 
 /* What a process believes of itself. */
@@ -317,12 +301,7 @@ static void read_record(History *history, const TraceRecord *record)
     case TRACE_PROCESS_EXITED:
     case TRACE_PROCESS_FROZEN:
     case TRACE_PROCESS_THAWED:
-    case TRACE_NODE_TIMEOUT:
-    case TRACE_PROCESS_SLOWED:
-    case TRACE_DISK_FULL: read_process(history, record); break;
-    case TRACE_NET_RULE_ADDED:
-    case TRACE_FIREWALL_ADDED:
-    case TRACE_NET_RULE_REMOVED: read_rule(history, record); break;
+    case TRACE_NODE_TIMEOUT: read_process(history, record); break;
     case TRACE_STEP:
     case TRACE_PREDICT:
     case TRACE_PREDICTED:
@@ -380,6 +359,7 @@ void history_extend(History *history, uint64_t seq)
         TraceRecord record;
         trace_get(history->trace, history->seq + 1, &record);
         read_record(history, &record);
+        read_fault(history, &record);
         history->seq = record.seq;
     }
 }

@@ -9,6 +9,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/trace/client_end.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/steps.h"
 #include "viz/model/model.h"
 
@@ -20,11 +21,7 @@ typedef enum MarkKind {
     MARK_EXITED,
     MARK_FROZEN,
     MARK_THAWED,
-    MARK_SLOWED,    /* value: permille */
-    MARK_DISK,      /* value: 1 full, 0 has room again */
     MARK_TIMEOUT,   /* value: ms; a host begins with that of its HostTrack */
-    MARK_RULE,      /* value: index of History.rules; added */
-    MARK_RULE_ENDS, /* value: the same */
     MARK_SUSPECTED, /* other: peer; the first few observers only */
     MARK_FAILED,    /* other: peer */
     MARK_CLEARED,   /* other: peer; the first few observers only */
@@ -84,12 +81,6 @@ typedef struct NodeTrack {
     uint32_t doubted; /* SUSPECTED less CLEARED, about */
     uint32_t cleared; /* CLEARED since the last SUSPECTED */
 } NodeTrack;
-
-typedef struct RuleTrack {
-    NetRuleState rule;
-    uint64_t seq, end_seq; /* end_seq 0: in force */
-    SimTime time, end;
-} RuleTrack;
 
 typedef struct OperationMove { /* a slot has gone */
     uint64_t seq;
@@ -223,7 +214,7 @@ typedef struct History {
     uint64_t seq; /* records read */
     ARRAY_OF(HostTrack) hosts;
     ARRAY_OF(NodeTrack) nodes;
-    ARRAY_OF(RuleTrack) rules;      /* all that ever were */
+    FaultList faults;
     ARRAY_OF(uint64_t) interesting; /* seqs */
     ARRAY_OF(uint64_t) changes;     /* seqs at which a mark was made; a seq may be there twice */
     Marks marks[MARK_KIND_COUNT];

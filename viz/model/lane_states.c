@@ -12,41 +12,32 @@
 
 /* --- the islands to show --- */
 
-/* The cuts in force right after record `seq`. */
-static uint32_t cuts_at(const History *history, uint64_t seq, NetRuleState *rules)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < history->rules.count; i++) {
-        const RuleTrack *track = &history->rules.items[i];
-        bool gone = track->end_seq != 0 && track->end_seq <= seq;
-        if (rule_stops(&track->rule) && track->seq <= seq && !gone) rules[count++] = track->rule;
-    }
-    return count;
-}
-
 /* Looks at the moments when rules changed, latest first, for one that leaves several islands. */
 void lanes_split(const LaneWork *work, Split *split)
 {
     const History *history = work->history;
     split->count = 1;
-    if (history->rules.count == 0) return;
-    NetRuleState *rules = mem_alloc(NULL, history->rules.count * sizeof(*rules));
-    MarkSlice added = lane_marks_all(work, MARK_RULE);
+    const Fault *faults = history->faults.all.items;
+    ARRAY_OF(NetRuleState) cuts = {0};
     uint32_t hosts = work->hosts;
     uint64_t clients[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < hosts; i++) {
         if (history->hosts.items[i].status == PROCESS_NEVER) bitset_add(clients, i);
     }
-    for (uint32_t i = added.count; i > 0 && split->count <= 1; i--) {
-        const RuleTrack *track = &history->rules.items[added.items[i - 1].value];
-        bool ended = track->end_seq != 0 && track->end_seq <= work->seq;
-        if (!rule_stops(&track->rule) || (ended && track->end < work->from)) continue;
-        RuleList list = {.items = rules, .count = cuts_at(history, track->seq, rules)};
+    for (uint32_t i = array_until(&history->faults.all, work->seq); i-- > 0 && split->count <= 1;) {
+        bool ended = !fault_is_active(&faults[i], work->seq);
+        if (!fault_is_cut(&faults[i]) || (ended && faults[i].to < work->from)) continue;
+        array_clear(&cuts);
+        for (uint32_t k = 0; k <= i; k++) {
+            if (fault_is_cut(&faults[k]) && fault_is_active(&faults[k], faults[i].seq))
+                array_push(NULL, &cuts, *faults[k].rule);
+        }
+        RuleList list = {.items = cuts.items, .count = cuts.count};
         split->count = islands_find(list, clients, hosts, split->island_of);
-        split->since = track->time;
+        split->since = faults[i].from;
         split->in_force = !ended;
     }
-    mem_free(NULL, rules, history->rules.count * sizeof(*rules));
+    array_deinit(NULL, &cuts);
 }
 
 /* --- cluster_state --- */

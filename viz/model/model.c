@@ -192,14 +192,18 @@ bool model_reachable(const Model *model, HostId a, HostId b)
 
 SimTime model_cut_since(const Model *model)
 {
-    SimTime since = SIM_TIME_NEVER;
-    if (!model->cache) return since; /* made by hand */
+    if (!model->cache) return SIM_TIME_NEVER; /* made by hand */
     const History *history = &model->cache->history;
     uint64_t seq = model->state.seq; /* the history may have read further */
-    for (uint32_t i = 0; i < history->rules.count; i++) {
-        const RuleTrack *track = &history->rules.items[i];
-        bool in_force = track->seq <= seq && (track->end_seq == 0 || track->end_seq > seq);
-        if (in_force && rule_stops(&track->rule) && track->time < since) since = track->time;
+    for (uint32_t i = 0; i < history->faults.all.count; i++) {
+        const Fault *fault = &history->faults.all.items[i];
+        if (fault_is_cut(fault) && fault_is_active(fault, seq)) return fault->from;
     }
-    return since;
+    return SIM_TIME_NEVER;
+}
+
+uint64_t model_fault_behind(const Model *model, const TraceRecord *suspicion)
+{
+    const Fault *fault = faults_behind(&model->cache->history.faults, suspicion);
+    return fault ? fault->seq : 0;
 }

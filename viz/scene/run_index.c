@@ -37,7 +37,7 @@ void run_index_deinit(RunIndex *index)
     array_deinit(NULL, &index->failures);
     array_deinit(NULL, &index->node_host);
     array_deinit(NULL, &index->host_primary);
-    array_deinit(NULL, &index->host_down);
+    faults_deinit(&index->faults);
     array_deinit(NULL, &index->alone);
     array_deinit(NULL, &index->questions);
     run_index_real_clear(index);
@@ -74,12 +74,11 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->failures);
     array_clear(&index->node_host);
     array_clear(&index->host_primary);
-    array_clear(&index->host_down);
+    faults_deinit(&index->faults);
     array_clear(&index->alone);
     array_clear(&index->questions);
     run_index_real_clear(index);
     index->seq = 0;
-    index->cut_at = 0;
     index->first_read = 0;
     index->parts = (ClientParts){0};
 }
@@ -226,7 +225,6 @@ uint32_t run_index_stream(const RunIndex *index, uint64_t seq)
 static void need_host(RunIndex *index, HostId host)
 {
     while (index->host_primary.count <= host) array_push(NULL, &index->host_primary, NODE_NONE);
-    while (index->host_down.count <= host) array_push(NULL, &index->host_down, 0);
 }
 
 static void define_node(RunIndex *index, NodeId node, HostId host)
@@ -250,13 +248,12 @@ static void suspected(RunIndex *index, const TraceRecord *record)
     NodeId node = record->u.SUSPECTED.peer;
     HostId host = node < index->node_host.count ? index->node_host.items[node] : HOST_NONE;
     if (host == HOST_NONE) return;
-    need_host(index, host);
-    SimTime down = index->host_down.items[host];
-    if (!down) down = index->cut_at;
-    SimSpan silence = record->u.SUSPECTED.silence;
-    if (!down) down = record->time > silence ? record->time - silence : 0;
+    SimTime since = clock_since(record->time, record->u.SUSPECTED.silence);
     const FailureStory *open = story_of(index, node);
-    if (open && open->down == down) return; /* others suspect it too */
+    if (open && open->suspect >= since) return; /* others suspect it too */
+    const Fault *fault = faults_behind(&index->faults, record);
+    SimTime down = fault ? fault->from : since;
+    if (open && open->down == down) return;
     array_push(
         NULL, &index->failures,
         (FailureStory){
@@ -278,20 +275,9 @@ static void elected(RunIndex *index, const TraceRecord *record, bool won)
 static void look_at_failures(RunIndex *index, const TraceRecord *record)
 {
     FailureStory *story;
+    faults_read(&index->faults, record);
     switch (record->type) {
     case TRACE_NODE_DEFINED: define_node(index, record->u.NODE_DEFINED.node, record->host); break;
-    case TRACE_PROCESS_STARTED:
-    case TRACE_PROCESS_THAWED:
-        need_host(index, record->host);
-        index->host_down.items[record->host] = 0;
-        break;
-    case TRACE_PROCESS_EXITED:
-    case TRACE_PROCESS_FROZEN:
-        need_host(index, record->host);
-        index->host_down.items[record->host] = record->time;
-        break;
-    case TRACE_NET_RULE_ADDED:
-    case TRACE_FIREWALL_ADDED: index->cut_at = record->time; break;
     case TRACE_SELF_REPL:
         need_host(index, record->host);
         if (record->u.SELF_REPL.primary != NODE_NONE)

@@ -8,6 +8,7 @@
 
 #include "sim/base/array.h"
 #include "sim/trace/client_end.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/trace.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
@@ -160,9 +161,8 @@ typedef struct RunIndex {
     ARRAY_OF(FailureStory) failures;
     ARRAY_OF(HostId) node_host;    /* by NodeId: where it was born */
     ARRAY_OF(NodeId) host_primary; /* by HostId: whom it replicates */
-    ARRAY_OF(SimTime) host_down;   /* by HostId: killed or frozen last; 0 runs */
-    ARRAY_OF(HostId) alone;        /* servers without cluster mode: their keys have no slots */
-    SimTime cut_at;                /* the network was changed last */
+    FaultList faults;
+    ARRAY_OF(HostId) alone; /* servers without cluster mode: their keys have no slots */
     ARRAY_OF(IndexQuestion) questions;
     RealIndex real;
 } RunIndex;

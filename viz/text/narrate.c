@@ -28,6 +28,8 @@ Narrator *narrator_create(const Trace *trace, Printer *printer)
 static void free_line(Line *line)
 {
     text_deinit(&line->word);
+    text_deinit(&line->fault[0]);
+    text_deinit(&line->fault[1]);
     mem_free(NULL, line, sizeof(*line));
 }
 

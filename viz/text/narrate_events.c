@@ -1,6 +1,9 @@
 /* narrate_events.c -- what happens to processes, and what operators ask, as lines.
  *
  * Called before the record is folded, so that the state says what was so before it. */
+#include "sim/base/hash.h"
+#include "sim/trace/fault.h"
+#include "sim/trace/names.h"
 #include "sim/trace/record.h"
 #include "viz/text/narrate_inside.h"
 
@@ -52,25 +55,12 @@ void narrator_append_role(const Narrator *narrator, const TraceRecord *record, T
     if (!self->known) return;
     if (self->flags & FLAG_REPLICA && self->primary != NODE_NONE) {
         text_append(out, " (replica of ");
-        phrase_node(&narrator->state, self->primary, out);
+        name_of_node(&narrator->state, self->primary, out);
         text_append(out, ")");
     } else if (self->slots != SLOTS_EMPTY) {
         text_append(out, " (primary of %" PRIu32 " slots)",
                     bitpool_members(narrator->state.slots, self->slots));
     }
-}
-
-/* Faults and repairs stand apart: what was going on before is told first. */
-static void add_fault_line(Narrator *narrator, const TraceRecord *record, LineKind kind)
-{
-    Line *line = narrator_line(kind);
-    for (uint32_t i = 0; i < narrator->lines.count; i++) {
-        Line *other = narrator->lines.items[i];
-        if (other->kind != kind && other->time < record->time) narrator_close_line(narrator, other);
-    }
-    if (kind == LINE_KILLED || kind == LINE_POWER || kind == LINE_SHUTDOWN || kind == LINE_FROZEN)
-        narrator_append_role(narrator, record, &line->word);
-    narrator_add(narrator, record, line);
 }
 
 static void forget_process(Narrator *narrator, HostId host)
@@ -83,12 +73,46 @@ static void forget_process(Narrator *narrator, HostId host)
     narrator->known.items[host] = 0;
 }
 
+/* Faults and recoveries stand apart: the lines of earlier events are completed first. */
+static void add_apart(Narrator *narrator, const TraceRecord *record, Line *line)
+{
+    for (uint32_t i = 0; i < narrator->lines.count; i++) {
+        Line *other = narrator->lines.items[i];
+        bool is_same = other->kind == line->kind && other->number == line->number;
+        if (!is_same && other->time < record->time) narrator_close_line(narrator, other);
+    }
+    narrator_add(narrator, record, line);
+}
+
+static void add_fault(Narrator *narrator, const TraceRecord *record)
+{
+    FaultKind started = fault_started_by(record);
+    Line *line = narrator_line(started != FAULT_NONE ? LINE_FAULT : LINE_RECOVERY);
+    if (fault_network_sentence(record, &narrator->state, &line->word)) {
+        line->kind = LINE_NETWORK;
+        narrator_flush(narrator);
+        narrator_add(narrator, record, line);
+        return;
+    }
+    fault_host_sentence(record, 1, &line->fault[0]);
+    fault_host_sentence(record, 2, &line->fault[1]);
+    /* Lines with the same sentence join. */
+    line->number = hash_bytes(HASH_START, text_chars(&line->fault[0]), line->fault[0].size);
+    if (started == FAULT_EXIT || started == FAULT_FREEZE)
+        narrator_append_role(narrator, record, &line->word);
+    add_apart(narrator, record, line);
+    if (started == FAULT_EXIT) forget_process(narrator, record->host);
+}
+
 static void tell_start(Narrator *narrator, const TraceRecord *record)
 {
     bool first = narrator_host(narrator, record)->node == NODE_NONE;
     bool fresh = record->u.PROCESS_STARTED.fresh;
     narrator->running++;
-    add_fault_line(narrator, record, first ? LINE_STARTED : fresh ? LINE_REBORN : LINE_RESTARTED);
+    add_apart(narrator, record,
+              narrator_line(first   ? LINE_STARTED
+                            : fresh ? LINE_REBORN
+                                    : LINE_RESTARTED));
 }
 
 static void tell_address(Narrator *narrator, const TraceRecord *record, LineKind kind, AddrId id)
@@ -97,42 +121,6 @@ static void tell_address(Narrator *narrator, const TraceRecord *record, LineKind
     const AddrState *addr = &narrator->state.addrs.items[id];
     text_append(&line->word, ": %u.%u.%u.%u:%u", addr->ip >> 24, addr->ip >> 16 & 255,
                 addr->ip >> 8 & 255, addr->ip & 255, addr->port);
-    narrator_add(narrator, record, line);
-}
-
-/* "needs 2.5" */
-static void append_thousandths(Text *out, uint32_t permille)
-{
-    uint32_t rest = permille % 1000;
-    int digits = 3;
-    text_append(out, "needs %" PRIu32, permille / 1000);
-    if (rest == 0) return;
-    for (; rest % 10 == 0; digits--) rest /= 10;
-    text_append(out, ".%0*" PRIu32, digits, rest);
-}
-
-static void tell_slowed(Narrator *narrator, const TraceRecord *record)
-{
-    Line *line = narrator_line(LINE_SLOWED);
-    uint32_t permille = record->u.PROCESS_SLOWED.permille;
-    if (permille == 1000) {
-        text_append(&line->word, "needs no longer than usual again");
-    } else {
-        append_thousandths(&line->word, permille);
-        text_append(&line->word, " times as long as usual for everything");
-    }
-    narrator_add(narrator, record, line);
-}
-
-static void tell_clock(Narrator *narrator, const TraceRecord *record)
-{
-    Line *line = narrator_line(LINE_CLOCK);
-    if (record->u.CLOCK_SET.by == 0) {
-        text_append(&line->word, "right again");
-    } else {
-        text_append_span(&line->word, record->u.CLOCK_SET.by);
-        text_append(&line->word, record->u.CLOCK_SET.behind ? " behind" : " ahead");
-    }
     narrator_add(narrator, record, line);
 }
 
@@ -147,8 +135,6 @@ static void tell_rules(Narrator *narrator, const TraceRecord *record)
 
 static bool tell_process(Narrator *narrator, const TraceRecord *record)
 {
-    static const LineKind ends[EXIT_COUNT] = {LINE_KILLED, LINE_POWER, LINE_SHUTDOWN, LINE_REFUSED,
-                                              LINE_ENDED};
     if (record->type == TRACE_HOST_ADDED || record->type == TRACE_CLIENT_ADDED) {
         array_push(NULL, &narrator->known, 0);
         array_push(NULL, &narrator->votes, 0);
@@ -159,20 +145,8 @@ static bool tell_process(Narrator *narrator, const TraceRecord *record)
                             record->u.CLUSTER_FORMED.nodes);
     } else if (record->type == TRACE_PROCESS_STARTED) {
         tell_start(narrator, record);
-    } else if (record->type == TRACE_PROCESS_EXITED) {
-        add_fault_line(narrator, record, ends[record->u.PROCESS_EXITED.reason]);
-        forget_process(narrator, record->host);
-    } else if (record->type == TRACE_PROCESS_FROZEN) {
-        add_fault_line(narrator, record, LINE_FROZEN);
-    } else if (record->type == TRACE_PROCESS_THAWED) {
-        add_fault_line(narrator, record, LINE_THAWED);
-    } else if (record->type == TRACE_PROCESS_SLOWED) {
-        tell_slowed(narrator, record);
-    } else if (record->type == TRACE_DISK_FULL) {
-        add_fault_line(narrator, record,
-                       record->u.DISK_FULL.full ? LINE_DISK_FULL : LINE_DISK_ROOM);
-    } else if (record->type == TRACE_CLOCK_SET) {
-        tell_clock(narrator, record);
+    } else if (fault_changes(record)) {
+        add_fault(narrator, record);
     } else if (record->type == TRACE_RESEEDED) {
         narrator_add(narrator, record, narrator_line(LINE_RESEEDED));
     } else if (record->type == TRACE_RULES_SET) {
@@ -294,7 +268,7 @@ static void append_named(const Narrator *narrator, TraceText text, Text *out)
                 node = (NodeId)k;
         }
         uint32_t size = run > 0 ? run : 1;
-        if (node != NODE_NONE) phrase_node(&narrator->state, node, out);
+        if (node != NODE_NONE) name_of_node(&narrator->state, node, out);
         else text_append_bytes(out, text.chars + i, size);
         i += size;
     }
@@ -327,9 +301,7 @@ static void tell_reply(Narrator *narrator, const TraceRecord *record)
 
 void narrator_event(Narrator *narrator, const TraceRecord *record)
 {
-    if (tell_process(narrator, record) || tell_operator(narrator, record) ||
-        narrator_network(narrator, record))
-        return;
+    if (tell_process(narrator, record) || tell_operator(narrator, record)) return;
     if (record->type == TRACE_CALL_SENT) emit_call(narrator, record);
     else if (record->type == TRACE_CALL_REPLIED) tell_reply(narrator, record);
     else narrator_cluster(narrator, record);

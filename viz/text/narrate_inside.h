@@ -49,8 +49,6 @@ void narrator_flush(Narrator *narrator);
 
 /* narrate_events.c: what the record says of processes, operators, network and cluster, as lines. */
 void narrator_event(Narrator *narrator, const TraceRecord *record);
-/* narrate_network.c: true when the record was of that sort. */
-bool narrator_network(Narrator *narrator, const TraceRecord *record);
 /* narrate_cluster.c: what is left. */
 void narrator_cluster(Narrator *narrator, const TraceRecord *record);
 

@@ -41,6 +41,7 @@ typedef struct Line {
     uint64_t number, total;
     SimSpan span;
     Text word;      /* a reason, a command, a whole sentence */
+    Text fault[2];  /* fault_host_sentence() for one host, and for several */
     uint32_t topic; /* so much of `word` must be equal for lines to become a crowd */
     bool crowd;     /* made of several lines */
     bool closed;    /* takes in nothing more */
@@ -49,10 +50,5 @@ typedef struct Line {
 const PhraseRow *phrase_row(LineKind kind);
 /* The sentence of the line; names come from the state. */
 void phrase_text(const Line *line, const TraceState *state, Text *out);
-/* The name of its host; "the former n1" for a node that has been replaced there. */
-void phrase_node(const TraceState *state, NodeId node, Text *out);
-/* "n1", "n2, n3 and n5", "n2-n6", "57 nodes". */
-void phrase_hosts(const TraceState *state, const uint64_t *hosts, Text *out);
-void phrase_nodes(const TraceState *state, const uint64_t *nodes, Text *out);
 
 #endif

@@ -18,6 +18,7 @@ static void init(Metrics *measure)
     measure->since = measure->workload_since = SIM_TIME_NEVER;
     measure->slot_since = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slot_since));
     for (uint32_t i = 0; i < SLOT_COUNT; i++) measure->slot_since[i] = SIM_TIME_NEVER;
+    state_init(&measure->names, NULL);
     tally_init(&measure->by_machine, TALLY_SUM);
     tally_init(&measure->by_slot, TALLY_SUM);
     tally_init(&measure->slot_times, TALLY_SUM);
@@ -36,6 +37,8 @@ static void deinit(Metrics *measure)
     array_deinit(NULL, &measure->vain);
     array_deinit(NULL, &measure->down);
     array_deinit(NULL, &measure->calls);
+    state_deinit(&measure->names);
+    faults_deinit(&measure->faults);
     array_deinit(NULL, &measure->marks);
     array_deinit(NULL, &measure->open_marks);
     tally_deinit(&measure->by_machine);
@@ -287,10 +290,12 @@ static void take_redirection(Metrics *measure, const TraceRecord *record)
     count_slot(measure, record->time, record->u.REDIRECTED.slot, what, 1);
 }
 
-static void set_name(Metrics *measure, HostId host, TraceText name)
+static void set_name(Metrics *measure, HostId host, TraceText name, TraceText zone)
 {
-    Machine *machine = machine_at(measure, host);
-    snprintf(machine->name, sizeof(machine->name), "%.*s", (int)name.size, name.chars);
+    machine_at(measure, host);
+    HostState *row = state_need_host(&measure->names, host);
+    snprintf(row->name, sizeof(row->name), "%.*s", (int)name.size, name.chars);
+    snprintf(row->zone, sizeof(row->zone), "%.*s", (int)zone.size, zone.chars);
 }
 
 /* Names are known of all. */
@@ -316,9 +321,11 @@ static void take(Metrics *measure, const TraceRecord *record)
     case TRACE_REDIRECTED: take_redirection(measure, record); break;
     case TRACE_CONN_ENDED: take_connection(measure, record); break;
     case TRACE_MSG_SENT: take_message(measure, record); break;
-    case TRACE_HOST_ADDED: set_name(measure, record->host, record->u.HOST_ADDED.name); break;
+    case TRACE_HOST_ADDED:
+        set_name(measure, record->host, record->u.HOST_ADDED.name, record->u.HOST_ADDED.zone);
+        break;
     case TRACE_CLIENT_ADDED:
-        set_name(measure, record->host, record->u.CLIENT_ADDED.name);
+        set_name(measure, record->host, record->u.CLIENT_ADDED.name, record->u.CLIENT_ADDED.zone);
         machine_at(measure, record->host)->is_client = true;
         measure->has_clients = true;
         break;
@@ -380,7 +387,7 @@ SimSpan metrics_tick(const Metrics *measure)
 const char *metrics_name(const Metrics *measure, HostId host)
 {
     SIM_ASSERT(host < measure->machines.count);
-    return measure->machines.items[host].name;
+    return host < measure->names.hosts.count ? measure->names.hosts.items[host].name : "";
 }
 
 static bool is_of(const Machine *machine, MetricKind kind)
@@ -392,7 +399,8 @@ HostId metrics_find(const Metrics *measure, MetricKind kind, const char *name)
 {
     for (uint32_t i = 0; i < measure->machines.count; i++) {
         const Machine *machine = &measure->machines.items[i];
-        if (is_of(machine, kind) && strcmp(machine->name, name) == 0) return (HostId)i;
+        if (is_of(machine, kind) && strcmp(metrics_name(measure, (HostId)i), name) == 0)
+            return (HostId)i;
     }
     return HOST_NONE;
 }
@@ -409,7 +417,7 @@ void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out)
                     at == 0         ? ""
                     : at + 1 == all ? " and "
                                     : ", ",
-                    measure->machines.items[i].name);
+                    metrics_name(measure, (HostId)i));
         at++;
     }
     if (all > SHOWN) text_append(out, " and %u more", all - SHOWN);

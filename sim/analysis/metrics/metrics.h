@@ -66,7 +66,7 @@ typedef struct MetricsRows {
 
 /* What happened to the cluster meanwhile, for whoever draws or lists the measures over time. */
 typedef enum AnnotationKind {
-    ANNOTATION_FAULT,    /* a process is down or stopped, the network is cut or worse */
+    ANNOTATION_FAULT,    /* sim/trace/fault.h */
     ANNOTATION_FAILOVER, /* a replica becomes the primary */
     ANNOTATION_OPERATION /* an operator's work, as "reshard" */
 } AnnotationKind;
@@ -75,7 +75,7 @@ typedef struct Annotation {
     SimTime from, to; /* SIM_TIME_NEVER: it has not ended; a takeover has no length */
     AnnotationKind kind;
     HostId host;   /* FAULT of a process, TAKEOVER; else HOST_NONE */
-    char text[64]; /* "n1 is down" */
+    char text[64]; /* "n1 killed" */
 } Annotation;
 
 typedef struct Metrics Metrics; /* opaque; sim/analysis/metrics/metrics.c */

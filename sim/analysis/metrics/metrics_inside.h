@@ -15,7 +15,9 @@
 #include "sim/base/bins.h"
 #include "sim/base/ids.h"
 #include "sim/trace/client_end.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/lag.h"
+#include "sim/trace/state.h"
 
 /* A key of a tally is the number of a client, node or slot, and what is counted of it: a bin of times
  * of operations that ended well, or one of METRIC_COUNTS. */
@@ -42,7 +44,6 @@ typedef struct Rhythm { /* of a workload, from the operations that have ended */
 } Rhythm;
 
 typedef struct Machine {
-    char name[24];
     bool is_client;
     uint32_t weight; /* of its operations; 0 is 1 */
     Stretches vain;  /* without service */
@@ -71,9 +72,7 @@ typedef struct Pending { /* a request that has waited for OVERDUE at the end of 
 
 typedef struct MarkPlace { /* a mark that has not ended */
     uint32_t mark;
-    AnnotationKind kind;
-    uint64_t of;  /* the host, the rule of the network, or the operation */
-    bool is_down; /* a process that has exited */
+    uint64_t of; /* the index of its fault, or the number of its operation */
 } MarkPlace;
 
 struct Metrics {
@@ -86,6 +85,7 @@ struct Metrics {
     uint64_t only[BITSET_WORDS_HOSTS]; /* is_limited: whose records count */
     SimTime first, last; /* operations of workloads ended between; first > last: none */
     ARRAY_OF(Machine) machines;
+    TraceState names;             /* only the names and zones of its hosts are set */
     Stretches *slots;             /* SLOT_COUNT: without service */
     Stretches vain;               /* of all clients */
     uint32_t running, running_ok; /* nodes; and of them those that say cluster_state:ok */
@@ -104,6 +104,7 @@ struct Metrics {
     ARRAY_OF(Pending) pending;    /* the oldest first */
     /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
     SimTime since, workload_since, *slot_since;
+    FaultList faults;
     ARRAY_OF(Annotation) marks;
     ARRAY_OF(MarkPlace) open_marks;
 };

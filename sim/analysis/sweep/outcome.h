@@ -9,7 +9,7 @@ typedef struct Outcome {
     uint32_t held, failed; /* expects */
     uint32_t failovers;    /* elections that were won */
     bool has_failover;
-    SimSpan failover; /* from the last fault before the first election that was won, to its end */
+    SimSpan failover; /* to the first election that was won, from the fault that caused it */
     /* Worth a look: the first expect that failed, else an election that was refused or ran out of time, else
      * the first one that was won, else the end. */
     SimTime moment;

@@ -6,6 +6,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 
 #include <stdio.h>
@@ -285,21 +286,12 @@ static uint64_t key_of(const TraceRecord *record)
 {
     uint64_t key = hash_u64(hash_u64(HASH_START, record->type), record->host);
     switch ((int)record->type) {
-    case TRACE_PROCESS_STARTED:
-    case TRACE_PROCESS_EXITED:
-    case TRACE_PROCESS_FROZEN:
-    case TRACE_PROCESS_THAWED:
-    case TRACE_PROCESS_SLOWED:
-    case TRACE_DISK_FULL:
-    case TRACE_NET_RULE_ADDED:
-    case TRACE_NET_RULE_REMOVED:
-    case TRACE_FIREWALL_ADDED:
     case TRACE_ELECTION_STARTED:
     case TRACE_ELECTION_WON: return key;
     case TRACE_FAILED: return hash_u64(key, record->u.FAILED.peer);
     case TRACE_ROLE_CHANGED: return hash_u64(key, record->u.ROLE_CHANGED.primary);
     case TRACE_SELF_STATE: return hash_u64(key, record->u.SELF_STATE.state);
-    default: return 0;
+    default: return fault_changes(record) ? key : 0;
     }
 }
 

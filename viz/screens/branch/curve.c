@@ -3,6 +3,7 @@
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/quote.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "viz/screens/branch/spans.h"
 
@@ -31,13 +32,6 @@ static void write_record(const Curve *curve, const TraceRecord *record, char *ou
     text_deinit(&line);
 }
 
-static bool is_fault(const TraceRecord *record)
-{
-    return record->type == TRACE_PROCESS_EXITED || record->type == TRACE_PROCESS_FROZEN ||
-           record->type == TRACE_PROCESS_SLOWED || record->type == TRACE_NET_RULE_ADDED ||
-           record->type == TRACE_DISK_FULL;
-}
-
 /* What the trace names as the cause; that something came earlier makes it none. */
 static void write_cause(const Curve *curve, const TraceRecord *record, char *out, size_t size)
 {
@@ -46,7 +40,7 @@ static void write_cause(const Curve *curve, const TraceRecord *record, char *out
     if (seq == 0 && record->type == TRACE_SUSPECTED)
         seq = model_fault_behind(&curve->model, record);
     if (seq == 0 || seq >= record->seq) {
-        snprintf(out, size, "%s", is_fault(record) ? "a fault from outside" : "");
+        snprintf(out, size, "%s", fault_started_by(record) != FAULT_NONE ? "injected fault" : "");
         return;
     }
     trace_get(curve->trace, seq, &cause);
@@ -68,7 +62,7 @@ static void add_steps(Curve *curve)
         trace_get(curve->trace, step.record, &record);
         write_record(curve, &record, step.what, sizeof(step.what));
         write_cause(curve, &record, step.after, sizeof(step.after));
-        step.is_fault = is_fault(&record);
+        step.is_fault = fault_started_by(&record) != FAULT_NONE;
         array_push(NULL, &curve->steps, step);
     }
 }
@@ -140,7 +134,7 @@ static void add_owners(Curve *curve)
     for (uint32_t i = 0; i < spans.count; i++) {
         const ServiceSpan *span = &spans.items[i];
         bool is_served = span->host < curve->model.state.hosts.count;
-        const char *name = is_served ? curve->model.state.hosts.items[span->host].name : "nobody";
+        const char *name = is_served ? curve->model.state.hosts.items[span->host].name : "no owner";
         LaneSpan *added = add_span(curve, lane, span->from, span->to, name);
         if (is_served) added->shard = shard;
     }

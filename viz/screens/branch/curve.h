@@ -23,7 +23,7 @@ typedef struct CurveStep {
     SimTime time;
     uint64_t record;
     uint32_t from, to; /* percent, before and after */
-    char what[120];    /* "n1 dies (killed)" */
+    char what[120];    /* "n1 is killed (kill -9)" */
     char after[120];   /* what led to it; "" */
     bool is_fault;     /* it came from outside, and the run can be played without it */
 } CurveStep;

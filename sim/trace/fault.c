@@ -1,0 +1,141 @@
+/* fault.c -- pairs the starts of faults with their ends; see fault.h. */
+#include "sim/trace/fault.h"
+
+#include "sim/base/bitset.h"
+#include "sim/trace/record.h"
+
+/* The kind of fault that records of this type start or end. */
+static FaultKind kind_of(const TraceRecord *record)
+{
+    switch (record->type) {
+    case TRACE_PROCESS_EXITED:
+    case TRACE_PROCESS_STARTED: return FAULT_EXIT;
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED: return FAULT_FREEZE;
+    case TRACE_PROCESS_SLOWED: return FAULT_SLOW;
+    case TRACE_DISK_FULL: return FAULT_DISK_FULL;
+    case TRACE_CLOCK_SET: return FAULT_CLOCK;
+    case TRACE_NET_RULE_ADDED:
+    case TRACE_FIREWALL_ADDED:
+    case TRACE_NET_RULE_REMOVED: return FAULT_NETWORK;
+    default: return FAULT_NONE;
+    }
+}
+
+FaultKind fault_started_by(const TraceRecord *record)
+{
+    switch (record->type) {
+    case TRACE_PROCESS_STARTED:
+    case TRACE_PROCESS_THAWED:
+    case TRACE_NET_RULE_REMOVED: return FAULT_NONE;
+    case TRACE_PROCESS_SLOWED:
+        return record->u.PROCESS_SLOWED.permille != 1000 ? FAULT_SLOW : FAULT_NONE;
+    case TRACE_DISK_FULL: return record->u.DISK_FULL.full ? FAULT_DISK_FULL : FAULT_NONE;
+    case TRACE_CLOCK_SET: return record->u.CLOCK_SET.by > 0 ? FAULT_CLOCK : FAULT_NONE;
+    default: return kind_of(record);
+    }
+}
+
+bool fault_changes(const TraceRecord *record)
+{
+    return kind_of(record) != FAULT_NONE;
+}
+
+/* A host has at most one fault of each kind: slow(3) ends slow(2). An exit also ends a freeze. */
+static bool ends(const TraceRecord *record, const Fault *fault)
+{
+    if (fault->rule)
+        return record->type == TRACE_NET_RULE_REMOVED &&
+               record->u.NET_RULE_REMOVED.rule == fault->rule->rule;
+    FaultKind kind = kind_of(record);
+    return record->host == fault->host &&
+           (kind == fault->kind || (kind == FAULT_EXIT && fault->kind == FAULT_FREEZE));
+}
+
+void faults_read(FaultList *faults, const TraceRecord *record)
+{
+    if (record->type == TRACE_NODE_DEFINED) {
+        while (faults->nodes.count <= record->u.NODE_DEFINED.node)
+            array_push(NULL, &faults->nodes, (FaultNode){record->seq, record->host});
+    }
+    if (!fault_changes(record)) return;
+    for (uint32_t i = rule_begins(record) ? 0 : faults->active.count; i-- > 0;) {
+        Fault *fault = &faults->all.items[faults->active.items[i]];
+        if (!ends(record, fault)) continue;
+        fault->end_seq = record->seq;
+        fault->to = record->time;
+        fault->is_final = record->type == TRACE_PROCESS_STARTED && record->u.PROCESS_STARTED.fresh;
+        array_remove(&faults->active, i);
+    }
+    Fault fault = {.seq = record->seq,
+                   .end_seq = UINT64_MAX,
+                   .from = record->time,
+                   .to = SIM_TIME_NEVER,
+                   .kind = fault_started_by(record),
+                   .host = record->host};
+    if (fault.kind == FAULT_NONE) return;
+    if (fault.kind == FAULT_NETWORK) {
+        fault.host = HOST_NONE;
+        fault.rule = mem_alloc(NULL, sizeof(*fault.rule));
+        rule_read(record, fault.rule, NULL); /* trace_read() has refused malformed rules */
+    }
+    array_push(NULL, &faults->active, faults->all.count);
+    array_push(NULL, &faults->all, fault);
+}
+
+void faults_deinit(FaultList *faults)
+{
+    for (uint32_t i = 0; i < faults->all.count; i++)
+        mem_free(NULL, faults->all.items[i].rule, sizeof(NetRuleState));
+    array_deinit(NULL, &faults->all);
+    array_deinit(NULL, &faults->active);
+    array_deinit(NULL, &faults->nodes);
+}
+
+/* What a fault does to the replies that one node expects from another. */
+typedef enum Impact { IMPACT_NONE, IMPACT_DELAYS, IMPACT_BLOCKS } Impact;
+
+static Impact impact_of_rule(const NetRuleState *rule, HostId a, HostId b, SimSpan silence)
+{
+    bool is_between = (bitset_has(rule->from, a) && bitset_has(rule->to, b)) ||
+                      (bitset_has(rule->from, b) && bitset_has(rule->to, a));
+    if (!is_between || rule->port == PORT_CLIENTS) return IMPACT_NONE;
+    if (rule_stops(rule)) return IMPACT_BLOCKS;
+    /* After a lost connection, a handshake and a ping cross the link four times. */
+    bool is_slow = rule->latency + rule->jitter >= silence / 4 || rule->bytes_per_s > 0;
+    return rule->only_new || rule->loss_ppm > 0 || is_slow ? IMPACT_DELAYS : IMPACT_NONE;
+}
+
+static Impact impact_of(const Fault *fault, const TraceRecord *suspicion, FaultNode peer)
+{
+    SimSpan silence = suspicion->u.SUSPECTED.silence;
+    SimTime since = clock_since(suspicion->time, silence);
+    bool at_peer = fault->host == peer.host, at_observer = fault->host == suspicion->host;
+    if (at_peer && fault->is_final && fault->seq > peer.seq) return IMPACT_BLOCKS;
+    if (fault->to <= since) return IMPACT_NONE;
+    switch (fault->kind) {
+    case FAULT_EXIT: return at_peer ? IMPACT_BLOCKS : IMPACT_NONE;
+    case FAULT_FREEZE: return at_peer ? IMPACT_BLOCKS : at_observer ? IMPACT_DELAYS : IMPACT_NONE;
+    case FAULT_SLOW: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;
+    /* Only the jump matters: it makes a pending ping look old. */
+    case FAULT_CLOCK: return at_observer && fault->from >= since ? IMPACT_DELAYS : IMPACT_NONE;
+    case FAULT_NETWORK: return impact_of_rule(fault->rule, suspicion->host, peer.host, silence);
+    case FAULT_DISK_FULL:
+    case FAULT_NONE: break;
+    }
+    return IMPACT_NONE;
+}
+
+const Fault *faults_behind(const FaultList *faults, const TraceRecord *suspicion)
+{
+    const Fault *delay = NULL;
+    NodeId peer = suspicion->u.SUSPECTED.peer;
+    uint32_t count = peer < faults->nodes.count ? array_until(&faults->all, suspicion->seq) : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        Impact impact = impact_of(fault, suspicion, faults->nodes.items[peer]);
+        if (impact == IMPACT_BLOCKS) return fault;
+        if (impact == IMPACT_DELAYS) delay = fault;
+    }
+    return delay;
+}

@@ -1,0 +1,80 @@
+/* fault.h -- what a fault is: which records start and end one, and how users read them.
+ *
+ * A fault is a process that has exited, is frozen or is slowed, a full disk, a wrong clock, or a rule of the network:
+ * a cut, a degraded link or a firewall. fault.c has the list, and fault_text.c the texts. */
+#ifndef TRACE_FAULT_H
+#define TRACE_FAULT_H
+
+#include "sim/base/array.h"
+#include "sim/trace/netrule.h"
+
+typedef enum FaultKind {
+    FAULT_NONE,
+    FAULT_EXIT,
+    FAULT_FREEZE,
+    FAULT_SLOW,
+    FAULT_DISK_FULL,
+    FAULT_CLOCK,
+    FAULT_NETWORK
+} FaultKind;
+
+/* The kind of fault that this record starts, or FAULT_NONE. slow(1), free_disk() and a corrected clock end faults, so
+ * their records start none. */
+FaultKind fault_started_by(const TraceRecord *record);
+/* Does the record start or end a fault? Every start of a process counts. */
+bool fault_changes(const TraceRecord *record);
+
+typedef struct Fault {
+    uint64_t seq, end_seq; /* its first and last record; end_seq is UINT64_MAX while it lasts */
+    SimTime from, to;      /* `to` is SIM_TIME_NEVER while it lasts */
+    FaultKind kind;
+    HostId host;        /* HOST_NONE for FAULT_NETWORK */
+    bool is_final;      /* FAULT_EXIT: the host came back as another node */
+    NetRuleState *rule; /* FAULT_NETWORK, otherwise NULL; owned by the list */
+} Fault;
+
+typedef struct FaultNode {
+    uint64_t seq; /* the record that defined it */
+    HostId host;
+} FaultNode;
+
+/* The faults of a run, in the order of their starts. All zero is empty. */
+typedef struct FaultList {
+    ARRAY_OF(Fault) all;
+    ARRAY_OF(uint32_t) active; /* indices of those that last */
+    ARRAY_OF(FaultNode) nodes; /* by NodeId */
+} FaultList;
+
+/* Reads the next record of a trace; it may be of any type. */
+void faults_read(FaultList *faults, const TraceRecord *record);
+void faults_deinit(FaultList *faults); /* leaves the list empty */
+
+/* The fault that explains a SUSPECTED record, or NULL. A node that gets no reply cannot know why, so the trace names
+ * no cause. The result is the first fault that blocked all replies during the silence; if there is none, the last one
+ * that could delay them. */
+const Fault *faults_behind(const FaultList *faults, const TraceRecord *suspicion);
+
+/* Is it in force right after record `seq`? */
+static inline bool fault_is_active(const Fault *fault, uint64_t seq)
+{
+    return fault->seq <= seq && seq < fault->end_seq;
+}
+
+/* Is it a cut, or a firewall that drops everything for a port? */
+static inline bool fault_is_cut(const Fault *fault)
+{
+    return fault->rule && rule_stops(fault->rule);
+}
+
+/* The short label of the fault that the record starts: "n1 killed", "n3 slowed ×2.5", "cut: n2 | n5". Only names and
+ * zones are read from the state. */
+void fault_label(const TraceRecord *record, const TraceState *state, Text *out);
+
+/* The sentence of a record that starts or ends a fault of `host_count` hosts, without its subject: "is killed
+ * (kill -9)", "have free disk space again". Returns false for all other records, and for PROCESS_STARTED. */
+bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *out);
+/* The sentence of a record that adds or removes a rule of the network. Returns false for all other records, and for
+ * the removal of a rule that `state` does not have. */
+bool fault_network_sentence(const TraceRecord *record, const TraceState *state, Text *out);
+
+#endif
