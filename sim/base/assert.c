@@ -14,7 +14,7 @@ void assert_set_context(const AssertContext *context)
 
 _Noreturn void assert_fail(const char *expression, const char *file, int line)
 {
-    fprintf(stderr, "slotscope: internal error: %s does not hold (%s:%d)\n", expression, file,
+    fprintf(stderr, "slotscope: internal error: assertion %s failed (%s:%d)\n", expression, file,
             line);
     if (current && current->now_ns && current->event_count) {
         uint64_t now = *current->now_ns;

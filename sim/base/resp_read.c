@@ -112,20 +112,20 @@ static RespStatus take_body(Reader *reader, uint32_t index, Slice line, bool ver
         value->integer = line.chars[0] == 't';
         return RESP_DONE;
     case RESP_INTEGER:
-        if (!is_number) return fail(reader, "an integer is wanted");
+        if (!is_number) return fail(reader, "expected an integer");
         value->integer = number;
         return RESP_DONE;
     case RESP_BULK:
-        if (!is_number) return fail(reader, "a length is wanted");
+        if (!is_number) return fail(reader, "expected a length");
         return take_bulk(reader, value, number, verbatim);
     case RESP_ARRAY:
     case RESP_MAP:
     case RESP_SET:
     case RESP_PUSH:
-        if (!is_number) return fail(reader, "a count is wanted");
+        if (!is_number) return fail(reader, "expected a count");
         return take_children(reader, index, number, depth);
     }
-    return fail(reader, "no such kind");
+    return fail(reader, "unknown type");
 }
 
 static RespStatus take_value(Reader *reader, uint32_t depth)

@@ -25,8 +25,8 @@ bool keys_read(Slice text, KeyPattern *keys, Error *err)
     unsigned long long low, high;
     int used = 0;
     if (text.size == 0 || text.size >= WORKLOAD_KEY_SIZE || memchr(text.chars, '\0', text.size)) {
-        return error_set(err, "keys \"%.*s\" must have 1 to %d letters", (int)text.size, text.chars,
-                         WORKLOAD_KEY_SIZE - 1);
+        return error_set(err, "keys \"%.*s\" must have 1 to %d characters", (int)text.size,
+                         text.chars, WORKLOAD_KEY_SIZE - 1);
     }
     snprintf(pattern, sizeof(pattern), "%.*s", (int)text.size, text.chars);
     const char *open = range_of(pattern), *close = open ? strchr(open, '}') : NULL;
@@ -36,7 +36,7 @@ bool keys_read(Slice text, KeyPattern *keys, Error *err)
     }
     bool read = sscanf(open, "{%15llu..%15llu}%n", &low, &high, &used) == 2;
     if (!read || open + used != close + 1 || low > high) {
-        return error_set(err, "keys \"%s\" must have a range as {1..500}", pattern);
+        return error_set(err, "keys \"%s\" must have a range such as {1..500}", pattern);
     }
     keys->has_number = true;
     keys->low = low;

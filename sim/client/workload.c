@@ -268,13 +268,14 @@ static bool check_weight(const WorkloadConfig *config, Error *err)
 {
     if (config->weight <= 1) return true;
     if (config->weight > WORKLOAD_WEIGHT_MAX)
-        return error_set(err, "one request stands for %d at most, not %u", WORKLOAD_WEIGHT_MAX,
+        return error_set(err, "the weight of a client is at most %d, not %u", WORKLOAD_WEIGHT_MAX,
                          config->weight);
     if (config->msets + config->mgets + config->dels > 0)
-        return error_set(err, "a client with a weight sends SET and GET only; leave mset, mget and "
-                              "del out of its mix");
+        return error_set(err, "a client with a weight sends SET and GET only; remove mset, mget "
+                              "and del from its mix");
     return config->pipeline <= 1 ||
-           error_set(err, "a client with a weight has no pipeline; leave out one of the two");
+           error_set(err,
+                     "a client with a weight cannot use a pipeline; remove one of the two options");
 }
 
 static bool check_several(const WorkloadConfig *config, Error *err)
@@ -285,7 +286,7 @@ static bool check_several(const WorkloadConfig *config, Error *err)
                          WORKLOAD_SEVERAL);
     }
     if (config->pipeline > WORKLOAD_PIPELINE)
-        return error_set(err, "at most %d operations leave together", WORKLOAD_PIPELINE);
+        return error_set(err, "a pipeline has at most %d operations", WORKLOAD_PIPELINE);
     if (config->value_most > WORKLOAD_VALUE_MAX || config->value_least > WORKLOAD_VALUE_MAX)
         return error_set(err, "a value of a workload has at most %u bytes", WORKLOAD_VALUE_MAX);
     return true;
@@ -297,7 +298,7 @@ static bool check_times(const WorkloadConfig *config, Error *err)
     const SimSpan times[] = {config->timeout, config->pause, config->refresh_every};
     for (uint32_t i = 0; i < ARRAY_LENGTH(times); i++) {
         if (times[i] > 0 && times[i] < SIM_MS)
-            return error_set(err, "the times of a workload are at least 1 ms");
+            return error_set(err, "the durations of a workload must be at least 1 ms");
     }
     return true;
 }
@@ -310,8 +311,10 @@ bool workload_check(const WorkloadConfig *config, Slice keys, Error *err)
     uint64_t sum = 0;
     uint32_t more = config->weight > 10 ? 10 : config->weight > 1 ? config->weight : 1;
     if (config->rate > WORKLOAD_RATE_MAX * more || config->loops > WORKLOAD_LOOPS_MAX * more) {
-        return error_set(err, "a workload has at most %u operations a second, or 1 to %u at once",
-                         WORKLOAD_RATE_MAX * more, WORKLOAD_LOOPS_MAX * more);
+        return error_set(
+            err,
+            "a workload has at most %u operations per second, or 1 to %u concurrent operations",
+            WORKLOAD_RATE_MAX * more, WORKLOAD_LOOPS_MAX * more);
     }
     if (!check_weight(config, err)) return false;
     for (uint32_t i = 0; i < ARRAY_LENGTH(weights); i++) {
@@ -322,7 +325,7 @@ bool workload_check(const WorkloadConfig *config, Slice keys, Error *err)
         return error_set(err, "the weights of a workload's commands are 0 to 1000000, not all 0");
     }
     if (config->policy >= POLICY_COUNT)
-        return error_set(err, "client library %d is not known", (int)config->policy);
+        return error_set(err, "client library %d is unknown", (int)config->policy);
     if (!check_times(config, err) || !check_several(config, err)) return false;
     if (!keys_read(keys, &pattern, err)) return false;
     uint64_t count = pattern.high - pattern.low + 1;

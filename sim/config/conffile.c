@@ -124,7 +124,7 @@ static bool advise_unit(Slice name, const char *value, Error *advice)
     SimSpan span;
     for (uint32_t i = 0; i < ARRAY_LENGTH(times); i++) {
         if (!slice_is(name, times[i].name) || !text_parse_span(value, &span, NULL)) continue;
-        error_set(advice, "%s is a number of %s, without a unit: %" PRIu64 ", not '%s'",
+        error_set(advice, "%s must be a number of %s, without a unit: %" PRIu64 ", not '%s'",
                   times[i].name, times[i].word, span / times[i].unit, value);
         return span % times[i].unit == 0;
     }
@@ -137,7 +137,7 @@ static bool advise_comment(Slice name, const Slices *words, Error *advice)
     for (uint32_t i = 1; i < words->count; i++) {
         if (words->items[i].size == 0 || words->items[i].chars[0] != '#') continue;
         return !error_set(
-            advice, "redis-server takes no comment behind %.*s; the # needs a line of its own",
+            advice, "redis-server allows no comment after %.*s; the # needs a line of its own",
             (int)name.size, name.chars);
     }
     return false;
@@ -149,19 +149,19 @@ static bool advise_letters(Slice name, Error *advice)
     static const struct {
         const char *chars, *what;
     } letters[] = {
-        {"\xEF\xBB\xBF", "a byte order mark (U+FEFF), which editors show as nothing"},
-        {"\xC2\xA0", "a blank that is no space (U+00A0)"},
-        {"\xE2\x80\x8B", "a blank without width (U+200B)"},
-        {"\xE2\x80\x93", "a dash that is no hyphen (U+2013)"},
-        {"\xE2\x80\x91", "a hyphen of another kind (U+2011)"},
+        {"\xEF\xBB\xBF", "a byte order mark (U+FEFF), which is invisible in editors"},
+        {"\xC2\xA0", "a no-break space (U+00A0)"},
+        {"\xE2\x80\x8B", "a zero-width space (U+200B)"},
+        {"\xE2\x80\x93", "an en dash (U+2013)"},
+        {"\xE2\x80\x91", "a non-breaking hyphen (U+2011)"},
     };
     for (uint32_t i = 0; i < ARRAY_LENGTH(letters); i++) {
         uint32_t size = (uint32_t)strlen(letters[i].chars);
         for (uint32_t at = 0; at + size <= name.size; at++) {
             if (memcmp(name.chars + at, letters[i].chars, size) != 0) continue;
             return !error_set(advice,
-                              "the name of the directive has %s; redis-server takes it for "
-                              "a part of the name, so delete it",
+                              "the name of the directive has %s; redis-server reads it as part of "
+                              "the name, so delete it",
                               letters[i].what);
         }
     }
@@ -222,7 +222,7 @@ static bool check_whole(const Reading *reading)
     error_set(&problem->advice,
               reading->config->cluster_enabled
                   ? "replicaof is not possible in cluster mode; CLUSTER REPLICATE makes a replica"
-                  : "replicaof: a virtual server without cluster mode follows nobody");
+                  : "replicaof: a virtual server without cluster mode cannot be a replica");
     return error_set(&problem->reason, "replicaof directive not allowed in cluster mode");
 }
 
@@ -278,16 +278,16 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     if (tls == TLS_ON)
         return refuse(
             reading->problem, "Bad directive or wrong number of arguments",
-            "a virtual node speaks no TLS; leave the line out, and say port for its port");
+            "a virtual node does not support TLS; remove the line, and set the port with port");
     if (is_of_old(first) && words->count == 2) return true;
     if (slice_is(first, "user") && words->count > 1) return true; /* sim/server/auth.c obeys it */
     if (slice_is(first, "loadmodule") && words->count > 1)
         return refuse(reading->problem, "Module loading failed",
-                      "a virtual node has no modules; leave the line out");
+                      "a virtual node does not support modules; remove the line");
     if (slice_is(first, "port") && words->count == 2 && slice_is(words->items[1], "0"))
         return refuse(
-            reading->problem, "Slotscope speaks no TLS, so it needs a port without",
-            "port 0 leaves TLS only, which a virtual node does not speak: write port 6379");
+            reading->problem, "Slotscope does not support TLS, so it needs a plain TCP port",
+            "port 0 leaves TLS only, which a virtual node does not support: write port 6379");
     if (slice_is(first, "rename-command")) /* sim/server/rename.c obeys it */
         return words->count == 3 ||
                refuse(reading->problem, "wrong number of arguments",

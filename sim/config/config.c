@@ -335,19 +335,19 @@ static bool set_directive(NodeConfig *config, const Directive *directive, const 
     switch (directive->kind) {
     case VALUE_BOOL:
         if (!read_bool(text, &value)) {
-            return error_set(err, "%s is 'yes' or 'no', not '%s'", directive->name, text);
+            return error_set(err, "%s must be 'yes' or 'no', not '%s'", directive->name, text);
         }
         break;
     case VALUE_FSYNC:
         if (!read_word(text, FSYNC_WORDS, ARRAY_LENGTH(FSYNC_WORDS), &value)) {
-            return error_set(err, "%s is 'no', 'always' or 'everysec', not '%s'", directive->name,
-                             text);
+            return error_set(err, "%s must be 'no', 'always' or 'everysec', not '%s'",
+                             directive->name, text);
         }
         break;
     case VALUE_POLICY:
         if (!read_word(text, POLICY_WORDS, ARRAY_LENGTH(POLICY_WORDS), &value)) {
             return error_set(err,
-                             "%s is 'noeviction', 'allkeys-' or 'volatile-' with 'lru', "
+                             "%s must be 'noeviction', 'allkeys-' or 'volatile-' with 'lru', "
                              "'lfu' or 'random', or 'volatile-ttl', not '%s'",
                              directive->name, text);
         }
@@ -355,20 +355,21 @@ static bool set_directive(NodeConfig *config, const Directive *directive, const 
     case VALUE_U32:
     case VALUE_SPAN:
         if (!read_number(text, &value)) {
-            return error_set(err, "%s is a number, not '%s'", directive->name, text);
+            return error_set(err, "%s must be a number, not '%s'", directive->name, text);
         }
         break;
     case VALUE_OR_OFF:
         if (strcmp(text, "-1") == 0) {
             value = CONFIG_OFF;
         } else if (!read_number(text, &value) || value > INT64_MAX) {
-            return error_set(err, "%s is a number, or -1 for off, not '%s'", directive->name, text);
+            return error_set(err, "%s must be a number, or -1 for off, not '%s'", directive->name,
+                             text);
         }
         break;
     case VALUE_U64:
         if (!read_size(text, &value)) {
-            return error_set(err, "%s is a size such as 1048576 or 1mb, not '%s'", directive->name,
-                             text);
+            return error_set(err, "%s must be a size such as 1048576 or 1mb, not '%s'",
+                             directive->name, text);
         }
         break;
     }
@@ -402,7 +403,7 @@ static bool no_such_directive(const char *name, Error *err)
     const char *nearest = text_nearest(name, names, count);
     if (nearest)
         return error_set(err, "there is no directive '%s'; did you mean '%s'?", name, nearest);
-    return error_set(err, "there is no directive '%s' that a virtual node knows", name);
+    return error_set(err, "there is no directive '%s' that a virtual node supports", name);
 }
 
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err)

@@ -92,7 +92,7 @@ typedef struct Reading {
 static bool refuse_cut(Reading *reading, const char *what)
 {
     return error_set(reading->err,
-                     "%s at byte %zu is broken, or the file has been cut off: copy it again", what,
+                     "%s at byte %zu is corrupt, or the file is truncated: copy it again", what,
                      reading->in.at);
 }
 
@@ -103,19 +103,19 @@ static bool read_start(Reading *reading, Slice file)
     bool is_valkey = is_whole && memcmp(file.chars, "VALKEY", 6) == 0;
     const char *word = is_valkey ? "VALKEY" : "REDIS";
     if (!is_valkey && (!is_whole || memcmp(file.chars, word, 5) != 0))
-        return error_set(
-            reading->err,
-            "this is no RDB file, as SAVE writes it: it does not begin with REDIS or VALKEY");
+        return error_set(reading->err,
+                         "this is not an RDB file: it does not begin with REDIS or VALKEY");
     for (size_t i = strlen(word); i < MAGIC_BYTES; i++) {
         bool is_digit = file.chars[i] >= '0' && file.chars[i] <= '9';
         version = is_digit && version >= 0 ? version * 10 + (file.chars[i] - '0') : -1;
     }
     if (version < 1)
-        return error_set(reading->err, "this is no RDB file: no version follows the word %s", word);
+        return error_set(reading->err, "this is not an RDB file: no version follows the word %s",
+                         word);
     if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS, (uint32_t)version))
         return error_set(
             reading->err,
-            "the file has RDB version %d, of a server later than Redis 8.6 and Valkey 9.1. A "
+            "the file has RDB version %d, from a server newer than Redis 8.6 and Valkey 9.1. A "
             "client can copy the keys instead",
             (int)version);
     reading->version = (uint32_t)version;
@@ -131,9 +131,8 @@ static bool read_end(Reading *reading)
     uint64_t sum = bytes_get_u64(&reading->in);
     if (reading->in.failed) return refuse_cut(reading, "the checksum");
     return sum == 0 || sum == crc64_of(reading->in.bytes, size) ||
-           error_set(
-               reading->err,
-               "the checksum at the end is wrong, so some byte has changed: copy the file again");
+           error_set(reading->err,
+                     "the checksum is wrong, so the file is corrupt: copy the file again");
 }
 
 static bool read_about(Reading *reading)
@@ -141,7 +140,7 @@ static bool read_about(Reading *reading)
     int64_t number;
     Slice name = rdb_get_string(&reading->in, &reading->name),
           value = rdb_get_string(&reading->in, &reading->other);
-    if (reading->in.failed) return refuse_cut(reading, "what the file says about itself");
+    if (reading->in.failed) return refuse_cut(reading, "an auxiliary field");
     bool is_number = slice_integer(value, &number) && number >= 0;
     if (is_number && slice_is(name, "ctime")) reading->about->unix_s = (uint64_t)number;
     if (is_number && slice_is(name, "used-mem")) reading->about->memory = (uint64_t)number;
@@ -185,16 +184,15 @@ static bool refuse_value(Reading *reading, uint8_t type, Slice name)
     Text shown = {0};
     append_name(&shown, name);
     if (type == RDB_MODULE || type == RDB_MODULE_2)
-        error_set(
-            reading->err,
-            "%s holds a value of a module, and there are none here: delete the key, and save again",
-            text_chars(&shown));
+        error_set(reading->err,
+                  "%s holds a module value, and modules are not supported: delete the key, and "
+                  "save again",
+                  text_chars(&shown));
     else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST &&
              reading->version > RDB_VERSION_COMMON)
         error_set(reading->err,
-                  "%s is a hash whose fields expire, and virtual nodes have no such hashes: delete "
-                  "the key or "
-                  "write it anew without HEXPIRE, and save again",
+                  "%s is a hash with field expiry, which virtual nodes do not support: delete the "
+                  "key or rewrite it without HEXPIRE, and save again",
                   text_chars(&shown));
     else refuse_cut(reading, text_chars(&shown));
     text_deinit(&shown);
@@ -243,7 +241,7 @@ static bool read_part(Reading *reading, uint8_t mark)
         break;
     default: return read_key(reading, mark);
     }
-    return !in->failed || refuse_cut(reading, "a mark");
+    return !in->failed || refuse_cut(reading, "an opcode");
 }
 
 bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *mem, Error *err)

@@ -137,7 +137,7 @@ static SimTime get_time(CodecReader *reader, SimTime now)
 #define GET_HOST get_id(reader, HOSTS_MAX, "a host number is out of range")
 #define GET_NODE get_id(reader, NODES_MAX, "a node number is out of range")
 #define GET_SLOTS GET(SlotsId, UINT32_MAX, "a slot set number is out of range")
-#define GET_BOOL GET(bool, 1, "a yes-or-no is neither 0 nor 1")
+#define GET_BOOL GET(bool, 1, "a boolean is neither 0 nor 1")
 #define GET_U8 GET(uint8_t, UINT8_MAX, "a number is above 255")
 #define GET_U16 GET(uint16_t, UINT16_MAX, "a number is above 65535")
 #define GET_U32 GET(uint32_t, UINT32_MAX, "a number is above 4294967295")
@@ -147,7 +147,7 @@ static SimTime get_time(CodecReader *reader, SimTime now)
 #define GET_TIME get_time(reader, record->time)
 #define GET_SPAN codec_get_varint(reader)
 #define GET_TEXT get_text(reader)
-#define GET_ENUM(type, count) GET(type, (uint64_t)(count) - 1, "a word is not in its list")
+#define GET_ENUM(type, count) GET(type, (uint64_t)(count) - 1, "an enum value is out of range")
 #define GET_ENUM_EXIT GET_ENUM(ExitReason, EXIT_COUNT)
 #define GET_ENUM_MSG GET_ENUM(MsgKind, MSG_COUNT)
 #define GET_ENUM_LOST GET_ENUM(LostReason, LOST_COUNT)
@@ -210,7 +210,7 @@ static void decode_head(CodecReader *reader, uint64_t seq, SimTime before, Trace
 {
     record->type = (uint16_t)get_bounded(reader, TRACE_TYPE_COUNT - 1, "its type is unknown");
     record->host = get_id(reader, HOSTS_MAX, "its host number is out of range");
-    record->time = before + get_bounded(reader, SIM_TIME_MAX - before, "its time is too late");
+    record->time = before + get_bounded(reader, SIM_TIME_MAX - before, "its time is out of range");
     uint64_t distance = get_bounded(reader, seq - 1, "its cause is not an earlier record");
     record->cause = distance == 0 ? 0 : seq - distance;
     record->seq = seq;

@@ -307,8 +307,8 @@ static bool check_keyframe(const FileReader *file, KeyframeReader *keys, Trace *
     bool equal = state_equal(folded, &keys->state, &why);
     if (!equal) {
         refuse(file, SECTION_KEYFRAMES, offset,
-               "the keyframe after record %" PRIu64 " is not what the records make: %s",
-               folded->seq, text_chars(&why));
+               "the keyframe after record %" PRIu64 " does not match the records: %s", folded->seq,
+               text_chars(&why));
     }
     text_deinit(&why);
     if (!equal) return false;
@@ -358,8 +358,8 @@ static bool fold_records(const FileReader *file, Trace *trace, KeyframeReader *k
     }
     if (keys->left > 0) {
         return refuse(file, SECTION_KEYFRAMES, keys->reader.at,
-                      "a keyframe stands after record %" PRIu64 ", but there are %" PRIu64,
-                      keys->seq, count);
+                      "a keyframe follows record %" PRIu64 ", but there are %" PRIu64, keys->seq,
+                      count);
     }
     if (!definitions_match(&trace->definitions, folded)) {
         return refuse(file, SECTION_DEFINITIONS, file->sections[SECTION_DEFINITIONS].start,

@@ -131,7 +131,7 @@ static bool fold_started(TraceState *state, const TraceRecord *record, Error *er
     NodeId node = record->u.PROCESS_STARTED.node;
     if (node == NODE_NONE) return fold_refuse(err, record, "a process needs a node");
     if (row->status == PROCESS_RUNNING || row->status == PROCESS_IS_FROZEN) {
-        return fold_refuse(err, record, "a process runs on %s already", row->name);
+        return fold_refuse(err, record, "a process already runs on %s", row->name);
     }
     if (row->status == PROCESS_NEVER) return fold_refuse(err, record, "%s is a client", row->name);
     fold_clear_process(state, record->host);
@@ -178,7 +178,7 @@ static bool fold_exited(TraceState *state, const TraceRecord *record, Error *err
 static bool fold_clock(TraceState *state, const TraceRecord *record, Error *err)
 {
     uint64_t ms = record->u.CLOCK_SET.by / SIM_MS;
-    if (ms > CLOCK_MS_MAX) return fold_refuse(err, record, "no clock is wrong by so much");
+    if (ms > CLOCK_MS_MAX) return fold_refuse(err, record, "the clock offset is out of range");
     int32_t ahead = (int32_t)ms;
     state->hosts.items[record->host].clock_ms = record->u.CLOCK_SET.behind ? -ahead : ahead;
     return true;
@@ -229,10 +229,10 @@ static bool fold_rule_added(TraceState *state, const TraceRecord *record, Error 
     if (!rule_read(record, &row, &reason))
         return fold_refuse(err, record, "its hosts are not ranges: %s", reason.text);
     if (find_rule(state, row.rule) < state->rules.count) {
-        return fold_refuse(err, record, "rule %" PRIu32 " is in force already", row.rule);
+        return fold_refuse(err, record, "rule %" PRIu32 " is already active", row.rule);
     }
     if (state->rules.count >= NET_RULES_MAX) {
-        return fold_refuse(err, record, "more than %" PRIu32 " rules are in force", NET_RULES_MAX);
+        return fold_refuse(err, record, "more than %" PRIu32 " rules are active", NET_RULES_MAX);
     }
     array_push(state->mem, &state->rules, row);
     return true;
@@ -242,7 +242,7 @@ static bool fold_rule_removed(TraceState *state, const TraceRecord *record, Erro
 {
     uint32_t i = find_rule(state, record->u.NET_RULE_REMOVED.rule);
     if (i == state->rules.count) {
-        return fold_refuse(err, record, "rule %" PRIu32 " is not in force",
+        return fold_refuse(err, record, "rule %" PRIu32 " is not active",
                            record->u.NET_RULE_REMOVED.rule);
     }
     array_remove(&state->rules, i);

@@ -54,7 +54,7 @@ static Belief *cell_of(TraceState *state, const TraceRecord *record, NodeId peer
     }
     Belief *cell = state_need_belief(state, record->host, peer);
     if (cell->known == known) return cell;
-    fold_refuse(err, record, "node %u is %s", peer, known ? "not known" : "known already");
+    fold_refuse(err, record, "node %u is %s", peer, known ? "not known" : "already known");
     return NULL;
 }
 
@@ -140,7 +140,7 @@ static bool fold_report(TraceState *state, HostState *row, const TraceRecord *re
     uint32_t i = find_report(row, report);
     if (has_report(row, i, report) == adds) {
         return fold_refuse(err, record, "node %u's report on node %u is %s", report.reporter,
-                           report.peer, adds ? "there already" : "not there");
+                           report.peer, adds ? "already present" : "not present");
     }
     if (!adds) {
         array_remove(&row->reports, i);
@@ -176,8 +176,7 @@ static bool fold_handshake_added(TraceState *state, HostState *row, const TraceR
     const TraceHANDSHAKE_ADDED *payload = &record->u.HANDSHAKE_ADDED;
     uint32_t i = find_handshake(row, payload->handshake);
     if (has_handshake(row, i, payload->handshake)) {
-        return fold_refuse(err, record, "handshake %" PRIu32 " is there already",
-                           payload->handshake);
+        return fold_refuse(err, record, "handshake %" PRIu32 " already exists", payload->handshake);
     }
     if (!fold_is_node_id(payload->id)) {
         return fold_refuse(err, record, "a node ID has 40 lower-case hex digits");
@@ -200,7 +199,7 @@ static bool fold_handshake_removed(HostState *row, const TraceRecord *record, Er
     uint32_t number = record->u.HANDSHAKE_REMOVED.handshake;
     uint32_t i = find_handshake(row, number);
     if (!has_handshake(row, i, number)) {
-        return fold_refuse(err, record, "handshake %" PRIu32 " is not there", number);
+        return fold_refuse(err, record, "handshake %" PRIu32 " does not exist", number);
     }
     array_remove(&row->handshakes, i);
     return true;

@@ -6,7 +6,8 @@ bool fold_client_map(TraceState *state, const TraceRecord *record, Error *err)
 {
     HostState *row = &state->hosts.items[record->host];
     ClientMap changed = {0};
-    if (row->status != PROCESS_NEVER) return fold_refuse(err, record, "%s is no client", row->name);
+    if (row->status != PROCESS_NEVER)
+        return fold_refuse(err, record, "%s is not a client", row->name);
     if (!clientmap_change(state->mem, &row->client_map, record->u.CLIENT_MAP.slots,
                           state->hosts.count, &changed)) {
         array_deinit(state->mem, &changed);

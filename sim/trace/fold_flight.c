@@ -37,11 +37,12 @@ static bool fold_received(TraceState *state, const TraceRecord *record, Error *e
     const TraceMSG_RECEIVED *payload = &record->u.MSG_RECEIVED;
     const FlightState *flight = flights_find(&state->flights, payload->msg);
     if (!flight) {
-        return fold_refuse(err, record, "message %" PRIu64 " is not under way", payload->msg);
+        return fold_refuse(err, record, "message %" PRIu64 " is not in flight", payload->msg);
     }
     if (flight->to != record->host || flight->from != payload->from ||
         flight->kind != payload->kind) {
-        return fold_refuse(err, record, "message %" PRIu64 " was another one when it was sent",
+        return fold_refuse(err, record,
+                           "message %" PRIu64 " does not match the message that was sent",
                            payload->msg);
     }
     flights_remove(&state->flights, flight);
@@ -52,7 +53,7 @@ static bool fold_lost(TraceState *state, const TraceRecord *record, Error *err)
 {
     const FlightState *flight = flights_find(&state->flights, record->u.MSG_LOST.msg);
     if (!flight) {
-        return fold_refuse(err, record, "message %" PRIu64 " is not under way",
+        return fold_refuse(err, record, "message %" PRIu64 " is not in flight",
                            record->u.MSG_LOST.msg);
     }
     flights_remove(&state->flights, flight);

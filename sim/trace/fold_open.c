@@ -34,7 +34,7 @@ static bool fold_opened(TraceState *state, HostState *row, const TraceRecord *re
     uint32_t key = key_of(payload->slot, payload->importing), i = find_mark(row, key);
     if (payload->peer == NODE_NONE) return fold_refuse(err, record, "a peer is missing");
     if (has_mark(row, i, key)) {
-        return fold_refuse(err, record, "slot %u is open already", payload->slot);
+        return fold_refuse(err, record, "slot %u is already open", payload->slot);
     }
     /* Whoever is both source and target of a slot holds the same keys for both. */
     uint32_t other = find_mark(row, key ^ 1);

@@ -14,7 +14,7 @@ static bool read_hosts(TraceText text, uint64_t *words, Error *err)
     Text chars = {0};
     text_append_bytes(&chars, text.chars, text.size);
     bool read = strlen(text_chars(&chars)) == text.size ||
-                error_set(err, "a text with a zero byte names no hosts");
+                error_set(err, "the list of hosts contains a zero byte");
     read = read && text_parse_ranges(text_chars(&chars), words, HOSTS_MAX, err);
     text_deinit(&chars);
     return read;

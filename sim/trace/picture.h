@@ -1,7 +1,7 @@
 /* picture.h -- the rows of a PICTURE: what a script shows beside its words, as whoever draws or prints
  * it reads them.
  *
- * Rows are lines, cells are separated by tabs (lua/prelude/65-pictures.lua writes them):
+ * Rows are lines, cells are separated by tabs (lua/api/picture.lua writes them):
  *
  *   key       part            how far the way from key to owner is shown, a PicturePart
  *             key             one row each

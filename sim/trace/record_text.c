@@ -29,23 +29,23 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_TITLE] = "title \"{text}\"",
     [TRACE_STEP] = "step \"{text}\"",
     [TRACE_SAY] = "says \"{text}\"",
-    [TRACE_PREDICT] = "asks \"{question}\" (choices {choices}; answer {answer})",
+    [TRACE_PREDICT] = "question \"{question}\" (choices {choices}; answer {answer})",
     [TRACE_PREDICTED] = "the answer given is {choice}",
-    [TRACE_EXPECT] = "expects \"{text}\": {held?held:failed}",
+    [TRACE_EXPECT] = "expects \"{text}\": {held?passed:failed}",
     [TRACE_REPORT] = "reports {name} = {value}",
     [TRACE_COMMAND] = "command \"{line}\"",
-    [TRACE_CALL_SENT] = "is asked \"{command}\" (call {call})",
+    [TRACE_CALL_SENT] = "receives \"{command}\" (call {call})",
     [TRACE_CALL_REPLIED] = "replies \"{reply}\" (call {call})",
     [TRACE_MSG_SENT] =
-        "sends {kind} to {to|a lost address} (message {msg}, {bytes} bytes, epoch {epoch}, due {due|unknown})",
+        "sends {kind} to {to|an unreachable address} (message {msg}, {bytes} bytes, epoch {epoch}, due {due|unknown})",
     [TRACE_MSG_RECEIVED] = "receives {kind} from {from} (message {msg})",
     [TRACE_MSG_LOST] = "loses message {msg} ({reason})",
     [TRACE_SELF_EPOCHS] = "is in epoch {current}, last voted in {last_vote|none}",
-    [TRACE_SELF_STATE] = "says cluster_state:{state} (size {size})",
+    [TRACE_SELF_STATE] = "reports cluster_state:{state} (size {size})",
     [TRACE_SELF_ELECTION] =
-        "may ask for votes at {auth_ms|no} ms of its clock (rank {rank}, {sent?asked:not asked}, {votes} votes, "
+        "may request votes at {auth_ms|no} ms of its clock (rank {rank}, {sent?requested:not requested}, {votes} votes, "
         "epoch {epoch})",
-    [TRACE_SELF_REPL] = "replicates {primary|nobody} ({link})",
+    [TRACE_SELF_REPL] = "replicates {primary|no node} ({link})",
     [TRACE_SELF_OFFSET] = "is at replication offset {offset}",
     [TRACE_PEER_ADDED] = "knows {peer} at {addr} as {flags}",
     [TRACE_PEER_REMOVED] = "forgets {peer}",
@@ -57,9 +57,9 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_PEER_UP] = "has its link to {peer} {up?up:down}",
     [TRACE_PEER_LINK] = "has a link object to {peer}: {link}",
     [TRACE_PEER_PING] =
-        "{ping_ms?waits for a pong of:has none to wait for from} {peer}{ping_ms? since :}{ping_ms|}"
+        "{ping_ms?waits for a pong of:has no pending ping to} {peer}{ping_ms? since :}{ping_ms|}"
         "{ping_ms? ms of its clock:}",
-    [TRACE_PEER_PONG] = "heard of a pong of {peer} at {pong_ms} ms of its clock",
+    [TRACE_PEER_PONG] = "has the last pong of {peer} at {pong_ms} ms of its clock",
     [TRACE_PEER_OFFSET] = "sees {peer} at replication offset {offset}",
     [TRACE_REPORT_ADDED] = "notes that {reporter} reports {peer} as failing",
     [TRACE_REPORT_REMOVED] = "no longer counts the report of {reporter} on {peer}",
@@ -67,11 +67,11 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_HANDSHAKE_REMOVED] = "ends handshake {handshake}",
     [TRACE_SUSPECTED] = "suspects {peer} (silence {silence})",
     [TRACE_FAILED] = "marks {peer} as failing ({reports} reports, {quorum} needed)",
-    [TRACE_FAIL_HEARD] = "is told of the failure of {peer} by {from}",
+    [TRACE_FAIL_HEARD] = "learns from {from} that {peer} is failing",
     [TRACE_CLEARED] = "clears {peer} ({reason})",
     [TRACE_ELECTION_DELAYED] = "schedules an election in {delay} (rank {rank}, offset {offset})",
-    [TRACE_ELECTION_STARTED] = "asks for votes in epoch {epoch}",
-    [TRACE_ELECTION_REFUSED] = "may not be elected ({reason})",
+    [TRACE_ELECTION_STARTED] = "requests votes in epoch {epoch}",
+    [TRACE_ELECTION_REFUSED] = "cannot be elected ({reason})",
     [TRACE_ELECTION_EXPIRED] = "lost the election of epoch {epoch}",
     [TRACE_ELECTION_WON] = "won the election of epoch {epoch}",
     [TRACE_VOTE_GRANTED] = "votes for {candidate} in epoch {epoch}",
@@ -80,33 +80,33 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_ROLE_CHANGED] = "becomes {primary?a replica of :a primary}{primary|} ({reason})",
     [TRACE_SLOTS_MOVED] = "rebinds {count} slots to {peer} (epoch {epoch})",
     [TRACE_UPDATE_WANTED] = "corrects {peer} about {subject} (epoch {epoch})",
-    [TRACE_EPOCH_COLLISION] = "had the same epoch as {peer}, and takes {epoch}",
+    [TRACE_EPOCH_COLLISION] = "had the same epoch as {peer}, and moves to epoch {epoch}",
     [TRACE_EPOCH_BUMPED] = "bumps its epoch to {epoch}",
     [TRACE_REPL_SYNCED] = "is in sync with {primary} ({full?full:partial} synchronisation, offset {offset})",
     [TRACE_SAVED] = "saves nodes.conf{fsync? and waits for the disk:}",
     [TRACE_CLIENT_ADDED] = "is added as a client at {addr}{zone? in zone :}{zone|}",
-    [TRACE_CONN_OPENED] = "connects to {to|nobody} (connection {conn})",
-    [TRACE_CONN_ENDED] = "has no connection {conn} to {to|nobody} any more ({reason})",
-    [TRACE_REQUEST_SENT] = "sends \"{command}\" to {to|nobody} (call {call})",
-    [TRACE_REQUEST_ENDED] = "gets \"{reply}\" from {to|nobody} (call {call})",
-    [TRACE_WRITE_ENDED] = "wrote {key} = {value} at {to|nobody}: {end} after {took}",
-    [TRACE_READ_ENDED] = "read {key}{more? and :}{more|}{more? more:} at {to|nobody}: {end}"
+    [TRACE_CONN_OPENED] = "connects to {to|no node} (connection {conn})",
+    [TRACE_CONN_ENDED] = "ends connection {conn} to {to|no node} ({reason})",
+    [TRACE_REQUEST_SENT] = "sends \"{command}\" to {to|no node} (call {call})",
+    [TRACE_REQUEST_ENDED] = "gets \"{reply}\" from {to|no node} (call {call})",
+    [TRACE_WRITE_ENDED] = "wrote {key} = {value} at {to|no node}: {end} after {took}",
+    [TRACE_READ_ENDED] = "read {key}{more? and :}{more|}{more? more:} at {to|no node}: {end}"
         "{value?, \":}{value|}{value?\":} after {took}",
-    [TRACE_WRITES_ENDED] = "wrote {keys} keys at once at {to|nobody}: {end} after {took}"
-        "{open?; :}{open|}{open? parts to come:}",
-    [TRACE_WORKLOAD_RESTS] = "{rests?has nothing more to ask:goes on asking}",
-    [TRACE_HOST_MOVED] = "has the address {addr} now",
-    [TRACE_PUBLISHED] = "is a container that others reach at {addr}",
-    [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} answers a second, {moved} MOVED, "
+    [TRACE_WRITES_ENDED] = "wrote {keys} keys in one operation at {to|no node}: {end} after {took}"
+        "{open?; :}{open|}{open? parts pending:}",
+    [TRACE_WORKLOAD_RESTS] = "{rests?stops sending requests:resumes sending requests}",
+    [TRACE_HOST_MOVED] = "moves to the address {addr}",
+    [TRACE_PUBLISHED] = "is a container, published at {addr}",
+    [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} replies/s, {moved} MOVED, "
         "{ask} ASK, {errors} errors{lost?, :}{lost|}{lost? connections lost:}{waiting?, :}{waiting|}"
-        "{waiting? waiting for :}{waits|}{question?, asked :}{question|}{reply?, got :}{reply|}",
-    [TRACE_COPY_REFUSED] = "cannot read the copy of {primary}, which has RDB version {version}"
+        "{waiting? waiting for :}{waits|}{question?, request :}{question|}{reply?, reply :}{reply|}",
+    [TRACE_COPY_REFUSED] = "cannot load the RDB file from {primary}, which has RDB version {version}"
         "{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",
-    [TRACE_RESEEDED] = "from here on the run draws other random numbers ({number})",
-    [TRACE_RULES_SET] = "from here on all nodes follow the rules {rules}",
+    [TRACE_RESEEDED] = "the random number generators are reseeded ({number})",
+    [TRACE_RULES_SET] = "all nodes switch to the rules {rules}",
     [TRACE_NODE_TIMEOUT] = "has a node timeout of {node_timeout_ms} ms now",
-    [TRACE_PACE] = "the view plays on {factor} times as fast",
+    [TRACE_PACE] = "playback continues {factor} times as fast",
     [TRACE_PICTURE] = "the script shows a picture: {kind}",
     [TRACE_OPERATION_BEGUN] = "an operator begins: {name}",
     [TRACE_OPERATION_PLAN] = "operation {operation} will move slots: {slots}",
@@ -115,13 +115,13 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_OPERATION_STEP] = "operation {operation} is at step {step}{waits?, and waits until :}{waits|}",
     [TRACE_MACHINE] = "has {cores} cores at {core_permille}/1000 of the usual speed, "
         "{memory} bytes of memory, {bytes_per_s} bytes/s",
-    [TRACE_WORKLOAD_WEIGHT] = "sends one request for {weight}",
-    [TRACE_REPLICA_BEHIND] = "lacked writes of its primary for {lag}",
-    [TRACE_OPERATION_ENDED] = "operation {operation} {done?is done:ends} {why}",
-    [TRACE_REDIRECTED] = "is sent on by {by}: {ask?ASK:MOVED} {slot} to {to|nobody}",
+    [TRACE_WORKLOAD_WEIGHT] = "counts each request as {weight}",
+    [TRACE_REPLICA_BEHIND] = "has a replication lag of {lag}",
+    [TRACE_OPERATION_ENDED] = "operation {operation} {done?completes:fails} {why}",
+    [TRACE_REDIRECTED] = "is redirected by {by}: {ask?ASK:MOVED} {slot} to {to|no node}",
     [TRACE_DATA_DROPPED] = "drops the keys of {count} slots",
     [TRACE_SLOT_OPENED] = "{importing?imports:migrates} slot {slot} {importing?from:to} {peer}",
-    [TRACE_SLOT_CLOSED] = "{importing?imports:migrates} slot {slot} no more",
+    [TRACE_SLOT_CLOSED] = "stops {importing?importing:migrating} slot {slot}",
     [TRACE_LOGGED] = "logs {text}",
     [TRACE_OUTCOME] = "outcome of question {question} (known {known}; answer {answer})",
     [TRACE_CLUSTER_FORMED] = "{nodes} nodes start as one cluster",
@@ -150,14 +150,14 @@ static void append_host(Text *out, const TraceState *state, HostId host)
 {
     const char *name = host < state->hosts.count ? state->hosts.items[host].name : NULL;
     if (name) append_text(out, (TraceText){name, (uint32_t)strlen(name)});
-    else if (host == HOST_NONE) text_append(out, "nobody");
+    else if (host == HOST_NONE) text_append(out, "no node");
     else text_append(out, "host %u", host);
 }
 
 void trace_node_name(const TraceState *state, NodeId node, Text *out)
 {
     if (node >= state->nodes.count) {
-        if (node == NODE_NONE) text_append(out, "nobody");
+        if (node == NODE_NONE) text_append(out, "no node");
         else text_append(out, "node %u", node);
         return;
     }
@@ -286,8 +286,8 @@ static bool show_field(const TraceRecord *record, const TraceState *state, Field
 /* The words that stand for "there is none" in the values above. */
 static bool is_nothing(const char *value)
 {
-    static const char *const words[] = {"",       "0",          "no",    "none",
-                                        "nobody", "no address", "0.000", "0 us"};
+    static const char *const words[] = {"",        "0",          "no",    "none",
+                                        "no node", "no address", "0.000", "0 us"};
     for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
         if (strcmp(value, words[i]) == 0) return true;
     }
@@ -364,7 +364,7 @@ static void append_client_map(const TraceRecord *record, const TraceState *state
     const TraceCLIENT_MAP *payload = &record->u.CLIENT_MAP;
     ClientMap changes = {0};
     const ClientMap nothing = {0};
-    text_append(out, payload->whole ? "has a new map from " : "is told by ");
+    text_append(out, payload->whole ? "has a new slot map from " : "is redirected by ");
     append_host(out, state, payload->from);
     text_append(out, ":");
     clientmap_change(NULL, &nothing, payload->slots, state->hosts.count, &changes);
@@ -380,7 +380,7 @@ static void append_client_map(const TraceRecord *record, const TraceState *state
         append_host(out, state, part->host);
     }
     if (shown > HOSTS_SHOWN) text_append(out, " ...");
-    if (shown == 0) text_append(out, " nothing new");
+    if (shown == 0) text_append(out, " no change");
     array_deinit(NULL, &changes);
 }
 
@@ -412,7 +412,7 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     }
     const char *phrase = phrases[record->type];
     if (record->type == TRACE_RULES_SET && record->host != HOST_NONE)
-        phrase = "follows the rules {rules} from now on";
+        phrase = "switches to the rules {rules}";
     if (record->type == TRACE_ADDR_DEFINED) append_addr_defined(record, out);
     else if (record->type == TRACE_SLOTS_DEFINED) append_slots_defined(record, out);
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);

@@ -93,7 +93,7 @@ static bool agrees_about(const Host *host, const Host *other, Text *why)
     const Peer *peer = &node->peers[other->identity];
     const Peer *self = &other->node->peers[other->identity];
     if (peer->flags & (FLAG_PFAIL | FLAG_FAIL))
-        return differs(why, "%s flags %s", host->name, other->name);
+        return differs(why, "%s flags %s as PFAIL or FAIL", host->name, other->name);
     if ((peer->flags & FLAG_PRIMARY) != (self->flags & FLAG_PRIMARY)) {
         return differs(why, "%s is wrong about the role of %s", host->name, other->name);
     }
@@ -144,7 +144,7 @@ bool sim_converged_among(const Sim *sim, const uint64_t *hosts, Text *why)
         if (!is_in_cluster(host)) continue;
         if (!first) first = host;
         if (host->node->state != STATE_OK)
-            return differs(why, "%s says cluster_state:%s", host->name, "fail");
+            return differs(why, "%s reports cluster_state:%s", host->name, "fail");
         if (!same_owners(host, first, why) || !agrees_with_all(sim, host, hosts, why)) return false;
     }
     return first || differs(why, "%s process is running%s", "no", "");

@@ -144,13 +144,13 @@ uint32_t command_connect(Sim *sim, const Command *command)
 bool allow_connect_from(Sim *sim, const Command *command, Error *err)
 {
     const Host *client = world_host(sim, command->host);
-    if (!client->is_client) return error_set(err, "%s is no client", client->name);
+    if (!client->is_client) return error_set(err, "%s is not a client", client->name);
     if (command->u.number >= sim->hosts.count) {
         return error_set(err, "host number %u does not exist; there are %u", command->u.number,
                          sim->hosts.count);
     }
     const Host *to = world_host(sim, (HostId)command->u.number);
-    return !to->is_client || error_set(err, "%s is a client: nobody can connect to it", to->name);
+    return !to->is_client || error_set(err, "%s is a client and accepts no connections", to->name);
 }
 
 uint32_t command_connect_from(Sim *sim, const Command *command)

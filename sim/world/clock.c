@@ -16,7 +16,7 @@ bool allow_clock(Sim *sim, const Command *command, Error *err)
 {
     (void)sim;
     return command->u.clock.by <= CLOCK_WRONG_MAX ||
-           error_set(err, "a clock can be wrong by at most 12 hours");
+           error_set(err, "a clock offset is at most 12 hours");
 }
 
 uint32_t command_set_clock(Sim *sim, const Command *command)

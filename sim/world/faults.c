@@ -49,7 +49,7 @@ bool allow_factor(Sim *sim, const Command *command, Error *err)
 {
     (void)sim;
     return (command->u.permille >= 1 && command->u.permille <= 1000000) ||
-           error_set(err, "a slowness of %u/1000 is not between 1/1000 and 1000",
+           error_set(err, "a slowdown factor of %u/1000 is not between 1/1000 and 1000",
                      command->u.permille);
 }
 
@@ -96,21 +96,20 @@ static bool rule_exists(const Sim *sim, uint32_t id)
 bool allow_old_rule(Sim *sim, const Command *command, Error *err)
 {
     uint32_t id = command->u.rule.id;
-    return rule_exists(sim, id) || error_set(err, "network fault %u is not in force", id);
+    return rule_exists(sim, id) || error_set(err, "network fault %u is not active", id);
 }
 
 bool allow_new_rule(Sim *sim, const Command *command, Error *err)
 {
     const NetRule *rule = &command->u.rule;
     if (rule_exists(sim, rule->id))
-        return error_set(err, "network fault %u is in force already", rule->id);
+        return error_set(err, "network fault %u is already active", rule->id);
     if (sim->rules.count >= NET_RULES_MAX) {
-        return error_set(err, "%" PRIu32 " network faults are in force; heal some first",
+        return error_set(err, "%" PRIu32 " network faults are active; heal some first",
                          sim->rules.count);
     }
     if (rule->loss_ppm > 1000000) {
-        return error_set(err, "loss of %u parts per million is more than all packets",
-                         rule->loss_ppm);
+        return error_set(err, "loss of %u parts per million exceeds 100%%", rule->loss_ppm);
     }
     if (bitset_next(rule->from, HOSTS_MAX, 0) >= sim->hosts.count ||
         bitset_next(rule->to, HOSTS_MAX, 0) >= sim->hosts.count) {

@@ -42,7 +42,7 @@ static bool check_role(const Sim *sim, const FormPlan *plan, const FormNode *nod
         return error_set(err, "%s is in the plan of the cluster twice", name);
     const FormNode *primary = node->is_replica ? formplan_node(plan, node->follows) : NULL;
     if (node->is_replica && (!primary || primary->is_replica))
-        return error_set(err, "%s follows a node that is no primary of the plan", name);
+        return error_set(err, "%s replicates a node that is not a primary of the plan", name);
     for (uint32_t i = 0; node->has_id && i < sim->directory.nodes.count; i++) {
         if (memcmp(sim->directory.nodes.items[i].id, node->id, NODE_ID_SIZE) == 0)
             return error_set(err, "%s cannot have the ID %.40s: another node of this run has it",

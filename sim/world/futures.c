@@ -42,7 +42,7 @@ bool allow_rules(Sim *sim, const Command *command, Error *err)
     char text[RULES_TEXT_SIZE];
     bool is_node = command->host == HOST_NONE ||
                    (command->host < sim->hosts.count && !sim->hosts.items[command->host].is_client);
-    if (!is_node) return error_set(err, "host number %u is no node", command->host);
+    if (!is_node) return error_set(err, "host number %u is not a node", command->host);
     return read_rules(command, &rules, text, err);
 }
 

@@ -10,7 +10,7 @@ bool allow_gate_open(Sim *sim, const Command *command, Error *err)
 {
     (void)sim;
     return command->u.number <= UINT16_MAX ||
-           error_set(err, "%u is no port of a client", command->u.number);
+           error_set(err, "%u is not a valid client port", command->u.number);
 }
 
 uint32_t command_gate_open(Sim *sim, const Command *command)
@@ -25,7 +25,7 @@ bool allow_gate_conn(Sim *sim, const Command *command, Error *err)
     uint32_t number = command->u.number;
     bool is_known = number > 0 && number < sim->conn_place.count;
     if (is_known && conns_at(sim, number)->owner == CONN_OF_GATE) return true;
-    return error_set(err, "no client outside has connection %u", number);
+    return error_set(err, "no external client has connection %u", number);
 }
 
 uint32_t command_gate_send(Sim *sim, const Command *command)

@@ -159,11 +159,11 @@ bool allow_add(Sim *sim, const Command *command, Error *err)
     }
     if (command->u.add.name[0] == '\0') return error_set(err, "a host needs a name");
     if (sim_find_host(sim, command->u.add.name) != HOST_NONE) {
-        return error_set(err, "a host called \"%s\" exists already", command->u.add.name);
+        return error_set(err, "a host called \"%s\" already exists", command->u.add.name);
     }
     if (!zone_fits(sim, command->u.add.zone)) {
-        return error_set(err, "zone \"%s\" is one too many: at most %d zones", command->u.add.zone,
-                         ZONES_MAX);
+        return error_set(err, "cannot add zone \"%s\": at most %d zones are allowed",
+                         command->u.add.zone, ZONES_MAX);
     }
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *other = &sim->hosts.items[i];
@@ -210,8 +210,7 @@ bool allow_move(Sim *sim, const Command *command, Error *err)
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *other = &sim->hosts.items[i];
         if (i == command->host || other->ip != addr.ip || !shares_port(other, &addr)) continue;
-        return error_set(err,
-                         "%s cannot have the address %u.%u.%u.%u:%u (bus port %u): %s is there",
+        return error_set(err, "%s cannot have the address %u.%u.%u.%u:%u (bus port %u): %s uses it",
                          name, addr.ip >> 24, (addr.ip >> 16) & 255, (addr.ip >> 8) & 255,
                          addr.ip & 255, addr.port, addr.bus_port, other->name);
     }

@@ -36,7 +36,7 @@ static Host *host_for(const Import *import, const RdbKey *key, Error *err)
     if (!asked->config.cluster_enabled) return asked;
     if (key->database > 0) {
         error_set(err,
-                  "key \"%.*s\" is in database %u, and a cluster has only database 0: take a node "
+                  "key \"%.*s\" is in database %u, and a cluster has only database 0: use a node "
                   "with cluster-enabled no",
                   (int)key->name.size, key->name.chars, key->database);
         return NULL;
@@ -45,9 +45,8 @@ static Host *host_for(const Import *import, const RdbKey *key, Error *err)
     Host *owner = primary_at(import->sim, asked->node->owner[slot]);
     if (!owner)
         error_set(err,
-                  "no running node owns slot %u of key \"%.*s\": begin with a whole cluster, as "
-                  "cluster { formed = true } "
-                  "makes it",
+                  "no running node owns slot %u of key \"%.*s\": start with all slots assigned, "
+                  "for example with cluster { formed = true }",
                   slot, (int)key->name.size, key->name.chars);
     return owner;
 }

@@ -44,14 +44,14 @@ bool allow_machine(Sim *sim, const Command *command, Error *err)
     const Machine *machine = &command->u.machine;
     const Host *host = world_host(sim, command->host);
     if (machine->core_permille < 1 || machine->core_permille > CORE_PERMILLE_MAX)
-        return error_set(err, "a core is from 0.001 to %d times as fast as usual",
+        return error_set(err, "the speed of a core must be 0.001 to %d times the default",
                          CORE_PERMILLE_MAX / CORE_USUAL);
     if (machine->cores > MACHINE_CORES_MAX)
         return error_set(err, "a machine has at most %d cores", MACHINE_CORES_MAX);
     if (machine->memory > 0 && machine->memory < MACHINE_MEMORY_MIN)
         return error_set(err, "a machine has at least 1 MB of memory");
     if (machine->bytes_per_s > 0 && machine->bytes_per_s < MACHINE_RATE_MIN)
-        return error_set(err, "a machine sends at least %d bytes a second", MACHINE_RATE_MIN);
+        return error_set(err, "a machine sends at least %d bytes per second", MACHINE_RATE_MIN);
     if (machine->fork_time > MACHINE_FORK_MAX)
         return error_set(err, "fork() takes at most 10 s for each GB");
     if (machine->price > MACHINE_PRICE_MAX || machine->boot_time > SIM_TIME_MAX)
@@ -59,7 +59,7 @@ bool allow_machine(Sim *sim, const Command *command, Error *err)
     bool is_up = host_has_process(host) || host->booting;
     if (is_up && is_other_hardware(machine, &host->machine))
         return error_set(err,
-                         "the machine of %s can be changed while its process is down; kill it "
+                         "the machine of %s can only be changed while its process is down; kill it "
                          "first, and restart it afterwards",
                          host->name);
     return true;

@@ -71,10 +71,10 @@ bool allow_publish(Sim *sim, const Command *command, Error *err)
     if (addr->ip == 0) return error_set(err, "%s needs an IP to be published at", name);
     for (uint32_t i = 0; i < sim->published.count; i++) {
         const Published *other = &sim->published.items[i];
-        if (other->host == command->host) return error_set(err, "%s is published already", name);
+        if (other->host == command->host) return error_set(err, "%s is already published", name);
         bool is_same = other->addr.ip == addr->ip && addr->port > 0 && other->addr.port > 0;
         if (is_same && (other->addr.port == addr->port || other->addr.bus_port == addr->bus_port))
-            return error_set(err, "%s has a published port that %s wants",
+            return error_set(err, "%s already uses the published port requested for %s",
                              world_host(sim, other->host)->name, name);
     }
     return true;

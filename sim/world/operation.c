@@ -20,7 +20,7 @@ bool allow_operation(Sim *sim, const Command *command, Error *err)
     if (command->u.operation.news != OPERATION_MOVES) return true;
     return (command->u.operation.from < sim->hosts.count &&
             command->u.operation.to < sim->hosts.count) ||
-           error_set(err, "a slot moves between two hosts that exist");
+           error_set(err, "the source or the target of the slot does not exist");
 }
 
 /* Gives the number of the record: that of the first is the operation's. */

@@ -31,7 +31,7 @@ static const char *status_word(ProcessStatus status)
     case PROCESS_ABSENT: return "was never started";
     case PROCESS_RUNNING: return "is running";
     case PROCESS_IS_FROZEN: return "is frozen";
-    case PROCESS_DEAD: return "is dead";
+    case PROCESS_DEAD: return "is down";
     case PROCESS_NEVER: return "is a client";
     }
     return "?";

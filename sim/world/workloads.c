@@ -215,20 +215,21 @@ bool allow_workload(Sim *sim, const Command *command, Error *err)
 {
     const uint64_t *known = command->u.workload.known;
     const Host *host = world_host(sim, command->host);
-    if (!host->is_client) return error_set(err, "%s is no client", host->name);
+    if (!host->is_client) return error_set(err, "%s is not a client", host->name);
     for (uint32_t i = 1; i < sim->workloads.count; i++) {
         if (sim->workloads.items[i].host == command->host)
-            return error_set(err, "%s has a workload already; another one needs another client",
+            return error_set(err, "%s already has a workload; add a client for each workload",
                              host->name);
     }
     if (!workload_check(&command->u.workload.config, command->text, err)) return false;
     for (uint32_t i = bitset_next(known, HOSTS_MAX, 0); i < HOSTS_MAX;
          i = bitset_next(known, HOSTS_MAX, i + 1)) {
         if (i >= sim->hosts.count || sim->hosts.items[i].is_client)
-            return error_set(err, "a workload can know nodes only, and host %u is none", i);
+            return error_set(err,
+                             "host %u is not a node, so it cannot be a seed node of a workload", i);
     }
     return bitset_next(known, HOSTS_MAX, 0) < HOSTS_MAX ||
-           error_set(err, "a workload must know a node to begin with");
+           error_set(err, "a workload needs at least one seed node");
 }
 
 static void begin_with_weight(Sim *sim, uint32_t number, uint32_t weight)
@@ -312,7 +313,7 @@ bool allow_call_by(Sim *sim, const Command *command, Error *err)
     bool read = read_line(command->text, &words, &scratch, &slot, &is_read);
     array_deinit(NULL, &words);
     text_deinit(&scratch);
-    if (!read) return error_set(err, "a command line needs a command, and an end for each quote");
+    if (!read) return error_set(err, "the command line is empty or has unbalanced quotes");
     return allow_known_workload(sim, command, err) && allow_call(sim, command, err);
 }
 

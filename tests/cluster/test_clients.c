@@ -135,7 +135,7 @@ static void a_client_has_one_workload(void)
     command.u.workload.known[0] = 1;
     CU_ASSERT_FALSE(sim_submit(fixture.sim, &command, NULL, &err));
     EXPECT_TEXT_IN("refusal", err.text,
-                   "shop has a workload already; another one needs another client");
+                   "shop already has a workload; add a client for each workload");
     fixture_close(&fixture);
 }
 

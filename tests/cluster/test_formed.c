@@ -201,7 +201,7 @@ static void a_plan_that_cannot_be_is_refused(void)
         {"9 1 slots 0 9", "host number 9 does not exist; there are 3"},
         {"0 1 slots 0 9\n0 2 slots 10 12", "n1 is in the plan of the cluster twice"},
         {"0 1 slots 0 9\n1 2 slots 9 12", "slot 9 is given twice"},
-        {"0 1 slots 0 9\n1 2 follows 2", "n2 follows a node that is no primary of the plan"},
+        {"0 1 slots 0 9\n1 2 follows 2", "n2 replicates a node that is not a primary of the plan"},
         {"2 1 slots 0 9", "n3 cannot start in a formed cluster: only a new node can"},
     };
     FixtureConfig config = fixture_config(7, 0, 0, T_MS);

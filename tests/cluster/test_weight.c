@@ -244,7 +244,7 @@ static void mistakes_are_told(void)
         const char *source, *word;
     } wrong[] = {
         {"weight = 2.5", "weight must be an integer"},
-        {"weight = 10, pipeline = 5", "has no pipeline"},
+        {"weight = 10, pipeline = 5", "cannot use a pipeline"},
         {"weight = 10, mix = { mget = 1 }", "sends SET and GET only"},
         {"weight = 10 } c:ledger", "cannot track individual writes"},
     };

@@ -7,7 +7,7 @@ iconv -f UTF-8 -t UTF-16 "$work/typed.lua" >"$work/typed-16.lua"
 for file in "$work/typed.lua" "$work/typed-16.lua"; do
     wants 0 run "$file"
     prints "My lesson" "$work/out"
-    prints "1 of 1 expects held" "$work/out"
+    prints "1 of 1 expectations passed" "$work/out"
     "$program" run - <"$file" >"$work/read" 2>&1 || fail "run - refuses $file: $(cat "$work/read")"
     cmp -s "$work/out" "$work/read" || fail "$file is told differently when it comes by standard input"
     if [ -x "$out/slotscope-view" ]; then wants 0 render "$file" --at 0 -o "$work/typed.png" --size 640x360; fi

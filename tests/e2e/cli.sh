@@ -134,7 +134,7 @@ printf 'local c = cluster {}\nexpect(c.n1 ~= nil)\n' | "$program" run - --quiet 
 group "exit statuses"
 printf 'expect(false, "the moon is\\27[31m a cheese")\nexpect(true, "fine")\n' >"$work/fails.lua"
 wants 0 run "$work/fine.lua"
-prints "1 of 1 expects held" "$work/out"
+prints "1 of 1 expectations passed" "$work/out"
 wants 1 run "$work/fails.lua"
 prints "FAILED" "$work/out"
 wants 1 run "$work/fails.lua" --quiet
@@ -184,7 +184,7 @@ prints "level 0" "$work/out"
 [ "$(wc -c <"$work/small")" -lt "$(wc -c <"$work/a")" ] || fail "level 0 is not smaller than level 2"
 printf 'local c = cluster { primaries = 25 }\nwait "1s"\n' >"$work/crowd.lua"
 wants 0 run "$work/crowd.lua" --trace "$work/crowd"
-[ "$(grep -c -- "the trace leaves out most messages; --level 2 keeps them" "$work/out")" = 1 ] ||
+[ "$(grep -c -- "the trace omits most messages; --level 2 records them" "$work/out")" = 1 ] ||
     fail "a large cluster: not one line about the trace's level: $(cat "$work/out")"
 wants 0 check "$work/crowd"
 prints "level 1" "$work/out"

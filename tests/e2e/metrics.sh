@@ -11,19 +11,19 @@ LUA
 group "the measures of a run, and of its trace"
 wants 0 run "$work/busy.lua" --measures "$work/busy.json" --trace "$work/busy.trace"
 prints "  clients " "$work/out"
-prints " operations a second" "$work/out"
+prints " operations/s" "$work/out"
 wants 0 run "$work/busy.trace" --measures "$work/again.json"
-prints " operations a second" "$work/out"
+prints " operations/s" "$work/out"
 cmp -s "$work/busy.json" "$work/again.json" || fail "a trace has other measures than its run"
 wants 0 run "$work/busy.trace" --measures -
 cmp -s "$work/busy.json" "$work/out" || fail "--measures - writes something else"
 wants 0 run "$work/busy.lua" --quiet
 [ -s "$work/out" ] && fail "--quiet prints measures: $(cat "$work/out")"
 wants 0 run "$work/busy.lua" --level 1 --quiet --measures "$work/one.json"
-prints "--level 2 keeps them" "$work/one.json"
+prints "--level 2 records" "$work/one.json"
 grep -q bus_bytes "$work/one.json" && fail "level 1 has no bus_bytes, and tells some"
 wants 0 run "$work/busy.lua" --level 0 --quiet --measures "$work/zero.json"
-prints "--level 1 keeps them" "$work/zero.json"
+prints "--level 1 records" "$work/zero.json"
 grep -q '"operations":' "$work/zero.json" && fail "level 0 has no operations, and tells some"
 
 wants 0 run "$work/busy.trace" --quiet # played again

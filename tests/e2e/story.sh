@@ -13,9 +13,9 @@ cp "$work/out" "$work/log"
 wants 0 run "$story" --log
 cmp -s "$work/out" "$work/log" || fail "--log changes what a file gets"
 wants 0 run "$story" --story
-grep -qE "learns? that [0-9]+ slots|is asked:" "$work/out" && fail "--story tells what the nodes do: $(cat "$work/out")"
+grep -qE "learns? that [0-9]+ slots|receives? CLUSTER" "$work/out" && fail "--story tells what the nodes do: $(cat "$work/out")"
 prints "The old primary comes back" "$work/out"
-prints "held: the old primary is a replica now" "$work/out"
+prints "passed: the old primary is a replica now" "$work/out"
 prints "report  unserved" "$work/out"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says what a run does not say: $line"; done <"$work/out"
 refused "cannot be combined" run "$story" --story --log

@@ -73,7 +73,7 @@ static void refused_fault_is_one_sentence(void)
 
     press(&bench, 'k');
 
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "n1 cannot be killed: it is dead.");
+    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "n1 cannot be killed: it is down.");
     bench_close(&bench);
 }
 

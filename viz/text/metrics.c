@@ -3,6 +3,7 @@
 
 #include "sim/analysis/export/json.h"
 #include "sim/base/array.h"
+#include "sim/base/duration.h"
 
 #include <cjson/cJSON.h>
 
@@ -17,21 +18,14 @@ static void say(Printer *printer, const char *first, const Text *text)
     printer_wrap(printer, first, STYLE_FAINT, text_chars(text), STYLE_PLAIN);
 }
 
-/* Three digits that matter. */
-static void append_ms(SimSpan span, Text *out)
-{
-    double ms = (double)span / 1e6;
-    text_append(out, "%.*f ms", ms < 10 ? 2 : ms < 100 ? 1 : 0, ms);
-}
-
 static void append_kinds(const MetricsRow *all, Text *out)
 {
     const struct {
         uint64_t count;
         const char *word;
     } kinds[] = {{all->denied, "refused"},
-                 {all->unanswered, "reads without an answer"},
-                 {all->unknown, "writes without an answer"}};
+                 {all->unanswered, "reads without a reply"},
+                 {all->unknown, "writes without a reply"}};
     const char *between = " (";
     for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
         if (kinds[i].count == 0) continue;
@@ -48,12 +42,10 @@ void metrics_print(const Metrics *measure, Printer *printer)
     if (!metrics_active(measure, &from, &to)) return;
     MetricsRow all = metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
     SimSpan span = to - from < SIM_SEC ? SIM_SEC : to - from;
-    text_append(&text, "%.0f operations a second", (double)all.operations / ((double)span / 1e9));
+    text_append(&text, "%.0f operations/s", (double)all.operations / ((double)span / 1e9));
     if (all.operations > 0) {
-        text_append(&text, ", half of them within ");
-        append_ms(all.p50, &text);
-        text_append(&text, ", 99 of 100 within ");
-        append_ms(all.p99, &text);
+        text_append(&text, ", latency p50 %s", duration_text(all.p50, DURATION_MEASURED).chars);
+        text_append(&text, ", p99 %s", duration_text(all.p99, DURATION_MEASURED).chars);
     }
     say(printer, "  clients ", &text);
     text_clear(&text);
@@ -238,5 +230,5 @@ bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Err
         fputs("}", stream);
     }
     fputs("]}\n", stream);
-    return !ferror(stream) || error_set(err, "the measures cannot be written");
+    return !ferror(stream) || error_set(err, "the metrics cannot be written");
 }

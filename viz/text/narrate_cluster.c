@@ -45,10 +45,10 @@ static void tell_state(Narrator *narrator, const TraceRecord *record)
 
 /* Why a flag is taken away, §5.5. */
 static const char *const clear_reasons[CLEAR_COUNT] = {
-    [CLEAR_PFAIL] = "it answers",
-    [CLEAR_REPLICA] = "it answers, and it is a replica",
-    [CLEAR_NO_SLOTS] = "it answers, and it owns no slots",
-    [CLEAR_NOBODY_SERVES] = "it answers, and nobody else serves its slots",
+    [CLEAR_PFAIL] = "it replies",
+    [CLEAR_REPLICA] = "it replies, and it is a replica",
+    [CLEAR_NO_SLOTS] = "it replies, and it owns no slots",
+    [CLEAR_NOBODY_SERVES] = "it replies, and no other node serves its slots",
 };
 
 static bool tell_failure(Narrator *narrator, const TraceRecord *record)
@@ -134,13 +134,13 @@ static void tell_delayed(Narrator *narrator, const TraceRecord *record)
     Line *line = narrator_line(LINE_DELAYED);
     narrator_append_role(narrator, record, &line->word);
     if (record->u.ELECTION_DELAYED.delay == 0 && is_best(narrator, record)) {
-        text_append(&line->word, " asks for votes at once: it is the best replica");
+        text_append(&line->word, " requests votes immediately: it is the best replica");
     } else if (record->u.ELECTION_DELAYED.delay == 0) {
-        text_append(&line->word, " asks for votes at once: an operator has ordered the failover");
+        text_append(&line->word, " requests votes immediately: this is a manual failover");
     } else {
         text_append(&line->word, " waits ");
         text_append_span(&line->word, record->u.ELECTION_DELAYED.delay);
-        text_append(&line->word, " (rank %u) before asking for votes",
+        text_append(&line->word, " (rank %u) before requesting votes",
                     record->u.ELECTION_DELAYED.rank);
     }
     narrator_add(narrator, record, line);
@@ -289,7 +289,7 @@ static void tell_configuration(Narrator *narrator, const TraceRecord *record)
                           record->u.REPL_SYNCED.full ? "full" : "partial");
     else if (record->type == TRACE_COPY_REFUSED)
         narrator_add_peer(narrator, record, LINE_COPY_REFUSED, record->u.COPY_REFUSED.primary,
-                          record->u.COPY_REFUSED.emptied ? "; the old keys are deleted already"
+                          record->u.COPY_REFUSED.emptied ? "; its previous keys are already deleted"
                                                          : "");
     else if (record->type == TRACE_DATA_DROPPED)
         narrator_add_number(narrator, record, LINE_DROPPED, NODE_NONE,

@@ -198,10 +198,10 @@ static bool tell_operator(Narrator *narrator, const TraceRecord *record)
     if (begins) {
         text_append(&line->word, " begins");
     } else if (record->u.OPERATION_ENDED.done) {
-        text_append(&line->word, " is done");
+        text_append(&line->word, " completes");
     } else {
         TraceText why = record->u.OPERATION_ENDED.why;
-        text_append(&line->word, " ends: %.*s", (int)why.size, why.chars);
+        text_append(&line->word, " fails: %.*s", (int)why.size, why.chars);
     }
     narrator_add(narrator, record, line);
     return true;

@@ -101,7 +101,7 @@ static void tell_answer(Narrator *narrator, uint64_t question, uint32_t answer)
     if (answer > 0)
         tell_choice(narrator, "    ", answer, choice_at(record.u.PREDICT.choices, answer));
     else
-        printer_prose(narrator->printer, "    ", STYLE_PLAIN, "None of these came true.",
+        printer_prose(narrator->printer, "    ", STYLE_PLAIN, "None of these happened.",
                       STYLE_PLAIN);
     text_deinit(&words);
 }
@@ -129,7 +129,7 @@ static void tell_outcome(Narrator *narrator, const TraceOUTCOME *outcome)
 static void tell_expect(Narrator *narrator, const TraceRecord *record)
 {
     Text text = {0};
-    text_append(&text, record->u.EXPECT.held ? "held: " : "FAILED: ");
+    text_append(&text, record->u.EXPECT.held ? "passed: " : "FAILED: ");
     set_text(&text, record->u.EXPECT.text);
     narrator_timed(narrator, record->time, text_chars(&text),
                    record->u.EXPECT.held ? STYLE_GOOD : STYLE_BAD);

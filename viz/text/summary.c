@@ -86,11 +86,11 @@ void summary_print(const Summary *summary, Printer *printer)
     Text text = {0};
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
-    printer_rule(printer, summary->interrupted ? "stopped" : "the end");
-    text_append(&text, "%" PRIu32 " of %" PRIu32 " expects held", summary->held, all);
+    printer_rule(printer, summary->interrupted ? "stopped" : "summary");
+    text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {
         text_clear(&text);
-        text_append(&text, "this scenario expects nothing");
+        text_append(&text, "this scenario has no expectations");
     }
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text),
                  summary->failed > 0 ? STYLE_BAD : STYLE_GOOD);
@@ -109,12 +109,13 @@ void summary_print(const Summary *summary, Printer *printer)
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_FAINT);
     text_clear(&text);
     if (summary->idle_settings && summary->idle_settings[0]) {
-        text_append(&text, "set, but without effect here: %s", summary->idle_settings);
+        text_append(&text, "these settings have no effect in the simulation: %s",
+                    summary->idle_settings);
         printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_FAINT);
     }
     text_deinit(&text);
     if (summary->chose_level)
         printer_wrap(printer, "  ", STYLE_PLAIN,
-                     "a large cluster: the trace leaves out most messages; --level 2 keeps them",
+                     "large cluster: the trace omits most messages; --level 2 records them",
                      STYLE_FAINT);
 }

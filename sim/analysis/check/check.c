@@ -121,7 +121,7 @@ static void check_vote(Check *check, const TraceRecord *record)
         if (old->voter != vote.voter || old->epoch != vote.epoch) continue;
         Text *text = broken(check, record, CHECK_VOTE, old->seq);
         if (text) {
-            text_append(text, "%s votes for %s in epoch %" PRIu64 " and had voted for %s\n",
+            text_append(text, "%s votes for %s in epoch %" PRIu64 " after it voted for %s\n",
                         name_of(check, vote.voter), name_of(check, vote.candidate), vote.epoch,
                         name_of(check, old->candidate));
         }
@@ -174,7 +174,7 @@ static void check_win(Check *check, const TraceRecord *record)
         if (!state_same_cluster(&check->state, record->host, other)) continue;
         Text *text = broken(check, record, CHECK_WINNER, old->seq);
         if (text) {
-            text_append(text, "%s wins epoch %" PRIu64 ", which %s had won\n",
+            text_append(text, "%s wins epoch %" PRIu64 ", which %s has already won\n",
                         name_of(check, win.winner), win.epoch, name_of(check, old->winner));
         }
         return;
@@ -275,7 +275,7 @@ static void check_table(Check *check, const TraceRecord *record)
         if (!share_slots(state->slots, changed->slots, other->slots)) continue;
         Text *text = broken(check, record, CHECK_TABLE, 0);
         if (!text) return;
-        text_append(text, "%s holds both %s and %s for the owner of a slot\n",
+        text_append(text, "%s records both %s and %s as the owner of a slot\n",
                     state->hosts.items[record->host].name, name_of(check, peer),
                     name_of(check, (NodeId)i));
     }
@@ -305,8 +305,9 @@ static void check_state(Check *check, const TraceRecord *record)
     if (reachable >= voters / 2 + 1) return;
     Text *text = broken(check, record, CHECK_MAJORITY, 0);
     if (!text) return;
-    text_append(text, "%s says ok and reaches %" PRIu32 " of %" PRIu32 " primaries\n",
-                check->state.hosts.items[record->host].name, reachable, voters);
+    text_append(
+        text, "%s reports cluster_state:ok but reaches only %" PRIu32 " of %" PRIu32 " primaries\n",
+        check->state.hosts.items[record->host].name, reachable, voters);
 }
 
 /* Nobody marks a node as failing without suspecting it and without enough reports, its own word
@@ -321,8 +322,8 @@ static void check_failed(Check *check, const TraceRecord *record)
     if (words >= record->u.FAILED.quorum && words == record->u.FAILED.reports) return;
     Text *text = broken(check, record, CHECK_REPORTS, 0);
     if (!text) return;
-    text_append(text, "%s marks %s as failing with %" PRIu32 " words of %u\n", host->name,
-                name_of(check, peer), words, record->u.FAILED.quorum);
+    text_append(text, "%s marks %s as failing with %" PRIu32 " reports of the required %u\n",
+                host->name, name_of(check, peer), words, record->u.FAILED.quorum);
 }
 
 /* --- who marks a node as failing tells everybody (§5.4) --- */
@@ -363,7 +364,7 @@ static void check_told(Check *check, SimTime now)
         }
         Text *text = broken(check, &marked->record, CHECK_TOLD, 0);
         if (text)
-            text_append(text, "%s marks %s as failing and tells nobody\n",
+            text_append(text, "%s marks %s as failing and does not broadcast FAIL\n",
                         check->state.hosts.items[marked->host].name, name_of(check, marked->peer));
         array_remove(&check->marked, i);
     }
@@ -412,8 +413,8 @@ bool check_record(Check *check, const TraceRecord *record)
     if (!state_apply(&check->state, record, &err)) {
         check->count++;
         text_append_time(&check->text, record->time);
-        text_append(&check->text, " record %" PRIu64 ": the record does not fit: %s\n", record->seq,
-                    err.text);
+        text_append(&check->text, " record %" PRIu64 ": the record is inconsistent: %s\n",
+                    record->seq, err.text);
         return false;
     }
     if (check->marked.count > 0) check_told(check, record->time);

@@ -465,26 +465,21 @@ bool metrics_has_lag(const Metrics *measure)
 void metrics_missing(const Metrics *measure, Text *lines)
 {
     if (measure->level < 1) {
-        text_append(
-            lines,
-            "A trace of level 0 tells nothing of operations and errors; --level 1 keeps them, "
-            "--level 2 also how far replicas are behind, and bytes on the bus.\n");
+        text_append(lines, "A trace of level 0 has no operations or errors; --level 1 records "
+                           "them, and --level 2 also replication lag and bus traffic.\n");
     } else if (measure->level < 2 && measure->has_lag) {
-        text_append(lines,
-                    "A trace of level 1 does not tell bytes on the bus; --level 2 keeps them.\n");
+        text_append(lines, "A trace of level 1 has no bus traffic; --level 2 records it.\n");
     } else if (measure->level < 2) {
         text_append(
-            lines, "A trace of level 1 does not tell how far replicas are behind, and bytes on the "
-                   "bus; --level 2 keeps them.\n");
+            lines,
+            "A trace of level 1 has no replication lag or bus traffic; --level 2 records them.\n");
     }
     if (!measure->lists_pending && measure->workload_since != SIM_TIME_NEVER) {
-        text_append(lines,
-                    "This old trace does not list pending operations: a client that fell silent "
-                    "counts with one. Run the scenario again to count them all.\n");
+        text_append(lines, "This old trace does not list pending operations: only one is counted "
+                           "for each blocked client. Run the scenario again to count them all.\n");
     }
     if (measure->level >= 1 && measure->expects_reads && !measure->has_reads) {
-        text_append(lines,
-                    "This old trace does not tell reads: only writes are counted. Run the scenario "
-                    "again to see both.\n");
+        text_append(lines, "This old trace has no reads: only writes are counted. Run the scenario "
+                           "again to see both.\n");
     }
 }

@@ -92,7 +92,7 @@ for _ in $(seq 100); do grep -q asked slow && break; sleep 0.1; done
 sleep 0.2
 says OK redis-cli -p "$port" SLOTSCOPE KILL n1
 says "*onnection refused*" redis-cli -p "$port" PING
-says "ERR n1 cannot be killed: it is dead" redis-cli -p $((port + 1)) SLOTSCOPE KILL n1
+says "ERR n1 cannot be killed: it is down" redis-cli -p $((port + 1)) SLOTSCOPE KILL n1
 says "ERR no node is called*did you mean*" redis-cli -p $((port + 1)) SLOTSCOPE KILL n22
 says "ERR SLOTSCOPE KILL, TERMINATE*" redis-cli -p $((port + 1)) SLOTSCOPE EXPLODE
 new_owner() { redis-cli -p $((port + 1)) CLUSTER NODES | grep -v ":$port@" | grep 'master - .* 0-5460$'; }

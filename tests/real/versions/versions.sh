@@ -37,7 +37,7 @@ END
 for version in redis-8.6 valkey-9.1; do
     wants 0 run data.lua --rdb "$here/files/$version.rdb"
     wants 2 run data.lua --rdb "$here/files/$version-hexpire.rdb"
-    holds "$version: the hash whose fields expire is not named" grep -q 'key "fields" is a hash whose fields expire' err
+    holds "$version: the hash whose fields expire is not named" grep -q 'key "fields" is a hash with field expiry' err
 done
 
 verdict "versions and upgrades beside real servers"

@@ -88,7 +88,7 @@ static void a_second_vote_in_one_epoch_is_found(void)
     CU_ASSERT_EQUAL(take(&judge, RECORD(VOTE_GRANTED, 0, .candidate = 2, .epoch = 6)), 0);
 
     expect_broken(&judge, take(&judge, RECORD(VOTE_GRANTED, 0, .candidate = 2, .epoch = 5)),
-                  "n1 votes for n3 in epoch 5 and had voted for n2");
+                  "n1 votes for n3 in epoch 5 after it voted for n2");
 }
 
 /* §4.8. The same node may win an epoch again (§6.14). */
@@ -100,7 +100,7 @@ static void a_second_winner_of_an_epoch_is_found(void)
     CU_ASSERT_EQUAL(take(&judge, RECORD(ELECTION_WON, 1, .epoch = 8)), 0);
 
     expect_broken(&judge, take(&judge, RECORD(ELECTION_WON, 1, .epoch = 7)),
-                  "n2 wins epoch 7, which n1 had won");
+                  "n2 wins epoch 7, which n1 has already won");
 }
 
 /* §16 invariant 3. */
@@ -164,7 +164,7 @@ static void a_table_with_two_owners_of_a_slot_is_found(void)
     CU_ASSERT_EQUAL(take(&judge, RECORD(PEER_SLOTS, 1, .peer = 2, .slots = 2)), 0);
 
     expect_broken(&judge, take(&judge, RECORD(PEER_SLOTS, 0, .peer = 2, .slots = 2)),
-                  "n1 holds both n3 and n2 for the owner of a slot");
+                  "n1 records both n3 and n2 as the owner of a slot");
 }
 
 /* §16 invariant 8. */
@@ -179,7 +179,7 @@ static void a_minority_that_says_ok_is_found(void)
     CU_ASSERT_EQUAL(take(&judge, RECORD(SELF_STATE, 0, .state = STATE_FAIL, .size = 2)), 0);
 
     expect_broken(&judge, take(&judge, RECORD(SELF_STATE, 0, .state = STATE_OK, .size = 2)),
-                  "n1 says ok and reaches 1 of 2 primaries");
+                  "n1 reports cluster_state:ok but reaches only 1 of 2 primaries");
 }
 
 /* §16 invariant 6. */
@@ -191,9 +191,9 @@ static void a_failure_without_a_quorum_is_found(void)
         uint16_t reports, quorum;
     } rows[] = {
         {NULL, true, 2, 2},
-        {"with 1 words of 2", false, 1, 2},
-        {"with 2 words of 3", true, 2, 3},
-        {"with 1 words of 1", false, 2, 1}, /* says more than it holds */
+        {"with 1 reports of the required 2", false, 1, 2},
+        {"with 2 reports of the required 3", true, 2, 3},
+        {"with 1 reports of the required 1", false, 2, 1}, /* says more than it holds */
     };
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
         Judge judge = new_judge();
@@ -227,7 +227,7 @@ static void a_failure_that_nobody_is_told_of_is_found(void)
             judge.time_stands = false;
             uint32_t broken = take(&judge, RECORD(SELF_EPOCHS, 1, .current = 1));
             if (has_link && !is_told) {
-                expect_broken(&judge, broken, "n1 marks n2 as failing and tells nobody");
+                expect_broken(&judge, broken, "n1 marks n2 as failing and does not broadcast FAIL");
                 continue;
             }
             CU_ASSERT_EQUAL(broken, 0);
@@ -271,7 +271,7 @@ static void a_record_that_cannot_follow_is_found(void)
     Judge judge = new_judge();
 
     expect_broken(&judge, take(&judge, RECORD(REPORT_REMOVED, 0, .peer = 1, .reporter = 2)),
-                  "the record does not fit");
+                  "the record is inconsistent");
 }
 
 /* With a quorum that has shrunk while it waited, an epoch can have two winners (§6.7). */

@@ -87,12 +87,12 @@ static void config_refuses_in_one_sentence(void)
     static const struct {
         const char *name, *value, *want;
     } rows[] = {
-        {"cluster-node-timeout", "2s", "cluster-node-timeout is a number, not '2s'"},
-        {"cluster-node-timeout", "-1", "cluster-node-timeout is a number, not '-1'"},
-        {"cluster-node-timeout", "", "cluster-node-timeout is a number, not ''"},
+        {"cluster-node-timeout", "2s", "cluster-node-timeout must be a number, not '2s'"},
+        {"cluster-node-timeout", "-1", "cluster-node-timeout must be a number, not '-1'"},
+        {"cluster-node-timeout", "", "cluster-node-timeout must be a number, not ''"},
         {"repl-timeout", "0", "repl-timeout lies between 1 and 2147483647, not 0"},
         {"maxmemory-policy", "lru",
-         "maxmemory-policy is 'noeviction', 'allkeys-' or 'volatile-' with 'lru', 'lfu' or "
+         "maxmemory-policy must be 'noeviction', 'allkeys-' or 'volatile-' with 'lru', 'lfu' or "
          "'random', or 'volatile-ttl', not 'lru'"},
         {"client-output-buffer-limit", "replica 1mb 0",
          "Wrong number of arguments in buffer limit configuration."},
@@ -101,19 +101,19 @@ static void config_refuses_in_one_sentence(void)
         {"client-output-buffer-limit", "replica 1mb 0 -1",
          "Error in hard, soft or soft_seconds setting in buffer limit configuration."},
         {"cluster-node-timeout", "99999999999999999999",
-         "cluster-node-timeout is a number, not '99999999999999999999'"},
+         "cluster-node-timeout must be a number, not '99999999999999999999'"},
         {"cluster-require-full-coverage", "1",
-         "cluster-require-full-coverage is 'yes' or 'no', not '1'"},
+         "cluster-require-full-coverage must be 'yes' or 'no', not '1'"},
         {"repl-backlog-size", "1tb",
-         "repl-backlog-size is a size such as 1048576 or 1mb, not '1tb'"},
+         "repl-backlog-size must be a size such as 1048576 or 1mb, not '1tb'"},
         {"repl-backlog-size", "0",
          "repl-backlog-size lies between 1 and "
          "9223372036854775807, not 0"},
         {"cluster-node-timeuot", "1",
          "there is no directive 'cluster-node-timeuot'; did you mean 'cluster-node-timeout'?"},
-        {"xyzzy", "1", "there is no directive 'xyzzy' that a virtual node knows"},
+        {"xyzzy", "1", "there is no directive 'xyzzy' that a virtual node supports"},
         {"port", "70000", "port: argument must be between 0 and 65535 inclusive, not '70000'"},
-        {"appendonly", "maybe", "appendonly is 'yes' or 'no', not 'maybe'"},
+        {"appendonly", "maybe", "appendonly must be 'yes' or 'no', not 'maybe'"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         NodeConfig config = config_default(), before = config;

@@ -86,8 +86,8 @@ static void same_event_at_several_hosts_is_one_line(void)
     suspect(trace, 10 * SIM_SEC + 400 * SIM_MS, 2, 0);
     suspect(trace, 12 * SIM_SEC, 5, 0);
 
-    expect_told(trace, "    10.000  n2-n4 suspect n1 (PFAIL): no answer for 5 s\n"
-                       "    12.000  n6 suspects n1 (PFAIL): no answer for 5 s\n");
+    expect_told(trace, "    10.000  n2-n4 suspect n1 (PFAIL): no reply for 5 s\n"
+                       "    12.000  n6 suspects n1 (PFAIL): no reply for 5 s\n");
 }
 
 /* Two sides that suspect each other: nobody suspects itself in what is told. */
@@ -123,9 +123,9 @@ static void what_the_script_says_stands_in_its_place(void)
     append(trace, 10 * SIM_SEC + SIM_MS, HOST_NONE, say);
     suspect(trace, 10 * SIM_SEC + 2 * SIM_MS, 2, 0);
 
-    expect_told(trace, "    10.000  n2 suspects n1 (PFAIL): no answer for 5 s\n"
+    expect_told(trace, "    10.000  n2 suspects n1 (PFAIL): no reply for 5 s\n"
                        "\nNow.\n\n"
-                       "    10.002  n3 suspects n1 (PFAIL): no answer for 5 s\n");
+                       "    10.002  n3 suspects n1 (PFAIL): no reply for 5 s\n");
 }
 
 /* What redis-cli prints stands as it is: no wrapping, no marks, line ends and all. */

@@ -236,7 +236,7 @@ static void file_with_a_keyframe_that_lies_is_refused(void)
 
     CU_ASSERT_PTR_NULL(got);
     CU_ASSERT_PTR_NOT_NULL(strstr(err.text,
-                                  "the keyframe after record 1 is not what the records make: "
+                                  "the keyframe after record 1 does not match the records: "
                                   "expect_held is 0 in one and 3 in the other"));
     state_deinit(&state);
     bytes_deinit(&bytes);

@@ -81,7 +81,7 @@ static void what_happens_reads_as_a_sentence(void)
             "12.460 the network is cut: n1 and n3 on one side, n2 on the other", .rule = 4,
             .from = trace_text("0,2"), .to = trace_text("1"), .cut = true),
         ROW(NET_RULE_ADDED, HOST_NONE,
-            "12.460 the link from n1 to 7 nodes degrades: loss 0.05%, latency +10 ms", .rule = 5,
+            "12.460 the link from n1 to n2-n8 degrades: loss 0.05%, latency +10 ms", .rule = 5,
             .from = trace_text("0"), .to = trace_text("1-7"), .oneway = true, .loss_ppm = 500,
             .latency = 10 * SIM_MS),
         ROW(SAY, HOST_NONE, "12.460 says \"two\\nlines \\\"and\\\" \\x01\"",
@@ -91,7 +91,8 @@ static void what_happens_reads_as_a_sentence(void)
         ROW(MSG_SENT, 0, "12.460 n1 sends PING to n2 (message 5, 2256 bytes, epoch 3, due 12.461)",
             .msg = 5, .to = 1, .kind = MSG_PING, .bytes = 2256, .epoch = 3, .due = 12461000000),
         ROW(MSG_SENT, 0,
-            "12.460 n1 sends MEET to a lost address (message 5, 9 bytes, epoch 0, due unknown)",
+            "12.460 n1 sends MEET to an unreachable address (message 5, 9 bytes, epoch 0, due "
+            "unknown)",
             .msg = 5, .to = HOST_NONE, .kind = MSG_MEET, .bytes = 9),
         ROW(MSG_LOST, 0, "12.460 n1 loses message 5 (receiver dead)", .msg = 5,
             .reason = LOST_DEAD),
@@ -102,7 +103,7 @@ static void what_happens_reads_as_a_sentence(void)
 static void what_is_believed_reads_as_a_sentence(void)
 {
     const Line rows[] = {
-        ROW(SELF_STATE, 0, "12.460 n1 says cluster_state:ok (size 3)", .state = STATE_OK,
+        ROW(SELF_STATE, 0, "12.460 n1 reports cluster_state:ok (size 3)", .state = STATE_OK,
             .size = 3),
         ROW(PEER_FLAGS, 1, "12.460 n2 sees n1 as primary,fail", .peer = 0,
             .flags = FLAG_PRIMARY | FLAG_FAIL),
@@ -118,7 +119,7 @@ static void what_is_believed_reads_as_a_sentence(void)
         ROW(PEER_UP, 1, "12.460 n2 has its link to n3 down", .peer = 2, .up = false),
         ROW(PEER_PING, 1, "12.460 n2 waits for a pong of n3 since 7 ms of its clock", .peer = 2,
             .ping_ms = 7),
-        ROW(PEER_PING, 1, "12.460 n2 has none to wait for from n3", .peer = 2, .ping_ms = 0),
+        ROW(PEER_PING, 1, "12.460 n2 has no pending ping to n3", .peer = 2, .ping_ms = 0),
         ROW(PEER_PRIMARY, 1, "12.460 n2 sees n3 with primary none", .peer = 2,
             .primary = NODE_NONE),
         ROW(ROLE_CHANGED, 1, "12.460 n2 becomes a primary (promoted)", .primary = NODE_NONE,
@@ -127,7 +128,7 @@ static void what_is_believed_reads_as_a_sentence(void)
             .reason = ROLE_COMMAND),
         ROW(VOTE_REFUSED, 1, "12.460 n2 denies n4 a vote in epoch 7 (already voted in this epoch)",
             .candidate = 3, .epoch = 7, .reason = VOTE_ALREADY_CAST),
-        ROW(FAIL_HEARD, 1, "12.460 n2 is told of the failure of n1 by nobody", .peer = 0,
+        ROW(FAIL_HEARD, 1, "12.460 n2 learns from no node that n1 is failing", .peer = 0,
             .from = NODE_NONE),
         ROW(SAVED, 1, "12.460 n2 saves nodes.conf and waits for the disk", .fsync = true),
         ROW(SAVED, 1, "12.460 n2 saves nodes.conf", .fsync = false),

@@ -1,2 +1,2 @@
--- expect: :2: cluster: cluster-require-full-coverage is 'yes' or 'no', not 'maybe'
+-- expect: :2: cluster: cluster-require-full-coverage must be 'yes' or 'no', not 'maybe'
 local c = cluster { primaries = 3, cluster_require_full_coverage = "maybe" }

@@ -1,3 +1,3 @@
--- expect: :3: node: a host called "a" exists already
+-- expect: :3: node: a host called "a" already exists
 local n = node { name = "a" }
 local m = node { name = "a" }
