@@ -32,7 +32,7 @@ step "What cannot be is refused with its remedy"
 for line, remedy in pairs {
   ['rename-command FLUSHAL ""'] = 'there is no command "FLUSHAL"', ["rename-command FLUSHALL get"] = 'there is a command "get" already',
   ["rename-command FLUSHALL"] = "takes a command and its new name", ["user alice on >secret (+get ~x)"] = "does not model selectors",
-  ["loadmodule /usr/lib/redisearch.so"] = "a virtual node has no modules", ["port 0"] = "write port 6379",
+  ["loadmodule /usr/lib/redisearch.so"] = "a virtual node does not support modules", ["port 0"] = "write port 6379",
 } do
   local ok, wrong = pcall(node, line)
   expect(not ok and wrong:find(remedy, 1, true), "%s: %s", line, wrong)
