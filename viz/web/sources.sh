@@ -1,6 +1,6 @@
 #!/bin/sh
 # Fetches what the player is made from and no package has in a form for browsers: the sources of Debian's Lua 5.4
-# and 5.1, lua-cjson and cJSON.
+# and 5.1, lua-cjson, cJSON and utf8proc.
 #   viz/web/sources.sh FOLDER
 # Many machines have no lists of sources. On Debian a list of our own, under FOLDER, does; it changes nothing of the machine.
 set -eu
@@ -44,6 +44,7 @@ fetch lua5.4 lua
 fetch lua5.1 lua51
 fetch lua-cjson lua-cjson
 fetch cjson cjson
+fetch utf8proc utf8proc
 mkdir -p "$folder/include/cjson"
 cp "$folder/source/cjson/cJSON.h" "$folder/include/cjson/"
 # Debian's luaconf.h wants to know for which machine it is.
