@@ -103,7 +103,7 @@ static void the_stage_tells_stream_pause_and_owner(void)
     story_view_frame(&play.view, paused + 1);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 pauses all writes") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "all slots at once") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes paused") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Write pause") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n2 owns the slots") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "6 of 6 updated") > 0);

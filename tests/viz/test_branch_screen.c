@@ -38,7 +38,7 @@ static void fork_by_keys(Bench *bench, const char *keys)
     bench->app.ui.selected = 1;
     press(bench, 'f');
     CU_ASSERT_TRUE(bench->app.what_if.is_open);
-    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 crashes") == 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 is killed") == 1);
     type(bench, keys);
     CU_ASSERT_PTR_NOT_NULL_FATAL(bench->app.branches);
     finish(bench);
@@ -149,7 +149,7 @@ static void a_fault_comes_later(void)
     Bench bench;
     fork_by_keys(&bench, "3");
     const BranchScreen *picture = &bench.app.branches->picture;
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 crashes 1 s later");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 is killed 1 s later");
     CU_ASSERT_EQUAL(picture->fork, 4 * SIM_SEC);
     branch_screen_seek(&bench.app.branches->picture, 4500 * SIM_MS);
     CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[0].status, PROCESS_DEAD);
@@ -181,16 +181,16 @@ static void keys_lead_through_both(void)
     CU_ASSERT_STRING_EQUAL(picture->others[1], "n2 restarts after 10 s");
     type(&bench, "2");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes and restarts after 10 s");
-    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 crashes");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is killed and restarts after 10 s");
+    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 is killed");
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[1].status, PROCESS_RUNNING);
 
     press(&bench, KEY_F1); /* the same as a list; its numbers are those of the keys */
-    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Instead: n2 crashes") >= 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Instead: n2 is killed") >= 1);
     type(&bench, "1");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is killed");
 
     press(&bench, KEY_HOME); /* another fork: its own others */
     press(&bench, KEY_RIGHT);
@@ -225,7 +225,7 @@ static void two_futures_can_come_first(void)
 {
     Bench bench;
     Error err = {{0}};
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 is killed"};
     bench_open(&bench, one_dies);
     CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
     finish(&bench);
@@ -268,7 +268,7 @@ static void a_trace_has_other_futures_too(void)
     bench_close(&bench);
     CU_ASSERT_TRUE_FATAL(app_open(&app, path, &options, &err));
     play_jump(&app, 5 * SIM_SEC);
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 is killed"};
     CU_ASSERT_TRUE_FATAL(branch_open(&app, &change, 20 * SIM_SEC, &err));
     while (branch_works(&app)) branch_work(&app);
     const Branch *sides = app.branches->picture.sides;
@@ -391,8 +391,8 @@ static void lines_of_lua_have_words(void)
 {
     static const struct {
         const char *lua, *words;
-    } rows[] = {{"c.n3:kill()", "n3 crashes"},
-                {"find(\"n4\"):kill()", "n4 crashes"},
+    } rows[] = {{"c.n3:kill()", "n3 is killed"},
+                {"find(\"n4\"):kill()", "n4 is killed"},
                 {"n3:freeze()", "n3 freezes"},
                 {"isolate(c.n1)", "n1 is isolated"},
                 {"reseed(7)", "the seed changes"},

@@ -140,7 +140,7 @@ static void errors_of_clients_have_a_lane_beside_many_slots(void)
     CU_ASSERT_EQUAL_FATAL(lane->values.count, 4);
     CU_ASSERT_EQUAL(lane->values.items[1], 0);
     CU_ASSERT_EQUAL(lane->values.items[2], 4);
-    CU_ASSERT_STRING_EQUAL(lanes.lanes.items[0].label, "Slots sent"); /* no lane says "ok" */
+    CU_ASSERT_STRING_EQUAL(lanes.lanes.items[0].label, "Slots out"); /* no lane says "ok" */
     lanes_deinit(&lanes);
     model_deinit(&model);
     story_close(&story);

@@ -175,7 +175,7 @@ static void the_timeline_has_sources_arrivals_and_redirects(void)
     model_seek(&play.view.model, ended);
     lanes_build(&lanes, &play.view.model, &options);
     const OperationModel *operation = &play.view.model.operation;
-    CU_ASSERT_EQUAL(lane_called(&lanes, "Slots sent")->spans.count, 3);
+    CU_ASSERT_EQUAL(lane_called(&lanes, "Slots out")->spans.count, 3);
 
     for (int back = 0; back < 2; back++) { /* the same lanes, then an earlier moment */
         model_seek(&play.view.model, back ? middle() : ended);

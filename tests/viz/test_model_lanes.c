@@ -99,19 +99,19 @@ static void a_failover_is_told_as_it_goes(void)
                  "Faults:\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-0.700 'ok'>\n");
     expect_lanes(&told, 1500, options,
-                 "Faults: 1.000-1.500 'n1 killed'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-1.500 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-1.500 'ok'>\n");
     expect_lanes(&told, 3350, options,
-                 "Faults: 1.000-3.350 'n1 killed'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-3.350 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
                  "Flags for n1: 3.200 'P? n2' 3.300 'n4'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.350 'ok'>\n");
     expect_lanes(&told, 4050, options,
-                 "Faults: 1.000-4.050 'n1 killed'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-4.050 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
                  "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'!\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.050 'fail'!>\n"
                  "Roles: 4.000-4.050 'n4 candidate, epoch 4'>\n");
     expect_lanes(&told, 6000, options,
-                 "Faults: 1.000-5.000 'n1 killed' ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-5.000 'n1 killed' ~3.000 'node timeout (2 s)'\n"
                  "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'! 5.200 'ok n2'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.100 'fail'! "
                  "4.100-5.000 'ok' 5.000-5.200 'partly fail'! 5.200-6.000 'ok'>\n"
@@ -128,7 +128,7 @@ static void nothing_of_the_future_stays(void)
     build(&told, 6000, options);
 
     expect_lanes(&told, 1500, options,
-                 "Faults: 1.000-1.500 'n1 killed'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-1.500 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-1.500 'ok'>\n");
     expect_lanes(&told, 6000, window(4050, 5100),
                  "Faults: 1.000-5.000 'n1 killed'\n"
@@ -169,13 +169,13 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
     options.slot = 866;
 
     expect_lanes(&told, 2000, options,
-                 "Faults: 1.000-2.000 'cut: n1 | n2-n4'> ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-2.000 'cut: n1 | n2-n4'> ~3.000 'node timeout (2 s)'\n"
                  "Island 1 state: 0.000-2.000 'ok (not detected yet)'> "
                  "~3.700 'n1 stops writes (timer due 3.70)'\n"
                  "Island 2 state: 0.000-2.000 'ok'>\n"
                  "Owners of 866: 0.000-2.000 'n1'>(0)\n");
     expect_lanes(&told, 5500, options,
-                 "Faults: 1.000-5.000 'cut: n1 | n2-n4' ~3.000 'T = 2 s after'\n"
+                 "Faults: 1.000-5.000 'cut: n1 | n2-n4' ~3.000 'node timeout (2 s)'\n"
                  "Island 1 state: 0.000-3.700 'ok' 3.500 'P? n2' 3.700-5.500 'fail'!> "
                  "3.700 'P? n3'\n"
                  "Island 2 state: 0.000-5.500 'ok'>\n"

@@ -6,6 +6,7 @@
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "viz/app/overview.h"
+#include "viz/os/files.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,15 +19,12 @@ bool curve_read(Curve *curve, const char *folder, Error *err)
 {
     OddsFile file;
     Text path = {0};
-    size_t size;
     char *json = overview_read_text(folder, "odds.json", err);
     bool fine = json && odds_file_read(&file, json, err);
     free(json);
     if (!fine) return false;
     text_append(&path, "%s/run.trace", folder);
-    char *bytes = source_read_file(text_chars(&path), &size, err);
-    Trace *trace = bytes ? trace_read((const uint8_t *)bytes, size, err) : NULL;
-    free(bytes);
+    Trace *trace = file_read_trace(text_chars(&path), err);
     text_deinit(&path);
     if (trace) curve_open(curve, &file, trace);
     else odds_file_deinit(&file);
@@ -122,7 +120,7 @@ static void write_spared(const Trace *trace, const TraceRecord *record, char *ou
     state_init(&state, NULL);
     trace_state_at(trace, record->seq, &state);
     fault_label(record, &state, &label);
-    snprintf(out, size, "without \"%s\"", text_chars(&label));
+    snprintf(out, size, "\"%s\" does not happen", text_chars(&label));
     text_deinit(&label);
     state_deinit(&state);
 }

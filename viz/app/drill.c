@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/overview.h"
+#include "viz/os/scenarios.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -110,21 +111,10 @@ OverviewWish drill_input(DrillScreen *board, const Input *input)
 
 /* --- the repaired twin --- */
 
-/* `slotscope` stands beside this program. */
-static void name_program(Text *path)
-{
-    char own[4096];
-    ssize_t size = readlink("/proc/self/exe", own, sizeof(own) - 1);
-    own[size > 0 ? size : 0] = '\0';
-    char *slash = strrchr(own, '/');
-    if (slash) text_append_bytes(path, own, (uint32_t)(slash - own + 1));
-    text_append(path, "slotscope");
-}
-
 bool drill_repair(DrillScreen *board, const char *folder, Error *err)
 {
     Text program = {0}, scenario = {0}, output = {0}, kinds = {0}, seeds = {0};
-    name_program(&program);
+    text_append(&program, program_folder(&program) ? "/slotscope" : "slotscope");
     text_append(&scenario, "%s/scenario.lua", folder);
     text_append(&output, "%s/" REPAIRED, folder);
     text_append(&seeds, "%llu..%llu", (unsigned long long)board->plan.first,

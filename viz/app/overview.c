@@ -182,11 +182,8 @@ bool overview_open_run(const Overview *overview, OverviewWish wish, App *app, Er
     Chosen run = chosen_of(overview);
     if (run.group >= run.plan->groups.count) return error_set(err, "there is no run to open");
     AppOptions options = {.source.seed = run.seed, .theme = overview_theme(overview)};
-    SweepSetting setting;
-    uint32_t *count = &options.source.setting_count;
-    while (*count < SCRIPT_SETTINGS_MAX &&
-           plan_setting(run.plan, &run.plan->groups.items[run.group], *count, &setting))
-        options.source.settings[(*count)++] = (ScriptSetting){setting.name, setting.value};
+    options.source.setting_count =
+        plan_settings(run.plan, &run.plan->groups.items[run.group], options.source.settings);
     Text path = {0};
     text_append(&path, "%s/scenario.lua", overview->folder);
     bool fine = app_open(app, text_chars(&path), &options, err);

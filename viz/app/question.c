@@ -46,9 +46,9 @@ static bool changes_cluster(const char *line)
 
 static bool is_fault(const HandCommand *hand)
 {
-    static const CommandKind faults[] = {CMD_START,    CMD_KILL,        CMD_WIPE,
-                                         CMD_FREEZE,   CMD_THAW,        CMD_SLOW,
-                                         CMD_RULE_ADD, CMD_RULE_REMOVE, CMD_DISK_FULL};
+    static const CommandKind faults[] = {CMD_START,     CMD_KILL,  CMD_WIPE,     CMD_FREEZE,
+                                         CMD_THAW,      CMD_SLOW,  CMD_RULE_ADD, CMD_RULE_REMOVE,
+                                         CMD_DISK_FULL, CMD_CLOCK, CMD_TERMINATE};
     for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
         if (hand->command.kind == faults[i]) return true;
     }

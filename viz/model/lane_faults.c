@@ -46,7 +46,7 @@ static void add_bar(LaneWork *work, Lane *lane, const Fault *fault, SimTime to)
     /* The first suspicion can come one node timeout after the silence begins. */
     SimSpan timeout = timeout_of(work, fault);
     if (timeout == 0 || to < fault->from + timeout) return;
-    lane_expect(work, lane, fault->from + timeout, "T = %s after",
+    lane_expect(work, lane, fault->from + timeout, "node timeout (%s)",
                 duration_text(timeout, DURATION_EXACT).chars);
 }
 

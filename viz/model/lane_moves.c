@@ -30,7 +30,7 @@ uint64_t lanes_moves_key(const LaneWork *work)
 
 static void add_sources(LaneWork *work, const OperationTrack *track)
 {
-    Lane *lane = lane_add(work, "Slots sent");
+    Lane *lane = lane_add(work, "Slots out");
     uint32_t count = array_until(&track->moves, work->seq);
     bool is_over = track->ended_seq && track->ended_seq <= work->seq;
     for (uint32_t first = 0, end; first < count; first = end) {
@@ -61,7 +61,7 @@ static void add_pauses(LaneWork *work, const OperationTrack *track)
 {
     uint32_t count = array_until(&track->atomic, work->seq);
     if (count == 0) return;
-    Lane *lane = lane_add(work, "Writes paused");
+    Lane *lane = lane_add(work, "Write pause");
     for (uint32_t i = 0; i < count; i++) {
         const AtomicNews *news = &track->atomic.items[i];
         SimTime end = SIM_TIME_NEVER;
@@ -84,7 +84,7 @@ void lanes_moves(LaneWork *work)
     add_pauses(work, track);
     add_sources(work, track);
     HostId to = only_target(track);
-    Lane *lane = to == HOST_NONE ? lane_add(work, "Slots received")
+    Lane *lane = to == HOST_NONE ? lane_add(work, "Slots in")
                                  : lane_add(work, "Slots of %s", lane_host(work, to));
     lane->curve = CURVE_ARRIVED;
     lane->curve_host = to;

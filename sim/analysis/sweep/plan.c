@@ -35,11 +35,11 @@ static void free_group(SweepGroup *group)
 
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size)
 {
-    SweepSetting *items = mem_alloc(NULL, (group->count + 1) * sizeof(*items));
+    RunSetting *items = mem_alloc(NULL, (group->count + 1) * sizeof(*items));
     if (group->count > 0) memcpy(items, group->items, group->count * sizeof(*items));
     mem_free(NULL, group->items, group->count * sizeof(*items));
     items[group->count++] =
-        (SweepSetting){copy_text(name, strlen(name)), copy_text(value, value_size)};
+        (RunSetting){copy_text(name, strlen(name)), copy_text(value, value_size)};
     group->items = items;
 }
 
@@ -98,15 +98,6 @@ static cJSON *settings_of(const SweepGroup *group)
     for (uint32_t i = 0; i < group->count; i++)
         cJSON_AddStringToObject(object, group->items[i].name, group->items[i].value);
     return object;
-}
-
-bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
-                  SweepSetting *setting)
-{
-    uint32_t fixed = plan->fixed.count;
-    if (index >= fixed + group->count) return false;
-    *setting = index < fixed ? plan->fixed.items[index] : group->items[index - fixed];
-    return true;
 }
 
 uint32_t plan_settings(const SweepPlan *plan, const SweepGroup *group,

@@ -24,10 +24,6 @@ void plan_set(SweepGroup *group, const char *name, const char *value, size_t val
 /* Every group so far with each of the values: "1s,5s,15s". */
 void plan_vary(SweepPlan *plan, const char *name, const char *values);
 
-/* The settings of a run, those of all runs first; false behind the last one. */
-bool plan_setting(const SweepPlan *plan, const SweepGroup *group, uint32_t index,
-                  SweepSetting *setting);
-
 /* Copies the settings of a run, the fixed ones first, and returns their number. */
 uint32_t plan_settings(const SweepPlan *plan, const SweepGroup *group,
                        RunSetting settings[RUN_SETTINGS_MAX]);

@@ -12,10 +12,8 @@
 #include "sim/base/array.h"
 #include "sim/base/run_setting.h"
 
-typedef RunSetting SweepSetting;
-
 typedef struct SweepGroup { /* settings with which all seeds are run */
-    SweepSetting *items;
+    RunSetting *items;
     uint32_t count;
 } SweepGroup;
 

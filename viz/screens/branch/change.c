@@ -36,17 +36,15 @@ void change_words(const char *lua, char *out, size_t size)
 {
     static const struct {
         const char *call, *words;
-    } rows[] = {{":kill()", "%s crashes"},     {":power_off()", "%s loses power"},
-                {":restart()", "%s restarts"}, {":freeze()", "%s freezes"},
-                {":thaw()", "%s thaws"},       {":fill_disk()", "the disk of %s is full"}};
+    } rows[] = {{":kill()", "is killed"},   {":power_off()", "loses power"},
+                {":restart()", "restarts"}, {":freeze()", "freezes"},
+                {":thaw()", "resumes"},     {":fill_disk()", "has a full disk"}};
     char name[40], rule[40];
     unsigned number;
     int end = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (!read_node(lua, rows[i].call, name, sizeof(name))) continue;
-        const char *place = strstr(rows[i].words, "%s");
-        snprintf(out, size, "%.*s%s%s", (int)(place - rows[i].words), rows[i].words, name,
-                 place + 2);
+        snprintf(out, size, "%s %s", name, rows[i].words);
         return;
     }
     if (sscanf(lua, "isolate(find(\"%39[A-Za-z0-9_.-]\"))%n", name, &end) == 1 && end > 0 &&

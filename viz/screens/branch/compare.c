@@ -236,7 +236,7 @@ static void add_measures(BranchScreen *futures, const BranchDiff *parting)
                 {"operations", "Successful requests"},
                 {"p99_ms", "p99 latency (ms)"},
                 {"failovers", "Failovers"},
-                {"failover", "Last fault to first failover (s)"},
+                {"failover", "Fault to first failover (s)"},
                 {"down", "Time in cluster_state:fail (s)"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
         add_measure(futures, parting, rows[i].name, rows[i].title, "");
