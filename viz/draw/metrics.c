@@ -38,40 +38,16 @@ static uint32_t sans_advance(char c)
     return ADVANCE_OTHER;
 }
 
-/* A letter of several bytes. `is_half` says whether it is the second half of a flag. */
-static uint32_t letter_advance(LetterKind kind, FontFace face, bool is_half)
-{
-    switch (kind) {
-    case LETTER_PLAIN:
-    case LETTER_OTHER:
-        return is_mono(face) ? MONO_ADVANCE : ADVANCE_OTHER + (uint32_t)face * WIDER_PER_BOLD;
-    case LETTER_WIDE: return ADVANCE_WIDE;
-    case LETTER_FLAG: return is_half ? 0 : ADVANCE_WIDE;
-    case LETTER_MARK:
-    case LETTER_JOINER: return 0;
-    }
-    return 0;
-}
-
 static float plain_width(void *state, FontFace face, float size, const char *chars, uint32_t count)
 {
     (void)state;
-    uint32_t thousandths = 0, code;
-    uint32_t bold = is_mono(face) ? 0 : (uint32_t)face * WIDER_PER_BOLD;
-    LetterKind before = LETTER_PLAIN;
-    bool is_half = false;
-    for (uint32_t at = 0; at < count;) {
-        if ((unsigned char)chars[at] < 0x80) {
-            thousandths += is_mono(face) ? MONO_ADVANCE : sans_advance(chars[at]) + bold;
-            before = LETTER_PLAIN;
-            at++;
-            continue;
-        }
-        at += letter_next(chars + at, count - at, &code);
-        LetterKind kind = letter_kind(code);
-        is_half = kind == LETTER_FLAG && before == LETTER_FLAG && !is_half;
-        if (before != LETTER_JOINER) thousandths += letter_advance(kind, face, is_half);
-        before = kind;
+    uint32_t thousandths = 0, bold = (uint32_t)face * WIDER_PER_BOLD;
+    for (uint32_t at = 0, bytes; at < count; at += bytes) {
+        uint32_t columns;
+        bytes = letters_character(chars + at, count - at, &columns);
+        if (columns != 1) thousandths += columns == 2 ? ADVANCE_WIDE : 0;
+        else if (is_mono(face)) thousandths += MONO_ADVANCE;
+        else thousandths += (bytes == 1 ? sans_advance(chars[at]) : ADVANCE_OTHER) + bold;
     }
     return (float)thousandths * size / 1000;
 }

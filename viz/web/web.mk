@@ -1,9 +1,9 @@
 # web.mk -- the view as a page for browsers; included by the Makefile. `make web` builds it.
 #
-# All of it goes to build/web: the module (our C, Lua and cJSON as WebAssembly), fonts as subsets, and
+# All of it goes to build/web: the module (our C, Lua, cJSON and utf8proc as WebAssembly), fonts as subsets, and
 # player.js and player.css, which `slotscope page` puts into a page and `make site` beside many.
 WEB := build/web
-WEB_SOURCE := $(WEB)/source# sources of Debian's packages: lua, lua51, lua-cjson, cjson
+WEB_SOURCE := $(WEB)/source# sources of Debian's packages: lua, lua51, lua-cjson, cjson, utf8proc
 WEB_CC := clang
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
@@ -33,13 +33,15 @@ $(WEB)/obj/%.o: %.c
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
+$(WEB)/obj/viz/draw/letters.o: WEB_FLAGS += -I$(WEB_SOURCE)/utf8proc
 $(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
 $(WEB)/obj/viz/screens/run/header.o: build/gen/lessons.inc
 
-$(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h
+$(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h viz/web/web.mk
 	@mkdir -p $(WEB)/obj/lua54
-	@echo "compile Lua and cJSON for the web"
-	@cd $(WEB)/obj/lua54 && for file in $(filter-out %/lua.c %/luac.c,$(wildcard $(WEB_SOURCE)/lua/src/l*.c)) $(WEB_SOURCE)/cjson/cJSON.c; do \
+	@echo "compile Lua, cJSON and utf8proc for the web"
+	@cd $(WEB)/obj/lua54 && for file in $(filter-out %/lua.c %/luac.c,$(wildcard $(WEB_SOURCE)/lua/src/l*.c)) $(WEB_SOURCE)/cjson/cJSON.c \
+	  $(WEB_SOURCE)/utf8proc/utf8proc.c; do \
 	  $(WEB_CC) $(WEB_FLAGS) -I$(CURDIR)/$(WEB)/include -c $(CURDIR)/$$file || exit 1; done
 	@rm -f $@; emar rcs $@ $(WEB)/obj/lua54/*.o
 
