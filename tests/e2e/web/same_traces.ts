@@ -20,6 +20,7 @@ const paths = ["scenarios/lessons", "scenarios/incidents"].flatMap((folder) =>
     .map((name) => join(folder, name)),
 );
 paths.push("tests/scenarios/scripts/good/arithmetic.lua"); // data commands, EVAL and the functions of math
+paths.push("tests/scenarios/scripts/good/eval_order.lua"); // table order, garbage collection and casts in EVAL
 
 /** The whole run in the module, as the bytes of its trace. */
 function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {
