@@ -29,8 +29,9 @@ typedef struct Reader {
 
 static bool refuse(Reader *reader, const char *what)
 {
-    if (!reader->failed)
-        error_set(reader->err, "%s at \"%.40s\"", what, *reader->at ? reader->at : "the end");
+    if (!reader->failed && *reader->at)
+        error_set(reader->err, "invalid condition: %s at \"%.40s\"", what, reader->at);
+    else if (!reader->failed) error_set(reader->err, "invalid condition: %s at the end", what);
     reader->failed = true;
     return false;
 }

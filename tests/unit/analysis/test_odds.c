@@ -69,7 +69,7 @@ static void what_is_no_condition_is_refused(void)
         {"", "expected a name or a number"},
         {"tok > 2", "did you mean \"took\"?"},
         {"'lost order' > 2", "did you mean \"lost orders\"?"},
-        {"took > ", "expected a name or a number at \"the end\""},
+        {"took > ", "expected a name or a number at the end"},
         {"took > 2 share", "expected \"and\" or \"or\" at \"share\""},
         {"took > 2parsecs", "invalid number or duration"},
         {"(took > 2", "missing closing parenthesis"},

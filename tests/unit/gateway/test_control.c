@@ -43,7 +43,7 @@ static void requests_become_lua(void)
          false},
         {{"SLOTSCOPE", "ADDNODE", "a"}, "node { conf = " A " .. \"\\n\" .. \"\" }", false},
         {{"SLOTSCOPE"}, "ADDNODE, NODES, SAY text", true},
-        {{"SLOTSCOPE", "KILL"}, "names of nodes", true},
+        {{"SLOTSCOPE", "KILL"}, "node names", true},
         {{"SLOTSCOPE", "HEAL", "n1"}, "no arguments", true},
         {{"SLOTSCOPE", "SAY", "a", "a"}, "quote the text", true},
     };
