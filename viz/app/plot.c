@@ -107,8 +107,7 @@ static void set_words(const Options *options, const Opened *opened, Plot *plot)
 static bool paint(const Options *options, const Opened *opened, Plot *plot, Error *err)
 {
     DrawList list = {0};
-    float scale =
-        options->scale > 0 ? options->scale : app_natural_scale(options->width, options->height);
+    float scale = render_scale(options);
     Painter *painter = painter_create(options->width, options->height, scale, err);
     if (!painter) return false;
     TextMetrics metrics = painter_metrics(painter);

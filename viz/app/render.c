@@ -10,6 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
+float render_scale(const Options *options)
+{
+    return options->scale > 0 ? options->scale : app_natural_scale(options->width, options->height);
+}
+
 /* Names on the command line that no node has. */
 static bool know_names(const App *app, Error *err)
 {
@@ -48,8 +53,7 @@ int render_overview(const Options *options)
 {
     Error err = {{0}};
     static Overview overview;
-    float scale =
-        options->scale > 0 ? options->scale : app_natural_scale(options->width, options->height);
+    float scale = render_scale(options);
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (!painter) return fail(&err);
     bool ok = overview_open(&overview, options->file, options->app.theme, &err);
@@ -91,8 +95,7 @@ int render_exam(const Options *options)
 int render_futures(App *app, const Options *options)
 {
     Error err = {{0}};
-    float scale =
-        options->scale > 0 ? options->scale : app_natural_scale(options->width, options->height);
+    float scale = render_scale(options);
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (!painter) return fail(&err);
     app_resize(app, options->width, options->height, scale);
@@ -123,8 +126,7 @@ int render_pictures(App *app, const Options *options)
         error_set(&err, "--at requires one or more times, as in --at 12.5,14.25s,end");
         return fail(&err);
     }
-    float scale =
-        options->scale > 0 ? options->scale : app_natural_scale(options->width, options->height);
+    float scale = render_scale(options);
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (!painter) return fail(&err);
     app_resize(app, options->width, options->height, scale);
