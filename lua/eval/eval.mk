@@ -16,12 +16,12 @@ hook = $(foreach name,$(1),$(name)=hook_$(name))
 elementary = $(foreach name,$(1),$(name)=elementary_$(name))
 HOOKS_lapi := $(call hook,luaC_step luaD_call luaH_set luaH_setnum luaS_newlstr)
 HOOKS_lauxlib := $(call hook,lua_tointeger)
-HOOKS_lbaselib := $(call hook,lua_setmetatable) lua_next=redis_next
+HOOKS_lbaselib := $(call hook,lua_setmetatable strtoul) lua_next=redis_next
 HOOKS_lcode := $(call elementary,pow)
 HOOKS_ldo := $(call hook,luaC_step luaS_newlstr) luaU_undump=lua51_luaY_parser# bytecode is a syntax error
 HOOKS_llex := $(call hook,luaC_step luaS_newlstr)
 HOOKS_lmathlib := $(call hook,frexp) $(call elementary,acos asin atan atan2 cos cosh exp log log10 pow sin sinh tan tanh)
-HOOKS_lobject := $(call hook,luaS_newlstr)
+HOOKS_lobject := $(call hook,luaS_newlstr strtoul)
 HOOKS_lparser := $(call hook,luaS_newlstr)
 HOOKS_ltablib := $(call hook,lua_rawgeti) lua_next=redis_next
 HOOKS_lua_cjson := $(call hook,lua_type) lua_next=redis_next

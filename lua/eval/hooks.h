@@ -38,5 +38,6 @@ int hook_lua_type(lua_State *L, int index);
 double hook_frexp(double x, int *exponent);
 int hook_sprintf(char *out, const char *format, ...);
 int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...);
+unsigned long hook_strtoul(const char *text, char **end, int base);
 
 #endif

@@ -55,6 +55,14 @@ lua_Integer hook_lua_tointeger(lua_State *L, int index)
     return redis_truncated(lua_tonumber(L, index));
 }
 
+/* The strtoul of Emscripten takes "0x" without digits for a number. */
+unsigned long hook_strtoul(const char *text, char **end, int base)
+{
+    unsigned long number = strtoul(text, end, base);
+    if (base == 16 && *end > text && strchr("xX", (*end)[-1])) --*end;
+    return number;
+}
+
 /* C leaves the exponent of an infinity or a NaN unspecified. */
 double hook_frexp(double x, int *exponent)
 {

@@ -32,4 +32,5 @@ local PORTABLE = [[
 report("collections", c.n1:call("EVAL", PORTABLE, 0))
 local casts = c.n1:call("EVAL", [[return ("%x %d %g %s %s %s"):format(-1, 2^40, -(0/0), -(0/0) .. "", ("abc"):sub(2, 2^40),
   tonumber("ffffffffff", 16))]], 0)
+expect(c.n1:call("EVAL", "return tonumber('0x') or tonumber('0x', 16) or 'none'", 0) == "none", "0x is no number")
 expect(casts == "ffffffffffffffff 1099511627776 -nan -nan bc 1099511627775", "%s", casts)
