@@ -3,6 +3,7 @@
 #include "lua/host/host.h"
 
 #include "sim/analysis/check/check.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
@@ -14,18 +15,15 @@
 #define LOOKS_BACK 20000 /* so many records are searched for them */
 
 /* What nodes and faults do. What clients ask, and what a node believes of another one, is left out. */
-static bool is_deed(TraceType type)
+static bool is_deed(const TraceRecord *record)
 {
     static const TraceType types[] = {
-        TRACE_PROCESS_STARTED, TRACE_PROCESS_EXITED,  TRACE_PROCESS_FROZEN,   TRACE_PROCESS_THAWED,
-        TRACE_PROCESS_SLOWED,  TRACE_NET_RULE_ADDED,  TRACE_NET_RULE_REMOVED, TRACE_FIREWALL_ADDED,
-        TRACE_DISK_FULL,       TRACE_CLOCK_SET,       TRACE_IDENTIFIED,       TRACE_FAILED,
-        TRACE_FAIL_HEARD,      TRACE_CLEARED,         TRACE_ELECTION_STARTED, TRACE_ELECTION_WON,
-        TRACE_VOTE_GRANTED,    TRACE_ROLE_CHANGED,    TRACE_SLOTS_MOVED,      TRACE_EPOCH_COLLISION,
-        TRACE_EPOCH_BUMPED,    TRACE_ELECTION_EXPIRED};
+        TRACE_IDENTIFIED,       TRACE_FAILED,          TRACE_FAIL_HEARD,   TRACE_CLEARED,
+        TRACE_ELECTION_STARTED, TRACE_ELECTION_WON,    TRACE_VOTE_GRANTED, TRACE_ROLE_CHANGED,
+        TRACE_SLOTS_MOVED,      TRACE_EPOCH_COLLISION, TRACE_EPOCH_BUMPED, TRACE_ELECTION_EXPIRED};
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++)
-        if (types[i] == type) return true;
-    return false;
+        if (types[i] == record->type) return true;
+    return fault_changes(record);
 }
 
 /* What clients ask and get comes thousands of times a second, and the script's own words change nothing. */
@@ -125,7 +123,7 @@ static void find_last_deeds(Evidence *evidence, uint64_t last)
     for (uint64_t seq = last; seq > least && evidence->count < EVIDENCE; seq--) {
         TraceRecord record;
         trace_get(evidence->trace, seq, &record);
-        if (!is_deed((TraceType)record.type)) continue;
+        if (!is_deed(&record)) continue;
         if (record.host == HOST_NONE || bitset_has(evidence->hosts, record.host))
             add_record(evidence, seq);
     }
@@ -163,7 +161,7 @@ static int l_evidence(lua_State *L)
     for (uint64_t seq = from; seq <= to; seq++) {
         TraceRecord record;
         trace_get(evidence.trace, seq, &record);
-        if (from == to || is_deed((TraceType)record.type)) add_concerned(&evidence, seq);
+        if (from == to || is_deed(&record)) add_concerned(&evidence, seq);
     }
     if (from == to) add_record(&evidence, to);
     if (earlier > 0) add_concerned(&evidence, earlier);
