@@ -67,7 +67,7 @@ def find_answers(scenario: Scenario) -> tuple[Answers, Answers]:
     for name in scenario.names:
         for i, trial in enumerate(trials):
             report = (scenario.work / f"marks/s{i}/marks.txt").read_text()
-            key = re.search(rf"^{name}: 0 of 1\n(?:  .*\n)*?  it was (.*)", report, re.MULTILINE)
+            key = re.search(rf"^{name}: 0 of 1\n(?:  .*\n)*?  the correct answer is (.*)", report, re.MULTILINE)
             if key:
                 ends = key[1].split(" to ")
                 rounded = [re.fullmatch(r"([\d.]+) (m?s)", end) for end in ends]

@@ -85,7 +85,7 @@ static void an_invariant_tells_once_why_it_fails(void)
     CU_ASSERT_TRUE(says(&record, "invariant \"n1 lives\": n1 is gone"));
     CU_ASSERT_EQUAL(record.time, SIM_SEC);
     CU_ASSERT_TRUE(script_find_record(&run, TRACE_SAY, 1, &record));
-    CU_ASSERT_PTR_NOT_NULL(strstr(record.u.SAY.text.chars, "n1 dies"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(record.u.SAY.text.chars, "n1 is killed"));
     CU_ASSERT_FALSE(script_find_record(&run, TRACE_EXPECT, 2, &record));
     script_run_close(&run);
 }
