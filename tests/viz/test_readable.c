@@ -2,6 +2,7 @@
  * there is room, none lies on another or under a shape.
  *
  * Looks at whole frames at many moments, from the first to the last of a run. */
+#include "tests/support/depth.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
@@ -18,7 +19,7 @@
 
 void test_readable_suite(void);
 
-#define MOMENTS 30u /* of a run */
+#define MOMENTS test_depth(10, 30) /* of a run */
 
 typedef struct Screen {
     int width, height;
