@@ -317,7 +317,8 @@ static void tell_changes(Workload *workload, uint16_t from, const uint16_t *befo
     WorkloadEffects *effects = &workload->effects;
     WorkloadEffect effect = {.kind = WORKLOAD_LEARNED, .node = from, .whole = true};
     effect.changes = effects->changes.count;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+    bool is_same = memcmp(workload->map, before, SLOT_COUNT * sizeof(*before)) == 0;
+    for (uint32_t slot = 0; slot < SLOT_COUNT && !is_same; slot++) {
         uint16_t owner = workload->map[slot];
         if (owner == before[slot]) continue;
         uint32_t last = slot;

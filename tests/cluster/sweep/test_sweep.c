@@ -3,7 +3,7 @@
  * what was acknowledged names the window of protocol.md §10.5 through which each lost write was
  * lost.
  *
- * SWEEP_SEEDS=N runs N seeds instead of 100; SWEEP_FIRST=K begins at seed K. A seed that fails
+ * SWEEP_SEEDS=N runs N seeds instead of 300; SWEEP_FIRST=K begins at seed K. A seed that fails
  * prints its command. SWEEP_TRACE=FILE keeps the trace of the last seed, for the view.
  *
  * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. "mixed" is an upgrade that goes forth and back:
@@ -12,7 +12,6 @@
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
 #include "tests/cluster/sweep/operator.h"
-#include "tests/support/depth.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
@@ -23,8 +22,8 @@
 
 void test_sweep_suite(void);
 
-#define SEEDS        test_depth(100, 300)
-#define OTHER_SEEDS  test_depth(10, 20) /* of each other version */
+#define SEEDS        300
+#define OTHER_SEEDS  20 /* of each other version */
 #define MIXED        "mixed"
 #define FAULTS_MAX   12
 #define CLIENTS      2
