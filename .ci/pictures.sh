@@ -1,7 +1,7 @@
 #!/bin/sh
-# `make pictures`: the key moments of the lessons, and large clusters, as PNG files at 1920x1080 and 1280x720.
-#   .ci/pictures.sh BUILD FOLDER
-# The picture of README.md is FOLDER/failover-3.png; after a change it is copied to docs/pictures/failover.png.
+# Renders pictures of the view.
+#   .ci/pictures.sh BUILD FOLDER          `make pictures`: key moments of lessons and large clusters, at 1920x1080 and 1280x720
+#   .ci/pictures.sh BUILD FOLDER manual   replaces docs/pictures, with FOLDER for its inputs; needs ImageMagick and a few minutes
 set -eu
 out=$1
 folder=$2
@@ -20,10 +20,70 @@ after() { # SCENARIO WORDS MICROSECONDS
     rm "$folder/run.json" "$folder/run.txt"
 }
 lessons=scenarios/lessons
+asked=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 700)
+
+# Copies FOLDER/NAME.png to the manual, with at most 255 colours.
+publish() { # NAME WIDTH
+    convert "$folder/$1.png" -resize "$2" +dither -colors 255 -strip "PNG8:docs/pictures/$1.png"
+}
+# A small copy for docs/internals/view.md, with numbered markers at the given points of a 960x540 picture.
+label() { # NAME SCREEN X,Y...
+    picture=$folder/$1.png screen=$2 number=0 markers=
+    shift 2
+    for point in "$@"; do
+        number=$((number + 1))
+        markers="$markers push graphic-context translate $point fill #FF4FD8 circle 0,0 0,11 fill black text -5,6 '$number' pop graphic-context"
+    done
+    convert "$picture" -resize 960x540 -font DejaVu-Sans-Bold -pointsize 15 -draw "$markers" +dither -colors 127 -strip \
+        "PNG8:docs/pictures/screen-$screen.png"
+}
+manual() {
+    slotscope=$out/slotscope
+    rm -rf "$folder/outages" "$folder/drill" "$folder/odds"
+    cat >"$folder/freeze.lua" <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "2s", formed = true }
+c:client { name = "shop", rate = 20 }
+wait "5s"
+if math.random(2) == 1 then c.n5:freeze() end
+wait "3s"
+c.n1:kill()
+wait "7s"
+END
+    load='local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", formed = true } c:client { rate = 300 } wait "5s"'
+    echo "$load"' c:rolling_restart() wait "10s"' >"$folder/careful.lua"
+    echo "$load"' for _, n in ipairs(c.nodes) do n:kill() wait "2s" n:restart() wait "2s" end wait "5s"' >"$folder/careless.lua"
+    printf '%s\n' 'seed 107' 'nodes n1' 'info n2' 'try c.n5:plug_in()' 'try c.n2:failover { takeover = true }' >"$folder/exam.txt"
+    "$slotscope" twin tests/unit/twin/samples/sixty-nodes.txt -o "$folder/twin.lua"
+    # The drill finds weaknesses, so its exit status is 1.
+    "$slotscope" drill "$folder/twin.lua" --faults zones,nodes,restart,rolling --seeds 1 -o "$folder/drill" || [ $? = 1 ]
+    "$slotscope" sweep outage --seeds 1..1000 --vary T=1s,5s,15s -o "$folder/outages"
+    "$slotscope" odds "$folder/freeze.lua" --when 'failovers = 0' --runs 50 -o "$folder/odds"
+
+    for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
+    "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
+    "$slotscope" render 9 --at "$asked" --select n5 -o "$folder/failover.png"
+    "$slotscope" render upgrade --at 30.5 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
+    "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
+    "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
+
+    for name in failover exam outages drill futures odds; do publish $name 1920; done
+    for name in upgrade plot; do publish $name 1280; done
+    label failover run 270,15 50,130 200,432 720,130 855,334 115,470
+    label drill drill 600,85 290,270 290,480 720,420
+    label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
+    label futures branch 380,55 240,255 470,370 800,360 115,490
+    label odds odds 220,120 510,100 380,395 800,400 115,460
+    label outages sweep 250,300 430,270 880,55 480,500
+    label plot plot 800,80 150,245 880,470
+}
+if [ "${3:-}" = manual ]; then
+    manual
+    exit
+fi
+
 shot birth $lessons/05-birth-of-a-cluster.lua 1,4.2,9,14,end --select n1
 shot replicas $lessons/08-primaries-and-replicas.lua 13.2,24.18,25.4,50,end --select n5
 shot rumour $lessons/06-the-mesh-and-the-rumour.lua 1.2,60,80,105,end --tab agreement
-asked=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 700)
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n5
 shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4
@@ -58,7 +118,7 @@ shot atomic "$folder/atomic.lua" "$copied,$paused,6"
 rm "$folder/atomic.lua"
 shot operation tests/scenarios/scripts/good/restart_and_scale.lua 4.5,12,18.5,26,31
 shot operation-30 tests/scenarios/scripts/good/restart_and_scale.lua 4.5,12,40 --set primaries=10 --set zones=3
-# Two futures of lesson 9; docs/pictures/futures.png is the first one, at 1456x819.
+# Two branches of lesson 9.
 for size in 1920x1080 1280x720; do
     "$out/slotscope" fork $lessons/09-anatomy-of-a-failover.lua --at 15s --do 'c.n2:kill()' -o "$folder/futures-$size.png" --size $size
 done
