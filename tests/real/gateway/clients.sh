@@ -93,8 +93,8 @@ sleep 0.2
 says OK redis-cli -p "$port" SLOTSCOPE KILL n1
 says "*onnection refused*" redis-cli -p "$port" PING
 says "ERR n1 cannot be killed: it is down" redis-cli -p $((port + 1)) SLOTSCOPE KILL n1
-says "ERR no node is called*did you mean*" redis-cli -p $((port + 1)) SLOTSCOPE KILL n22
-says "ERR SLOTSCOPE KILL, TERMINATE*" redis-cli -p $((port + 1)) SLOTSCOPE EXPLODE
+says "ERR unknown node*did you mean*" redis-cli -p $((port + 1)) SLOTSCOPE KILL n22
+says "ERR expected SLOTSCOPE KILL, TERMINATE*" redis-cli -p $((port + 1)) SLOTSCOPE EXPLODE
 new_owner() { redis-cli -p $((port + 1)) CLUSTER NODES | grep -v ":$port@" | grep 'master - .* 0-5460$'; }
 for _ in $(seq 80); do new_owner && break; sleep 0.1; done >/dev/null
 holds "no replica takes over" new_owner

@@ -104,7 +104,7 @@ wants 2 run fresh --rdb real1/dump.rdb
 holds "no word about the missing owner" grep -q 'formed = true' err
 head -c 3000 real1/dump.rdb >cut.rdb
 wants 2 run whole --rdb cut.rdb
-holds "no word about the cut" grep -q 'cut off' err
+holds "no word about the cut" grep -q 'is truncated' err
 wants 2 run whole --rdb lone.lua
 wants 2 run whole --rdb missing.rdb
 
