@@ -39,8 +39,23 @@ void api_push_require(lua_State *L)
     lua_getfield(L, LUA_REGISTRYINDEX, "api.require");
 }
 
+static void push_core(lua_State *L)
+{
+    static const luaL_Reg *const parts[] = {
+        core_functions,           core_node_functions,    core_event_functions,
+        core_call_functions,      core_client_functions,  core_measure_functions,
+        core_twin_functions,      core_drill_functions,   core_grade_functions,
+        core_invariant_functions, core_nemesis_functions, core_warnings_functions,
+        reply_functions};
+    lua_newtable(L);
+    for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
+    sandbox_meter_core(L);
+    host_set_integer(L, "hosts_max", HOSTS_MAX);
+}
+
 bool api_open(lua_State *L, Error *err)
 {
+    push_core(L);
     int core = lua_gettop(L), globals = core - 1;
     lua_pushglobaltable(L);
     lua_setfield(L, core, "scenario_globals");

@@ -507,7 +507,7 @@ static int l_signature(lua_State *L)
     return 2;
 }
 
-static const luaL_Reg functions[] = {
+const luaL_Reg core_functions[] = {
     {"returns", l_returns},
     {"now", l_now},
     {"parse", l_parse},
@@ -540,8 +540,3 @@ static const luaL_Reg functions[] = {
     {"at_end", l_at_end},
     {NULL, NULL},
 };
-
-void core_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}

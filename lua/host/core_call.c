@@ -236,15 +236,10 @@ static int l_ledger(lua_State *L)
     return 2;
 }
 
-static const luaL_Reg functions[] = {{"ledger", l_ledger},
-                                     {"call", l_call},
-                                     {"connect", l_connect},
-                                     {"disconnect", l_disconnect},
-                                     {"credentials", l_credentials},
-                                     {"has_replication_password", l_has_replication_password},
-                                     {NULL, NULL}};
-
-void core_call_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_call_functions[] = {{"ledger", l_ledger},
+                                        {"call", l_call},
+                                        {"connect", l_connect},
+                                        {"disconnect", l_disconnect},
+                                        {"credentials", l_credentials},
+                                        {"has_replication_password", l_has_replication_password},
+                                        {NULL, NULL}};

@@ -123,15 +123,10 @@ static int l_workload_owner(lua_State *L)
     return 1;
 }
 
-static const luaL_Reg functions[] = {{"workload_add", l_workload_add},
-                                     {"workload_go", l_workload_go},
-                                     {"workload_counts", l_workload_counts},
-                                     {"workload_percentile", l_workload_percentile},
-                                     {"workload_owner", l_workload_owner},
-                                     {"policies", l_policies},
-                                     {NULL, NULL}};
-
-void core_client_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_client_functions[] = {{"workload_add", l_workload_add},
+                                          {"workload_go", l_workload_go},
+                                          {"workload_counts", l_workload_counts},
+                                          {"workload_percentile", l_workload_percentile},
+                                          {"workload_owner", l_workload_owner},
+                                          {"policies", l_policies},
+                                          {NULL, NULL}};

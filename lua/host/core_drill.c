@@ -129,13 +129,8 @@ static int l_losses(lua_State *L)
     return 3;
 }
 
-static const luaL_Reg functions[] = {{"after", l_after},
-                                     {"served", l_served},
-                                     {"missing", l_missing},
-                                     {"losses", l_losses},
-                                     {NULL, NULL}};
-
-void core_drill_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_drill_functions[] = {{"after", l_after},
+                                         {"served", l_served},
+                                         {"missing", l_missing},
+                                         {"losses", l_losses},
+                                         {NULL, NULL}};

@@ -212,9 +212,5 @@ static int l_record(lua_State *L)
     return 1;
 }
 
-void core_event_open(lua_State *L)
-{
-    static const luaL_Reg functions[] = {{"types", l_types},   {"on", l_on},         {"off", l_off},
+const luaL_Reg core_event_functions[] = {{"types", l_types},   {"on", l_on},         {"off", l_off},
                                          {"record", l_record}, {"fields", l_fields}, {NULL, NULL}};
-    luaL_setfuncs(L, functions, 0);
-}

@@ -172,12 +172,8 @@ static int l_evidence(lua_State *L)
     return 1;
 }
 
-void core_invariant_open(lua_State *L)
-{
-    static const luaL_Reg functions[] = {{"news", l_news},
-                                         {"protocol", l_protocol},
-                                         {"broken", l_broken},
-                                         {"evidence", l_evidence},
-                                         {NULL, NULL}};
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_invariant_functions[] = {{"news", l_news},
+                                             {"protocol", l_protocol},
+                                             {"broken", l_broken},
+                                             {"evidence", l_evidence},
+                                             {NULL, NULL}};

@@ -71,12 +71,7 @@ static int l_measured_each(lua_State *L)
     return 1;
 }
 
-static const luaL_Reg functions[] = {{"measure", l_measure},
-                                     {"measured", l_measured},
-                                     {"measured_each", l_measured_each},
-                                     {NULL, NULL}};
-
-void core_measure_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_measure_functions[] = {{"measure", l_measure},
+                                           {"measured", l_measured},
+                                           {"measured_each", l_measured_each},
+                                           {NULL, NULL}};

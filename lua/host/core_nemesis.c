@@ -82,10 +82,6 @@ const ScriptFault *script_faults(const Script *script, uint32_t *count)
     return script->faults.items;
 }
 
-void core_nemesis_open(lua_State *L)
-{
-    static const luaL_Reg functions[] = {
-        {"draw", l_draw}, {"word", l_word},     {"line", l_line}, {"cluster_word", l_cluster_word},
-        {"drew", l_drew}, {"healed", l_healed}, {NULL, NULL}};
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_nemesis_functions[] = {
+    {"draw", l_draw}, {"word", l_word},     {"line", l_line}, {"cluster_word", l_cluster_word},
+    {"drew", l_drew}, {"healed", l_healed}, {NULL, NULL}};

@@ -558,7 +558,7 @@ static int l_belongs(lua_State *L)
     return 0;
 }
 
-static const luaL_Reg functions[] = {
+const luaL_Reg core_node_functions[] = {
     {"directive", l_directive},
     {"directives", l_directives},
     {"conf_ports", l_conf_ports},
@@ -599,10 +599,3 @@ static const luaL_Reg functions[] = {
     {"belongs", l_belongs},
     {NULL, NULL},
 };
-
-void core_node_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-    lua_pushinteger(L, HOSTS_MAX);
-    lua_setfield(L, -2, "hosts_max");
-}

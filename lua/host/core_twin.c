@@ -102,9 +102,4 @@ static int l_matches(lua_State *L)
     return 1;
 }
 
-static const luaL_Reg functions[] = {{"like", l_like}, {"matches", l_matches}, {NULL, NULL}};
-
-void core_twin_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_twin_functions[] = {{"like", l_like}, {"matches", l_matches}, {NULL, NULL}};

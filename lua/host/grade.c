@@ -145,9 +145,5 @@ static int l_grader(lua_State *L)
     return 0;
 }
 
-static const luaL_Reg functions[] = {{"exercise", l_exercise}, {"grader", l_grader}, {NULL, NULL}};
-
-void core_grade_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_grade_functions[] = {
+    {"exercise", l_exercise}, {"grader", l_grader}, {NULL, NULL}};

@@ -193,21 +193,13 @@ bool event_concerns(const TraceRecord *record);
 
 /* Restricts the globals of the scenario, and pushes a separate table of globals for lua/api. */
 void sandbox_open(lua_State *L);
-/* Each adds to the table `core` on top of the stack. */
-void sandbox_meter_core(lua_State *L); /* when `core` is complete */
-void core_open(lua_State *L);
-void core_node_open(lua_State *L);
-void core_event_open(lua_State *L);
-void core_call_open(lua_State *L);
-void core_client_open(lua_State *L);
-void core_measure_open(lua_State *L);
-void core_twin_open(lua_State *L);
-void core_drill_open(lua_State *L);
-void core_grade_open(lua_State *L);
-void core_invariant_open(lua_State *L);
-void core_nemesis_open(lua_State *L);
-void core_warnings_open(lua_State *L);
-/* Runs lua/api/init.lua. Pops the table `core` and, below it, the globals of the modules. */
+void sandbox_meter_core(lua_State *L); /* of the complete table `core` on top of the stack */
+/* The functions of the table `core`, by file. */
+extern const luaL_Reg core_functions[], core_node_functions[], core_event_functions[],
+    core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
+    core_drill_functions[], core_grade_functions[], core_invariant_functions[],
+    core_nemesis_functions[], core_warnings_functions[], reply_functions[];
+/* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */
 

@@ -1,7 +1,5 @@
 /* reply.c -- the part of `core` that lets a script show values: what Redis replied looks as in
  * redis-cli (lua/api/base/resp.lua), other tables as in Lua (base/errors.lua). */
-#include "lua/host/reply.h"
-
 #include "lua/host/host.h"
 #include "sim/base/quote.h"
 #include "sim/base/resp.h"
@@ -70,15 +68,10 @@ static int l_marked(lua_State *L)
     return 1;
 }
 
-static const luaL_Reg functions[] = {{"quoted", l_quoted},
-                                     {"lua_literal", l_lua_literal},
-                                     {"lua_key", l_lua_key},
-                                     {"table_text", l_table_text},
-                                     {"shows_contents", l_shows_contents},
-                                     {"marked", l_marked},
-                                     {NULL, NULL}};
-
-void reply_open(lua_State *L)
-{
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg reply_functions[] = {{"quoted", l_quoted},
+                                    {"lua_literal", l_lua_literal},
+                                    {"lua_key", l_lua_key},
+                                    {"table_text", l_table_text},
+                                    {"shows_contents", l_shows_contents},
+                                    {"marked", l_marked},
+                                    {NULL, NULL}};

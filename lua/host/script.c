@@ -1,7 +1,6 @@
 /* script.c -- life of a Script: its memory, its source, and how mistakes become sentences. */
 #include "lua/eval/redis_script.h"
 #include "lua/host/host.h"
-#include "lua/host/reply.h"
 #include "lua/syntax/autocorrect.h"
 
 #include <stdarg.h>
@@ -318,21 +317,6 @@ Script *script_create(const char *name, const char *source, size_t size,
     *(Script **)lua_getextraspace(script->L) = script;
     host_count_steps(script->L); /* lines given by hand run on it */
     sandbox_open(script->L);
-    lua_newtable(script->L); /* core */
-    core_open(script->L);
-    core_node_open(script->L);
-    core_event_open(script->L);
-    core_call_open(script->L);
-    core_client_open(script->L);
-    core_measure_open(script->L);
-    core_twin_open(script->L);
-    core_drill_open(script->L);
-    core_grade_open(script->L);
-    core_invariant_open(script->L);
-    core_nemesis_open(script->L);
-    core_warnings_open(script->L);
-    reply_open(script->L);
-    sandbox_meter_core(script->L);
     if (api_open(script->L, &script->error)) load(script, source, size);
     else script->failed = true;
     if (!script->failed) return script;

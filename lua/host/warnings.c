@@ -58,8 +58,4 @@ const ScriptWarning *script_warnings(const Script *script, uint32_t *count)
     return script->warnings.items;
 }
 
-void core_warnings_open(lua_State *L)
-{
-    static const luaL_Reg functions[] = {{"warn", l_warn}, {"caller", l_caller}, {NULL, NULL}};
-    luaL_setfuncs(L, functions, 0);
-}
+const luaL_Reg core_warnings_functions[] = {{"warn", l_warn}, {"caller", l_caller}, {NULL, NULL}};

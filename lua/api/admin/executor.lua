@@ -82,7 +82,8 @@ function executor.execute(state, plan, once)
       break
     end
     if #state.done >= most then
-      operation.abort(state, "The operation does not converge: after %d steps, this step remains: %s. Check for a concurrent change that reverts it.", #state.done, executor.step_text(rest[1]))
+      operation.abort(state, "The operation does not converge: after %d steps, this step remains: %s. Check for a concurrent change that reverts it.",
+        #state.done, executor.step_text(rest[1]))
     end
     do_step(state, rest[1], view)
     if once then break end

@@ -83,8 +83,8 @@ function executor.actions.add(state, step, view)
   copy_functions(state, view.speaker.node, node)
   local _, err = session.command(state, node, format("CLUSTER MEET %s %d", view.speaker.node.ip, view.speaker.node.port))
   if err then operation.abort(state, "%s replied \"%s\" to CLUSTER MEET", node, err) end
-  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT, format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)),
-    function() return all_know(state, node, id) end)
+  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT,
+    format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)), function() return all_know(state, node, id) end)
   -- The other nodes remember it with the epoch of its old primary, which is higher than its own.
   if row then session.command(state, node, "CLUSTER BUMPEPOCH") end
   join_list(state, node)

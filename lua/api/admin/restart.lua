@@ -133,7 +133,8 @@ end
 ---@param state table
 ---@param node Node
 function restart.await_serving(state, node)
-  session.await(state, format("%s reports cluster_state:ok", node), START_TIMEOUT, format("%s still reports cluster_state:fail after %s.", node, duration.from_ns(START_TIMEOUT)), function()
+  local on_timeout = format("%s still reports cluster_state:fail after %s.", node, duration.from_ns(START_TIMEOUT))
+  session.await(state, format("%s reports cluster_state:ok", node), START_TIMEOUT, on_timeout, function()
     return (session.request(state, node, "CLUSTER INFO") or ""):find("cluster_state:ok", 1, true)
   end)
 end
@@ -146,7 +147,8 @@ function executor.actions.restart(state, step, view)
   local row = view.of[node]
   restart.await_others(state, view, row)
   if notes.started ~= node then stop_and_start(state, row, row.slots > 0 and #topology.replicas(view, row) == 0) end
-  session.await(state, format("%s is reachable again", node), START_TIMEOUT, format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT)), function()
+  local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
+  session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()
     if core.ended_badly(registry.node_hosts[node]) then
       notes.started = nil -- the next attempt starts it again
       operation.abort(state, "%s exited with an error during startup. See its log.", node)

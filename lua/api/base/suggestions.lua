@@ -4,7 +4,7 @@ local errors = require "base.errors"
 local suggestions = {}
 local dies, connected = "c.n1:kill()", "c:client { rate = 200 }"
 local waits = "wait_until(function() return c:converged() end, \"30s\")"
-local closes = "firewall(c.n1, { port = \"bus\" })"
+local checks, closes = "expect(c:converged(), \"the cluster has converged\")", "firewall(c.n1, { port = \"bus\" })"
 local cuts = "cut({ c.n1, c.n4 }, { c.n2, c.n3 }) or isolate(c.n1)"
 local moves = "c:reshard { slots = 1000, from = c.n1, to = c.n2 }"
 
@@ -86,8 +86,8 @@ local instead = {
     pause = "wait \"5s\"", delay = "wait \"5s\", or link(c.n1, c.n2, { latency = \"80ms\" })", advance = "wait \"5s\"",
     sleep_ms = "wait \"5s\"", run = "wait \"5s\"", tick = "wait \"5s\"", wait_for = waits, waituntil = waits, eventually = waits, poll = waits,
     log = "say \"hello\"", echo = "say \"hello\"", printf = "say(\"%d nodes\", 3)", puts = "say \"hello\"", info = "say \"hello\"", write = "say \"hello\"",
-    comment = "say \"hello\"", check = "expect(c:converged(), \"the cluster has converged\")", test = "expect(c:converged(), \"the cluster has converged\")",
-    verify = "expect(c:converged(), \"the cluster has converged\")", require_that = "expect(c:converged(), \"the cluster has converged\")", masters = "c:primaries()", slaves = "c:replicas()",
+    comment = "say \"hello\"", check = checks, test = checks,
+    verify = checks, require_that = checks, masters = "c:primaries()", slaves = "c:replicas()",
     primaries = "c:primaries()", replicas = "c:replicas()", nodes = "c.nodes", kill = dies, stop = dies, shutdown = dies, crash = dies,
     restart = "c.n1:restart()", failover = "c.n4:failover()", time = "now()", clock = "now()", timer = "every(\"1s\", function() ... end)",
     after = "at(\"10s\", function() ... end)", schedule = "at(\"10s\", function() ... end)", random = "math.random(6)", latency = "link(c.n1, c.n2, { latency = \"80ms\" })",
