@@ -639,7 +639,7 @@ static void missing_file_and_broken_script_are_one_sentence(void)
     Error err = {{0}};
 
     CU_ASSERT_FALSE(app_open(&app, "/nowhere/x.lua", &options, &err));
-    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "cannot be opened"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "cannot be read"));
     CU_ASSERT_FALSE(source_open_script(&source, "x.lua", "local = 1", 9, &options.source, &err));
 
     CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "x.lua:1"));

@@ -325,5 +325,5 @@ bool procedure_stands(const Model *model)
     trace_get(model->trace, model->procedure.waits_seq, &record);
     TraceText waits = record.u.OPERATION_STEP.waits;
     return ends_with(waits, "it is resumed") || ends_with(waits, "somebody lets it go on") ||
-           ends_with(waits, "; then it stops");
+           ends_with(waits, PROCEDURE_STOPS);
 }

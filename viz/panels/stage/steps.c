@@ -11,6 +11,7 @@
 #include "viz/ui/rich.h"
 
 #include <math.h>
+#include <string.h>
 #include <stdio.h>
 
 #define GLIDE_MS    400.0f
@@ -241,6 +242,11 @@ static void fill_working(const Stage *stage, Box boxes[3])
         text_append(&boxes[0].sentence, "All steps are done");
     }
     procedure_waits(model, &boxes[1].sentence);
+    const char *stops = strstr(text_chars(&boxes[1].sentence), PROCEDURE_STOPS);
+    if (stops) { /* a low box has one line for the condition */
+        text_cut(&boxes[1].sentence, (uint32_t)(stops - boxes[1].sentence.chars));
+        boxes[1].label = "Waiting until (then stops)";
+    }
     if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "not waiting");
     else about(&boxes[1].more, "about ", model_step_left(model));
     if (now + 1 < count) {
