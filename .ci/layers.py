@@ -79,6 +79,8 @@ def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
 
     # Tests count as callers. A macro may form a name, so a symbol that an object needs is used, too.
     needed = {name for _, name, kind in symbols if kind == "U"}
+    lua51 = subprocess.run(["nm", "-uP", objects.parent / "lua51.a"], check=True, capture_output=True, text=True).stdout
+    needed |= set(lua51.split()) | set(re.findall(r"\w+", Path("lua/eval/eval.mk").read_text()))  # the hooks of Lua 5.1
     mentions = Counter(word for path in sources(*PRODUCT, "tests") for word in words(path))
     for name, path in defined.items():
         if name not in needed and 0 < mentions[name] <= 2:  # its declaration and its definition

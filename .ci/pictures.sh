@@ -54,7 +54,7 @@ END
     echo "$load"' for _, n in ipairs(c.nodes) do n:kill() wait "2s" n:restart() wait "2s" end wait "5s"' >"$folder/careless.lua"
     printf '%s\n' 'seed 107' 'nodes n1' 'info n2' 'try c.n5:plug_in()' 'try c.n2:failover { takeover = true }' >"$folder/exam.txt"
     "$slotscope" twin tests/unit/twin/samples/sixty-nodes.txt -o "$folder/twin.lua"
-    # The drill finds weaknesses, so its exit status is 1.
+    # The drill finds weak places, so its exit status is 1.
     "$slotscope" drill "$folder/twin.lua" --faults zones,nodes,restart,rolling --seeds 1 -o "$folder/drill" || [ $? = 1 ]
     "$slotscope" sweep outage --seeds 1..1000 --vary T=1s,5s,15s -o "$folder/outages"
     "$slotscope" odds "$folder/freeze.lua" --when 'failovers = 0' --runs 50 -o "$folder/odds"

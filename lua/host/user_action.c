@@ -24,7 +24,7 @@ static bool call_chunk(Script *script, const Text *chunk)
     lua_State *L = script->L;
     script->is_inside = script->by_hand = true;
     script->steps = 0;
-    int status = luaL_loadbufferx(L, chunk->chars, chunk->size, "=by hand", "t");
+    int status = luaL_loadbufferx(L, chunk->chars, chunk->size, "=command", "t");
     if (status == LUA_OK) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, script->cluster);
         status = lua_pcall(L, 1, 0, 0);

@@ -219,7 +219,7 @@ static const char *close_capture(Match *m, const char *s, const char *p)
 static const char *match_balance(Match *m, const char *s, const char *p)
 {
     if (p + 1 >= m->pattern_end)
-        fail(m, "unbalanced pattern", "the pattern is malformed: %%b wants two letters");
+        fail(m, "unbalanced pattern", "the pattern is malformed: %%b needs two characters");
     if (s >= m->text_end || *s != p[0]) return NULL;
     const char *start = s;
     for (int depth = 1; ++s < m->text_end;) {
@@ -293,7 +293,7 @@ static bool step_special(Match *m, const char **s, const char **p)
     } else if (*at == 'f') {
         if (at + 1 == m->pattern_end || at[1] != '[')
             fail(m, "missing '[' after '%f' in pattern",
-                 "the pattern is malformed: %%f wants a set, as in %%f[%%a]");
+                 "the pattern is malformed: %%f needs a set, as in %%f[%%a]");
         const char *end = item_end(m, at + 1);
         if (!at_frontier(m, *s, at + 1, end)) *s = NULL;
         *p = end;
@@ -562,7 +562,7 @@ static int l_gsub(lua_State *L)
     int type = lua_type(L, 3);
     if (type != LUA_TNUMBER && type != LUA_TSTRING && type != LUA_TFUNCTION && type != LUA_TTABLE)
         return fail(&m, "bad argument #3 to 'gsub' (string/function/table expected)",
-                    "gsub wants a text, a table or a function as its third value, not %s",
+                    "gsub: argument 3 must be a string, a table or a function, not %s",
                     luaL_typename(L, 3));
     lua_Integer limit = luaL_optinteger(L, 4, m.text_end - m.text + 1), done = 0;
     lua_settop(L, 3);

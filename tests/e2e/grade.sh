@@ -105,7 +105,7 @@ holds "exercises of one name are confused" grep -q '^Anna,0,1,1,2,' twice/marks.
 
 # The lessons that take long to play are included with THOROUGH=1.
 set --
-[ -n "${THOROUGH:-}" ] || set -- --skip 01-one-box-many-boxes 03-sharding 19-millions-and-the-bill
+[ -n "${THOROUGH:-}" ] || set -- --skip 01-one-box-many-boxes 03-sharding 14-a-dead-tool 18-the-operator 19-millions-and-the-bill
 checks=$((checks + 1))
 python3 "$root/tests/e2e/exercises.py" "$program" "$root/scenarios" "$@" || fail "run, grade and the autograder disagree"
 

@@ -67,7 +67,7 @@ for program in slotscope slotscope-view; do
     fi
 done
 share=$prefix/share
-for file in doc/slotscope/copyright doc/slotscope/guide/README.md doc/slotscope/guide/incidents/big-key.md doc/slotscope/scenarios.md man/man1/slotscope-view.1.gz \
+for file in doc/slotscope/copyright doc/slotscope/guide/README.md doc/slotscope/guide/incidents/big-key.md doc/slotscope/reference/lua.md slotscope/lua/slotscope.d.lua slotscope/scenarios/examples/nodes.txt man/man1/slotscope-view.1.gz \
     zsh/site-functions/_slotscope applications/slotscope.desktop icons/hicolor/scalable/apps/slotscope.svg \
     mime/packages/slotscope.xml bash-completion/completions/slotscope; do
     check "$file is missing" test -s "$share/$file"

@@ -29,9 +29,12 @@ grep -v '^profile' small.lua >good.lua
 wants 0 run good.lua --seed "$seed" --quiet
 
 # The number of processes does not change it.
-wants 0 shrink told.lua --seed 2 --jobs 1 -o other.lua
-sed 's/other.lua/small.lua/' other.lua >same.lua
-holds "with one process it is another scenario" cmp small.lua same.lua
+runs=150
+[ -z "${THOROUGH:-}" ] || runs=2000
+wants 0 shrink told.lua --seed 2 --jobs 2 --runs $runs -o two.lua
+wants 0 shrink told.lua --seed 2 --jobs 1 --runs $runs -o one.lua
+sed 's/one.lua/two.lua/' one.lua >same.lua
+holds "with one process it is another scenario" cmp two.lua same.lua
 
 # A condition, and an expect of the script.
 cat >lost.lua <<'END'
@@ -47,12 +50,12 @@ expect(took, "somebody owns slot 0 after %s", limit)
 c.n2:thaw()
 wait "10s"
 END
-wants 0 shrink lost.lua --jobs 2
+wants 0 shrink lost.lua --jobs 2 --runs $((runs * 2))
 holds "the expect is gone" grep -q '^expect(took' out
 holds "a fault is gone" test "$(grep -Ec 'kill\(\)|freeze\(\)' out)" = 2
 holds "the good run is not named" grep -q '^-- Without one of its faults it passes. First difference' out
 holds "the client is still there" test "$(grep -c 'client' out)" = 1 # in the comment
-wants 0 shrink lost.lua --jobs 2 --when 'failovers > 0'
+wants 0 shrink lost.lua --jobs 2 --runs $runs --when 'failovers > 0'
 holds "no fault is left" grep -Eq '(kill|freeze)\(\)' out
 
 # A recorded run knows the rules of the protocol by their names, and no other condition.

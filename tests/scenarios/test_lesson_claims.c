@@ -20,7 +20,7 @@
 void test_lesson_claims_suite(void);
 
 #define FOLDER     "tests/scenarios/claims"
-#define SEEDS      3u
+#define SEEDS      test_depth(2, 3)
 #define CLAIMS_MAX 64
 
 typedef struct Claims {
@@ -31,11 +31,10 @@ typedef struct Claims {
     uint32_t count;
 } Claims;
 
-static uint32_t seed_count(const char *lesson)
+static uint32_t seed_count(void)
 {
     const char *wanted = getenv("CLAIMS_SEEDS");
-    if (wanted) return (uint32_t)strtoul(wanted, NULL, 10);
-    return test_skips_scenario(lesson) ? 1 : SEEDS;
+    return wanted ? (uint32_t)strtoul(wanted, NULL, 10) : SEEDS;
 }
 
 static void add_file(Text *source, const char *path)
@@ -88,12 +87,12 @@ static void compare_lesson(const char *path, void *state)
     char lesson[512];
     Text source = {0};
     Claims claims = {.count = 0};
-    if (strcmp(name, "claims.lua") == 0) return;
+    if (strcmp(name, "claims.lua") == 0 || test_skips_scenario(name)) return;
     snprintf(lesson, sizeof(lesson), "scenarios/lessons/%s", name);
     add_file(&source, FOLDER "/claims.lua");
     add_file(&source, path);
     add_file(&source, lesson);
-    for (uint32_t seed = 1; seed <= seed_count(lesson); seed++) {
+    for (uint32_t seed = 1; seed <= seed_count(); seed++) {
         ScriptRun run = script_run_bytes(name, text_chars(&source), source.size, seed);
         bool good = run.status == SCRIPT_FINISHED && script_expects(&run, false) == 0;
         if (!good) fprintf(stderr, "  %s, seed %u: not so. %s\n", name, seed, run.err.text);

@@ -7,6 +7,7 @@
 #include "tests/support/script_run.h"
 
 #include "sim/trace/state.h"
+#include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>
 
@@ -19,6 +20,7 @@ void test_script_files_suite(void);
 static void run_good(const char *path, void *state)
 {
     (void)state;
+    if (test_skips_scenario(path)) return;
     size_t size = 0;
     char *source = script_read_file(path, &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(source);

@@ -14,11 +14,16 @@ static inline uint32_t test_depth(uint32_t usual, uint32_t thorough)
     return getenv("THOROUGH") ? thorough : usual;
 }
 
-/* Lesson 19 takes as long as all other lessons together. The golden transcripts, the claims of the
- * lessons and the legibility test always run it; tests that ask here do so only with THOROUGH=1. */
+/* Each of these takes as long as dozens of other scenarios, so tests that go through whole folders
+ * run them only with THOROUGH=1. The golden transcripts always include lesson 19. */
 static inline bool test_skips_scenario(const char *path)
 {
-    return test_depth(true, false) && strstr(path, "19-millions-and-the-bill") != NULL;
+    static const char *const slow[] = {"19-millions-and-the-bill", "big-300", "operators_die",
+                                       "restarter_dies"};
+    for (size_t i = 0; i < sizeof(slow) / sizeof(*slow); i++) {
+        if (strstr(path, slow[i])) return test_depth(true, false);
+    }
+    return false;
 }
 
 #endif

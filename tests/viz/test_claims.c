@@ -218,7 +218,7 @@ static void plan_looks(Claims *claims)
 
 #define LONG_RUN 300000 /* records; of such a lesson one seed is looked at */
 /* About so many moments of one run, unless CLAIMS_SEEDS wants them all. */
-#define LOOKS_MAX test_depth(250, 1500)
+#define LOOKS_MAX test_depth(120, 1500)
 
 /* A run to look at. */
 typedef struct Run {

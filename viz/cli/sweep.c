@@ -43,7 +43,9 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
     ScriptStatus status = script_run(script, runs->plan.until, &err);
     const Sim *sim = script_sim(script);
     bool endless = status == SCRIPT_RUNNING && runs->plan.until == RUNS_LONGEST;
-    if (endless) line_write_end(group, seed, "endless", "it goes on after an hour", result);
+    if (endless)
+        line_write_end(group, seed, "endless", "still running after one hour of virtual time",
+                       result);
     else {
         RunEnd end = ending_read(sim);
         line_write(group, seed, sim_trace(sim), &end, status == SCRIPT_FAILED ? err.text : "",

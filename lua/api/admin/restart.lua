@@ -108,7 +108,7 @@ end
 
 local function pause(state)
   if not state.rest or state.restarted == 0 then return end
-  state.waits_for = format("the pause of %s has elapsed", duration.from_ns(state.rest))
+  state.waits_for = format("the pause of %s is over", duration.from_ns(state.rest))
   operation.record_step(state)
   core.sleep(state.rest)
   state.waits_for = ""

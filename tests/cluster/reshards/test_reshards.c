@@ -5,6 +5,7 @@
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
+#include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>
 
@@ -56,7 +57,8 @@ static void every_key_is_there_once_whatever_goes_wrong(void)
     static const char *const troubles[] = {
         "none",        "latency",     "frozen source",     "frozen target",
         "source dies", "target dies", "source fails over", "target fails over"};
-    uint32_t seeds = number_of("RESHARD_SEEDS", 1), slots = number_of("RESHARD_SLOTS", 256);
+    uint32_t seeds = number_of("RESHARD_SEEDS", 1),
+             slots = number_of("RESHARD_SLOTS", test_depth(64, 256));
     for (uint32_t seed = 1; seed <= seeds; seed++) {
         for (size_t i = 0; i < ARRAY_LENGTH(troubles); i++) {
             char settings[80];

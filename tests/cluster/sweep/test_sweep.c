@@ -3,7 +3,7 @@
  * what was acknowledged names the window of protocol.md §10.5 through which each lost write was
  * lost.
  *
- * SWEEP_SEEDS=N runs N seeds instead of 300; SWEEP_FIRST=K begins at seed K. A seed that fails
+ * SWEEP_SEEDS=N runs N seeds instead of 100 (THOROUGH=1: 300); SWEEP_FIRST=K begins at seed K. A seed that fails
  * prints its command. SWEEP_TRACE=FILE keeps the trace of the last seed, for the view.
  *
  * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. "mixed" is an upgrade that goes forth and back:
@@ -12,6 +12,7 @@
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
 #include "tests/cluster/sweep/operator.h"
+#include "tests/support/depth.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
@@ -413,7 +414,8 @@ static uint64_t setting(const char *name, uint64_t standard)
 static void clusters_survive_random_faults(void)
 {
     const char *profile = getenv("SWEEP_PROFILE") ? getenv("SWEEP_PROFILE") : PROFILE_DEFAULT;
-    uint64_t first = setting("SWEEP_FIRST", 0), count = setting("SWEEP_SEEDS", SEEDS), failed = 0;
+    uint64_t first = setting("SWEEP_FIRST", 0),
+             count = setting("SWEEP_SEEDS", test_depth(SEEDS / 3, SEEDS)), failed = 0;
     uint64_t counts[COUNT_KINDS] = {0};
     for (uint64_t seed = first; seed < first + count; seed++) {
         if (!run_seed(profile, seed, counts)) failed++;

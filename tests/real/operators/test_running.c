@@ -2,6 +2,7 @@
  *
  * `slotscope sweep` plays it with many seeds; docs/reference/operations.md has the numbers. */
 #include "sim/trace/record.h"
+#include "tests/support/depth.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
@@ -39,7 +40,7 @@ static double play(const char *way, uint64_t seed, const char *name)
 
 static void a_rolling_restart_loses_nothing(void)
 {
-    for (uint64_t seed = 1; seed <= 3; seed++) {
+    for (uint64_t seed = 1; seed <= test_depth(1, 3); seed++) {
         CU_ASSERT_EQUAL(play("careful", seed, "lost"), 0);
         CU_ASSERT_EQUAL(play("careful", seed, "failed"), 0);
     }

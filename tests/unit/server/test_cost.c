@@ -1,6 +1,7 @@
 /* test_cost.c -- service times follow the work of a command (sim/store/work.h), as on a real
  * redis-server. */
 #include "tests/real/calibrate/load.h"
+#include "tests/support/depth.h"
 #include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>
@@ -23,7 +24,7 @@ static void service_times_stand_in_measured_ratios(void)
     Simulated *simulated = simulated_start();
     CU_ASSERT(count >= 30);
     for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t s = 0; s < LOAD_SIZES; s++) {
+        for (uint32_t s = 0; s < test_depth(LOAD_SIZES - 1, LOAD_SIZES); s++) {
             uint32_t want = loads[i].ratios[s];
             uint32_t got = simulated_ratio(simulated, &loads[i], load_sizes[s]);
             uint32_t slack = load_sizes[s] > 100 ? SLACK_ALONE : SLACK;

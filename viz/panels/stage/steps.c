@@ -65,13 +65,13 @@ void stage_steps_divide(StageMap *map, const Model *model, const UiState *ui, Re
 
 /* Which steps stand there: those of the shard under way, and one cell for the next shard; else the one
  * before now and what follows. */
-typedef struct CsvTable {
+typedef struct Cells {
     uint32_t first, count;
     uint32_t number; /* of the first one: within its shard, or of all */
     bool has_next;   /* the last one stands for another shard, where the same is done again */
-} CsvTable;
+} Cells;
 
-static CsvTable find_cells(const ProcedureModel *procedure, uint32_t most)
+static Cells find_cells(const ProcedureModel *procedure, uint32_t most)
 {
     const ProcedureStep *steps = procedure->steps.items;
     uint32_t count = procedure->steps.count,
@@ -84,9 +84,9 @@ static CsvTable find_cells(const ProcedureModel *procedure, uint32_t most)
     if (!by_shard) {
         uint32_t from = now > 0 ? now - 1 : 0;
         if (from + most > count) from = count > most ? count - most : 0;
-        return (CsvTable){from, count - from < most ? count - from : most, from + 1, false};
+        return (Cells){from, count - from < most ? count - from : most, from + 1, false};
     }
-    CsvTable cells = {.first = first, .number = 1};
+    Cells cells = {.first = first, .number = 1};
     if (end - first > most) { /* the next one is seen, too */
         if (now + 2 > first + most) cells.first = now + 2 - most;
         if (cells.first + most > end) cells.first = end - most;
@@ -175,7 +175,7 @@ static void draw_rail(const Stage *stage)
 {
     const ProcedureModel *procedure = stage->map.steps.procedure;
     uint32_t most = stage->map.is_low ? CELLS_LOW : CELLS;
-    CsvTable cells = find_cells(procedure, most);
+    Cells cells = find_cells(procedure, most);
     for (uint32_t i = 0; i < cells.count; i++) {
         bool is_next = cells.has_next && i + 1 == cells.count;
         Rect rect = rect_column(stage->map.steps.rail, i, most, GAP);

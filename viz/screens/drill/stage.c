@@ -207,8 +207,8 @@ static void draw_title(const DrillScreen *board, const Ui *ui)
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
         any = any || board->drill.rows[kind].tried > 0;
     if (!any) snprintf(words, sizeof(words), "No test has finished yet");
-    else if (weak == 0) snprintf(words, sizeof(words), "No weakness found");
-    else snprintf(words, sizeof(words), "%u weakness%s", weak, weak == 1 ? "" : "es");
+    else if (weak == 0) snprintf(words, sizeof(words), "No weak place found");
+    else snprintf(words, sizeof(words), "%u weak place%s", weak, weak == 1 ? "" : "s");
     float wide = label_draw(ui, (Point){board->stage.x, y}, ALIGN_LEFT, TYPE_STAGE_TITLE,
                             ui->theme->text, words);
     snprintf(words, sizeof(words), "%u shards, %u nodes", board->cluster.shards,
@@ -229,7 +229,7 @@ static void draw_title(const DrillScreen *board, const Ui *ui)
     draw_rect(ui->list, (Rect){x + 290, at.y - 7, 26, 14}, 7, COLOR_NONE,
               stroke_solid(ui->theme->danger_text, 2));
     label_draw(ui, (Point){x + 324, y}, ALIGN_LEFT, TYPE_BODY_STRONG, ui->theme->danger_text,
-               "weakness");
+               "weak place");
 }
 
 void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui)

@@ -62,7 +62,7 @@ void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
     ui_panel(ui, rest);
     rest = rect_inset(rest, 16, 10);
     Rect head = rect_take_top(&rest, 34);
-    static const char *const titles[] = {"survived", "max recovery", "weakness"};
+    static const char *const titles[] = {"survived", "max recovery", "weak place"};
     static const float ends[] = {0.71f, 0.85f, 1.0f};
     label_draw(ui, (Point){head.x + 8, head.y + 22}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
                "Faults tested");
@@ -134,7 +134,7 @@ static float tell_pairs(const DrillScreen *board, const Ui *ui, Rect rect)
              row->tried);
     float y = rect.y + 16;
     label_cut(ui, (Point){rect.x, y}, rect.w, TYPE_VALUE, theme->text, words);
-    const char *lines[] = {"involve a weakness", "are a primary and all its replicas",
+    const char *lines[] = {"involve a weak place", "are a primary and all its replicas",
                            "are a majority of the primaries"};
     for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
         if (counts[i] == 0) continue;
@@ -175,9 +175,10 @@ static void tell_repaired(const DrillScreen *board, const Ui *ui, Point at, floa
     uint32_t weak = board->repaired.weak;
     if (board->is_repairing)
         snprintf(words, sizeof(words), "After repair: %u runs so far", board->repaired_runs);
-    else if (weak == 0) snprintf(words, sizeof(words), "After repair: no weakness.");
+    else if (weak == 0) snprintf(words, sizeof(words), "After repair: no weak place.");
     else
-        snprintf(words, sizeof(words), "After repair: %u weakness%s.", weak, weak == 1 ? "" : "es");
+        snprintf(words, sizeof(words), "After repair: %u weak place%s.", weak,
+                 weak == 1 ? "" : "s");
     label_cut(ui, at, width, TYPE_VALUE, ui->theme->text, words);
 }
 
