@@ -51,6 +51,7 @@ refused "expected a command" --frobnicate
 refused "did you mean --seed?" run "$story" --sed 7
 refused "did you mean --quiet?" run "$story" --qui
 refused "did you mean --until?" run --untill=5s "$story"
+refused "did you mean crash?" run crsh
 refused "--help lists" run "$story" --frobnicate
 refused "unknown" run "$story" -x
 refused "requires a value: N" run "$story" --seed

@@ -56,6 +56,7 @@ holds "a fault is gone" test "$(grep -Ec 'kill\(\)|freeze\(\)' out)" = 2
 holds "the good run is not named" grep -q '^-- Without one of its faults it passes. First difference' out
 holds "the client is still there" test "$(grep -c 'client' out)" = 1 # in the comment
 wants 0 shrink lost.lua --jobs 2 --runs $runs --when 'failovers > 0'
+holds "a condition is called a failure" grep -q '^-- It satisfies the condition with: ' out
 holds "no fault is left" grep -Eq '(kill|freeze)\(\)' out
 
 # A recorded run knows the rules of the protocol by their names, and no other condition.
@@ -72,5 +73,7 @@ wants 2 shrink fine.lua
 holds "no word about --seed" grep -q 'passes every expectation and invariant' err
 wants 2 shrink fine.lua --when 'lost >'
 wants 2 shrink fine.lua --when 'failovers > 3'
+wants 2 shrink fine.lua --when 'failovrs > 3'
+holds "a misspelled measure is not recognised" grep -q '"failovers"' err
 
 verdict "shrink"

@@ -105,7 +105,7 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
     if (graded < count)
         report_line("%u of them could not be graded and got 0 points", count - graded);
     report_line("%s/" GRADEBOOK_TABLE_NAME
-                " contains all grades; each student has a folder beside it",
+                " contains all grades; each student's report is in a subfolder",
                 folder);
     return true;
 }

@@ -11,6 +11,7 @@
 
 #include "lua/shrink/shrink.h"
 #include "sim/analysis/branch/condition.h"
+#include "sim/analysis/branch/ending.h"
 #include "sim/analysis/check/check.h"
 #include "sim/base/quote.h"
 #include "sim/trace/fault.h"
@@ -281,6 +282,19 @@ static bool restore_invariant(const Failure *failure, Text *text, Error *err)
                                  text_chars(&failure->what));
 }
 
+/* The run does not satisfy the condition, which may name a measure that does not exist. */
+static void explain_condition(const char *condition, const Sim *sim, Error *err)
+{
+    RunNumbers numbers = {0};
+    ending_numbers(sim, &numbers);
+    if (condition_check(condition, &numbers, err))
+        error_set(
+            err,
+            "this run does not satisfy the condition %s; `slotscope sweep` finds seeds that do",
+            condition);
+    numbers_deinit(&numbers);
+}
+
 static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Error *err)
 {
     Trial *trial = &shrink->trial;
@@ -293,11 +307,7 @@ static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Err
         script_destroy(script);
         return false; /* *err says what is wrong */
     }
-    if (!fails && trial->condition)
-        error_set(
-            err,
-            "this run does not satisfy the condition %s; `slotscope sweep` finds seeds that do",
-            trial->condition);
+    if (!fails && trial->condition) explain_condition(trial->condition, sim, err);
     else if (!fails)
         error_set(err, "this run passes every expectation and invariant; select a failing run with "
                        "--seed, or specify the failure with --when");
@@ -448,9 +458,12 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     append_command(shrink, script, path && strcmp(path, "-") != 0 ? path : "FILE", &command);
     text_append(out, "-- The smallest scenario found for: ");
     end_comment(&failure.what, out);
-    text_append(out, "-- It fails at ");
-    text_append_time(out, failure.at);
-    text_append(out, " s with: ");
+    if (shrink->trial.condition) text_append(out, "-- It satisfies the condition with: ");
+    else {
+        text_append(out, "-- It fails at ");
+        text_append_time(out, failure.at);
+        text_append(out, " s with: ");
+    }
     end_comment(&command, out);
     text_append(out, "-- It has ");
     append_counts(&after, out);
@@ -458,7 +471,7 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     append_counts(before, out);
     text_append(out, ". The search took %u runs.\n", shrink->runs);
     if (shrink->trial.proof == PROOF_NONE)
-        text_append(out, "-- It also fails without any fault.\n");
+        text_append(out, "-- The result is the same without any fault.\n");
     else tell_good_run(shrink, sim_trace(script_sim(script)), out);
     text_append(out, "\n%s", text_chars(&shrink->text));
     text_deinit(&command);

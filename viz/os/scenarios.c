@@ -234,21 +234,32 @@ static const Scenario *find_in(Scenarios *scenarios, const Wanted *wanted, const
     return first;
 }
 
-/* A slip of the fingers in the name of a scenario, with or without its number. */
+/* A typing error in the name of a scenario, with or without its number. */
 static bool refuse_slip(const Wanted *wanted, const Scenarios *scenarios, Error *err)
 {
-    bool slip = false;
-    for (uint32_t i = 0; i < scenarios->count && !slip; i++) {
+    Text best = {0}, best_stem = {0}; /* the nearest name so far, and its scenario */
+    for (uint32_t i = 0; i < scenarios->count; i++) {
         Text stem = {0};
         uint64_t number;
         append_stem(&stem, text_chars(&scenarios->items[i].path));
-        const char *names[] = {text_chars(&stem), behind_number(text_chars(&stem), &number)};
-        slip = text_nearest(text_chars(&wanted->plain), names, 2) != NULL;
-        if (slip)
-            error_set(err, "%s cannot be read: No such file or directory; did you mean %s?",
-                      wanted->name, names[0]);
+        const char *names[] = {text_chars(&best), text_chars(&stem),
+                               behind_number(text_chars(&stem), &number)};
+        uint32_t first = best.size > 0 ? 0 : 1;
+        const char *nearest = text_nearest(text_chars(&wanted->plain), names + first, 3 - first);
+        if (nearest && nearest != names[0]) {
+            text_clear(&best);
+            text_append(&best, "%s", nearest);
+            text_clear(&best_stem);
+            text_append(&best_stem, "%s", names[1]);
+        }
         text_deinit(&stem);
     }
+    bool slip = best.size > 0;
+    if (slip)
+        error_set(err, "%s cannot be read: No such file or directory; did you mean %s?",
+                  wanted->name, text_chars(&best_stem));
+    text_deinit(&best);
+    text_deinit(&best_stem);
     return slip;
 }
 

@@ -174,7 +174,7 @@ void charts_draw(const Page *page, ChartKind kind, Rect rect)
     scale.area = (Rect){page->left, rect.y, page->right - page->left, rect.h};
     scale.is_vertical = true;
     scale.label_at = page->left - 10;
-    scale.format = number_text;
+    scale.format = kind == CHART_SLOW ? NULL : number_text; /* not "10 k ms" */
     scale.unit = charts[kind].axis_unit;
     axis_draw(page->ui, &scale);
     for (uint32_t run = page->plot->run_count; run-- > 0;) /* the first one on top */
