@@ -63,8 +63,9 @@ def main(build: str, suites: list[str]) -> int:
     jobs = {suite: [f"{build}/tests", suite] for suite in suites} or all_jobs(build)
     gateway = [f"tests/real/gateway/{name}" for name in GATEWAY] if build == "build" and not suites else []
     results: list[Result] = []
+    workers = len(os.sched_getaffinity(0)) + 1  # some tests wait for files and processes
     # The gateway's tests use fixed ports and mostly wait, so they run one after the other, beside the rest.
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as cores, ThreadPoolExecutor(1) as ports:
+    with ThreadPoolExecutor(workers) as cores, ThreadPoolExecutor(1) as ports:
         futures = [cores.submit(run, name, jobs[name]) for name in slowest_first(list(jobs))]
         futures += [ports.submit(run, path, [path, build]) for path in gateway]
         try:

@@ -198,8 +198,7 @@ static void append_conf(ScriptWriter *writer, Group *group)
         append_directives(writer, group, false);
         return;
     }
-    if (conf->chars[conf->size - 1] == '\n')
-        text_cut(conf, conf->size - 1); /* lua/api adds it */
+    if (conf->chars[conf->size - 1] == '\n') text_cut(conf, conf->size - 1); /* lua/api adds it */
     next_option(writer, group);
     text_append(&writer->text, "conf = ");
     quote_lua_lines(&writer->text, (Slice){conf->chars, conf->size});

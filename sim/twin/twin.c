@@ -134,7 +134,7 @@ static bool find_primaries(Twin *twin, Error *err)
         if (!node->primary[0] || node->follows != TWIN_NO_NODE) continue;
         return error_set(err,
                          "%s, line %" PRIu32 ": node %.8s... replicates %.8s..., but there is no "
-                                             "line for %.8s...; copy the whole output",
+                         "line for %.8s...; copy the whole output",
                          file_of(twin, node), node->line, node->id, node->primary, node->primary);
     }
     for (uint32_t i = 0; i < twin->nodes.count; i++) {

@@ -1,6 +1,6 @@
 """For every exercise of every scenario in a folder, `run --set`, `grade` and the autograder agree on a right and a wrong answer.
 
-    exercises.py PROGRAM FOLDER [--skip NAME...]
+    exercises.py PROGRAM FOLDER [--only NAME...]
 
 No answer is listed here. A first run of `grade` with trial answers reveals each key, as it would to a student.
 """
@@ -102,13 +102,13 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("program")
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--skip", nargs="*", default=[])
+    parser.add_argument("--only", nargs="*", default=[])
     arguments = parser.parse_args()
     checked = failed = 0
     for path in sorted(arguments.folder.resolve().rglob("*.lua")):
         with tempfile.TemporaryDirectory() as work:
             scenario = Scenario(str(Path(arguments.program).resolve()), path, Path(work))
-            if path.stem in arguments.skip or not scenario.names:
+            if (arguments.only and path.stem not in arguments.only) or not scenario.names:
                 continue
             checked += len(scenario.names)
             try:

@@ -103,9 +103,9 @@ printf 'name,First?,Second?\nAnna,2,2\n' >class.csv
 wants 0 grade twice.lua --answers class.csv -o twice
 holds "exercises of one name are confused" grep -q '^Anna,0,1,1,2,' twice/marks.csv
 
-# The lessons that take long to play are included with THOROUGH=1.
+# These lessons have every kind of exercise; THOROUGH=1 checks all lessons.
 set --
-[ -n "${THOROUGH:-}" ] || set -- --skip 01-one-box-many-boxes 03-sharding 14-a-dead-tool 18-the-operator 19-millions-and-the-bill
+[ -n "${THOROUGH:-}" ] || set -- --only 06-the-mesh-and-the-rumour 11-split-brain 12-healing-epochs-factions 20-hash-tags-and-limits
 checks=$((checks + 1))
 python3 "$root/tests/e2e/exercises.py" "$program" "$root/scenarios" "$@" || fail "run, grade and the autograder disagree"
 

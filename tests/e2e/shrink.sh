@@ -17,8 +17,11 @@ nemesis { kinds = { "kill", "cut" }, every = "3s", heal = "8s" }
 wait "30s"
 END
 
+runs=150
+[ -z "${THOROUGH:-}" ] || runs=2000
+
 # The result fails as it says, and holds with the rule.
-wants 0 shrink told.lua --seed 2 --jobs 2 -o small.lua
+wants 0 shrink told.lua --seed 2 --jobs 2 --runs $((runs * 3)) -o small.lua
 holds "the failure is not named" grep -q 'found for: invariant "failure is told"' out
 holds "the good run is not named" grep -q '^With the standard rules it passes. First difference' out
 holds "no word about the size" grep -Eq '^It has 1 fault, [1-6] nodes, 0 clients' out
@@ -29,8 +32,6 @@ grep -v '^profile' small.lua >good.lua
 wants 0 run good.lua --seed "$seed" --quiet
 
 # The number of processes does not change it.
-runs=150
-[ -z "${THOROUGH:-}" ] || runs=2000
 wants 0 shrink told.lua --seed 2 --jobs 2 --runs $runs -o two.lua
 wants 0 shrink told.lua --seed 2 --jobs 1 --runs $runs -o one.lua
 sed 's/one.lua/two.lua/' one.lua >same.lua

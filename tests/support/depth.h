@@ -14,11 +14,12 @@ static inline uint32_t test_depth(uint32_t usual, uint32_t thorough)
     return getenv("THOROUGH") ? thorough : usual;
 }
 
-/* Each of these takes as long as dozens of other scenarios, so tests that go through whole folders
- * run them only with THOROUGH=1. The golden transcripts always include lesson 19. */
+/* Each of these takes as long as many other scenarios, so tests that go through whole folders
+ * run them only with THOROUGH=1. The golden transcripts include every lesson and incident. */
 static inline bool test_skips_scenario(const char *path)
 {
-    static const char *const slow[] = {"19-millions-and-the-bill", "big-300", "operators_die",
+    static const char *const slow[] = {"01-one-box",        "03-sharding", "19-millions",
+                                       "incidents/big-key", "big-300",     "operators_die",
                                        "restarter_dies"};
     for (size_t i = 0; i < sizeof(slow) / sizeof(*slow); i++) {
         if (strstr(path, slow[i])) return test_depth(true, false);

@@ -1,6 +1,7 @@
 /* test_scrub.c -- however a moment is reached, the Model is the same: every keyframe boundary and a
  * thousand random times, backwards and in any order, against playing forward from the start. */
 #include "sim/base/rng.h"
+#include "tests/support/depth.h"
 #include "tests/support/fixture.h"
 #include "tests/support/trace_random.h"
 #include "viz/model/model.h"
@@ -253,7 +254,7 @@ static void scrub_random(uint64_t seed)
 
 static void random_traces_are_the_same_from_both_sides(void)
 {
-    for (uint64_t seed = 1; seed <= 12; seed++) scrub_random(seed);
+    for (uint64_t seed = 1; seed <= test_depth(4, 12); seed++) scrub_random(seed);
 }
 
 void test_scrub_suite(void)

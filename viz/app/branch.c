@@ -207,8 +207,7 @@ static void tell_stop(Branches *branches, uint32_t side)
     size_t used = strlen(future->under);
     run->stopped = end_of(run);
     panel_time(run->stopped, 3, time, sizeof(time));
-    snprintf(future->under + used, sizeof(future->under) - used, "; script stops at %s s",
-             time);
+    snprintf(future->under + used, sizeof(future->under) - used, "; script stops at %s s", time);
 }
 
 static bool play_on(App *app, uint32_t side, SimTime goal)

@@ -90,7 +90,8 @@ static void a_reshard_takes_as_long_as_its_forecast_says(void)
                                         "slots=20, pace=10ms, keys=500",
                                         "slots=3, hash=20000, keys=0",
                                         "slots=16, hash=100000, keys=0"};
-    for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) CU_ASSERT_TRUE(play(FORECAST, cases[i], 1));
+    for (size_t i = 0; i < ARRAY_LENGTH(cases); i += test_depth(2, 1))
+        CU_ASSERT_TRUE(play(FORECAST, cases[i], 1));
 }
 
 void test_reshards_suite(void)

@@ -90,7 +90,8 @@ int main(int argc, char **argv)
             parts[i].compare(&report, parts[i].file, seeds);
     }
     if (report.rows == 0) {
-        fprintf(stderr, "fidelity: no file of tests/real/fidelity/oracle has such a word in its name\n");
+        fprintf(stderr,
+                "fidelity: no file of tests/real/fidelity/oracle has such a word in its name\n");
         return 2;
     }
     printf("\n%d rows, %d differ\n", report.rows, report.failed);

@@ -70,7 +70,8 @@ bool case_read(Case *story, const char *path)
     story->heading = copy_of(text_chars(&heading), heading.size);
     text_deinit(&heading);
     if (!fine)
-        fprintf(stderr, "%s: line %u is no step (tests/real/operators/operators.h)\n", path, number);
+        fprintf(stderr, "%s: line %u is no step (tests/real/operators/operators.h)\n", path,
+                number);
     return fine;
 }
 

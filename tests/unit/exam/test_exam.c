@@ -3,6 +3,7 @@
 #include "lua/exam/exam_inside.h"
 #include "lua/exam/record.h"
 #include "lua/exam/session.h"
+#include "tests/support/depth.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
@@ -129,7 +130,7 @@ static void a_repair_has_no_word_for_the_truth(void)
                                           "judge()",
                                           "string.format = function() end c.nothing()"};
     Exam *exam = begin(1);
-    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i += test_depth(2, 1)) {
         ExamOutcome outcome;
         Error err = {{0}};
 
@@ -168,7 +169,7 @@ static void a_mistake_tells_nothing_of_a_reply(void)
 /* A look takes half a minute whether the node answers or not, and the marks say nothing about the cause. */
 static void a_look_takes_the_same_time_everywhere(void)
 {
-    for (uint64_t seed = 1; seed <= 6; seed++) {
+    for (uint64_t seed = 1; seed <= test_depth(2, 6); seed++) {
         Text reply = {0}, clock = {0};
         Error err = {{0}};
         Exam *exam = begin(seed), *other = begin(seed);

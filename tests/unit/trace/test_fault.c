@@ -97,7 +97,8 @@ static void each_fault_has_a_start_an_end_and_its_texts(void)
         uint32_t count = 0;
         const Annotation *bar = metrics_annotations(metrics, &count);
         CU_ASSERT_TRUE_FATAL(faults.all.count == 1 && count == 1);
-        SIM_ASSERT(faults.all.items != NULL); /* the analyzer does not know that CUnit has stopped */
+        SIM_ASSERT(faults.all.items !=
+                   NULL); /* the analyzer does not know that CUnit has stopped */
         const Fault *fault = faults.all.items;
         CU_ASSERT_EQUAL(fault->from, 5 * SIM_SEC);
         CU_ASSERT_EQUAL_FATAL(fault->to / (100 * SIM_MS), 60); /* a restart takes some ms */

@@ -45,8 +45,8 @@ static void run(const Library *library, const Story *story, uint16_t port)
         execlp("node", "node", "tests/real/clients/real/ioredis.js", port_text, reads, timeout,
                (char *)NULL);
     else
-        execlp("/usr/bin/python3", "python3", "tests/real/clients/real/redis_py.py", port_text, reads,
-               timeout, (char *)NULL);
+        execlp("/usr/bin/python3", "python3", "tests/real/clients/real/redis_py.py", port_text,
+               reads, timeout, (char *)NULL);
     _exit(127);
 }
 
