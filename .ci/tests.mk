@@ -94,10 +94,10 @@ FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
 .PHONY: format format-check
 format:
 	@.ci/packages.sh lint
-	clang-format -i $(FORMAT_SRC)
+	@clang-format -i $(FORMAT_SRC)
 format-check:
 	@.ci/packages.sh lint
-	clang-format --dry-run --Werror $(FORMAT_SRC)
+	@clang-format --dry-run --Werror $(FORMAT_SRC)
 
 .PHONY: golden
 golden: packages

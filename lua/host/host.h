@@ -1,19 +1,23 @@
-/* host.h -- the inside of a Script, shared by the files of lua/ only.
+/* host.h -- the inside of a Script, shared by the files of lua/host only.
  *
- *   script.c     life of a Script, errors      tasks.c     its tasks, and the loop
- *   sandbox.c    what a script may see of Lua
- *   core.c       time, story, calls            core_node.c hosts, faults, beliefs
- *   core_event.c records for on(...)           core_call.c  connections, calls, replies
- *   core_client.c workloads                    core_measure.c what clients got
- *   core_twin.c  the text of a real cluster    core_drill.c what a failure has cost
- *   grade.c      exercises, for a whole class
- *   core_invariant.c what must hold all the time
- *   core_nemesis.c   random faults
- *   command_to_lua.c    the Lua line of a command
- *   user_action.c       a Lua line given by hand      guest_script.c      a text of another author, with few words
- *   warnings.c   problems that do not end the script
- *   skip_fault.c     a fault that this future does not have
- *   api.c        loads lua/api, the scenario API, which is written on the table `core`
+ *   script.c          the life of a Script, and its errors
+ *   tasks.c           its tasks, and the loop that alternates with the simulator
+ *   sandbox.c         the part of Lua that a script can use
+ *   api.c             loads the modules of lua/api, which are written on the table `core`
+ *   command_to_lua.c  the Lua line of a command
+ *   user_action.c     a Lua line that the user enters during a run
+ *   guest_script.c    a second script with a restricted API, for the exam
+ *   skip_fault.c      a fault that this branch omits
+ *   grade.c           exercises, for a whole class
+ *   warnings.c        problems that do not end the script
+ *
+ * The table `core`:
+ *   core.c            time and narration       core_node.c     hosts, faults, beliefs
+ *   core_event.c      records for on(...)      core_call.c     connections and requests
+ *   core_client.c     workloads                core_measure.c  metrics
+ *   core_twin.c       CLUSTER NODES texts      core_drill.c    the cost of a failure
+ *   core_invariant.c  invariants               core_nemesis.c  random faults
+ *   reply.c           replies as redis-cli prints them
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,

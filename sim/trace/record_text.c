@@ -43,7 +43,8 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_SELF_EPOCHS] = "is in epoch {current}, last voted in {last_vote|none}",
     [TRACE_SELF_STATE] = "reports cluster_state:{state} (size {size})",
     [TRACE_SELF_ELECTION] =
-        "may request votes at {auth_ms|no} ms of its clock (rank {rank}, {sent?requested:not requested}, {votes} votes, "
+        "may request votes at {auth_ms|no} ms of its clock (rank {rank}, {sent?requested:not requested}, "
+        "{votes} votes, "
         "epoch {epoch})",
     [TRACE_SELF_REPL] = "replicates {primary|no node} ({link})",
     [TRACE_SELF_OFFSET] = "is at replication offset {offset}",

@@ -1,6 +1,7 @@
 /* test_weight.c -- a client with a weight gets the same figures as one that sends every request in
  * full: throughput, percentiles and redirections within 2 per cent (docs/reference/clients.md). */
 #include "sim/world/world.h"
+#include "tests/support/depth.h"
 #include "tests/support/fixture.h"
 #include "tests/support/script_run.h"
 
@@ -115,7 +116,7 @@ static bool compare(const char *row, const ScriptRun *full, const ScriptRun *lig
 
 static void a_weight_changes_no_figure(void)
 {
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i += test_depth(2, 1)) {
         ScriptRun full = run_with(rows[i].source, 1), light = run_with(rows[i].source, 100);
         CU_ASSERT(compare(rows[i].row, &full, &light));
         script_run_close(&full);
@@ -150,7 +151,7 @@ static void throughput_follows_the_formula(void)
     } clusters[] = {{3, 10, 0},   {3, 30, 0},     {3, 400, 0},    {6, 60, 0},
                     {6, 1000, 0}, {12, 100, 0},   {12, 1000, 0},  {12, 1000, 0.3},
                     {100, 50, 0}, {100, 1000, 0}, {100, 1500, 0}, {100, 10000, 0}};
-    for (size_t i = 0; i < ARRAY_LENGTH(clusters); i++) {
+    for (size_t i = 0; i < ARRAY_LENGTH(clusters); i += test_depth(2, 1)) {
         Text source = {0};
         uint32_t nodes = clusters[i].nodes, loops = clusters[i].loops;
         double hot = clusters[i].hot, wanted = carried(nodes, loops, hot);

@@ -89,7 +89,7 @@ def find_answers(scenario: Scenario) -> tuple[Answers, Answers]:
 
 def check(scenario: Scenario) -> None:
     right, wrong = find_answers(scenario)
-    for answers, row in zip((right, wrong), scenario.grade([right, wrong])):
+    for answers, row in zip((right, wrong), scenario.grade([right, wrong]), strict=True):
         held = scenario.run(answers)
         points, most = scenario.autograde(answers)
         assert sorted(points) == scenario.names, f"the autograder has {sorted(points)}"

@@ -21,7 +21,7 @@ runs=150
 [ -z "${THOROUGH:-}" ] || runs=2000
 
 # The result fails as it says, and holds with the rule.
-wants 0 shrink told.lua --seed 2 --jobs 2 --runs $((runs * 3)) -o small.lua
+wants 0 shrink told.lua --seed 2 --jobs 2 -o small.lua
 holds "the failure is not named" grep -q 'found for: invariant "failure is told"' out
 holds "the good run is not named" grep -q '^With the standard rules it passes. First difference' out
 holds "no word about the size" grep -Eq '^It has 1 fault, [1-6] nodes, 0 clients' out

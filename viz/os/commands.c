@@ -23,7 +23,7 @@
 #define SET     OPTION(SET, SETTING, "--set", "name=value", "override a setting of the scenario; may be repeated")
 #define UNTIL   OPTION(UNTIL, TIME, "--until", "T", "stop at this virtual time, such as 12.5, 800ms or 2min")
 #define FROM    OPTION(FROM, TIME, "--from", "T", "start at this virtual time, such as 12.5, 800ms or end")
-#define LEVEL   OPTION(LEVEL, NUMBER, "--level", "N", "trace detail: 0 records faults, 1 adds decisions, 2 adds messages", .high = 2)
+#define LEVEL   OPTION(LEVEL, NUMBER, "--level", "N", "record 0: faults, 1: and decisions, 2: and messages", .high = 2)
 #define RDB     OPTION(RDB, FILES, "--rdb", "FILE", "load the keys of an RDB file first; may be repeated")
 #define JOBS    OPTION(JOBS, NUMBER, "--jobs", "N", "parallel processes (default: one per core)", .high = 250)
 #define RESUME  FLAG(RESUME, "--resume", "continue from the results in the output folder")
@@ -41,7 +41,8 @@
     OPTION(SELECT, TEXT, "--select", "NODE", "show this node in the inspector"), \
     OPTION(AS, TEXT, "--as", "NODE", "show the cluster as this node sees it"), \
     OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
-    OPTION(TAB, CHOICE, "--tab", "NAME", "tab", .choices = "inspector, why, agreement, metrics, console, source, commands")
+    OPTION(TAB, CHOICE, "--tab", "NAME", "tab", \
+           .choices = "inspector, why, agreement, metrics, console, source, commands")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
     OPTION(SCALE, TEXT, "--scale", "F", "text scale from 0.5 to 4 (default: depends on the size)"), \

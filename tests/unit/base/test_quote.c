@@ -234,7 +234,8 @@ static void check_json(const Text texts[TEXTS])
         CU_ASSERT_TRUE(is_utf8(whole(&json)));
 
         cJSON *read = json_parse(text_chars(&json));
-        CU_ASSERT_PTR_NOT_NULL_FATAL(read);
+        CU_ASSERT_PTR_NOT_NULL(read);
+        if (!read) return;
         for (uint32_t at = 0; at < texts[i].size; at++) {
             if (texts[i].chars[at] == '\0') text_append(&want, "\xEE\xBC\x80");
             else text_append_bytes(&want, &texts[i].chars[at], 1);

@@ -39,7 +39,10 @@ export class Editor {
           syntaxHighlighting(colors),
           // Esc, then Tab leaves the text: nobody is caught in it.
           keymap.of([runKey, ...defaultKeymap, ...historyKeymap, indentWithTab]),
-          EditorView.contentAttributes.of({ tabindex: "0", "aria-label": "Script editor. Press Escape, then Tab, to leave it." }),
+          EditorView.contentAttributes.of({
+            tabindex: "0",
+            "aria-label": "Script editor. Press Escape, then Tab, to leave it.",
+          }),
         ],
       }),
     });
