@@ -46,8 +46,9 @@ fetch lua-cjson lua-cjson
 fetch cjson cjson
 fetch utf8proc utf8proc
 mkdir -p "$folder/include/cjson"
-cp "$folder/source/cjson/cJSON.h" "$folder/include/cjson/"
+cp -p "$folder/source/cjson/cJSON.h" "$folder/include/cjson/"
 # Debian's luaconf.h wants to know for which machine it is.
 for version in 5.1 5.4; do
-    echo '#define DEB_HOST_MULTIARCH "wasm32"' >"$folder/include/lua$version-deb-multiarch.h"
+    header=$folder/include/lua$version-deb-multiarch.h
+    [ -e "$header" ] || echo '#define DEB_HOST_MULTIARCH "wasm32"' >"$header"
 done

@@ -64,8 +64,8 @@ const n2 = await nodeAt("n2");
 await page.mouse.click(n2.x, n2.y);
 await page.keyboard.press("k");
 await page.waitForFunction(() =>
-    /n2\s*has been down/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""),
-  );
+  /n2\s*has been down/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""),
+);
 await picture("killed");
 
 // R starts it again; a wall is drawn by mouse between two nodes.
