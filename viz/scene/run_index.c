@@ -9,6 +9,7 @@
 
 void run_index_deinit(RunIndex *index)
 {
+    record_lists_deinit(&index->records);
     array_deinit(NULL, &index->steps);
     array_deinit(NULL, &index->reasons);
     array_deinit(NULL, &index->calls);
@@ -45,6 +46,7 @@ void run_index_deinit(RunIndex *index)
 
 void run_index_clear(RunIndex *index)
 {
+    record_lists_deinit(&index->records);
     array_clear(&index->steps);
     array_clear(&index->reasons);
     array_clear(&index->calls);
@@ -431,6 +433,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
     while (index->seq < trace_count(trace)) {
         trace_get(trace, ++index->seq, &record);
         look_at(index, &record);
+        record_lists_add(&index->records, trace, &record);
     }
 }
 

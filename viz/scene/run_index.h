@@ -10,6 +10,7 @@
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/trace.h"
+#include "viz/scene/record_lists.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
 #define STREAM_PING 14u /* bytes of the replication stream while nobody writes, every ten seconds */
@@ -165,6 +166,7 @@ typedef struct RunIndex {
     ARRAY_OF(HostId) alone; /* servers without cluster mode: their keys have no slots */
     ARRAY_OF(IndexQuestion) questions;
     RealIndex real;
+    RecordLists records;
 } RunIndex;
 
 void run_index_deinit(RunIndex *index);

@@ -1,0 +1,34 @@
+/* record_lists.h -- the records of a trace by type, so that a figure reads only those that it draws.
+ *
+ * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets
+ * that they change, failure reports, and the operations of workloads (see RunIndex.clients). */
+#ifndef SCENE_RECORD_LISTS_H
+#define SCENE_RECORD_LISTS_H
+
+#include "sim/base/array.h"
+#include "sim/trace/trace.h"
+
+typedef ARRAY_OF(uint64_t) RecordNumbers;
+
+typedef struct RecordLists {
+    const Trace *trace;
+    ARRAY_OF(RecordNumbers) by_type;
+} RecordLists;
+
+void record_lists_add(RecordLists *lists, const Trace *trace, const TraceRecord *record);
+void record_lists_deinit(RecordLists *lists); /* leaves them empty and usable */
+
+/* Records of one type, in trace order. Valid until the lists change. */
+typedef struct Records {
+    const Trace *trace;
+    const uint64_t *seqs;
+    uint32_t count;
+} Records;
+
+/* The records of a TraceType whose number is above `after` and at most `until`. */
+Records records_between(const RecordLists *lists, int type, uint64_t after, uint64_t until);
+/* Each removes one record from the range and decodes it; false when the range is empty. */
+bool records_take_first(Records *records, TraceRecord *record);
+bool records_take_last(Records *records, TraceRecord *record);
+
+#endif
