@@ -237,7 +237,11 @@ function exercises.exercise(options)
   core.exercise(asked.name, options.question, asked.low == nil and #asked.answer or 1)
   local given = core.setting(asked.name)
   if given == nil then
-    narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
+    if narration.is_lesson() then
+      core.note("exercise", 0, asked.name, narration.format("exercise", options.question))
+    else
+      narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
+    end
     return nil
   end
   if is_grading then

@@ -48,8 +48,14 @@ local function escaped(...)
   return table.unpack(values, 1, count)
 end
 
+---The text of say or beat.
+---@param what string
 ---@param ... any
-function narration.say(...) core.note("say", 0, narration.format("say", escaped(...))) end
+---@return string
+function narration.sentence(what, ...) return narration.format(what, escaped(...)) end
+
+---@param ... any
+function narration.say(...) core.note("say", 0, narration.sentence("say", ...)) end
 
 ---At most `most` bytes, ending at a line break if possible and never inside a character.
 ---@param text string
@@ -79,7 +85,7 @@ end
 narration.answer_keys = { fixed = 0, predictions = 0, fixed_at_read = {} }
 
 -- In a scenario that calls reveal(), each answer waits for its own call or for the end. Otherwise it is shown at the next later step,
--- or at the end, and only an answer that a function computes needs a record.
+-- or at the end, and only an answer that a function computes needs a record. In a lesson, it is shown when the motion of its question ends.
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 
@@ -102,6 +108,22 @@ local function judge_all()
   for _, question in ipairs(due) do judge(question) end
 end
 
+-- Set by lesson.lua: whether beat has been called, and the number of calls of backstage that are in progress.
+narration.lesson = { has_begun = false, backstage_depth = 0 }
+
+---@return boolean
+function narration.is_lesson() return narration.lesson.has_begun or core.has_beats() end
+
+---Ends the motion of the current beat, and with it an open question.
+function narration.end_motion()
+  if narration.is_lesson() and not core.reveals() then judge_all() end
+end
+
+---@param what string
+function narration.check_on_stage(what)
+  if narration.lesson.backstage_depth > 0 then fail("%s cannot be called inside backstage; move it before or after that call", what) end
+end
+
 -- A step at the same virtual time only introduces the question.
 local function judge_before_step()
   local last = waiting[#waiting]
@@ -118,8 +140,21 @@ end
 ---@param ... any
 function narration.step(text, ...)
   text = narration.format("step", text, ...)
+  narration.end_motion()
   judge_before_step()
   core.note("step", 0, text)
+end
+
+---@param why any[]
+---@param count integer
+---@return string lines
+local function reasons_of(why, count)
+  if #why ~= count then fail("predict: why must have one reason for each of the %d choices, not %d", count, #why) end
+  for i, reason in ipairs(why) do
+    if type(reason) ~= "string" then fail("predict: reason %d must be a string, not %s", i, shown(reason)) end
+    if reason == "" or reason:find("\n", 1, true) then fail("predict: reason %d must be one non-empty line", i) end
+  end
+  return narration.format("predict: why", table.concat(why, "\n"))
 end
 
 ---@param question PredictOptions
@@ -128,7 +163,7 @@ function narration.predict(question)
   if type(question) ~= "table" or question[2] ~= nil then
     fail("predict expects a question and its choices, as in predict { \"Who wins?\", choices = { \"n4\", \"n5\" }, answer = 1 }")
   end
-  check.options(question, { [1] = "string", choices = "table", answer = "any" }, "predict")
+  check.options(question, { [1] = "string", choices = "table", answer = "any", why = "table" }, "predict")
   local choices, answer = question.choices or {}, question.answer
   if not question[1] then fail("predict expects the question as its first entry, as in predict { \"Who wins?\", choices = ...}") end
   if answer == nil then fail("predict expects answer: the number of the correct choice, or a function that returns it") end
@@ -140,11 +175,15 @@ function narration.predict(question)
   end
   local judged = type(answer) == "function"
   if not judged then answer = check.integer(answer, 1, #choices, "predict: answer") end
-  local number = core.note("predict", judged and 0 or answer, question[1], narration.format("predict", table.concat(choices, "\n")))
+  local lines, reasons = narration.format("predict", table.concat(choices, "\n")), question.why and reasons_of(question.why, #choices)
+  narration.check_on_stage "predict"
+  narration.end_motion()
+  local number = core.note("predict", judged and 0 or answer, question[1], lines)
+  if reasons then core.note("reasons", 0, reasons) end
   narration.answer_keys.fixed, narration.answer_keys.predictions = narration.answer_keys.fixed + 1, narration.answer_keys.predictions + 1
   local self = object.new(Question)
   asked[self] = { text = question[1], number = number, answer = answer, count = #choices, time = core.now() }
-  if judged or core.reveals() then
+  if judged or core.reveals() or narration.is_lesson() then
     core.note("outcome", 0, "", "", number, false)
     waiting[#waiting + 1] = self
     scheduler.at_end(judge_all)

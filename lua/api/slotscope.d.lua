@@ -102,6 +102,7 @@ function invariant(name, holds) end
 ---@field [1] string The question.
 ---@field choices string[] Two to five choices.
 ---@field answer integer|fun(): integer? # The number of the correct choice.
+---@field why? string[] One reason for each choice.
 
 ---Asks the audience what will happen next.
 ---@param question PredictOptions
@@ -126,6 +127,46 @@ function Question:reveal() end
 ---@param options ExerciseOptions
 ---@return boolean? correct
 function exercise(options) end
+
+-- Lessons
+
+---Starts a beat: one sentence, followed by the statements that move while it is shown. Takes the arguments of `say`.
+---@param text string
+---@param ... any
+function beat(text, ...) end
+
+---Runs a function unseen, in virtual time, and returns its results.
+---@param fn function
+---@return any ...
+function backstage(fn) end
+
+---@class FigureSpec
+---@field [1] "cluster"|"slots"|"migration"|"sequence"|"gossip"|"election"|"queue"|"chart"
+---@field [integer] Node|Client|Cluster|Node[]|string The actors.
+---@field keys? string|string[] The keys to draw.
+---@field show? string|string[] Optional parts to draw; for a chart, its measures or results.
+---@field hide? string|string[] Parts to leave out.
+---@field title? string
+---@field slot? integer The slot of a "slots" or "migration" figure.
+---@field [string] any Further options of the kind.
+
+---Chooses the figure for the following beats.
+---@param options FigureSpec
+function figure(options) end
+
+---@class TakeawaySpec
+---@field [1] string The title.
+---@field [2] string The sentence.
+---@field [integer] Node|Client|Cluster|string The objects that illustrate it.
+
+---Adds one of at most three statements to the end card of a lesson.
+---@param statement TakeawaySpec
+function takeaway(statement) end
+
+---Rounds a number or a duration for a sentence, as in "57,000" or "7 seconds".
+---@param value number|DurationLike
+---@return string
+function about(value) end
 
 -- Pictures
 

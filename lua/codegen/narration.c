@@ -16,9 +16,11 @@ typedef struct QuestionEnd {
     bool is_revealed; /* the script told it, not the next step or the end */
 } QuestionEnd;
 
-/* Answers that nobody reveals are told before a step of the same moment, or at the end. */
+/* Answers that nobody reveals are told before a step of the same moment, or at the end. A lesson
+ * reveals all of them. */
 static bool is_revealed_at(const ScriptWriter *writer, uint32_t index, SimTime time)
 {
+    if (writer->is_lesson) return true;
     Text texts = {0};
     bool is_outcome = true, found = false;
     for (uint32_t i = index + 1; i < writer->recording.outcomes.count && is_outcome; i++) {
@@ -38,6 +40,7 @@ void narration_plan(ScriptWriter *writer)
     for (uint32_t i = 0; i < writer->recording.outcomes.count && !writer->reveals; i++) {
         Command command;
         recording_command(&writer->recording, i, &command, &texts);
+        writer->is_lesson |= command.kind == CMD_NOTE && command.u.note.type == TRACE_BACKSTAGE;
         writer->reveals = command.kind == CMD_NOTE && command.u.note.type == TRACE_OUTCOME &&
                           command.u.note.known && is_revealed_at(writer, i, command.time);
     }
@@ -61,6 +64,31 @@ static QuestionEnd question_end(const ScriptWriter *writer, uint32_t question)
     return end;
 }
 
+bool narration_take_next(ScriptWriter *writer, uint32_t index, uint32_t type, Command *next,
+                         Text *texts)
+{
+    if (index + 1 >= writer->recording.outcomes.count) return false;
+    recording_command(&writer->recording, index + 1, next, texts);
+    if (next->kind != CMD_NOTE || next->u.note.type != type) return false;
+    writer->recording.outcomes.items[index + 1].is_told = true;
+    return true;
+}
+
+/* An option of predict with one string for each line. */
+static void append_list(const char *name, Slice lines, Text *text)
+{
+    text_append(text, ",\n  %s = { ", name);
+    for (uint32_t at = 0; at <= lines.size;) {
+        const char *start = lines.chars + at;
+        const char *end = memchr(start, '\n', lines.size - at);
+        uint32_t size = end ? (uint32_t)(end - start) : lines.size - at;
+        if (at > 0) text_append(text, ", ");
+        quote_lua(text, (Slice){start, size});
+        at += size + 1;
+    }
+    text_append(text, " }");
+}
+
 static void tell_predict(ScriptWriter *writer, uint32_t index, const Command *command)
 {
     Text *text = &writer->text;
@@ -69,16 +97,13 @@ static void tell_predict(ScriptWriter *writer, uint32_t index, const Command *co
     if (known.is_revealed) text_append(text, "question%u = ", question);
     text_append(text, "predict { ");
     quote_lua(text, command->text);
-    text_append(text, ",\n  choices = { ");
-    for (uint32_t at = 0; at <= command->text2.size;) {
-        const char *start = command->text2.chars + at;
-        const char *end = memchr(start, '\n', command->text2.size - at);
-        uint32_t size = end ? (uint32_t)(end - start) : command->text2.size - at;
-        if (at > 0) text_append(text, ", ");
-        quote_lua(text, (Slice){start, size});
-        at += size + 1;
-    }
-    text_append(text, " }, answer = ");
+    append_list("choices", command->text2, text);
+    Text texts = {0};
+    Command why;
+    if (narration_take_next(writer, index, TRACE_REASONS, &why, &texts))
+        append_list("why", why.text, text);
+    text_deinit(&texts);
+    text_append(text, ", answer = ");
     if (command->u.note.number > 0) {
         text_append(text, "%u }", command->u.note.number);
         return;
@@ -120,7 +145,8 @@ static void tell_reveal(ScriptWriter *writer, uint32_t index, const Command *com
 void emit_note(ScriptWriter *writer, uint32_t index, const Command *command)
 {
     TraceType type = command->u.note.type;
-    if (type == TRACE_PREDICTED) return; /* the audience predicts anew */
+    if (type == TRACE_PREDICTED) return;               /* the audience predicts anew */
+    if (type == TRACE_BACKSTAGE && index == 0) return; /* every lesson begins with it */
     if (type == TRACE_OUTCOME) {
         tell_reveal(writer, index, command);
         return;
@@ -134,5 +160,6 @@ void emit_note(ScriptWriter *writer, uint32_t index, const Command *command)
     else if (type == TRACE_REPORT) tell_report(writer, command);
     else if (type == TRACE_PACE) text_append(&writer->text, "pace(%u)", command->u.note.number);
     else if (type == TRACE_PICTURE) line_picture(writer, command, &writer->text);
+    else line_lesson(writer, index, command);
     writer_end(writer);
 }

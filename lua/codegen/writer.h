@@ -50,6 +50,7 @@ typedef struct ScriptWriter {
     bool is_summed;      /* the requests of applications are told as one workload */
     bool by_clock;       /* clients outside were there: lines have times of the run, not waits */
     bool reveals;        /* the script tells answers itself: question:reveal() */
+    bool is_lesson;      /* it has beats */
     bool has_expect;     /* the trace knows only whether an expect held */
     /* Qualities of paths that wait for the cluster whose options they are. */
     NetProfile link;
@@ -86,6 +87,11 @@ void emit_note(ScriptWriter *writer, uint32_t index, const Command *command);
 void line_workload(const ScriptWriter *writer, HostId node, const char *name, Slice keys,
                    const WorkloadConfig *config, Text *text);
 void line_picture(const ScriptWriter *writer, const Command *command, Text *text);
+/* The call of a lesson that has written this note; nothing for other notes. */
+void line_lesson(ScriptWriter *writer, uint32_t index, const Command *command);
+/* If the command after `index` is a note of this TraceType: decodes it, and marks it as written. */
+bool narration_take_next(ScriptWriter *writer, uint32_t index, uint32_t type, Command *next,
+                         Text *texts);
 void emit_external(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_call(ScriptWriter *writer, uint32_t index, const Command *command);
 /* "c:reshard { slots = "100-199", to = c.n4", open for more options; of one slot "c:move_slot(100, c.n4" */

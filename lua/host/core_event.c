@@ -1,6 +1,7 @@
 /* core_event.c -- the part of `core` about events: records of the trace, for on(...). */
 #include "lua/host/host.h"
 #include "sim/trace/record.h"
+#include "sim/trace/told.h"
 
 #include <string.h>
 
@@ -8,6 +9,7 @@
  * of messages the rare ones are worth waiting for (event_concerns). */
 static bool is_offered(TraceType type)
 {
+    if (trace_type_is_watched(type)) return false;
     return trace_type_level(type) < 2 || type == TRACE_MSG_SENT || type == TRACE_MSG_RECEIVED;
 }
 
@@ -140,6 +142,8 @@ static void set_text(lua_State *L, const char *name, TraceText text)
 #define SET_ENUM_WRITE(L, name, value)   host_set_text(L, name, write_word(value))
 #define SET_ENUM_PICTURE(L, name, value) host_set_text(L, name, picture_word(value))
 #define SET_ENUM_ATOMIC(L, name, value)  host_set_text(L, name, atomic_word(value))
+#define SET_ENUM_FIGURE(L, name, value)  host_set_text(L, name, figure_word(value))
+#define SET_ENUM_KEY(L, name, value)     host_set_text(L, name, key_change_word(value))
 #define SET_ENUM_READ(L, name, value)    host_set_text(L, name, read_end_word(value))
 
 /* One function per row of the table: its fields into the Lua table on top. */

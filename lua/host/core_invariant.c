@@ -5,6 +5,7 @@
 #include "sim/analysis/check/check.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
+#include "sim/trace/told.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>
@@ -37,7 +38,7 @@ static bool is_traffic(TraceType type)
         TRACE_REPORT,      TRACE_REPLICA_BEHIND};
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++)
         if (types[i] == type) return true;
-    return trace_type_level(type) > 1;
+    return trace_type_level(type) > 1 || trace_type_is_watched(type);
 }
 
 /* core.news(seq) -> the last record, and whether one behind `seq` is more than a request of a client */

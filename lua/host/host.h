@@ -17,7 +17,7 @@
  *   core_client.c     workloads                core_measure.c  metrics
  *   core_twin.c       CLUSTER NODES texts      core_drill.c    the cost of a failure
  *   core_invariant.c  invariants               core_nemesis.c  random faults
- *   reply.c           replies as redis-cli prints them
+ *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -122,7 +122,8 @@ struct Script {
         has_given_text; /* guest_script.c: its author must not see the contents of tables in messages */
     int table_text;     /* reference: the API's function that shows a table */
     bool reveals;       /* the source calls reveal: no answer is told by itself before the end */
-    int at_end;         /* reference: a function to call when every task has ended; 0 none */
+    uint32_t beat_estimate; /* lua/syntax/beats.h; 0: the script is not a lesson */
+    int at_end;             /* reference: a function to call when every task has ended; 0 none */
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
     ARRAY_OF(Exercise) exercises;
@@ -181,6 +182,9 @@ bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, i
 /* warnings.c: the script shows this text, which may be the reason of the last warning. */
 void host_note_said(Script *script, const char *text);
 
+/* core_lesson.c: after the source is compiled. A lesson begins backstage. */
+void host_begin_lesson(Script *script);
+
 /* grade.c */
 void host_forget_exercises(Script *script);
 
@@ -202,7 +206,7 @@ void sandbox_meter_core(lua_State *L); /* of the complete table `core` on top of
 extern const luaL_Reg core_functions[], core_node_functions[], core_event_functions[],
     core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
-    core_nemesis_functions[], core_warnings_functions[], reply_functions[];
+    core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[], reply_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */

@@ -261,6 +261,7 @@ static void load(Script *script, const char *bytes, size_t size)
         script->reveals = has_reveal(text_chars(&source), text_chars(&source) + source.size);
         script->source = source;
         source = (Text){0};
+        host_begin_lesson(script);
         host_spawn(script, script->L, 0, TASK_MAIN, 0);
     }
     text_deinit(&source);

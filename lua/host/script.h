@@ -95,6 +95,10 @@ typedef struct ScriptWarning {
 } ScriptWarning;
 /* In the order in which they arose, each only once. Valid until the script runs again. */
 const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
+/* Is it a lesson? Its source calls the built-in `beat`, and its trace begins with BACKSTAGE. */
+bool script_has_beats(const Script *script);
+/* The calls of `beat` and `predict` in the source of a lesson; a run may have more or fewer beats. */
+uint32_t script_beat_estimate(const Script *script);
 /* Line of the script's main process now executing or waiting (1..), 0 when ended. */
 int script_line(const Script *script);
 /* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */

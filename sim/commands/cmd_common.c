@@ -57,7 +57,7 @@ void cmd_expire(Cmd *cmd, Key *key)
     cmd->expired++;
     keyspace_tell(cmd->keys, EVENT_EXPIRED, "expired", words[1]);
     bool before = keyspace_free_aside(cmd->keys, cmd->cfg && cmd->cfg->lazy_expire);
-    keyspace_remove(cmd->keys, key);
+    keyspace_remove_as(cmd->keys, key, KEY_EXPIRED);
     keyspace_free_aside(cmd->keys, before);
 }
 

@@ -8,6 +8,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
+#include "sim/store/journal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -64,6 +65,7 @@ void cmd_flushall(Cmd *cmd)
     cmd->frees_aside = !sync && (cmd->argc == 2 || (cmd->cfg && cmd->cfg->lazy_user_flush));
     keyspace_free_aside(cmd->keys, cmd->frees_aside);
     keyspace_clear(cmd->keys);
+    journal_commit(cmd->keys, KEY_DROPPED, 0);
     cmd->dirty++; /* also when there was nothing: replicas may have more (flushallCommand) */
     reply_status(cmd->reply, "OK");
 }

@@ -59,7 +59,7 @@ void expiry_remove(Keyspace *keys, Key *key, Text *stream)
     Slice words[] = {slice_of("DEL"), {key->name, key->size}};
     resp_request(stream, words, 2);
     keyspace_tell(keys, EVENT_EXPIRED, "expired", words[1]);
-    keyspace_remove(keys, key);
+    keyspace_remove_as(keys, key, KEY_EXPIRED);
 }
 
 /* Looks at the keys of one place; returns how many of them have an expiry. */

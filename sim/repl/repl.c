@@ -3,6 +3,7 @@
  *
  * Redis: replication.c, whose function names are cited. */
 #include "sim/repl/repl_state.h"
+#include "sim/store/journal.h"
 #include "sim/trace/record.h"
 
 #define TICKS_PER_CRON 10 /* replicationCron runs once a second */
@@ -240,6 +241,7 @@ void repl_flush(Repl *repl)
     repl->data = 0;
     if (!repl->keys) return;
     keyspace_clear(repl->keys);
+    journal_commit(repl->keys, KEY_DROPPED, 0);
     keyspace_clear_libraries(repl->keys);
 }
 

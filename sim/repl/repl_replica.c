@@ -11,6 +11,7 @@
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
 #include "sim/repl/repl_state.h"
+#include "sim/store/journal.h"
 #include "sim/trace/record.h"
 
 void follow_connect(Repl *repl, NodeEnv *env)
@@ -270,6 +271,7 @@ void repl_load_copy(Repl *repl, NodeEnv *env)
     if (repl->keys) {
         bool loaded = image_load(repl->keys, blob_slice(repl->copy), env->mem);
         SIM_ASSERT(loaded); /* written by image_save */
+        journal_commit(repl->keys, KEY_SYNCED, 0);
     }
     follow_drop_copy(repl, env->mem);
     repl->is_replaced = true;

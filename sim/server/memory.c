@@ -31,7 +31,7 @@ static void evict(Server *server, uint32_t db, Key *key, Text *stream)
     Keyspace *keys = db == 0 ? server->parts.keys : server->databases[db];
     keyspace_free_aside(keys, server->parts.node->cfg.lazy_eviction);
     keyspace_tell(keys, EVENT_EVICTED, "evicted", words[1]);
-    keyspace_remove(keys, key);
+    keyspace_remove_as(keys, key, KEY_EXPIRED);
     keyspace_free_aside(keys, false);
     server->evicted++;
     server->keys_signalled = true;

@@ -311,7 +311,7 @@ static void delete_key(Server *server, Slice name)
     keyspace_free_aside(migrate->from, server->parts.node->cfg.lazy_server_del);
     if (key) { /* not when it was named twice */
         keyspace_tell(migrate->from, EVENT_GENERIC, "del", name);
-        keyspace_remove(migrate->from, key);
+        keyspace_remove_as(migrate->from, key, KEY_MIGRATED);
     }
     keyspace_free_aside(migrate->from, false);
     server->keys_signalled = true;

@@ -8,6 +8,7 @@
 #include "sim/server/cost.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
+#include "sim/store/journal.h"
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {
@@ -62,6 +63,7 @@ static void read_image(Server *server, Blob image)
 {
     bool loaded = image_load(server->parts.keys, blob_slice(image), server->mem);
     SIM_ASSERT(loaded); /* written by image_save, whole */
+    journal_commit(server->parts.keys, KEY_LOADED, 0);
     server->persist.keys_loaded = keyspace_count(server->parts.keys);
     server->persist.keys_expired = 0;
 }

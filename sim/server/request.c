@@ -4,6 +4,7 @@
 #include "sim/config/rule.h"
 #include "sim/server/cost.h"
 #include "sim/server/server_inside.h"
+#include "sim/store/journal.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -475,6 +476,16 @@ static void run(Request *request, Text *stream, uint32_t *commands)
     server->persist.dirty += *commands;
 }
 
+static void commit_changes(const Request *request)
+{
+    const Server *server = request->server;
+    KeyChange change = request->client->imports ? KEY_IMPORTED : KEY_STORED;
+    if (request->client == server->primary)
+        change =
+            server->persist.is_loading || !server_is_replica(server) ? KEY_LOADED : KEY_REPLICATED;
+    journal_commit(server->parts.keys, change, request->client->id);
+}
+
 /* What a command costs is known when it has been executed. EXEC's holds that of its commands, whose
  * replies are counted with them. */
 void request_run(Request *request, Text *stream, uint32_t *commands)
@@ -490,6 +501,7 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     server->current_reply = server->current->reply.out.size;
     if (is_script) monitor_show(request);
     run(request, stream, commands);
+    commit_changes(request);
     if (!is_script) monitor_show(request);
     notify_publish(server, request->env);
     tracking_remember(request);

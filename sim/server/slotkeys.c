@@ -10,7 +10,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define KEY_DROPPED  ((SimSpan)960) /* measured: 96 ms for 100,000 keys */
+#define DROP_COST    ((SimSpan)960) /* measured: 96 ms for 100,000 keys */
 #define QUEUE_TIME   (3 * SIM_MS)   /* pieces may wait so long there: then no more are sent ahead */
 #define CHILD_BEGINS SIM_MS         /* fork, and its first bytes */
 #define SOCKET_BYTES ((uint64_t)3900000) /* that the sockets of both sides take: sim/world/flow.c */
@@ -181,11 +181,11 @@ void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env)
             Slice words[] = {slice_of("DEL"), {key->name, key->size}};
             next = key->slot_next;
             resp_request(&stream, words, 2);
-            keyspace_remove(keys, key);
+            keyspace_remove_as(keys, key, KEY_DROPPED);
             dropped++;
         }
     }
-    server->extra_cost += dropped * KEY_DROPPED;
+    server->extra_cost += dropped * DROP_COST;
     if (dropped > 0) server_propagate(server, &stream, dropped, false, env);
     text_deinit(&stream);
 }

@@ -13,7 +13,7 @@ static uint32_t drop_slot(Keyspace *keys, uint32_t slot)
     uint32_t dropped = 0;
     for (Key *next, *key = keyspace_first_of_slot(keys, (uint16_t)slot); key; key = next) {
         next = key->slot_next;
-        keyspace_remove(keys, key);
+        keyspace_remove_as(keys, key, KEY_DROPPED);
         dropped++;
     }
     return dropped;

@@ -2,6 +2,7 @@
 #include "sim/server/slottrim.h"
 
 #include "sim/server/server_inside.h"
+#include "sim/store/journal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,6 +67,7 @@ static void trim(Server *server, const uint64_t *slots)
         keyspace_drop_slot(keys, (uint16_t)slot);
         server->extra_cost += SLOT_TRIMMED;
     }
+    journal_commit(keys, KEY_DROPPED, 0);
     keyspace_free_aside(keys, aside);
     *keyspace_work(keys) = before;
 }

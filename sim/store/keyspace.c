@@ -9,6 +9,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
+#include "sim/store/journal.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -45,6 +46,7 @@ struct Keyspace {
     uint32_t watches_used;
     bool wants_changes;
     KeyChanges changes;
+    Journal journal;
     ARRAY_OF(Blob) libraries;
     Blob open_slots;
     uint64_t libraries_version;
@@ -89,6 +91,8 @@ static void forget_changes(Keyspace *keyspace)
 void keyspace_destroy(Keyspace *keyspace)
 {
     if (!keyspace) return;
+    keyspace->journal.watched = NULL;
+    array_deinit(keyspace->mem, &keyspace->journal.entries);
     keyspace_clear(keyspace);
     for (uint32_t i = 0; i < keyspace->watches.count; i++) {
         blob_free(keyspace->mem, &keyspace->watches.items[i].name);
@@ -121,6 +125,7 @@ static void touch_name(Keyspace *keyspace, Slice name)
 static void note_change(Keyspace *keyspace, const Key *key)
 {
     Slice name = {key->name, key->size};
+    if (keyspace->journal.watched) journal_open(&keyspace->journal, key);
     if (keyspace->wants_changes)
         array_push(keyspace->mem, &keyspace->changes.names, blob_copy(keyspace->mem, name));
 }
@@ -261,6 +266,18 @@ void keyspace_remove(Keyspace *keyspace, Key *key)
     note_change(keyspace, key);
     unlink_key(keyspace, key);
     free_key(keyspace, key);
+}
+
+void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
+{
+    JournalEntry *entry = journal_open(&keyspace->journal, key);
+    keyspace_remove(keyspace, key); /* finds the same entry, so that it does not move */
+    if (entry) *entry = (JournalEntry){.key = entry->key, .change = change};
+}
+
+Journal *keyspace_journal(Keyspace *keyspace)
+{
+    return &keyspace->journal;
 }
 
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits)

@@ -7,7 +7,8 @@
  * key.
  *
  *   keyspace.c  keys            value.h    the five types of values
- *   events.h    what is told of keys */
+ *   events.h    what is told of keys
+ *   journal.h   changes of the keys that a figure shows */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
 
@@ -16,6 +17,7 @@
 #include "sim/store/events.h"
 #include "sim/store/value.h"
 #include "sim/store/work.h"
+#include "sim/trace/enums.h"
 
 typedef struct Key {
     char *name; /* its own block */
@@ -46,6 +48,10 @@ static inline bool key_is_expired(const Key *key, uint64_t now_ms)
 /* A new key without a value (VALUE_NONE), which the caller fills in; it must not exist. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
 void keyspace_remove(Keyspace *keyspace, Key *key); /* with its value */
+/* The same for a cause other than the command that is being executed. */
+void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change);
+typedef struct Journal Journal; /* journal.h */
+Journal *keyspace_journal(Keyspace *keyspace);
 /* Tells watchers and statistics that the key's value or expiry has changed. */
 void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Of all values that change from now on. */

@@ -131,6 +131,8 @@ static SimTime get_time(CodecReader *reader, SimTime now)
 #define PUT_ENUM_READ(v) put_enum(at, (uint32_t)(v), READ_COUNT)
 #define PUT_ENUM_PICTURE(v) put_enum(at, (uint32_t)(v), PICTURE_COUNT)
 #define PUT_ENUM_ATOMIC(v) put_enum(at, (uint32_t)(v), ATOMIC_COUNT)
+#define PUT_ENUM_FIGURE(v) put_enum(at, (uint32_t)(v), FIGURE_COUNT)
+#define PUT_ENUM_KEY(v) put_enum(at, (uint32_t)(v), KEY_CHANGE_COUNT)
 
 #define GET(type, max, what) (type) get_bounded(reader, max, what)
 #define GET_ADDR GET(AddrId, UINT32_MAX, "an address number is out of range")
@@ -163,6 +165,8 @@ static SimTime get_time(CodecReader *reader, SimTime now)
 #define GET_ENUM_READ GET_ENUM(ReadEnd, READ_COUNT)
 #define GET_ENUM_PICTURE GET_ENUM(PictureKind, PICTURE_COUNT)
 #define GET_ENUM_ATOMIC GET_ENUM(AtomicStep, ATOMIC_COUNT)
+#define GET_ENUM_FIGURE GET_ENUM(FigureKind, FIGURE_COUNT)
+#define GET_ENUM_KEY GET_ENUM(KeyChange, KEY_CHANGE_COUNT)
 /* clang-format on */
 
 /* --- records --- */

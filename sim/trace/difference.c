@@ -9,14 +9,20 @@
 
 bool trace_is_told(const TraceRecord *record)
 {
-    static const uint16_t types[] = {TRACE_TITLE,          TRACE_STEP,        TRACE_SAY,
-                                     TRACE_PREDICT,        TRACE_OUTCOME,     TRACE_EXPECT,
-                                     TRACE_REPORT,         TRACE_PREDICTED,   TRACE_PICTURE,
-                                     TRACE_PACE,           TRACE_RESEEDED,    TRACE_RULES_SET,
-                                     TRACE_REPLICA_BEHIND, TRACE_REAL_CLIENTS};
+    static const uint16_t types[] = {
+        TRACE_TITLE,          TRACE_STEP,         TRACE_SAY,      TRACE_PREDICT,
+        TRACE_OUTCOME,        TRACE_EXPECT,       TRACE_REPORT,   TRACE_PREDICTED,
+        TRACE_PICTURE,        TRACE_PACE,         TRACE_RESEEDED, TRACE_RULES_SET,
+        TRACE_REPLICA_BEHIND, TRACE_REAL_CLIENTS, TRACE_BEAT,     TRACE_BACKSTAGE,
+        TRACE_FIGURE,         TRACE_REASONS,      TRACE_EXERCISE, TRACE_TAKEAWAY};
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
         if (record->type == types[i]) return true;
-    return false;
+    return trace_type_is_watched(record->type);
+}
+
+bool trace_type_is_watched(uint32_t type)
+{
+    return type == TRACE_KEY_CHANGED || type == TRACE_HEARTBEAT || type == TRACE_LOAD_SAMPLED;
 }
 
 /* The next record from `seq` on that counts; false behind the last one. */

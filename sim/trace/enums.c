@@ -30,4 +30,6 @@ WORDS(write_word, WriteEnd,     WRITE_VALUES,  WRITE_COUNT)
 WORDS(read_end_word,  ReadEnd,      READ_VALUES,   READ_COUNT)
 WORDS(atomic_word,  AtomicStep,   ATOMIC_VALUES, ATOMIC_COUNT)
 WORDS(picture_word, PictureKind, PICTURE_VALUES, PICTURE_COUNT)
+WORDS(figure_word, FigureKind, FIGURE_VALUES, FIGURE_COUNT)
+WORDS(key_change_word, KeyChange, KEY_CHANGE_VALUES, KEY_CHANGE_COUNT)
 /* clang-format on */

@@ -151,6 +151,32 @@ typedef enum ReadEnd { READ_VALUES(ENUM_NAME) READ_COUNT } ReadEnd;
     V(PICTURE_MAPS, "maps")
 typedef enum PictureKind { PICTURE_VALUES(ENUM_NAME) PICTURE_COUNT } PictureKind;
 
+/* the figure of the following beats; lua/api/figures.lua has the same order */
+#define FIGURE_VALUES(V) \
+    V(FIGURE_CLUSTER, "cluster") \
+    V(FIGURE_SLOTS, "slots") \
+    V(FIGURE_MIGRATION, "migration") \
+    V(FIGURE_SEQUENCE, "sequence") \
+    V(FIGURE_GOSSIP, "gossip") \
+    V(FIGURE_ELECTION, "election") \
+    V(FIGURE_QUEUE, "queue") \
+    V(FIGURE_CHART, "chart")
+typedef enum FigureKind { FIGURE_VALUES(ENUM_NAME) FIGURE_COUNT } FigureKind;
+
+/* why a watched key changed on a node; docs/reference/trace.md defines each */
+#define KEY_CHANGE_VALUES(V) \
+    V(KEY_INITIAL, "initial") \
+    V(KEY_STORED, "stored") \
+    V(KEY_REPLICATED, "replicated") \
+    V(KEY_SYNCED, "synced") \
+    V(KEY_LOADED, "loaded") \
+    V(KEY_IMPORTED, "imported") \
+    V(KEY_MIGRATED, "migrated") \
+    V(KEY_DROPPED, "dropped") \
+    V(KEY_EXPIRED, "expired") \
+    V(KEY_CRASHED, "crashed")
+typedef enum KeyChange { KEY_CHANGE_VALUES(ENUM_NAME) KEY_CHANGE_COUNT } KeyChange;
+
 /* clang-format on */
 
 const char *msg_word(MsgKind value);        /* "?" for a value out of range */
@@ -168,5 +194,7 @@ const char *write_word(WriteEnd value);
 const char *read_end_word(ReadEnd value);
 const char *picture_word(PictureKind value);
 const char *atomic_word(AtomicStep value);
+const char *figure_word(FigureKind value);
+const char *key_change_word(KeyChange value);
 
 #endif

@@ -65,6 +65,8 @@ static bool defined(Error *err, const TraceRecord *record, const char *field, ui
 #define CHECK_ENUM_READ(v, name) true
 #define CHECK_ENUM_PICTURE(v, name) true
 #define CHECK_ENUM_ATOMIC(v, name) true
+#define CHECK_ENUM_FIGURE(v, name) true
+#define CHECK_ENUM_KEY(v, name) true
 /* clang-format on */
 
 static bool fields_defined(const TraceState *state, const TraceRecord *record, Error *err)
@@ -314,6 +316,8 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_PICTURE: case TRACE_PACE: case TRACE_RESEEDED: case TRACE_RULES_SET:
     case TRACE_OPERATION_STEPS: case TRACE_OPERATION_STEP: case TRACE_MACHINE: case TRACE_WORKLOAD_WEIGHT:
     case TRACE_REPLICA_BEHIND: case TRACE_REAL_CLIENTS: case TRACE_ATOMIC_MIGRATION: case TRACE_COPY_REFUSED:
+    case TRACE_BEAT: case TRACE_BACKSTAGE: case TRACE_FIGURE: case TRACE_REASONS: case TRACE_EXERCISE:
+    case TRACE_TAKEAWAY: case TRACE_KEY_CHANGED: case TRACE_HEARTBEAT: case TRACE_LOAD_SAMPLED:
         return true;
     case TRACE_TYPE_COUNT: break;
     }

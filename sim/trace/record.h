@@ -43,6 +43,8 @@ typedef enum TraceType {
 #define TRACE_KIND_ENUM_WRITE   WriteEnd
 #define TRACE_KIND_ENUM_PICTURE PictureKind
 #define TRACE_KIND_ENUM_ATOMIC  AtomicStep
+#define TRACE_KIND_ENUM_FIGURE  FigureKind
+#define TRACE_KIND_ENUM_KEY     KeyChange
 #define TRACE_KIND_ENUM_READ    ReadEnd
 
 /* The payloads: struct TraceHOST_ADDED { TraceText name; ... }. A record without fields has a

@@ -128,6 +128,15 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_CLUSTER_FORMED] = "{nodes} nodes start as one cluster",
     [TRACE_IDENTIFIED] = "has a new identity: {node}",
     [TRACE_SLOT_KEYS] = "has {keys} keys in slot {slot}",
+    [TRACE_BEAT] = "a beat begins",
+    [TRACE_BACKSTAGE] = "the lesson continues backstage",
+    [TRACE_FIGURE] = "the lesson shows a figure: {kind}",
+    [TRACE_REASONS] = "reasons for the choices of question {question}: {reasons}",
+    [TRACE_EXERCISE] = "exercise {name}: \"{question}\"",
+    [TRACE_TAKEAWAY] = "takeaway: {rows}",
+    [TRACE_KEY_CHANGED] = "key {key} {exists?is :is absent}{value} ({change}{from?, peer :}{from|})",
+    [TRACE_HEARTBEAT] = "reads a {kind} of {bytes} bytes from {from}: {flags}, epoch {epoch}, slots {slots}",
+    [TRACE_LOAD_SAMPLED] = "was busy for {busy} of {span} and executed {executed} requests; {waiting} are waiting",
 };
 /* clang-format on */
 
@@ -255,6 +264,8 @@ void trace_flags_text(uint16_t flags, Text *out)
 #define SHOW_ENUM_READ(v) text_append(out, "%s", read_end_word(v))
 #define SHOW_ENUM_PICTURE(v) text_append(out, "%s", picture_word(v))
 #define SHOW_ENUM_ATOMIC(v) text_append(out, "%s", atomic_word(v))
+#define SHOW_ENUM_FIGURE(v) text_append(out, "%s", figure_word(v))
+#define SHOW_ENUM_KEY(v) text_append(out, "%s", key_change_word(v))
 /* clang-format on */
 
 /* The field that a phrase names. */

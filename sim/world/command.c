@@ -25,7 +25,8 @@ typedef enum Fields {
     FIELDS_ADDR,
     FIELDS_PUBLISHED,
     FIELDS_CLOCK,
-    FIELDS_REAL
+    FIELDS_REAL,
+    FIELDS_WATCH
 } Fields;
 
 static const Fields fields_of[CMD_KIND_COUNT] = {
@@ -236,6 +237,13 @@ static void put_real(ByteWriter *out, const Command *command)
     bytes_put_varint(out, command->u.real.waits);
 }
 
+static void put_watch(ByteWriter *out, const WatchRequest *watch)
+{
+    bytes_put_u8(out, (uint8_t)(watch->heartbeats | watch->load << 1 | watch->has_slot << 2));
+    bytes_put_varint(out, watch->slot);
+    put_group(out, watch->hosts);
+}
+
 void command_encode(const Command *command, ByteWriter *out)
 {
     bytes_put_u8(out, (uint8_t)command->kind);
@@ -269,6 +277,7 @@ void command_encode(const Command *command, ByteWriter *out)
         bytes_put_varint(out, command->u.clock.by);
         break;
     case FIELDS_REAL: put_real(out, command); break;
+    case FIELDS_WATCH: put_watch(out, &command->u.watch); break;
     }
 }
 
@@ -490,6 +499,17 @@ static bool get_real(ByteReader *in, Command *command)
     return command->u.real.waits <= SIM_TIME_MAX;
 }
 
+static bool get_watch(ByteReader *in, WatchRequest *watch)
+{
+    uint8_t bits = bytes_get_u8(in);
+    uint64_t slot = bytes_get_varint(in);
+    watch->heartbeats = bits & 1;
+    watch->load = (bits >> 1) & 1;
+    watch->has_slot = (bits >> 2) & 1;
+    watch->slot = (uint16_t)slot;
+    return bits < 8 && slot < SLOT_COUNT && get_group(in, watch->hosts);
+}
+
 /* False when a value is out of its range. */
 static bool get_fields(ByteReader *in, Command *command)
 {
@@ -518,6 +538,7 @@ static bool get_fields(ByteReader *in, Command *command)
         command->u.clock.by = bytes_get_varint(in);
         return true;
     case FIELDS_REAL: return get_real(in, command);
+    case FIELDS_WATCH: return get_watch(in, &command->u.watch);
     }
     return false;
 }

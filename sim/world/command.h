@@ -53,6 +53,14 @@ typedef struct RealClients {
     SimSpan waits;
 } RealClients;
 
+/* Keys and slots stay watched for the rest of the run; heartbeats and load until the next request. */
+typedef struct WatchRequest {
+    bool heartbeats, load;
+    bool has_slot;
+    uint16_t slot;
+    uint64_t hosts[BITSET_WORDS_HOSTS]; /* of heartbeats and load; empty: all nodes */
+} WatchRequest;
+
 typedef struct Command {
     CommandKind kind;
     SimTime time;         /* filled in by sim_submit */
@@ -75,9 +83,9 @@ typedef struct Command {
         NetRule rule;
         struct {
             /* TRACE_TITLE, STEP, SAY, PREDICT, PREDICTED, EXPECT, REPORT, OUTCOME, PICTURE,
-             * PACE. */
+             * PACE, or a record of a lesson: BEAT to TAKEAWAY. */
             uint32_t type;
-            /* EXPECT: held; PREDICT, OUTCOME: answer (1..); PREDICTED: choice; PICTURE: kind;
+            /* EXPECT: held; PREDICT, OUTCOME: answer (1..); PREDICTED: choice; PICTURE, FIGURE: kind;
              * PACE: factor */
             uint8_t number;
             bool known; /* OUTCOME only, as the record has them */
@@ -107,6 +115,7 @@ typedef struct Command {
             bool behind;
             SimSpan by;
         } clock;
+        WatchRequest watch;
         RealClients real; /* text: the program; text2: from, question, reply, a line each */
     } u;
     Slice text;  /* CALL: line; NOTE: text (PREDICT: question; REPORT: name). Borrowed. */

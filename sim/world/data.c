@@ -3,6 +3,7 @@
 #include "sim/config/rule.h"
 #include "sim/server/slotkeys.h"
 #include "sim/trace/record.h"
+#include "sim/world/watch.h"
 #include "sim/world/world.h"
 
 static void carry_out(Sim *sim, HostId number, const ReplWish *wish, SimTime depart)
@@ -54,6 +55,7 @@ static void drop_keys(const Sim *sim, Host *host, SlotsId slots, NodeEnv *env)
          s = bitset_next(words, SLOT_COUNT, s + 1)) {
         keyspace_drop_slot(host->keys, (uint16_t)s);
     }
+    journal_commit(host->keys, KEY_DROPPED, 0);
 }
 
 void effects_for_data(Sim *sim, HostId number, const Effect *effect)
@@ -90,4 +92,5 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     case EFFECT_PERSIST:
     case EFFECT_KIND_COUNT: SIM_ASSERT(effect->kind == EFFECT_REPLICATE); /* not the data side's */
     }
+    if (sim->watch) watch_keys_record(sim, number);
 }

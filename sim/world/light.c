@@ -3,6 +3,7 @@
 
 #include "sim/server/cost.h"
 #include "sim/server/pause.h"
+#include "sim/world/watch.h"
 
 #include <string.h>
 
@@ -211,6 +212,10 @@ static void serve(Sim *sim, HostId number, uint32_t request)
         return;
     }
     host->busy_until = done;
+    if (sim->samples_load) {
+        watch_load_book(sim, number, done - begins);
+        watch_load_enqueue(sim, number, begins);
+    }
     if (!way->light.is_read) host->light_bytes += cost->bytes;
     if (net_pass(sim->net, back, answer, done, &due)) post(sim, LIGHT_ANSWERED, due, request, 0);
     else post(sim, LIGHT_MEETS, done, request, 0);
@@ -384,6 +389,7 @@ void light_play(Sim *sim, SimTime until)
         if (queue_next_time(sim->queue) <= next) return;
         queue_pop(sim->light.queue, until, &event);
         sim->now = event.time;
+        if (sim->samples_load) watch_load_sample(sim);
         sim->cause = 0;
         net_set_time(sim->net, sim->now);
         run(sim, &event);

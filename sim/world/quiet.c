@@ -4,6 +4,7 @@
 
 #include "sim/cluster/cron.h"
 #include "sim/world/process_inside.h"
+#include "sim/world/watch.h"
 
 void quiet_begin(Sim *sim, Host *host)
 {
@@ -23,6 +24,7 @@ static void end_turn(Sim *sim, HostId number, NodeEnv *env)
     SimTime done = effects_carry_out(sim, number);
     host = world_host(sim, number);
     host->busy_until = done;
+    if (sim->samples_load) watch_load_book(sim, number, done - sim->now);
     if (!host->quiet || host->node->open_slots.count > 0) { /* an effect for the data side */
         process_finish_turn(sim, number, done);
         return;
@@ -50,6 +52,7 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
                            .inbound = happening->link & 1,
                            .from = net_peer(sim->net, happening->link),
                            .msg = msg};
+        if (sim->watch) watch_heartbeat(sim, happening, msg);
         node_step(host->node, &input, &env);
     }
     msg_release(sim->msgs, id);
@@ -81,6 +84,7 @@ static bool count_idle_tick(Sim *sim, HostId number, SimTime now)
     if (host->core_permille != CORE_USUAL) cost = machine_turn(host, cost);
     host->busy_until =
         now + (host->slow_permille == 1000 ? cost : cost * host->slow_permille / 1000);
+    if (sim->samples_load) watch_load_book(sim, number, host->busy_until - now);
     process_post_cron(sim, number, host->busy_until + CRON_PERIOD);
     return true;
 }

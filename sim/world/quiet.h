@@ -24,7 +24,7 @@ bool quiet_tick(Sim *sim, HostId host);
  * caller runs it at once, and it needs no place in the queue. */
 static inline bool quiet_jump(Sim *sim, SimTime time)
 {
-    if (sim->light.queue) return false; /* it may have something to do before */
+    if (sim->light.queue || sim->samples_load) return false; /* they may have work before */
     if (time > sim->until || queue_next_time(sim->queue) <= time) return false;
     sim->now = time;
     sim->event_count++;
@@ -38,7 +38,8 @@ static inline bool quiet_jump(Sim *sim, SimTime time)
 bool quiet_pass_tick(Sim *sim, const Event *event);
 static inline bool quiet_may_pass(const Sim *sim, const Event *event)
 {
-    return event->kind == EVENT_CRON && !sim->light.queue && sim->hosts.count < QUIET_HOSTS_MAX;
+    return event->kind == EVENT_CRON && !sim->light.queue && !sim->samples_load &&
+           sim->hosts.count < QUIET_HOSTS_MAX;
 }
 
 #endif

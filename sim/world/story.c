@@ -18,6 +18,10 @@ bool allow_note(Sim *sim, const Command *command, Error *err)
     if (type == TRACE_PACE && command->u.note.number > 0) return true;
     if (type == TRACE_PICTURE && command->u.note.number < PICTURE_COUNT) return true;
     if (type == TRACE_OUTCOME) return check_outcome(sim, command->u.note.question, err);
+    if (type == TRACE_BEAT || type == TRACE_BACKSTAGE) return true;
+    if (type == TRACE_EXERCISE || type == TRACE_TAKEAWAY) return true;
+    if (type == TRACE_FIGURE && command->u.note.number < FIGURE_COUNT) return true;
+    if (type == TRACE_REASONS) return check_outcome(sim, (uint32_t)trace_count(sim->trace), err);
     return error_set(err, "record type %d is not one that a script can write", (int)type);
 }
 
@@ -30,6 +34,24 @@ static void remember(Story *story, const TraceRecord *record, uint64_t seq)
     if (record->type == TRACE_PREDICTED) story->predicted = seq;
     if (record->type == TRACE_EXPECT && record->u.EXPECT.held) story->held++;
     if (record->type == TRACE_EXPECT && !record->u.EXPECT.held) story->failed++;
+}
+
+static void fill_lesson_record(const Sim *sim, const Command *command, TraceRecord *record)
+{
+    TraceText text = {command->text.chars, command->text.size};
+    if (record->type == TRACE_TAKEAWAY) record->u.TAKEAWAY.rows = text;
+    if (record->type == TRACE_FIGURE) {
+        record->u.FIGURE.kind = (FigureKind)command->u.note.number;
+        record->u.FIGURE.rows = text;
+    }
+    if (record->type == TRACE_REASONS) {
+        record->u.REASONS.question = (uint32_t)sim->story.predict;
+        record->u.REASONS.reasons = text;
+    }
+    if (record->type == TRACE_EXERCISE) {
+        record->u.EXERCISE.name = text;
+        record->u.EXERCISE.question = (TraceText){command->text2.chars, command->text2.size};
+    }
 }
 
 /* Gives the number of the record. */
@@ -66,6 +88,7 @@ uint32_t command_speak(Sim *sim, const Command *command)
         record.u.OUTCOME.known = command->u.note.known;
         record.u.OUTCOME.answer = number;
     }
+    fill_lesson_record(sim, command, &record);
     world_note(sim, HOST_NONE, &record);
     remember(&sim->story, &record, trace_count(sim->trace));
     return (uint32_t)trace_count(sim->trace);

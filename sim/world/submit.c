@@ -2,6 +2,7 @@
  * commands.def. */
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
+#include "sim/world/watch.h"
 
 #include <string.h>
 
@@ -103,6 +104,9 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     net_set_time(sim->net, sim->now);
     uint32_t given = rows[command->kind].carry_out(sim, command);
     if (number) *number = given;
+    bool adds_keys = command->kind == CMD_FORM || command->kind == CMD_IMPORT;
+    for (uint32_t i = 0; sim->watch && adds_keys && i < sim->hosts.count; i++)
+        watch_keys_record(sim, (HostId)i);
     world_drain_net(sim);
     return true;
 }

@@ -10,6 +10,7 @@
 void run_index_deinit(RunIndex *index)
 {
     record_lists_deinit(&index->records);
+    watched_deinit(&index->watched);
     array_deinit(NULL, &index->steps);
     array_deinit(NULL, &index->reasons);
     array_deinit(NULL, &index->calls);
@@ -47,6 +48,7 @@ void run_index_deinit(RunIndex *index)
 void run_index_clear(RunIndex *index)
 {
     record_lists_deinit(&index->records);
+    watched_deinit(&index->watched);
     array_clear(&index->steps);
     array_clear(&index->reasons);
     array_clear(&index->calls);
@@ -434,6 +436,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
         trace_get(trace, ++index->seq, &record);
         look_at(index, &record);
         record_lists_add(&index->records, trace, &record);
+        watched_add(&index->watched, trace, &record);
     }
 }
 

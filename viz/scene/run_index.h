@@ -11,6 +11,7 @@
 #include "sim/trace/fault.h"
 #include "sim/trace/trace.h"
 #include "viz/scene/record_lists.h"
+#include "viz/scene/watched.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
 #define STREAM_PING 14u /* bytes of the replication stream while nobody writes, every ten seconds */
@@ -167,6 +168,7 @@ typedef struct RunIndex {
     ARRAY_OF(IndexQuestion) questions;
     RealIndex real;
     RecordLists records;
+    WatchedIndex watched;
 } RunIndex;
 
 void run_index_deinit(RunIndex *index);

@@ -199,6 +199,8 @@ static void names_deinit(Names *names)
 #define JSON_ENUM_READ(v) put_word(out, read_end_word(v))
 #define JSON_ENUM_PICTURE(v) put_word(out, picture_word(v))
 #define JSON_ENUM_ATOMIC(v) put_word(out, atomic_word(v))
+#define JSON_ENUM_FIGURE(v) put_word(out, figure_word(v))
+#define JSON_ENUM_KEY(v) put_word(out, key_change_word(v))
 /* clang-format on */
 
 /* The fields of PEER_ADDED and the like; none of the table's fields is called as one of the head.

@@ -1,0 +1,203 @@
+-- Lessons: beats, the figures that illustrate them, work backstage, and the statements of the end card.
+local core = require "core"
+local check, errors, tables = require "base.check", require "base.errors", require "base.tables"
+local registry = require "hosts.registry"
+local figures, narration = require "figures", require "narration"
+local fail, shown = errors.fail, errors.shown
+
+local lesson = {}
+local state = narration.lesson
+local TAKEAWAYS_MAX = 3
+
+---@param text string
+---@param ... any
+function lesson.beat(text, ...)
+  text = narration.sentence("beat", text, ...)
+  if not text:find "%S" then fail "beat expects a sentence, not an empty string" end
+  narration.check_on_stage "beat"
+  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the scan of the source has missed this call
+  state.has_begun = true
+  narration.end_motion()
+  core.note("beat", 0, "")
+  core.note("say", 0, text)
+end
+
+local leave_backstage = setmetatable({}, { __close = function() state.backstage_depth = state.backstage_depth - 1 end })
+
+---@param fn function
+---@return any ...
+function lesson.backstage(fn)
+  check.callback(fn, "backstage", "backstage(function() ... end)")
+  narration.end_motion()
+  if narration.is_lesson() then core.note("backstage", 0, "") end
+  state.backstage_depth = state.backstage_depth + 1
+  local _ <close> = leave_backstage
+  return fn()
+end
+
+-- Rows and their cells (sim/trace/picture.h).
+
+---@param value any
+---@param what string
+---@return string
+local function cell(value, what)
+  if type(value) ~= "string" and type(value) ~= "number" then fail("%s must be a string, not %s", what, shown(value)) end
+  local text = tostring(value)
+  if text == "" or text:find "%c" then fail("%s must be one non-empty line without tabs, not %s", what, shown(text)) end
+  return narration.format(what, text)
+end
+
+---@param value any
+---@return boolean
+local function is_list(value) return type(value) == "table" and not core.meta(value) and #tables.sorted_keys(value) == #value end
+
+---Appends the hosts of a node, a client, a cluster or a list of them, each host only once.
+---@param hosts integer[]
+---@param actor any
+---@param what string
+local function add_hosts(hosts, actor, what)
+  local members = registry.members[actor] and registry.members[actor].nodes or is_list(actor) and actor or { actor }
+  for i = 1, actor == nil and 1 or #members do
+    local member = members[i]
+    local host = registry.node_hosts[member] or registry.client_hosts[member]
+    if not host then
+      local hint = registry.host_named(member) and "; write find(" .. shown(member) .. ") for that node" or ""
+      fail("%s must be a node, a client or a cluster, not %s%s", what, shown(member), hint)
+    end
+    if not tables.index_of(hosts, host) then hosts[#hosts + 1] = host end
+  end
+end
+
+---The number of entries without a name, including those that are nil.
+---@param options table
+---@return integer
+local function entry_count(options)
+  local count = 0
+  for key in next, options do
+    if math.type(key) == "integer" and key > count and key <= core.hosts_max then count = key end
+  end
+  return count
+end
+
+-- Figures.
+
+---@param value any
+---@param words string[]
+---@param what string
+---@return string
+local function one_of(value, words, what)
+  if #words == 0 then fail("%s: this figure has no optional parts; remove the option", what) end
+  if not tables.index_of(words, value) then fail("%s: unknown word %s%s", what, shown(value), errors.hint(value, words)) end
+  return value
+end
+
+-- For each type of figures.lua, the function that validates one value and returns its cell.
+local CELLS = { keys = cell, texts = cell, text = cell }
+local PLURAL = { keys = true, texts = true, parts = true }
+function CELLS.parts(value, what, kind) return one_of(value, kind.parts, what) end
+function CELLS.slot(value, what) return check.integer(value, 0, 16383, what) end
+function CELLS.integer(value, what) return check.integer(value, 0, 1 << 40, what) end
+function CELLS.boolean(value, what)
+  if type(value) ~= "boolean" then fail("%s must be true or false, not %s", what, shown(value)) end
+  return tostring(value)
+end
+-- `slotscope run TRACE --lua` writes the host number.
+function CELLS.node(value, what) return registry.host_of(registry.by_host[value] or value, what) end
+
+---@param kind table a row of figures.lua
+---@param name string
+---@param value any
+---@return any[] cells
+local function cells_of(kind, name, value)
+  local type_name, what = kind.options[name], string.format("figure \"%s\": %s", kind[1], name)
+  if type(type_name) == "table" then return { one_of(value, type_name, what) } end
+  local cells = {}
+  for _, each in ipairs(PLURAL[type_name] and is_list(value) and value or { value }) do
+    local text = CELLS[type_name](each, what, kind)
+    if not tables.index_of(cells, text) then cells[#cells + 1] = text end
+  end
+  return cells
+end
+
+---@param options any
+---@return table kind
+---@return integer number
+local function kind_of(options)
+  check.table(options, "figure", "figure { \"cluster\", c.n1, c.n4, keys = \"cart:mia\" }")
+  local names = tables.map(figures, function(kind) return kind[1] end)
+  if type(options[1]) ~= "string" then fail("figure expects its kind as the first entry, one of %s", table.concat(names, ", ")) end
+  local index = tables.index_of(names, options[1])
+  if not index then fail("figure: unknown kind %s%s", shown(options[1]), errors.hint(options[1], names)) end
+  return figures[index], index - 1
+end
+
+---@param kind table
+---@param options table
+---@return integer[] hosts
+---@return integer[] nodes those of them that are nodes
+local function actors_of(kind, options)
+  local what, allowed, hosts = "figure \"" .. kind[1] .. "\"", {}, {}
+  for name in next, kind.options do allowed[name] = "any" end
+  for i = 1, entry_count(options) do allowed[i] = "any" end
+  check.options(options, allowed, what)
+  for i = 2, entry_count(options) do add_hosts(hosts, options[i], what .. ": actor " .. i - 1) end
+  local nodes = tables.filter(hosts, function(host) return registry.is_node(registry.by_host[host]) end)
+  if kind.actors and (#hosts < kind.actors[1] or #hosts > kind.actors[2]) then
+    fail("%s expects %d to %d nodes and clients, not %d", what, kind.actors[1], kind.actors[2], #hosts)
+  end
+  if #nodes < (kind.nodes or 0) then fail("%s expects at least %d nodes, not %d", what, kind.nodes, #nodes) end
+  return hosts, nodes
+end
+
+local is_sampling = false -- heartbeats or load are being recorded
+
+---@param kind table
+---@param nodes integer[]
+---@param cells table<string, any[]>
+local function watch(kind, nodes, cells)
+  local keys = tables.filter(cells.keys or {}, function(key) return not key:find "{%d+%.%.%d+}" end)
+  local slot = kind.watch == "slot" and cells.slot and cells.slot[1] or nil
+  local heartbeats, load = kind.watch == "heartbeats", kind.watch == "load"
+  if keys[1] or slot or heartbeats or load or is_sampling then core.watch(table.concat(keys, "\n"), slot, nodes, heartbeats, load) end
+  is_sampling = heartbeats or load
+end
+
+---@param options FigureSpec
+function lesson.figure(options)
+  local kind, number = kind_of(options)
+  local hosts, nodes = actors_of(kind, options)
+  local rows, cells = tables.map(hosts, function(host) return "actor\t" .. host end), {}
+  for _, name in ipairs(tables.names_of(options)) do
+    cells[name] = cells_of(kind, name, options[name])
+    for _, text in ipairs(cells[name]) do rows[#rows + 1] = (name == "keys" and "key" or name) .. "\t" .. text end
+  end
+  for _, word in ipairs(cells.show or {}) do
+    if tables.index_of(cells.hide or {}, word) then fail("figure \"%s\": %s is in both show and hide; remove one", kind[1], shown(word)) end
+  end
+  narration.end_motion()
+  core.note("figure", number, table.concat(rows, "\n"))
+  watch(kind, nodes, cells)
+end
+
+local takeaway_count = 0
+
+---@param statement TakeawaySpec
+function lesson.takeaway(statement)
+  local example = "takeaway { \"Keys move first.\", \"The slot changes its owner last.\", c.n1, \"cart:mia\", c.n4 }"
+  check.table(statement, "takeaway", example)
+  if type(statement[1]) ~= "string" or type(statement[2]) ~= "string" then fail("takeaway expects a title and a sentence, as in %s", example) end
+  local allowed = {}
+  for i = 1, entry_count(statement) do allowed[i] = "any" end
+  check.options(statement, allowed, "takeaway")
+  local rows = { "title\t" .. cell(statement[1], "takeaway: the title"), "text\t" .. cell(statement[2], "takeaway: the sentence") }
+  for i = 3, #allowed do
+    local what, hosts = "takeaway: object " .. i - 2, {}
+    if type(statement[i]) == "string" then rows[#rows + 1] = "object\t" .. cell(statement[i], what) else add_hosts(hosts, statement[i], what) end
+    for _, host in ipairs(hosts) do rows[#rows + 1] = "actor\t" .. host end
+  end
+  if takeaway_count == TAKEAWAYS_MAX then fail("a lesson has at most %d takeaways; remove one", TAKEAWAYS_MAX) end
+  takeaway_count = takeaway_count + 1
+  core.note("takeaway", 0, table.concat(rows, "\n"))
+end
+
+return lesson

@@ -1,0 +1,102 @@
+/* lesson.c -- the calls of a lesson: beat, backstage, figure, takeaway and exercise. */
+#include "lua/codegen/writer.h"
+#include "sim/trace/picture.h"
+#include "sim/trace/record.h"
+
+static Slice cell_of(const PictureRow *row, uint32_t cell)
+{
+    return cell < row->count ? (Slice){row->cells[cell].chars, row->cells[cell].size}
+                             : slice_of("");
+}
+
+static void append_actor(ScriptWriter *writer, const PictureRow *row)
+{
+    if (writer->machines == 0) text_append(&writer->text, "nil");
+    else
+        line_host(&writer->names, (HostId)picture_number(row, 1, writer->machines - 1),
+                  &writer->text);
+}
+
+/* A row does not say of which type its value was. */
+static void append_value(Slice name, Slice value, Text *out)
+{
+    int64_t number;
+    bool is_text = slice_is(name, "key") || slice_is(name, "title") || slice_is(name, "show");
+    bool is_literal = slice_integer(value, &number) || slice_equal(value, slice_of("true")) ||
+                      slice_equal(value, slice_of("false"));
+    if (is_literal && !is_text) text_append_bytes(out, value.chars, value.size);
+    else quote_lua(out, value);
+}
+
+/* The option in the rows from `first` on that have its name. Returns their number. */
+static uint32_t append_option(TraceText rows, uint32_t first, Slice name, Text *out)
+{
+    PictureRow row;
+    uint32_t count = 1;
+    while (picture_row(rows, first + count, &row) && slice_equal(cell_of(&row, 0), name)) count++;
+    quote_lua_key(out, slice_is(name, "key") ? slice_of("keys") : name);
+    text_append(out, count > 1 ? " = { " : " = ");
+    for (uint32_t i = 0; i < count && picture_row(rows, first + i, &row); i++) {
+        if (i > 0) text_append(out, ", ");
+        append_value(name, cell_of(&row, 1), out);
+    }
+    if (count > 1) text_append(out, " }");
+    return count;
+}
+
+static void append_figure(ScriptWriter *writer, const Command *command)
+{
+    TraceText rows = {command->text.chars, command->text.size};
+    PictureRow row;
+    text_append(&writer->text, "figure { \"%s\"", figure_word((FigureKind)command->u.note.number));
+    for (uint32_t i = 0; picture_row(rows, i, &row);) {
+        bool is_actor = slice_is(cell_of(&row, 0), "actor");
+        text_append(&writer->text, ", ");
+        if (is_actor) append_actor(writer, &row);
+        i += is_actor ? 1 : append_option(rows, i, cell_of(&row, 0), &writer->text);
+    }
+    text_append(&writer->text, " }");
+}
+
+static void append_takeaway(ScriptWriter *writer, const Command *command)
+{
+    TraceText rows = {command->text.chars, command->text.size};
+    PictureRow row;
+    text_append(&writer->text, "takeaway {");
+    for (uint32_t i = 0; picture_row(rows, i, &row); i++) {
+        text_append(&writer->text, i > 0 ? ", " : " ");
+        if (slice_is(cell_of(&row, 0), "actor")) append_actor(writer, &row);
+        else quote_lua(&writer->text, cell_of(&row, 1));
+    }
+    text_append(&writer->text, " }");
+}
+
+static void append_exercise(const Command *command, Text *out)
+{
+    text_append(out, "exercise { ");
+    quote_lua(out, command->text);
+    text_append(out, ", question = ");
+    quote_lua(out, command->text2);
+    text_append(out, ", answer = \"?\" } -- a trace does not store the answer");
+}
+
+static void append_beat(ScriptWriter *writer, uint32_t index)
+{
+    Text texts = {0};
+    Command sentence;
+    if (narration_take_next(writer, index, TRACE_SAY, &sentence, &texts)) {
+        text_append(&writer->text, "beat ");
+        quote_lua(&writer->text, sentence.text);
+    }
+    text_deinit(&texts);
+}
+
+void line_lesson(ScriptWriter *writer, uint32_t index, const Command *command)
+{
+    uint32_t type = command->u.note.type;
+    if (type == TRACE_BEAT) append_beat(writer, index);
+    else if (type == TRACE_BACKSTAGE) text_append(&writer->text, "backstage(function() end)");
+    else if (type == TRACE_FIGURE) append_figure(writer, command);
+    else if (type == TRACE_TAKEAWAY) append_takeaway(writer, command);
+    else if (type == TRACE_EXERCISE) append_exercise(command, &writer->text);
+}

@@ -1,0 +1,48 @@
+/* core_lesson.c -- lessons: whether a script is one, and the part of `core` that lua/api/lesson.lua uses. */
+#include "lua/host/host.h"
+#include "lua/syntax/beats.h"
+#include "sim/trace/record.h"
+
+void host_begin_lesson(Script *script)
+{
+    script->beat_estimate = beats_count((Slice){text_chars(&script->source), script->source.size});
+    if (script->beat_estimate == 0) return;
+    Command command = {.kind = CMD_NOTE, .host = HOST_NONE, .u.note.type = TRACE_BACKSTAGE};
+    bool is_accepted = sim_submit(script->sim, &command, NULL, NULL);
+    SIM_ASSERT(is_accepted);
+}
+
+bool script_has_beats(const Script *script)
+{
+    return script->beat_estimate > 0;
+}
+
+uint32_t script_beat_estimate(const Script *script)
+{
+    return script->beat_estimate;
+}
+
+/* core.has_beats() -> whether the source calls the built-in beat */
+static int l_has_beats(lua_State *L)
+{
+    lua_pushboolean(L, script_has_beats(host_of(L)));
+    return 1;
+}
+
+/* core.watch(keys on lines, slot or nil, hosts, heartbeats, load): see sim/world/watch.h */
+static int l_watch(lua_State *L)
+{
+    Command command = {.kind = CMD_WATCH, .host = HOST_NONE, .text = host_text(L, 1)};
+    lua_Integer slot = luaL_optinteger(L, 2, 0);
+    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, 2, "not a slot");
+    command.u.watch = (WatchRequest){.heartbeats = lua_toboolean(L, 4) != 0,
+                                     .load = lua_toboolean(L, 5) != 0,
+                                     .has_slot = !lua_isnoneornil(L, 2),
+                                     .slot = (uint16_t)slot};
+    host_check_group(L, 3, command.u.watch.hosts);
+    host_submit(L, &command);
+    return 0;
+}
+
+const luaL_Reg core_lesson_functions[] = {
+    {"has_beats", l_has_beats}, {"watch", l_watch}, {NULL, NULL}};

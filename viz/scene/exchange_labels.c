@@ -1,0 +1,199 @@
+/* exchange_labels.c -- see exchange_labels.h. */
+#include "viz/scene/exchange_labels.h"
+
+#include "sim/base/utf8.h"
+#include "viz/scene/request.h"
+
+#include <string.h>
+
+#define WORDS_MAX     32u /* of a command: more do not fit into a label */
+#define MIGRATE_FIXED 6u  /* MIGRATE host port key db timeout */
+#define ELEMENTS_MAX  3   /* of an array reply that is shown element by element */
+
+static Slice slice_from(TraceText text)
+{
+    return (Slice){text.chars, text.size};
+}
+
+static void append(Text *out, TraceText text)
+{
+    text_append_bytes(out, text.chars, text.size);
+}
+
+/* Copies the text into a label, on one line and shortened if necessary, and frees it. */
+static void take_label(Text *text, char *label)
+{
+    static const char ellipsis[] = "…";
+    Slice whole = {text_chars(text), text->size};
+    bool fits = whole.size < EXCHANGE_LABEL_SIZE;
+    uint32_t size = fits ? whole.size : utf8_prefix(whole, EXCHANGE_LABEL_SIZE - sizeof(ellipsis));
+    for (uint32_t i = 0; i < size; i++) {
+        label[i] = whole.chars[i];
+        if ((unsigned char)label[i] < ' ') label[i] = ' ';
+    }
+    label[size] = '\0';
+    if (!fits) memcpy(label + size, ellipsis, sizeof(ellipsis));
+    text_deinit(text);
+}
+
+/* --- names --- */
+
+static HostId host_at(const TraceState *state, TraceText ip_text, TraceText port_text)
+{
+    uint32_t ip;
+    int64_t port;
+    if (!slice_ip(slice_from(ip_text), &ip) || !slice_integer(slice_from(port_text), &port))
+        return HOST_NONE;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        AddrId addr = state->hosts.items[i].addr;
+        if (addr == ADDR_NONE || addr >= state->addrs.count) continue;
+        if (state->addrs.items[addr].ip == ip && state->addrs.items[addr].port == port)
+            return (HostId)i;
+    }
+    return HOST_NONE;
+}
+
+/* "10.0.0.4:6379" */
+static HostId host_at_endpoint(const TraceState *state, TraceText endpoint)
+{
+    const char *colon = memchr(endpoint.chars, ':', endpoint.size);
+    if (!colon) return HOST_NONE;
+    uint32_t size = (uint32_t)(colon - endpoint.chars);
+    return host_at(state, (TraceText){endpoint.chars, size},
+                   (TraceText){colon + 1, endpoint.size - size - 1});
+}
+
+static HostId host_with_id(const TraceState *state, TraceText id)
+{
+    for (uint32_t i = 0; id.size == NODE_ID_SIZE && i < state->nodes.count; i++) {
+        if (memcmp(state->nodes.items[i].id, id.chars, NODE_ID_SIZE) == 0)
+            return state->nodes.items[i].host;
+    }
+    return HOST_NONE;
+}
+
+static void append_name(const TraceState *state, HostId host, TraceText otherwise, Text *out)
+{
+    if (host < state->hosts.count) text_append(out, "%s", state->hosts.items[host].name);
+    else append(out, otherwise);
+}
+
+/* --- requests --- */
+
+/* The position of the first key of a MIGRATE. */
+static uint32_t migrate_key_position(TraceText command)
+{
+    for (uint32_t i = MIGRATE_FIXED; request_word(command, 3).size == 0 && i < WORDS_MAX; i++) {
+        if (request_is_word(request_word(command, i), "keys")) return i + 1;
+    }
+    return 3;
+}
+
+TraceText exchange_key(TraceText command)
+{
+    if (!request_is_word(request_word(command, 0), "migrate")) return request_key(command);
+    return request_word(command, migrate_key_position(command));
+}
+
+static void append_migrate(const TraceState *state, TraceText command, Text *out)
+{
+    TraceText ip = request_word(command, 1);
+    uint32_t first = migrate_key_position(command), count = 1;
+    while (first > 3 && request_word(command, first + count).size > 0) count++;
+    text_append(out, "MIGRATE ");
+    append_name(state, host_at(state, ip, request_word(command, 2)), ip, out);
+    text_append(out, " ");
+    if (count > 1) text_append(out, "%u keys", count);
+    else append(out, request_word(command, first));
+}
+
+static void append_words(const TraceState *state, TraceText command, Text *out)
+{
+    bool is_cluster = request_is_word(request_word(command, 0), "cluster");
+    uint32_t first = is_cluster && request_is_word(request_word(command, 1), "setslot");
+    for (uint32_t i = first; i < WORDS_MAX; i++) {
+        TraceText word = request_word(command, i);
+        if (word.size == 0 && word.chars == command.chars + command.size) break;
+        HostId addressed =
+            is_cluster ? host_at(state, word, request_word(command, i + 1)) : HOST_NONE;
+        if (i > first) text_append(out, " ");
+        if (word.size == 0) text_append(out, "\"\"");
+        append_name(state, addressed != HOST_NONE ? addressed : host_with_id(state, word), word,
+                    out);
+        if (addressed != HOST_NONE) break; /* CLUSTER MEET: only ports follow */
+    }
+}
+
+void exchange_label_request(const TraceState *state, Exchange *exchange)
+{
+    Text text = {0};
+    if (exchange->is_asking) text_append(&text, "ASKING, ");
+    if (request_is_word(request_word(exchange->command, 0), "migrate"))
+        append_migrate(state, exchange->command, &text);
+    else append_words(state, exchange->command, &text);
+    take_label(&text, exchange->request);
+}
+
+/* --- replies --- */
+
+/* Removes the first line and returns it without its indentation. */
+static TraceText take_line(TraceText *text)
+{
+    const char *end = memchr(text->chars, '\n', text->size);
+    TraceText line = {text->chars, end ? (uint32_t)(end - text->chars) : text->size};
+    uint32_t used = line.size + (end != NULL);
+    *text = (TraceText){text->chars + used, text->size - used};
+    while (line.size > 0 && line.chars[0] == ' ') line = (TraceText){line.chars + 1, line.size - 1};
+    return line;
+}
+
+/* A value after the character that gives its type. */
+static void append_scalar(TraceText value, Text *out)
+{
+    if (value.size == 0) return;
+    TraceText contents = {value.chars + 1, value.size - 1};
+    if (value.chars[0] == '_') text_append(out, "(nil)");
+    else if (value.chars[0] == '-') append(out, request_word(contents, 0));
+    else if (contents.size == 0) text_append(out, "\"\"");
+    else append(out, contents);
+}
+
+static void append_array(TraceText reply, Text *out)
+{
+    TraceText head = take_line(&reply);
+    int64_t count = 0;
+    slice_integer((Slice){head.chars + 1, head.size - 1}, &count);
+    if (count < 1 || count > ELEMENTS_MAX || memchr(reply.chars, '*', reply.size)) {
+        text_append(out, "%lld value%s", (long long)count, count == 1 ? "" : "s");
+        return;
+    }
+    for (int64_t i = 0; i < count; i++) {
+        if (i > 0) text_append(out, ", ");
+        append_scalar(take_line(&reply), out);
+    }
+}
+
+void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *exchange)
+{
+    Text text = {0};
+    if (client_end_of_reply(reply) == CLIENT_REDIRECT) {
+        TraceText endpoint = request_word(reply, 2);
+        exchange->redirect_to = host_at_endpoint(state, endpoint);
+        append(&text, (TraceText){reply.chars + 1, (uint32_t)(endpoint.chars - reply.chars) - 1});
+        append_name(state, exchange->redirect_to, endpoint, &text);
+    } else if (reply.size > 0 && reply.chars[0] == '*') {
+        append_array(reply, &text);
+    } else {
+        append_scalar(reply, &text);
+    }
+    take_label(&text, exchange->reply);
+}
+
+void exchange_label_redirect(const TraceState *state, const Redirect *redirect, Exchange *exchange)
+{
+    Text text = {0};
+    exchange->redirect_to = redirect->to;
+    text_append(&text, "%s %u ", redirect->ask ? "ASK" : "MOVED", redirect->slot);
+    append_name(state, redirect->to, trace_text("(unknown node)"), &text);
+    take_label(&text, exchange->reply);
+}

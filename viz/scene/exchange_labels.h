@@ -1,0 +1,16 @@
+/* exchange_labels.h -- the labels of an exchange, with node names in place of addresses and IDs. */
+#ifndef SCENE_EXCHANGE_LABELS_H
+#define SCENE_EXCHANGE_LABELS_H
+
+#include "viz/scene/exchanges.h"
+
+/* The first key of a command; unlike request_key, it knows MIGRATE ... KEYS. */
+TraceText exchange_key(TraceText command);
+/* Sets `request` from `command` and `is_asking`. */
+void exchange_label_request(const TraceState *state, Exchange *exchange);
+/* Sets `reply` and `redirect_to` from a reply as the trace stores it. */
+void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *exchange);
+/* The same for a redirect that a client library has followed. */
+void exchange_label_redirect(const TraceState *state, const Redirect *redirect, Exchange *exchange);
+
+#endif

@@ -1,0 +1,44 @@
+/* watched.h -- the state of watched keys at any record of a trace, from its KEY_CHANGED records.
+ *
+ * The index is RunIndex.watched. A query costs a few binary searches and decodes one or two records.
+ * To go through all changes in a range, use records_between (record_lists.h). */
+#ifndef SCENE_WATCHED_H
+#define SCENE_WATCHED_H
+
+#include "sim/base/array.h"
+#include "sim/trace/trace.h"
+
+typedef struct KeyHistory KeyHistory; /* watched.c */
+
+typedef struct WatchedIndex {
+    const Trace *trace;
+    ARRAY_OF(KeyHistory) keys; /* in the order of their first records */
+} WatchedIndex;
+
+void watched_add(WatchedIndex *index, const Trace *trace, const TraceRecord *record);
+void watched_deinit(WatchedIndex *index); /* leaves it empty and usable */
+
+/* A key on one host, after its last change there. */
+typedef struct KeyState {
+    uint64_t seq; /* of that change; 0: the host has never had the key */
+    SimTime time;
+    TraceText value; /* borrowed from the trace; empty unless it exists */
+    KeyChange change;
+    HostId host, from;
+    bool exists;
+} KeyState;
+
+/* As of record `seq`. */
+KeyState watched_state(const WatchedIndex *index, TraceText key, HostId host, uint64_t seq);
+
+/* Writes the names of up to `most` keys of the slot that have existed by record `seq`, in the order in
+ * which they appeared. Returns their number. The names are valid until the index changes. */
+uint32_t watched_in_slot(const WatchedIndex *index, uint16_t slot, uint64_t seq, TraceText *keys,
+                         uint32_t most);
+
+/* Is the key lost as of record `seq`? It has existed, no process has it, and it was neither deleted by a
+ * client nor expired. Then *last is the change that removed its last copy (not a replica's repetition of
+ * that change), with the value that it had until then. */
+bool watched_is_lost(const WatchedIndex *index, TraceText key, uint64_t seq, KeyState *last);
+
+#endif
