@@ -127,7 +127,7 @@ function balance.rebalance(self, options)
       put(state, "%s has %.1f %% of the %s (before: %.1f %%) and received %d slots.\n", each.node, each.after * 100, options.by, each.before * 100, each.slots)
     end
     for _, hot in ipairs(result.hot) do
-      put(state, "Slot %d alone has %.1f %% of the %s. It stays on %s, because a slot cannot be split.\n", hot.slot, hot.share * 100, options.by, hot.node)
+      put(state, "Slot %d alone has %.1f %% of the %s. It stays on %s, because a slot cannot be divided.\n", hot.slot, hot.share * 100, options.by, hot.node)
     end
     result.slots, result.keys, result.took = state.moved.slots, state.moved.keys, duration.from_ns(core.now() - state.began)
     return object.strict(result, "the result of rebalance")

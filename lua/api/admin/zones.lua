@@ -26,7 +26,7 @@ local function impossible(shards, zones)
   if #shards > most * #zones then
     local part = (#shards + #zones - 1) // #zones
     return format("%d primaries in %d zones: one zone has at least %d of them, which leaves %d, not a majority of %d. %s", #shards, #zones, part,
-      #shards - part, #shards, #zones == 2 and "At least three zones are required." or
+      #shards - part, #shards, #zones == 2 and "Two zones are never enough." or
       format("%d primaries can be spread over %d zones.", #shards + 1, #zones))
   end
   local replicas, alone = 0, nil
