@@ -117,6 +117,7 @@ bool app_open(App *app, const char *path, const AppOptions *options, Error *err)
 void app_close(App *app)
 {
     if (app->branches) branch_close(app);
+    lesson_screen_deinit(&app->lesson.screen);
     model_deinit(&app->model);
     run_index_deinit(&app->index);
     draw_deinit(&app->list);
@@ -161,7 +162,13 @@ static uint32_t line_now(const App *app)
 void app_frame(App *app, const TextMetrics *metrics)
 {
     UiState *ui = &app->ui;
+    if (app->metrics.state != metrics->state) app->lesson.screen.is_planned = false;
     app->metrics = *metrics;
+    if (app->lesson.is_shown) {
+        draw_clear(&app->list);
+        lesson_frame(app);
+        return;
+    }
     if (app->branches) {
         branch_frame(app, metrics);
         return;

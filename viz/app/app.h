@@ -8,6 +8,7 @@
 
 #include "viz/app/branch.h"
 #include "viz/app/console.h"
+#include "viz/app/lesson.h"
 #include "viz/app/question.h"
 #include "viz/app/source.h"
 #include "viz/panels/stage/plan.h"
@@ -51,6 +52,7 @@ typedef struct App {
     EditLine remark;    /* that is being typed */
     Branches *branches; /* two futures are shown; NULL: one run is */
     WhatIf what_if;
+    LessonPlayer lesson;
     bool leads_back; /* Esc without anything to close ends this run: a sweep is behind it */
     bool dirty, quit;
 } App;

@@ -46,6 +46,7 @@ void hand_take_run(App *app, SimTime time)
         if (app->tallies.items[i].seq > count) array_remove(&app->tallies, i);
     }
     app->ended = false;
+    app->lesson.is_stale = true;
     app->move_seq = 0;
     console_new_run(app);
     app->seen_to = 0;

@@ -228,6 +228,7 @@ static bool view_key(App *app, const Input *input)
     case KEY_F1: app->ui.show_keys = !app->ui.show_keys; return true;
     case KEY_F9: app->wants_size = true; return true;
     case KEY_F10: app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT); return true;
+    case 'v': lesson_toggle_dashboard(app); return true;
     case 'q': app->quit = true; return true;
     case KEY_RETURN:
         if (console_is_shown(app)) console_take_focus(app);
@@ -311,7 +312,7 @@ static bool is_digit(uint32_t key)
 
 /* The key that a text stands for, on whatever keyboard it was typed: the character itself, which
  * Shift or AltGr may have made. Only letters and digits know Shift as something of their own. */
-static Input typed_key(const Input *input)
+Input keys_typed(const Input *input)
 {
     Input press = {.kind = INPUT_KEY, .at = input->at};
     uint32_t typed = (unsigned char)input->text[0];
@@ -331,6 +332,6 @@ static Input typed_key(const Input *input)
 void keys_type(App *app, const Input *input)
 {
     if (remark_text(app, input->text) || console_text(app, input->text)) return;
-    Input press = typed_key(input);
+    Input press = keys_typed(input);
     if (press.key != KEY_NONE) keys_press(app, &press);
 }

@@ -11,6 +11,7 @@ typedef struct App App; /* viz/app/app.h */
 void app_input(App *app, const Input *input);
 void keys_press(App *app, const Input *input);
 void keys_type(App *app, const Input *input); /* text: for the prompt, or a key */
+Input keys_typed(const Input *input);         /* the key that a text stands for */
 void mouse_input(App *app, const Input *input);
 void mouse_look(App *app); /* before a frame: nodes move away from a mouse that stands still */
 /* What a button or a row of the menu does: that of its key. */

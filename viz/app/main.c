@@ -79,7 +79,7 @@ static void give_input(App *app, Window *window, const Input *input)
     }
     app_input(app, input);
     if (app->wants_size) take_next_size(app, window);
-    if (input->kind == INPUT_KEY && input->key == KEY_F11)
+    if (input->kind == INPUT_KEY && (input->key == KEY_F11 || input->key == KEY_F5))
         window_set_fullscreen(window, !window_is_fullscreen(window));
 }
 
@@ -103,6 +103,7 @@ static void take_input(App *app, Window *window)
     Input input = {0};
     bool stands =
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
+    if (app->lesson.is_shown) stands = !lesson_is_busy(app);
     bool idle = stands && !app->dirty && !branch_works(app);
     bool more = window_wait(window, idle ? -1 : app->dirty ? 0 : FRAME_MS, &input);
     for (; more; more = window_wait(window, 0, &input)) give_input(app, window, &input);
@@ -336,6 +337,7 @@ static int run_window(App *app, const Options *options)
     int status = open_screen(&screen, options);
     if (status != 0) return status;
     if (options->has_from) play_jump(app, source_reach(&app->source, options->from));
+    if (!options->wants_dashboard) lesson_show(app, options->beat > 0 ? options->beat - 1 : 0);
     Error err = {{0}};
     if (options->has_fork && !branch_open(app, &options->fork, options->until, &err))
         return refuse(err.text);
@@ -351,6 +353,19 @@ static int run_window(App *app, const Options *options)
     return app->source.status == SCRIPT_FAILED ? 2 : status;
 }
 
+static bool check_beat(App *app, const Options *options, Error *err)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    if (!options->has_beat) return true;
+    if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
+        return error_set(err, "--beat: %s has no beats; use %s with a virtual time instead",
+                         options->file, options->render ? "--at" : "--from");
+    if (screen->beat < screen->beats.count) return true;
+    if (screen->failure) return error_set(err, "%s", screen->failure);
+    return error_set(err, "--beat %u: %s has %u beat%s", options->beat, options->file,
+                     screen->beats.count, screen->beats.count == 1 ? "" : "s");
+}
+
 static int run(Options *options)
 {
     static App app;
@@ -362,7 +377,12 @@ static int run(Options *options)
     if (options->port > 0) serve_options(options);
     if (!app_open(&app, options->file, &options->app, &err)) return refuse(err.text);
     app.log = stdout;
+    if (!check_beat(&app, options, &err)) {
+        app_close(&app);
+        return refuse(err.text);
+    }
     int status = !options->render    ? run_window(&app, options)
+                 : options->has_beat ? render_beats(&app, options)
                  : options->has_fork ? render_futures(&app, options)
                                      : render_pictures(&app, options);
     app_close(&app);

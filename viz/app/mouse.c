@@ -308,6 +308,10 @@ static void give_input(App *app, const Input *input)
 
 void app_input(App *app, const Input *input)
 {
+    if (app->lesson.is_shown) {
+        lesson_input(app, input);
+        return;
+    }
     HostId selected = app->ui.selected;
     give_input(app, input);
     if (app->ui.selected != selected) app->ui.chosen_message = 0; /* one thing is chosen */

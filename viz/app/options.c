@@ -55,7 +55,8 @@ static bool check_outputs(const Options *o, Error *err)
     for (uint32_t i = 0; i < o->rdb_count; i++) output_protect(o->rdb[i]);
     bool ok = output_check_stdout(err) && (!o->record || output_check(o->record, err));
     uint32_t count = o->plot || o->render;
-    if (o->render && !o->plot && !o->exam) count = options_picture_count(o->pictures.times);
+    if (o->render && !o->plot && !o->exam && !o->has_beat)
+        count = options_picture_count(o->pictures.times);
     for (uint32_t i = 0; ok && i < count; i++) {
         options_picture_name(o->pictures.output, i, count, &name);
         ok = check_picture(text_chars(&name), err);
@@ -130,6 +131,26 @@ static bool read_files(CommandLine *line, Options *o, Error *err)
     return find_file(line, o->file, &o->file, err);
 }
 
+static bool read_beat(const CommandLine *line, Options *o, Error *err)
+{
+    static const struct {
+        OptionId id;
+        const char *name;
+    } dashboard[] = {{OPTION_AT, "--at"},     {OPTION_FROM, "--from"}, {OPTION_SELECT, "--select"},
+                     {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"}, {OPTION_TAB, "--tab"},
+                     {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}};
+    o->has_beat = line->values[OPTION_BEAT].given;
+    o->wants_dashboard = is_command(line, "serve") || is_command(line, "fork");
+    for (size_t i = 0; i < ARRAY_LENGTH(dashboard); i++) {
+        if (!line->values[dashboard[i].id].given) continue;
+        o->wants_dashboard = true;
+        if (o->has_beat)
+            return error_set(err, "--beat cannot be combined with %s, which shows the dashboard",
+                             dashboard[i].name);
+    }
+    return cli_beat(line, o->render, &o->beat, err);
+}
+
 static bool check_combination(const CommandLine *line, Options *o, Error *err)
 {
     struct stat about;
@@ -137,8 +158,10 @@ static bool check_combination(const CommandLine *line, Options *o, Error *err)
         o->pictures.times = "end"; /* a folder becomes one image */
     if ((o->render || o->plot) && !o->pictures.output)
         return error_set(err, "option -o FILE is required: the PNG image to write");
-    if (o->render && !o->exam && !o->pictures.times)
-        return error_set(err, "option --at T[,T...] is required, as in --at 12.5,end");
+    if (o->render && !o->exam && !o->pictures.times && !o->has_beat)
+        return error_set(err,
+                         "option --at T[,T...] is required, as in --at 12.5,end; for a lesson, "
+                         "--beat N or --beat all");
     if (o->plot && o->plots.client && o->plots.node)
         return error_set(err, "--client cannot be combined with --node");
     if (line->values[OPTION_PORT].given && o->port == 0)
@@ -186,5 +209,5 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
     for (uint32_t i = 0; i < line->settings.count; i++)
         o->app.source.settings[i] = line->settings.items[i];
     return read_size(line, o, err) && read_branch(line, o, err) && read_files(line, o, err) &&
-           check_combination(line, o, err) && check_outputs(o, err);
+           read_beat(line, o, err) && check_combination(line, o, err) && check_outputs(o, err);
 }

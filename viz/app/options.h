@@ -28,6 +28,9 @@ typedef struct Options {
     float scale; /* 0: as the size suggests */
     SimTime from;
     bool has_from;
+    bool has_beat;
+    uint32_t beat;                  /* from 1; 0: all of them */
+    bool wants_dashboard;           /* an option is given that only the dashboard has */
     uint16_t port;                  /* of the first node, for real clients; 0: there are none */
     const char *address;            /* where they come from */
     const char *record;             /* a trace at the end; NULL */

@@ -299,6 +299,11 @@ void play_turn(App *app, Wall *wall)
 {
     uint64_t now = wall->milliseconds(wall->state), passed = now - wall->last;
     wall->last = now;
+    if (app->lesson.is_shown) {
+        lesson_pass_time(app, wall->stood ? 0 : passed);
+        wall->stood = !lesson_is_busy(app);
+        return;
+    }
     if (app->branches) {
         branch_turn(app, passed > FRAME_MS_MAX ? FRAME_MS_MAX : passed, wall);
         wall->stood = true;

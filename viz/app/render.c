@@ -117,6 +117,34 @@ int render_futures(App *app, const Options *options)
     return ok ? 0 : fail(&err);
 }
 
+int render_beats(App *app, const Options *options)
+{
+    Error err = {{0}};
+    Text name = {0};
+    const LessonScreen *screen = &app->lesson.screen;
+    float scale = render_scale(options);
+    Painter *painter = painter_create(options->width, options->height, scale, &err);
+    if (!painter) return fail(&err);
+    TextMetrics metrics = painter_metrics(painter);
+    app_resize(app, options->width, options->height, scale);
+    lesson_complete(app); /* the progress bar counts all beats */
+    uint32_t count = options->beat > 0 ? 1 : screen->beats.count;
+    bool ok = true;
+    for (uint32_t i = 0; i < count && ok; i++) {
+        lesson_go_to(app, options->beat > 0 ? options->beat - 1 : i);
+        lesson_finish_beat(app);
+        app_frame(app, &metrics);
+        painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
+        options_picture_name(options->pictures.output, i, count, &name);
+        ok = painter_save_png(painter, text_chars(&name), &err);
+        if (ok) report_print(stdout, "%s  beat %u\n", text_chars(&name), screen->beat + 1);
+    }
+    if (ok && screen->failure && options->beat == 0) ok = error_set(&err, "%s", screen->failure);
+    text_deinit(&name);
+    painter_destroy(painter);
+    return ok ? 0 : fail(&err);
+}
+
 int render_pictures(App *app, const Options *options)
 {
     Error err = {{0}};

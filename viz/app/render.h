@@ -5,7 +5,8 @@
 #include "viz/app/options.h"
 
 /* render.c */
-float render_scale(const Options *options); /* --scale, or the one that suits the size */
+float render_scale(const Options *options);         /* --scale, or the one that suits the size */
+int render_beats(App *app, const Options *options); /* the lesson is shown already */
 int render_pictures(App *app, const Options *options);
 int render_overview(const Options *options);
 int render_exam(const Options *options);

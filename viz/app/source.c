@@ -138,7 +138,7 @@ void source_close(Source *source)
 }
 
 /* As far as the script goes: its end is the end of the run, unless somebody wants more. */
-static void run_script(Source *source, SimTime time)
+void source_run_script(Source *source, SimTime time)
 {
     Error failure;
     if (!source->script || (source->has_begun && time <= source_end(source))) return;
@@ -153,7 +153,7 @@ static void run_script(Source *source, SimTime time)
 
 void source_run(Source *source, SimTime time)
 {
-    run_script(source, time);
+    source_run_script(source, time);
     if (!source->script) return;
     /* Without its script the cluster goes on by itself. */
     Sim *sim = script_sim(source->script);
@@ -286,6 +286,6 @@ void source_follow(Source *source, SimTime time, uint32_t *done)
         source_run(source, source->by_hand.items[*done].time);
         give_hand(source, &source->by_hand.items[(*done)++]);
     }
-    if (source->status == SCRIPT_RUNNING) run_script(source, time);
+    if (source->status == SCRIPT_RUNNING) source_run_script(source, time);
     else source_run(source, time);
 }

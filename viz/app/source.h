@@ -52,6 +52,8 @@ void source_close(Source *source);
 /* Carries a live run up to `time` (a file has it already). A mistake in the script ends the
  * script, not the run: source->status and failure tell. */
 void source_run(Source *source, SimTime time);
+/* The same, but no further than the end of the script. */
+void source_run_script(Source *source, SimTime time);
 /* The same for a time from the command line, where SIM_TIME_MAX is the end of the run. Returns the
  * moment meant. */
 SimTime source_reach(Source *source, SimTime time);

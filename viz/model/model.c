@@ -164,6 +164,14 @@ void model_seek(Model *model, SimTime time)
     derive(model);
 }
 
+void model_seek_moment(Model *model, uint64_t seq, SimTime time)
+{
+    SIM_ASSERT(seq <= trace_count(model->trace));
+    model->time = time;
+    move_state(model, seq);
+    derive(model);
+}
+
 void model_seek_record(Model *model, uint64_t seq)
 {
     SIM_ASSERT(seq <= trace_count(model->trace));

@@ -243,6 +243,8 @@ void model_deinit(Model *model);
 void model_seek(Model *model, SimTime time);
 /* Seeks by record: the state right after `seq` (0: before the first). */
 void model_seek_record(Model *model, uint64_t seq);
+/* The same at a later time, which is not after that of the next record. */
+void model_seek_moment(Model *model, uint64_t seq, SimTime time);
 /* The slots are those of the cluster of this host; HOST_NONE: of the first cluster. */
 void model_look_at(Model *model, HostId host);
 /* What the process of a host thinks of all others, as sets of nodes; a node that it holds for

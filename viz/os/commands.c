@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- the table --- */
@@ -29,6 +30,8 @@
 #define RESUME  FLAG(RESUME, "--resume", "continue from the results in the output folder")
 #define DO      OPTION(DO, TEXT, "--do", "LUA", "run this code in the second branch: 'c.n1:kill()'")
 #define BIND    OPTION(BIND, TEXT, "--bind", "IP", "the address to listen on", .fallback = "127.0.0.1")
+#define BEAT    OPTION(BEAT, TEXT, "--beat", "N", "start at this beat of a lesson")
+#define BEATS   OPTION(BEAT, TEXT, "--beat", "N|all", "the beat of a lesson to draw, or all beats")
 #define TIMES   OPTION(AT, TEXT, "--at", "T[,T...]", "the virtual times to draw, such as 12.5,800ms,end")
 #define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the PNG image to write", MORE)
 #define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))
@@ -68,7 +71,7 @@ const CliCommand cli_view_program = {
     "  slotscope-view split.trace --render --at 14,end -o split.png\n",
     (const Option[]){
         SEED, PROFILE, SET, LEVEL, FROM, FOCUS, APPEARANCE,
-        FLAG(RENDER, "--render", "draw images instead of opening a window"), TIMES, IMAGE(),
+        FLAG(RENDER, "--render", "draw images instead of opening a window"), TIMES, BEATS, IMAGE(),
         FLAG(PLOT, "--plot", "plot the metrics of up to four files"), SUBJECT,
         OPTION(FORK, TIME, "--fork", "T", "show a second branch that diverges at this time"), DO, UNTIL,
         FLAG(EXAM, "--exam", "take the exam; FILE is an optional record to continue"),
@@ -124,6 +127,17 @@ void cli_print_help(const CliCommand *command)
 }
 
 /* --- derived values --- */
+
+bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err)
+{
+    const char *text = line->values[OPTION_BEAT].text;
+    *beat = 0;
+    if (!line->values[OPTION_BEAT].given || (allows_all && strcmp(text, "all") == 0)) return true;
+    size_t digits = strspn(text, "0123456789");
+    if (digits <= 6 && text[digits] == '\0') *beat = (uint32_t)strtoul(text, NULL, 10);
+    return *beat > 0 || error_set(err, "--beat %s: expected the number of a beat, from 1%s", text,
+                                  allows_all ? ", or all" : "");
+}
 
 const char *cli_served_scenario(const CommandLine *line)
 {

@@ -7,7 +7,7 @@
 
 #define LETTERS 26u
 
-static void pin(ShardPalette *palette, uint16_t shard)
+void shard_pin(ShardPalette *palette, uint16_t shard)
 {
     if (shard == SHARD_NONE || palette->pin_count >= SHARD_PINS_MAX) return;
     for (uint32_t i = 0; i < palette->pin_count; i++) {
@@ -24,7 +24,7 @@ static void pin_troubled(ShardPalette *palette, const Model *model)
         ProcessStatus status = model->state.hosts.items[i].status;
         bool is_down = status == PROCESS_DEAD || status == PROCESS_IS_FROZEN;
         if (host->is_primary && (is_down || host->worst_flag == FLAG_FAIL)) {
-            pin(palette, host->shard);
+            shard_pin(palette, host->shard);
         }
     }
 }
@@ -36,11 +36,12 @@ ShardPalette shard_palette(const Model *model, const UiState *ui)
     uint32_t at_work = procedure_shards(model, shards);
     palette.all_have_hues = palette.count <= SHARD_HUES && at_work == 0;
     if (palette.all_have_hues) return palette;
-    for (uint32_t i = 0; i < at_work; i++) pin(&palette, shards[i]);
-    if (model->contest.count > 0) pin(&palette, model_shard_of(model, model->contest.a));
-    if (model->election.active) pin(&palette, model_shard_of(model, model->election.candidate));
+    for (uint32_t i = 0; i < at_work; i++) shard_pin(&palette, shards[i]);
+    if (model->contest.count > 0) shard_pin(&palette, model_shard_of(model, model->contest.a));
+    if (model->election.active)
+        shard_pin(&palette, model_shard_of(model, model->election.candidate));
     pin_troubled(&palette, model);
-    pin(&palette, model_shard_of(model, ui->selected));
+    shard_pin(&palette, model_shard_of(model, ui->selected));
     return palette;
 }
 

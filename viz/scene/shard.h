@@ -22,6 +22,8 @@ typedef struct ShardPalette {
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);
+/* Gives a shard a hue of its own, if one is left. */
+void shard_pin(ShardPalette *palette, uint16_t shard);
 
 /* The hue and the ink on it; false (and the middle neutral) when the shard has none. */
 bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *ink);

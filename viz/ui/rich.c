@@ -12,9 +12,10 @@
 
 #include <string.h>
 
-typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_MONO } RichFace;
+typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_TERM, RICH_MONO } RichFace;
 
 #define CHARS_MAX     512u /* bytes of one line; a longer one is broken there */
+#define COMMAND_KEPT  20u  /* bytes of a command in a lesson that stays on one line */
 #define RUNS_MAX      48u
 #define PARAGRAPH_GAP 0.45f /* of a line, between paragraphs */
 
@@ -71,6 +72,17 @@ static bool has_partner(const char *rest, char mark)
     return false;
 }
 
+static bool skip_term_mark(Rich *rich)
+{
+    const char *at = rich->next;
+    if (strncmp(at, "**", 2) != 0) return false;
+    bool opens = rich->face == RICH_PLAIN && !strchr(" \n*", at[2]) && strstr(at + 2, "**");
+    if (!opens && rich->face != RICH_TERM) return false;
+    rich->face = opens ? RICH_TERM : RICH_PLAIN;
+    rich->next += 2;
+    return true;
+}
+
 /* Skips marks at the reading point and changes the face; stops before a character that counts. */
 static void skip_marks(Rich *rich)
 {
@@ -78,6 +90,7 @@ static void skip_marks(Rich *rich)
         char c = *rich->next;
         RichFace face = mark_face(c);
         if (face == RICH_PLAIN) return;
+        if (skip_term_mark(rich)) continue;
         if (rich->face == face) {
             if (rich->next[-1] == ' ' || rich->next[-1] == '\n') return; /* stands for itself */
             rich->face = RICH_PLAIN;
@@ -99,7 +112,8 @@ static FontFace run_face(const Rich *rich, RichFace face)
     switch (face) {
     case RICH_PLAIN: return rich->type.face;
     case RICH_BOLD: return type_bold(rich->type.face);
-    case RICH_MONO: return FONT_MONO;
+    case RICH_TERM: return FONT_SANS_BOLD;
+    case RICH_MONO: return rich->style->type.size > 0 ? FONT_MONO_MEDIUM : FONT_MONO;
     }
     SIM_ASSERT(false);
     return rich->type.face;
@@ -113,8 +127,18 @@ static float run_size(const Rich *rich, RichFace face)
     return size > least ? size : least;
 }
 
+static float place_glyph(const Rich *rich, RichFace face, const char *chars, uint32_t count,
+                         const Point *at)
+{
+    const RichStyle *style = rich->style;
+    if (face != RICH_BOLD || !style->glyph) return 0;
+    return style->glyph(style->glyph_state, chars, count, rich->type.size, at);
+}
+
 static float chars_width(const Rich *rich, RichFace face, const char *chars, uint32_t count)
 {
+    float glyph = place_glyph(rich, face, chars, count, NULL);
+    if (glyph > 0) return glyph;
     const TextMetrics *metrics = rich->ui->metrics;
     return metrics->width(metrics->state, run_face(rich, face), run_size(rich, face), chars, count);
 }
@@ -172,13 +196,15 @@ static float runs_width(const Rich *rich, const Line *line)
 
 static Color run_color(const Rich *rich, RichFace face)
 {
-    return face == RICH_BOLD ? rich->style->bold_color : rich->style->color;
+    return face == RICH_BOLD || face == RICH_TERM ? rich->style->bold_color : rich->style->color;
 }
 
 /* Draws bytes of a line in a face; returns their width. */
 static float draw_run(const Rich *rich, Point at, RichFace face, const char *chars, uint32_t count)
 {
     char run[CHARS_MAX + 4];
+    float glyph = place_glyph(rich, face, chars, count, &at);
+    if (glyph > 0) return glyph;
     memcpy(run, chars, count);
     run[count] = '\0';
     draw_text(rich->ui->list, at, ALIGN_LEFT, run_face(rich, face), run_size(rich, face),
@@ -326,10 +352,11 @@ static void line_end(Rich *rich, bool has_more)
 
 /* The space before a word belongs to plain text where one of its neighbours is, so that bold stays
  * with the name. */
-static RichFace space_face(const Line *line, const Line *word)
+static RichFace space_face(const Rich *rich, const Line *line, const Line *word)
 {
     RichFace before = line->runs[line->run_count - 1].face;
     RichFace after = word->runs[0].face;
+    if (after == RICH_BOLD && rich->style->glyph) return RICH_PLAIN;
     return before == RICH_PLAIN ? before : after;
 }
 
@@ -373,7 +400,7 @@ static void make_room(Rich *rich)
 {
     Line *line = &rich->line;
     const Line *word = &rich->word;
-    RichFace face = space_face(line, word);
+    RichFace face = space_face(rich, line, word);
     float space = rich->is_glued ? 0 : chars_width(rich, face, " ", 1);
     bool fits = line->width + space + word->width <= rich->rect.w &&
                 has_room(line, word->size + 1) && line->run_count + word->run_count + 1 < RUNS_MAX;
@@ -428,6 +455,23 @@ static void place_word(Rich *rich)
     if (!rich->is_unfinished) rich->is_glued = false;
 }
 
+/* Is the space at the reading point between a number and its unit, or in a short command? */
+static bool is_space_kept(const Rich *rich)
+{
+    static const char *const units[] = {"us", "ms", "s", "min", "h", "%", "KB", "MB", "GB"};
+    const Line *word = &rich->word;
+    const char *rest = rich->next + 1;
+    if (word->size == 0) return false;
+    if (rich->face == RICH_MONO && rich->style->glyph)
+        return word->size + strcspn(rest, "`") < COMMAND_KEPT;
+    size_t size = strcspn(rest, " \n.,;:?!)*`");
+    for (size_t i = 0; strchr("0123456789", word->chars[word->size - 1]) && i < ARRAY_LENGTH(units);
+         i++) {
+        if (strlen(units[i]) == size && strncmp(rest, units[i], size) == 0) return true;
+    }
+    return false;
+}
+
 /* Collects characters up to the next space or line end, or as many as have room. */
 static void read_word(Rich *rich)
 {
@@ -435,7 +479,7 @@ static void read_word(Rich *rich)
     for (;;) {
         skip_marks(rich);
         char c = *rich->next;
-        if (c == '\0' || c == ' ' || c == '\n') return;
+        if (c == '\0' || c == '\n' || (c == ' ' && !is_space_kept(rich))) return;
         bool is_taken = c == '\\' && rich->next[1] != '\0' && rich->next[1] != '\n';
         const char *shown = rich->next + is_taken;
         uint32_t size = utf8_size_at(slice_of(shown), 0);
@@ -495,7 +539,7 @@ static void rich_init(Rich *rich, const Ui *ui, Rect rect, const RichStyle *styl
 {
     rich->ui = ui;
     rich->style = style;
-    rich->type = type_style(style->role, ui->projector);
+    rich->type = style->type.size > 0 ? style->type : type_style(style->role, ui->projector);
     rich->line_height = style->line > 0 ? style->line : rich->type.line;
     rich->rect = rect;
     rich->is_drawn = false;

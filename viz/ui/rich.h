@@ -1,9 +1,10 @@
 /* rich.h -- paragraphs: words wrapped to a width, with names in bold.
  *
- * Markup: *bold*, `mono`, a blank line between paragraphs, "\n" breaks a line, a backslash takes
+ * Markup: *bold*, **a term**, `mono`, a blank line between paragraphs, "\n" breaks a line, a backslash takes
  * the next character as it is. A star or backtick opens only before a character that is no space
  * and closes only if there is a partner before the paragraph ends; otherwise it stands for itself,
- * so "2 * 3" is safe. Words longer than the line are broken between characters. */
+ * so "2 * 3" is safe. Words longer than the line are broken between characters. A number stays
+ * with its unit. */
 #ifndef UI_RICH_H
 #define UI_RICH_H
 
@@ -15,6 +16,11 @@ typedef struct RichStyle {
     Color bold_color;   /* names in it */
     float line;         /* 0: the role's */
     uint32_t lines_max; /* 0: as many as there are; else the last one ends in an ellipsis */
+    TypeStyle type;     /* replaces that of the role, unless its size is 0 */
+    /* May show a *bold* word as a picture. Returns its width, or 0 to leave the word as it is, and
+     * draws it if `at`, the start of its baseline, is not NULL. */
+    float (*glyph)(void *state, const char *chars, uint32_t count, float size, const Point *at);
+    void *glyph_state;
 } RichStyle;
 
 /* Draws into `rect` (its height is not a limit, lines_max is); returns the height used. */

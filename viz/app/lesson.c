@@ -1,0 +1,210 @@
+/* lesson.c -- see lesson.h. The script runs ahead of the beat that is shown. */
+#include "viz/app/app.h"
+
+#include "sim/trace/record.h"
+#include "viz/app/actions.h"
+
+#define SLICE          ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
+#define RECORDS_A_TURN 20000u                 /* of running ahead, so that input is not delayed */
+#define SLICES_A_TURN  200u
+#define RUN_MAX        ((SimSpan)24 * 3600 * SIM_SEC) /* a longer script counts as ended there */
+#define FRAME_MS_MAX   100u /* a busy machine does not skip a part of the motion */
+#define SLOW_FACTOR    4u
+
+bool lesson_is_available(const App *app)
+{
+    if (app->ui.is_served) return false;
+    if (app->source.script) return script_has_beats(app->source.script);
+    return records_between(&app->index.records, TRACE_BEAT, 0, UINT64_MAX).count > 0;
+}
+
+/* --- running ahead --- */
+
+static void read_beats(App *app)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    const Source *source = &app->source;
+    run_index_update(&app->index, source->trace);
+    if (!screen->is_complete &&
+        (source->status != SCRIPT_RUNNING || source_end(source) >= RUN_MAX)) {
+        screen->is_complete = true;
+        screen->failure = source->status == SCRIPT_FAILED ? source->failure.text : NULL;
+        player->last = (Moment){trace_count(source->trace), source_end(source)};
+        app->dirty = true;
+    }
+    beats_read(&screen->beats, &app->index.records, screen->is_complete ? &player->last : NULL);
+}
+
+static void run_slice(App *app)
+{
+    source_run_script(&app->source, source_end(&app->source) + SLICE);
+    read_beats(app);
+}
+
+static void need_beat(App *app, uint32_t beat)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    while (!screen->is_complete && screen->beats.count <= beat) run_slice(app);
+}
+
+void lesson_complete(App *app)
+{
+    need_beat(app, UINT32_MAX);
+}
+
+static void run_ahead(App *app)
+{
+    uint64_t limit = trace_count(app->source.trace) + RECORDS_A_TURN;
+    for (uint32_t i = 0; i < SLICES_A_TURN && !app->lesson.screen.is_complete &&
+                         trace_count(app->source.trace) < limit;
+         i++)
+        run_slice(app);
+}
+
+/* --- beats --- */
+
+/* Changes made in the dashboard are discarded: the sentences describe the scripted run. */
+static void attach(App *app)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    Source *source = &app->source;
+    Error err = {{0}};
+    bool has_overrun = source->script && !screen->is_complete && source->status != SCRIPT_RUNNING;
+    bool has_changed = source->by_hand.count > 0 || (player->is_stale && source->script);
+    if ((has_changed || has_overrun) && source_again(source, 0, 0, &err)) {
+        hand_take_run(app, 0);
+        screen->is_complete = false;
+    }
+    player->is_stale = false;
+    screen->source =
+        (MotionSource){&app->model, &app->index, &screen->beats, &app->metrics, app->ui.theme};
+    screen->file_name = text_file_name(source->name);
+    screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
+    screen->is_planned = false;
+    read_beats(app);
+}
+
+void lesson_go_to(App *app, uint32_t beat)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    need_beat(app, beat);
+    screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
+    screen->elapsed = player->is_still ? MOTION_MS_MAX : 0;
+    screen->hands_at = 0;
+    screen->shows_exercises = false;
+    player->is_slow = false;
+    if (screen->beat == screen->beats.count && !screen->failure) player->has_reached_end = true;
+    app->dirty = true;
+}
+
+bool lesson_show(App *app, uint32_t beat)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (!lesson_is_available(app)) return false;
+    attach(app);
+    need_beat(app, 0);
+    if (screen->beats.count == 0 && !screen->failure) {
+        screen->is_complete = false;
+        attach(app); /* the dashboard plays it from its beginning */
+        return false;
+    }
+    app->lesson.is_shown = true;
+    lesson_go_to(app, beat);
+    return true;
+}
+
+void lesson_finish_beat(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (screen->beat < screen->beats.count && lesson_screen_shot(screen).is_open)
+        lesson_answer(app, CHOICE_SKIPPED);
+    screen->elapsed = MOTION_MS_MAX;
+}
+
+/* --- the dashboard --- */
+
+static void open_dashboard(App *app)
+{
+    LessonPlayer *player = &app->lesson;
+    const LessonScreen *screen = &player->screen;
+    player->is_shown = false;
+    array_clear(&app->answers);
+    for (uint32_t i = 0; i < screen->predictions.count; i++) {
+        const Prediction *prediction = &screen->predictions.items[i];
+        if (prediction->choice != 0)
+            array_push(NULL, &app->answers, ((Answer){prediction->question, prediction->choice}));
+    }
+    draw_clear(&app->list);
+    lesson_frame(app); /* moves the model to the moment of this frame */
+    app->time = app->model.time;
+    app->seen_to = 0;
+    app->ui.paused = true;
+    play_settle(app);
+    app_message(app, "V returns to the lesson.");
+}
+
+void lesson_toggle_dashboard(App *app)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    if (player->is_shown) {
+        open_dashboard(app);
+        return;
+    }
+    Moment now = {app->model.state.seq, app->time};
+    uint32_t beat = screen->beat, elapsed = screen->elapsed;
+    bool was_opened = screen->source.model != NULL;
+    if (!lesson_show(app, beat)) {
+        app_message(app, "This scenario has no beats, so it has no lesson mode.");
+    } else if (was_opened) {
+        screen->elapsed = elapsed;
+    } else {
+        while (!screen->is_complete &&
+               screen->beats.items[screen->beats.count - 1].end.time < now.time)
+            run_slice(app);
+        lesson_go_to(app, beats_find(&screen->beats, now.seq));
+    }
+}
+
+/* --- frames --- */
+
+void lesson_frame(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (screen->source.theme != app->ui.theme) screen->is_planned = false;
+    screen->source.theme = app->ui.theme;
+    lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+    app->time = app->model.time;
+}
+
+static bool is_moving(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    return !screen->is_blank && !screen->shows_keys &&
+           screen->elapsed < lesson_screen_duration(screen);
+}
+
+bool lesson_is_busy(App *app)
+{
+    return is_moving(app) || !app->lesson.screen.is_complete;
+}
+
+void lesson_pass_time(App *app, uint64_t wall_ms)
+{
+    LessonPlayer *player = &app->lesson;
+    if (!is_moving(app)) {
+        run_ahead(app);
+        return;
+    }
+    uint32_t ms = wall_ms < FRAME_MS_MAX ? (uint32_t)wall_ms : FRAME_MS_MAX;
+    if (player->is_slow) {
+        player->slow_ms += ms;
+        ms = player->slow_ms / SLOW_FACTOR;
+        player->slow_ms %= SLOW_FACTOR;
+    }
+    player->screen.elapsed += ms;
+    if (ms > 0) app->dirty = true;
+}

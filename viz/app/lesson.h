@@ -1,0 +1,51 @@
+/* lesson.h -- plays a scenario with beats in lesson mode, and switches to the dashboard and back. */
+#ifndef APP_LESSON_H
+#define APP_LESSON_H
+
+#include "viz/screens/lesson/screen.h"
+#include "viz/sdl/input.h"
+
+typedef struct App App; /* viz/app/app.h */
+
+/* What the reader has asked for that lies outside the lesson. Whoever acts on it resets it. */
+typedef enum LessonRequest {
+    REQUEST_NOTHING,
+    REQUEST_NEXT_LESSON,
+    REQUEST_ALL_LESSONS
+} LessonRequest;
+
+typedef struct LessonPlayer {
+    LessonScreen screen;
+    bool is_shown; /* false: the dashboard is */
+    bool is_stale; /* the run has been replaced since the beats were read */
+    bool is_slow;  /* the present motion plays at quarter speed */
+    bool is_still; /* reduced motion: every beat shows its final frame at once */
+    bool has_reached_end;
+    Moment last;      /* the end of the script, once screen.is_complete */
+    uint32_t slow_ms; /* wall time that is not yet a whole ms of slow motion */
+    LessonRequest request;
+} LessonPlayer;
+
+/* Whether the script or trace announces beats. */
+bool lesson_is_available(const App *app);
+/* Shows the beginning of a beat, counted from 0, or the end card if there are fewer. False if the
+ * run turns out to have no beat; the dashboard is shown then. */
+bool lesson_show(App *app, uint32_t beat);
+/* Runs the script to its end, so that all beats are known. */
+void lesson_complete(App *app);
+/* Ends the motion of the present beat; an open question is skipped. */
+void lesson_finish_beat(App *app);
+/* V: from a beat to the dashboard at the same moment, or back to the beat of the moment shown. */
+void lesson_toggle_dashboard(App *app);
+
+void lesson_frame(App *app);
+void lesson_pass_time(App *app, uint64_t wall_ms);
+/* Whether frames or simulation are still due without any input. */
+bool lesson_is_busy(App *app);
+void lesson_go_to(App *app, uint32_t beat); /* for lesson_input.c */
+
+/* lesson_input.c */
+void lesson_input(App *app, const Input *input);
+void lesson_answer(App *app, int choice); /* the open question; or CHOICE_SKIPPED */
+
+#endif

@@ -1,0 +1,175 @@
+/* lesson_input.c -- keys, a presenter's remote and the mouse in lesson mode (docs/reference/keys.md). */
+#include "viz/app/app.h"
+
+#include "viz/app/keys.h"
+
+#define HANDS_MAX 999u
+
+/* --- questions --- */
+
+static bool has_open_question(const LessonScreen *screen)
+{
+    return screen->beat < screen->beats.count && lesson_screen_shot(screen).is_open;
+}
+
+static Prediction *present_prediction(LessonScreen *screen)
+{
+    uint64_t question = screen->beats.items[screen->beat].question;
+    for (uint32_t i = 0; i < screen->predictions.count; i++) {
+        if (screen->predictions.items[i].question == question) return &screen->predictions.items[i];
+    }
+    array_push(NULL, &screen->predictions, (Prediction){.question = question});
+    return &screen->predictions.items[screen->predictions.count - 1];
+}
+
+static uint32_t choice_count(const LessonScreen *screen)
+{
+    return lesson_question(screen, screen->beats.items[screen->beat].question).count;
+}
+
+void lesson_answer(App *app, int choice)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (!has_open_question(screen) || choice > (int)choice_count(screen)) return;
+    present_prediction(screen)->choice = choice;
+    lesson_go_to(app, screen->beat);
+}
+
+/* Returns whether the key was meant for the count. Page Down and Page Up never are. */
+static bool count_hands(LessonScreen *screen, uint32_t key)
+{
+    uint16_t *hands = &present_prediction(screen)->hands[screen->hands_at - 1];
+    if (key >= '0' && key <= '9') {
+        uint32_t more = *hands * 10u + (key - '0');
+        if (more <= HANDS_MAX) *hands = (uint16_t)more;
+    } else if (key == KEY_BACKSPACE) {
+        *hands /= 10;
+    } else if (key == KEY_LEFT) {
+        if (screen->hands_at > 1) screen->hands_at--;
+    } else if (key == KEY_RETURN || key == KEY_TAB || key == KEY_RIGHT || key == ' ') {
+        screen->hands_at = screen->hands_at < choice_count(screen) ? screen->hands_at + 1 : 0;
+    } else if (key == KEY_ESCAPE || key == 'a') {
+        screen->hands_at = 0;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* --- moving --- */
+
+static void go_forward(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (screen->beat == screen->beats.count) {
+        if (screen->course.next_title[0]) app->lesson.request = REQUEST_NEXT_LESSON;
+    } else if (screen->elapsed < lesson_screen_duration(screen)) {
+        screen->elapsed = MOTION_MS_MAX;
+    } else if (has_open_question(screen)) {
+        lesson_answer(app, CHOICE_SKIPPED);
+    } else {
+        lesson_go_to(app, screen->beat + 1);
+    }
+}
+
+/* A question that was skipped is asked again when the reader goes back from it. */
+static void go_back(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    const Beat *beat =
+        screen->beat < screen->beats.count ? &screen->beats.items[screen->beat] : NULL;
+    if (beat && beat->kind == BEAT_QUESTION && present_prediction(screen)->choice == CHOICE_SKIPPED)
+        present_prediction(screen)->choice = 0;
+    else if (screen->beat > 0) lesson_go_to(app, screen->beat - 1);
+    screen->elapsed = MOTION_MS_MAX;
+}
+
+static void replay(App *app, bool is_slow)
+{
+    app->lesson.screen.elapsed = 0;
+    app->lesson.is_slow = is_slow;
+}
+
+static void act(App *app, LessonAction action, int64_t argument)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    switch (action) {
+    case LESSON_NEXT: go_forward(app); break;
+    case LESSON_BACK: go_back(app); break;
+    case LESSON_GO_TO: lesson_go_to(app, (uint32_t)argument); break;
+    case LESSON_CHOOSE: lesson_answer(app, (int)argument); break;
+    case LESSON_DASHBOARD: lesson_toggle_dashboard(app); break;
+    case LESSON_ALL_LESSONS: app->lesson.request = REQUEST_ALL_LESSONS; break;
+    case LESSON_EXERCISES: screen->shows_exercises = !screen->shows_exercises; break;
+    }
+}
+
+/* --- input --- */
+
+static bool move_by_key(App *app, uint32_t key)
+{
+    bool is_end_card = app->lesson.screen.beat == app->lesson.screen.beats.count;
+    switch (key) {
+    case ' ':
+    case KEY_RIGHT:
+    case KEY_DOWN:
+    case KEY_PAGE_DOWN: go_forward(app); return true;
+    case KEY_LEFT:
+    case KEY_UP:
+    case KEY_PAGE_UP: go_back(app); return true;
+    case KEY_HOME: lesson_go_to(app, 0); return true;
+    case KEY_END: lesson_go_to(app, UINT32_MAX); return true;
+    case 's': replay(app, true); return true;
+    case KEY_RETURN:
+        if (is_end_card) go_forward(app);
+        else replay(app, false);
+        return true;
+    default: return false;
+    }
+}
+
+static void press(App *app, uint32_t key)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    if (key == KEY_F5 || key == KEY_F11 || key == KEY_NONE) return; /* the window's */
+    if (screen->is_blank || screen->shows_keys) {
+        screen->is_blank = screen->shows_keys = false;
+        return;
+    }
+    if ((screen->hands_at > 0 && count_hands(screen, key)) || move_by_key(app, key)) return;
+    if (key >= '1' && key <= '5') lesson_answer(app, (int)(key - '0'));
+    if (key == 'a' && has_open_question(screen)) {
+        present_prediction(screen)->has_hands = true;
+        screen->hands_at = 1;
+    }
+    if (key == 'v') lesson_toggle_dashboard(app);
+    if (key == 'b' || key == '.') screen->is_blank = true;
+    if (key == 'm') player->is_still = !player->is_still;
+    if (key == 'e' && screen->beat == screen->beats.count) act(app, LESSON_EXERCISES, 0);
+    if (key == 'l' && screen->course.has_list) act(app, LESSON_ALL_LESSONS, 0);
+    if (key == 'q') app->quit = true;
+    if (key == KEY_F1 || key == '?') screen->shows_keys = true;
+    if (key == KEY_F10) app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT);
+    if (key == KEY_ESCAPE) screen->shows_exercises = false;
+}
+
+static void click(App *app, Point at)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    const Hit *hit = hit_at(&screen->hits, at);
+    if (screen->is_blank || screen->shows_keys) screen->is_blank = screen->shows_keys = false;
+    else if (hit) act(app, (LessonAction)hit->action, hit->argument);
+}
+
+void lesson_input(App *app, const Input *input)
+{
+    if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
+    app->dirty = true;
+    bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;
+    if (input->kind == INPUT_QUIT || (has_ctrl && (input->key == 'q' || input->key == 'c')))
+        app->quit = true;
+    else if (input->kind == INPUT_KEY && !has_ctrl) press(app, input->key);
+    else if (input->kind == INPUT_TEXT) press(app, keys_typed(input).key);
+    else if (input->kind == INPUT_MOUSE_UP && input->button == BUTTON_LEFT) click(app, input->at);
+}

@@ -1,0 +1,25 @@
+/* transform.h -- copies, moves, scales and fades items of a draw list. */
+#ifndef DRAW_TRANSFORM_H
+#define DRAW_TRANSFORM_H
+
+#include "viz/draw/draw.h"
+
+typedef struct Transform { /* p becomes p * scale + offset */
+    float scale;
+    Point offset;
+} Transform;
+
+#define TRANSFORM_NONE ((Transform){1, {0, 0}})
+
+/* Scales `from` uniformly to the largest size that fits into `into`, and centres it there. */
+Transform transform_fit(Rect from, Rect into);
+Point transform_point(Transform transform, Point point);
+Rect transform_rect(Transform transform, Rect rect);
+
+/* Whether `first` and `count` of the item refer to the points of its list. */
+bool draw_item_has_points(const DrawItem *item);
+/* Appends `count` items of another list, transformed and with their opacity multiplied by `alpha`. */
+void draw_copy(DrawList *list, const DrawList *from, uint32_t first, uint32_t count,
+               Transform transform, float alpha);
+
+#endif

@@ -1,0 +1,10 @@
+/* figure.h -- the cluster figure (docs/internals/figures.md). */
+#ifndef CLUSTER_FIGURE_H
+#define CLUSTER_FIGURE_H
+
+#include "viz/figures/input/input.h"
+
+void cluster_figure_draw(Diagram *diagram, const FigureInput *input);
+Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
+
+#endif

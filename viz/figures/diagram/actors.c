@@ -1,0 +1,171 @@
+/* actors.c -- nodes, clients and replication links; see vocabulary.h. */
+#include "viz/figures/diagram/vocabulary.h"
+
+#include "viz/draw/contrast.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <string.h>
+
+#define SMALL_NODE 50.0f /* below this size, outlines and badges are smaller */
+
+static bool is_filled(NodeLook look)
+{
+    return look.role == NODE_OWNS_SLOTS && !look.is_down;
+}
+
+TextStyle diagram_card_text(const Diagram *diagram, NodeLook look)
+{
+    if (is_filled(look))
+        return (TextStyle){.color = diagram_ink(diagram, look.shard),
+                           .on = diagram_fill(diagram, look.shard)};
+    return (TextStyle){.color = look.is_down ? diagram->colors.text2 : diagram->colors.text,
+                       .on = diagram->colors.panel};
+}
+
+/* Every role is one rounded rectangle, so that a transition turns one into another. */
+static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, float radius,
+                                float line)
+{
+    DiagramObject *object = diagram_object(diagram, OBJECT_NODE, look.host, look.name);
+    object->state = look.role | (look.is_down ? NODE_STATE_DOWN : 0);
+    object->bounds = rect;
+    Color fill = diagram_card_text(diagram, look).on, edge = diagram_stroke(diagram, look.shard);
+    if (look.is_down) edge = diagram->colors.ghost;
+    else if (look.shard == SHARD_NONE) edge = diagram->colors.text3;
+    else if (is_filled(look) && !diagram->in_focus) edge = fill;
+    else if (is_filled(look)) edge = color_readable(fill, diagram->background, CONTRAST_SHAPE);
+    draw_rect(&diagram->list, rect_inset(rect, line / 2, line / 2), radius - line / 2, fill,
+              stroke_solid(edge, line));
+    return object;
+}
+
+static void draw_badge(Diagram *diagram, NodeLook look, Point center, float radius)
+{
+    const Theme *colors = &diagram->colors;
+    if (!look.is_down && !look.is_frozen) return;
+    draw_disc(&diagram->list, center, radius * 1.2f, diagram->background, STROKE_NONE);
+    if (look.is_down) {
+        symbol_error(diagram, center, radius);
+        return;
+    }
+    draw_disc(&diagram->list, center, radius, colors->text, STROKE_NONE);
+    for (int side = -1; side <= 1; side += 2) {
+        float x = center.x + (float)side * radius * 0.28f;
+        draw_line(&diagram->list, (Point){x, center.y - radius * 0.4f},
+                  (Point){x, center.y + radius * 0.4f}, stroke_round(colors->ink, radius * 0.22f));
+    }
+}
+
+static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
+{
+    TextStyle style = diagram_card_text(diagram, look);
+    style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * (strlen(look.name) > 2 ? 0.33f : 0.37f)));
+    if (size < SMALL_NODE) style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * 0.5f));
+    style.weight = WEIGHT_BOLD;
+    style.align = ALIGN_CENTER;
+    style.width = fmaxf(size, NODE_SIZE) * 2 - 20;
+    return style;
+}
+
+float diagram_node_width(const Diagram *diagram, NodeLook look, float size)
+{
+    float text = diagram_text_width(diagram, name_style(diagram, look, size), look.name);
+    return fmaxf(size, ceilf(text) + (size < SMALL_NODE ? 14.0f : 20.0f));
+}
+
+DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float size)
+{
+    float width = diagram_node_width(diagram, look, size);
+    Rect rect = {center.x - width / 2, center.y - size / 2, width, size};
+    bool is_small = size < SMALL_NODE;
+    float radius = look.role == NODE_REPLICATES ? size / 2 : size * 0.17f;
+    DiagramObject *object = draw_body(diagram, look, rect, radius, is_small ? 3 : 4);
+    diagram_text(diagram, center, name_style(diagram, look, size), look.name);
+    draw_badge(diagram, look, (Point){rect.x + size * 0.07f, rect.y + size * 0.07f},
+               is_small ? 9 : 15);
+    return object;
+}
+
+DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const char *role,
+                            const char *note)
+{
+    bool is_round = look.role == NODE_REPLICATES;
+    float inset = is_round ? 30 : 18, y = rect.y + 30;
+    DiagramObject *object = draw_body(diagram, look, rect, is_round ? 42 : 13, 4);
+    TextStyle name = diagram_card_text(diagram, look), words = name;
+    name.size = 28;
+    name.weight = WEIGHT_BOLD;
+    name.width = rect.w - 2 * inset;
+    diagram_text(diagram, (Point){rect.x + inset, y}, name, look.name);
+    float x = rect.x + inset + diagram_text_width(diagram, name, look.name) + 12;
+    float right = rect_right(rect) - inset;
+
+    /* In a narrow card the note has priority, since the shape shows the role. */
+    TextStyle bold = words;
+    bold.weight = WEIGHT_BOLD;
+    bold.align = ALIGN_RIGHT;
+    float note_width = note[0] ? diagram_text_width(diagram, bold, note) : 0;
+    if (note[0] && x + note_width <= right) {
+        diagram_text(diagram, (Point){right, y + 2}, bold, note);
+        right -= note_width + 12;
+    }
+    if (!is_filled(look)) words.color = diagram->colors.text2;
+    if (x + diagram_text_width(diagram, words, role) <= right)
+        diagram_text(diagram, (Point){x, y + 2}, words, role);
+    draw_badge(diagram, look, (Point){rect.x + (is_round ? 8.0f : 1.0f), rect.y + 1}, 15);
+    return object;
+}
+
+static TextStyle client_style(const Diagram *diagram, ClientLook look)
+{
+    return (TextStyle){.weight = WEIGHT_SEMIBOLD,
+                       .is_mono = look.host == HOST_NONE,
+                       .align = ALIGN_CENTER,
+                       .color = look.is_down ? diagram->colors.text3 : diagram->colors.text,
+                       .on = diagram->colors.raised,
+                       .width = 220};
+}
+
+float diagram_client_width(const Diagram *diagram, ClientLook look)
+{
+    return fmaxf(104, diagram_text_width(diagram, client_style(diagram, look), look.name) + 30);
+}
+
+DiagramObject *diagram_client(Diagram *diagram, ClientLook look, Rect screen)
+{
+    DiagramObject *object = diagram_object(diagram, OBJECT_CLIENT, look.host, look.name);
+    object->state = look.is_down ? NODE_STATE_DOWN : 0;
+    Color edge = look.is_down ? diagram->colors.ghost : diagram->colors.text2;
+    draw_rect(&diagram->list, screen, 8, diagram->colors.raised, stroke_solid(edge, 3));
+    draw_rect(&diagram->list, (Rect){screen.x - 12, rect_bottom(screen) + 5, screen.w + 24, 7},
+              3.5f, edge, STROKE_NONE);
+    TextStyle style = client_style(diagram, look);
+    style.width = screen.w - 12;
+    Point at = {screen.x + screen.w / 2, screen.y + (screen.h > 70 ? 22 : screen.h / 2)};
+    diagram_text(diagram, at, style, look.name);
+    draw_badge(diagram, (NodeLook){.is_down = look.is_down}, (Point){screen.x, screen.y + 2}, 14);
+    return object;
+}
+
+DiagramObject *diagram_link(Diagram *diagram, HostId replica, uint16_t shard, Point from, Point to,
+                            bool is_broken)
+{
+    DiagramObject *object = diagram_object(diagram, OBJECT_LINK, replica, "");
+    object->state = is_broken;
+    Stroke stroke = stroke_round(diagram_stroke(diagram, shard), 3);
+    if (is_broken) {
+        stroke.color = diagram->in_focus ? diagram->colors.text3 : diagram->colors.ghost;
+        stroke.dash = (Dash){2, 8, 0};
+        draw_line(&diagram->list, from, to, stroke);
+        return object;
+    }
+    float length = fmaxf(hypotf(to.x - from.x, to.y - from.y), 1);
+    Point way = {(to.x - from.x) / length, (to.y - from.y) / length};
+    Point tip = {to.x - way.x * 3, to.y - way.y * 3}, back = {tip.x - way.x * 9, tip.y - way.y * 9};
+    Point head[] = {
+        {back.x - way.y * 8, back.y + way.x * 8}, tip, {back.x + way.y * 8, back.y - way.x * 8}};
+    draw_line(&diagram->list, from, tip, stroke);
+    draw_polyline(&diagram->list, head, ARRAY_LENGTH(head), stroke);
+    return object;
+}

@@ -1,0 +1,113 @@
+/* keys.c -- keys and their values; see vocabulary.h. */
+#include "viz/figures/diagram/vocabulary.h"
+
+#include "viz/draw/contrast.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define CORNER        11.0f
+#define PADDING_LEFT  12.0f
+#define PADDING_RIGHT 16.0f
+#define GAP           16.0f /* between name and value */
+
+void symbol_key(Diagram *diagram, Rect rect, float corner, Color fill, Stroke stroke)
+{
+    float left = rect.x, top = rect.y, right = rect_right(rect), bottom = rect_bottom(rect);
+    float r = fminf(3, corner / 4);
+    Point points[] = {{left + r, top},     {right - corner, top}, {right, top + corner},
+                      {right, bottom - r}, {right - r, bottom},   {left + r, bottom},
+                      {left, bottom - r},  {left, top + r}};
+    draw_polygon(&diagram->list, points, ARRAY_LENGTH(points), fill, stroke);
+}
+
+static const char *label_of(KeyLook look)
+{
+    if (look.label) return look.label;
+    return look.state == KEY_ABSENT ? "" : look.name;
+}
+
+float diagram_key_width(const Diagram *diagram, KeyLook look)
+{
+    TextStyle style = {.size = look.size, .is_mono = true};
+    float width = diagram_text_width(diagram, style, look.label ? look.label : look.name);
+    if (look.value) width += GAP + diagram_text_width(diagram, style, look.value);
+    return ceilf(width) + PADDING_LEFT + PADDING_RIGHT;
+}
+
+/* Draws the card, and returns the style of the text on it. */
+static TextStyle draw_card(Diagram *diagram, KeyLook look, Rect rect)
+{
+    const Theme *colors = &diagram->colors;
+    Color behind = look.on ? look.on : diagram->background;
+    TextStyle style = {.size = look.size, .is_mono = true, .on = colors->well};
+    Stroke stroke = stroke_solid(look.is_stack ? colors->text3 : colors->line2, 1.5f);
+    Color outline = color_readable(colors->text, behind, CONTRAST_TEXT);
+    switch (look.state) {
+    case KEY_SHOWN: break;
+    case KEY_HIGHLIGHTED:
+        style.on = colors->text;
+        style.color = colors->ink;
+        stroke = stroke_solid(colors->well, 2);
+        break;
+    case KEY_ABSENT:
+    case KEY_MISSED:
+        style.on = behind;
+        style.color = look.state == KEY_MISSED ? outline : color_mix(outline, behind, 0.3f);
+        stroke = look.state == KEY_MISSED
+                     ? stroke_dashed(outline, 3, 6, 4)
+                     : stroke_dashed(color_mix(outline, behind, 0.55f), 2, 5, 5);
+        break;
+    case KEY_STALE:
+    case KEY_AT_RISK:
+    case KEY_LOST:
+        style.on = colors->danger_bg;
+        style.color = colors->danger_text;
+        stroke = stroke_solid(colors->danger_text, 2.5f);
+        if (look.state == KEY_AT_RISK) stroke.dash = (Dash){7, 5, 0};
+        break;
+    }
+    bool is_empty = look.state == KEY_ABSENT || look.state == KEY_MISSED;
+    if (look.is_stack)
+        symbol_key(diagram, (Rect){rect.x + 5, rect.y + 5, rect.w, rect.h}, CORNER,
+                   is_empty ? COLOR_NONE : style.on, stroke);
+    symbol_key(diagram, rect, CORNER, is_empty && !look.is_stack ? COLOR_NONE : style.on, stroke);
+    return style;
+}
+
+/* When both do not fit, the value gets up to half of the room. */
+static void draw_name_and_value(Diagram *diagram, KeyLook look, Rect rect, TextStyle style)
+{
+    float room = rect.w - PADDING_LEFT - PADDING_RIGHT - GAP, y = rect.y + rect.h / 2;
+    TextStyle value = style;
+    value.weight = WEIGHT_BOLD;
+    value.align = ALIGN_RIGHT;
+    value.width = fmaxf(room / 2, room - diagram_text_width(diagram, style, label_of(look)));
+    style.width = fmaxf(room - diagram_text_width(diagram, value, look.value), 1);
+    if (look.state == KEY_SHOWN) style.color = diagram->colors.text2;
+    diagram_text(diagram, (Point){rect.x + PADDING_LEFT, y}, style, label_of(look));
+    diagram_text(diagram, (Point){rect_right(rect) - PADDING_RIGHT, y}, value, look.value);
+}
+
+DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
+{
+    DiagramObject *object = diagram_object(diagram, OBJECT_KEY, look.host, look.name);
+    object->state = look.state;
+    object->bounds = rect;
+    snprintf(object->value, sizeof(object->value), "%s", look.value ? look.value : "");
+    TextStyle style = draw_card(diagram, look, rect);
+    Point center = rect_center(rect);
+    if (look.value) {
+        draw_name_and_value(diagram, look, rect, style);
+    } else {
+        style.align = ALIGN_CENTER;
+        style.width = rect.w - 12;
+        if (look.state == KEY_HIGHLIGHTED) style.weight = WEIGHT_BOLD;
+        diagram_text(diagram, center, style, label_of(look));
+    }
+    if (look.state == KEY_LOST)
+        draw_line(&diagram->list, (Point){rect.x + 8, center.y + 1},
+                  (Point){rect_right(rect) - 8, center.y + 1}, stroke_solid(style.color, 2));
+    return object;
+}

@@ -1,0 +1,261 @@
+/* input.c -- see input.h. */
+#include "viz/figures/input/input.h"
+
+#include "sim/trace/picture.h"
+#include "sim/trace/record.h"
+#include "viz/draw/letters.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
+
+/* --- options --- */
+
+static bool is_text(TraceText text, const char *word)
+{
+    return strlen(word) == text.size &&
+           (text.size == 0 || memcmp(text.chars, word, text.size) == 0);
+}
+
+FigureText figure_text(TraceText text)
+{
+    FigureText word = {{0}};
+    uint32_t most = sizeof(word.chars) - 1;
+    if (text.size > 0)
+        memcpy(word.chars, text.chars,
+               text.size <= most ? text.size : letters_whole(text.chars, most));
+    return word;
+}
+
+/* Removes rows up to the next one of an option. */
+static bool take_option(TraceText *rows, const char *name, PictureRow *row)
+{
+    while (picture_row(*rows, 0, row)) {
+        const char *end = memchr(rows->chars, '\n', rows->size);
+        uint32_t used = end ? (uint32_t)(end - rows->chars) + 1 : rows->size;
+        *rows = (TraceText){rows->chars + used, rows->size - used};
+        if (row->count >= 2 && is_text(row->cells[0], name)) return true;
+    }
+    return false;
+}
+
+bool figure_option(const FigureInput *input, const char *name, uint32_t index, TraceText *value)
+{
+    TraceText rows = input->rows;
+    PictureRow row;
+    for (uint32_t i = 0; i <= index; i++) {
+        if (!take_option(&rows, name, &row)) return false;
+        *value = row.cells[1];
+    }
+    return true;
+}
+
+bool figure_lists(const FigureInput *input, const char *name, const char *word)
+{
+    TraceText rows = input->rows;
+    PictureRow row;
+    while (take_option(&rows, name, &row)) {
+        if (is_text(row.cells[1], word)) return true;
+    }
+    return false;
+}
+
+bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number)
+{
+    TraceText rows = input->rows;
+    PictureRow row;
+    if (!take_option(&rows, name, &row)) return false;
+    *number = (uint32_t)picture_number(&row, 1, most);
+    return true;
+}
+
+/* --- actors --- */
+
+bool figure_is_client(const FigureInput *input, HostId host)
+{
+    const TraceState *state = &input->model->state;
+    return host < state->hosts.count && state->hosts.items[host].status == PROCESS_NEVER;
+}
+
+bool figure_has_actor(const FigureInput *input, HostId host)
+{
+    return host < input->model->state.hosts.count && bitset_has(input->actors, host);
+}
+
+static void find_actors(FigureInput *input)
+{
+    const TraceState *state = &input->model->state;
+    TraceText rows = input->rows;
+    PictureRow row;
+    bool has_node = false, has_any = false;
+    while (take_option(&rows, "actor", &row)) {
+        HostId host = (HostId)picture_number(&row, 1, HOSTS_MAX - 1);
+        bitset_add(input->actors, host);
+        has_any = true;
+        has_node = has_node || !figure_is_client(input, host);
+    }
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (figure_is_client(input, (HostId)host) ? !has_any : !has_node)
+            bitset_add(input->actors, host);
+    }
+}
+
+uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most)
+{
+    uint64_t written[BITSET_WORDS_HOSTS] = {0};
+    uint32_t count = 0, hosts = input->model->state.hosts.count;
+    TraceText rows = input->rows;
+    PictureRow row;
+    while (count < most && take_option(&rows, "actor", &row)) {
+        HostId host = (HostId)picture_number(&row, 1, HOSTS_MAX - 1);
+        if (host >= hosts || bitset_has(written, host)) continue;
+        bitset_add(written, host);
+        actors[count++] = host;
+    }
+    for (uint32_t host = 0; host < hosts && count < most; host++) {
+        if (bitset_has(input->actors, host) && !bitset_has(written, host))
+            actors[count++] = (HostId)host;
+    }
+    return count;
+}
+
+/* --- focus --- */
+
+/* Whether the sentence has `word` in a span that `mark` opens and closes: alone, or as one of its
+ * words. */
+static bool has_marked(TraceText sentence, char mark, const char *word, bool alone)
+{
+    size_t size = strlen(word);
+    bool is_inside = false;
+    for (uint32_t i = 0; size > 0 && i + size + 1 < sentence.size; i++) {
+        char before = sentence.chars[i], after = sentence.chars[i + size + 1];
+        if (before == mark) is_inside = !is_inside;
+        bool is_whole = (before == mark || (!alone && before == ' ')) &&
+                        (after == mark || (!alone && after == ' '));
+        if (is_inside && is_whole && memcmp(sentence.chars + i + 1, word, size) == 0) return true;
+    }
+    return false;
+}
+
+bool figure_names(const FigureInput *input, const char *word)
+{
+    return has_marked(input->sentence, '`', word, false);
+}
+
+static void find_named(FigureInput *input)
+{
+    const TraceState *state = &input->model->state;
+    for (uint32_t host = 0; input->sentence.size > 0 && host < state->hosts.count; host++) {
+        if (!has_marked(input->sentence, '*', state->hosts.items[host].name, true)) continue;
+        bitset_add(input->named, host);
+        if (!figure_is_client(input, (HostId)host)) input->names_node = true;
+    }
+}
+
+static void find_active(FigureInput *input)
+{
+    static const TraceType types[] = {
+        TRACE_REQUEST_SENT, TRACE_REQUEST_ENDED,  TRACE_REDIRECTED,      TRACE_KEY_CHANGED,
+        TRACE_ROLE_CHANGED, TRACE_PROCESS_EXITED, TRACE_PROCESS_STARTED, TRACE_PROCESS_FROZEN};
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        TraceRecord record;
+        Records records =
+            records_between(&input->index->records, (int)types[i], input->messages, input->end.seq);
+        if (records.count > ACTIVE_RECORDS_MAX) records.count = ACTIVE_RECORDS_MAX;
+        while (records_take_first(&records, &record)) {
+            HostId host = record.host;
+            if (!figure_has_actor(input, host) || !figure_shows_record(input, record.seq)) continue;
+            if (record.type == TRACE_KEY_CHANGED && record.u.KEY_CHANGED.change == KEY_INITIAL)
+                continue;
+            if (record.type == TRACE_REQUEST_SENT) host = record.u.REQUEST_SENT.to;
+            if (record.type == TRACE_REQUEST_ENDED) host = record.u.REQUEST_ENDED.to;
+            if (record.type == TRACE_REDIRECTED) host = record.u.REDIRECTED.by;
+            if (host < HOSTS_MAX) bitset_add(input->active, host);
+        }
+    }
+}
+
+void figure_input_prepare(FigureInput *input)
+{
+    memset(input->actors, 0, sizeof(input->actors));
+    memset(input->named, 0, sizeof(input->named));
+    memset(input->active, 0, sizeof(input->active));
+    input->names_node = false;
+    find_actors(input);
+    find_named(input);
+    if (input->names_node) find_active(input);
+}
+
+bool figure_in_focus(const FigureInput *input, HostId host)
+{
+    if (!input->names_node || host >= HOSTS_MAX || figure_is_client(input, host)) return true;
+    return bitset_has(input->named, host) || bitset_has(input->active, host);
+}
+
+ShardPalette figure_palette(const FigureInput *input, ThemeName theme)
+{
+    const Model *model = input->model;
+    ShardPalette palette = shard_palette(model, &(UiState){.theme = theme, .selected = HOST_NONE});
+    if (palette.count <= SHARD_HUES) palette.all_have_hues = true;
+    for (uint32_t host = 0; !palette.all_have_hues && host < model->hosts.count; host++) {
+        if (bitset_has(input->named, host)) shard_pin(&palette, model_shard_of(model, host));
+    }
+    return palette;
+}
+
+/* --- records and looks --- */
+
+Records figure_records(const FigureInput *input, int type, uint64_t after)
+{
+    return records_between(&input->index->records, type, after, input->model->state.seq);
+}
+
+bool figure_shows_record(const FigureInput *input, uint64_t seq)
+{
+    return !input->beats || beats_show(input->beats, seq);
+}
+
+NodeLook figure_node_look(const Model *model, HostId host)
+{
+    const HostState *state = &model->state.hosts.items[host];
+    const HostModel *facts = &model->hosts.items[host];
+    bool is_replica = !facts->is_primary && facts->primary != NODE_NONE;
+    return (NodeLook){.host = host,
+                      .name = state->name,
+                      .shard = facts->shard,
+                      .role = is_replica              ? NODE_REPLICATES
+                              : facts->slot_count > 0 ? NODE_OWNS_SLOTS
+                                                      : NODE_WITHOUT_SLOTS,
+                      .is_down = state->status == PROCESS_DEAD || state->status == PROCESS_ABSENT,
+                      .is_frozen = state->status == PROCESS_IS_FROZEN};
+}
+
+ClientLook figure_client_look(const Model *model, HostId host)
+{
+    if (host >= model->state.hosts.count) return (ClientLook){HOST_NONE, OPERATOR_NAME, false};
+    return (ClientLook){host, model->state.hosts.items[host].name, false};
+}
+
+Cue figure_usual_cue(const FigureInput *input, const TraceRecord *record)
+{
+    bool is_shown = record->host < HOSTS_MAX && bitset_has(input->actors, record->host);
+    switch ((int)record->type) {
+    case TRACE_REQUEST_SENT:
+    case TRACE_REQUEST_ENDED:
+    case TRACE_REDIRECTED:
+    case TRACE_CALL_SENT:
+    case TRACE_CALL_REPLIED: return is_shown ? CUE_MESSAGE : CUE_NONE;
+    case TRACE_KEY_CHANGED:
+    case TRACE_ROLE_CHANGED:
+    case TRACE_PROCESS_STARTED:
+    case TRACE_PROCESS_EXITED:
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED: return is_shown ? CUE_CHANGE : CUE_NONE;
+    case TRACE_HOST_ADDED:
+    case TRACE_CLIENT_ADDED:
+    case TRACE_NET_RULE_ADDED:
+    case TRACE_NET_RULE_REMOVED: return CUE_CHANGE;
+    default: return CUE_NONE;
+    }
+}

@@ -1,0 +1,82 @@
+/* input.h -- everything that a figure is drawn from (docs/internals/figures.md). */
+#ifndef INPUT_INPUT_H
+#define INPUT_INPUT_H
+
+#include "viz/figures/diagram/vocabulary.h"
+#include "viz/scene/beats.h"
+
+/* The room of a figure in a lesson. Backgrounds may extend FIGURE_BLEED further at each side. */
+#define FIGURE_AREA  ((Rect){40, 64, 1200, 484})
+#define FIGURE_BLEED 16.0f
+
+typedef struct FigureInput {
+    const Model *model; /* at the moment to draw */
+    const RunIndex *index;
+    const Beats *beats; /* NULL outside a lesson */
+    FigureKind kind;
+    TraceText rows;     /* the options, as in a FIGURE record */
+    TraceText sentence; /* with its markup; empty outside a lesson */
+    Rect area;
+    Moment scene; /* when the figure was chosen */
+    Moment begin; /* of the beat: what has changed since is highlighted */
+    Moment
+        end; /* of the beat. A layout may allow for what comes until then, but must not show it. */
+    uint64_t messages; /* messages after this record are drawn */
+    bool is_question;  /* it is open: `end` is `begin`, and nothing may hint at the answer */
+
+    /* Set by figure_input_prepare. */
+    uint64_t actors[BITSET_WORDS_HOSTS];
+    uint64_t named[BITSET_WORDS_HOSTS];  /* by the sentence */
+    uint64_t active[BITSET_WORDS_HOSTS]; /* nodes that take part in the motion */
+    bool names_node;
+} FigureInput;
+
+/* Completes the input for the moment of its model. */
+void figure_input_prepare(FigureInput *input);
+/* Up to six shards have a hue each; beyond that, those in trouble and those of named nodes. */
+ShardPalette figure_palette(const FigureInput *input, ThemeName theme);
+
+typedef struct FigureText {
+    char chars[OBJECT_TEXT_SIZE];
+} FigureText;
+
+FigureText figure_text(TraceText text); /* cut between two characters if it is too long */
+/* Value number `index` of an option, such as "key"; false if there are fewer. */
+bool figure_option(const FigureInput *input, const char *name, uint32_t index, TraceText *value);
+/* Whether an option, such as "show" or "hide", lists this word. */
+bool figure_lists(const FigureInput *input, const char *name, const char *word);
+/* The first value of an option as a number of at most `most`; false if there is none. */
+bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number);
+
+/* Whether the figure draws this host. If it names no nodes it draws all, and if it names nothing,
+ * all clients too. */
+bool figure_has_actor(const FigureInput *input, HostId host);
+/* Writes at most `most` actors in the script's order; returns how many were written. */
+uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
+bool figure_is_client(const FigureInput *input, HostId host);
+
+/* A node is in focus if the sentence names it, names no node at all, or the motion involves it. */
+bool figure_in_focus(const FigureInput *input, HostId host);
+/* Whether the sentence has this word in `backticks`, alone or in a command. */
+bool figure_names(const FigureInput *input, const char *word);
+
+/* The records of a TraceType after record `after`, up to the moment that is drawn. */
+Records figure_records(const FigureInput *input, int type, uint64_t after);
+/* False for a record of a lesson's backstage. */
+bool figure_shows_record(const FigureInput *input, uint64_t seq);
+NodeLook figure_node_look(const Model *model, HostId host);
+ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE: the operator */
+
+/* What a record means for the motion of a figure. */
+typedef enum Cue {
+    CUE_NONE,
+    CUE_MESSAGE,   /* gets a step of its own */
+    CUE_CHANGE,    /* joins a step of the same virtual instant */
+    CUE_CONCURRENT /* joins a step that a record of its type has begun just before */
+} Cue;
+
+/* The cues that most figures have: requests and replies of actors and of the operator, changes of
+ * their keys, processes and roles, and network faults. */
+Cue figure_usual_cue(const FigureInput *input, const TraceRecord *record);
+
+#endif

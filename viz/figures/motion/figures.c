@@ -1,0 +1,39 @@
+/* figures.c -- see figures.h. */
+#include "viz/figures/motion/figures.h"
+
+#include "viz/figures/chart/figure.h"
+#include "viz/figures/cluster/figure.h"
+#include "viz/figures/election/figure.h"
+#include "viz/figures/gossip/figure.h"
+#include "viz/figures/migration/figure.h"
+#include "viz/figures/queue/figure.h"
+#include "viz/figures/sequence/figure.h"
+#include "viz/figures/slots/figure.h"
+
+static const struct {
+    void (*draw)(Diagram *diagram, const FigureInput *input);
+    Cue (*cue)(const FigureInput *input, const TraceRecord *record);
+} figures[FIGURE_COUNT] = {
+    [FIGURE_CLUSTER] = {cluster_figure_draw, cluster_figure_cue},
+    [FIGURE_SLOTS] = {slots_figure_draw, slots_figure_cue},
+    [FIGURE_MIGRATION] = {migration_figure_draw, migration_figure_cue},
+    [FIGURE_SEQUENCE] = {sequence_figure_draw, sequence_figure_cue},
+    [FIGURE_GOSSIP] = {gossip_figure_draw, gossip_figure_cue},
+    [FIGURE_ELECTION] = {election_figure_draw, election_figure_cue},
+    [FIGURE_QUEUE] = {queue_figure_draw, queue_figure_cue},
+    [FIGURE_CHART] = {chart_figure_draw, chart_figure_cue},
+};
+
+void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metrics, ThemeName theme)
+{
+    figure_input_prepare(input);
+    ShardPalette palette = figure_palette(input, theme);
+    diagram_begin(diagram, metrics, &palette);
+    figures[input->kind].draw(diagram, input);
+    diagram_finish(diagram);
+}
+
+Cue figure_cue(const FigureInput *input, const TraceRecord *record)
+{
+    return figures[input->kind].cue(input, record);
+}

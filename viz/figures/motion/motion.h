@@ -1,0 +1,52 @@
+/* motion.h -- the motion of a beat: how its virtual time is spread over a few seconds.
+ *
+ * A motion is a sequence of steps. In a transition, virtual time stands still and one still turns
+ * into the next. In a wait, virtual time passes evenly and each frame is a new still. A frame
+ * depends only on the trace, the beat and the elapsed time. */
+#ifndef MOTION_MOTION_H
+#define MOTION_MOTION_H
+
+#include "viz/figures/input/input.h"
+
+#define MOTION_MS_MAX 4000u
+
+/* What the figures of a lesson are drawn from. Drawing moves the model. */
+typedef struct MotionSource {
+    Model *model;
+    const RunIndex *index;
+    const Beats *beats;
+    const TextMetrics *metrics;
+    ThemeName theme;
+} MotionSource;
+
+/* A beat as it is shown: a question is open first, and then plays its motion. */
+typedef struct Shot {
+    uint32_t beat;
+    bool is_open;
+} Shot;
+
+typedef struct MotionStep {
+    bool is_wait;
+    Moment from, to;
+    uint32_t ms;
+} MotionStep;
+
+typedef struct Motion {
+    Shot shot;
+    ARRAY_OF(MotionStep) steps; /* the first leads from the previous shot to this one */
+    uint32_t ms;                /* of all steps */
+    Diagram from, to;           /* the stills of step `cached` */
+    uint32_t cached;
+} Motion;
+
+/* Replaces the diagram with the still of a shot at a moment of its beat. */
+void motion_still(Diagram *diagram, const MotionSource *source, Shot shot, Moment moment);
+
+/* Plans the steps. Plan again when the source's theme or metrics change. */
+void motion_plan(Motion *motion, const MotionSource *source, Shot shot);
+/* Appends the frame after `elapsed` ms, and leaves the model at its moment. From motion->ms on,
+ * motion->to is the final still. */
+void motion_draw(DrawList *list, Motion *motion, const MotionSource *source, uint32_t elapsed);
+void motion_deinit(Motion *motion);
+
+#endif

@@ -1,0 +1,10 @@
+/* figure.h -- the slots figure (docs/internals/figures.md). */
+#ifndef SLOTS_FIGURE_H
+#define SLOTS_FIGURE_H
+
+#include "viz/figures/input/input.h"
+
+void slots_figure_draw(Diagram *diagram, const FigureInput *input);
+Cue slots_figure_cue(const FigureInput *input, const TraceRecord *record);
+
+#endif

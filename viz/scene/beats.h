@@ -1,0 +1,38 @@
+/* beats.h -- the beats of a lesson, as its trace records them (docs/reference/lua.md#lessons). */
+#ifndef SCENE_BEATS_H
+#define SCENE_BEATS_H
+
+#include "viz/scene/record_lists.h"
+
+/* A point of a run: after a record, and at its time or later. */
+typedef struct Moment {
+    uint64_t seq;
+    SimTime time;
+} Moment;
+
+typedef enum BeatKind {
+    BEAT_SENTENCE, /* begins at a SAY */
+    BEAT_QUESTION, /* at a PREDICT */
+    BEAT_VERDICT   /* at the OUTCOME of a question that an earlier beat has asked */
+} BeatKind;
+
+typedef struct Beat {
+    BeatKind kind;
+    Moment begin, end; /* of its motion */
+    uint64_t figure;   /* the FIGURE record in force; 0: none */
+    uint64_t messages; /* it shows the messages after this record */
+    uint64_t question; /* the PREDICT record; 0 for a sentence */
+    uint64_t outcome;  /* the OUTCOME record, if the verdict belongs to this beat; else 0 */
+} Beat;
+
+typedef ARRAY_OF(Beat) Beats;
+
+/* Replaces *beats with those whose motion has ended. `last` is the end of the script, or NULL
+ * while it runs. */
+void beats_read(Beats *beats, const RecordLists *records, const Moment *last);
+/* The index of the last beat that begins at or before a record; 0 if there is none. */
+uint32_t beats_find(const Beats *beats, uint64_t seq);
+/* Whether a record belongs to the motion of a beat, and not to the backstage. */
+bool beats_show(const Beats *beats, uint64_t seq);
+
+#endif

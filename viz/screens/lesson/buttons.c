@@ -1,0 +1,59 @@
+/* buttons.c -- buttons and key caps; see parts.h. */
+#include "viz/screens/lesson/parts.h"
+
+#include "viz/ui/rect.h"
+
+#define PADDING 30.0f
+#define CHEVRON 20.0f
+
+static const TextStyle label_style = {
+    .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 520};
+
+float button_width(const LessonScreen *screen, const char *label, LessonAction action)
+{
+    return diagram_text_width(&screen->page, label_style, label) + 2 * PADDING +
+           (action == LESSON_NEXT ? CHEVRON : 0);
+}
+
+static void draw_chevron(Diagram *page, Point at, float direction, Color color)
+{
+    Point points[] = {{at.x - 4 * direction, at.y - 8},
+                      {at.x + 4 * direction, at.y},
+                      {at.x - 4 * direction, at.y + 8}};
+    draw_polyline(&page->list, points, ARRAY_LENGTH(points), stroke_round(color, 3));
+}
+
+void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
+                 LessonAction action)
+{
+    Diagram *page = &screen->page;
+    const Theme *colors = &page->colors;
+    TextStyle style = label_style;
+    style.color = kind == BUTTON_FILLED ? colors->ink : colors->text;
+    style.on = kind == BUTTON_FILLED ? colors->text : colors->stage;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
+    draw_rect(&page->list, rect, rect.h / 2, style.on,
+              kind == BUTTON_FILLED ? STROKE_NONE : stroke_solid(colors->text3, 2));
+    Point center = rect_center(rect);
+    if (action == LESSON_BACK) draw_chevron(page, center, -1, colors->text2);
+    if (action == LESSON_NEXT) {
+        float half = diagram_text_width(page, style, label) / 2;
+        draw_chevron(page, (Point){center.x + half + 6, center.y}, 1, style.color);
+        center.x -= CHEVRON / 2;
+    }
+    diagram_text(page, center, style, label);
+    hit_add(&screen->hits, rect, action, 0);
+}
+
+void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on)
+{
+    Diagram *page = &screen->page;
+    TextStyle style = {.size = 18,
+                       .weight = WEIGHT_SEMIBOLD,
+                       .align = ALIGN_CENTER,
+                       .color = page->colors.text3,
+                       .on = on};
+    draw_rect(&page->list, (Rect){center.x - 14, center.y - 14, 28, 28}, 6, COLOR_NONE,
+              stroke_solid(style.color, 1.5f));
+    diagram_text(page, center, style, key);
+}

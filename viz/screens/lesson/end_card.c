@@ -1,0 +1,252 @@
+/* end_card.c -- after the last beat: the takeaways, the predictions, and where to go next. */
+#include "viz/screens/lesson/parts.h"
+
+#include "sim/trace/picture.h"
+#include "sim/trace/record.h"
+#include "viz/draw/transform.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define CARDS       ((Rect){MARGIN, 210, CONTENT_WIDTH, 376})
+#define CARDS_MAX   3u
+#define CARD_INSET  28.0f
+#define OBJECTS_MAX 6u
+#define OBJECT_GAP  18.0f
+#define BUTTONS_TOP 630.0f
+#define MARKS_MAX   8u
+
+/* --- a takeaway --- */
+
+static bool is_row(const PictureRow *row, const char *name)
+{
+    return row->count >= 2 && strcmp(figure_text(row->cells[0]).chars, name) == 0;
+}
+
+/* The last object of a still with this name, or else the last whose text has it as its first word. */
+static const DiagramObject *find_named(const Diagram *still, const char *name)
+{
+    const DiagramObject *found = NULL;
+    size_t size = strlen(name);
+    for (uint32_t i = still->objects.count; i-- > 0;) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (strncmp(object->name, name, size) != 0) continue;
+        if (object->kind == OBJECT_KEY && object->state == KEY_ABSENT) continue;
+        if (object->name[size] == '\0') return object;
+        if (object->name[size] == ' ' && !found) found = object;
+    }
+    return found;
+}
+
+/* Draws the object of a row into `parts`, anywhere. A word that the still lacks becomes a key. */
+static void add_part(Diagram *parts, const Diagram *still, const Model *model,
+                     const PictureRow *row)
+{
+    FigureText word = figure_text(row->cells[1]);
+    HostId host = (HostId)picture_number(row, 1, HOSTS_MAX - 1);
+    bool is_actor = is_row(row, "actor");
+    if (is_actor ? host >= model->hosts.count : !is_row(row, "object")) return;
+    if (is_actor && model->state.hosts.items[host].status != PROCESS_NEVER) {
+        diagram_node(parts, figure_node_look(model, host), (Point){0, 0}, NODE_SIZE);
+        return;
+    }
+    const DiagramObject *object =
+        is_actor ? diagram_find(still, OBJECT_CLIENT, host, NULL) : find_named(still, word.chars);
+    if (object) {
+        diagram_object(parts, object->kind, object->host, object->name)->bounds = object->bounds;
+        draw_copy(&parts->list, &still->list, object->first, object->count, TRANSFORM_NONE, 1);
+    } else if (is_actor) {
+        ClientLook look = figure_client_look(model, host);
+        diagram_client(parts, look, (Rect){0, 0, diagram_client_width(parts, look), CLIENT_HEIGHT});
+    } else {
+        KeyLook look = {.host = HOST_NONE, .name = word.chars};
+        diagram_key(parts, look, (Rect){0, 0, diagram_key_width(parts, look), KEY_HEIGHT});
+    }
+}
+
+/* Sets the parts in centred rows, smaller if the room demands it. */
+static void place_parts(Diagram *page, const Diagram *parts, Rect room)
+{
+    const DiagramObject *objects = parts->objects.items;
+    uint32_t count = parts->objects.count < OBJECTS_MAX ? parts->objects.count : OBJECTS_MAX;
+    Point places[OBJECTS_MAX];
+    Rect all = {0, 0, room.w, -OBJECT_GAP};
+    for (uint32_t first = 0, end; first < count; first = end) {
+        float width = -OBJECT_GAP, height = 0;
+        for (end = first; end < count; end++) {
+            if (end > first && width + OBJECT_GAP + objects[end].bounds.w > room.w) break;
+            width += OBJECT_GAP + objects[end].bounds.w;
+            height = fmaxf(height, objects[end].bounds.h);
+        }
+        float x = -width / 2;
+        for (uint32_t i = first; i < end; i++) {
+            places[i] = (Point){x, all.h + OBJECT_GAP + (height - objects[i].bounds.h) / 2};
+            x += objects[i].bounds.w + OBJECT_GAP;
+        }
+        all.w = fmaxf(all.w, width);
+        all.h += OBJECT_GAP + height;
+    }
+    all.x = -all.w / 2;
+    Transform fit = transform_fit(all, room);
+    for (uint32_t i = 0; i < count; i++) {
+        Point shift = {places[i].x - objects[i].bounds.x, places[i].y - objects[i].bounds.y};
+        diagram_object(page, objects[i].kind, objects[i].host, objects[i].name);
+        draw_copy(&page->list, &parts->list, objects[i].first, objects[i].count,
+                  (Transform){fit.scale, transform_point(fit, shift)}, 1);
+    }
+}
+
+static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card)
+{
+    Diagram *page = &screen->page, still = {0}, parts = {0};
+    uint32_t beat = beats_find(&screen->beats, record->seq);
+    motion_still(&still, &screen->source, (Shot){beat, false}, screen->beats.items[beat].end);
+    diagram_begin(&parts, page->metrics, &still.palette);
+    parts.background = page->colors.panel;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
+    draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
+    Point at = {card.x + CARD_INSET, card.y + 224};
+    PictureRow row;
+    for (uint32_t i = 0; picture_row(record->u.TAKEAWAY.rows, i, &row); i++) {
+        bool is_title = is_row(&row, "title");
+        if (!is_title && !is_row(&row, "text")) {
+            add_part(&parts, &still, screen->source.model, &row);
+            continue;
+        }
+        Prose prose = {is_title ? 26 : 22, is_title ? 36 : 32, card.w - 2 * CARD_INSET,
+                       is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
+                       is_title ? page->colors.text : page->colors.text2};
+        prose_draw(screen, prose, at, row.cells[1]);
+        at.y += (float)prose_lines(screen, prose, row.cells[1]) * prose.line + 2;
+    }
+    diagram_finish(&parts);
+    place_parts(page, &parts, (Rect){card.x + 20, card.y + 24, card.w - 40, 184});
+    diagram_deinit(&still);
+    diagram_deinit(&parts);
+}
+
+/* --- the card --- */
+
+static Records all_of(const LessonScreen *screen, TraceType type)
+{
+    return records_between(&screen->source.index->records, (int)type, 0, UINT64_MAX);
+}
+
+static void draw_score(LessonScreen *screen)
+{
+    Diagram *page = &screen->page;
+    Records questions = all_of(screen, TRACE_PREDICT);
+    uint32_t answered = 0, correct = 0;
+    bool marks[MARKS_MAX];
+    for (uint32_t i = 0; i < questions.count; i++) {
+        int choice = lesson_prediction(screen, questions.seqs[i]).choice;
+        if (choice <= 0) continue;
+        bool is_correct = choice == lesson_question(screen, questions.seqs[i]).answer;
+        if (answered < MARKS_MAX) marks[answered] = is_correct;
+        answered++;
+        correct += is_correct;
+    }
+    if (answered == 0) return;
+    uint32_t shown = answered <= MARKS_MAX ? answered : 0;
+    float right = MARGIN + CONTENT_WIDTH, left = right - 37 * (float)shown;
+    diagram_label(
+        page, (Point){right, 120},
+        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = page->colors.text3},
+        "Your predictions");
+    diagram_label(page, (Point){left - 6, 156},
+                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%u of %u",
+                  correct, answered);
+    for (uint32_t i = 0; i < shown; i++) {
+        Point center = {left + 22 + 37 * (float)i, 156};
+        if (marks[i]) {
+            symbol_success(page, center, 15);
+            continue;
+        }
+        draw_disc(&page->list, center, 14, COLOR_NONE, stroke_solid(page->colors.text3, 2));
+        symbol_cross(page, center, 5.5f, page->colors.text3, 2.5f);
+    }
+}
+
+static void draw_paragraphs(LessonScreen *screen, const Text *text)
+{
+    Prose prose = {26, 38, CARDS.w, FONT_SANS_MEDIUM, screen->page.colors.text};
+    TraceText all = {text_chars(text), text->size};
+    if ((float)prose_lines(screen, prose, all) * prose.line > CARDS.h)
+        prose = (Prose){TEXT_SIZE_SMALL, 28, prose.width, prose.face, prose.color};
+    prose_draw(screen, prose, (Point){CARDS.x, CARDS.y}, all);
+}
+
+static void draw_body(LessonScreen *screen)
+{
+    Records exercises = all_of(screen, TRACE_EXERCISE), takeaways = all_of(screen, TRACE_TAKEAWAY);
+    TraceRecord record;
+    Text text = {0};
+    if (screen->failure) {
+        for (const char *at = screen->failure; *at; at++)
+            text_append(&text, strchr("*`\\", *at) ? "\\%c" : "%c", *at);
+    } else if (screen->shows_exercises) {
+        while (records_take_first(&exercises, &record)) {
+            const TraceEXERCISE *exercise = &record.u.EXERCISE;
+            text_append(
+                &text, "%.*s\n\nTo check your answer, run the lesson with `--set %.*s=ANSWER`.\n\n",
+                (int)exercise->question.size, exercise->question.chars, (int)exercise->name.size,
+                exercise->name.chars);
+        }
+    } else if (screen->beats.count > 0) {
+        for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
+            draw_takeaway(screen, &record, rect_column(CARDS, i, CARDS_MAX, 24));
+    }
+    if (text.size > 0) draw_paragraphs(screen, &text);
+    text_deinit(&text);
+}
+
+static void add_button(LessonScreen *screen, float *x, const char *label, LessonAction action)
+{
+    float width = button_width(screen, label, action);
+    button_draw(screen, (Rect){*x, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_OUTLINED, label,
+                action);
+    *x += width + 12;
+}
+
+static void draw_buttons(LessonScreen *screen)
+{
+    const CoursePlace *course = &screen->course;
+    float x = MARGIN + BUTTON_HEIGHT + 12;
+    button_draw(screen, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED,
+                "", LESSON_BACK);
+    if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
+    add_button(screen, &x, "Play with this cluster", LESSON_DASHBOARD);
+    if (all_of(screen, TRACE_EXERCISE).count > 0)
+        add_button(screen, &x, screen->shows_exercises ? "Summary" : "Exercise", LESSON_EXERCISES);
+    if (course->next_title[0] == '\0') return;
+    char label[sizeof(course->next_title) + 16];
+    snprintf(label, sizeof(label), "Next lesson: %s", course->next_title);
+    float right = MARGIN + CONTENT_WIDTH;
+    if (x + button_width(screen, label, LESSON_NEXT) > right)
+        snprintf(label, sizeof(label), "Next lesson");
+    float width = button_width(screen, label, LESSON_NEXT);
+    button_draw(screen, (Rect){right - width, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_FILLED,
+                label, LESSON_NEXT);
+}
+
+void end_card_draw(LessonScreen *screen)
+{
+    Diagram *page = &screen->page;
+    TextStyle lead = {.color = screen->failure ? page->colors.danger_text : page->colors.text2};
+    Point at = {MARGIN, 106};
+    if (screen->failure) diagram_label(page, at, lead, "The script has stopped with an error");
+    else if (screen->course.number > 0)
+        diagram_label(page, at, lead, "End of lesson %u", screen->course.number);
+    else diagram_label(page, at, lead, "End of the lesson");
+    diagram_label(page, (Point){MARGIN, 152},
+                  (TextStyle){.size = 48, .weight = WEIGHT_BOLD, .width = 900}, "%s",
+                  header_title(screen).chars);
+    draw_score(screen);
+    draw_body(screen);
+    draw_buttons(screen);
+    if (screen->beats.count == 0) return;
+    Moment end = screen->beats.items[screen->beats.count - 1].end;
+    model_seek_moment(screen->source.model, end.seq, end.time);
+}

@@ -1,0 +1,110 @@
+/* header.c -- progress, title, clock, and the key for the dashboard; see parts.h. */
+#include "viz/screens/lesson/parts.h"
+
+#include "sim/base/duration.h"
+#include "sim/trace/record.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define MIDDLE      40.0f
+#define CLOCK_RIGHT 1062.0f
+#define TITLE_WIDTH 560.0f
+
+FigureText header_title(const LessonScreen *screen)
+{
+    TraceRecord record;
+    Records titles = records_between(&screen->source.index->records, TRACE_TITLE, 0, UINT64_MAX);
+    if (records_take_first(&titles, &record)) return figure_text(record.u.TITLE.text);
+    return figure_text(trace_text(screen->file_name));
+}
+
+static void draw_progress(LessonScreen *screen)
+{
+    Diagram *page = &screen->page;
+    uint32_t count = screen->beats.count;
+    if (!screen->is_complete && screen->beat_estimate > count) count = screen->beat_estimate;
+    count++; /* the end card */
+    float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "progress");
+    for (uint32_t i = 0; i < count; i++) {
+        Rect rect = {MARGIN + (float)i * width, 10, width - gap, 4};
+        Color color = i < screen->beat    ? page->colors.text3
+                      : i == screen->beat ? page->colors.text
+                                          : page->colors.line;
+        draw_rect(&page->list, rect, 2, color, STROKE_NONE);
+        hit_add(&screen->hits, (Rect){rect.x, 0, width, 24}, LESSON_GO_TO, i);
+    }
+}
+
+/* Two significant digits. */
+static uint64_t rounded(uint64_t number)
+{
+    uint64_t unit = 1;
+    while (number / unit >= 100) unit *= 10;
+    return (number + unit / 2) / unit * unit;
+}
+
+/* A long beat shows how much time has passed in it; a short one how much it is slowed down. */
+static void describe_time(const LessonScreen *screen, char *text, size_t size)
+{
+    const Beat *beat = &screen->beats.items[screen->beat];
+    const Motion *motion = &screen->motion;
+    SimSpan span = beat->end.time - beat->begin.time;
+    SimSpan passed = screen->source.model->time - beat->begin.time;
+    SimSpan shown = (SimSpan)(motion->ms - motion->steps.items[0].ms) * SIM_MS;
+    if (motion->shot.is_open || span == 0 || shown == 0) return;
+    if (span >= 2 * SIM_SEC && passed >= 60 * SIM_SEC)
+        snprintf(text, size, "%s later", duration_text(passed, DURATION_ELAPSED).chars);
+    else if (span >= 2 * SIM_SEC) snprintf(text, size, "%.1f s later", (double)passed / 1e9);
+    else if (shown >= 10 * span && screen->elapsed < motion->ms)
+        snprintf(text, size, "slow motion, 1/%s", count_text(rounded(shown / span)).chars);
+}
+
+/* A failed expectation means that the sentences may no longer be true. */
+static bool draw_failure(LessonScreen *screen)
+{
+    TraceRecord record;
+    Records checks = records_between(&screen->source.index->records, TRACE_EXPECT, 0,
+                                     screen->source.model->state.seq);
+    if (screen->source.model->state.expect_failed == 0) return false;
+    while (records_take_first(&checks, &record)) {
+        if (record.u.EXPECT.held) continue;
+        TextStyle style = {.size = TEXT_SIZE_SMALL,
+                           .align = ALIGN_RIGHT,
+                           .color = screen->page.colors.danger_text,
+                           .width = CLOCK_RIGHT - TITLE_WIDTH - 2 * MARGIN};
+        diagram_label(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, "Check failed: %s",
+                      figure_text(record.u.EXPECT.text).chars);
+        break;
+    }
+    return true;
+}
+
+void header_draw(LessonScreen *screen)
+{
+    Diagram *page = &screen->page;
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .color = page->colors.text2, .width = TITLE_WIDTH};
+    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
+    Point at = {MARGIN, MIDDLE};
+    char text[64] = "";
+    draw_progress(screen);
+    if (screen->course.number > 0) {
+        TextStyle bold = style;
+        bold.weight = WEIGHT_BOLD;
+        snprintf(text, sizeof(text), "%" PRIu32, screen->course.number);
+        diagram_text(page, at, bold, text);
+        at.x += diagram_text_width(page, bold, text) + 12;
+    }
+    diagram_text(page, at, style, header_title(screen).chars);
+
+    text[0] = '\0';
+    if (has_beat) describe_time(screen, text, sizeof(text));
+    style.align = ALIGN_RIGHT;
+    if (!draw_failure(screen)) diagram_text(page, (Point){CLOCK_RIGHT, MIDDLE}, style, text);
+    style.color = page->colors.text3;
+    keycap_draw(screen, (Point){1108, MIDDLE}, "V", COLOR_NONE);
+    diagram_text(page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Dashboard");
+    hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
+}

@@ -1,0 +1,44 @@
+/* parts.h -- the parts of the lesson screen. Each draws into screen->page, in px of the grid. */
+#ifndef LESSON_PARTS_H
+#define LESSON_PARTS_H
+
+#include "viz/screens/lesson/screen.h"
+
+#define MARGIN        40.0f
+#define CONTENT_WIDTH 1200.0f
+#define BUTTON_HEIGHT 52.0f
+
+/* text.c */
+typedef struct Prose {
+    float size, line; /* of the type, and from one line to the next */
+    float width;
+    FontFace face;
+    Color color;
+} Prose;
+
+/* Text with markup, in which the names of nodes become glyphs. */
+uint32_t prose_lines(LessonScreen *screen, Prose prose, TraceText text);
+float prose_width(LessonScreen *screen, Prose prose, TraceText text); /* of its widest line */
+void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text);
+
+/* buttons.c */
+typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED } ButtonKind;
+
+float button_width(const LessonScreen *screen, const char *label, LessonAction action);
+/* LESSON_NEXT adds a chevron to the label, and LESSON_BACK is only a chevron. */
+void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
+                 LessonAction action);
+void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on);
+
+/* header.c */
+void header_draw(LessonScreen *screen);
+FigureText header_title(const LessonScreen *screen);
+
+/* question.c: returns the top of what it has drawn. */
+float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended);
+
+/* end_card.c, key_help.c */
+void end_card_draw(LessonScreen *screen);
+void key_help_draw(LessonScreen *screen);
+
+#endif

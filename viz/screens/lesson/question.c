@@ -1,0 +1,235 @@
+/* question.c -- a prediction: its premise, its choices, the hands for each, and the verdict. */
+#include "viz/screens/lesson/parts.h"
+
+#include "sim/trace/record.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define CHOICE_HEIGHT 56.0f
+#define CHOICE_GAP    12.0f
+#define CHOICE_INDENT 56.0f /* from its left edge to the text */
+#define CHOICES_WIDTH 1060.0f
+#define CHOICES_TOP   646.0f /* of the last row */
+
+/* --- reading --- */
+
+static uint32_t split_lines(TraceText text, TraceText lines[CHOICES_MAX])
+{
+    uint32_t count = 0;
+    while (count < CHOICES_MAX && text.size > 0) {
+        const char *end = memchr(text.chars, '\n', text.size);
+        uint32_t size = end ? (uint32_t)(end - text.chars) : text.size, used = size + (end != NULL);
+        lines[count++] = (TraceText){text.chars, size};
+        text = (TraceText){text.chars + used, text.size - used};
+    }
+    return count;
+}
+
+LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq)
+{
+    const RecordLists *lists = &screen->source.index->records;
+    TraceRecord record;
+    trace_get(lists->trace, seq, &record);
+    LessonQuestion question = {.text = record.u.PREDICT.question};
+    question.count = split_lines(record.u.PREDICT.choices, question.choices);
+    Records reasons = records_between(lists, TRACE_REASONS, seq, UINT64_MAX);
+    if (records_take_first(&reasons, &record) && record.u.REASONS.question == seq)
+        split_lines(record.u.REASONS.reasons, question.reasons);
+    Records outcomes = records_between(lists, TRACE_OUTCOME, seq, UINT64_MAX);
+    while (records_take_first(&outcomes, &record)) {
+        const TraceOUTCOME *outcome = &record.u.OUTCOME;
+        if (outcome->question == seq && outcome->known && outcome->answer <= question.count)
+            question.answer = outcome->answer;
+    }
+    return question;
+}
+
+Prediction lesson_prediction(const LessonScreen *screen, uint64_t question)
+{
+    for (uint32_t i = 0; i < screen->predictions.count; i++) {
+        if (screen->predictions.items[i].question == question) return screen->predictions.items[i];
+    }
+    return (Prediction){.question = question};
+}
+
+/* --- choices --- */
+
+typedef struct Card {
+    LessonScreen *screen;
+    LessonQuestion question;
+    Prediction prediction;
+    bool is_open, has_verdict;
+} Card;
+
+static Prose choice_prose(const Card *card, float width)
+{
+    return (Prose){24, 30, width, FONT_SANS_MEDIUM, card->screen->page.colors.text};
+}
+
+/* The width at which a choice takes one line. */
+static float choice_width(const Card *card, uint32_t index)
+{
+    return ceilf(prose_width(card->screen, choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20),
+                             card->question.choices[index])) +
+           CHOICE_INDENT + 20;
+}
+
+/* Fills rows from the left, and shares what remains of each. Returns the top of the first row. */
+static float place_choices(const Card *card, Rect rects[CHOICES_MAX])
+{
+    uint32_t count = card->question.count;
+    float y = 0;
+    for (uint32_t first = 0, end; first < count; first = end) {
+        float used = -CHOICE_GAP, x = MARGIN;
+        for (end = first; end < count; end++) {
+            rects[end].w = choice_width(card, end);
+            if (end > first && used + CHOICE_GAP + rects[end].w > CHOICES_WIDTH) break;
+            used += CHOICE_GAP + rects[end].w;
+        }
+        Prose prose = choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20);
+        uint32_t lines = prose_lines(card->screen, prose, card->question.choices[first]);
+        float height = CHOICE_HEIGHT + prose.line * fmaxf((float)lines - 1, 0);
+        for (uint32_t i = first; i < end; i++) {
+            float width = floorf(rects[i].w + (CHOICES_WIDTH - used) / (float)(end - first));
+            rects[i] = (Rect){x, y, width, height};
+            x += width + CHOICE_GAP;
+        }
+        y += height + CHOICE_GAP;
+    }
+    float top = CHOICES_TOP + CHOICE_HEIGHT + CHOICE_GAP - y;
+    for (uint32_t i = 0; i < count; i++) rects[i].y += top;
+    return top;
+}
+
+/* A note on the lower edge of a choice. */
+static void draw_note(Diagram *page, Rect choice, Color color, const char *text)
+{
+    TextStyle style = {.size = 18, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
+    Point at = {rect_right(choice) - 18, rect_bottom(choice) + 2};
+    float width = diagram_text_width(page, style, text);
+    draw_rect(&page->list, (Rect){at.x - width - 8, at.y - 11, width + 16, 22}, 6,
+              page->colors.stage, STROKE_NONE);
+    diagram_text(page, at, style, text);
+}
+
+static void draw_hands(const Card *card, uint32_t index, Rect rect)
+{
+    Diagram *page = &card->screen->page;
+    uint32_t hands = card->prediction.hands[index], most = 1;
+    char text[32];
+    for (uint32_t i = 0; i < card->question.count; i++) {
+        if (card->prediction.hands[i] > most) most = card->prediction.hands[i];
+    }
+    draw_rect(&page->list,
+              (Rect){rect.x + 10, rect.y + 4, (rect.w - 20) * (float)hands / (float)most, 5}, 2,
+              page->colors.text3, STROKE_NONE);
+    if (card->screen->hands_at == index + 1) snprintf(text, sizeof(text), "hands: %u_", hands);
+    else snprintf(text, sizeof(text), "%u hand%s", hands, hands == 1 ? "" : "s");
+    draw_note(page, rect, page->colors.text, text);
+}
+
+static void draw_choice(const Card *card, uint32_t index, Rect rect)
+{
+    LessonScreen *screen = card->screen;
+    Diagram *page = &screen->page;
+    const Theme *colors = &page->colors;
+    int number = (int)index + 1;
+    bool is_chosen = card->prediction.choice == number;
+    bool is_right = card->has_verdict && card->question.answer == number;
+    bool is_wrong = card->has_verdict && is_chosen && !is_right;
+    bool is_marked = is_chosen || screen->hands_at == index + 1;
+    Color fill = is_right ? colors->text : card->is_open ? colors->raised : colors->stage;
+    Color edge = is_wrong                ? colors->danger_text
+                 : is_marked || is_right ? colors->text
+                                         : colors->ghost;
+    Point symbol = {rect.x + 30, rect.y + CHOICE_HEIGHT / 2};
+    char digit[] = {(char)('0' + number), '\0'};
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, digit)->state = is_right;
+    draw_rect(&page->list, rect, 12, fill, stroke_solid(edge, is_marked ? 3 : 2));
+    if (is_right) symbol_tick(page, symbol, 9, colors->ink, 3);
+    else if (is_wrong) symbol_cross(page, symbol, 8, colors->danger_text, 3);
+    else keycap_draw(screen, symbol, digit, fill);
+
+    Prose prose = choice_prose(card, rect.w - CHOICE_INDENT - 12);
+    prose.color = is_right                     ? colors->ink
+                  : card->is_open || is_chosen ? colors->text
+                                               : colors->text2;
+    prose_draw(screen, prose, (Point){rect.x + CHOICE_INDENT, symbol.y - prose.line / 2},
+               card->question.choices[index]);
+    if (card->prediction.has_hands) draw_hands(card, index, rect);
+    else if (is_chosen)
+        draw_note(page, rect, is_wrong ? colors->danger_text : colors->text, "your answer");
+    if (card->is_open) hit_add(&screen->hits, rect, LESSON_CHOOSE, number);
+}
+
+/* --- text --- */
+
+static void write_verdict(const Card *card, Text *text)
+{
+    int choice = card->prediction.choice, answer = card->question.answer;
+    if (choice > (int)card->question.count) choice = CHOICE_SKIPPED;
+    if (answer == 0) text_append(text, "**None of these happened in this run.**");
+    else if (choice > 0) text_append(text, choice == answer ? "**Correct.** " : "**Not quite.** ");
+    if (answer == 0) return;
+    TraceText reason = card->question.reasons[(choice > 0 ? choice : answer) - 1];
+    if (reason.size > 0) text_append_bytes(text, reason.chars, reason.size);
+    else if (choice != answer) text_append(text, "The answer is number %d.", answer);
+}
+
+/* The sentence of the previous beat. */
+static TraceText premise_of(const LessonScreen *screen)
+{
+    TraceRecord record;
+    const Beat *before = screen->beat > 0 ? &screen->beats.items[screen->beat - 1] : NULL;
+    if (!before || before->kind != BEAT_SENTENCE) return (TraceText){"", 0};
+    trace_get(screen->source.model->trace, before->begin.seq, &record);
+    return record.u.SAY.text;
+}
+
+/* Draws the main text above `bottom`, and a smaller one above that. A verdict of two lines takes
+ * the place of both. Returns the top. */
+static float draw_texts(const Card *card, TraceText above, TraceText text, float bottom)
+{
+    LessonScreen *screen = card->screen;
+    const Theme *colors = &screen->page.colors;
+    Prose main = {30, 44, CONTENT_WIDTH, card->has_verdict ? FONT_SANS_MEDIUM : FONT_SANS_SEMIBOLD,
+                  colors->text};
+    Prose small = {TEXT_SIZE_LABEL, 32, CONTENT_WIDTH, FONT_SANS_MEDIUM, colors->text2};
+    uint32_t lines = prose_lines(screen, main, text);
+    float top = bottom - (float)lines * main.line;
+    prose_draw(screen, main, (Point){MARGIN, top}, text);
+    if (card->has_verdict && lines > 1) return top;
+    if (prose_lines(screen, small, above) > 1) small.size = TEXT_SIZE_SMALL;
+    top -= (float)prose_lines(screen, small, above) * small.line + 2;
+    prose_draw(screen, small, (Point){MARGIN, top}, above);
+    return top;
+}
+
+float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
+{
+    Card card = {.screen = screen,
+                 .question = lesson_question(screen, beat->question),
+                 .prediction = lesson_prediction(screen, beat->question),
+                 .is_open = lesson_screen_shot(screen).is_open};
+    card.has_verdict =
+        !card.is_open && beat->outcome > 0 && (has_motion_ended || beat->kind == BEAT_VERDICT);
+    Rect rects[CHOICES_MAX] = {{0}};
+    float bottom = place_choices(&card, rects) - 8;
+    for (uint32_t i = 0; i < card.question.count; i++) draw_choice(&card, i, rects[i]);
+    button_draw(screen, (Rect){1120, CHOICES_TOP + 2, 120, BUTTON_HEIGHT},
+                !card.is_open && has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED,
+                card.is_open ? "Skip" : "Next", LESSON_NEXT);
+
+    Text text = {0};
+    TraceText above = card.question.text;
+    if (card.has_verdict) write_verdict(&card, &text);
+    else if (!card.is_open && has_motion_ended) text_append(&text, "Let's find out.");
+    else above = premise_of(screen);
+    TraceText main = text.size > 0 ? (TraceText){text.chars, text.size} : card.question.text;
+    float top = draw_texts(&card, above, main, bottom);
+    text_deinit(&text);
+    return top;
+}

@@ -1,0 +1,83 @@
+/* screen.h -- lesson mode: one figure, one sentence, and the reader sets the pace.
+ *
+ * The screen is laid out on a grid of 1280 x 720 and scaled to the window
+ * (docs/internals/figures.md). viz/app/lesson.c runs the script and handles the keys. */
+#ifndef LESSON_SCREEN_H
+#define LESSON_SCREEN_H
+
+#include "viz/figures/motion/motion.h"
+#include "viz/ui/hit.h"
+
+#define LESSON_GRID    ((Rect){0, 0, 1280, 720})
+#define CHOICES_MAX    5u
+#define CHOICE_SKIPPED (-1)
+
+/* What the reader has done with a question. */
+typedef struct Prediction {
+    uint64_t question; /* its record */
+    int choice;        /* from 1; 0 while it is open, or CHOICE_SKIPPED */
+    bool has_hands;
+    uint16_t hands[CHOICES_MAX];
+} Prediction;
+
+typedef enum LessonAction {
+    LESSON_NEXT = 1,
+    LESSON_BACK,
+    LESSON_GO_TO,  /* argument: the index of a beat */
+    LESSON_CHOOSE, /* argument: the choice */
+    LESSON_DASHBOARD,
+    LESSON_ALL_LESSONS,
+    LESSON_EXERCISES
+} LessonAction;
+
+/* Where a lesson stands in the course. All zero for a user's own scenario. */
+typedef struct CoursePlace {
+    uint32_t number;
+    char next_title[96]; /* "": it is the last lesson */
+    bool has_list;       /* a list of all lessons can be opened */
+} CoursePlace;
+
+typedef struct LessonScreen {
+    MotionSource source;
+    Beats beats;
+    bool is_complete;       /* the script has ended, and `beats` has all of them */
+    uint32_t beat_estimate; /* until then */
+    const char *failure;    /* why the script has failed; NULL: it has not */
+    const char *file_name;
+    CoursePlace course;
+
+    uint32_t beat;    /* an index; beats.count is the end card */
+    uint32_t elapsed; /* ms of its motion */
+    ARRAY_OF(Prediction) predictions;
+    uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
+    bool is_blank, shows_exercises, shows_keys;
+
+    /* Results of the last frame, in px of the grid unless noted. */
+    Motion motion;
+    bool is_planned; /* false: `motion` must be planned again */
+    Diagram page;    /* everything except the figure */
+    DrawList figure;
+    float figure_scale; /* below 1 when a long text takes some of its room */
+    HitList hits;       /* in px of the window */
+} LessonScreen;
+
+/* Appends the frame for a window of this size. */
+void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height);
+void lesson_screen_deinit(LessonScreen *screen);
+
+Shot lesson_screen_shot(const LessonScreen *screen); /* not at the end card */
+/* How long the present motion is; 0 at the end card. */
+uint32_t lesson_screen_duration(LessonScreen *screen);
+
+/* question.c */
+typedef struct LessonQuestion {
+    TraceText text;
+    uint32_t count;
+    TraceText choices[CHOICES_MAX], reasons[CHOICES_MAX]; /* a reason may be empty */
+    int answer; /* from 1; 0: not known yet, or none of the choices */
+} LessonQuestion;
+
+LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq);
+Prediction lesson_prediction(const LessonScreen *screen, uint64_t question);
+
+#endif

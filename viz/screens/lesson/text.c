@@ -1,0 +1,111 @@
+/* text.c -- the sentences of a lesson; see parts.h. */
+#include "viz/screens/lesson/parts.h"
+
+#include "viz/ui/rich.h"
+
+#include <math.h>
+#include <string.h>
+
+#define GLYPH_TEXT_MIN 28.0f /* in smaller text a name stays a word */
+#define GLYPH_SIZE     1.3f  /* of the text's size */
+#define GLYPH_GAP      2.0f
+
+static bool find_node(const LessonScreen *screen, const char *chars, uint32_t count, NodeLook *look)
+{
+    const Model *model = screen->source.model;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostState *state = &model->state.hosts.items[host];
+        if (state->status == PROCESS_NEVER || strlen(state->name) != count ||
+            memcmp(state->name, chars, count) != 0)
+            continue;
+        *look = figure_node_look(model, (HostId)host);
+        return true;
+    }
+    return false;
+}
+
+static float place_glyph(void *state, const char *chars, uint32_t count, float size,
+                         const Point *at)
+{
+    LessonScreen *screen = state;
+    NodeLook look;
+    if (size < GLYPH_TEXT_MIN || !find_node(screen, chars, count, &look)) return 0;
+    float height = roundf(size * GLYPH_SIZE),
+          width = diagram_node_width(&screen->page, look, height);
+    if (at) {
+        Point center = {at->x + GLYPH_GAP + width / 2, at->y - type_cap_middle(size)};
+        diagram_node(&screen->page, look, center, height);
+        diagram_object(&screen->page, OBJECT_LABEL, HOST_NONE, "");
+    }
+    return width + 2 * GLYPH_GAP;
+}
+
+static Ui ui_of(LessonScreen *screen)
+{
+    return (Ui){
+        .list = &screen->page.list, .metrics = screen->page.metrics, .theme = &screen->page.colors};
+}
+
+static RichStyle style_of(LessonScreen *screen, Prose prose)
+{
+    return (RichStyle){.type = {prose.face, prose.size, prose.line},
+                       .color = prose.color,
+                       .bold_color = prose.color,
+                       .glyph = place_glyph,
+                       .glyph_state = screen};
+}
+
+static uint32_t count_lines(LessonScreen *screen, Prose prose, const Text *text)
+{
+    Ui ui = ui_of(screen);
+    RichStyle style = style_of(screen, prose);
+    return (uint32_t)ceilf(rich_height(&ui, prose.width, &style, text_chars(text)) / prose.line -
+                           0.01f);
+}
+
+/* A text of two lines is broken after a sentence, or else after a clause, if both parts fit. */
+static void break_well(LessonScreen *screen, Prose prose, Text *text)
+{
+    static const char *const endings[] = {".?!", ":;", ","};
+    if (count_lines(screen, prose, text) != 2 || memchr(text->chars, '\n', text->size)) return;
+    for (size_t kind = 0; kind < ARRAY_LENGTH(endings); kind++) {
+        for (uint32_t at = text->size - 1; at > 0; at--) {
+            if (text->chars[at] != ' ' || !strchr(endings[kind], text->chars[at - 1])) continue;
+            text->chars[at] = '\n';
+            if (count_lines(screen, prose, text) == 2) return;
+            text->chars[at] = ' ';
+        }
+    }
+}
+
+uint32_t prose_lines(LessonScreen *screen, Prose prose, TraceText text)
+{
+    Text copy = {0};
+    text_append_bytes(&copy, text.chars, text.size);
+    uint32_t lines = count_lines(screen, prose, &copy);
+    text_deinit(&copy);
+    return lines;
+}
+
+float prose_width(LessonScreen *screen, Prose prose, TraceText text)
+{
+    Text copy = {0};
+    Ui ui = ui_of(screen);
+    RichStyle style = style_of(screen, prose);
+    text_append_bytes(&copy, text.chars, text.size);
+    float width = rich_width(&ui, prose.width, &style, text_chars(&copy));
+    text_deinit(&copy);
+    return width;
+}
+
+void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text)
+{
+    Text copy = {0};
+    Ui ui = ui_of(screen);
+    RichStyle style = style_of(screen, prose);
+    text_append_bytes(&copy, text.chars, text.size);
+    break_well(screen, prose, &copy);
+    diagram_object(&screen->page, OBJECT_LABEL, HOST_NONE, "");
+    rich_draw(&ui, (Rect){top_left.x, top_left.y, prose.width, 0}, &style, text_chars(&copy));
+    text_deinit(&copy);
+}
