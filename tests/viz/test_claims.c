@@ -283,6 +283,9 @@ static void what_lessons_show_is_true(void)
 {
     /* Slots move; an operation goes step by step; two candidates ask in one epoch. */
     static const char *const others[] = {
+        "tests/viz/scenarios/split-brain.lua",
+        "tests/viz/scenarios/slot-migration.lua",
+        "tests/viz/scenarios/interrupted-migration.lua",
         "tests/scenarios/scripts/good/reshard.lua",
         "tests/scenarios/scripts/good/restart_and_scale.lua",
         "tests/scenarios/scripts/narrated/firewall.lua",

@@ -118,13 +118,11 @@ static void operations_in_steps_can_be_read(void)
 /* The same runs by the slot map of a client: before it has one, while it is old, and afterwards. */
 static void the_view_of_a_client_can_be_read(void)
 {
-    static const char *const lessons[] = {"07-smart-clients", "11-split-brain", "13-a-slot-moves",
-                                          "14-a-dead-tool"};
-    for (size_t i = 0; i < ARRAY_LENGTH(lessons); i++) {
-        char path[80];
-        snprintf(path, sizeof(path), "scenarios/lessons/%s.lua", lessons[i]);
-        look_through(path, ARRAY_LENGTH(screens), LENS_CLIENT);
-    }
+    static const char *const paths[] = {
+        "scenarios/lessons/07-smart-clients.lua", "tests/viz/scenarios/split-brain.lua",
+        "tests/viz/scenarios/slot-migration.lua", "tests/viz/scenarios/interrupted-migration.lua"};
+    for (size_t i = 0; i < ARRAY_LENGTH(paths); i++)
+        look_through(paths[i], ARRAY_LENGTH(screens), LENS_CLIENT);
 }
 
 /* ---- after a cut ---- */

@@ -273,7 +273,7 @@ static void split_brain_shows_its_writers(void)
     App app;
     Error err = {{0}};
     TextMetrics metrics = draw_metrics_plain();
-    bool ok = app_open(&app, "scenarios/lessons/11-split-brain.lua", &options, &err);
+    bool ok = app_open(&app, "tests/viz/scenarios/split-brain.lua", &options, &err);
     CU_ASSERT_TRUE_FATAL(ok);
     app_resize(&app, 1920, 1080, 1);
     app.ui.paused = true;
