@@ -26,15 +26,19 @@ $(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(L
 $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 	$(call link,$(CJSON_PKG))
 
+# The mechanical tests of lessons, which measure text with the real fonts; tests/e2e/beats.sh runs them.
+$(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
+
 .PHONY: test
 test: packages
 	@.ci/packages.sh test
-	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper
+	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper $(OUT)/beats
 	@.ci/test.py $(OUT)
 
 .PHONY: asan
 asan: packages
-	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper
+	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper build/asan/beats
 	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
 
 # For .ci/run: a share of the quick suites under the sanitizers, the monkey, and the comparison of traces with that build.

@@ -1,0 +1,34 @@
+/* checks.h -- the mechanical tests of lessons (docs/internals/figures.md#tests). They use the real
+ * fonts, so they are a program of their own: build/beats. */
+#ifndef BEATS_CHECKS_H
+#define BEATS_CHECKS_H
+
+#include "viz/app/app.h"
+
+typedef struct Checker {
+    App *app;
+    const TextMetrics *metrics;
+    const char *file;
+    uint64_t seed;
+    const char *state; /* of the beat, for reports */
+    uint32_t frames, failures;
+    ARRAY_OF(uint64_t) reported; /* hashes: a failure is printed once for each beat */
+} Checker;
+
+void report(Checker *checker, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* legibility.c. Texts lie inside `room`, are at least `least` px high, and can be read. */
+void check_texts(Checker *checker, const DrawList *list, Rect room, float least);
+/* Shapes in focus stand out, and each served range is joined to its owner. */
+void check_shapes(Checker *checker, const Diagram *still);
+
+/* truth.c. The model stands at the moment of the still. */
+void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
+void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
+
+/* playback.c */
+void check_remote(Checker *checker);
+void check_playback(Checker *checker, uint32_t beat);
+void check_question(Checker *checker, uint32_t beat);
+
+#endif

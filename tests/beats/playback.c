@@ -1,0 +1,119 @@
+/* playback.c -- the remote, replays, and open questions; see checks.h. */
+#include "tests/beats/checks.h"
+
+#include "viz/app/keys.h"
+
+#include <string.h>
+
+#define FRAME_MS 97u
+
+static void press(App *app, uint32_t key)
+{
+    app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
+}
+
+static bool looks_same(const DrawList *list, const Text *expected)
+{
+    Text dump = {0};
+    draw_dump(list, &dump);
+    bool is_same = strcmp(text_chars(&dump), text_chars(expected)) == 0;
+    text_deinit(&dump);
+    return is_same;
+}
+
+void check_remote(Checker *checker)
+{
+    App *app = checker->app;
+    LessonScreen *screen = &app->lesson.screen;
+    array_clear(&screen->predictions);
+    lesson_go_to(app, 0);
+    for (uint32_t beat = 0; beat < screen->beats.count; beat++) {
+        for (int presses = 0; presses < 4 && screen->beat == beat; presses++)
+            press(app, KEY_PAGE_DOWN);
+        if (screen->beat != beat + 1)
+            report(checker, "Page Down does not lead on from beat %u", beat + 1);
+    }
+    for (uint32_t beat = screen->beats.count; beat > 0; beat--) {
+        for (int presses = 0; presses < 2 && screen->beat == beat; presses++)
+            press(app, KEY_PAGE_UP);
+        if (screen->beat != beat - 1)
+            report(checker, "Page Up does not lead back to beat %u", beat);
+    }
+}
+
+static void play(Checker *checker)
+{
+    while (lesson_is_busy(checker->app)) {
+        lesson_pass_time(checker->app, FRAME_MS);
+        app_frame(checker->app, checker->metrics);
+    }
+}
+
+/* The beat has been reached by seeking, and its final frame is drawn. */
+void check_playback(Checker *checker, uint32_t beat)
+{
+    App *app = checker->app;
+    Text sought = {0};
+    draw_dump(&app->list, &sought);
+    press(app, KEY_RETURN);
+    play(checker);
+    if (!looks_same(&app->list, &sought)) report(checker, "a replay ends in another frame");
+
+    press(app, 'v');
+    app_frame(app, checker->metrics);
+    press(app, 'v');
+    app_frame(app, checker->metrics);
+    if (!looks_same(&app->list, &sought)) report(checker, "V twice leads to another frame");
+
+    press(app, 'm');
+    lesson_go_to(app, 0);
+    app_frame(app, checker->metrics);
+    lesson_go_to(app, beat);
+    app_frame(app, checker->metrics);
+    if (!looks_same(&app->list, &sought)) report(checker, "reduced motion shows another frame");
+    press(app, 'm');
+    text_deinit(&sought);
+}
+
+/* A copy of the trace that ends at a moment. */
+static void write_past(const Trace *trace, Moment moment, ByteWriter *bytes)
+{
+    Error err = {{0}};
+    trace_write(trace, bytes);
+    Trace *copy = trace_read(bytes->bytes, bytes->size, &err);
+    uint32_t keyframes = 0;
+    while (keyframes < trace_keyframe_count(copy) &&
+           trace_keyframe_seq(copy, keyframes) <= moment.seq)
+        keyframes++;
+    trace_truncate(copy, moment.seq, keyframes, 0, moment.time);
+    bytes_deinit(bytes);
+    trace_write(copy, bytes);
+    trace_destroy(copy);
+}
+
+/* The question is open and drawn. It must look the same in a trace that has no future. */
+void check_question(Checker *checker, uint32_t beat)
+{
+    static App past;
+    const App *app = checker->app;
+    ByteWriter bytes = {0};
+    Text open = {0};
+    Error err = {{0}};
+    draw_dump(&app->lesson.screen.figure, &open);
+    write_past(app->source.trace, app->lesson.screen.beats.items[beat].begin, &bytes);
+    memset(&past, 0, sizeof(past));
+    if (source_open_trace(&past.source, "past", (const char *)bytes.bytes, bytes.size, &err)) {
+        app_start(&past, &(AppOptions){.theme = app->ui.theme});
+        app_resize(&past, 1280, 720, 1);
+        lesson_show(&past, beat);
+        past.lesson.screen.elapsed = MOTION_MS_MAX;
+        app_frame(&past, checker->metrics);
+        if (!looks_same(&past.lesson.screen.figure, &open))
+            report(checker, "the open question shows something of the future");
+        app_close(&past);
+    } else {
+        report(checker, "%s", err.text);
+    }
+    bytes_deinit(&bytes);
+    text_deinit(&open);
+}

@@ -1,0 +1,199 @@
+/* truth.c -- compares a still with its sentence and with the trace; see checks.h.
+ *
+ * The facts come from the folded records, not from what the view derives from them. */
+#include "tests/beats/checks.h"
+
+#include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* --- what the sentence marks --- */
+
+static const DiagramObject *find_in_focus(const Diagram *still, HostId host, const char *text)
+{
+    const DiagramObject *found = NULL;
+    for (uint32_t i = 0; i < still->objects.count && !(found && found->in_focus); i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        bool is_actor = object->kind == OBJECT_NODE || object->kind == OBJECT_CLIENT;
+        if (text ? strcmp(object->name, text) == 0 && object->kind == OBJECT_KEY &&
+                       object->state != KEY_ABSENT
+                 : is_actor && object->host == host)
+            found = object;
+        for (uint32_t k = 0; text && k < object->count; k++) {
+            const DrawItem *item = &still->list.items.items[object->first + k];
+            if (item->kind == DRAW_TEXT && strstr(still->list.chars.items + item->first, text))
+                found = object;
+        }
+    }
+    return found;
+}
+
+static void check_mark(Checker *checker, const Diagram *still, char mark, const char *word)
+{
+    HostId host = mark == '*' ? app_find_host(checker->app, word) : HOST_NONE;
+    if (mark == '*' ? host == HOST_NONE : !strchr(word, ':')) return; /* neither a host nor a key */
+    const DiagramObject *object = find_in_focus(still, host, mark == '*' ? NULL : word);
+    if (!object) report(checker, "the text marks %s, which is not drawn", word);
+    else if (!object->in_focus) report(checker, "the text marks %s, which is out of focus", word);
+}
+
+void check_marks(Checker *checker, const Diagram *still, TraceText sentence)
+{
+    char mark = 0, word[OBJECT_TEXT_SIZE];
+    for (uint32_t i = 0, size = 0; i < sentence.size; i++) {
+        char c = sentence.chars[i];
+        if (!mark) {
+            if (c == '*' || c == '`') mark = c;
+            continue;
+        }
+        if (c != mark && c != ' ') {
+            if (size + 1 < sizeof(word)) word[size++] = c;
+            continue;
+        }
+        word[size] = '\0';
+        check_mark(checker, still, mark, word);
+        size = 0;
+        if (c == mark) mark = 0;
+    }
+}
+
+/* --- nodes and slots --- */
+
+static const Belief *own_belief(const TraceState *state, HostId host)
+{
+    const HostState *own = &state->hosts.items[host];
+    bool is_alive = own->status == PROCESS_RUNNING || own->status == PROCESS_IS_FROZEN;
+    return is_alive && state_in_cluster(own) ? state_belief(state, host, own->node) : NULL;
+}
+
+static void check_node(Checker *checker, const TraceState *state, const DiagramObject *node)
+{
+    const Belief *own = own_belief(state, node->host);
+    ProcessStatus status = state->hosts.items[node->host].status;
+    bool is_down = status == PROCESS_DEAD || status == PROCESS_ABSENT;
+    if (is_down != ((node->state & NODE_STATE_DOWN) != 0))
+        report(checker, "%s is %s, but is not drawn so", node->name, is_down ? "down" : "up");
+    if (!own || is_down) return;
+    NodeRole role = own->flags & FLAG_REPLICA                       ? NODE_REPLICATES
+                    : bitpool_members(state->slots, own->slots) > 0 ? NODE_OWNS_SLOTS
+                                                                    : NODE_WITHOUT_SLOTS;
+    if (node->state != role)
+        report(checker, "%s is drawn with role %u, but has %d", node->name, node->state, role);
+}
+
+static void check_range(Checker *checker, const TraceState *state, const DiagramObject *range)
+{
+    const Belief *own = own_belief(state, range->host);
+    const char *name = state->hosts.items[range->host].name;
+    for (uint32_t slot = range->first_slot; own && slot <= range->last_slot; slot++) {
+        if (bitset_has(bitpool_words(state->slots, own->slots), slot)) continue;
+        report(checker, "range %s is drawn as %s's, which does not claim slot %u", range->name,
+               name, slot);
+        return;
+    }
+}
+
+/* --- keys --- */
+
+typedef struct KeyFacts {
+    bool is_watched, exists, has_had_value;
+    bool exists_anywhere, was_deleted;
+} KeyFacts;
+
+static Records key_changes(const Checker *checker)
+{
+    const App *app = checker->app;
+    return records_between(&app->index.records, TRACE_KEY_CHANGED, 0, app->model.state.seq);
+}
+
+static bool is_text(TraceText text, const char *chars)
+{
+    return strcmp(figure_text(text).chars, chars) == 0;
+}
+
+/* `has_had_value`: now if `is_present`, else at any time. */
+static KeyFacts key_facts(const Checker *checker, const DiagramObject *key, bool is_present)
+{
+    uint64_t holders[BITSET_WORDS_HOSTS] = {0};
+    Records changes = key_changes(checker);
+    TraceRecord record;
+    KeyFacts facts = {0};
+    while (records_take_first(&changes, &record)) {
+        const TraceKEY_CHANGED *change = &record.u.KEY_CHANGED;
+        if (!is_text(change->key, key->name)) continue;
+        facts.is_watched = true;
+        if (change->exists) bitset_add(holders, record.host);
+        else bitset_remove(holders, record.host);
+        if (change->change == KEY_STORED) facts.was_deleted = !change->exists;
+        if (record.host != key->host) continue;
+        facts.exists = change->exists;
+        facts.has_had_value = (change->exists && is_text(change->value, key->value)) ||
+                              (facts.has_had_value && !is_present);
+    }
+    facts.exists_anywhere = bitset_count(holders, BITSET_WORDS_HOSTS) > 0;
+    return facts;
+}
+
+/* The lanes of a sequence show earlier values too, and a lost key shows its last one. */
+static void check_key(Checker *checker, const DiagramObject *key, FigureKind kind)
+{
+    bool is_past = kind == FIGURE_SEQUENCE || key->state == KEY_LOST;
+    KeyFacts facts = key_facts(checker, key, !is_past);
+    bool is_drawn = key->state != KEY_ABSENT && key->state != KEY_MISSED && key->state != KEY_LOST;
+    const char *name = checker->app->model.state.hosts.items[key->host].name;
+    if (!facts.is_watched) return;
+    if (kind != FIGURE_SEQUENCE && is_drawn != facts.exists &&
+        !(key->state == KEY_LOST && key->value[0]))
+        report(checker, "%s %s %s, but is not drawn so", name, facts.exists ? "has" : "lacks",
+               key->name);
+    if (key->value[0] && !facts.has_had_value)
+        report(checker, "%s is drawn on %s with the wrong value %s", key->name, name, key->value);
+}
+
+/* Each key that was written to a migrating slot is drawn as stored or as lost. */
+static void check_conservation(Checker *checker, const Diagram *still)
+{
+    const DiagramObject *slot = NULL;
+    for (uint32_t i = 0; i < still->objects.count && !slot; i++) {
+        const DiagramObject *range = &still->objects.items[i];
+        if (range->kind == OBJECT_RANGE && range->first_slot == range->last_slot) slot = range;
+    }
+    Records changes = key_changes(checker);
+    TraceRecord record;
+    while (slot && records_take_first(&changes, &record)) {
+        TraceText name = record.u.KEY_CHANGED.key;
+        DiagramObject key = {.host = record.host};
+        snprintf(key.name, sizeof(key.name), "%s", figure_text(name).chars);
+        if (keyslot_of(name.chars, name.size) != slot->first_slot || !record.u.KEY_CHANGED.exists)
+            continue;
+        KeyFacts facts = key_facts(checker, &key, true);
+        bool is_stored = false, is_lost = false;
+        for (uint32_t i = 0; i < still->objects.count; i++) {
+            const DiagramObject *drawn = &still->objects.items[i];
+            if (drawn->kind != OBJECT_KEY || strcmp(drawn->name, key.name) != 0) continue;
+            is_lost = is_lost || drawn->state == KEY_LOST;
+            is_stored = is_stored || (drawn->state != KEY_LOST && drawn->state != KEY_ABSENT &&
+                                      drawn->state != KEY_MISSED);
+        }
+        if (!facts.was_deleted &&
+            (is_stored != facts.exists_anywhere || is_lost == facts.exists_anywhere))
+            report(checker, "%s is %s, but is not drawn so", key.name,
+                   facts.exists_anywhere ? "stored" : "lost");
+    }
+}
+
+void check_facts(Checker *checker, const Diagram *still, FigureKind kind)
+{
+    const TraceState *state = &checker->app->model.state;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (object->host >= state->hosts.count) continue;
+        if (object->kind == OBJECT_NODE) check_node(checker, state, object);
+        if (object->kind == OBJECT_RANGE && object->state == RANGE_OWNED)
+            check_range(checker, state, object);
+        if (object->kind == OBJECT_KEY) check_key(checker, object, kind);
+    }
+    if (kind == FIGURE_MIGRATION) check_conservation(checker, still);
+}

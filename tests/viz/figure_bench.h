@@ -1,0 +1,16 @@
+/* figure_bench.h -- stills of figures for tests, from a script that app_bench.h has opened.
+ * Each result is valid until the next call. */
+#ifndef TESTS_FIGURE_BENCH_H
+#define TESTS_FIGURE_BENCH_H
+
+#include "tests/viz/app_bench.h"
+
+/* The final still of a beat, counted from 1. */
+const Diagram *still_of_beat(Bench *bench, uint32_t beat);
+/* A figure of all hosts outside a lesson, at a time; what has happened in the last second is new. */
+const Diagram *still_at(Bench *bench, FigureKind kind, SimTime time);
+
+uint32_t still_count(const Diagram *still, ObjectKind kind);
+bool still_has_text(const Diagram *still, const char *part);
+
+#endif
