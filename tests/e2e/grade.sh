@@ -26,6 +26,16 @@ holds "no reason for the student" grep -q '^  2. second$' "marks/Anna Müller (2
 holds "the right answer is told to who may try again" test "$(grep -c 'second\|30 to 35' "marks/Anna Müller (2)/results.json")" = 0
 holds "no score" grep -q '"score":	1,' "marks/Anna Müller (2)/results.json"
 
+# A lesson of the course that has beats asks other questions than its earlier versions.
+mkdir -p scenarios/lessons
+{ echo 'beat "A sentence."' && cat quiz.lua; } | tee own.lua >scenarios/lessons/21-beats.lua
+cp quiz.lua scenarios/lessons/22-plain.lua
+for row in 21:1 22:0 own.lua:0; do
+    count=$("$program" grade "${row%:*}" --answers class.csv -o noted 2>&1 | grep -c "earlier version do not apply")
+    holds "grade ${row%:*} prints $count notes about earlier versions" test "$count" = "${row#*:}"
+done
+rm -r scenarios
+
 # The same in UTF-16, with a mark and tabs.
 printf 'Name\tanswers\tlost\nAnna M\303\274ller\tyn\t33\n' | iconv -f UTF-8 -t UTF-16 >wide.csv
 wants 0 grade quiz.lua --answers wide.csv -o wide

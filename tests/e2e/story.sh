@@ -27,6 +27,24 @@ if command -v script >/dev/null 2>&1; then
     prints "learn that 5461 slots belong" "$work/out"
 fi
 
+group "a lesson is prose, and asks on a terminal"
+cat >"$work/lesson.lua" <<'LUA'
+beat "A **term**."
+for _ = 1, 4 do predict { "Which?", choices = { "a", "b" }, answer = 2, why = { "Not a.", "It is b." } } end
+expect(true)
+LUA
+wants 0 run "$work/lesson.lua" --story
+prints "A term." "$work/out"
+grep -qE "passed|Your prediction" "$work/out" && fail "the prose of a lesson has more than its text: $(cat "$work/out")"
+if command -v script >/dev/null 2>&1; then
+    printf '7\n1\n 2\n\n' | NO_COLOR=1 timeout 20 script -qec "$program run $work/lesson.lua" /dev/null >"$work/out" 2>&1 ||
+        fail "a lesson does not go on at the end of the input"
+    prints "That is not the number of a choice." "$work/out"
+    prints "Not quite. Not a." "$work/out"
+    prints "Correct. It is b." "$work/out"
+    [ "$(grep -c "Answer: 2. b" "$work/out")" = 3 ] || fail "a skipped question has no answer: $(cat "$work/out")"
+fi
+
 group "a redis.conf that is refused is told with its cause"
 cat >"$work/refused.lua" <<'LUA'
 local a = node { name = "a" }

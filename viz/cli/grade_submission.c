@@ -73,6 +73,7 @@ int grade_hand_in(Grading *grading, const CommandLine *line)
     bool ok = submission_files_list(&files, folder, &err) && grading_play(grading, &err);
     if (ok) {
         GradeJobs jobs = {&paper, 1, &submission, cpu_seconds, grade_submission};
+        grading_print_notice(grading);
         begin_paper(grading, &paper);
         read_files(&files, &submission.text, &paper);
         ok = grade_jobs_run(&jobs, &err) && grade_write_results(line, &paper, begun, &err);

@@ -96,6 +96,7 @@ static bool read_table(Table *table, Error *err)
     if (ok) csv_read(&table->cells, text_chars(&text), text.size);
     text_deinit(&text);
     if (!ok) return false;
+    grading_print_notice(table->grading);
     ColumnQuiz quiz = grading_quiz(table->grading);
     if (!columns_read(&table->sheet, &table->cells, &quiz, &why))
         return error_set(err, "%s:%s", table->file, why.text);

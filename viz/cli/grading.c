@@ -2,6 +2,8 @@
 #include "viz/cli/grading.h"
 
 #include "sim/trace/record.h"
+#include "viz/os/report.h"
+#include "viz/os/scenarios.h"
 #include "viz/text/printer.h"
 
 #include <string.h>
@@ -26,6 +28,34 @@ static void read_title(Grading *grading)
         text_append_bytes(&grading->title, record.u.TITLE.text.chars, record.u.TITLE.text.size);
         return;
     }
+}
+
+static bool is_in_course(const char *path)
+{
+    Scenarios scenarios = {0};
+    bool found = false;
+    scenarios_list(&scenarios);
+    for (uint32_t i = 0; i < scenarios.count && !found; i++) {
+        const Scenario *scenario = &scenarios.items[i];
+        found = strcmp(text_chars(&scenario->group), "lessons") == 0 &&
+                strcmp(text_file_name(text_chars(&scenario->path)), text_file_name(path)) == 0;
+    }
+    scenarios_deinit(&scenarios);
+    return found;
+}
+
+void grading_print_notice(const Grading *grading)
+{
+    const char *path = text_chars(&grading->origin.path);
+    if (!script_has_beats(grading->keys.run->script) || !is_in_course(path)) return;
+    Text notice = {0};
+    text_append(&notice,
+                "note: %s was rewritten as beats, and its questions and its run have changed; "
+                "predictions and measured answers that were collected with an earlier version do "
+                "not apply",
+                text_file_name(path));
+    report_error("slotscope", text_chars(&notice));
+    text_deinit(&notice);
 }
 
 bool grading_play(Grading *grading, Error *err)

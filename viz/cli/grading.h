@@ -13,6 +13,8 @@ typedef struct Grading {
 } Grading;
 
 bool grading_play(Grading *grading, Error *err);
+/* On standard error, if it is a lesson of the course with beats: earlier versions asked other questions. */
+void grading_print_notice(const Grading *grading);
 void grading_deinit(Grading *grading);
 const Questions *grading_questions(const Grading *grading);
 ColumnQuiz grading_quiz(Grading *grading);

@@ -5,6 +5,7 @@
  * on the clock on the wall goes to standard error, and only to a terminal. */
 #include "sim/analysis/export/jsonl.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/prompt.h"
 #include "viz/cli/replay.h"
 #include "viz/os/files.h"
 #include "viz/text/metrics.h"
@@ -59,6 +60,33 @@ static void draw_progress(Run *run)
     progress_show(&run->progress, "%.1f s simulated, %" PRIu64 " events, %.1f times real time",
                   virtual_seconds, sim_event_count(sim),
                   virtual_seconds / (progress_clock() - run->progress.begun));
+}
+
+static uint32_t ask_reader(void *context, uint32_t count)
+{
+    Run *run = context;
+    write_text(run);
+    double asked = progress_clock();
+    uint32_t choice = prompt_choice(count);
+    run->progress.begun += progress_clock() - asked;
+    run->progress.due += progress_clock() - asked;
+    return choice;
+}
+
+static Narrator *create_narrator(Run *run, const Trace *trace)
+{
+    Narrator *narrator = narrator_create(trace, &run->printer);
+    if (run->tells_story) narrator_leave_out_events(narrator);
+    if (run->tells_story && prompt_is_possible()) narrator_ask_with(narrator, ask_reader, run);
+    return narrator;
+}
+
+/* The prose of a lesson ends without a summary, unless that has a problem to report. */
+static bool wants_summary(const Run *run, const Summary *summary)
+{
+    bool has_idle_settings = summary->idle_settings && summary->idle_settings[0];
+    return !run->tells_story || !run->printer.is_lesson || summary->failed > 0 ||
+           summary->interrupted || has_idle_settings;
 }
 
 /* --- the run --- */
@@ -172,6 +200,9 @@ static int finish(Run *run, bool ended, Error *err)
         summary_failures(&summary, &run->printer);
     } else {
         narrator_finish(run->narrator);
+    }
+    bool has_summary = !run->quiet && wants_summary(run, &summary);
+    if (has_summary) {
         summary_print(&summary, &run->printer);
         metrics_print(measure, &run->printer);
     }
@@ -186,8 +217,9 @@ static int finish(Run *run, bool ended, Error *err)
     const char *unused = script_unused_setting(run->script);
     if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
     if (run->tells_story && !run->chose_story && !run->quiet)
-        puts("  --log also prints the events of the nodes");
-    if (run->progress.is_terminal && !run->quiet)
+        puts(has_summary ? "  --log also prints the events of the nodes"
+                         : "\n--log also prints the events of the nodes and a summary.");
+    if (run->progress.is_terminal && has_summary)
         fprintf(stderr, "(%.2f s of real time)\n", progress_clock() - run->progress.begun);
     return status;
 }
@@ -210,8 +242,7 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
 {
     if (!start(run, line, err) || !cli_import(line, run->script, err))
         return cli_refuse("%s", err->text);
-    run->narrator = narrator_create(sim_trace(script_sim(run->script)), &run->printer);
-    if (run->tells_story) narrator_leave_out_events(run->narrator);
+    run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
     interrupt_catch();
     ScriptStatus status = run_script(run, err);
     progress_clear(&run->progress);
@@ -241,8 +272,7 @@ static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
 
 static void narrate_trace(Run *run, const Trace *trace)
 {
-    Narrator *narrator = narrator_create(trace, &run->printer);
-    if (run->tells_story) narrator_leave_out_events(narrator);
+    Narrator *narrator = create_narrator(run, trace);
     narrator_read(narrator);
     narrator_finish(narrator);
     narrator_destroy(narrator);

@@ -46,6 +46,9 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->sums);
     array_deinit(NULL, &narrator->known);
     array_deinit(NULL, &narrator->votes);
+    array_deinit(NULL, &narrator->lesson.choices);
+    array_deinit(NULL, &narrator->lesson.takeaways);
+    array_deinit(NULL, &narrator->lesson.exercises);
     state_deinit(&narrator->state);
     mem_free(NULL, narrator, sizeof(*narrator));
 }
@@ -310,4 +313,5 @@ void narrator_finish(Narrator *narrator)
     narrator_read(narrator);
     narrator_flush(narrator);
     narrator_answer(narrator);
+    narrator_end_lesson(narrator);
 }

@@ -19,6 +19,11 @@ void narrator_destroy(Narrator *narrator); /* NULL is allowed */
 /* From now on only the story is told: titles, words, questions, results; not what the nodes do. */
 void narrator_leave_out_events(Narrator *narrator);
 
+/* Returns the choice of the reader, from 1 to `count`, or 0 for none. The question is in the printer. */
+typedef uint32_t NarratorAsk(void *context, uint32_t count);
+/* From now on the reader answers the questions of a lesson. */
+void narrator_ask_with(Narrator *narrator, NarratorAsk *ask, void *context);
+
 /* Reads what is new in the trace. Lines that may still grow are held back. */
 void narrator_read(Narrator *narrator);
 /* After the last record: whatever was held back. */

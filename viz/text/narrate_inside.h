@@ -17,6 +17,20 @@ typedef enum BlockKind {
     BLOCK_EVENTS
 } BlockKind;
 
+typedef struct ReaderChoice {
+    uint64_t question;
+    uint32_t choice;
+} ReaderChoice;
+
+typedef struct LessonNarration {
+    bool is_backstage;
+    uint64_t last_shown; /* the last record that was printed as a beat */
+    NarratorAsk *ask;    /* NULL: nobody answers */
+    void *context;
+    ARRAY_OF(ReaderChoice) choices;
+    ARRAY_OF(uint64_t) takeaways, exercises; /* records, for the end */
+} LessonNarration;
+
 struct Narrator {
     const Trace *trace;
     Printer *printer;
@@ -35,6 +49,7 @@ struct Narrator {
     bool is_story_only;
     bool lets_best_ask; /* some nodes have got a rule that lets the best replica ask at once */
     BlockKind block;
+    LessonNarration lesson; /* used if Printer.is_lesson */
 };
 
 /* narrate.c: a line about `host` (HOST_NONE: nobody); `peer` may be NODE_NONE. Takes over the texts
@@ -70,6 +85,16 @@ bool narrator_refuses_conf(const TraceRecord *record);
 bool narrator_story(Narrator *narrator, const TraceRecord *record);
 /* The answer to the last question, if it is due. */
 void narrator_answer(Narrator *narrator);
+
+/* Line `number` (1..) of a text; empty if there is none. */
+TraceText narrator_line_at(TraceText lines, uint32_t number);
+/* What `why` says of a choice of the PREDICT with this record number; empty if nothing. */
+TraceText narrator_reason(const Narrator *narrator, uint64_t question, uint32_t choice);
+
+/* narrate_lesson.c: true when the record needs no further narration. */
+bool narrator_lesson(Narrator *narrator, const TraceRecord *record);
+/* The takeaways and the exercises. */
+void narrator_end_lesson(Narrator *narrator);
 
 /* Begins a block: an empty line if the one before was of another kind. */
 void narrator_begin(Narrator *narrator, BlockKind block);

@@ -47,16 +47,23 @@ static void tell_say(Narrator *narrator, const TraceSAY *say)
     text_deinit(&text);
 }
 
-/* Choice `number` (1..) of a text with one choice a line; all of it when number is 0. */
-static TraceText choice_at(TraceText choices, uint32_t number)
+TraceText narrator_line_at(TraceText lines, uint32_t number)
 {
     for (uint32_t i = 1;; i++) {
-        const char *stop = choices.size > 0 ? memchr(choices.chars, '\n', choices.size) : NULL;
-        uint32_t size = stop ? (uint32_t)(stop - choices.chars) : choices.size;
-        if (i == number) return (TraceText){choices.chars, size};
+        const char *stop = lines.size > 0 ? memchr(lines.chars, '\n', lines.size) : NULL;
+        uint32_t size = stop ? (uint32_t)(stop - lines.chars) : lines.size;
+        if (i == number) return (TraceText){lines.chars, size};
         if (!stop) return (TraceText){"", 0};
-        choices = (TraceText){stop + 1, choices.size - size - 1};
+        lines = (TraceText){stop + 1, lines.size - size - 1};
     }
+}
+
+TraceText narrator_reason(const Narrator *narrator, uint64_t question, uint32_t choice)
+{
+    TraceRecord record = {0};
+    if (question < trace_count(narrator->trace)) trace_get(narrator->trace, question + 1, &record);
+    if (record.type != TRACE_REASONS) return trace_text("");
+    return narrator_line_at(record.u.REASONS.reasons, choice);
 }
 
 static void tell_choice(Narrator *narrator, const char *before, uint32_t number, TraceText choice)
@@ -81,7 +88,7 @@ static void tell_predict(Narrator *narrator, const TraceRecord *record)
     printer_prose(narrator->printer, "Predict: ", STYLE_VOTE, text_chars(&question), STYLE_HEADING);
     for (uint32_t i = 0; i < predict->choices.size; i++) count += predict->choices.chars[i] == '\n';
     for (uint32_t i = 1; i <= count; i++)
-        tell_choice(narrator, "    ", i, choice_at(predict->choices, i));
+        tell_choice(narrator, "    ", i, narrator_line_at(predict->choices, i));
     narrator->question = record->seq;
     narrator->asked = record->time;
     narrator->is_held = false;
@@ -99,10 +106,14 @@ static void tell_answer(Narrator *narrator, uint64_t question, uint32_t answer)
     narrator_begin(narrator, BLOCK_ASK);
     printer_prose(narrator->printer, "Answer: ", STYLE_VOTE, text_chars(&words), STYLE_PLAIN);
     if (answer > 0)
-        tell_choice(narrator, "    ", answer, choice_at(record.u.PREDICT.choices, answer));
+        tell_choice(narrator, "    ", answer, narrator_line_at(record.u.PREDICT.choices, answer));
     else
         printer_prose(narrator->printer, "    ", STYLE_PLAIN, "None of these happened.",
                       STYLE_PLAIN);
+    text_clear(&words);
+    set_text(&words, narrator_reason(narrator, question, answer));
+    if (words.size > 0)
+        printer_prose(narrator->printer, "       ", STYLE_PLAIN, text_chars(&words), STYLE_PLAIN);
     text_deinit(&words);
 }
 
@@ -148,6 +159,7 @@ static void tell_report(Narrator *narrator, const TraceRecord *record)
 
 bool narrator_story(Narrator *narrator, const TraceRecord *record)
 {
+    if (narrator_lesson(narrator, record)) return true;
     bool is_outcome = record->type == TRACE_OUTCOME;
     if ((record->type < TRACE_TITLE || record->type > TRACE_COMMAND) && !is_outcome) return false;
     if (record->type == TRACE_COMMAND) return true;

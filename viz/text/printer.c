@@ -134,6 +134,13 @@ static const char *partner(const char *open)
     return NULL;
 }
 
+/* The first star of the pair that closes the "**" at `open`; NULL when there is none. */
+static const char *term_end(const char *open)
+{
+    const char *close = open[0] == '*' && open[1] == '*' ? partner(open + 1) : NULL;
+    return close && close[1] == '*' ? close : NULL;
+}
+
 void printer_prose(Printer *printer, const char *first, Style first_style, const char *text,
                    Style style)
 {
@@ -141,15 +148,22 @@ void printer_prose(Printer *printer, const char *first, Style first_style, const
     static const char code[] = {MARK_CODE, '`'}, code_end[] = {'`', MARK_CODE_END};
     Text ready = {0}, plain = {0}; /* plain: the text since the last mark */
     const char *close = NULL;
+    bool is_term = false;
     for (const char *at = text; *at != '\0'; at++) {
         bool is_mark = *at == '*' || *at == '`';
-        uint32_t size = *at == '`' && !printer->colour ? 2 : 1;
+        uint32_t size = *at == '`' && !printer->colour && !printer->is_lesson ? 2 : 1;
         const char *mark = NULL;
         if (*at == '\\' && at[1] != '\0') {
             at++;
         } else if (close && at == close) {
             mark = *at == '*' ? end : code_end + 2 - size;
             close = NULL;
+            at += is_term;
+            is_term = false;
+        } else if (printer->is_lesson && !close && (close = term_end(at))) {
+            mark = bold;
+            is_term = true;
+            at++;
         } else if (is_mark && !close && (close = partner(at))) {
             mark = *at == '*' ? bold : code;
         }

@@ -24,6 +24,7 @@ typedef struct Printer {
     Text out;       /* what is to be written; the owner takes it from time to time */
     uint32_t width; /* columns, at least 40 */
     bool colour;
+    bool is_lesson; /* in prose, **term** is bold too, and backticks never stay */
 } Printer;
 
 /* A text wrapped at the width. `first` stands before its first line, every further line is indented

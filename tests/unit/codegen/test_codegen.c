@@ -65,6 +65,17 @@ static const struct {
      "local lone = client { name = 'lone', zone = 'moon' } local conn = lone:connect(c.n1)\n"
      "conn:call 'PING' c:set('foo', 1) shop:stop() wait '1s' shop:go() shop:call 'GET order:1'\n"
      "c.n1:kill() wait '6s'"},
+    {"a lesson", CLUSTER
+     "figure { 'migration', c.n1, c.n2, slot = 866, keys = { 'bar', '12' }, title = 'true' }\n"
+     "beat('*n1* has %d%% of `bar`', 100) c.n1:call 'SET bar 1' takeaway { 'A.', 'B.', c.n1, 'bar' "
+     "}\n"
+     "predict { 'Who?', choices = { 'a', 'b' }, answer = 2, why = { 'no', '\"yes\"' } } wait '1s'\n"
+     "figure { 'gossip', c } beat 'b' wait '1s' backstage(function() c.n1:kill() wait '1s' end)\n"
+     "figure { 'queue', c.n2 } step 's' beat 'c' exercise { 'n', question = '?', answer = 3 }\n"
+     "predict { 'Now?', choices = { 'a', 'b' }, answer = function() return 1 end } wait '1s'"},
+    {"a lesson that reveals",
+     CLUSTER "local q = predict { 'Who?', choices = { 'a', 'b' }, answer = 2 } beat 'a' wait '1s'\n"
+             "q:reveal() beat 'b' wait '1s'"},
     {"rules that are switched",
      "profile { rules = { ['rank-delay'] = false, ['election-jitter'] = false } }\n" CLUSTER
      "c.n1:kill() wait '8s'"},

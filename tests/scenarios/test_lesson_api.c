@@ -1,0 +1,198 @@
+/* test_lesson_api.c -- beat, backstage, figure, takeaway, why and about: their records and their errors. */
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <string.h>
+
+void test_lesson_api_suite(void);
+
+#define CLUSTER                                                                                    \
+    "local c = cluster { primaries = 3, formed = true } local shop = client { name = 'shop' }\n"
+#define ASK "predict { '?', choices = { 'a', 'b' }, answer = 2 }\n"
+
+/* The script's records by name; an OUTCOME that is not known yet is left out. */
+static void expect_story(const char *source, const char *expected)
+{
+    Text story = {0};
+    ScriptRun run = script_run_whole(source, 1);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        bool is_story = (record.type >= TRACE_TITLE && record.type <= TRACE_PREDICT) ||
+                        (record.type >= TRACE_BEAT && record.type <= TRACE_TAKEAWAY) ||
+                        (record.type == TRACE_OUTCOME && record.u.OUTCOME.known);
+        if (is_story)
+            text_append(&story, "%s%s", story.size > 0 ? " " : "",
+                        trace_type_name((TraceType)record.type));
+    }
+    if (strcmp(text_chars(&story), expected) != 0)
+        fprintf(stderr, "%s\n%s\n", source, text_chars(&story));
+    CU_ASSERT_STRING_EQUAL(text_chars(&story), expected);
+    text_deinit(&story);
+    script_run_close(&run);
+}
+
+static bool text_is(TraceText text, const char *expected)
+{
+    return slice_equal((Slice){text.chars, text.size}, slice_of(expected));
+}
+
+static void a_verdict_comes_when_the_motion_of_its_question_ends(void)
+{
+    expect_story("beat 'a' " ASK "say 'x' beat 'b'",
+                 "BACKSTAGE BEAT SAY PREDICT SAY OUTCOME BEAT SAY");
+    expect_story("beat 'a' " ASK ASK, "BACKSTAGE BEAT SAY PREDICT OUTCOME PREDICT OUTCOME");
+    expect_story(ASK "figure { 'cluster' } beat 'a'", "BACKSTAGE PREDICT OUTCOME FIGURE BEAT SAY");
+    expect_story(ASK "step 's' beat 'a'", "BACKSTAGE PREDICT OUTCOME STEP BEAT SAY");
+    expect_story(ASK "backstage(function() end) beat 'a'",
+                 "BACKSTAGE PREDICT OUTCOME BACKSTAGE BEAT SAY");
+    expect_story("local q = " ASK "beat 'a' q:reveal() beat 'b'",
+                 "BACKSTAGE PREDICT BEAT SAY OUTCOME BEAT SAY");
+}
+
+static void only_the_built_in_beat_makes_a_lesson(void)
+{
+    static const char *const own[] = {
+        "function beat(text) say(text) end beat 'a'",
+        "local function beat(text) say(text) end beat 'a'",
+        "local beat = say beat 'a'",
+        "local x, beat = 1, say beat 'a'",
+        "beat = say beat 'a'",
+        "local function f(beat) beat 'a' end f(say)",
+        "for _, beat in ipairs { say } do beat 'a' end",
+        "_ENV.beat = say beat 'a'",
+        "local t = { beat = say } t.beat 'a'",
+        "say 'a' -- beat 'b'",
+        "say \"beat 'a'\"",
+        "function figure(t) say(t[1]) end figure { 'a' }",
+        "backstage, takeaway, about = 1, 2, say about 'a'",
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(own); i++) expect_story(own[i], "SAY");
+    expect_story("say 'a' local b = beat b 'a'", "SAY BACKSTAGE BEAT SAY");
+
+    ScriptRun lesson = script_run_whole("beat 'a' beat('%d', 1) -- beat 'c'\n" ASK, 1);
+    ScriptRun plain = script_run_whole(ASK, 1);
+    CU_ASSERT(script_has_beats(lesson.script) && !script_has_beats(plain.script));
+    CU_ASSERT_EQUAL(script_beat_estimate(lesson.script), 3);
+    script_run_close(&lesson);
+    script_run_close(&plain);
+}
+
+static void records_hold_what_the_script_gave(void)
+{
+    TraceRecord record, question;
+    ScriptRun run = script_run_whole(
+        CLUSTER
+        "figure { 'slots', c.n2, shop, c, keys = { 'a', 'order:{1..9}' }, slot = 7, title = 'T' }\n"
+        "beat 'a' takeaway { 'One.', 'Two.', c.n2, 'a', shop }\n"
+        "predict { '?', choices = { 'a', 'b' }, answer = 2, why = { 'no', 'yes' } }\n"
+        "exercise { 'n', question = 'How many?', answer = 3 }\n"
+        "expect(backstage(function() wait '1s' return 5 end) == 5)\n"
+        "expect(not pcall(backstage, error)) beat 'after an error'",
+        1);
+    CU_ASSERT(script_is_well(&run));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_FIGURE, 1, &record));
+    CU_ASSERT_EQUAL(record.u.FIGURE.kind, FIGURE_SLOTS);
+    CU_ASSERT(text_is(record.u.FIGURE.rows, "actor\t1\nactor\t3\nactor\t0\nactor\t2\nkey\ta\n"
+                                            "key\torder:{1..9}\nslot\t7\ntitle\tT"));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_TAKEAWAY, 1, &record));
+    CU_ASSERT(
+        text_is(record.u.TAKEAWAY.rows, "title\tOne.\ntext\tTwo.\nactor\t1\nobject\ta\nactor\t3"));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_PREDICT, 1, &question));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_REASONS, 1, &record));
+    CU_ASSERT(record.seq == question.seq + 1 && record.u.REASONS.question == question.seq);
+    CU_ASSERT(text_is(record.u.REASONS.reasons, "no\nyes"));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_EXERCISE, 1, &record));
+    CU_ASSERT(text_is(record.u.EXERCISE.name, "n") &&
+              text_is(record.u.EXERCISE.question, "How many?"));
+    script_run_close(&run);
+}
+
+static void each_kind_of_figure_has_its_number(void)
+{
+    for (uint32_t kind = 0; kind < FIGURE_COUNT; kind++) {
+        char source[300];
+        TraceRecord record;
+        snprintf(source, sizeof(source), CLUSTER "figure { '%s', c.n1, c.n2 }",
+                 figure_word((FigureKind)kind));
+        ScriptRun run = script_run_whole(source, 1);
+        CU_ASSERT(script_find_record(&run, TRACE_FIGURE, 1, &record) &&
+                  record.u.FIGURE.kind == kind);
+        script_run_close(&run);
+    }
+}
+
+static void mistakes_are_explained(void)
+{
+    static const char *const rows[][2] = {
+        {"beat(5)", "beat expects a string, not 5"},
+        {"beat ' '", "beat expects a sentence"},
+        {"backstage(function() beat 'a' end)", "beat cannot be called inside backstage"},
+        {"beat 'a' backstage(function() " ASK " end)", "predict cannot be called inside backstage"},
+        {"backstage 'a'", "backstage expects a function"},
+        {"figure 'cluster'", "figure expects a table"},
+        {"figure { c.n1 }", "figure expects its kind as the first entry"},
+        {"figure { 'clustr' }", "did you mean \"cluster\"?"},
+        {"figure { 'cluster', 'n1' }", "actor 1 must be a node, a client or a cluster"},
+        {"figure { 'cluster', nil, c.n1 }",
+         "actor 1 must be a node, a client or a cluster, not nil"},
+        {"figure { 'cluster', key = 'a' }", "did you mean \"keys\"?"},
+        {"figure { 'cluster', keys = { 'a\\tb' } }", "keys must be one non-empty line"},
+        {"figure { 'cluster', keys = { a = 1 } }", "keys must be a string"},
+        {"figure { 'cluster', show = 'epoch' }", "did you mean \"epochs\"?"},
+        {"figure { 'cluster', show = 'epochs', hide = 'epochs' }", "in both show and hide"},
+        {"figure { 'migration', c.n1, c.n2, slot = 16384 }",
+         "slot must be an integer from 0 to 16383"},
+        {"figure { 'migration', c.n1, shop }", "expects at least 2 nodes, not 1"},
+        {"figure { 'sequence', c.n1 }", "nodes and clients, not 1"},
+        {"for i = 1, 65 do figure { 'cluster', keys = 'k' .. i } end", "at most 64 different keys"},
+        {"takeaway { 'a' }", "takeaway expects a title and a sentence"},
+        {"takeaway { 'a', 'b', 5 }", "object 1 must be a node"},
+        {"for i = 1, 4 do takeaway { 'a', 'b' } end", "at most 3 takeaways"},
+        {"predict { '?', choices = { 'a', 'b' }, answer = 1, why = { 'a' } }",
+         "one reason for each of the 2 choices, not 1"},
+        {"predict { '?', choices = { 'a', 'b' }, answer = 1, why = { 'a', 'b\\n' } }",
+         "reason 2 must be one non-empty line"},
+        {"about(nil)", "about expects a duration or a number"},
+        {"on('key_changed', print)", "unknown event"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        char source[400];
+        snprintf(source, sizeof(source), CLUSTER "%s", rows[i][0]);
+        script_run_refused(source, rows[i][1]);
+    }
+}
+
+static void about_rounds_as_a_speaker(void)
+{
+    ScriptRun run = script_run_whole(
+        "for _, row in ipairs { { 0, '0' }, { 71, '71' }, { 429, '430' }, { 56872, '57,000' },\n"
+        "  { 170400, '170,000' }, { 999999, '1 million' }, { 2.5e9, '2.5 billion' }, { 0.254, "
+        "'0.25' },\n"
+        "  { 1.46, '1.5' }, { 7.3, '7' }, { -1234, '-1,200' }, { 0.00123, '0.0012' }, { '0s', '0 "
+        "seconds' },\n"
+        "  { '42us', '42 microseconds' }, { '870us', '0.9 ms' }, { '7.04ms', '7 ms' }, { "
+        "'160.3ms', '160 ms' },\n"
+        "  { '998ms', '1 second' }, { '1.4s', '1.4 seconds' }, { '2s', '2 seconds' }, { '60s', '60 "
+        "seconds' },\n"
+        "  { duration '10min', '10 minutes' }, { '3h', '3 hours' } } do\n"
+        "  expect(about(row[1]) == row[2], '%s, not %s', row[2], about(row[1]))\n"
+        "end",
+        1);
+    CU_ASSERT(script_is_well(&run));
+    script_run_close(&run);
+}
+
+void test_lesson_api_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("lesson_api", NULL, NULL);
+    CU_ADD_TEST(suite, a_verdict_comes_when_the_motion_of_its_question_ends);
+    CU_ADD_TEST(suite, only_the_built_in_beat_makes_a_lesson);
+    CU_ADD_TEST(suite, records_hold_what_the_script_gave);
+    CU_ADD_TEST(suite, each_kind_of_figure_has_its_number);
+    CU_ADD_TEST(suite, mistakes_are_explained);
+    CU_ADD_TEST(suite, about_rounds_as_a_speaker);
+}

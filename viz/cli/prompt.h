@@ -1,0 +1,14 @@
+/* prompt.h -- asks the reader of a lesson for a prediction, on the terminal. */
+#ifndef CLI_PROMPT_H
+#define CLI_PROMPT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* Are both standard input and standard output terminals? */
+bool prompt_is_possible(void);
+/* Waits for a number from 1 to `count`. Returns 0 for an empty line, after the end of the input, and
+ * after an interrupt. */
+uint32_t prompt_choice(uint32_t count);
+
+#endif
