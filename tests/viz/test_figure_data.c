@@ -167,7 +167,8 @@ static void requests_are_paired_with_their_replies(void)
                      "shop n2 ASKING, GET cart:mia = tea\n"
                      "shop n1 MGET cart:mia order:16858 = TRYAGAIN\n"
                      "shop n1 MGET stock:mug stock:mug = (nil), (nil)\n"
-                     "shop n1 ECHO ééééééééééééééééééééééééééé… = éééééééééééééééééééééééééééééé…\n"
+                     "shop n1 ECHO ééééééééééééééééééééééééééé… = "
+                     "éééééééééééééééééééééééééééééé…\n"
                      "shop n1 PING = failed\n");
     query.filter = has_key;
     query.context = "cart:mia";
