@@ -179,12 +179,12 @@ static void load_samples_agree_with_the_client(void)
         uint32_t samples, loops = rows[i][0];
         TraceLOAD_SAMPLED sum = load_of(loops, rows[i][1], &requests, &samples);
         uint64_t expected = requests * sum.span / (205 * SIM_MS),
-                 percent = 100 * sum.busy / sum.span;
-        CU_ASSERT_EQUAL_FATAL(samples, 10);
+                 percent = sum.span > 0 ? 100 * sum.busy / sum.span : 0;
+        CU_ASSERT_EQUAL(samples, 10);
         CU_ASSERT(sum.executed > expected * 95 / 100 && sum.executed < expected * 105 / 100);
-        if (loops == 5) CU_ASSERT(percent > 30 && percent < 70 && sum.waiting / samples < 2);
+        if (loops == 5) CU_ASSERT(percent > 30 && percent < 70 && sum.waiting / 10 < 2);
         if (loops == 400)
-            CU_ASSERT(percent >= 99 && sum.waiting / samples > 370 && sum.waiting / samples < 400);
+            CU_ASSERT(percent >= 99 && sum.waiting / 10 > 370 && sum.waiting / 10 < 400);
     }
 }
 
@@ -285,7 +285,7 @@ static void watching_does_not_wake_a_script(void)
     snprintf(source, sizeof(source), THREE "%s", polls);
     ScriptRun plain = script_run_whole(source, 1);
     for (int i = 0; i < 2; i++) {
-        TraceRecord one, other;
+        TraceRecord one = {0}, other = {0};
         snprintf(source, sizeof(source), THREE "figure { '%s' } %s", i == 0 ? "gossip" : "queue",
                  polls);
         ScriptRun run = script_run_whole(source, 1);
