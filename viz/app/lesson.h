@@ -35,7 +35,7 @@ bool lesson_show(App *app, uint32_t beat);
 void lesson_complete(App *app);
 /* Ends the motion of the present beat; an open question is skipped. */
 void lesson_finish_beat(App *app);
-/* V: from a beat to the dashboard at the same moment, or back to the beat of the moment shown. */
+/* V: from a beat to the dashboard at the same moment, and back to that beat. */
 void lesson_toggle_dashboard(App *app);
 
 void lesson_frame(App *app);

@@ -1,0 +1,297 @@
+/* test_lesson_mode.c -- the lesson player: beats, keys, questions, and the way to the dashboard. */
+#include "tests/viz/app_bench.h"
+
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+#include <unistd.h>
+
+void test_lesson_mode_suite(void);
+
+#define CLUSTER                                                                                    \
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true }\n"
+
+static const char script[] =
+    CLUSTER "title 'Try'\n"
+            "wait '1s'\n"
+            "beat 'First.'\n"
+            "backstage(function() wait '5s' end)\n"
+            "beat '*n1* crashes.'\n"
+            "  c.n1:kill()\n"
+            "  wait '1s'\n"
+            "predict { 'What then?', choices = { 'Nothing', 'A failover' }, answer = 2,\n"
+            "  why = { 'It has a replica.', 'The replica is elected.' } }\n"
+            "  wait '10s'\n"
+            "beat 'Last.'\n"
+            "takeaway { 'Replicas help.', 'One takes over.', c.n1 }\n"
+            "exercise { 'votes', question = 'How many votes?', answer = 2 }\n";
+
+static bool shows(const Bench *bench, const char *part)
+{
+    Text all = {0};
+    const DrawList *list = &bench->app.list;
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        if (list->items.items[i].kind == DRAW_TEXT)
+            text_append(&all, "%s", list->chars.items + list->items.items[i].first);
+    }
+    bool found = strstr(text_chars(&all), part) != NULL;
+    text_deinit(&all);
+    return found;
+}
+
+/* Returns how long the motion took. */
+static uint32_t play(Bench *bench)
+{
+    const LessonScreen *screen = &bench->app.lesson.screen;
+    uint32_t ms = 0;
+    for (; screen->elapsed < lesson_screen_duration(&bench->app.lesson.screen); ms += 50)
+        lesson_pass_time(&bench->app, 50);
+    frame(bench);
+    return ms;
+}
+
+static LessonScreen *open_at_beat(Bench *bench, const char *source, uint32_t beat)
+{
+    bench_open(bench, source);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat));
+    play(bench);
+    return &bench->app.lesson.screen;
+}
+
+static void a_beat_waits_and_the_backstage_is_no_part_of_it(void)
+{
+    Bench bench;
+    LessonScreen *screen = open_at_beat(&bench, script, 0);
+    CU_ASSERT_FALSE(screen->is_complete); /* the first picture does not wait for the whole run */
+
+    for (int i = 0; i < 100 && lesson_is_busy(&bench.app); i++) lesson_pass_time(&bench.app, 50);
+    frame(&bench);
+
+    CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
+    CU_ASSERT_EQUAL(screen->beat, 0);
+    CU_ASSERT_EQUAL_FATAL(screen->beats.count, 4);
+    CU_ASSERT_EQUAL(screen->beats.items[0].end.time, SIM_SEC);
+    CU_ASSERT_EQUAL(screen->beats.items[1].begin.time, 6 * SIM_SEC);
+    CU_ASSERT(shows(&bench, "First."));
+    bench_close(&bench);
+}
+
+static void next_finishes_the_motion_before_it_goes_on(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(&bench, script, 0);
+
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(screen->beat == 1 && status(&bench, 0) == PROCESS_RUNNING);
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(screen->beat == 1 && status(&bench, 0) == PROCESS_DEAD);
+    press(&bench, KEY_RETURN);
+    uint32_t normal = play(&bench);
+    type(&bench, "s");
+    uint32_t slow = play(&bench);
+
+    CU_ASSERT(normal >= 1000 && normal <= MOTION_MS_MAX);
+    CU_ASSERT(slow > 4 * normal - 250 && slow <= 4 * normal);
+    bench_close(&bench);
+}
+
+static void the_verdict_follows_the_motion_with_the_reason_for_the_choice(void)
+{
+    static const struct {
+        const char *key, *verdict, *score;
+    } rows[] = {{"1", "Not quite. It has a replica.", "0 of 1"},
+                {"2", "Correct. The replica is elected.", "1 of 1"},
+                {" ", "The replica is elected.", NULL}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Bench bench;
+        open_at_beat(&bench, script, 2);
+        CU_ASSERT(shows(&bench, "crashes.") && shows(&bench, "What then?"));
+
+        type(&bench, "3"); /* there is no such choice */
+        type(&bench, rows[i].key);
+        CU_ASSERT_FALSE(shows(&bench, rows[i].verdict));
+        play(&bench);
+        CU_ASSERT(shows(&bench, rows[i].verdict));
+        press(&bench, KEY_END);
+
+        CU_ASSERT(shows(&bench, "Replicas help."));
+        CU_ASSERT(rows[i].score ? shows(&bench, rows[i].score)
+                                : !shows(&bench, "Your predictions"));
+        CU_ASSERT(bench.app.lesson.has_reached_end);
+        bench_close(&bench);
+    }
+}
+
+static void a_later_reveal_is_a_beat_of_its_own(void)
+{
+    Bench bench;
+    const LessonScreen *screen =
+        open_at_beat(&bench,
+                     CLUSTER "beat 'First.'\n"
+                             "local q = predict { 'Which?', choices = { 'a', 'b' }, answer = 2 }\n"
+                             "beat 'Meanwhile.'\n"
+                             "q:reveal()\n",
+                     1);
+
+    type(&bench, "1");
+    play(&bench);
+    CU_ASSERT_FALSE(shows(&bench, "Not quite"));
+    lesson_go_to(&bench.app, 3);
+    play(&bench);
+
+    CU_ASSERT_EQUAL(screen->beats.items[3].kind, BEAT_VERDICT);
+    CU_ASSERT(shows(&bench, "Not quite. The answer is number 2."));
+    bench_close(&bench);
+}
+
+static void hands_are_counted_and_the_question_stays_open(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(&bench, script, 2);
+
+    type(&bench, "a12");
+    press(&bench, KEY_RETURN);
+    type(&bench, "1");
+    press(&bench, KEY_RETURN);
+
+    CU_ASSERT(shows(&bench, "12 hands") && shows(&bench, "1 hand"));
+    CU_ASSERT(lesson_screen_shot(screen).is_open);
+    bench_close(&bench);
+}
+
+static void the_mouse_answers_and_goes_on(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(&bench, script, 2);
+
+    click(&bench, rect_center(hit_find(&screen->hits, LESSON_CHOOSE, 2)->rect), BUTTON_LEFT);
+    play(&bench);
+    CU_ASSERT(shows(&bench, "Correct."));
+    click(&bench, rect_center(hit_find(&screen->hits, LESSON_NEXT, 0)->rect), BUTTON_LEFT);
+    CU_ASSERT_EQUAL(screen->beat, 3);
+    press(&bench, KEY_END);
+    click(&bench, rect_center(hit_find(&screen->hits, LESSON_EXERCISES, 0)->rect), BUTTON_LEFT);
+
+    CU_ASSERT(shows(&bench, "How many votes?") && shows(&bench, "--set votes="));
+    bench_close(&bench);
+}
+
+static void a_key_after_a_blank_screen_only_restores_it(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(&bench, script, 0);
+
+    type(&bench, ".");
+    CU_ASSERT_FALSE(shows(&bench, "First."));
+    press(&bench, KEY_PAGE_DOWN);
+    press(&bench, KEY_ESCAPE);
+
+    CU_ASSERT(shows(&bench, "First.") && screen->beat == 0 && !bench.app.quit);
+    bench_close(&bench);
+}
+
+static void the_dashboard_shows_the_same_moment_and_its_faults_are_discarded(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(&bench, script, 1);
+
+    type(&bench, "v");
+    CU_ASSERT(!bench.app.lesson.is_shown && bench.app.time == 7 * SIM_SEC);
+    bench.app.ui.selected = 1;
+    go(&bench, 6500 * SIM_MS);
+    type(&bench, "k");
+    CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_DEAD);
+    type(&bench, "v");
+
+    CU_ASSERT(bench.app.lesson.is_shown && screen->beat == 1 && bench.app.time == 7 * SIM_SEC);
+    CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_RUNNING);
+    bench_close(&bench);
+}
+
+static void a_trace_plays_like_its_script(void)
+{
+    Bench bench;
+    static App stored;
+    Error err = {{0}};
+    Text live = {0}, replayed = {0};
+    TextMetrics metrics = draw_metrics_plain();
+    char path[] = "/tmp/lesson-XXXXXX";
+    open_at_beat(&bench, script, 1);
+    lesson_complete(&bench.app);
+    frame(&bench);
+    bench_save(&bench, path);
+
+    CU_ASSERT_TRUE_FATAL(app_open(&stored, path, &(AppOptions){0}, &err));
+    app_resize(&stored, 1920, 1080, 1);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&stored, 1));
+    lesson_finish_beat(&stored);
+    app_frame(&stored, &metrics);
+
+    draw_dump(&bench.app.list, &live);
+    draw_dump(&stored.list, &replayed);
+    CU_ASSERT_STRING_EQUAL(text_chars(&live), text_chars(&replayed));
+    text_deinit(&live);
+    text_deinit(&replayed);
+    unlink(path);
+    app_close(&stored);
+    bench_close(&bench);
+}
+
+static void errors_and_failed_checks_are_shown(void)
+{
+    Bench bench;
+    open_at_beat(&bench,
+                 CLUSTER "beat 'First.'\nexpect(false, 'it holds')\nwait '1s'\nerror 'no *way*'\n",
+                 0);
+
+    CU_ASSERT(shows(&bench, "Check failed: it holds"));
+    press(&bench, KEY_PAGE_DOWN);
+
+    CU_ASSERT(shows(&bench, "try.lua:5: no *way*"));
+    CU_ASSERT_FALSE(bench.app.lesson.has_reached_end);
+    bench_close(&bench);
+}
+
+static void a_long_sentence_takes_room_from_the_figure(void)
+{
+    Bench bench;
+    const LessonScreen *screen =
+        open_at_beat(&bench, CLUSTER "beat(('word '):rep(60) .. 'end.')\n", 0);
+
+    CU_ASSERT(shows(&bench, "end.") && screen->figure_scale < 1);
+    bench_close(&bench);
+}
+
+static void a_script_without_beats_stays_in_the_dashboard(void)
+{
+    static const char *const scripts[] = {CLUSTER "wait '9s'\n",
+                                          CLUSTER "if false then beat 'Never.' end\nwait '9s'\n"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        Bench bench;
+        bench_open(&bench, scripts[i]);
+
+        CU_ASSERT_FALSE(lesson_show(&bench.app, 0));
+
+        CU_ASSERT(!bench.app.lesson.is_shown && source_end(&bench.app.source) == 0);
+        bench_close(&bench);
+    }
+}
+
+void test_lesson_mode_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("lesson mode", NULL, NULL);
+    CU_ADD_TEST(suite, a_beat_waits_and_the_backstage_is_no_part_of_it);
+    CU_ADD_TEST(suite, next_finishes_the_motion_before_it_goes_on);
+    CU_ADD_TEST(suite, the_verdict_follows_the_motion_with_the_reason_for_the_choice);
+    CU_ADD_TEST(suite, a_later_reveal_is_a_beat_of_its_own);
+    CU_ADD_TEST(suite, hands_are_counted_and_the_question_stays_open);
+    CU_ADD_TEST(suite, the_mouse_answers_and_goes_on);
+    CU_ADD_TEST(suite, a_key_after_a_blank_screen_only_restores_it);
+    CU_ADD_TEST(suite, the_dashboard_shows_the_same_moment_and_its_faults_are_discarded);
+    CU_ADD_TEST(suite, a_trace_plays_like_its_script);
+    CU_ADD_TEST(suite, errors_and_failed_checks_are_shown);
+    CU_ADD_TEST(suite, a_long_sentence_takes_room_from_the_figure);
+    CU_ADD_TEST(suite, a_script_without_beats_stays_in_the_dashboard);
+}
