@@ -87,6 +87,27 @@ static const Belief *claim_of(const Facts *facts, HostId host)
     return belief->known ? belief : NULL;
 }
 
+/* protocol.md §13.4: the source of an atomic migration pauses its writes, for at most ten seconds. */
+static void subtract_paused(Facts *facts)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    TraceRecord record, last;
+    trace_get(facts->trace, facts->state->seq, &last);
+    for (uint64_t seq = last.seq; seq > 0; seq--) {
+        trace_get(facts->trace, seq, &record);
+        if (record.time + 11 * SIM_SEC < last.time) break;
+        const TraceATOMIC_MIGRATION *move = &record.u.ATOMIC_MIGRATION;
+        if (record.type != TRACE_ATOMIC_MIGRATION || move->importing) continue;
+        if (bitset_has(seen, record.host)) continue;
+        bitset_add(seen, record.host);
+        if (move->step != ATOMIC_PAUSES && move->step != ATOMIC_GRANTS) continue;
+        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+            if (bitset_has(bitpool_words(facts->state->slots, move->slots), slot))
+                facts->writers[slot] -= fact_takes_writes(facts, record.host, slot);
+        }
+    }
+}
+
 static void read_slots(Facts *facts)
 {
     uint64_t epochs[SLOT_COUNT] = {0};
@@ -120,6 +141,7 @@ static void read_slots(Facts *facts)
             if (sends_on) facts->writers[mark->slot]--;
         }
     }
+    if (fact_contested(facts) > 0) subtract_paused(facts);
 }
 
 /* --- tables --- */

@@ -96,6 +96,8 @@ void history_atomic(History *history, const TraceRecord *record)
     if (news.step == ATOMIC_CONNECTS) history_pair(history, news.source, news.target, record);
     if (!track) track = begin_own(history, &news, slots, record);
     array_push(NULL, &track->atomic, news);
+    if (!news.is_target && news.step == ATOMIC_PAUSES) history_pause(history, record, news.slots);
+    if (!news.is_target && is_over(news.step)) history_pause(history, record, SLOTS_EMPTY);
     if (news.is_target && news.step == ATOMIC_DONE) take_over(track, &news, slots);
     if (!track->is_by_hand || track->ended_seq || !is_over(news.step)) return;
     track->ended_seq = record->seq;

@@ -55,16 +55,19 @@ uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes
 
 /* ---- of the model ---- */
 
-/* The cluster of the host that is looked at; else of the first one with slots. */
+/* The cluster of the host that is looked at, if it has slots; else the first one that has. */
 static uint16_t cluster_to_show(const Model *model)
 {
-    uint32_t looked_at = model->looked_at;
-    if (looked_at < model->hosts.count && model->hosts.items[looked_at].cluster != CLUSTER_NONE)
-        return model->hosts.items[looked_at].cluster;
+    uint16_t wanted = CLUSTER_NONE, first = CLUSTER_NONE;
+    if (model->looked_at < model->hosts.count)
+        wanted = model->hosts.items[model->looked_at].cluster;
     for (uint32_t i = 0; i < model->hosts.count; i++) {
-        if (model->hosts.items[i].slots != SLOTS_EMPTY) return model->hosts.items[i].cluster;
+        const HostModel *host = &model->hosts.items[i];
+        if (host->slots == SLOTS_EMPTY) continue;
+        if (host->cluster == wanted) return wanted;
+        if (first == CLUSTER_NONE) first = host->cluster;
     }
-    return 0;
+    return first != CLUSTER_NONE ? first : wanted != CLUSTER_NONE ? wanted : 0;
 }
 
 /* A node that is alone has not joined yet; it is not apart. */

@@ -53,9 +53,20 @@ static bool sends_on(const OpenSlotState *mark)
     return !mark->importing && mark->keys == 0;
 }
 
+/* The slots that a host is handing over in an atomic migration, while its writes are paused. */
+static SlotsId paused_slots(const Model *model, HostId host)
+{
+    const Marks *marks = &model->cache->history.marks[MARK_PAUSED];
+    for (uint32_t i = array_until(marks, model->state.seq); i-- > 0;) {
+        if (marks->items[i].host == host) return (SlotsId)marks->items[i].value;
+    }
+    return SLOTS_EMPTY;
+}
+
 static void claim_slots(Model *model, HostId host, const uint64_t *slots)
 {
-    uint64_t sent_on[SLOT_COUNT / 64] = {0};
+    uint64_t sent_on[SLOT_COUNT / 64];
+    memcpy(sent_on, bitpool_words(model->state.slots, paused_slots(model, host)), sizeof(sent_on));
     const OpenSlotStates *open = &model->state.hosts.items[host].open_slots;
     for (uint32_t i = 0; i < open->count; i++) {
         if (sends_on(&open->items[i])) bitset_add(sent_on, open->items[i].slot);
@@ -75,6 +86,7 @@ static uint64_t hash_of_claims(const Model *model)
         if (host->slots == SLOTS_EMPTY || host->is_apart) continue;
         hash = hash_u64(hash, (uint64_t)i << 33 | (uint64_t)host->slots << 1 | host->accepts);
         hash = hash_u64(hash, host->epoch << 17 | (uint64_t)host->cluster << 1 | is_given_up(host));
+        hash = hash_u64(hash, paused_slots(model, (HostId)i));
         const OpenSlotStates *open = &model->state.hosts.items[i].open_slots;
         for (uint32_t k = 0; k < open->count; k++) {
             if (sends_on(&open->items[k])) hash = hash_u64(hash, open->items[k].slot);

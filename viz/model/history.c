@@ -121,6 +121,7 @@ static void set_process(History *history, const TraceRecord *record, ProcessStat
         if (marks > 0) history_open_marks(history, -(int32_t)marks, record);
         *host->open = (OpenTrack){0};
     }
+    history_pause(history, record, SLOTS_EMPTY);
     history_claim(history, record->host, record);
 }
 

@@ -46,7 +46,8 @@ static void found_shard(History *history, NodeId node, const TraceRecord *record
 }
 
 /* The slots for which a process takes writes: it runs, is a primary, and its cluster_state is ok. A
- * slot that it migrates and has no key of is none of them: it answers ASK (protocol.md §9.4). */
+ * slot that it migrates and has no key of is none of them: it answers ASK (protocol.md §9.4).
+ * Nor is one whose writes it has paused. */
 static uint32_t accepted(History *history, const HostTrack *host)
 {
     bool accepts = host->status == PROCESS_RUNNING && (host->flags & FLAG_PRIMARY) != 0 &&
@@ -56,6 +57,8 @@ static uint32_t accepted(History *history, const HostTrack *host)
     memcpy(words, bitpool_words(history->slots, host->slots), sizeof(words));
     for (uint32_t i = 0; host->open && i < SLOT_COUNT / 64; i++)
         words[i] &= ~host->open->migrating[i] | host->open->has_keys[i];
+    const uint64_t *paused = bitpool_words(history->slots, host->paused);
+    for (uint32_t i = 0; i < SLOT_COUNT / 64; i++) words[i] &= ~paused[i];
     return bitpool_intern(history->accepted, words);
 }
 
@@ -118,6 +121,15 @@ void history_claim(History *history, HostId id, const TraceRecord *record)
     history->is_split = is_split(history);
     if (history->is_split != was_split)
         history_mark(history, was_split ? MARK_SETTLED : MARK_CONTESTED, record, NODE_NONE, 0);
+}
+
+void history_pause(History *history, const TraceRecord *record, SlotsId slots)
+{
+    HostTrack *host = &history->hosts.items[record->host];
+    if (host->paused == slots) return;
+    host->paused = slots;
+    history_mark(history, MARK_PAUSED, record, host->node, slots);
+    history_claim(history, record->host, record);
 }
 
 static void put(uint64_t *set, uint32_t slot, bool is_in)

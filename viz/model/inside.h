@@ -37,6 +37,7 @@ typedef enum MarkKind {
     MARK_FOUNDED,   /* the same; it is the first to carry it, or the first after all were wiped */
     MARK_CONTESTED, /* a contest begins */
     MARK_SETTLED,   /* and ends */
+    MARK_PAUSED, /* value: the SlotsId that it hands over with writes paused; SLOTS_EMPTY: the end */
     MARK_COPY_REFUSED, /* other: primary */
     MARK_REDIRECTED,   /* a client was sent on, value: slot; no change of the lanes' marks */
     MARK_ERROR,        /* an operation of a client ended badly; the same */
@@ -68,6 +69,7 @@ typedef struct HostTrack { /* what the history itself must remember of a host wh
     NodeId primary; /* own belief */
     uint16_t flags; /* own belief */
     SlotsId slots;  /* own belief */
+    SlotsId paused; /* as in MARK_PAUSED */
     ClusterState state;
     uint64_t knows[BITSET_WORDS(NODES_MAX)];
     OpenTrack *open;  /* NULL: it has never opened a slot */
@@ -249,6 +251,8 @@ uint32_t marks_from(const Marks *marks, SimTime time, uint32_t count);
 
 /* history_claims.c: who accepts writes for what, and which shard a node carries. */
 void history_claim(History *history, HostId host, const TraceRecord *record);
+/* The source of an atomic migration pauses its writes to hand over these slots; SLOTS_EMPTY: it resumes. */
+void history_pause(History *history, const TraceRecord *record, SlotsId slots);
 /* A slot is opened or closed, or has keys or none. */
 void history_open(History *history, const TraceRecord *record);
 void history_carry(History *history, NodeId node, uint16_t shard, const TraceRecord *record);

@@ -4,12 +4,43 @@
 
 #include <stdio.h>
 
-/* The first one since the slot began to move. */
+/* The news that opened the slot for its present migration. It may have migrated before. */
 static uint32_t news_from(const LaneWork *work, uint32_t end)
 {
-    const LaneOptions *options = work->options;
-    while (end > 0 && work->history->slot_news.items[end - 1].time >= options->moving.since) end--;
-    return end;
+    const LaneMoving *moving = &work->options->moving;
+    uint32_t first = end;
+    for (uint32_t i = end; i-- > 0 && work->history->slot_news.items[i].time >= moving->since;) {
+        const SlotNews *news = &work->history->slot_news.items[i];
+        if (news->slot != moving->slot) continue;
+        if (news->kind == NEWS_OWNED && first < end) break;
+        if (news->kind == NEWS_IMPORTS || news->kind == NEWS_MIGRATES) first = i;
+    }
+    return first;
+}
+
+/* Adds a bar for each earlier owner of the slot; returns since when the source has owned it. */
+static SimTime add_earlier_owners(LaneWork *work, Lane *lane, uint32_t first, uint32_t end)
+{
+    const LaneMoving *moving = &work->options->moving;
+    SimTime opened = first < end ? work->history->slot_news.items[first].time : moving->since;
+    SimTime since = opened;
+    ServiceSpans spans = {0};
+    model_service(work->model, moving->slot, opened, &spans);
+    while (spans.count > 0) {
+        const ServiceSpan *last = &spans.items[spans.count - 1];
+        if (last->host != moving->source && last->host != HOST_NONE) break;
+        if (last->host == moving->source) since = last->from;
+        spans.count--;
+    }
+    for (uint32_t i = 0; i < spans.count; i++) {
+        const ServiceSpan *owner = &spans.items[i];
+        if (owner->host == HOST_NONE) continue;
+        LaneSpan *span =
+            lane_bar(work, lane, owner->from, owner->to, "%s", lane_host(work, owner->host));
+        if (span) span->shard = model_shard_of(work->model, owner->host);
+    }
+    array_deinit(NULL, &spans);
+    return since;
 }
 
 uint64_t lanes_slot_key(const LaneWork *work)
@@ -48,7 +79,7 @@ static void add_states(LaneWork *work, uint32_t first, uint32_t end)
     const LaneMoving *moving = &work->options->moving;
     Lane *lane = lane_add(work, "Slot %u", moving->slot);
     SlotMarks marks = {0};
-    SimTime since = 0;
+    SimTime since = add_earlier_owners(work, lane, first, end);
     for (uint32_t i = first; i < end; i++) {
         const SlotNews *news = &work->history->slot_news.items[i];
         SlotMarks now = marks;
@@ -101,7 +132,9 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
     Spread spread = read_spread(work, first, end);
     Lane *lane = lane_add(work, "Believed owner");
     char clients[32] = "";
-    LaneSpan *span = lane_bar(work, lane, 0, spread.owned, "%s", lane_host(work, moving->source));
+    SimTime since = add_earlier_owners(work, lane, first, end);
+    LaneSpan *span =
+        lane_bar(work, lane, since, spread.owned, "%s", lane_host(work, moving->source));
     if (span) span->shard = model_shard_of(work->model, moving->source);
     if (spread.owned == SIM_TIME_NEVER) return;
     if (spread.owned < spread.known) {

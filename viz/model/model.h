@@ -286,6 +286,8 @@ static inline bool model_open_slot_seen(const OpenSlotModel *entry, HostId obser
 }
 /* The first such entry of a slot. */
 bool model_slot_is_open(const Model *model, uint16_t slot, HostId observer, OpenSlotModel *found);
+/* The last recorded number of keys that a host has in a migrating slot, even if its mark is gone. */
+uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host);
 /* When a node, or a client, learned that the slot of the last migration is the target's now;
  * SIM_TIME_NEVER: it has not, or only the first few were kept. */
 SimTime model_heard(const Model *model, HostId host);

@@ -151,6 +151,18 @@ void history_client_learns(History *history, const TraceRecord *record, const ch
 
 /* --- asking --- */
 
+uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host)
+{
+    const History *history = &model->cache->history;
+    for (uint32_t i = array_until(&history->slot_news, model->state.seq); i-- > 0;) {
+        const SlotNews *news = &history->slot_news.items[i];
+        if (news->slot != slot) continue;
+        if (news->kind == NEWS_KEYS && news->host == host) return news->keys;
+        if (news->kind == NEWS_OWNED) break; /* an earlier migration */
+    }
+    return 0;
+}
+
 SimTime model_heard(const Model *model, HostId host)
 {
     const History *history = &model->cache->history;

@@ -71,8 +71,10 @@ bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out)
         out->target = open->target;
         out->importing = open->importing;
         out->migrating = open->migrating;
-        out->source_keys = open->source_keys;
-        out->target_keys = open->target_keys;
+        out->source_keys =
+            open->migrating ? open->source_keys : model_slot_keys(model, open->slot, open->source);
+        out->target_keys =
+            open->importing ? open->target_keys : model_slot_keys(model, open->slot, open->target);
     }
     if (out->slot >= SLOT_COUNT || out->target >= model->state.hosts.count) return false;
     out->is_over = model->holder_host[out->slot] == out->target;

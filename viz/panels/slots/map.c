@@ -6,23 +6,26 @@
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"
 
+#include <math.h>
 #include <stdio.h>
 
-#define HUE_MIX       0.30f /* of a cell towards the panel (view tokens §2) */
-#define NEUTRAL_MIX   0.22f
-#define GRID_SHADE    0.14f
-#define GRID_CELL_MIN 4 /* device px of a cell from which its grid is drawn */
-#define BORDER        2
-#define NUMBERS_EVERY 16 /* rows */
-#define LABEL_HEIGHT  34
-#define LABEL_SMALL   28
-#define LABEL_INSET   16
-#define LABEL_PADDING 11
-#define LABEL_TINY    20 /* on a small map with many owners */
-#define TINY_PADDING  6
-#define TINY_ROOM     64 /* px a shard is wide below which labels are tiny */
-#define LABEL_CHIP    12
-#define FRAME_SIZE    12
+#define HUE_MIX          0.30f /* of a cell towards the panel (view tokens §2) */
+#define NEUTRAL_MIX      0.22f
+#define GRID_SHADE       0.14f
+#define GRID_CELL_MIN    4 /* device px of a cell from which its grid is drawn */
+#define BORDER           2
+#define NUMBERS_EVERY    16 /* rows */
+#define LABEL_HEIGHT     34
+#define LABEL_SMALL      28
+#define LABEL_INSET      16
+#define LABEL_PADDING    11
+#define LABEL_TINY       20 /* on a small map with many owners */
+#define TINY_PADDING     6
+#define TINY_ROOM        64 /* px a shard is wide below which labels are tiny */
+#define LABEL_CHIP       12
+#define FRAME_SIZE       12
+#define SMALL_RANGE      5.0f /* px that a range has at least */
+#define SMALL_RANGES_MAX 64u  /* among more runs, enlarged ones would cover each other */
 
 /* ---- cells ---- */
 
@@ -69,6 +72,24 @@ static void draw_numbers(const SlotView *view)
     }
 }
 
+/* Borders would cover a range of less than two rows: it is drawn again above them, enlarged. */
+static void draw_small_ranges(const SlotView *view)
+{
+    if ((view->many && !view->many->ended) || view->runs.count > SMALL_RANGES_MAX) return;
+    float more = fmaxf(0, SMALL_RANGE - view->cell) / 2;
+    for (uint32_t i = 0; i < view->runs.count; i++) {
+        const SlotRun *run = &view->runs.items[i];
+        uint32_t most = view->is_hilbert ? 4 : 2 * MAP_SIDE;
+        if (run->mark != MARK_NONE || (uint32_t)(run->last - run->first) >= most) continue;
+        if (model_slot_is_open(view->model, run->first, HOST_NONE, NULL)) continue;
+        Rect rects[SLOTS_RECTS_MAX];
+        uint32_t count = slots_rects(view->is_hilbert, run->first, run->last, rects);
+        for (uint32_t k = 0; k < count; k++)
+            draw_rect(view->ui.list, rect_inset(slots_px(view, rects[k]), -more, -more), 0,
+                      slots_cell_color(view, run->first), STROKE_NONE);
+    }
+}
+
 void slots_draw_map(const SlotView *view)
 {
     const Theme *theme = view->palette.theme;
@@ -78,6 +99,7 @@ void slots_draw_map(const SlotView *view)
     draw_cells_of(view);
     slots_draw_marks(view);
     slots_draw_borders(view, is_crowded ? 1 / view->state->scale : BORDER);
+    draw_small_ranges(view);
     for (uint32_t i = 0; is_crowded && i < view->palette.pin_count; i++)
         slots_outline_shard(view, view->palette.pins[i]);
     slots_draw_open(view);
@@ -334,8 +356,29 @@ static bool label_free(const SlotView *view, const SlotRun *run, const MapLabel 
     return true;
 }
 
+/* For an owner whose ranges are all too small for a label: a name that points to the largest one. */
+static void name_small_owner(const SlotView *view, SlotWords *words, HostId owner)
+{
+    const SlotRun *largest = NULL;
+    for (uint32_t i = 0; i < view->runs.count; i++) {
+        const SlotRun *run = &view->runs.items[i];
+        if (run->owner != owner) continue;
+        if (!largest || run->last - run->first > largest->last - largest->first) largest = run;
+    }
+    if (!largest || model_slot_is_open(view->model, largest->first, HOST_NONE, NULL)) return;
+    uint32_t slot = (largest->first + largest->last) / 2u;
+    if (largest->last - largest->first >= 2 * (int)MAP_SIDE) /* far from the labels at the left */
+        slot = slot / MAP_SIDE * MAP_SIDE + MAP_SIDE * 7 / 8;
+    char name[SHARD_NAME_SIZE], chars[48];
+    shard_name(&view->palette, largest->shard, name);
+    snprintf(chars, sizeof(chars), "%s %s", name, panel_host(view->model, owner));
+    slots_name_cell(view, words, slots_cell_frame(view, slot), slots_cell_color(view, slot), chars,
+                    name);
+}
+
 void slots_draw_labels(const SlotView *view, SlotWords *words)
 {
+    uint64_t named[BITSET_WORDS_HOSTS] = {0};
     Rect *taken = words->rects;
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->runs.count && count < SLOTS_WORDS_MAX; i++) {
@@ -349,9 +392,14 @@ void slots_draw_labels(const SlotView *view, SlotWords *words)
                 continue;
         }
         draw_label(view, (Point){taken[count].x, taken[count].y}, &label);
+        if (run->owner != HOST_NONE) bitset_add(named, run->owner);
         count++;
     }
     words->count = count;
+    for (uint32_t i = 0; i < view->owners.count && !view->is_hilbert; i++) {
+        HostId owner = view->owners.items[i].host;
+        if (!bitset_has(named, owner)) name_small_owner(view, words, owner);
+    }
 }
 
 /* ---- the slot under the mouse: lines to find it by; its number stands at the mouse ---- */

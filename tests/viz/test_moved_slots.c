@@ -1,0 +1,117 @@
+/* test_moved_slots.c -- the model, the timeline and the slot map stay true during and after migrations. */
+#include "tests/viz/app_bench.h"
+#include "tests/viz/draw_expect.h"
+#include "viz/scene/moving_slot.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void test_moved_slots_suite(void);
+
+/* The target owns the slots before the source hears of it, but the source executes no write. */
+static void atomic_migration_is_no_split_brain(void)
+{
+    static const char script[] =
+        "profile 'valkey-9.1'\n"
+        "local c = cluster { primaries = 3, formed = true, link = { latency = '200us' } }\n"
+        "wait '3s'\n"
+        "c:reshard { slots = 1000, from = c.n1, to = c.n2, atomic = true }\n"
+        "wait '3s'\n";
+    Bench bench;
+    bench_open_at(&bench, script, 5 * SIM_SEC);
+    Model *model = &bench.app.model;
+    uint32_t claimed_twice = 0, contested = 0;
+    for (uint64_t seq = trace_last_at(model->trace, 3 * SIM_SEC); seq <= trace_count(model->trace);
+         seq++) {
+        model_seek_record(model, seq);
+        claimed_twice +=
+            model->hosts.items[0].slot_count + model->hosts.items[1].slot_count > 10923;
+        contested += model->contest.total > 0;
+    }
+    CU_ASSERT(claimed_twice > 0);
+    CU_ASSERT_EQUAL(contested, 0);
+    bench_close(&bench);
+}
+
+static void open_interrupted(Bench *bench)
+{
+    static const AppOptions options = {.source.seed = 1};
+    Error err = {{0}};
+    CU_ASSERT_TRUE_FATAL(
+        app_open(&bench->app, "tests/viz/scenarios/interrupted-migration.lua", &options, &err));
+    app_resize(&bench->app, 1920, 1080, 1);
+    play_jump(&bench->app, source_reach(&bench->app.source, SIM_TIME_MAX));
+    bench->app.ui.view_from = 0;
+    frame(bench);
+}
+
+/* Slot 1179 went from n1 to n2, and is on its way back. */
+static void lanes_name_the_owner_of_each_time(void)
+{
+    Bench bench;
+    uint32_t lanes = 0;
+    open_interrupted(&bench);
+    for (uint32_t i = 0; i < bench.app.lanes.lanes.count; i++) {
+        const Lane *lane = &bench.app.lanes.lanes.items[i];
+        if (strcmp(lane->label, "Slot 1179") != 0 && strcmp(lane->label, "Believed owner") != 0)
+            continue;
+        lanes++;
+        CU_ASSERT_FATAL(lane->spans.count >= 2);
+        CU_ASSERT_STRING_EQUAL(lane->spans.items[0].text, "n1");
+        CU_ASSERT_STRING_EQUAL(lane->spans.items[1].text, "n2");
+        CU_ASSERT(lane->spans.items[1].from > SIM_SEC);
+    }
+    CU_ASSERT_EQUAL(lanes, 2);
+    app_close(&bench.app);
+}
+
+static void keys_count_without_a_mark(void)
+{
+    Bench bench;
+    MovingSlot moving;
+    open_interrupted(&bench);
+    CU_ASSERT_TRUE(moving_slot_find(&bench.app.model, &bench.app.ui, &moving));
+    CU_ASSERT_FALSE(moving.importing);
+    CU_ASSERT_EQUAL(moving.source_keys, 5);
+    CU_ASSERT_EQUAL(moving.target_keys, 7);
+    app_close(&bench.app);
+}
+
+static void selecting_a_new_node_keeps_the_slot_map(void)
+{
+    Bench bench;
+    bench_open_at(&bench, "cluster { primaries = 3, formed = true }\nnode {}\nwait '5s'\n",
+                  3 * SIM_SEC);
+    bench.app.ui.selected = 3;
+    frame(&bench);
+    CU_ASSERT_EQUAL(bench.app.model.covered, SLOT_COUNT);
+    bench_close(&bench);
+}
+
+/* One slot, and three ranges that are each too low for a label in the small layout. */
+static void every_owner_has_a_label_on_the_map(void)
+{
+    static const char script[] = "local c = cluster { primaries = 3, formed = true }\n"
+                                 "local n4, n5 = c:add_node(node {}), c:add_node(node {})\n"
+                                 "c:reshard { slots = 900, to = n4 }\n"
+                                 "c:move_slot(8000, n5)\n"
+                                 "wait '60s'\n";
+    Bench bench;
+    bench_open_at(&bench, script, 50 * SIM_SEC);
+    app_resize(&bench.app, 1280, 720, 1.5f);
+    frame(&bench);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"D n4\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"E n5\""), 1);
+    bench_close(&bench);
+}
+
+void test_moved_slots_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("view: moved slots", NULL, NULL);
+    CU_ADD_TEST(suite, atomic_migration_is_no_split_brain);
+    CU_ADD_TEST(suite, lanes_name_the_owner_of_each_time);
+    CU_ADD_TEST(suite, keys_count_without_a_mark);
+    CU_ADD_TEST(suite, selecting_a_new_node_keeps_the_slot_map);
+    CU_ADD_TEST(suite, every_owner_has_a_label_on_the_map);
+}
