@@ -14,8 +14,8 @@ return {
     parts = { "epochs", "slots" } },
 
   { "slots",
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
-    parts = {} },
+    options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" } },
+    parts = { "lanes", "client", "bits", "bitmap", "steps" } },
 
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },

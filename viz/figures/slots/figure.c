@@ -1,21 +1,42 @@
-/* figure.c -- see figure.h. */
+/* figure.c -- chooses the form of the figure; see figure.h. */
 #include "viz/figures/slots/figure.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/slots/lanes.h"
+#include "viz/figures/slots/lookup.h"
+
+static bool has_lanes(const FigureInput *input)
+{
+    static const char *const lookup_options[] = {"upto", "slot"};
+    TraceText value;
+    if (figure_lists(input, "show", "lanes") || figure_lists(input, "show", "bitmap")) return true;
+    if (figure_lists(input, "hide", "lanes")) return false;
+    for (size_t i = 0; i < ARRAY_LENGTH(lookup_options); i++) {
+        if (figure_option(input, lookup_options[i], 0, &value)) return false;
+    }
+    if (!figure_option(input, "key", 0, &value)) return true;
+    Records plans = records_between(&input->index->records, TRACE_OPERATION_PLAN, input->scene.seq,
+                                    input->end.seq);
+    return plans.count > 0 || slots_operation(input) != NULL;
+}
 
 void slots_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    HostId actors[8];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        Point at = {input->area.x + 75 + 150 * (float)i, input->area.y + 200};
-        diagram_focus(diagram, figure_in_focus(input, actors[i]));
-        if (figure_is_client(input, actors[i]))
-            diagram_client(diagram, figure_client_look(input->model, actors[i]),
-                           (Rect){at.x - 52, at.y - 35, 104, CLIENT_HEIGHT});
-        else diagram_node(diagram, figure_node_look(input->model, actors[i]), at, NODE_SIZE);
-    }
+    Rect area = slots_title(diagram, input);
+    if (has_lanes(input)) slots_draw_lanes(diagram, input, area);
+    else slots_draw_lookup(diagram, input, area, slots_beat_progress(input));
 }
 
 Cue slots_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
-    return figure_usual_cue(input, record);
+    switch ((int)record->type) {
+    case TRACE_KEY_CHANGED:
+        return record->u.KEY_CHANGED.change == KEY_STORED && !has_lanes(input) ? CUE_MESSAGE
+                                                                               : CUE_NONE;
+    case TRACE_OPERATION_PLAN: return CUE_CHANGE;
+    case TRACE_ROLE_CHANGED:
+    case TRACE_PROCESS_STARTED:
+    case TRACE_PROCESS_EXITED: return figure_usual_cue(input, record);
+    default: return CUE_NONE;
+    }
 }

@@ -1,0 +1,194 @@
+/* client.c -- a client's slot map, and the requests that it sends by that map; see lanes.h. */
+#include "viz/figures/slots/lanes.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/request.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define SAMPLES    8u /* requests that are shown at a time */
+#define WINDOW_MIN ((SimSpan)400 * SIM_MS)
+#define FALL       0.5f /* the part of the window in which a request is on its way */
+#define DOT        10.0f
+#define SCAN_MAX   400u /* requests of other clients that are skipped in search of one */
+#define STALE      "out of date"
+
+/* --- the map --- */
+
+/* Beside the widest stale part, on a run that has room for it. */
+static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRuns *runs,
+                             const SlotRuns *stale, Rect bar)
+{
+    SlotRun widest = {1, 0, HOST_NONE};
+    for (uint32_t i = 0; i < stale->count; i++) {
+        SlotRun run = stale->items[i];
+        if (run.host != HOST_NONE && run.last - run.first > widest.last - widest.first)
+            widest = run;
+    }
+    if (widest.host == HOST_NONE) return;
+    Rect frame = range_rect(bar, widest.first, widest.last);
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
+    float width = diagram_text_width(diagram, style, "\xE2\x80\xB9 " STALE);
+    for (int side = 0; side < 3; side++) { /* inside, to the right, to the left */
+        float x = side == 0   ? rect_center(frame).x - width / 2
+                  : side == 1 ? rect_right(frame) + 10
+                              : frame.x - 10 - width;
+        for (uint32_t i = 0; i < runs->count && (side > 0 || frame.w > width + 12); i++) {
+            SlotRun run = runs->items[i];
+            Rect rect = range_rect(bar, run.first, run.last);
+            if (run.host == HOST_NONE || x < rect.x || x + width > rect_right(rect)) continue;
+            style.color = diagram_ink(diagram, slots_shard(model, run.host));
+            style.on = diagram_fill(diagram, slots_shard(model, run.host));
+            diagram_label(diagram, (Point){x, rect_center(bar).y}, style, "%s" STALE "%s",
+                          side == 1 ? "\xE2\x80\xB9 " : "", side == 2 ? " \xE2\x80\xBA" : "");
+            return;
+        }
+    }
+}
+
+MapCounts slots_draw_client_map(Diagram *diagram, const Model *model, const ClientMap *map,
+                                Rect bar)
+{
+    HostId hosts[SLOT_COUNT], stale_hosts[SLOT_COUNT];
+    SlotRuns runs, stale;
+    MapCounts counts = {0};
+    for (uint32_t slot = 0, part = 0; slot < SLOT_COUNT; slot++) {
+        while (part < map->count && map->items[part].first <= slot) part++;
+        hosts[slot] = part > 0 ? map->items[part - 1].host : HOST_NONE;
+        bool is_stale = hosts[slot] != HOST_NONE && hosts[slot] != model->holder_host[slot];
+        stale_hosts[slot] = is_stale ? 0 : HOST_NONE;
+        counts.known += hosts[slot] != HOST_NONE;
+        counts.stale += is_stale;
+    }
+    slots_runs(&runs, hosts);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "map");
+    if (counts.known < SLOT_COUNT)
+        draw_rect(&diagram->list, bar, 0, COLOR_NONE, stroke_solid(diagram->colors.line2, 1.5f));
+    for (uint32_t i = 0; i < runs.count; i++) {
+        SlotRun run = runs.items[i];
+        if (run.host == HOST_NONE) continue;
+        RangeLook look = {run.host,   run.first,  run.last, slots_shard(model, run.host),
+                          RANGE_COPY, .label = ""};
+        diagram_range(diagram, look, range_rect(bar, run.first, run.last))->id += 3;
+    }
+    slots_runs(&stale, stale_hosts);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stale");
+    for (uint32_t i = 0; i < stale.count; i++) {
+        Rect frame = range_rect(bar, stale.items[i].first, stale.items[i].last);
+        if (stale.items[i].host != HOST_NONE)
+            draw_rect(&diagram->list, rect_inset(frame, -1, -3), 0, COLOR_NONE,
+                      stroke_solid(diagram->colors.text, 3));
+    }
+    draw_stale_label(diagram, model, &runs, &stale, bar);
+    return counts;
+}
+
+/* --- requests --- */
+
+/* How long a request stays in the picture: long enough to be seen when a beat passes quickly. */
+static SimSpan window_of(const FigureInput *input)
+{
+    SimSpan span = input->beats ? (input->end.time - input->begin.time) / 5 : 0;
+    return span > WINDOW_MIN ? span : WINDOW_MIN;
+}
+
+static const Redirect *last_redirect(const FigureInput *input, HostId client, SimTime since)
+{
+    uint32_t end, first = run_index_redirects(input->index, input->model->state.seq, since, &end);
+    for (uint32_t i = end; i-- > first;) {
+        const Redirect *redirect = &input->index->redirects.items[i];
+        if (redirect->client == client && redirect->seq > input->scene.seq &&
+            redirect->to < input->model->hosts.count && redirect->slot < SLOT_COUNT)
+            return redirect;
+    }
+    return NULL;
+}
+
+/* Returns the room that it takes. */
+static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redirect *redirect)
+{
+    char text[64];
+    snprintf(text, sizeof(text), "%s %u %s", redirect->ask ? "ASK" : "MOVED", redirect->slot,
+             layout->input->model->state.hosts.items[redirect->to].name);
+    float x = slots_x(layout->bar, redirect->slot);
+    float top = rect_bottom(layout->map) + 5, bottom = layout->bar.y - 2, y = (top + bottom) / 2;
+    PillLook look = {.kind = redirect->ask ? PILL_ASK : PILL_REPLY, .text = text};
+    float width = diagram_pill_width(diagram, look);
+    float side = x + 32 + width > rect_right(layout->area) ? -1 : 1;
+    Point request[] = {{x - 10 * side, top}, {x - 10 * side, bottom}};
+    Point reply[] = {{x + 10 * side, bottom}, {x + 10 * side, top}};
+    diagram_arrow(diagram, 0, request, 2, (ArrowStyle){0})->id += redirect->seq;
+    diagram_arrow(diagram, 0, reply, 2, (ArrowStyle){.is_dashed = redirect->ask})->id +=
+        redirect->seq;
+    draw_line(&diagram->list, (Point){x + 10 * side, y}, (Point){x + 32 * side, y},
+              stroke_solid(diagram->colors.text, 3));
+    look.align = side > 0 ? ALIGN_LEFT : ALIGN_RIGHT;
+    diagram_pill(diagram, look, (Point){x + 32 * side, y});
+    return (Rect){side > 0 ? x - 20 : x - 32 - width, top, width + 52, bottom - top};
+}
+
+/* The first operation of the client in a span of time, or its first failure. */
+static const ClientEvent *sample(const FigureInput *input, HostId client, SimTime from,
+                                 SimSpan span)
+{
+    const ClientEvent *found = NULL;
+    uint32_t end, first = run_index_clients(input->index, input->model->state.seq, from, &end);
+    for (uint32_t i = first; i < end && i - first < SCAN_MAX; i++) {
+        const ClientEvent *event = &input->index->clients.items[i];
+        if (event->time >= from + span) break;
+        if (event->client != client || !event->operation.is_workload) continue;
+        if (event->operation.end != CLIENT_OK) return event;
+        if (!found) found = event;
+    }
+    return found;
+}
+
+/* -1 if the record names no key. */
+static int slot_of_event(const FigureInput *input, const ClientEvent *event)
+{
+    TraceRecord record;
+    trace_get(input->model->trace, event->seq, &record);
+    if (record.type == TRACE_READ_ENDED) return request_key_slot(record.u.READ_ENDED.key);
+    return record.type == TRACE_WRITE_ENDED ? request_key_slot(record.u.WRITE_ENDED.key) : -1;
+}
+
+/* It falls from the map to the owner of its slot, and rests there with its outcome. */
+static void draw_request(Diagram *diagram, const LaneLayout *layout, const ClientEvent *event,
+                         float x, float age)
+{
+    float top = rect_bottom(layout->map) + 2, bottom = layout->bar.y - DOT - 5;
+    diagram_object(diagram, OBJECT_SHAPE, event->client, "request")->id += event->seq;
+    if (age < FALL) {
+        Point at = {x, top + DOT + (bottom - top - DOT) * age / FALL};
+        draw_line(&diagram->list, (Point){x, top}, at, stroke_solid(diagram->colors.text3, 2));
+        draw_disc(&diagram->list, at, DOT - 2, diagram->background,
+                  stroke_solid(diagram->colors.text, 2.5f));
+    } else if (event->operation.end == CLIENT_OK) {
+        symbol_success(diagram, (Point){x, bottom}, DOT);
+    } else {
+        symbol_error(diagram, (Point){x, bottom}, DOT);
+    }
+}
+
+void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId client)
+{
+    const FigureInput *input = layout->input;
+    SimTime now = input->model->time;
+    SimSpan window = window_of(input), step = window / SAMPLES;
+    const Redirect *redirect = last_redirect(input, client, now > window ? now - window : 0);
+    Rect taken = redirect ? draw_redirect(diagram, layout, redirect) : (Rect){0};
+    diagram_label(
+        diagram, (Point){(layout->area.x + layout->bar.x - 32) / 2, layout->bar.y - 24},
+        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text3},
+        "requests");
+    for (uint64_t i = 0; i < SAMPLES && i <= now / step; i++) {
+        const ClientEvent *event = sample(input, client, (now / step - i) * step, step);
+        int slot = event ? slot_of_event(input, event) : -1;
+        if (slot < 0) continue;
+        float x = slots_x(layout->bar, (uint16_t)slot);
+        if (x + DOT > taken.x && x - DOT < rect_right(taken)) continue;
+        draw_request(diagram, layout, event, x, (float)(now - event->time) / (float)window);
+    }
+}

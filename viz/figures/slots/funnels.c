@@ -1,0 +1,231 @@
+/* funnels.c -- the bar of all slots, joined to the nodes that own them; see lookup.h. */
+#include "viz/figures/slots/lookup.h"
+
+#include "sim/base/hash.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define FUNNELS_MAX 32u
+#define COLUMN_MIN  96.0f
+#define OTHERS      130.0f /* the width of their label */
+
+typedef struct Funnels {
+    const Lookup *lookup;
+    const uint16_t *marked;
+    uint32_t marked_count;
+    Owners owners;
+    Rect nodes[OWNERS_MAX];
+    float column; /* the width of each node's */
+} Funnels;
+
+/* Funnels cross least when the nodes stand in the order of their slots. */
+static void sort_by_slots(Owners *owners, const Model *model)
+{
+    uint32_t middles[OWNERS_MAX];
+    for (uint32_t i = 0; i < owners->count; i++) {
+        HostId host = owners->hosts[i];
+        uint32_t middle = 0, at = i;
+        for (uint32_t seen = 0; middle < SLOT_COUNT && 2 * seen <= owners->slots[host]; middle++)
+            seen += model->holder_host[middle] == host;
+        for (; at > 0 && middles[at - 1] > middle; at--) {
+            middles[at] = middles[at - 1];
+            owners->hosts[at] = owners->hosts[at - 1];
+        }
+        middles[at] = middle;
+        owners->hosts[at] = host;
+    }
+}
+
+static float widest_node(const Diagram *diagram, const Funnels *self)
+{
+    float width = 0;
+    for (uint32_t i = 0; i < self->owners.count; i++) {
+        NodeLook look = figure_node_look(self->lookup->input->model, self->owners.hosts[i]);
+        width = fmaxf(width, diagram_node_width(diagram, look, self->lookup->node_size));
+    }
+    return width;
+}
+
+static void lay_out(Funnels *self, const Diagram *diagram)
+{
+    const Lookup *lookup = self->lookup;
+    const Model *model = lookup->input->model;
+    uint64_t wanted[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < self->marked_count; i++) {
+        if (model->holder_host[self->marked[i]] != HOST_NONE)
+            bitset_add(wanted, model->holder_host[self->marked[i]]);
+    }
+    slots_choose_owners(&self->owners, lookup->input, wanted, OWNERS_MAX);
+    float column = fmaxf(widest_node(diagram, self) + 14, COLUMN_MIN);
+    if (column * (float)self->owners.count > lookup->area.w || self->owners.others > 0)
+        slots_choose_owners(&self->owners, lookup->input, wanted,
+                            (uint32_t)fminf((lookup->area.w - OTHERS) / column + 1, 6));
+    sort_by_slots(&self->owners, model);
+    float width = lookup->area.w - (self->owners.others > 0 ? OTHERS : 0);
+    self->column = width / fmaxf((float)self->owners.count, 1);
+    for (uint32_t i = 0; i < self->owners.count; i++) {
+        float size = lookup->node_size, x = lookup->area.x + self->column * ((float)i + 0.5f);
+        float own =
+            diagram_node_width(diagram, figure_node_look(model, self->owners.hosts[i]), size);
+        self->nodes[i] = (Rect){roundf(x - own / 2), lookup->node_y - size / 2, own, size};
+    }
+}
+
+/* NULL if the node is not drawn. */
+static const Rect *node_of(const Funnels *self, HostId host)
+{
+    for (uint32_t i = 0; i < self->owners.count; i++) {
+        if (self->owners.hosts[i] == host) return &self->nodes[i];
+    }
+    return NULL;
+}
+
+/* --- the bar --- */
+
+/* The first slot at the left end and the last at the right, unless a mark is in the way. */
+static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rect rect)
+{
+    char texts[2][8];
+    float widths[2];
+    TextStyle style = {.weight = WEIGHT_BOLD,
+                       .is_mono = true,
+                       .color = diagram_ink(diagram, look.shard),
+                       .on = diagram_fill(diagram, look.shard)};
+    for (uint32_t end = 0; end < 2; end++) {
+        snprintf(texts[end], sizeof(texts[end]), "%u", end == 0 ? look.first : look.last);
+        widths[end] = diagram_text_width(diagram, style, texts[end]);
+    }
+    for (uint32_t end = 0; end < 2 && widths[0] + widths[1] + 30 < rect.w; end++) {
+        float x = end == 0 ? rect.x + 8 : rect_right(rect) - 8 - widths[1];
+        bool is_free = true;
+        for (uint32_t i = 0; i < self->marked_count; i++) {
+            float mark = slots_x(self->lookup->bar, self->marked[i]);
+            is_free = is_free && (mark < x - 6 || mark > x + widths[end] + 6);
+        }
+        if (is_free) diagram_text(diagram, (Point){x, rect_center(rect).y - 2}, style, texts[end]);
+    }
+}
+
+static void draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
+{
+    Rect rect = range_rect(self->lookup->bar, look.first, look.last);
+    diagram_range(diagram, look, rect);
+    if (look.state == RANGE_OWNED) draw_ends(diagram, self, look, rect);
+}
+
+static void draw_owned(Diagram *diagram, const Funnels *self)
+{
+    const FigureInput *input = self->lookup->input;
+    SlotRuns runs;
+    slots_runs(&runs, input->model->holder_host);
+    for (uint32_t i = 0, funnels = 0; i < runs.count; i++) {
+        SlotRun run = runs.items[i];
+        RangeLook look = slots_range_look(input->model, run);
+        const Rect *node = node_of(self, run.host);
+        diagram_focus(diagram, node || run.host == HOST_NONE);
+        if (node && funnels++ < FUNNELS_MAX)
+            diagram_funnel(diagram, run.host, look.shard,
+                           range_rect(self->lookup->bar, run.first, run.last),
+                           rect_inset(*node, 10, 0));
+        draw_run(diagram, self, look);
+    }
+    diagram_focus(diagram, true);
+}
+
+/* Through the bar, and on to the owner. */
+static void draw_mark(Diagram *diagram, const Funnels *self, uint16_t slot)
+{
+    const Lookup *lookup = self->lookup;
+    HostId owner = lookup->input->model->holder_host[slot];
+    const Rect *node = node_of(self, owner);
+    float x = slots_x(lookup->bar, slot), top = rect_bottom(lookup->bar) + 2;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "mark")->id += slot;
+    draw_rect(&diagram->list, (Rect){x - 4, lookup->bar.y, 8, lookup->bar.h}, 0,
+              diagram->colors.text, stroke_solid(diagram->background, 2.5f));
+    if (!node || lookup->stage < STAGE_OWNER) return;
+    float y = top + (node->y - top) * 0.38f, to = rect_center(*node).x;
+    Point points[] = {{x, top}, {x, y}, {to, y}, {to, node->y - 2}};
+    diagram_arrow(diagram, hash_u64(slot, owner) | 1, points, ARRAY_LENGTH(points),
+                  (ArrowStyle){0});
+}
+
+/* --- nodes --- */
+
+/* Two lines beside a node. */
+static void draw_note(Diagram *diagram, const Funnels *self, uint32_t index, const char *first,
+                      const char *second, bool is_first_bold)
+{
+    Rect node = self->nodes[index];
+    TextStyle bold = {.weight = WEIGHT_BOLD}, plain = {.color = diagram->colors.text2};
+    float x = rect_right(node) + 14, y = rect_center(node).y;
+    float room = index + 1 < self->owners.count ? self->nodes[index + 1].x - 8 - x
+                                                : (self->column - node.w) / 2 - 14;
+    if (fmaxf(diagram_text_width(diagram, bold, first), diagram_text_width(diagram, bold, second)) >
+        room)
+        return;
+    diagram_label(diagram, (Point){x, y - 14}, is_first_bold ? bold : plain, "%s", first)->host =
+        self->owners.hosts[index];
+    diagram_label(diagram, (Point){x, y + 14}, is_first_bold ? plain : bold, "%s", second)->id +=
+        index;
+}
+
+static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
+{
+    const FigureInput *input = self->lookup->input;
+    uint32_t slot = SLOT_COUNT;
+    char text[24];
+    for (uint32_t i = 0; i < self->marked_count; i++) {
+        if (input->model->holder_host[self->marked[i]] != self->owners.hosts[index]) continue;
+        if (slot != SLOT_COUNT && slot != self->marked[i]) return;
+        slot = self->marked[i];
+    }
+    if (slot == SLOT_COUNT) return;
+    if (figure_lists(input, "show", "steps")) {
+        Point at = {rect_right(self->nodes[index]) + 14, self->lookup->node_y};
+        diagram_flag(diagram, self->owners.hosts[index], FLAG_NOTICE, "can change", at, ALIGN_LEFT);
+        return;
+    }
+    snprintf(text, sizeof(text), "slot %u", slot);
+    draw_note(diagram, self, index, "owns", text, false);
+}
+
+/* Beside the node, or in its funnel if the nodes stand close together. */
+static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index, uint32_t keys)
+{
+    Rect node = self->nodes[index];
+    if ((self->column - node.w) / 2 >= 96) {
+        draw_note(diagram, self, index, count_text(keys).chars, keys == 1 ? "key" : "keys", true);
+        return;
+    }
+    diagram_label(diagram, (Point){rect_center(node).x, node.y - 14},
+                  (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "%s",
+                  count_text(keys).chars)
+        ->host = self->owners.hosts[index];
+}
+
+void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked, uint32_t count,
+                  const uint32_t *keys)
+{
+    const Model *model = lookup->input->model;
+    Funnels self = {.lookup = lookup, .marked = marked, .marked_count = count};
+    lay_out(&self, diagram);
+    if (lookup->stage == STAGE_OWNER) draw_owned(diagram, &self);
+    if (lookup->stage == STAGE_SLOT)
+        draw_run(diagram, &self,
+                 (RangeLook){HOST_NONE, 0, SLOT_COUNT - 1, SHARD_NONE, RANGE_OWNED, .label = ""});
+    for (uint32_t i = 0; i < count; i++) draw_mark(diagram, &self, marked[i]);
+    for (uint32_t i = 0; i < self.owners.count; i++) {
+        HostId host = self.owners.hosts[i];
+        diagram_node(diagram, figure_node_look(model, host), rect_center(self.nodes[i]),
+                     lookup->node_size);
+        if (lookup->stage < STAGE_OWNER) continue;
+        if (keys) draw_key_count(diagram, &self, i, keys[host]);
+        else draw_owns(diagram, &self, i);
+    }
+    if (self.owners.others > 0)
+        diagram_label(diagram, (Point){rect_right(lookup->area), lookup->node_y},
+                      (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2},
+                      self.owners.others == 1 ? "%u other" : "%u others", self.owners.others);
+}

@@ -1,0 +1,51 @@
+/* lanes.h -- the form of the figure for ranges that move. From the top: a client's slot map and its
+ * requests, the true owners, and a lane for each primary. */
+#ifndef SLOTS_LANES_H
+#define SLOTS_LANES_H
+
+#include "viz/figures/slots/owners.h"
+
+#define MOVES_MAX 8u
+
+typedef struct LaneLayout {
+    const FigureInput *input;
+    Rect area;
+    Rect map; /* the client's; its height is 0 without one */
+    Rect bar; /* of the true owners */
+    Owners owners;
+    uint32_t count;   /* of lanes, that of the others included */
+    Rect first;       /* the strip of the first lane */
+    float pitch;      /* from one lane to the next */
+    float caption_y;  /* below the lanes */
+    bool has_pin_row; /* each lane has room for keys above its strip */
+} LaneLayout;
+
+/* --- lanes.c --- */
+
+void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area);
+/* The strip of all slots in the lane of a host. */
+Rect lane_strip(const LaneLayout *layout, HostId host);
+/* A bar of all slots with the names of their owners. */
+void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, Rect bar);
+
+/* --- moves.c --- */
+
+/* Behind the ranges: where slots have left. Then, above them: what will move and what is moving. */
+void moves_draw_trails(Diagram *diagram, const LaneLayout *layout);
+void moves_draw(Diagram *diagram, const LaneLayout *layout);
+/* The x coordinates, ascending, at which arrows pass above a strip. Returns their number. */
+uint32_t moves_crossings(const LaneLayout *layout, Rect strip, float xs[MOVES_MAX]);
+
+/* --- client.c --- */
+
+typedef struct MapCounts {
+    uint32_t known, stale; /* slots */
+} MapCounts;
+
+/* A client's slot map, with a frame around the parts that are out of date. */
+MapCounts slots_draw_client_map(Diagram *diagram, const Model *model, const ClientMap *map,
+                                Rect bar);
+/* The recent requests of a client, between its map and the true owners. */
+void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId client);
+
+#endif

@@ -1,0 +1,59 @@
+/* lookup.h -- the form of the figure that follows keys to their owners. From the top: the path from
+ * a key to its slot (or a range of keys, or one slot magnified), pins, the bar, and the owners. */
+#ifndef SLOTS_LOOKUP_H
+#define SLOTS_LOOKUP_H
+
+#include "viz/figures/slots/key_range.h"
+#include "viz/figures/slots/owners.h"
+#include "viz/figures/slots/pins.h"
+
+#define PATHS_MAX 3u
+
+typedef enum Stage { STAGE_KEY, STAGE_HASH, STAGE_SLOT, STAGE_OWNER } Stage; /* the option `upto` */
+
+typedef struct Path {
+    TraceText key;
+    uint16_t slot;
+    bool is_asked; /* an open question is about it: its hash and slot are not shown */
+    Rect slot_box; /* set by slots_draw_paths */
+} Path;
+
+typedef struct Lookup {
+    const FigureInput *input;
+    Stage stage;
+    Rect area;
+    Rect top; /* above the pins */
+    Rect bar;
+    float pin_y, node_y, node_size;
+    Path paths[PATHS_MAX];
+    uint32_t path_count;
+} Lookup;
+
+/* --- lookup.c --- */
+
+/* `fallen` is the part of a range of keys that has reached the bar, from 0 to 1. */
+void slots_draw_lookup(Diagram *diagram, const FigureInput *input, Rect area, float fallen);
+/* How much of the first beat of the scene has passed, from 0 to 1. */
+float slots_beat_progress(const FigureInput *input);
+
+/* --- path.c --- */
+
+/* A row for each of lookup->paths. */
+void slots_draw_paths(Diagram *diagram, Lookup *lookup);
+/* A slot and its neighbours, magnified, with the keys in them. */
+void slots_draw_zoom(Diagram *diagram, const Lookup *lookup, const Pins *pins, uint16_t slot);
+
+/* --- rain.c --- */
+
+/* The keys of a range, piled up above their slots. Adds to the number of keys of each host. */
+void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fallen,
+               uint32_t keys[HOSTS_MAX]);
+
+/* --- funnels.c --- */
+
+/* The bar and its owners. `keys` is the number of keys of each host, or NULL. The slots of `marked`
+ * are marked on the bar, and lead to their owners. */
+void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked, uint32_t count,
+                  const uint32_t *keys);
+
+#endif

@@ -1,0 +1,34 @@
+/* pins.h -- the keys of the figure, as cards that are pinned to their slots on a bar. */
+#ifndef SLOTS_PINS_H
+#define SLOTS_PINS_H
+
+#include "viz/figures/input/input.h"
+
+#define PINS_MAX   64u
+#define PIN_HEIGHT 32.0f
+
+typedef struct Pin {
+    TraceText key;
+    uint16_t slot;
+    bool is_highlighted;
+    Point origin; /* a new pin flies from here; it fades in if x is 0 */
+    Rect card;    /* set by pins_place; its width is 0 if there is no room for it */
+} Pin;
+
+typedef struct Pins {
+    Pin items[PINS_MAX];
+    uint32_t count;
+} Pins;
+
+/* The single keys of the option `keys`. Those that the sentence names are highlighted. */
+void pins_read(Pins *pins, const FigureInput *input);
+float pin_width(const Diagram *diagram, const Pin *pin);
+/* Sorts the pins by slot, and puts their cards into a row at `y`, each as near to its slot as the
+ * others allow. No card covers one of the x coordinates in `gaps`, which ascend. */
+void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
+                uint32_t gap_count);
+void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin);
+/* The cards, and their stems to the nearer edge of the bar. */
+void pins_draw(Diagram *diagram, const FigureInput *input, const Pins *pins, Rect bar);
+
+#endif

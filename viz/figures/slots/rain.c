@@ -1,0 +1,100 @@
+/* rain.c -- a range of keys that falls onto the bar; see lookup.h. */
+#include "viz/figures/slots/lookup.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define PILES   128u
+#define DROPS   48u   /* keys that are shown on their way */
+#define FLIGHT  0.12f /* the part of the fall for which each is */
+#define HEADING 64.0f
+
+typedef struct Rain {
+    ARRAY_OF(uint16_t) hashes;
+    uint32_t landed;
+    uint32_t piles[PILES];
+    float pile_unit; /* px for each key */
+    Rect field;
+} Rain;
+
+static uint32_t pile_of(uint16_t hash)
+{
+    return hash % SLOT_COUNT / (SLOT_COUNT / PILES);
+}
+
+/* The scale is that of all keys, so that it stays while they fall. */
+static void count_keys(Rain *rain, const Model *model, uint32_t keys[HOSTS_MAX])
+{
+    uint32_t all[PILES] = {0}, highest = 1;
+    for (uint32_t i = 0; i < rain->hashes.count; i++) {
+        uint16_t hash = rain->hashes.items[i];
+        if (++all[pile_of(hash)] > highest) highest = all[pile_of(hash)];
+        if (i >= rain->landed) continue;
+        rain->piles[pile_of(hash)]++;
+        if (model->holder_host[hash % SLOT_COUNT] != HOST_NONE)
+            keys[model->holder_host[hash % SLOT_COUNT]]++;
+    }
+    rain->pile_unit = fminf(rain->field.h * 0.7f / (float)highest, 12);
+}
+
+static Rect pile_rect(const Rain *rain, uint32_t pile)
+{
+    Rect rect = rect_column(rain->field, pile, PILES, 2);
+    return rect_take_bottom(&rect, fmaxf((float)rain->piles[pile] * rain->pile_unit, 2));
+}
+
+static void draw_piles(Diagram *diagram, const Lookup *lookup, const Rain *rain)
+{
+    const Model *model = lookup->input->model;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "piles");
+    for (uint32_t pile = 0; pile < PILES; pile++) {
+        HostId owner = model->holder_host[(2 * pile + 1) * SLOT_COUNT / PILES / 2];
+        uint16_t shard = lookup->stage == STAGE_OWNER ? slots_shard(model, owner) : SHARD_NONE;
+        if (rain->piles[pile] > 0)
+            draw_rect(&diagram->list, pile_rect(rain, pile), 0,
+                      color_mix(diagram_stroke(diagram, shard), diagram->background, 0.25f),
+                      STROKE_NONE);
+    }
+}
+
+static void draw_drops(Diagram *diagram, const Rain *rain)
+{
+    uint32_t flying = (uint32_t)ceilf((float)rain->hashes.count * FLIGHT);
+    uint32_t step = flying / DROPS + 1, end = rain->landed + flying;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "drops");
+    if (rain->landed == 0) return;
+    for (uint32_t i = (rain->landed / step + 1) * step; i < end && i < rain->hashes.count;
+         i += step) {
+        Rect pile = pile_rect(rain, pile_of(rain->hashes.items[i]));
+        float way = 1 - (float)(i - rain->landed) / (float)flying;
+        float y = rain->field.y + (pile.y - 10 - rain->field.y) * way * way;
+        symbol_key(diagram, (Rect){pile.x - 3, y, 14, 10}, 4, diagram->colors.text, STROKE_NONE);
+    }
+}
+
+void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fallen,
+               uint32_t keys[HOSTS_MAX])
+{
+    Rect area = lookup->area;
+    Rain rain = {.field = {area.x, area.y + HEADING, area.w, lookup->bar.y - 3 - area.y - HEADING}};
+    FigureText text = figure_text(name);
+    KeyRange range;
+    if (!key_range_read(&range, name)) return;
+    array_reserve(NULL, &rain.hashes, range.count);
+    rain.hashes.count = range.count;
+    key_range_hashes(&range, rain.hashes.items, range.count);
+    rain.landed = lookup->stage < STAGE_SLOT ? 0 : (uint32_t)(fallen * (float)range.count);
+    count_keys(&rain, lookup->input->model, keys);
+    draw_piles(diagram, lookup, &rain);
+    draw_drops(diagram, &rain);
+    array_deinit(NULL, &rain.hashes);
+
+    KeyLook look = {.host = HOST_NONE, .name = text.chars, .is_stack = true};
+    Rect card = {area.x, area.y + 8, fminf(diagram_key_width(diagram, look), area.w / 2),
+                 KEY_HEIGHT};
+    diagram_key(diagram, look, card);
+    diagram_label(diagram, (Point){rect_right(card) + 24, rect_center(card).y + 2},
+                  (TextStyle){.color = diagram->colors.text2}, "%s keys, by slot",
+                  count_text(range.count).chars);
+}
