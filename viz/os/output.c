@@ -23,6 +23,7 @@
 typedef struct Protected {
     Text name;
     struct stat about;
+    bool is_stdin;
 } Protected;
 
 /* The file system belongs to the process, so these two do as well. */
@@ -46,17 +47,31 @@ static bool refuse_errno(const char *name, int number, Error *err)
 
 /* --- inputs --- */
 
+/* A deleted input leaves its inode number to a new file, as when an editor saves a scenario while
+ * the window is open. An input that was only renamed, or only changed, is still recognized. */
+static bool is_input(const Protected *input, const struct stat *about)
+{
+    struct stat now;
+    const struct stat *then = &input->about;
+    if (!is_same_file(then, about)) return false;
+    bool is_unchanged = then->st_size == about->st_size &&
+                        then->st_mtim.tv_sec == about->st_mtim.tv_sec &&
+                        then->st_mtim.tv_nsec == about->st_mtim.tv_nsec;
+    return input->is_stdin || is_unchanged ||
+           (stat(text_chars(&input->name), &now) == 0 && is_same_file(&now, about));
+}
+
 static const Protected *find_input(const struct stat *about)
 {
     for (uint32_t i = 0; i < inputs.count; i++)
-        if (is_same_file(&inputs.items[i].about, about)) return &inputs.items[i];
+        if (is_input(&inputs.items[i], about)) return &inputs.items[i];
     return NULL;
 }
 
 void output_protect(const char *input)
 {
-    Protected entry = {.name = {0}};
     bool is_stdin = strcmp(input, "-") == 0;
+    Protected entry = {.is_stdin = is_stdin};
     if ((is_stdin ? fstat(STDIN_FILENO, &entry.about) : stat(input, &entry.about)) != 0) return;
     if (!S_ISREG(entry.about.st_mode) || find_input(&entry.about)) return;
     text_append(&entry.name, "%s", is_stdin ? "standard input" : input);
