@@ -1,9 +1,10 @@
 #!/bin/sh
-# `make run`: the scenario in a window; without a display as narrated text, with pictures under build/run.
-#   .ci/demo.sh BUILD SCENARIO         a file, or the number or name of a lesson; AT=4,19.5,end: the moments of the pictures
+# `make run`: the start screen or a scenario in a window; without a display, narrated text and pictures under build/run.
+#   .ci/demo.sh BUILD SCENARIO         a file, the number or name of a lesson, or "" for the start screen
+# The pictures show every beat. Without beats, or with AT=4,19.5,end, they show the dashboard at those times.
 set -eu
 out=$1
-scenario=$2
+scenario=${2:-13}
 if [ ! -f "$scenario" ]; then
     for lesson in scenarios/lessons/"$scenario"-*.lua scenarios/lessons/0"$scenario"-*.lua \
         scenarios/lessons/*-"$scenario".lua scenarios/*/"$scenario".lua; do
@@ -15,10 +16,10 @@ if [ ! -f "$scenario" ]; then
     exit 2
 fi
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-    if "$out/slotscope" view "$scenario"; then exit 0; fi
-    echo "slotscope: no window, so: the text, and pictures under build/run"
+    if "$out/slotscope" view ${2:+"$scenario"}; then exit 0; fi
+    echo "slotscope: the window has failed; printing the text, and writing pictures to build/run"
 else
-    echo "slotscope: no display here, so: the text, and pictures under build/run"
+    echo "slotscope: there is no display; printing the text, and writing pictures to build/run"
 fi
 folder=build/run
 mkdir -p "$folder"
@@ -26,7 +27,11 @@ name=$(basename "$scenario" .lua)
 status=0
 "$out/slotscope" run "$scenario" --trace "$folder/$name.trace" || status=$?
 [ $status -le 1 ] || exit $status
-"$out/slotscope" render "$folder/$name.trace" --at "${AT:-4,19.5,end}" -o "$folder/$name.png"
+rm -f "$folder/$name.png" "$folder/$name"-[0-9].png "$folder/$name"-[0-9][0-9].png
 echo
-echo "pictures of ${AT:-4,19.5,end} s: $(ls "$folder/$name"*.png | tr '\n' ' ')"
+if [ -z "${AT:-}" ]; then
+    if "$out/slotscope" render "$folder/$name.trace" --beat all -o "$folder/$name.png" 2>"$folder/errors"; then exit $status; fi
+    grep -q 'has no beats' "$folder/errors" || { cat "$folder/errors" >&2; exit 2; }
+fi
+"$out/slotscope" render "$folder/$name.trace" --at "${AT:-4,19.5,end}" -o "$folder/$name.png"
 exit $status

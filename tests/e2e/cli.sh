@@ -79,7 +79,7 @@ refused "the same file" run "$story" --trace "$work/same" --json "$work/same"
 refused "missing key" slot
 refused "list takes no file" list here
 refused "option -o FILE is required" render "$story" --at 5
-refused "missing file" view
+refused "missing file; --beat requires" view --beat 2
 refused "did you mean --theme?" view "$story" --them dark
 refused "missing file" check
 refused "this command has no options" check "$story" -z

@@ -74,6 +74,7 @@ def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
         command = f"make {dry_run} -o packages MAKE=true OUT='{out}' {' '.join(argv[1:])}"
         work = ROOT
     is_window = argv[1] == "view"
+    env["XDG_STATE_HOME"] = os.devnull  # the user's progress in the course stays as it is
     if is_window:
         env["SDL_VIDEODRIVER"] = "dummy"
     with subprocess.Popen(

@@ -10,6 +10,7 @@
 #include "tests/viz/monkey.h"
 #include "viz/app/exam.h"
 #include "viz/app/keys.h"
+#include "viz/app/navigation.h"
 #include "viz/app/overview.h"
 
 #include <CUnit/CUnit.h>
@@ -34,6 +35,22 @@ static const char busy[] =
     "step 'A failover' c.n1:kill() wait '1s'\n"
     "predict { 'Who?', choices = { 'n4', 'nobody' }, answer = 1 }\n"
     "wait '2s' c.n1:restart() say 'Back.' c:add_node(node {}) wait '1s'\n";
+
+/* Every figure, a question and a takeaway. */
+static const char lesson[] =
+    "title 'Beats'\n"
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
+    "local shop = c:client { name = 'shop', rate = 5, keys = 'k:{1..5}' }\n"
+    "figure { 'cluster', keys = 'k:1' } beat 'A *n1* and `k:1`.' wait '300ms'\n"
+    "figure { 'slots' } beat 'Slots.' wait '10ms'\n"
+    "figure { 'sequence', shop, c.n1, c.n4 } beat 'Messages.' wait '300ms'\n"
+    "figure { 'gossip' } beat 'Gossip.' wait '500ms'\n"
+    "figure { 'queue' } beat 'Queues.' wait '100ms'\n"
+    "figure { 'chart' } beat 'A chart.' wait '100ms'\n"
+    "figure { 'migration', c.n1, c.n2 } beat 'A slot moves.' c:reshard { slots = 1, to = c.n2 }\n"
+    "figure { 'election' } beat '*n1* crashes.' c.n1:kill()\n"
+    "predict { 'Who?', choices = { 'n4', 'no node' }, answer = 1, why = { 'Yes.', 'No.' } }\n"
+    "beat 'The election.' wait '3s'\n";
 
 typedef struct MonkeyTest {
     Monkey monkey;
@@ -91,7 +108,10 @@ static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
     app_resize(app, monkey->width, monkey->height, monkey->scale);
     app_frame(app, &metrics);
     for (uint32_t i = 0; i < inputs; i++) {
-        Input input = monkey_next(monkey, app->branches ? &app->branches->picture.hits : NULL);
+        const HitList *hits = app->lesson.is_shown ? &app->lesson.screen.hits
+                              : app->branches      ? &app->branches->picture.hits
+                                                   : NULL;
+        Input input = monkey_next(monkey, hits);
         if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
         else app_input(app, &input);
         app->quit = false;
@@ -122,6 +142,21 @@ static void play_empty_run(MonkeyTest *test)
     static const char *const sources[] = {"error 'at once'", "", "wait '1s' node {}",
                                           "client { name = 'alone' }"};
     play_script(test, sources[test->seed % ARRAY_LENGTH(sources)], 0);
+}
+
+/* V leaves lesson mode, so it is entered again and again. */
+static void play_lesson(MonkeyTest *test)
+{
+    Bench bench;
+    bench_open(&bench, lesson);
+    for (uint32_t round = 0; round < 5; round++) {
+        CU_ASSERT_TRUE(lesson_show(&bench.app, (uint32_t)rng_below(&test->monkey.rng, 11)));
+        play_app(test, &bench.app, INPUTS / 3);
+        if (bench.app.branches) branch_close(&bench.app);
+    }
+    lesson_show(&bench.app, UINT32_MAX);
+    CU_ASSERT_PTR_NULL(bench.app.lesson.screen.failure);
+    bench_close(&bench);
 }
 
 static void write_trace(const char *source, SimTime time, ByteWriter *bytes)
@@ -277,6 +312,48 @@ static void play_odds(MonkeyTest *test)
     bytes_deinit(&bytes);
 }
 
+/* --- the start screen --- */
+
+static void play_chosen_run(MonkeyTest *test, Start *start)
+{
+    static App app;
+    Monkey *monkey = &test->monkey;
+    TextMetrics metrics = draw_metrics_plain();
+    if (!start_open_run(start, &app)) return;
+    Navigation navigation = navigation_begin(start, &app);
+    for (uint32_t i = 0; i < 10 && navigation_turn(&navigation) == DESTINATION_SAME; i++) {
+        app_resize(&app, monkey->width, monkey->height, monkey->scale);
+        navigation_frame(&navigation, &metrics);
+        check_frame(test, &app.list);
+        Input input = monkey_next(monkey, &navigation.exits.hits);
+        navigation_input(&navigation, &input);
+    }
+    navigation_end(&navigation);
+    app_close(&app);
+}
+
+/* The file chooser can reach any folder, so only free play is opened. No progress is kept. */
+static void play_start_screen(MonkeyTest *test)
+{
+    static Start start;
+    Monkey *monkey = &test->monkey;
+    TextMetrics metrics = draw_metrics_plain();
+    start_init(&start, 1, THEME_DARK, "");
+    for (uint32_t i = 0; i < 3 * INPUTS; i++) {
+        if (i == INPUTS) start_show_incidents(&start);
+        if (i == 2 * INPUTS) start_show_folder(&start, NULL);
+        if (i % INPUTS == 0 && start_choose_free_play(&start) == DESTINATION_RUN)
+            play_chosen_run(test, &start);
+        Input input = monkey_next(monkey, &start.screen.controls);
+        start_input(&start, &input);
+        if (!wants_frame(test, &input)) continue;
+        start_frame(&start, (float)monkey->width / monkey->scale,
+                    (float)monkey->height / monkey->scale, &metrics);
+        check_frame(test, &start.list);
+    }
+    start_deinit(&start);
+}
+
 /* --- the exam --- */
 
 static void play_exam(MonkeyTest *test)
@@ -332,6 +409,8 @@ static void a_low_exam_window_can_be_drawn(void)
 /* clang-format off */
 static void on_a_run(void)          { each_seed("run", play_run); }
 static void on_an_empty_run(void)   { each_seed("empty run", play_empty_run); }
+static void on_a_lesson(void)       { each_seed("lesson", play_lesson); }
+static void on_the_start_screen(void) { each_seed("start", play_start_screen); }
 static void on_a_trace(void)        { each_seed("trace", play_trace); }
 static void on_two_futures(void)    { each_seed("two futures", play_two_futures); }
 static void on_a_sweep(void)        { each_seed("sweep", play_sweep); }
@@ -348,6 +427,8 @@ void test_monkey_suite(void)
     CU_add_test(suite, "a low exam window can be drawn", a_low_exam_window_can_be_drawn);
     CU_add_test(suite, "on a run", on_a_run);
     CU_add_test(suite, "on an empty run", on_an_empty_run);
+    CU_add_test(suite, "on a lesson", on_a_lesson);
+    CU_add_test(suite, "on the start screen", on_the_start_screen);
     CU_add_test(suite, "on a trace", on_a_trace);
     CU_add_test(suite, "on two futures", on_two_futures);
     CU_add_test(suite, "on a sweep", on_a_sweep);

@@ -43,7 +43,8 @@ static void invalid_arguments_name_the_cause(void)
         {"view a.lua --serve 0", "port 0 is invalid"},
         {"view --render a.lua --at 1", "option -o FILE is required"},
         {"view --render a.lua -o a.png", "option --at T[,T...] is required"},
-        {"view", "missing file; expected a scenario (.lua) or a trace"},
+        {"view --render", "missing file; expected a scenario (.lua) or a trace"},
+        {"view --set T=2s", "missing file; --set requires a scenario (.lua) or a trace"},
         {"slotscope view a.lua --seed 1 --seed 2", "option --seed is given twice"},
     };
     Parsed parsed = {0};

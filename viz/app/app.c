@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/scene/course.h"
 #include "viz/scene/panel.h"
 #include "viz/screens/run/screen.h"
 
@@ -97,6 +98,7 @@ void app_start(App *app, const AppOptions *options)
     app->span_max = 200 * SIM_MS;
     app->source_steps = app->source.text ? count_steps(app->source.text) : 0;
     app->director = true;
+    app->lesson.screen.course.number = course_number(trace_header(app->source.trace)->scenario);
     app->want_select = options->select;
     app->want_as = options->as;
     app->metrics = draw_metrics_plain();

@@ -1,7 +1,7 @@
 /* app.h -- slotscope-view: one run on the screen, live from a script or from a trace file.
  *
  * The picture is scene_frame(model at `time`, ui). A live run is simulated only as far as the screen
- * needs. Only main.c, render.c and plot.c use SDL; the rest takes Input events and wall-clock
+ * needs. Only loop*.c, render.c and plot.c use SDL; the rest takes Input events and wall-clock
  * milliseconds, which tests supply too. */
 #ifndef APP_APP_H
 #define APP_APP_H
@@ -53,7 +53,8 @@ typedef struct App {
     Branches *branches; /* two futures are shown; NULL: one run is */
     WhatIf what_if;
     LessonPlayer lesson;
-    bool leads_back; /* Esc without anything to close ends this run: a sweep is behind it */
+    bool
+        leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
     bool dirty, quit;
 } App;
 

@@ -157,6 +157,7 @@ void branch_input(App *app, const Input *input)
         return;
     case INPUT_MOUSE_UP:
     case INPUT_NOTHING:
+    case INPUT_DROP:
     case INPUT_QUIT:
     case INPUT_RESIZE:
     case INPUT_EXPOSE: return;

@@ -104,6 +104,7 @@ OverviewWish curve_input(Curve *curve, const char *folder, const Input *input)
     case INPUT_RESIZE:
     case INPUT_EXPOSE: break;
     case INPUT_NOTHING:
+    case INPUT_DROP:
     case INPUT_MOUSE_DOWN:
     case INPUT_WHEEL: return WISH_NONE;
     }

@@ -63,6 +63,7 @@ static void go_forward(App *app)
     LessonScreen *screen = &app->lesson.screen;
     if (screen->beat == screen->beats.count) {
         if (screen->course.next_title[0]) app->lesson.request = REQUEST_NEXT_LESSON;
+        else if (screen->course.has_list) app->lesson.request = REQUEST_ALL_LESSONS;
     } else if (screen->elapsed < lesson_screen_duration(screen)) {
         screen->elapsed = MOTION_MS_MAX;
     } else if (has_open_question(screen)) {

@@ -273,6 +273,7 @@ void mouse_input(App *app, const Input *input)
         if (!app->ui.slot_by_key) app->ui.hovered_slot = -1;
         break;
     case INPUT_NOTHING:
+    case INPUT_DROP:
     case INPUT_QUIT:
     case INPUT_KEY:
     case INPUT_TEXT:
@@ -292,7 +293,8 @@ static void give_input(App *app, const Input *input)
         return;
     }
     switch (input->kind) {
-    case INPUT_NOTHING: return;
+    case INPUT_NOTHING:
+    case INPUT_DROP: return;
     case INPUT_TEXT: keys_type(app, input); return;
     case INPUT_QUIT: app->quit = true; return;
     case INPUT_KEY: keys_press(app, input); return;

@@ -112,6 +112,20 @@ static bool find_file(CommandLine *line, const char *name, const char **file, Er
     return found;
 }
 
+/* Without a file the start screen opens, which takes no option that describes one run. */
+static bool check_start_screen(const CommandLine *line, Error *err)
+{
+    for (const Option *option = line->command->options; option->name; option++) {
+        OptionId id = option->id;
+        bool is_general =
+            id == OPTION_SEED || id == OPTION_SIZE || id == OPTION_SCALE || id == OPTION_THEME;
+        if (line->values[id].given && !is_general)
+            return error_set(err, "missing file; %s requires a scenario (.lua) or a trace",
+                             option->name);
+    }
+    return true;
+}
+
 static bool read_files(CommandLine *line, Options *o, Error *err)
 {
     uint32_t count = line->operands.count, limit = o->plot ? PLOT_FILES_MAX : 1;
@@ -124,6 +138,7 @@ static bool read_files(CommandLine *line, Options *o, Error *err)
     if (is_command(line, "serve")) return find_file(line, cli_served_scenario(line), &o->file, err);
     if (count > 0) o->file = line->operands.items[0];
     if (o->exam) return true;
+    if (count == 0 && !o->render && !o->plot) return check_start_screen(line, err);
     if (count == 0) return error_set(err, "missing file; expected a scenario (.lua) or a trace");
     for (uint32_t i = 0; o->plot && i < count; i++)
         if (!find_file(line, line->operands.items[i], &o->plots.files[o->plots.count++], err))

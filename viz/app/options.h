@@ -19,7 +19,7 @@ typedef struct PlotOptions {
 #define RDB_FILES_MAX 64
 typedef struct Options {
     AppOptions app;
-    const char *file;
+    const char *file; /* NULL: the start screen, unless `exam` is set */
     bool render, plot;
     bool exam; /* file: a recorded one, or NULL */
     RenderOptions pictures;

@@ -2,7 +2,7 @@
 #include "viz/cli/cli.h"
 
 #include "sim/gateway/import.h"
-#include "viz/cli/wrong_file.h"
+#include "viz/os/wrong_file.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 

@@ -26,7 +26,7 @@ int cli_start_view(const CommandLine *line)
     return EXIT_BAD_INPUT;
 }
 
-int cmd_view(const CommandLine *line)
+int cmd_render(const CommandLine *line)
 {
     Text path = {0};
     bool found = cli_find_file(line, "a scenario (.lua) or a trace", &path);
@@ -34,12 +34,12 @@ int cmd_view(const CommandLine *line)
     return found ? cli_start_view(line) : EXIT_BAD_INPUT;
 }
 
-int cmd_render(const CommandLine *line)
+int cmd_view(const CommandLine *line)
 {
-    return cmd_view(line);
+    return line->operands.count == 0 ? cli_start_view(line) : cmd_render(line);
 }
 
 int cmd_plot(const CommandLine *line)
 {
-    return line->operands.count == 0 ? cmd_view(line) : cli_start_view(line);
+    return line->operands.count == 0 ? cmd_render(line) : cli_start_view(line);
 }

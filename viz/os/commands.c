@@ -63,10 +63,10 @@ const CliCommand cli_commands[] = {
 };
 
 const CliCommand cli_view_program = {
-    "slotscope-view", "FILE", "show a run in a window or draw it as images",
+    "slotscope-view", "[FILE]", "show a run in a window or draw it as images",
     "The commands view, render and plot of slotscope start this program, as does\n"
     "the option --view. FILE is a scenario, a trace, or the output folder of sweep,\n"
-    "drill or odds. F1 in the window lists the keys.\n",
+    "drill or odds; without it, the start screen opens. F1 in a run lists the keys.\n",
     "  slotscope-view split.trace --from 12.5 --select n1\n"
     "  slotscope-view split.trace --render --at 14,end -o split.png\n",
     (const Option[]){

@@ -17,7 +17,8 @@ typedef enum InputKind {
     INPUT_WHEEL,      /* `by`: x, y in notches, y > 0 away from the person */
     INPUT_RESIZE,     /* the window has another size or scale */
     INPUT_EXPOSE,     /* shown again: present once more */
-    INPUT_LEAVE       /* the mouse left the window */
+    INPUT_LEAVE,      /* the mouse left the window */
+    INPUT_DROP        /* a file was dropped on the window; window.h has its path */
 } InputKind;
 
 /* Keys without a character; those with one are the character that they give without Shift ('k',

@@ -30,6 +30,7 @@ struct Window {
     bool has_quit;     /* a signal has been reported */
     SDL_Rect caret;
     uint64_t started_ms;
+    char *dropped; /* from SDL's heap; NULL: no file has been dropped */
 };
 
 /* Is there a GPU to render with? Without one SDL's textures would be OpenGL on the CPU: 20 ms a
@@ -154,6 +155,7 @@ void window_destroy(Window *window)
 {
     if (window == NULL) return;
     if (window->renderer != NULL) SDL_DestroyRenderer(window->renderer); /* with its texture */
+    SDL_free(window->dropped);
     SDL_DestroyWindow(window->window);
     SDL_QuitSubSystem(SDL_INIT_VIDEO);
     mem_free(NULL, window, sizeof(*window));
@@ -251,6 +253,13 @@ bool window_wait(Window *window, int timeout_ms, Input *input)
             if (is_last) break;
             continue;
         }
+        if (event.type == SDL_DROPTEXT) SDL_free(event.drop.file);
+        if (event.type == SDL_DROPFILE) {
+            SDL_free(window->dropped);
+            window->dropped = event.drop.file;
+            *input = (Input){.kind = INPUT_DROP, .at = window->events.at};
+            return true;
+        }
         if (event.type == SDL_MOUSEMOTION) merge_motion(&event);
         if (!events_translate(&window->events, &event, input)) continue;
         if (input->kind == INPUT_RESIZE) measure_density(window);
@@ -258,6 +267,11 @@ bool window_wait(Window *window, int timeout_ms, Input *input)
     }
     *input = (Input){.kind = INPUT_NOTHING, .at = window->events.at};
     return false;
+}
+
+const char *window_dropped_file(const Window *window)
+{
+    return window->dropped ? window->dropped : "";
 }
 
 /* ---- output ---- */

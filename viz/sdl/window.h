@@ -42,6 +42,8 @@ void window_set_caret(Window *window, Rect caret);
 /* Waits for the next input, at most timeout_ms (0: only looks; negative: for ever). Returns false
  * and INPUT_NOTHING when the time is up. SIGINT, SIGTERM and SIGHUP arrive as one INPUT_QUIT. */
 bool window_wait(Window *window, int timeout_ms, Input *input);
+/* The path of the last INPUT_DROP; valid until the next one. */
+const char *window_dropped_file(const Window *window);
 
 /* Shows what the painter last painted; its size should be that of window_size, else it is cut. */
 void window_present(Window *window, const Painter *painter);

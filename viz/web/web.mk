@@ -15,9 +15,11 @@ WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
-WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) viz/web/page.c \
+# A page has no command line, folders, exam or start screen.
+WEB_APP_OMITTED := options overview sweep drill exam curve start start_files start_input navigation progress_file
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/% viz/screens/start/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) viz/web/page.c \
   $(addprefix viz/os/,$(WEB_OS)) \
-  $(filter-out viz/app/options.c viz/app/overview.c viz/app/sweep.c viz/app/drill.c viz/app/exam.c viz/app/curve.c,$(APP_LOGIC_SRC))# a page has no command line, folders or exam
+  $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player
@@ -35,7 +37,7 @@ $(WEB)/obj/%.o: %.c
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
 $(WEB)/obj/viz/draw/letters.o: WEB_FLAGS += -I$(WEB_SOURCE)/utf8proc
 $(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
-$(WEB)/obj/viz/screens/run/header.o: build/gen/lessons.inc
+$(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc
 
 $(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h viz/web/web.mk
 	@mkdir -p $(WEB)/obj/lua54

@@ -7,6 +7,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/trace/record.h"
+#include "viz/scene/course.h"
 #include "viz/screens/run/screen.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
@@ -16,7 +17,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LESSONS       20
 #define LABEL_Y       22 /* baseline of the labels; values stand LABEL_GAP_HEADER below */
 #define SMALL_LABEL_Y 18
 #define SMALL_GAP     20
@@ -30,25 +30,12 @@ enum { ACTION_HEADER_KEY = 1, ACTION_HEADER_LENS = 2 };
 
 /* ---- what is said ---- */
 
-/* The files in scenarios/lessons. */
-static const char *const lessons[] = {
-#include "lessons.inc"
-};
-
-static bool is_lesson(const char *scenario)
-{
-    for (size_t i = 0; i < ARRAY_LENGTH(lessons); i++) {
-        if (strcmp(lessons[i], scenario) == 0) return true;
-    }
-    return false;
-}
-
 /* "Lesson 9 of 20" from "09-anatomy-of-a-failover.lua"; "Drill" and "Scenario" for others. */
 static void kind_words(const char *scenario, bool is_short, char *out, size_t size)
 {
-    unsigned long number = strtoul(scenario, NULL, 10);
-    if (is_lesson(scenario) && is_short) snprintf(out, size, "Lesson %lu", number);
-    else if (is_lesson(scenario)) snprintf(out, size, "Lesson %lu of %d", number, LESSONS);
+    uint32_t number = course_number(scenario);
+    if (number > 0 && is_short) snprintf(out, size, "Lesson %u", number);
+    else if (number > 0) snprintf(out, size, "Lesson %u of %u", number, COURSE_LESSONS);
     else if (strncmp(scenario, "drill", 5) == 0) snprintf(out, size, "Drill");
     else snprintf(out, size, "Scenario");
 }

@@ -1,6 +1,6 @@
 /* wrong_file.h -- files that are given in place of a scenario but belong to another command. */
-#ifndef CLI_WRONG_FILE_H
-#define CLI_WRONG_FILE_H
+#ifndef OS_WRONG_FILE_H
+#define OS_WRONG_FILE_H
 
 #include "sim/base/error.h"
 

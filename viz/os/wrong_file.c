@@ -1,5 +1,5 @@
 /* wrong_file.c -- see wrong_file.h. */
-#include "viz/cli/wrong_file.h"
+#include "viz/os/wrong_file.h"
 
 #include "lua/syntax/source_text.h"
 #include "sim/base/quote.h"

@@ -1,0 +1,75 @@
+/* progress_file.c -- see progress_file.h. The file has one fact a line: "done 3", "lesson 13",
+ * "beat 5". Other lines are ignored. */
+#include "viz/app/progress_file.h"
+
+#include "viz/os/files.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define FILE_SIZE_MAX 4096u
+#define BEAT_MAX      999999u
+
+void progress_file_path(const char *state_home, const char *home, Text *path)
+{
+    if (state_home && state_home[0] == '/') text_append(path, "%s/slotscope/progress", state_home);
+    else if (home && home[0] == '/') text_append(path, "%s/.local/state/slotscope/progress", home);
+}
+
+/* The number from 1 to `max` that follows `word` and ends the line; otherwise 0. */
+static uint32_t read_value(const char *line, const char *word, uint32_t max)
+{
+    size_t size = strlen(word);
+    if (strncmp(line, word, size) != 0) return 0;
+    size_t digits = strspn(line + size, "0123456789");
+    if (digits == 0 || line[size + digits] != '\n') return 0;
+    unsigned long value = strtoul(line + size, NULL, 10);
+    return value <= max ? (uint32_t)value : 0;
+}
+
+CourseProgress progress_file_read(const char *path)
+{
+    CourseProgress progress = {0};
+    Text text = {0};
+    file_read_head(path, FILE_SIZE_MAX, &text);
+    for (const char *line = text_chars(&text); line; line = strchr(line, '\n')) {
+        line += *line == '\n';
+        uint32_t done = read_value(line, "done ", COURSE_LESSONS);
+        uint32_t lesson = read_value(line, "lesson ", COURSE_LESSONS);
+        uint32_t beat = read_value(line, "beat ", BEAT_MAX);
+        if (done > 0) progress.is_done[done] = true;
+        if (lesson > 0) progress.lesson = lesson;
+        if (beat > 0 && progress.lesson > 0) progress.beat = beat - 1;
+    }
+    text_deinit(&text);
+    return progress;
+}
+
+static void make_folders(const char *path)
+{
+    Text folder = {0};
+    for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+        text_clear(&folder);
+        text_append_bytes(&folder, path, (uint32_t)(slash - path));
+        mkdir(text_chars(&folder), S_IRWXU); /* if this fails, so does the write */
+    }
+    text_deinit(&folder);
+}
+
+void progress_file_write(const char *path, CourseProgress *progress)
+{
+    struct stat about;
+    bool exists = stat(path, &about) == 0;
+    if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode))) return; /* a pipe would block */
+    if (!exists) make_folders(path);
+    CourseProgress saved = progress_file_read(path);
+    Text text = {0};
+    text_append(&text, "lesson %u\nbeat %u\n", progress->lesson, progress->beat + 1);
+    for (uint32_t number = 1; number <= COURSE_LESSONS; number++) {
+        if (saved.is_done[number]) progress->is_done[number] = true;
+        if (progress->is_done[number]) text_append(&text, "done %u\n", number);
+    }
+    file_write(path, text_chars(&text), text.size, NULL);
+    text_deinit(&text);
+}

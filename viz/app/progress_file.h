@@ -1,0 +1,16 @@
+/* progress_file.h -- keeps the progress in the course between sessions (docs/reference/keys.md).
+ *
+ * The file is a convenience: if it is missing, damaged or unwritable, nothing is reported. */
+#ifndef APP_PROGRESS_FILE_H
+#define APP_PROGRESS_FILE_H
+
+#include "viz/screens/start/screen.h"
+
+/* Appends the file's path, given the values of XDG_STATE_HOME and HOME, which may be NULL. Appends
+ * nothing if neither is an absolute path; the functions below accept that. */
+void progress_file_path(const char *state_home, const char *home, Text *path);
+CourseProgress progress_file_read(const char *path);
+/* Replaces the file atomically. Lessons that another window has finished are added to *progress. */
+void progress_file_write(const char *path, CourseProgress *progress);
+
+#endif

@@ -1,0 +1,197 @@
+/* start.c -- see start.h. */
+#include "viz/app/start.h"
+
+#include "viz/app/overview.h"
+#include "viz/app/progress_file.h"
+#include "viz/os/files.h"
+#include "viz/os/wrong_file.h"
+
+#include <errno.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define FREE_PLAY "free-play.lua"
+#define NOT_A_RUN "%s cannot be opened; choose a scenario (.lua) or a trace"
+#define HEAD_SIZE 4096u
+
+static bool is_in_group(const Scenario *scenario, const char *group)
+{
+    return strcmp(text_chars(&scenario->group), group) == 0;
+}
+
+void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progress_path)
+{
+    *start = (Start){.screen = {.theme = theme, .progress = progress_file_read(progress_path)},
+                     .seed = seed,
+                     .window = START_GRID};
+    text_append(&start->progress_path, "%s", progress_path);
+    scenarios_list(&start->scenarios);
+    for (uint32_t i = 0; i < start->scenarios.count; i++) {
+        const Scenario *scenario = &start->scenarios.items[i];
+        uint32_t number = course_number(text_chars(&scenario->path));
+        if (number == 0 || !is_in_group(scenario, "lessons")) continue;
+        start->lessons[number] = scenario;
+        start->screen.titles[number] = text_chars(&scenario->title);
+    }
+    start_show_course(start, START_CONTINUE);
+}
+
+void start_deinit(Start *start)
+{
+    start_screen_deinit(&start->screen);
+    scenarios_deinit(&start->scenarios);
+    text_deinit(&start->progress_path);
+    text_deinit(&start->path);
+    draw_deinit(&start->list);
+}
+
+void start_frame(Start *start, float width, float height, const TextMetrics *metrics)
+{
+    start->window = (Rect){0, 0, width, height};
+    draw_clear(&start->list);
+    start_screen_frame(&start->list, &start->screen, start->window, metrics);
+    start->dirty = false;
+}
+
+/* --- pages --- */
+
+void start_show_course(Start *start, StartAction focus)
+{
+    start->screen.page = START_COURSE;
+    start_screen_arrange(&start->screen, focus, 0);
+}
+
+void start_show_incidents(Start *start)
+{
+    StartScreen *screen = &start->screen;
+    start_screen_clear_entries(screen);
+    for (uint32_t i = 0; i < start->scenarios.count; i++) {
+        const Scenario *scenario = &start->scenarios.items[i];
+        if (!is_in_group(scenario, "incidents")) continue;
+        StartEntry entry = {.kind = ENTRY_INCIDENT};
+        text_append(&entry.title, "%s", text_chars(&scenario->title));
+        text_append(&entry.path, "%s", text_chars(&scenario->path));
+        array_push(NULL, &screen->entries, entry);
+    }
+    if (screen->entries.count == 0)
+        error_set(&screen->message, "No incidents were found; reinstall Slotscope.");
+    screen->page = START_INCIDENTS;
+    start_screen_arrange(screen, START_ENTRY, 0);
+}
+
+/* --- choices --- */
+
+/* The screen has room for two lines, so the folders of the path are left out. */
+Destination start_refuse(Start *start, const Error *err)
+{
+    const char *path = text_chars(&start->path), *rest = err->text;
+    Text text = {0};
+    for (const char *at = strstr(rest, path); at && *path; at = strstr(rest, path)) {
+        text_append(&text, "%.*s%s", (int)(at - rest), rest, text_file_name(path));
+        rest = at + strlen(path);
+    }
+    text_append(&text, "%.*s", (int)strcspn(rest, "\n"), rest);
+    error_set(&start->screen.message, "%s", text_chars(&text));
+    text_deinit(&text);
+    start->dirty = true;
+    return DESTINATION_START;
+}
+
+static Destination choose(Start *start, const char *path)
+{
+    text_clear(&start->path);
+    text_append(&start->path, "%s", path);
+    start->beat = 0;
+    start->is_free_play = false;
+    start->screen.message = (Error){{0}};
+    start->dirty = true;
+    return DESTINATION_RUN;
+}
+
+Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat)
+{
+    if (!start->lessons[number]) {
+        error_set(&start->screen.message, "Lesson %u was not found; reinstall Slotscope.", number);
+        return DESTINATION_START;
+    }
+    choose(start, text_chars(&start->lessons[number]->path));
+    start->beat = beat;
+    return DESTINATION_RUN;
+}
+
+Destination start_choose_free_play(Start *start)
+{
+    for (uint32_t i = 0; i < start->scenarios.count; i++) {
+        const char *path = text_chars(&start->scenarios.items[i].path);
+        if (strcmp(text_file_name(path), FREE_PLAY) != 0) continue;
+        choose(start, path);
+        start->is_free_play = true;
+        return DESTINATION_RUN;
+    }
+    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", FREE_PLAY);
+    return DESTINATION_START;
+}
+
+static bool is_named_scenario(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+    return dot && strcasecmp(dot, ".lua") == 0;
+}
+
+/* Looks only at the beginning of the file, which may be large. A scenario in UTF-16 looks binary. */
+static bool check_contents(const char *path, Error *err)
+{
+    Text head = {0};
+    file_read_head(path, HEAD_SIZE, &head);
+    bool is_binary = memchr(text_chars(&head), '\0', head.size) != NULL;
+    text_deinit(&head);
+    return wrong_file_check(path, err) &&
+           (!is_binary || is_named_scenario(path) || file_holds_trace(path) ||
+            error_set(err, NOT_A_RUN, path));
+}
+
+Destination start_choose_file(Start *start, const char *path)
+{
+    struct stat about;
+    Error err = {{0}};
+    choose(start, path);
+    path = text_chars(&start->path); /* the argument may belong to a list that is replaced */
+    if (stat(path, &about) != 0) {
+        error_set(&err, "%s cannot be read: %s", path, strerror(errno));
+    } else if (S_ISDIR(about.st_mode)) {
+        if (overview_is_folder(path)) return DESTINATION_FOLDER;
+        start_show_folder(start, path);
+        return DESTINATION_START;
+    } else if (!S_ISREG(about.st_mode) || about.st_size == 0) {
+        error_set(&err, "%s is %s; choose a scenario (.lua) or a trace", path,
+                  S_ISREG(about.st_mode) ? "empty" : "not a regular file");
+    } else if (check_contents(path, &err)) {
+        return DESTINATION_RUN;
+    }
+    return start_refuse(start, &err);
+}
+
+bool start_open_run(Start *start, App *app)
+{
+    AppOptions options = {.source.seed = start->seed, .theme = start->screen.theme};
+    const LessonScreen *screen = &app->lesson.screen;
+    Error err = {{0}};
+    const char *path = text_chars(&start->path);
+    if (!app_open(app, path, &options, &err)) {
+        /* Any text is read as Lua, but a syntax error would not explain what is wrong with it. */
+        if (!is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))
+            error_set(&err, NOT_A_RUN, path);
+        start_refuse(start, &err);
+        return false;
+    }
+    app->leads_back = true;
+    app->ended = start->is_free_play;
+    /* The lesson may have had more beats when the progress was saved. */
+    if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) {
+        app->lesson.has_reached_end = false;
+        lesson_go_to(app, 0);
+    }
+    return true;
+}

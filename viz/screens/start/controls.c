@@ -1,0 +1,106 @@
+/* controls.c -- where the controls of the start screen are, and how the focus moves; see screen.h. */
+#include "viz/screens/start/screen.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define CONTINUE   ((Rect){40, 104, 1200, 108})
+#define LESSON_ROW ((Rect){40, 276, 1200, 58})
+#define ENTRY_ROW  ((Rect){40, 116, 1200, 60})
+#define BUTTON_ROW ((Rect){40, 634, 1200, 52})
+#define COLUMN_GAP 16.0f
+#define ROW_GAP    10.0f
+
+static Rect cell(Rect first_row, uint32_t index, uint32_t rows, uint32_t columns)
+{
+    Rect rect = rect_column(first_row, index / rows, columns, COLUMN_GAP);
+    rect.y += (float)(index % rows) * (rect.h + ROW_GAP);
+    return rect;
+}
+
+static void add_button(StartScreen *screen, uint32_t column, StartAction action, int64_t argument)
+{
+    hit_add(&screen->controls, cell(BUTTON_ROW, column, 1, COURSE_PARTS), action, argument);
+}
+
+static void arrange_course(StartScreen *screen)
+{
+    hit_add(&screen->controls, CONTINUE, START_CONTINUE, 0);
+    for (uint32_t i = 0; i < COURSE_LESSONS; i++)
+        hit_add(&screen->controls, cell(LESSON_ROW, i, COURSE_PART_LESSONS, COURSE_PARTS),
+                START_LESSON, i + 1);
+    add_button(screen, 0, START_FREE_PLAY, 0);
+    add_button(screen, 1, START_SHOW_INCIDENTS, 0);
+    add_button(screen, 2, START_EXAM, 0);
+    add_button(screen, 3, START_SHOW_FILES, 0);
+}
+
+uint32_t start_screen_page_count(const StartScreen *screen)
+{
+    return (screen->entries.count + START_PAGE_SIZE - 1) / START_PAGE_SIZE;
+}
+
+static void arrange_list(StartScreen *screen)
+{
+    uint32_t count = screen->entries.count - screen->first;
+    if (count > START_PAGE_SIZE) count = START_PAGE_SIZE;
+    uint32_t rows = screen->page == START_FILES ? START_PAGE_SIZE / 2 : (count + 1) / 2;
+    for (uint32_t i = 0; i < count; i++)
+        hit_add(&screen->controls, cell(ENTRY_ROW, i, rows, 2), START_ENTRY, screen->first + i);
+    add_button(screen, 0, START_BACK, 0);
+    if (start_screen_page_count(screen) <= 1) return;
+    add_button(screen, 2, START_TURN_PAGE, -1);
+    add_button(screen, 3, START_TURN_PAGE, 1);
+}
+
+void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument)
+{
+    hit_clear(&screen->controls);
+    if (screen->page == START_COURSE) arrange_course(screen);
+    else arrange_list(screen);
+    const Hit *hit = hit_find(&screen->controls, action, argument);
+    screen->focus = hit ? (uint32_t)(hit - screen->controls.items.items) : 0;
+}
+
+/* The distance between two intervals; negative if they overlap. */
+static float gap(float start, float size, float other_start, float other_size)
+{
+    return fmaxf(other_start - (start + size), start - (other_start + other_size));
+}
+
+void start_screen_move_focus(StartScreen *screen, Point direction)
+{
+    const Hit *controls = screen->controls.items.items;
+    Rect from = controls[screen->focus].rect;
+    bool is_horizontal = direction.x != 0;
+    float best = INFINITY;
+    for (uint32_t i = 0; i < screen->controls.items.count; i++) {
+        Rect to = controls[i].rect;
+        float x = gap(from.x, from.w, to.x, to.w), y = gap(from.y, from.h, to.y, to.h);
+        float along = is_horizontal ? x : y, across = fmaxf(is_horizontal ? y : x, 0);
+        bool is_ahead = (to.x - from.x) * direction.x + (to.y - from.y) * direction.y > 0;
+        if (!is_ahead || along < 0 || along + 100 * across >= best) continue;
+        best = along + 100 * across;
+        screen->focus = i;
+    }
+}
+
+void start_screen_clear_entries(StartScreen *screen)
+{
+    for (uint32_t i = 0; i < screen->entries.count; i++) {
+        text_deinit(&screen->entries.items[i].title);
+        text_deinit(&screen->entries.items[i].path);
+    }
+    array_clear(&screen->entries);
+    screen->first = 0;
+}
+
+void start_screen_deinit(StartScreen *screen)
+{
+    start_screen_clear_entries(screen);
+    array_deinit(NULL, &screen->entries);
+    text_deinit(&screen->folder);
+    hit_deinit(&screen->controls);
+    diagram_deinit(&screen->diagram);
+}

@@ -1,0 +1,294 @@
+/* screen.c -- draws the start screen; see screen.h. */
+#include "viz/screens/start/screen.h"
+
+#include "sim/base/utf8.h"
+#include "viz/draw/transform.h"
+#include "viz/figures/diagram/vocabulary.h"
+#include "viz/screens/start/exits.h"
+#include "viz/ui/rect.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define LEFT        40.0f
+#define RIGHT       1240.0f
+#define TITLE_Y     62.0f
+#define TILE_RADIUS 12.0f
+#define MESSAGE     ((Rect){LEFT, 24, RIGHT - LEFT, 70})
+
+/* --- text --- */
+
+/* One line, or two if it is wider than style.width. `at.y` is their middle. */
+static void draw_wrapped(Diagram *diagram, Point at, TextStyle style, const char *text)
+{
+    TextStyle unlimited = style;
+    Text line = {0};
+    uint32_t size = (uint32_t)strlen(text), fitting = 0;
+    unlimited.width = 0;
+    for (uint32_t end = 1; end <= size; end++) {
+        if (text[end] != ' ' && text[end] != '\0') continue;
+        text_clear(&line);
+        text_append_bytes(&line, text, end);
+        if (diagram_text_width(diagram, unlimited, text_chars(&line)) > style.width) break;
+        fitting = end;
+    }
+    if (fitting == 0 || fitting == size) {
+        diagram_text(diagram, at, style, text);
+    } else {
+        text_cut(&line, fitting);
+        diagram_text(diagram, (Point){at.x, at.y - 0.6f * style.size}, style, text_chars(&line));
+        diagram_text(diagram, (Point){at.x, at.y + 0.6f * style.size}, style, text + fitting + 1);
+    }
+    text_deinit(&line);
+}
+
+/* Of a long path, the end is shown. */
+static void draw_path(Diagram *diagram, Point at, const char *path)
+{
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = true, .color = diagram->colors.text2};
+    char shown[200];
+    for (const char *from = path;; from += utf8_size_at(slice_of(from), 0)) {
+        int size = snprintf(shown, sizeof(shown), "%s%s", from > path ? "…" : "", from);
+        if (size < (int)sizeof(shown) && at.x + diagram_text_width(diagram, style, shown) <= RIGHT)
+            break;
+    }
+    diagram_label(diagram, at, style, "%s", shown);
+}
+
+/* --- the heading --- */
+
+static uint32_t done_count(const CourseProgress *progress)
+{
+    uint32_t count = 0;
+    for (uint32_t number = 1; number <= COURSE_LESSONS; number++)
+        count += progress->is_done[number];
+    return count;
+}
+
+static void draw_heading(StartScreen *screen)
+{
+    static const char *const titles[] = {[START_COURSE] = "Slotscope",
+                                         [START_INCIDENTS] = "Incidents",
+                                         [START_FILES] = "Open a file"};
+    Diagram *diagram = &screen->diagram;
+    TextStyle title = {.size = 40, .weight = WEIGHT_BOLD};
+    TextStyle note = {.size = 26, .color = diagram->colors.text2};
+    diagram_label(diagram, (Point){LEFT, TITLE_Y}, title, "%s", titles[screen->page]);
+    Point at = {LEFT + diagram_text_width(diagram, title, titles[screen->page]) + 24, TITLE_Y + 5};
+    switch (screen->page) {
+    case START_COURSE:
+        diagram_label(diagram, at, note, "How Redis Cluster works, in %u lessons", COURSE_LESSONS);
+        break;
+    case START_INCIDENTS:
+        diagram_label(diagram, at, note, "Production problems, with their causes and remedies");
+        break;
+    case START_FILES:
+        draw_path(diagram, (Point){at.x, at.y + 2}, text_chars(&screen->folder));
+        break;
+    }
+}
+
+static void draw_message(StartScreen *screen)
+{
+    Diagram *diagram = &screen->diagram;
+    TextStyle style = {
+        .size = TEXT_SIZE_SMALL, .on = diagram->colors.danger_bg, .width = MESSAGE.w - 84};
+    float y = rect_center(MESSAGE).y;
+    diagram_object(diagram, OBJECT_FLAG, HOST_NONE, "message");
+    draw_rect(&diagram->list, MESSAGE, TILE_RADIUS, style.on,
+              stroke_solid(diagram->colors.danger_text, 2));
+    symbol_error(diagram, (Point){LEFT + 32, y}, 14);
+    draw_wrapped(diagram, (Point){LEFT + 62, y}, style, screen->message.text);
+}
+
+/* --- the course --- */
+
+static void draw_progress(StartScreen *screen)
+{
+    Diagram *diagram = &screen->diagram;
+    const Theme *colors = &diagram->colors;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
+    for (uint32_t number = 1; number <= COURSE_LESSONS; number++) {
+        Color color = screen->progress.is_done[number] ? colors->text3 : colors->line;
+        draw_rect(&diagram->list,
+                  rect_column((Rect){LEFT, 10, RIGHT - LEFT, 4}, number - 1, COURSE_LESSONS, 4), 2,
+                  number == screen->progress.lesson ? colors->text : color, STROKE_NONE);
+    }
+    uint32_t done = done_count(&screen->progress);
+    if (done == 0 || screen->message.text[0]) return;
+    diagram_label(diagram, (Point){RIGHT, TITLE_Y + 6},
+                  (TextStyle){.align = ALIGN_RIGHT, .color = colors->text2}, "%u of %u done", done,
+                  COURSE_LESSONS);
+}
+
+static const char *lesson_title(const StartScreen *screen, uint32_t number)
+{
+    return screen->titles[number] ? screen->titles[number] : "Not installed";
+}
+
+static void draw_continue(StartScreen *screen, Rect rect)
+{
+    Diagram *diagram = &screen->diagram;
+    const Theme *colors = &diagram->colors;
+    const CourseProgress *progress = &screen->progress;
+    uint32_t number = progress->lesson > 0 ? progress->lesson : 1;
+    TextStyle lead = {.color = color_mix(colors->ink, colors->text, 0.3f), .on = colors->text};
+    TextStyle title = {
+        .size = 32, .weight = WEIGHT_BOLD, .color = colors->ink, .on = colors->text, .width = 1000};
+    Point at = {rect.x + 30, rect.y + 33};
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "continue");
+    draw_rect(&diagram->list, rect, 16, colors->text, STROKE_NONE);
+    draw_disc(&diagram->list, (Point){rect_right(rect) - 58, rect_center(rect).y}, 28, colors->ink,
+              STROKE_NONE);
+    exits_chevron(diagram, (Point){rect_right(rect) - 57, rect_center(rect).y}, 1, colors->text);
+    if (progress->lesson == 0) diagram_label(diagram, at, lead, "Start with lesson 1");
+    else if (progress->beat == 0)
+        diagram_label(diagram, at, lead, "Continue with lesson %u", number);
+    else
+        diagram_label(diagram, at, lead, "Continue lesson %u at beat %u", number,
+                      progress->beat + 1);
+    diagram_label(diagram, (Point){at.x, rect.y + 72}, title, "%s", lesson_title(screen, number));
+}
+
+static void draw_tile(Diagram *diagram, Rect rect, const char *name)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
+    draw_rect(&diagram->list, rect, TILE_RADIUS, diagram->colors.raised,
+              stroke_solid(diagram->colors.line, 1.5f));
+}
+
+static void draw_lesson(StartScreen *screen, Rect rect, uint32_t number)
+{
+    Diagram *diagram = &screen->diagram;
+    const Theme *colors = &diagram->colors;
+    TextStyle title = {.size = TEXT_SIZE_SMALL, .on = colors->raised, .width = rect.w - 72};
+    TextStyle digits = {.size = TEXT_SIZE_SMALL,
+                        .weight = WEIGHT_BOLD,
+                        .align = ALIGN_CENTER,
+                        .color = colors->text2,
+                        .on = colors->raised};
+    float y = rect_center(rect).y;
+    if (!screen->titles[number]) title.color = colors->text3;
+    draw_tile(diagram, rect, lesson_title(screen, number));
+    diagram_text(diagram, (Point){rect.x + 27, y}, digits, count_text(number).chars);
+    draw_wrapped(diagram, (Point){rect.x + 52, y}, title, lesson_title(screen, number));
+    if ((number - 1) % COURSE_PART_LESSONS == 0)
+        diagram_label(diagram, (Point){rect.x, rect.y - 24}, (TextStyle){.color = colors->text2},
+                      "%s", course_part_name((number - 1) / COURSE_PART_LESSONS));
+}
+
+/* They lie over the focus ring. */
+static void draw_done_badges(StartScreen *screen)
+{
+    Diagram *diagram = &screen->diagram;
+    for (uint32_t number = 1; number <= COURSE_LESSONS; number++) {
+        if (!screen->progress.is_done[number]) continue;
+        Rect rect = hit_find(&screen->controls, START_LESSON, number)->rect;
+        Point center = {rect_right(rect) - 8, rect.y + 8};
+        diagram_object(diagram, OBJECT_FLAG, HOST_NONE, "done");
+        draw_disc(&diagram->list, center, 15, diagram->colors.stage, STROKE_NONE);
+        symbol_success(diagram, center, 12);
+    }
+}
+
+/* --- lists --- */
+
+static void draw_entry(StartScreen *screen, Rect rect, const StartEntry *entry)
+{
+    static const char *const notes[] = {[ENTRY_PARENT] = "parent folder",
+                                        [ENTRY_FOLDER] = "folder",
+                                        [ENTRY_RUNS] = "results",
+                                        [ENTRY_SCENARIO] = "scenario",
+                                        [ENTRY_TRACE] = "trace",
+                                        [ENTRY_OTHER] = "",
+                                        [ENTRY_INCIDENT] = ""};
+    Diagram *diagram = &screen->diagram;
+    const Theme *colors = &diagram->colors;
+    TextStyle note = {.size = TEXT_SIZE_SMALL,
+                      .align = ALIGN_RIGHT,
+                      .color = colors->text3,
+                      .on = colors->raised};
+    TextStyle title = {.size = entry->kind == ENTRY_INCIDENT ? 24 : TEXT_SIZE_LABEL,
+                       .is_mono = entry->kind != ENTRY_INCIDENT,
+                       .color = entry->kind == ENTRY_OTHER ? colors->text3 : colors->text,
+                       .on = colors->raised,
+                       .width =
+                           rect.w - 56 - diagram_text_width(diagram, note, notes[entry->kind])};
+    float y = rect_center(rect).y;
+    draw_tile(diagram, rect, text_chars(&entry->title));
+    diagram_text(diagram, (Point){rect.x + 22, y}, title, text_chars(&entry->title));
+    diagram_text(diagram, (Point){rect_right(rect) - 22, y}, note, notes[entry->kind]);
+}
+
+static void draw_list_footer(StartScreen *screen)
+{
+    Diagram *diagram = &screen->diagram;
+    Rect back = hit_find(&screen->controls, START_BACK, 0)->rect;
+    TextStyle style = {
+        .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
+    float y = rect_center(back).y;
+    uint32_t pages = start_screen_page_count(screen);
+    if (pages > 1)
+        diagram_label(diagram, (Point){rect_center(START_GRID).x - 16, y}, style, "Page %u of %u",
+                      screen->first / START_PAGE_SIZE + 1, pages);
+    else if (screen->page == START_FILES)
+        diagram_label(diagram, (Point){RIGHT, y}, style,
+                      "You can also drop a file on this window.");
+}
+
+/* --- the frame --- */
+
+static void draw_control(StartScreen *screen, const Hit *control)
+{
+    Diagram *diagram = &screen->diagram;
+    Rect rect = control->rect;
+    switch ((StartAction)control->action) {
+    case START_CONTINUE: draw_continue(screen, rect); break;
+    case START_LESSON: draw_lesson(screen, rect, (uint32_t)control->argument); break;
+    case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
+    case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
+    case START_SHOW_INCIDENTS: exits_button(diagram, rect, "Incidents"); break;
+    case START_EXAM: exits_button(diagram, rect, "Exam"); break;
+    case START_SHOW_FILES: exits_button(diagram, rect, "Open a file"); break;
+    case START_BACK: exits_button(diagram, rect, "All lessons"); break;
+    case START_TURN_PAGE:
+        exits_button(diagram, rect, control->argument < 0 ? "Previous page" : "Next page");
+        break;
+    }
+}
+
+static void draw_focus(StartScreen *screen)
+{
+    const Hit *control = &screen->controls.items.items[screen->focus];
+    bool is_tile = control->action == START_LESSON || control->action == START_ENTRY;
+    Rect rect = control->rect;
+    float radius = is_tile ? TILE_RADIUS : rect.h / 2;
+    if (control->action == START_CONTINUE) { /* it has the colour of the ring */
+        rect = rect_inset(rect, -6, -6);
+        radius = 22;
+    }
+    diagram_object(&screen->diagram, OBJECT_SHAPE, HOST_NONE, "focus");
+    draw_rect(&screen->diagram.list, rect, radius, COLOR_NONE,
+              stroke_solid(screen->diagram.colors.text, 3));
+}
+
+void start_screen_frame(DrawList *list, StartScreen *screen, Rect window,
+                        const TextMetrics *metrics)
+{
+    Diagram *diagram = &screen->diagram;
+    diagram_begin(diagram, metrics, &(ShardPalette){.theme = theme_get(screen->theme)});
+    if (screen->message.text[0]) draw_message(screen);
+    else draw_heading(screen);
+    for (uint32_t i = 0; i < screen->controls.items.count; i++)
+        draw_control(screen, &screen->controls.items.items[i]);
+    draw_focus(screen);
+    if (screen->page == START_COURSE) {
+        draw_progress(screen);
+        draw_done_badges(screen);
+    } else {
+        draw_list_footer(screen);
+    }
+    diagram_finish(diagram);
+    draw_copy(list, &diagram->list, 0, diagram->list.items.count, transform_fit(START_GRID, window),
+              1);
+}

@@ -1,0 +1,82 @@
+/* screen.h -- the start screen: the course with its progress, the incidents, and a file chooser.
+ *
+ * It has the grid and the type of lesson mode (docs/internals/figures.md). viz/app/start.c fills it
+ * and handles the input. */
+#ifndef START_SCREEN_H
+#define START_SCREEN_H
+
+#include "viz/figures/diagram/diagram.h"
+#include "viz/scene/course.h"
+#include "viz/ui/hit.h"
+
+#define START_GRID      ((Rect){0, 0, 1280, 720})
+#define START_PAGE_SIZE 14u /* entries of a list that are shown at once */
+
+typedef enum StartPage { START_COURSE, START_INCIDENTS, START_FILES } StartPage;
+
+typedef enum StartAction {
+    START_CONTINUE = 1,
+    START_LESSON, /* argument: its number */
+    START_FREE_PLAY,
+    START_SHOW_INCIDENTS,
+    START_EXAM,
+    START_SHOW_FILES,
+    START_ENTRY, /* argument: its index */
+    START_BACK,
+    START_TURN_PAGE /* argument: -1 or 1 */
+} StartAction;
+
+typedef struct CourseProgress {
+    bool is_done[COURSE_LESSONS + 1]; /* by number */
+    uint32_t lesson;                  /* where Continue leads; 0: no lesson has been opened */
+    uint32_t beat;                    /* from 0 */
+} CourseProgress;
+
+/* In the order of the file chooser. */
+typedef enum EntryKind {
+    ENTRY_PARENT,
+    ENTRY_FOLDER,
+    ENTRY_RUNS, /* the output folder of sweep, drill or odds */
+    ENTRY_SCENARIO,
+    ENTRY_TRACE,
+    ENTRY_OTHER,
+    ENTRY_INCIDENT
+} EntryKind;
+
+typedef struct StartEntry {
+    EntryKind kind;
+    Text title, path;
+} StartEntry;
+
+typedef ARRAY_OF(StartEntry) StartEntries;
+
+typedef struct StartScreen {
+    StartPage page;
+    const char *titles[COURSE_LESSONS + 1]; /* by number; NULL: its file is missing */
+    CourseProgress progress;
+    StartEntries entries; /* of the list that is shown */
+    uint32_t first;       /* the first of them on the screen */
+    Text folder;          /* of the file chooser */
+    Error message;        /* why the last choice could not be opened; "" for none */
+    ThemeName theme;
+
+    HitList controls; /* in px of the grid and in the order of Tab */
+    uint32_t focus;   /* an index of them */
+    Diagram diagram;
+} StartScreen;
+
+/* controls.c */
+/* Lays out the controls after `page`, `entries` or `first` have changed, and focuses this one. */
+void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument);
+/* Moves the focus to the nearest control in a direction, such as {0, -1} for up. */
+void start_screen_move_focus(StartScreen *screen, Point direction);
+uint32_t start_screen_page_count(const StartScreen *screen);
+void start_screen_clear_entries(StartScreen *screen);
+void start_screen_deinit(StartScreen *screen);
+
+/* screen.c */
+/* Appends the frame for a window of this size. */
+void start_screen_frame(DrawList *list, StartScreen *screen, Rect window,
+                        const TextMetrics *metrics);
+
+#endif
