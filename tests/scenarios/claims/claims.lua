@@ -8,8 +8,9 @@
 -- value changed, and must say no then. %* stands for words that are not compared. Each claim must be made in one of the runs.
 --
 -- Both look a moment later, in a process of their own: then the lists of all() have what happens at the same time.
-local say_globally, predict_globally, cluster_globally = say, predict, cluster
-local claim, answer, all, about, the_cluster, say, predict, cluster
+-- In a lesson with beats, a sentence is compared when its motion begins, and an answer at the next beat or question.
+local say_globally, beat_globally, predict_globally, cluster_globally, about_globally = say, beat, predict, cluster, about
+local claim, answer, all, about, the_cluster, say, beat, predict, cluster
 do
   local claims, answers = {}, {}
 
@@ -36,6 +37,7 @@ do
 
   -- Does a text such as "2.9 s" mean this time? Texts are rounded, and scripts look every 10 ms.
   function about(text, time)
+    if time == nil then return about_globally(text) end -- the lesson's own call
     local ok, told = pcall(duration, (tostring(text):gsub(" ", "")))
     if not ok then return false end
     time = duration(time)
@@ -71,11 +73,13 @@ do
     end
   end
 
-  function say(text, ...)
+  local function compare_sentence(text, ...)
     local words = select("#", ...) > 0 and text:format(...) or text
     for _, row in ipairs(claims) do spawn(compare, row, words) end
-    say_globally("%s", words)
+    return words
   end
+
+  function say(...) say_globally("%s", compare_sentence(...)) end
 
   local function compare_answer(row, question, told)
     local right = row.right() or "nothing that was true"
@@ -87,14 +91,34 @@ do
     end
   end
 
+  local has_beats, pending = false, nil -- pending: the question of a lesson whose answer has not been compared yet
+
+  local function compare_question(question)
+    local told = question.answer
+    if type(told) == "function" then told = told() end
+    for _, row in ipairs(answers) do
+      if question[1]:find(row.question, 1, true) then spawn(compare_answer, row, question, told) end
+    end
+  end
+
+  local function compare_pending()
+    if pending then compare_question(pending) end
+    pending = nil
+  end
+
+  function beat(...)
+    has_beats = true
+    compare_pending()
+    beat_globally("%s", compare_sentence(...))
+  end
+
   function predict(question)
+    compare_pending()
     local handle = predict_globally(question)
+    pending = has_beats and question or nil
     return { reveal = function()
-      local told = question.answer
-      if type(told) == "function" then told = told() end
-      for _, row in ipairs(answers) do
-        if question[1]:find(row.question, 1, true) then spawn(compare_answer, row, question, told) end
-      end
+      pending = nil
+      compare_question(question)
       handle:reveal()
     end }
   end
