@@ -11,7 +11,7 @@
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = { "epochs", "slots" } },
+    parts = { "epochs", "flags", "operator", "quorum", "roles", "slots", "writes", "zones" } },
 
   { "slots",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" } },

@@ -90,6 +90,18 @@ static void draw_name_and_value(Diagram *diagram, KeyLook look, Rect rect, TextS
     diagram_text(diagram, (Point){rect_right(rect) - PADDING_RIGHT, y}, value, look.value);
 }
 
+static void draw_two_lines(Diagram *diagram, KeyLook look, Rect rect, TextStyle style)
+{
+    Point center = rect_center(rect);
+    style.align = ALIGN_CENTER;
+    style.width = rect.w - 12;
+    TextStyle value = style;
+    value.weight = WEIGHT_BOLD;
+    if (look.state == KEY_SHOWN) style.color = diagram->colors.text2;
+    diagram_text(diagram, (Point){center.x, center.y - 13}, style, label_of(look));
+    diagram_text(diagram, (Point){center.x, center.y + 13}, value, look.value);
+}
+
 DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
 {
     DiagramObject *object = diagram_object(diagram, OBJECT_KEY, look.host, look.name);
@@ -98,7 +110,9 @@ DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
     snprintf(object->value, sizeof(object->value), "%s", look.value ? look.value : "");
     TextStyle style = draw_card(diagram, look, rect);
     Point center = rect_center(rect);
-    if (look.value) {
+    if (look.value && rect.h >= KEY_HEIGHT_TWO_LINES) {
+        draw_two_lines(diagram, look, rect, style);
+    } else if (look.value) {
         draw_name_and_value(diagram, look, rect, style);
     } else {
         style.align = ALIGN_CENTER;

@@ -50,7 +50,8 @@ DiagramObject *diagram_link(Diagram *diagram, HostId replica, uint16_t shard, Po
 
 /* --- keys.c --- */
 
-#define KEY_HEIGHT 40.0f
+#define KEY_HEIGHT           40.0f
+#define KEY_HEIGHT_TWO_LINES 58.0f /* a key of this height has its value below its name */
 
 typedef enum KeyStyle {
     KEY_SHOWN,

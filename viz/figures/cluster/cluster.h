@@ -1,0 +1,226 @@
+/* cluster.h -- what the files of the cluster figure share.
+ *
+ * The figure has one *side* for each island and cluster. A side has clients, a slot bar, and a
+ * column for each shard, with its primary in the first row and its other nodes in the second.
+ *
+ *   members.c   which nodes and clients are drawn, on which side and in which column
+ *   writes.c    writes that exist on one side of a cut only
+ *   layout.c    sizes and places, and which nodes are open
+ *   cards.c     the watched keys of open nodes
+ *   bar.c       slot bars and funnels
+ *   nodes.c     nodes, replication links, flags and notes
+ *   network.c   islands, zones and cut links
+ *   routes.c    the path from a client to a node
+ *   requests.c  single requests and their replies, and the places of the clients
+ *   traffic.c   bulk traffic
+ *   figure.c    the order of all this, and the cues */
+#ifndef CLUSTER_CLUSTER_H
+#define CLUSTER_CLUSTER_H
+
+#include "viz/figures/input/input.h"
+#include "viz/scene/exchanges.h"
+#include "viz/ui/rect.h"
+
+#define CLUSTER_NODES_MAX   12u
+#define CLUSTER_SIDES_MAX   12u
+#define CLUSTER_COLUMNS_MAX (2 * CLUSTER_NODES_MAX + CLUSTER_SIDES_MAX)
+#define CLUSTER_CLIENTS_MAX 6u
+#define CLUSTER_ZONES_MAX   4u
+#define CLUSTER_KEYS_MAX    64u
+#define CLUSTER_RANGES_MAX  32u /* a bar with more is drawn as a texture */
+#define CLUSTER_SHOWN_MAX   3u  /* requests of a client that are drawn together */
+#define SCREEN_HEIGHT       54.0f
+#define NOTE_HEIGHT         28.0f
+
+/* Acknowledged writes that a cut keeps from a replica. */
+typedef struct IsolatedWrites {
+    uint64_t count;
+    bool is_expected; /* there are some by the end of the beat */
+    bool is_lost;
+    Rect rect;
+} IsolatedWrites;
+
+typedef struct NodeBox {
+    NodeLook look;
+    uint32_t column, row;
+    bool is_open;
+    Rect rect;
+    IsolatedWrites writes;
+} NodeBox;
+
+typedef enum ColumnKind { COLUMN_SHARD, COLUMN_WRITES, COLUMN_STACK } ColumnKind;
+
+typedef struct Column {
+    ColumnKind kind;
+    uint32_t side;
+    uint32_t first, count; /* its nodes; of COLUMN_WRITES, `first` is the node with the writes */
+    uint64_t keys;         /* a bit for each key that has a cell in its cards */
+    uint32_t keys_per_row;
+    float x, width;
+} Column;
+
+typedef struct SlotRun {
+    uint16_t first, last;
+    HostId owner; /* HOST_NONE: none, or several that are not drawn */
+    RangeState state;
+    bool is_contested;
+} SlotRun;
+
+/* The points of an arrow from a client to a node. */
+typedef struct Route {
+    Point points[6];
+    uint32_t count;
+} Route;
+
+/* Where the arrows to a node leave the lanes above the bar. */
+typedef struct Descent {
+    const NodeBox *node; /* NULL: they end at the bar or, if blocked, at a partition */
+    float x;
+    bool is_at_slot;
+    bool enters_sideways; /* else through the top edge of the node */
+    bool is_blocked;      /* the network stops them */
+} Descent;
+
+typedef struct Request {
+    Exchange exchange;
+    Descent descent;
+    uint32_t number; /* of its pill; 0: none */
+    float x, width;  /* the room for its two pills */
+    float text_size;
+} Request;
+
+typedef struct Side {
+    uint16_t island;
+    uint32_t group;
+    uint32_t hidden, hidden_down; /* nodes in its stack */
+    Rect rect, bar, stack;
+    Request requests[CLUSTER_SHOWN_MAX];
+    uint32_t request_count;
+} Side;
+
+typedef struct ClientBox {
+    ClientLook look;
+    uint32_t side;
+    bool has_neighbours; /* its arrows leave from its base, and pass below the others */
+    bool has_dots;       /* its single requests are drawn as bulk traffic */
+    Rect screen;
+} ClientBox;
+
+typedef enum KeyForm { KEYS_LARGE, KEYS_SMALL, KEYS_TWO_LINES, KEYS_NAMES, KEYS_CUT } KeyForm;
+
+typedef struct Cluster {
+    Diagram *diagram;
+    const FigureInput *input;
+    const Model *model;
+    Rect area;
+    bool is_overview;
+
+    uint8_t group_of[HOSTS_MAX]; /* nodes of one group share a bar */
+    Side sides[CLUSTER_SIDES_MAX];
+    Column columns[CLUSTER_COLUMNS_MAX];
+    NodeBox nodes[CLUSTER_NODES_MAX];
+    ClientBox clients[CLUSTER_CLIENTS_MAX];
+    TraceText keys[CLUSTER_KEYS_MAX];
+    const char *zones[CLUSTER_ZONES_MAX]; /* the rows, if zone_count > 0 */
+    uint32_t side_count, column_count, node_count, client_count, key_count, zone_count;
+    uint32_t omitted_nodes, omitted_clients; /* on sides for which there is no room */
+    bool has_bar, has_client_row, has_low_lanes;
+
+    KeyForm key_form;
+    uint32_t key_rows;
+    float node_size, partition_width;
+    float top, bar_y, bottom; /* of the clients; of the bar; of the room for nodes and notes */
+    uint32_t row_count;
+    float row_y[CLUSTER_ZONES_MAX], row_height[CLUSTER_ZONES_MAX];
+} Cluster;
+
+static inline bool cluster_hides(const Cluster *self, const char *part)
+{
+    return figure_lists(self->input, "hide", part);
+}
+
+static inline const HostModel *cluster_facts(const Cluster *self, HostId host)
+{
+    return &self->model->hosts.items[host];
+}
+
+static inline const HostState *cluster_process(const Cluster *self, HostId host)
+{
+    return &self->model->state.hosts.items[host];
+}
+
+static inline uint32_t cluster_side_of(const Cluster *self, const NodeBox *node)
+{
+    return self->columns[node->column].side;
+}
+
+/* --- members.c --- */
+
+/* Fills in sides, columns, nodes and clients, with at most `limit` nodes. */
+void cluster_find_members(Cluster *self, uint32_t limit);
+const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL: not drawn */
+HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE: it is no replica */
+
+/* --- writes.c --- */
+
+IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host);
+void cluster_draw_writes(const Cluster *self);
+
+/* --- layout.c --- */
+
+void cluster_lay_out(Cluster *self);
+
+/* --- cards.c --- */
+
+uint64_t cluster_column_keys(const Cluster *self, const Column *column);
+/* The least width of a card with the column's keys in `per_row` cells side by side. */
+float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row);
+float cluster_card_height(const Cluster *self, uint32_t rows);
+void cluster_draw_keys(const Cluster *self, const NodeBox *node);
+
+/* --- bar.c --- */
+
+void cluster_draw_bar(const Cluster *self, const Side *side);
+/* The middle of the range with most of the node's slots; false if no range has more than half. */
+bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x);
+
+/* --- nodes.c --- */
+
+/* The ends of a replica's link; false if none is drawn. */
+bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to);
+bool cluster_link_is_up(const Cluster *self, HostId replica);
+void cluster_draw_nodes(const Cluster *self);
+void cluster_draw_flags(const Cluster *self);
+
+/* --- network.c --- */
+
+#define ZONE_LABEL_WIDTH 132.0f
+
+void cluster_draw_backgrounds(const Cluster *self);
+void cluster_draw_cuts(const Cluster *self);
+
+/* --- routes.c --- */
+
+#define LANE_DISTANCE 30.0f /* between a request and its reply, where they are vertical */
+
+typedef enum LaneKind { LANE_REQUEST, LANE_REPLY, LANE_TRAFFIC } LaneKind;
+
+float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane);
+/* `slot` may be -1. The descent keeps away from the `count` that are taken. */
+Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
+                        uint32_t count);
+/* Shortens a descent to what a request reaches when the network blocks it. */
+Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent);
+Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane);
+
+/* --- requests.c --- */
+
+/* Places the clients, and fills in the requests of each side. */
+void cluster_plan_requests(Cluster *self);
+void cluster_draw_requests(const Cluster *self, const Side *side);
+
+/* --- traffic.c --- */
+
+void cluster_draw_traffic(const Cluster *self);
+
+#endif

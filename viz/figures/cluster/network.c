@@ -1,0 +1,250 @@
+/* network.c -- islands, zones and cut links; see cluster.h. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define RADIUS   16.0f
+#define CUTS_MAX 4u /* drawn between nodes that are not primary and replica */
+
+/* --- islands --- */
+
+static bool has_nodes(const Cluster *self, uint32_t side)
+{
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        if (self->columns[i].side == side) return true;
+    }
+    return false;
+}
+
+/* The longest of three wordings that fits: "Minority: 1 of 3 primaries", "Minority: 1 of 3", "1 of 3". */
+static void quorum_text(const Cluster *self, const Side *side, TextStyle style,
+                        char text[OBJECT_TEXT_SIZE])
+{
+    const Island *island = &self->model->islands.items[side->island];
+    for (int form = 0; form < 3; form++) {
+        snprintf(text, OBJECT_TEXT_SIZE, "%s%u of %u%s",
+                 form == 2              ? ""
+                 : island->has_majority ? "Majority: "
+                                        : "Minority: ",
+                 island->voters, island->size, form == 0 ? " primaries" : "");
+        if (diagram_text_width(self->diagram, style, text) <= side->bar.w) return;
+    }
+    text[0] = '\0';
+}
+
+static void draw_caption(const Cluster *self, const Side *side)
+{
+    Diagram *diagram = self->diagram;
+    const Model *model = self->model;
+    const Island *island = &model->islands.items[side->island];
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD, .color = diagram->colors.text2};
+    Point at = {side->bar.x, rect_bottom(side->rect) - 20};
+    char text[OBJECT_TEXT_SIZE] = "", name[ISLAND_NAME_SIZE];
+    bool is_observed =
+        island->observer != HOST_NONE && self->group_of[island->observer] == side->group;
+    bool has_groups = false;
+    for (uint32_t i = 0; i < self->side_count; i++)
+        has_groups = has_groups || self->sides[i].group > 0;
+    if (has_groups) snprintf(text, sizeof(text), "Cluster %u", side->group + 1);
+    else if (is_observed && island->size > 0 && !cluster_hides(self, "quorum"))
+        quorum_text(self, side, style, text);
+    style.width = side->bar.w;
+    diagram_label(diagram, at, style, "%s", text);
+    if (!is_observed || has_groups || !cluster_process(self, island->observer)->zone[0] ||
+        cluster_hides(self, "zones"))
+        return;
+    model_island_name(model, side->island, name);
+    float used = diagram_text_width(diagram, style, text);
+    style =
+        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
+    if (used + 24 + diagram_text_width(diagram, style, name) <= side->bar.w)
+        diagram_label(diagram, (Point){rect_right(side->bar), at.y}, style, "%s", name);
+}
+
+/* Whether any node of one side can send to a node of another. */
+static bool can_send(const Cluster *self, uint32_t from, uint32_t to)
+{
+    for (uint32_t a = 0; a < self->node_count; a++) {
+        for (uint32_t b = 0; b < self->node_count; b++) {
+            if (cluster_side_of(self, &self->nodes[a]) == from &&
+                cluster_side_of(self, &self->nodes[b]) == to &&
+                state_reachable(&self->model->state, self->nodes[a].look.host,
+                                self->nodes[b].look.host))
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool client_crosses(const Cluster *self)
+{
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        const ClientBox *client = &self->clients[i];
+        for (uint32_t k = 0; k < self->node_count && client->look.host != HOST_NONE; k++) {
+            const NodeBox *node = &self->nodes[k];
+            if (cluster_side_of(self, node) != client->side &&
+                model_reachable(self->model, client->look.host, node->look.host))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* The bricks after a side. They end below clients that reach both sides, and above an arrow in the
+ * direction that a one-way cut leaves open. */
+static void draw_partition(const Cluster *self, uint32_t left)
+{
+    Diagram *diagram = self->diagram;
+    Rect side = self->sides[left].rect;
+    float middle = (rect_right(side) + self->sides[left + 1].rect.x) / 2;
+    Rect rect = {middle - self->partition_width / 2, side.y, self->partition_width, side.h};
+    if (client_crosses(self)) rect_take_top(&rect, self->bar_y - side.y - 8);
+    bool rightwards = can_send(self, left, left + 1), leftwards = can_send(self, left + 1, left);
+    if (rightwards == leftwards) {
+        diagram_partition(diagram, rect);
+        return;
+    }
+    float y = rect_center(rect_take_bottom(&rect, 44)).y + 2,
+          reach = (rightwards ? 1.0f : -1.0f) * (rect.w / 2 + 14);
+    diagram_partition(diagram, rect);
+    Point open[] = {{middle - reach, y}, {middle + reach, y}};
+    diagram_arrow(diagram, 0, open, 2, (ArrowStyle){.width = 4});
+}
+
+/* --- zones --- */
+
+static bool is_zone_down(const Cluster *self, uint32_t row)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        if (self->nodes[i].row == row && !self->nodes[i].look.is_down) return false;
+    }
+    return self->sides[0].hidden == 0;
+}
+
+static void draw_zone(const Cluster *self, uint32_t row)
+{
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    float padding = (self->row_y[1] - self->row_y[0] - self->row_height[0]) / 2 - 3;
+    Rect rect = {self->sides[0].rect.x, self->row_y[row] - padding, self->sides[0].rect.w,
+                 self->row_height[row] + 2 * padding};
+    bool is_down = is_zone_down(self, row);
+    char name[ZONE_NAME_SIZE] = "no zone";
+    if (self->zones[row][0]) model_zone_name(self->zones[row], name);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
+    draw_rect(&diagram->list, rect, RADIUS, is_down ? COLOR_NONE : colors->hull1,
+              stroke_solid(is_down ? colors->danger_text : colors->line, is_down ? 2 : 1));
+    TextStyle style = {24, WEIGHT_BOLD, .color = is_down ? colors->danger_text : colors->text,
+                       .width = ZONE_LABEL_WIDTH - 8};
+    Point at = {rect.x + 20, rect_center(rect).y - (is_down ? 13.0f : 0.0f)};
+    diagram_label(diagram, at, style, "%s", name);
+    if (is_down)
+        diagram_label(diagram, (Point){at.x, at.y + 28}, (TextStyle){.color = colors->danger_text},
+                      "down");
+}
+
+static void draw_omitted(const Cluster *self)
+{
+    char nodes[40] = "", clients[40] = "";
+    if (self->omitted_nodes > 0)
+        snprintf(nodes, sizeof(nodes), " %u node%s", self->omitted_nodes,
+                 self->omitted_nodes == 1 ? "" : "s");
+    if (self->omitted_clients > 0)
+        snprintf(clients, sizeof(clients), "%s %u client%s", nodes[0] ? "," : "",
+                 self->omitted_clients, self->omitted_clients == 1 ? "" : "s");
+    const Side *last = &self->sides[self->side_count - 1];
+    TextStyle style = {
+        .size = TEXT_SIZE_SMALL, .color = self->diagram->colors.text2, .width = last->bar.w};
+    diagram_label(self->diagram, (Point){last->bar.x, rect_bottom(last->rect) - 20}, style,
+                  "Not shown:%s%s", nodes, clients);
+}
+
+void cluster_draw_backgrounds(const Cluster *self)
+{
+    Diagram *diagram = self->diagram;
+    bool omits = self->omitted_nodes + self->omitted_clients > 0;
+    for (uint32_t row = 0; row < self->zone_count; row++) draw_zone(self, row);
+    for (uint32_t i = 0; i < self->side_count && self->side_count > 1; i++) {
+        const Side *side = &self->sides[i];
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "side");
+        diagram->background = diagram->colors.hull1;
+        draw_rect(&diagram->list, side->rect, RADIUS, diagram->background,
+                  stroke_solid(diagram->colors.line, 1));
+        if (!self->is_overview && has_nodes(self, i) && !(omits && i + 1 == self->side_count))
+            draw_caption(self, side);
+        if (i + 1 < self->side_count && side->island != side[1].island) draw_partition(self, i);
+    }
+    if (omits) draw_omitted(self);
+}
+
+/* --- cut links --- */
+
+static void draw_bricks(const Cluster *self, Point at, Point size)
+{
+    Rect rect = {at.x - size.x / 2, at.y - size.y / 2, size.x, size.y};
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "cut");
+    draw_rect(&self->diagram->list, rect_inset(rect, -3, -3), 3, self->diagram->background,
+              STROKE_NONE);
+    diagram_partition(self->diagram, rect);
+}
+
+/* A dotted line through the gap between the rows, with an arrowhead if only that direction is cut. */
+static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
+{
+    const NodeBox *ends[] = {from, to};
+    float below = self->row_y[0] + self->row_height[0];
+    float room = self->row_count > 1 ? self->row_y[1] - below : fminf(self->bottom - below, 80);
+    float y = below + room * 0.55f + 5 * (float)number,
+          way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
+    Point points[4];
+    for (size_t i = 0; i < 2; i++) {
+        Rect rect = ends[i]->rect;
+        float x = rect_center(rect).x + (i == 0 ? way : -way) * rect.w * 0.32f;
+        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
+        points[1 + i] = (Point){x, y};
+    }
+    ArrowStyle style = {.color = self->diagram->colors.text3,
+                        .width = 2.5f,
+                        .is_dashed = true,
+                        .has_no_head =
+                            !state_reachable(&self->model->state, to->look.host, from->look.host)};
+    diagram_arrow(self->diagram, 0, points, 4, style);
+    const Column *column = &self->columns[to->column];
+    float x = from->column == to->column ? (points[1].x + points[2].x) / 2
+                                         : column->x + (way > 0 ? 0 : column->width);
+    draw_bricks(self, (Point){x, y}, (Point){24, 40});
+}
+
+void cluster_draw_cuts(const Cluster *self)
+{
+    const TraceState *state = &self->model->state;
+    uint32_t drawn = 0;
+    diagram_focus(self->diagram, true);
+    for (uint32_t a = 0; a < self->node_count && state->rules.count > 0; a++) {
+        for (uint32_t b = 0; b < a; b++) {
+            const NodeBox *one = &self->nodes[a], *other = &self->nodes[b];
+            if (cluster_side_of(self, one) != cluster_side_of(self, other)) continue;
+            if (model_reachable(self->model, one->look.host, other->look.host)) continue;
+            if (cluster_primary_of(self, other->look.host) == one->look.host ||
+                (cluster_primary_of(self, one->look.host) != other->look.host &&
+                 state_reachable(state, one->look.host, other->look.host))) {
+                one = other;
+                other = &self->nodes[a];
+            }
+            Point from, to;
+            if (cluster_primary_of(self, one->look.host) == other->look.host &&
+                cluster_link_ends(self, one, &from, &to))
+                draw_bricks(self, (Point){(from.x + to.x) / 2, (from.y + to.y) / 2},
+                            (Point){48, to.y - from.y > 56 ? 40 : 20});
+            else if (one->column == other->column && one->row != other->row)
+                draw_bricks(self,
+                            (Point){rect_center(one->rect).x,
+                                    (fminf(rect_bottom(one->rect), rect_bottom(other->rect)) +
+                                     fmaxf(one->rect.y, other->rect.y)) /
+                                        2},
+                            (Point){48, 20});
+            else if (drawn < CUTS_MAX) draw_cut(self, one, other, drawn++);
+        }
+    }
+}

@@ -1,0 +1,309 @@
+/* nodes.c -- nodes, replication links, flags and notes; see cluster.h. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define NOTES_MAX 3u
+
+typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING } NoteKind;
+
+typedef struct Note {
+    NoteKind kind;
+    char text[32];
+} Note;
+
+/* The lines below a node. */
+typedef struct Notes {
+    Note items[NOTES_MAX];
+    uint32_t count;
+    float height;
+} Notes;
+
+/* --- notes --- */
+
+static bool claims_same_slots(const Cluster *self, HostId a, HostId b)
+{
+    const HostModel *one = cluster_facts(self, a), *other = cluster_facts(self, b);
+    if (a == b || one->slots == SLOTS_EMPTY || other->slots == SLOTS_EMPTY ||
+        one->cluster != other->cluster)
+        return false;
+    const uint64_t *x = bitpool_words(self->model->state.slots, one->slots);
+    const uint64_t *y = bitpool_words(self->model->state.slots, other->slots);
+    for (uint32_t i = 0; i < BITSET_WORDS(SLOT_COUNT); i++) {
+        if (x[i] & y[i]) return true;
+    }
+    return false;
+}
+
+static bool has_rival(const Cluster *self, const NodeBox *node)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        if (claims_same_slots(self, node->look.host, self->nodes[i].look.host)) return true;
+    }
+    return false;
+}
+
+/* The epoch of a primary with slots, if it decides between two claims or the script asks for it. */
+static Note epoch_note(const Cluster *self, const NodeBox *node)
+{
+    Note note = {NOTE_PLAIN, ""};
+    if (node->look.role == NODE_OWNS_SLOTS && !cluster_hides(self, "epochs") &&
+        (figure_lists(self->input, "show", "epochs") || has_rival(self, node)))
+        snprintf(note.text, sizeof(note.text), "epoch %" PRIu64,
+                 cluster_facts(self, node->look.host)->epoch);
+    return note;
+}
+
+static bool is_one_of_two_owners(const Model *model, HostId host)
+{
+    for (uint32_t slot = model->contest.first_slot; model->contest.total > 0 && slot < SLOT_COUNT;
+         slot++) {
+        HostId second = model->second_host[slot];
+        if (second != HOST_NONE && (second == host || model->owner_host[slot] == host)) return true;
+    }
+    return false;
+}
+
+static bool refuses_requests(const Cluster *self, const NodeBox *node)
+{
+    const HostState *process = cluster_process(self, node->look.host);
+    return node->look.role == NODE_OWNS_SLOTS && state_runs_node(process) &&
+           process->state != STATE_OK && !self->input->is_question && !cluster_hides(self, "flags");
+}
+
+/* Without funnels, a node says how many slots it has. */
+static bool is_scattered(const Cluster *self, const NodeBox *node)
+{
+    return node->look.role == NODE_OWNS_SLOTS && self->has_bar &&
+           diagram_find(self->diagram, OBJECT_SHAPE, HOST_NONE, "fragmented slots");
+}
+
+static float note_height(Note note)
+{
+    return note.kind == NOTE_WARNING ? FLAG_HEIGHT + 4 : NOTE_HEIGHT;
+}
+
+static float note_width(const Cluster *self, Note note)
+{
+    if (note.kind == NOTE_WARNING)
+        return diagram_flag_width(self->diagram, FLAG_WARNING, note.text);
+    return diagram_text_width(
+        self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD}, note.text);
+}
+
+/* The room below a node, as far as the next node or field. */
+static Rect note_room(const Cluster *self, const NodeBox *node)
+{
+    const Column *column = &self->columns[node->column];
+    float width = column->width - 4, bottom = self->bottom, top = rect_bottom(node->rect) + 4;
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        const NodeBox *other = &self->nodes[i];
+        if (other->row > node->row) bottom = fminf(bottom, other->rect.y);
+        if (other != node && other->row == node->row) width = node->rect.w + 10;
+    }
+    if (node->writes.rect.y > top) bottom = fminf(bottom, node->writes.rect.y);
+    return (Rect){rect_center(node->rect).x - width / 2, top, width, bottom - top};
+}
+
+/* Adds a note if there is room for it. */
+static bool add_note(const Cluster *self, Notes *notes, Rect room, Note note)
+{
+    if (!note.text[0] || notes->count == NOTES_MAX || note_width(self, note) > room.w ||
+        notes->height + note_height(note) > room.h + 2)
+        return false;
+    notes->items[notes->count++] = note;
+    notes->height += note_height(note);
+    return true;
+}
+
+static Notes notes_of(const Cluster *self, const NodeBox *node)
+{
+    Notes notes = {0};
+    Rect room = note_room(self, node);
+    if (self->is_overview) return notes;
+    if (is_one_of_two_owners(self->model, node->look.host) &&
+        !add_note(self, &notes, room, (Note){NOTE_WARNING, "two owners"}))
+        add_note(self, &notes, room, (Note){NOTE_HARM, "two owners"});
+    if (!node->is_open) add_note(self, &notes, room, epoch_note(self, node));
+    if (refuses_requests(self, node) &&
+        !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
+        add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
+    if (is_scattered(self, node)) {
+        Note note = {NOTE_PLAIN, ""};
+        uint16_t slots = cluster_facts(self, node->look.host)->slot_count;
+        snprintf(note.text, sizeof(note.text), "%.8s slot%s", count_text(slots).chars,
+                 slots == 1 ? "" : "s");
+        add_note(self, &notes, room, note);
+    }
+    return notes;
+}
+
+static void draw_notes(const Cluster *self, const NodeBox *node)
+{
+    Diagram *diagram = self->diagram;
+    Notes notes = notes_of(self, node);
+    Rect room = note_room(self, node);
+    for (uint32_t i = 0; i < notes.count; i++) {
+        Note note = notes.items[i];
+        Point at = {room.x + room.w / 2, room.y + note_height(note) / 2};
+        room.y += note_height(note);
+        if (note.kind == NOTE_WARNING) {
+            diagram_flag(diagram, node->look.host, FLAG_WARNING, note.text, at, ALIGN_CENTER);
+            continue;
+        }
+        diagram_object(diagram, OBJECT_LABEL, node->look.host, note.text);
+        TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+        if (note.kind == NOTE_HARM) style.color = diagram->colors.danger_text;
+        diagram_text(diagram, at, style, note.text);
+    }
+}
+
+/* --- links --- */
+
+bool cluster_link_is_up(const Cluster *self, HostId replica)
+{
+    HostId primary = cluster_primary_of(self, replica);
+    return primary != HOST_NONE && cluster_process(self, replica)->repl == REPL_CONNECTED &&
+           !figure_node_look(self->model, primary).is_down &&
+           model_reachable(self->model, primary, replica);
+}
+
+bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to)
+{
+    const NodeBox *primary = cluster_node(self, cluster_primary_of(self, replica->look.host));
+    if (!primary || primary->column != replica->column) return false;
+    Point a = rect_center(primary->rect), b = rect_center(replica->rect);
+    if (primary->row == replica->row) {
+        float way = b.x > a.x ? 1.0f : -1.0f;
+        *from = (Point){a.x + way * primary->rect.w / 2, a.y};
+        *to = (Point){b.x - way * replica->rect.w / 2, b.y};
+        return fabsf(to->x - from->x) < 40;
+    }
+    float reach = primary->is_open ? primary->rect.w / 2 - 30 : primary->rect.w / 4;
+    float x = fminf(fmaxf(b.x, a.x - reach), a.x + reach);
+    if (b.y < a.y) {
+        *from = (Point){x, primary->rect.y};
+        *to = (Point){b.x, rect_bottom(replica->rect) + notes_of(self, replica).height};
+        return true;
+    }
+    float notes = notes_of(self, primary).height;
+    *from = (Point){x, rect_bottom(primary->rect) + (notes > 0 ? notes + 6 : 0)};
+    *to = (Point){b.x, replica->rect.y};
+    return to->y - from->y >= 14;
+}
+
+static void draw_link(const Cluster *self, const NodeBox *replica)
+{
+    Point from, to;
+    HostId host = replica->look.host;
+    if (!cluster_link_ends(self, replica, &from, &to)) return;
+    diagram_focus(self->diagram, figure_in_focus(self->input, host));
+    diagram_link(self->diagram, host, replica->look.shard, from, to,
+                 !cluster_link_is_up(self, host));
+}
+
+/* --- nodes --- */
+
+static void draw_stack(const Cluster *self, const Side *side)
+{
+    Diagram *diagram = self->diagram;
+    Rect rect = side->stack;
+    diagram_focus(diagram, true);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stack");
+    for (int depth = 2; depth >= 0; depth--) {
+        float shift = 7.0f * (float)depth;
+        draw_rect(&diagram->list, (Rect){rect.x + shift, rect.y + shift, rect.w, rect.h},
+                  rect.h * 0.17f, diagram->colors.raised, stroke_solid(diagram->colors.text3, 3));
+    }
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                       .color = diagram->colors.text2};
+    Point at = {rect_center(rect).x + 4, rect_bottom(rect) + 34};
+    diagram_label(diagram, at, style, "%s more node%s", count_text(side->hidden).chars,
+                  side->hidden == 1 ? "" : "s");
+    style.color = diagram->colors.danger_text;
+    at.y += NOTE_HEIGHT;
+    if (side->hidden_down > 0)
+        diagram_label(diagram, at, style, "%s crashed", count_text(side->hidden_down).chars);
+}
+
+static void draw_node(const Cluster *self, const NodeBox *node)
+{
+    NodeLook look = node->look;
+    diagram_focus(self->diagram, figure_in_focus(self->input, look.host));
+    if (!node->is_open) {
+        diagram_node(self->diagram, look, rect_center(node->rect), self->node_size);
+        return;
+    }
+    const char *role = look.is_down                   ? "crashed"
+                       : look.role == NODE_REPLICATES ? "replica"
+                                                      : "primary";
+    if (!look.is_down &&
+        (cluster_hides(self, "roles") || !state_in_cluster(cluster_process(self, look.host))))
+        role = "";
+    diagram_card(self->diagram, look, node->rect, role, epoch_note(self, node).text);
+}
+
+void cluster_draw_nodes(const Cluster *self)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) draw_link(self, &self->nodes[i]);
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *node = &self->nodes[i];
+        draw_node(self, node);
+        if (node->is_open) cluster_draw_keys(self, node);
+        draw_notes(self, node);
+    }
+    for (uint32_t i = 0; i < self->side_count; i++) {
+        if (self->sides[i].hidden > 0) draw_stack(self, &self->sides[i]);
+    }
+}
+
+/* --- flags --- */
+
+/* A minority suspects all other nodes, so its opinion counts only for the nodes of its own island. */
+static uint16_t flag_of(const Cluster *self, HostId host)
+{
+    const Model *model = self->model;
+    const HostModel *facts = cluster_facts(self, host);
+    NodeId node = cluster_process(self, host)->node;
+    uint16_t flag = 0;
+    if (facts->worst_flag == 0 || model->islands.count < 2 || node == NODE_NONE)
+        return facts->worst_flag;
+    for (uint32_t other = 0; other < model->hosts.count; other++) {
+        uint16_t island = model->hosts.items[other].island;
+        if (!state_runs_node(cluster_process(self, (HostId)other))) continue;
+        if (island != facts->island && !model->islands.items[island].has_majority) continue;
+        flag |= state_belief(&model->state, (HostId)other, node)->flags & (FLAG_FAIL | FLAG_PFAIL);
+    }
+    return flag & FLAG_FAIL ? FLAG_FAIL : flag;
+}
+
+/* A flag stands at the top right corner, or on the top edge if it would cover a neighbour. */
+static Point flag_place(const Cluster *self, const NodeBox *node, float width)
+{
+    Rect rect = node->rect;
+    if (node->is_open) return (Point){rect_right(rect) - width + 8, rect.y - 4};
+    Rect flag = {rect_right(rect) - 12, rect.y - 13, width, FLAG_HEIGHT};
+    bool is_free = rect_right(flag) <= rect_right(self->sides[cluster_side_of(self, node)].rect);
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        if (&self->nodes[i] != node && rect_meets(rect_inset(self->nodes[i].rect, -10, 0), flag))
+            is_free = false;
+    }
+    return is_free ? (Point){flag.x, rect.y + 4}
+                   : (Point){rect_center(rect).x - width / 2, rect.y - 8};
+}
+
+void cluster_draw_flags(const Cluster *self)
+{
+    for (uint32_t i = 0; i < self->node_count && !cluster_hides(self, "flags"); i++) {
+        const NodeBox *node = &self->nodes[i];
+        uint16_t flag = flag_of(self, node->look.host);
+        if (flag == 0) continue;
+        FlagKind kind = flag == FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
+        const char *text = flag == FLAG_FAIL ? "FAIL" : "PFAIL";
+        diagram_focus(self->diagram, true);
+        Point at = flag_place(self, node, diagram_flag_width(self->diagram, kind, text));
+        diagram_flag(self->diagram, node->look.host, kind, text, at, ALIGN_LEFT);
+    }
+}

@@ -1,0 +1,372 @@
+/* requests.c -- single requests and their replies, and the places of the clients; see cluster.h.
+ *
+ * A side shows the requests of one client: up to three together, or else the latest one. Their pills
+ * stand on the lanes, next to the descent to their node. The clients stand in the middle of their
+ * side, and move only as far as the pills of a beat need. */
+#include "viz/figures/cluster/cluster.h"
+
+#include "viz/scene/request.h"
+
+#include <math.h>
+
+#define BULK           13u /* so many requests of a client in one beat are bulk traffic */
+#define CLIENT_GAP     60.0f
+#define PILL_GAP       10.0f
+#define PILL_WIDTH_MIN 90.0f
+#define PILL_WIDTH_MAX 420.0f
+#define NUMBERED_MAX   4u
+#define NO_REPLY       "no reply"
+
+typedef struct Conversation { /* of one client, until the end of the beat */
+    ClientBox *client;
+    Exchange exchanges[BULK];
+    uint32_t count;
+    uint32_t sent; /* so many of them by now */
+    bool is_numbered;
+} Conversation;
+
+typedef struct Filter {
+    const Cluster *cluster;
+    HostId client;
+} Filter;
+
+/* --- finding requests --- */
+
+static bool is_shown(const Exchange *exchange, const void *context)
+{
+    const Filter *filter = context;
+    return exchange->client == filter->client && cluster_node(filter->cluster, exchange->node) &&
+           figure_shows_record(filter->cluster->input, exchange->sent);
+}
+
+static void read_conversation(const Cluster *self, Conversation *conversation, ClientBox *client,
+                              uint64_t after, uint64_t until)
+{
+    Filter filter = {self, client->look.host};
+    ExchangeQuery query = {after, until, client->look.host != HOST_NONE, is_shown, &filter};
+    uint32_t most = self->input->beats ? BULK : 1;
+    *conversation = (Conversation){.client = client};
+    conversation->count = exchanges_last(self->input->index, &self->model->state, &query,
+                                         conversation->exchanges, most);
+    while (conversation->sent < conversation->count &&
+           conversation->exchanges[conversation->sent].sent <= self->model->state.seq)
+        conversation->sent++;
+}
+
+static uint64_t latest_of(const Conversation *conversation)
+{
+    return conversation->sent > 0 ? conversation->exchanges[conversation->sent - 1].sent : 0;
+}
+
+/* The conversations of a side's clients that can be drawn with arrows. Returns their number. */
+static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after, uint64_t until,
+                                   Conversation *found)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        ClientBox *client = &self->clients[i];
+        if (client->side != side || (client->has_neighbours && !self->has_low_lanes)) continue;
+        read_conversation(self, &found[count], client, after, until);
+        if (found[count].count > 0 && found[count].count < BULK) count++;
+    }
+    return count;
+}
+
+/* The last conversations before this beat, so that clients stay where those have put them. */
+static uint32_t find_earlier(Cluster *self, uint32_t side, Conversation *found)
+{
+    const FigureInput *input = self->input;
+    if (!input->beats) return find_conversations(self, side, 0, input->end.seq, found);
+    uint32_t count = 0;
+    for (uint32_t i = beats_find(input->beats, input->begin.seq); count == 0 && i-- > 0;) {
+        const Beat *beat = &input->beats->items[i];
+        if (beat->begin.seq < input->scene.seq) break;
+        count = find_conversations(self, side, beat->messages, beat->end.seq, found);
+    }
+    return count;
+}
+
+/* --- places --- */
+
+static PillLook pill_of(const Request *request, LaneKind lane)
+{
+    const Exchange *exchange = &request->exchange;
+    PillLook look = {exchange->sent,  PILL_REQUEST, exchange->request,
+                     request->number, ALIGN_CENTER, .size = request->text_size};
+    if (lane == LANE_REQUEST) return look;
+    look.message = exchange->ended;
+    look.kind = exchange->is_ask                ? PILL_ASK
+                : exchange->end >= CLIENT_ERROR ? PILL_ERROR
+                                                : PILL_REPLY;
+    look.text = exchange->reply;
+    look.number = request->number ? request->number + 1 : 0;
+    return look;
+}
+
+static float pills_width(const Cluster *self, const Request *request)
+{
+    float width = fmaxf(diagram_pill_width(self->diagram, pill_of(request, LANE_REQUEST)),
+                        diagram_pill_width(self->diagram, pill_of(request, LANE_REPLY)));
+    return fminf(width, PILL_WIDTH_MAX);
+}
+
+static bool is_blocked(const Cluster *self, const Exchange *exchange)
+{
+    return !exchange->has_reply && exchange->client != HOST_NONE &&
+           !state_reachable(&self->model->state, exchange->client, exchange->node);
+}
+
+/* Makes requests of `count` exchanges. Those to one node share a descent. */
+static void make_requests(const Cluster *self, const Conversation *conversation, uint32_t first,
+                          uint32_t count, float text_size, Request *requests)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const Exchange *exchange = &conversation->exchanges[first + i];
+        Request *request = &requests[i];
+        *request =
+            (Request){*exchange, .number = conversation->is_numbered ? 2 * (first + i) + 1 : 0,
+                      .text_size = text_size};
+        uint32_t same = 0;
+        while (same < i && requests[same].exchange.node != exchange->node) same++;
+        request->descent = same < i ? requests[same].descent
+                                    : cluster_descent(self, cluster_node(self, exchange->node),
+                                                      request_key_slot(exchange->key), requests, i);
+        if (same == i && is_blocked(self, exchange))
+            request->descent =
+                cluster_blocked_descent(self, conversation->client, request->descent);
+        request->width = pills_width(self, request);
+    }
+}
+
+/* The stretch of the lanes between a descent and the client, or the next descent before it. */
+static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t count, float x)
+{
+    float middle = rect_center(client->screen).x, way = x < middle ? -1.0f : 1.0f;
+    float near = client->has_neighbours ? 26 : client->screen.w / 2 + 30,
+          far = (x - middle) * way - LANE_DISTANCE - 6;
+    for (uint32_t i = 0; i < count; i++) {
+        float distance = (requests[i].descent.x - middle) * way;
+        if (distance > 0 && distance < (x - middle) * way - 1)
+            near = fmaxf(near, distance + LANE_DISTANCE);
+    }
+    return (Rect){way > 0 ? middle + near : middle - far, 0, far - near, 0};
+}
+
+/* Sets the place of each request's pills, and returns how many px are lacking. */
+static float place_pills(const ClientBox *client, Request *requests, uint32_t count)
+{
+    float lacking = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        float before = 0, total = -PILL_GAP;
+        for (uint32_t k = 0; k < count; k++) {
+            if (requests[k].exchange.node != requests[i].exchange.node) continue;
+            if (k < i) before += requests[k].width + PILL_GAP;
+            total += requests[k].width + PILL_GAP;
+        }
+        Rect room = lane_room(client, requests, count, requests[i].descent.x);
+        requests[i].x = room.x + (room.w - total) / 2 + before + requests[i].width / 2;
+        if (before == 0)
+            lacking += fmaxf(total - room.w, 0) + 4 * fmaxf(PILL_WIDTH_MIN - room.w, 0);
+    }
+    return lacking;
+}
+
+/* Puts the clients of a side in a row whose middle is at x, or as near as the side allows. */
+static void place_clients(Cluster *self, uint32_t side, float x)
+{
+    Rect room = rect_inset(self->sides[side].rect, 24, 0);
+    float total = 0, count = 0;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        if (self->clients[i].side != side) continue;
+        total += self->clients[i].screen.w;
+        count++;
+    }
+    float gap = fmaxf(fminf(CLIENT_GAP, (room.w - total) / fmaxf(count - 1, 1)), 26);
+    total += gap * (count - 1);
+    x = total > room.w ? rect_center(room).x - total / 2
+                       : fminf(fmaxf(x - total / 2, room.x), rect_right(room) - total);
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        ClientBox *client = &self->clients[i];
+        if (client->side != side) continue;
+        client->screen.x = roundf(x);
+        x += client->screen.w + gap;
+    }
+}
+
+typedef struct Plan {
+    bool is_together; /* else one request at a time */
+    float text_size;
+} Plan;
+
+/* Moves the clients to the best place for a plan, and returns how many px the pills lack there. */
+static float try_plan(Cluster *self, uint32_t side, const Conversation *conversations,
+                      uint32_t count, Plan plan)
+{
+    enum { PLACES = 61 };
+    Rect rect = self->sides[side].bar;
+    float lacking[PLACES] = {0}, home = rect_center(rect).x, step = rect.w / (PLACES - 1);
+    for (const Conversation *conversation = conversations; conversation < conversations + count;
+         conversation++) {
+        uint32_t size =
+            plan.is_together && conversation->count <= CLUSTER_SHOWN_MAX ? conversation->count : 1;
+        for (uint32_t first = 0; first < conversation->count; first += size) {
+            Request requests[CLUSTER_SHOWN_MAX];
+            make_requests(self, conversation, first, size, plan.text_size, requests);
+            for (uint32_t i = 0; i < PLACES; i++) {
+                place_clients(self, side, rect.x + step * (float)i);
+                lacking[i] += place_pills(conversation->client, requests, size);
+            }
+        }
+    }
+    uint32_t best = PLACES / 2;
+    for (uint32_t i = 0; i < PLACES; i++) {
+        float cost = lacking[i] + 0.02f * fabsf(rect.x + step * (float)i - home);
+        if (cost < lacking[best] + 0.02f * fabsf(rect.x + step * (float)best - home)) best = i;
+    }
+    place_clients(self, side, rect.x + step * (float)best);
+    return lacking[best];
+}
+
+static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversations, uint32_t count)
+{
+    static const Plan plans[] = {{true, TEXT_SIZE_LABEL},
+                                 {true, TEXT_SIZE_SMALL},
+                                 {false, TEXT_SIZE_LABEL},
+                                 {false, TEXT_SIZE_SMALL}};
+    for (uint32_t i = 0; i < count; i++)
+        conversations[i].is_numbered = self->input->beats && self->side_count == 1 && count == 1 &&
+                                       conversations[i].count <= NUMBERED_MAX;
+    size_t i = 0;
+    while (try_plan(self, side, conversations, count, plans[i]) > 8 && i + 1 < ARRAY_LENGTH(plans))
+        i++;
+    return plans[i];
+}
+
+static void show_requests(const Cluster *self, Side *side, const Conversation *conversation,
+                          Plan plan)
+{
+    bool is_together = plan.is_together && conversation->count <= CLUSTER_SHOWN_MAX;
+    uint32_t count = is_together ? conversation->count : 1;
+    make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count,
+                  plan.text_size, side->requests);
+    place_pills(conversation->client, side->requests, count);
+    side->request_count = is_together ? conversation->sent : 1;
+    if (count > 1) return;
+    Request *request = &side->requests[0];
+    request->width = fminf(request->width,
+                           lane_room(conversation->client, request, 1, request->descent.x).w + 20);
+    if (request->width >= fminf(PILL_WIDTH_MIN, pills_width(self, request))) return;
+    side->request_count = 0;
+    conversation->client->has_dots = true;
+}
+
+static void plan_side(Cluster *self, uint32_t side)
+{
+    Conversation conversations[CLUSTER_CLIENTS_MAX];
+    uint32_t count =
+        find_conversations(self, side, self->input->messages, self->input->end.seq, conversations);
+    if (count == 0) {
+        choose_plan(self, side, conversations, find_earlier(self, side, conversations));
+        return;
+    }
+    Plan plan = choose_plan(self, side, conversations, count);
+    const Conversation *latest = &conversations[0];
+    for (uint32_t i = 0; i < count; i++) {
+        conversations[i].client->has_dots = false;
+        if (latest_of(&conversations[i]) > latest_of(latest)) latest = &conversations[i];
+    }
+    if (latest->sent > 0) show_requests(self, &self->sides[side], latest, plan);
+}
+
+void cluster_plan_requests(Cluster *self)
+{
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        ClientBox *client = &self->clients[i];
+        client->has_dots = true;
+        client->screen = (Rect){0, self->top + (client->has_neighbours ? 4.0f : 14.0f),
+                                diagram_client_width(self->diagram, client->look),
+                                SCREEN_HEIGHT - (client->has_neighbours ? 6.0f : 0.0f)};
+    }
+    for (uint32_t i = 0; i < self->side_count && self->client_count > 0; i++) plan_side(self, i);
+}
+
+/* --- drawing --- */
+
+static const ClientBox *client_of(const Cluster *self, const Request *request)
+{
+    const ClientBox *client = self->clients;
+    while (client->look.host != request->exchange.client) client++;
+    return client;
+}
+
+static bool has_ended(const Cluster *self, const Exchange *exchange)
+{
+    return exchange->ended > 0 && exchange->ended <= self->model->state.seq;
+}
+
+static void draw_arrows(const Cluster *self, const Request *request)
+{
+    Diagram *diagram = self->diagram;
+    const Exchange *exchange = &request->exchange;
+    const ClientBox *client = client_of(self, request);
+    bool is_failed =
+        request->descent.is_blocked || (has_ended(self, exchange) && !exchange->has_reply);
+    ArrowStyle style = {.background = diagram->background,
+                        .has_no_head = request->descent.is_blocked};
+    Route route = cluster_route(self, client, request->descent, LANE_REQUEST);
+    diagram_arrow(diagram, exchange->sent, route.points, route.count, style);
+    if (is_failed) {
+        diagram_object(diagram, OBJECT_SHAPE, exchange->client, "request failed");
+        symbol_error(diagram, route.points[route.count - 1], 13);
+    }
+    if (is_failed || !has_ended(self, exchange)) return;
+    style.is_dashed = exchange->is_ask;
+    if (exchange->end == CLIENT_ERROR) style.color = diagram->colors.danger_text;
+    route = cluster_route(self, client, request->descent, LANE_REPLY);
+    diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
+}
+
+static void draw_pills(const Cluster *self, const Request *request)
+{
+    Diagram *diagram = self->diagram;
+    for (LaneKind lane = LANE_REQUEST; lane <= LANE_REPLY; lane++) {
+        Point at = {request->x, cluster_lane_y(self, client_of(self, request), lane)};
+        PillLook look = pill_of(request, lane);
+        look.width = request->width;
+        if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
+        if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);
+        else
+            diagram_label(diagram, at,
+                          (TextStyle){.weight = WEIGHT_SEMIBOLD,
+                                      .align = ALIGN_CENTER,
+                                      .color = diagram->colors.danger_text},
+                          NO_REPLY);
+    }
+}
+
+/* The number of the slot, on the outside of the only descent. */
+static void draw_slot_label(const Cluster *self, const Side *side)
+{
+    const Request *request = &side->requests[0];
+    for (uint32_t i = 0; i < side->request_count; i++) {
+        int slot = request_key_slot(side->requests[i].exchange.key);
+        if (side->requests[i].exchange.node != request->exchange.node) return;
+        if (slot >= 0 && slot != request_key_slot(request->exchange.key)) return;
+    }
+    if (!request->descent.is_at_slot || request->descent.is_blocked || self->side_count > 1) return;
+    bool is_left = request->descent.x < client_of(self, request)->screen.x;
+    TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true,
+                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
+                       .color = self->diagram->colors.text2};
+    Point at = {request->descent.x + (is_left ? -14.0f : 14.0f), self->bar_y - 20};
+    float room = is_left ? at.x - side->rect.x : rect_right(side->rect) - at.x;
+    if (room >= diagram_text_width(self->diagram, style, "slot 16383"))
+        diagram_label(self->diagram, at, style, "slot %d", request_key_slot(request->exchange.key));
+}
+
+void cluster_draw_requests(const Cluster *self, const Side *side)
+{
+    for (uint32_t i = 0; i < side->request_count; i++) draw_arrows(self, &side->requests[i]);
+    for (uint32_t i = 0; i < side->request_count; i++) draw_pills(self, &side->requests[i]);
+    if (side->request_count > 0) draw_slot_label(self, side);
+}

@@ -1,0 +1,168 @@
+/* routes.c -- the path from a client to a node; see cluster.h.
+ *
+ * An arrow follows a horizontal lane above the bar, descends, and enters its node from above or from
+ * the side. A reply returns on the inside of its request. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <math.h>
+
+#define LANE_PITCH 44.0f
+#define CLEARANCE                                                                                  \
+    (LANE_DISTANCE + 26) /* between a descent and a node that it passes or turns into */
+#define EDGE 44.0f       /* between a descent and the corner of a card that it enters */
+
+float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane)
+{
+    if (!client->has_neighbours)
+        return self->top + (lane == LANE_TRAFFIC   ? 12 + SCREEN_HEIGHT / 2
+                            : lane == LANE_REQUEST ? 26
+                                                   : 26 + LANE_PITCH);
+    if (lane == LANE_TRAFFIC) return self->bar_y - (self->has_low_lanes ? 48 : 24);
+    return self->bar_y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
+}
+
+/* Whether arrows can descend at x and turn into the node without touching anything else. */
+static bool is_clear(const Cluster *self, const NodeBox *node, float x)
+{
+    Rect rect = node->rect, bar = self->sides[cluster_side_of(self, node)].bar;
+    float middle = rect_center(rect).y;
+    if (x < bar.x || x > rect_right(bar) ||
+        (x > rect.x - CLEARANCE && x < rect_right(rect) + CLEARANCE))
+        return false;
+    Rect down = {x - LANE_DISTANCE - 8, self->bar_y, 2 * (LANE_DISTANCE + 8), middle - self->bar_y};
+    Rect across = {fminf(x, rect.x), middle - 20, fabsf(x - rect.x), 40};
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *other = &self->nodes[i];
+        if (other != node && (rect_meets(other->rect, down) || rect_meets(other->rect, across)))
+            return false;
+        if (rect_meets(other->writes.rect, down) || rect_meets(other->writes.rect, across))
+            return false;
+    }
+    return true;
+}
+
+static bool is_taken(float x, const Request *taken, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (fabsf(taken[i].descent.x - x) < 2 * LANE_DISTANCE + 10) return true;
+    }
+    return false;
+}
+
+static bool serves(const Cluster *self, const NodeBox *node, int slot)
+{
+    HostId primary = cluster_primary_of(self, node->look.host);
+    SlotsId slots = cluster_facts(self, primary == HOST_NONE ? node->look.host : primary)->slots;
+    return self->has_bar && slot >= 0 &&
+           bitset_has(bitpool_words(self->model->state.slots, slots), (uint32_t)slot);
+}
+
+static bool is_covered(const Cluster *self, const NodeBox *node)
+{
+    const Column *column = &self->columns[node->column];
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        if (self->nodes[i].row < node->row) return true;
+    }
+    return false;
+}
+
+Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
+                        uint32_t count)
+{
+    const Column *column = &self->columns[node->column];
+    Rect rect = node->rect;
+    Descent descent = {node, rect_center(rect).x, .enters_sideways = false};
+    bool is_reachable_from_above = !is_covered(self, node);
+    if (serves(self, node, slot)) {
+        float x = roundf(range_slot_x(self->sides[column->side].bar, (uint16_t)slot));
+        bool is_above = is_reachable_from_above && node->is_open && x >= rect.x + EDGE &&
+                        x <= rect_right(rect) - EDGE;
+        if (!is_taken(x, taken, count) && (is_above || is_clear(self, node, x)))
+            return (Descent){node, x, true, !is_above, false};
+        if (node->is_open) descent.x = fminf(fmaxf(x, rect.x + EDGE), rect_right(rect) - EDGE);
+    }
+    if (is_reachable_from_above) return descent;
+
+    /* Otherwise they pass beside the nodes above it. */
+    float left = rect.x, right = rect_right(rect);
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        if (self->nodes[i].row >= node->row) continue;
+        left = fminf(left, self->nodes[i].rect.x);
+        right = fmaxf(right, rect_right(self->nodes[i].rect));
+    }
+    float gutters[] = {right + CLEARANCE, left - CLEARANCE};
+    for (size_t i = 0; i < ARRAY_LENGTH(gutters); i++) {
+        if (is_clear(self, node, gutters[i]) && !is_taken(gutters[i], taken, count))
+            return (Descent){node, gutters[i], false, true, false};
+    }
+    bool is_right_half = rect_center(rect).x >= column->x + column->width / 2;
+    return (Descent){node, is_right_half ? column->x + column->width : column->x, false, true,
+                     false};
+}
+
+Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent)
+{
+    uint32_t side = cluster_side_of(self, descent.node);
+    Rect own = self->sides[client->side].rect;
+    if (side != client->side)
+        descent = (Descent){.x = side < client->side ? own.x + 8 : rect_right(own) - 8};
+    descent.is_blocked = true;
+    return descent;
+}
+
+static void add_point(Route *route, float x, float y)
+{
+    route->points[route->count++] = (Point){x, y};
+}
+
+/* The part below the lane. `x` is where it descends, and `other` where its counterpart does. */
+static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other)
+{
+    if (!descent.node || descent.is_blocked) {
+        add_point(route, x, self->bar_y - (descent.is_blocked ? 12.0f : 2.0f));
+        return;
+    }
+    Rect rect = descent.node->rect;
+    if (!descent.enters_sideways) {
+        add_point(route, x, rect.y - 2);
+        return;
+    }
+    bool is_left = descent.x < rect.x;
+    float y = rect_center(rect).y + fminf(fmaxf((other - x) * (is_left ? 0.5f : -0.5f), -13), 13);
+    add_point(route, x, y);
+    add_point(route, is_left ? rect.x - 2 : rect_right(rect) + 2, y);
+}
+
+Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane)
+{
+    Route route = {0};
+    Rect screen = client->screen;
+    float middle = rect_center(screen).x, y = cluster_lane_y(self, client, lane);
+    float way = descent.x < middle ? -1.0f : 1.0f, request = descent.x,
+          reply = descent.x - way * LANE_DISTANCE;
+    bool is_centred = descent.node && !descent.is_at_slot && !descent.is_blocked;
+    if (lane == LANE_TRAFFIC) reply = request;
+    else if (is_centred)
+        request = descent.x + way * LANE_DISTANCE / 2, reply = descent.x - way * LANE_DISTANCE / 2;
+    float x = lane == LANE_REPLY ? reply : request, base = rect_bottom(screen) + 14;
+    bool ends_in_lane = descent.is_blocked && !descent.node;
+    if (lane == LANE_TRAFFIC && !ends_in_lane &&
+        fabsf(x - middle) < screen.w / 2 + (client->has_neighbours ? 0 : 40)) {
+        add_point(&route, x, base);
+    } else {
+        float start = middle + way * (lane == LANE_REQUEST ? 15.0f
+                                      : lane == LANE_REPLY ? -15.0f
+                                                           : 0.0f);
+        if (client->has_neighbours) add_point(&route, start, base);
+        else start = middle + way * (screen.w / 2 + (lane == LANE_REPLY ? 16 : 8));
+        add_point(&route, start, y);
+        add_point(&route, x, y);
+    }
+    if (!ends_in_lane) add_descent(self, &route, descent, x, lane == LANE_REPLY ? request : reply);
+    for (uint32_t i = 0; lane == LANE_REPLY && i < route.count / 2; i++) {
+        Point first = route.points[i];
+        route.points[i] = route.points[route.count - 1 - i];
+        route.points[route.count - 1 - i] = first;
+    }
+    return route;
+}

@@ -1,0 +1,199 @@
+/* traffic.c -- bulk traffic; see cluster.h.
+ *
+ * An arrow joins a client to each node that it has used in the last moments. Dots on it are a
+ * sample of the operations: one from each of a few bins of time, further along the older it is. */
+#include "viz/figures/cluster/cluster.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/request.h"
+
+#include <math.h>
+
+#define BINS         5u
+#define SCANNED_MAX  128u /* operations of one bin */
+#define DECODED_MAX  12u  /* of them, those that no node has answered */
+#define DOTS_MAX     96u
+#define DOT_RADIUS   10.0f
+#define WINDOW_LEAST ((SimSpan)600 * SIM_MS)
+
+typedef struct Dot {
+    const ClientBox *client;
+    const NodeBox *node;
+    const ClientEvent *event;
+    uint64_t bin;
+} Dot;
+
+typedef struct Traffic {
+    Dot dots[DOTS_MAX]; /* the latest first */
+    uint32_t count;
+    SimSpan window;
+} Traffic;
+
+/* --- sampling --- */
+
+static const ClientBox *client_of(const Cluster *self, const ClientEvent *event)
+{
+    const FigureInput *input = self->input;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        const ClientBox *client = &self->clients[i];
+        if (client->look.host != event->client || self->sides[client->side].request_count > 0)
+            continue;
+        bool is_bulk =
+            event->operation.is_workload || (client->has_dots && event->seq > input->messages);
+        return is_bulk && (!input->beats || event->seq > input->scene.seq) ? client : NULL;
+    }
+    return NULL;
+}
+
+/* An operation without a reply was meant for the owner of its key. */
+static HostId intended_node(const Cluster *self, const ClientEvent *event)
+{
+    TraceRecord record;
+    int slot = -1;
+    trace_get(self->model->trace, event->seq, &record);
+    if (record.type == TRACE_WRITE_ENDED) slot = request_key_slot(record.u.WRITE_ENDED.key);
+    if (record.type == TRACE_READ_ENDED) slot = request_key_slot(record.u.READ_ENDED.key);
+    return slot < 0 ? HOST_NONE : self->model->holder_host[slot];
+}
+
+static bool is_same_flow(const Dot *a, const Dot *b)
+{
+    return a->client == b->client && a->node == b->node;
+}
+
+static void sample_bin(const Cluster *self, Traffic *traffic, uint64_t bin)
+{
+    const RunIndex *index = self->input->index;
+    SimSpan span = traffic->window / BINS;
+    uint32_t end, first = run_index_clients(index, self->model->state.seq, bin * span, &end);
+    uint32_t before = traffic->count, decoded = 0;
+    for (uint32_t i = first; i < end && i < first + SCANNED_MAX && traffic->count < DOTS_MAX; i++) {
+        const ClientEvent *event = &index->clients.items[i];
+        if (event->time / span != bin) break;
+        Dot dot = {client_of(self, event), NULL, event, bin};
+        HostId node = event->operation.to;
+        if (!dot.client || event->time + traffic->window < self->model->time) continue;
+        if (node == HOST_NONE && decoded++ < DECODED_MAX) node = intended_node(self, event);
+        dot.node = cluster_node(self, node);
+        uint32_t k = before;
+        while (k < traffic->count && !is_same_flow(&traffic->dots[k], &dot)) k++;
+        if (dot.node && k == traffic->count) traffic->dots[traffic->count++] = dot;
+    }
+}
+
+static void sample(const Cluster *self, Traffic *traffic)
+{
+    const FigureInput *input = self->input;
+    SimSpan half = input->beats ? (input->end.time - input->begin.time) / 2 : 0;
+    traffic->window = half == 0 ? SIM_SEC : half > WINDOW_LEAST ? half : WINDOW_LEAST;
+    traffic->count = 0;
+    uint64_t last = self->model->time / (traffic->window / BINS);
+    for (uint64_t i = 0; i <= BINS && i <= last; i++) sample_bin(self, traffic, last - i);
+}
+
+/* --- drawing --- */
+
+static bool is_blocked(const Cluster *self, const Dot *dot)
+{
+    return !state_reachable(&self->model->state, dot->client->look.host, dot->node->look.host);
+}
+
+/* The arrow ends at the node's range if it has one, and the funnel leads on. */
+static Route route_of(const Cluster *self, const Dot *dot)
+{
+    Descent descent = cluster_descent(self, dot->node, -1, NULL, 0);
+    bool has_range = cluster_range_middle(self, dot->node, &descent.x);
+    if (is_blocked(self, dot)) descent = cluster_blocked_descent(self, dot->client, descent);
+    else if (has_range) descent.node = NULL;
+    return cluster_route(self, dot->client, descent, LANE_TRAFFIC);
+}
+
+static float distance(Point a, Point b)
+{
+    return hypotf(b.x - a.x, b.y - a.y);
+}
+
+static Point between(Point a, Point b, float part)
+{
+    return (Point){a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
+}
+
+/* A point of a route, which keeps clear of its two ends. */
+static Point along(const Route *route, float part)
+{
+    float length = 0;
+    for (uint32_t i = 1; i < route->count; i++)
+        length += distance(route->points[i - 1], route->points[i]);
+    float rest = DOT_RADIUS + part * fmaxf(length - 2 * DOT_RADIUS - 14, 0);
+    for (uint32_t i = 1; i < route->count; i++) {
+        float step = distance(route->points[i - 1], route->points[i]);
+        if (step > 0 && rest <= step)
+            return between(route->points[i - 1], route->points[i], rest / step);
+        rest -= step;
+    }
+    return route->points[route->count - 1];
+}
+
+static void draw_flow(const Cluster *self, const Dot *dot)
+{
+    Diagram *diagram = self->diagram;
+    Route route = route_of(self, dot);
+    ArrowStyle style = {
+        .color = diagram->colors.text3, .width = 2.5f, .has_no_head = is_blocked(self, dot)};
+    DiagramObject *arrow = diagram_arrow(diagram, 0, route.points, route.count, style);
+    arrow->id += (uint64_t)dot->client->look.host << 16 | dot->node->look.shard;
+    if (style.has_no_head) symbol_error(diagram, route.points[route.count - 1], 12);
+}
+
+/* An acknowledged write goes on along the links that are up. */
+static void draw_copies(const Cluster *self, const Dot *dot, float part)
+{
+    Diagram *diagram = self->diagram;
+    const ClientOperation *operation = &dot->event->operation;
+    if (operation->end != CLIENT_OK || !operation->is_workload || operation->is_read ||
+        dot->bin % 3 != 0)
+        return;
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *replica = &self->nodes[i];
+        Point from, to;
+        if (cluster_primary_of(self, replica->look.host) != dot->node->look.host) continue;
+        if (!cluster_link_is_up(self, replica->look.host) ||
+            !cluster_link_ends(self, replica, &from, &to))
+            continue;
+        if (distance(from, to) < 50) continue;
+        draw_disc(&diagram->list, between(from, to, 0.12f + 0.6f * part), 5, diagram->colors.text,
+                  STROKE_NONE);
+    }
+}
+
+void cluster_draw_traffic(const Cluster *self)
+{
+    Diagram *diagram = self->diagram;
+    Traffic traffic;
+    Point drawn[DOTS_MAX];
+    uint32_t count = 0;
+    sample(self, &traffic);
+    for (uint32_t i = 0; i < traffic.count; i++) {
+        uint32_t k = 0;
+        while (!is_same_flow(&traffic.dots[k], &traffic.dots[i])) k++;
+        if (k == i) draw_flow(self, &traffic.dots[i]);
+    }
+    for (uint32_t i = 0; i < traffic.count; i++) {
+        const Dot *dot = &traffic.dots[i];
+        bool is_success = dot->event->operation.end <= CLIENT_REDIRECT;
+        if (is_success && is_blocked(self, dot)) continue;
+        Route route = route_of(self, dot);
+        float part = (float)(self->model->time - dot->event->time) / (float)traffic.window;
+        Point at = along(&route, part);
+        uint32_t k = 0;
+        while (k < count && distance(drawn[k], at) > 2.4f * DOT_RADIUS) k++;
+        diagram_object(diagram, OBJECT_SHAPE, dot->client->look.host,
+                       is_success ? "success" : "error")
+            ->id += dot->event->seq;
+        draw_copies(self, dot, part);
+        if (k < count) continue;
+        drawn[count++] = at;
+        if (is_success) symbol_success(diagram, at, DOT_RADIUS);
+        else symbol_error(diagram, at, DOT_RADIUS);
+    }
+}

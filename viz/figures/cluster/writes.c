@@ -1,0 +1,233 @@
+/* writes.c -- writes that exist on one side of a cut only; see cluster.h.
+ *
+ * They are the writes that a primary has accepted since a cut separated it from a replica. They are
+ * lost if that replica is promoted during the cut, and the old primary then crashes or copies it.
+ * A figure with keys counts the writes to these keys, and any other those of the workloads. */
+#include "viz/figures/cluster/cluster.h"
+
+#include "sim/trace/record.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define NEVER        UINT64_MAX
+#define RULES_MAX    16u            /* only the latest are examined */
+#define LOSS_SHOWN   (10 * SIM_SEC) /* outside a lesson */
+#define MARKS_MAX    240u
+#define TITLE_HEIGHT 42.0f
+
+typedef struct Span { /* of record numbers */
+    uint64_t after, until;
+} Span;
+
+static uint64_t removal_of(const Cluster *self, const TraceRecord *added)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_NET_RULE_REMOVED, added->seq);
+    while (records_take_first(&records, &record)) {
+        if (record.u.NET_RULE_REMOVED.rule == added->u.NET_RULE_ADDED.rule) return record.seq;
+    }
+    return NEVER;
+}
+
+/* The first record of a type at a host after record `after`; for a role, the first promotion. */
+static Moment first_at(const Cluster *self, int type, HostId host, uint64_t after)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, type, after);
+    while (records_take_first(&records, &record)) {
+        if (type == TRACE_ROLE_CHANGED && record.u.ROLE_CHANGED.reason != ROLE_PROMOTED) continue;
+        if (record.host == host) return (Moment){record.seq, record.time};
+    }
+    return (Moment){NEVER, 0};
+}
+
+static bool is_watched(const Cluster *self, TraceText key)
+{
+    for (uint32_t i = 0; i < self->key_count; i++) {
+        if (self->keys[i].size == key.size && memcmp(self->keys[i].chars, key.chars, key.size) == 0)
+            return true;
+    }
+    return false;
+}
+
+static uint32_t weight_of(const Cluster *self, HostId client)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_WORKLOAD_WEIGHT, 0);
+    while (records_take_last(&records, &record)) {
+        if (record.host == client) return record.u.WORKLOAD_WEIGHT.weight;
+    }
+    return 1;
+}
+
+static uint64_t count_writes(const Cluster *self, HostId host, Span span)
+{
+    const RunIndex *index = self->input->index;
+    uint64_t count = 0;
+    if (self->key_count > 0) {
+        TraceRecord record;
+        Records records =
+            records_between(&index->records, TRACE_KEY_CHANGED, span.after, span.until);
+        while (records_take_first(&records, &record))
+            count += record.host == host && record.u.KEY_CHANGED.change == KEY_STORED &&
+                     is_watched(self, record.u.KEY_CHANGED.key);
+        return count;
+    }
+    HostId client = HOST_NONE;
+    uint32_t weight = 1, end = array_until(&index->clients, span.until);
+    for (uint32_t i = array_until(&index->clients, span.after); i < end; i++) {
+        const ClientEvent *event = &index->clients.items[i];
+        const ClientOperation *operation = &event->operation;
+        if (operation->to != host || operation->end != CLIENT_OK || !operation->is_workload ||
+            operation->is_read)
+            continue;
+        if (event->client != client) weight = weight_of(self, client = event->client);
+        count += weight;
+    }
+    return count;
+}
+
+/* Before a promotion, the writes are at risk on a minority side, or if no replica receives them. */
+static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
+{
+    const HostModel *facts = cluster_facts(self, host);
+    if (cluster_primary_of(self, replica) != host ||
+        cluster_process(self, replica)->status != PROCESS_RUNNING)
+        return false;
+    if (cluster_facts(self, replica)->island != facts->island)
+        return !self->model->islands.items[facts->island].has_majority;
+    for (uint32_t other = 0; other < self->model->hosts.count; other++) {
+        if (cluster_primary_of(self, (HostId)other) == host &&
+            cluster_link_is_up(self, (HostId)other))
+            return false;
+    }
+    return true;
+}
+
+static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId other, Span cut)
+{
+    const FigureInput *input = self->input;
+    IsolatedWrites writes = {0};
+    Moment promoted = first_at(self, TRACE_ROLE_CHANGED, other, cut.after);
+    Moment synced = first_at(self, TRACE_REPL_SYNCED, host, cut.after);
+    Moment exited = first_at(self, TRACE_PROCESS_EXITED, host, cut.after);
+    Moment ended = synced.seq < exited.seq ? synced : exited;
+    if (promoted.seq >= cut.until) {
+        if (cut.until != NEVER || ended.seq != NEVER || !is_at_risk(self, host, other))
+            return writes;
+    } else if (ended.seq == NEVER) {
+        if (!cluster_facts(self, other)->is_primary) return writes;
+    } else {
+        Moment lost = ended.seq > promoted.seq ? ended : promoted;
+        if (input->beats ? lost.seq < input->scene.seq : self->model->time > lost.time + LOSS_SHOWN)
+            return writes;
+        writes.is_lost = true;
+    }
+    uint64_t now = self->model->state.seq;
+    writes.count = count_writes(self, host, (Span){cut.after, ended.seq < now ? ended.seq : now});
+    writes.is_expected =
+        writes.count > 0 || (ended.seq == NEVER && input->end.seq > now &&
+                             count_writes(self, host, (Span){now, input->end.seq}) > 0);
+    return writes;
+}
+
+IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
+{
+    uint16_t shard = cluster_facts(self, host)->shard;
+    Records records = figure_records(self->input, TRACE_NET_RULE_ADDED, 0);
+    TraceRecord record;
+    if (self->is_overview || shard == SHARD_NONE || cluster_hides(self, "writes"))
+        records.count = 0;
+    for (uint32_t i = 0; i < RULES_MAX && records_take_last(&records, &record); i++) {
+        NetRuleState rule;
+        Error err;
+        if (!record.u.NET_RULE_ADDED.cut || !rule_read(&record, &rule, &err)) continue;
+        for (uint32_t other = 0; other < self->model->hosts.count; other++) {
+            bool is_cut =
+                (bitset_has(rule.from, host) && bitset_has(rule.to, other)) ||
+                (!rule.oneway && bitset_has(rule.to, host) && bitset_has(rule.from, other));
+            if (!is_cut || other == host || cluster_facts(self, (HostId)other)->shard != shard)
+                continue;
+            IsolatedWrites writes = writes_behind(self, host, (HostId)other,
+                                                  (Span){record.seq, removal_of(self, &record)});
+            if (writes.is_expected) return writes;
+        }
+    }
+    return (IsolatedWrites){0};
+}
+
+/* --- drawing --- */
+
+/* A mark for each write, as large as the room allows, and as many as it holds. */
+static void draw_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color)
+{
+    uint32_t count = writes.count < MARKS_MAX ? (uint32_t)writes.count : MARKS_MAX, columns, rows;
+    uint32_t pitch = 18;
+    for (;; pitch -= 2) {
+        columns = (uint32_t)fmaxf(room.w / (float)pitch, 0);
+        rows = (uint32_t)fmaxf(room.h / (float)pitch, 0);
+        if (columns * rows >= count || pitch == 8) break;
+    }
+    float step = (float)pitch, size = step * 0.72f;
+    float left =
+        room.x + (room.w - (float)(count < columns ? count : columns) * step + step - size) / 2;
+    for (uint32_t i = 0; i < count && i < columns * rows; i++) {
+        uint32_t row = i / columns;
+        Rect mark = {left + (float)(i % columns) * step, room.y + (float)row * step, size, size};
+        if (writes.is_lost) symbol_cross(diagram, rect_center(mark), size * 0.36f, color, 2);
+        else symbol_key(diagram, mark, size * 0.35f, color, STROKE_NONE);
+    }
+}
+
+static void draw_field(const Cluster *self, const NodeBox *node)
+{
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    IsolatedWrites writes = node->writes;
+    bool is_harm = writes.is_lost || !self->input->is_question;
+    Rect rect = writes.rect;
+    char title[OBJECT_TEXT_SIZE];
+    snprintf(title, sizeof(title), "%s write%s %s%s", count_text(writes.count).chars,
+             writes.count == 1 ? "" : "s", writes.is_lost ? "lost" : "only on ",
+             writes.is_lost ? "" : node->look.name);
+
+    DiagramObject *object =
+        diagram_object(diagram, OBJECT_SHAPE, node->look.host, "isolated writes");
+    object->state = writes.is_lost ? KEY_LOST : is_harm ? KEY_AT_RISK : KEY_SHOWN;
+    object->bounds = rect;
+    snprintf(object->value, sizeof(object->value), "%s", count_text(writes.count).chars);
+    TextStyle style = {.weight = WEIGHT_BOLD,
+                       .align = ALIGN_CENTER,
+                       .color = is_harm ? colors->danger_text : colors->text,
+                       .on = is_harm ? colors->danger_bg : colors->well,
+                       .width = rect.w - 16};
+    Stroke stroke = stroke_solid(is_harm ? colors->danger_text : colors->text3, 2.5f);
+    if (is_harm && !writes.is_lost) stroke.dash = (Dash){7, 5, 0};
+    symbol_key(diagram, rect, 11, style.on, stroke);
+    Rect heading = rect_take_top(&rect, TITLE_HEIGHT);
+    diagram_text(diagram, (Point){rect_center(heading).x, heading.y + fminf(23, heading.h / 2 + 2)},
+                 style, title);
+    rect.h -= 6;
+    draw_marks(diagram, writes, rect_inset(rect, 12, 0),
+               is_harm ? colors->danger_text : colors->text2);
+}
+
+void cluster_draw_writes(const Cluster *self)
+{
+    diagram_focus(self->diagram, true);
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *node = &self->nodes[i];
+        Rect field = node->writes.rect;
+        if (node->writes.count == 0 || field.h < NOTE_HEIGHT) continue;
+        draw_field(self, node);
+        float y = rect_center(node->rect).y;
+        Point arrow[] = {{rect_right(node->rect) + 6, y}, {field.x - 6, y}};
+        bool is_next = i + 1 == self->node_count || self->nodes[i + 1].column != node->column ||
+                       self->nodes[i + 1].row != node->row;
+        if (node->writes.is_lost && is_next && arrow[1].x - arrow[0].x > 24)
+            diagram_arrow(self->diagram, 0, arrow, 2,
+                          (ArrowStyle){.color = self->diagram->colors.danger_text});
+    }
+}
