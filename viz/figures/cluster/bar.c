@@ -115,35 +115,44 @@ bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x)
 static bool is_in_focus(const Cluster *self, SlotRun run)
 {
     if (run.state == RANGE_NOT_SERVED || run.is_contested) return true;
-    return cluster_node(self, run.owner) && figure_in_focus(self->input, run.owner);
+    return cluster_node(self, run.owner) && cluster_in_focus(self, run.owner);
 }
 
-static void draw_funnel(const Cluster *self, const Side *side, SlotRun run)
+/* The ranges of one owner share the mouth of its funnel, in their order. */
+static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
+{
+    float before = 0, own = 0, total = 0;
+    for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
+        if (other->owner != run->owner || other->state != run->state) continue;
+        float weight = fmaxf((float)(other->last - other->first), SLOT_COUNT / 64);
+        if (other < run) before += weight;
+        if (other == run) own = weight;
+        total += weight;
+    }
+    return (Rect){mouth.x + mouth.w * before / total, mouth.y, mouth.w * own / total, mouth.h};
+}
+
+static void draw_funnel(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
 {
     Diagram *diagram = self->diagram;
-    const NodeBox *node = cluster_node(self, run.owner);
-    bool is_stacked = run.owner == HOST_NONE && run.state == RANGE_OWNED && side->hidden > 0;
-    if (run.state == RANGE_UNREACHABLE || (!node && !is_stacked)) return;
+    const NodeBox *node = cluster_node(self, run->owner);
+    bool is_stacked = run->owner == HOST_NONE && run->state == RANGE_OWNED && side->hidden > 0;
+    if (run->state == RANGE_UNREACHABLE || (!node && !is_stacked)) return;
     if (node && node->row > 0 && self->zone_count == 0) return;
     Rect target = node ? node->rect : side->stack,
-         range = range_rect(side->bar, run.first, run.last);
-    Rect mouth = rect_inset(target, node && node->is_open ? 12 : target.w * 0.15f, 0);
-    if (self->zone_count > 0)
-        mouth = rect_inset(target, fmaxf(target.w - BAND_WIDTH, target.w * 0.3f) / 2, 0);
-    float width = fminf(mouth.w, range.w);
-    if (width < mouth.w && range.w < 60) {
-        mouth.x = fminf(fmaxf(range.x, mouth.x), rect_right(mouth) - width);
-        mouth.w = width;
-    }
-    mouth.y = self->row_y[0];
-    uint16_t shard = model_shard_of(self->model, run.owner);
-    diagram_focus(diagram, run.state == RANGE_OWNED && is_in_focus(self, run));
-    DiagramObject *funnel = diagram_funnel(diagram, run.owner, shard, range, mouth);
+         range = range_rect(side->bar, run->first, run->last);
+    float width = node && node->is_open ? target.w - 24 : target.w * 0.7f;
+    if (self->zone_count > 0) width = fminf(width, BAND_WIDTH);
+    Rect mouth = part_of_mouth(bar, run,
+                               (Rect){target.x + (target.w - width) / 2, self->row_y[0], width, 0});
+    uint16_t shard = model_shard_of(self->model, run->owner);
+    diagram_focus(diagram, run->state == RANGE_OWNED && is_in_focus(self, *run));
+    DiagramObject *funnel = diagram_funnel(diagram, run->owner, shard, range, mouth);
     funnel->id += (uint64_t)(side - self->sides) << 32;
-    const DrawItem *shape = &diagram->list.items.items[funnel->first];
-    if (target.y > mouth.y)
-        draw_rect(&diagram->list, (Rect){mouth.x, mouth.y, mouth.w, target.y - mouth.y}, 0,
-                  shape->fill, STROKE_NONE);
+    DrawItem *shape = &diagram->list.items.items[funnel->first];
+    if (range.w < SMALL) shape->stroke = stroke_solid(diagram_stroke(diagram, shard), 1.5f);
+    mouth.h = target.y - mouth.y;
+    if (mouth.h > 0) draw_rect(&diagram->list, mouth, 0, shape->fill, STROKE_NONE);
 }
 
 static bool is_crossed(const Side *side, float left, float right)
@@ -180,6 +189,13 @@ static bool is_split(const Bar *bar, HostId owner)
     return count > 1;
 }
 
+static void range_label(SlotRun run, const char *name, char label[OBJECT_TEXT_SIZE])
+{
+    char last[12] = "";
+    if (run.last > run.first) snprintf(last, sizeof(last), "\xE2\x80\x93%u", run.last);
+    snprintf(label, OBJECT_TEXT_SIZE, "%s%s%u%s", name, name[0] ? ": " : "", run.first, last);
+}
+
 /* A served range shows its numbers, and its owner where the funnel does not say it plainly. */
 static void draw_range(const Cluster *self, const Side *side, const Bar *bar, SlotRun run)
 {
@@ -191,8 +207,7 @@ static void draw_range(const Cluster *self, const Side *side, const Bar *bar, Sl
     bool needs_name =
         name[0] && (!node || (node->row > 0 && self->zone_count == 0) || is_split(bar, run.owner));
     char label[OBJECT_TEXT_SIZE];
-    snprintf(label, sizeof(label), "%s%s%u\xE2\x80\x93%u", needs_name ? name : "",
-             needs_name ? ": " : "", run.first, run.last);
+    range_label(run, needs_name ? name : "", label);
     look.is_prose = run.state != RANGE_OWNED;
     look.label = run.state == RANGE_OWNED        ? label
                  : run.state == RANGE_NOT_SERVED ? "not served"
@@ -206,23 +221,77 @@ static void draw_range(const Cluster *self, const Side *side, const Bar *bar, Sl
     diagram_range(self->diagram, look, rect)->id += (uint64_t)(side - self->sides);
 }
 
-/* Each few px of the bar have the hue of the slot in their middle. */
-static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
+/* Whether bulk traffic may descend between two places. */
+static bool is_above_descent(const Cluster *self, float left, float right)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        float x = rect_center(self->nodes[i].rect).x;
+        cluster_range_middle(self, &self->nodes[i], &x);
+        if (x > left - 12 && x < right + 12) return true;
+    }
+    return self->clients[0].has_neighbours;
+}
+
+/* Small ranges are named above the bar, where no arrows are. */
+static void draw_small_labels(const Cluster *self, const Side *side, const Bar *bar)
 {
     Diagram *diagram = self->diagram;
-    uint32_t count = (uint32_t)(side->bar.w / RANGE_WIDTH_MIN);
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "fragmented slots");
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
+    float y = side->bar.y - 16, free = side->bar.x;
+    if (side->request_count > 0 || y - 10 < self->area.y) return;
+    diagram_focus(diagram, true);
+    for (const SlotRun *run = bar->runs; run < bar->runs + bar->count; run++) {
+        Rect rect = range_rect(side->bar, run->first, run->last);
+        if (rect.w >= SMALL || run->state == RANGE_UNREACHABLE ||
+            (run->owner == HOST_NONE && run->state == RANGE_OWNED))
+            continue;
+        char label[OBJECT_TEXT_SIZE];
+        const char *name =
+            run->state == RANGE_OWNED ? cluster_process(self, run->owner)->name : "not served";
+        range_label(*run, name, label);
+        float width = diagram_text_width(diagram, style, label);
+        float x = fminf(fmaxf(rect_center(rect).x - width / 2, side->bar.x),
+                        rect_right(side->bar) - width);
+        if (x < free || (self->client_count > 0 && is_above_descent(self, x, x + width))) continue;
+        diagram_label(diagram, (Point){x, y}, style, "%s", label);
+        free = x + width + 16;
+    }
+}
+
+static void draw_cell(const Cluster *self, const Side *side, const Bar *bar, uint32_t slot,
+                      Rect rect)
+{
+    Diagram *diagram = self->diagram;
+    SlotRun run = run_at(self, side, slot, bar->owners[slot]);
+    diagram_focus(diagram, run.state == RANGE_OWNED);
+    draw_rect(&diagram->list, rect, 0,
+              diagram_fill(diagram, model_shard_of(self->model, run.owner)), STROKE_NONE);
+    if (run.state == RANGE_OWNED) return;
+    Pattern pattern = run.state == RANGE_NOT_SERVED ? PATTERN_CROSS_HATCH : PATTERN_HATCH;
+    draw_pattern(&diagram->list, rect, 0, pattern, diagram->colors.stage, 9, 2.5f);
+}
+
+static uint32_t slots_of(const Cluster *self, HostId owner)
+{
+    return owner == HOST_NONE ? 0 : cluster_facts(self, owner)->slot_count;
+}
+
+/* Each few px of the bar show the largest and the smallest owner of their slots. */
+static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
+{
+    uint32_t count = (uint32_t)fmaxf(side->bar.w / RANGE_WIDTH_MIN, 1);
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "fragmented slots");
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t slot = (2 * i + 1) * SLOT_COUNT / (2 * count);
-        SlotRun run = run_at(self, side, slot, bar->owners[slot]);
+        uint32_t largest = i * SLOT_COUNT / count, smallest = largest;
+        for (uint32_t slot = largest; slot < (i + 1) * SLOT_COUNT / count; slot++) {
+            uint32_t slots = slots_of(self, bar->owners[slot]);
+            if (slots >= slots_of(self, bar->owners[largest])) largest = slot;
+            if (slots < slots_of(self, bar->owners[smallest])) smallest = slot;
+        }
         Rect rect = rect_column(side->bar, i, count, 0);
-        diagram_focus(diagram, run.state == RANGE_OWNED);
-        draw_rect(&diagram->list, rect, 0,
-                  diagram_fill(diagram, model_shard_of(self->model, run.owner)), STROKE_NONE);
-        if (run.state != RANGE_OWNED)
-            draw_pattern(&diagram->list, rect, 0,
-                         run.state == RANGE_NOT_SERVED ? PATTERN_CROSS_HATCH : PATTERN_HATCH,
-                         diagram->colors.stage, 9, 2.5f);
+        draw_cell(self, side, bar, largest, rect);
+        if (bar->owners[smallest] != bar->owners[largest])
+            draw_cell(self, side, bar, smallest, rect_take_left(&rect, rect.w / 2));
     }
 }
 
@@ -234,7 +303,7 @@ void cluster_draw_bar(const Cluster *self, const Side *side)
         draw_texture(self, side, &bar);
         return;
     }
-    for (uint32_t i = 0; i < bar.count; i++) draw_funnel(self, side, bar.runs[i]);
+    for (uint32_t i = 0; i < bar.count; i++) draw_funnel(self, side, &bar, &bar.runs[i]);
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < bar.count; i++) {
             SlotRun run = bar.runs[i];
@@ -242,6 +311,7 @@ void cluster_draw_bar(const Cluster *self, const Side *side)
                 draw_range(self, side, &bar, run);
         }
     }
+    draw_small_labels(self, side, &bar);
     for (uint32_t i = 0; i < bar.count; i++) {
         if (!bar.runs[i].is_contested) continue;
         diagram_object(self->diagram, OBJECT_SHAPE, bar.runs[i].owner, "contested");

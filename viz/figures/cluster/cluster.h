@@ -87,6 +87,7 @@ typedef struct Request {
     uint32_t number; /* of its pill; 0: none */
     float x, width;  /* the room for its two pills */
     float text_size;
+    bool is_aside; /* its pills stand beside the arrows */
 } Request;
 
 typedef struct Side {
@@ -186,6 +187,7 @@ bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x);
 
 /* --- nodes.c --- */
 
+bool cluster_in_focus(const Cluster *self, HostId host); /* two claimants share the focus */
 /* The ends of a replica's link; false if none is drawn. */
 bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to);
 bool cluster_link_is_up(const Cluster *self, HostId replica);
@@ -202,6 +204,8 @@ void cluster_draw_cuts(const Cluster *self);
 /* --- routes.c --- */
 
 #define LANE_DISTANCE 30.0f /* between a request and its reply, where they are vertical */
+
+#define SHORTEST_LANE 60.0f /* for a nearer descent, the arrows leave from the base of the client */
 
 typedef enum LaneKind { LANE_REQUEST, LANE_REPLY, LANE_TRAFFIC } LaneKind;
 

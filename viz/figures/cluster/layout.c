@@ -4,20 +4,24 @@
  * none does, it moves nodes into the stack. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "sim/trace/record.h"
+
 #include <math.h>
 #include <string.h>
 
 #define CLIENT_ROW     112.0f
 #define LOW_LANES      46.0f  /* more, for two lanes below the clients */
 #define LOW_LANES_AREA 440.0f /* the least height that has room for them */
-#define CAPTION_HEIGHT 38.0f
+#define CAPTION_HEIGHT 42.0f
 #define FUNNEL_MIN     24.0f
 #define ROW_GAP_MIN    30.0f
 #define ROW_GAP_MAX    88.0f
-#define ZONE_PADDING   16.0f /* at least, between the nodes of two zones */
+#define ZONE_PADDING   28.0f /* at least, between the nodes of two zones */
 #define NODE_GAP       14.0f
 #define CARD_WIDTH     320.0f
 #define WRITES_WIDTH   280.0f
+#define WRITES_GAP     44.0f /* for the arrow from their node */
+#define NOTES_WIDTH    190.0f
 #define STACK_WIDTH    176.0f
 
 typedef enum Opening { OPEN_ALL, OPEN_PRIMARIES, OPEN_TWO, OPEN_NONE } Opening;
@@ -30,9 +34,12 @@ typedef struct Style {
 } Style;
 
 static const Style styles[] = {
-    {OPEN_ALL, KEYS_LARGE, KEYS_NAMES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_LARGE, KEYS_NAMES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_SMALL, KEYS_CUT, 56, 0},
+    {OPEN_ALL, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
+    {OPEN_PRIMARIES, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
+    {OPEN_PRIMARIES, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
+    {OPEN_ALL, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0},
+    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0},
+    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_CUT, 56, 0},
     {OPEN_TWO, KEYS_LARGE, KEYS_CUT, 56, 0},
     {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, 88, 150},
     {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE, 8},
@@ -129,7 +136,8 @@ static bool has_writes_below(const Cluster *self, const Column *column)
 static float least_width(const Cluster *self, const Column *column, float margin)
 {
     if (column->kind == COLUMN_STACK) return STACK_WIDTH;
-    if (column->kind == COLUMN_WRITES) return WRITES_WIDTH;
+    if (column->kind == COLUMN_WRITES)
+        return WRITES_WIDTH + (self->side_count == 1 ? WRITES_GAP + 16 : 0);
     float width = widest_row(self, column, cluster_card_width(self, column, 1)) + margin;
     return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
 }
@@ -152,6 +160,24 @@ static bool share(float *widths, uint32_t count, float total)
     return fits;
 }
 
+/* A single shard stands below its slots, or on the only side halfway to the middle. It stays there
+ * when its writes appear. */
+static void place_single_shard(Cluster *self, Column *shard, Column *writes)
+{
+    Rect bar = self->sides[shard->side].bar;
+    float middle = rect_center(bar).x, range = middle;
+    for (uint32_t i = 0; i < shard->count; i++)
+        cluster_range_middle(self, &self->nodes[shard->first + i], &range);
+    middle = self->side_count == 1 ? (middle + range) / 2 : range;
+    float usual = fmaxf(widest_row(self, shard, CARD_WIDTH), NOTES_WIDTH);
+    float around = 2 * fminf(middle - bar.x, rect_right(bar) - middle);
+    float beside = writes ? writes->width : 0;
+    shard->width = fminf(fmaxf(shard->width, fmaxf(usual, writes ? 0 : around)), bar.w - beside);
+    shard->x =
+        fmaxf(fminf(middle - shard->width / 2, rect_right(bar) - beside - shard->width), bar.x);
+    if (writes) writes->x = shard->x + shard->width;
+}
+
 static void place_columns(Cluster *self, uint32_t side)
 {
     float widths[CLUSTER_COLUMNS_MAX];
@@ -160,6 +186,13 @@ static void place_columns(Cluster *self, uint32_t side)
     for (; first + count < self->column_count && self->columns[first + count].side == side; count++)
         widths[count] = self->columns[first + count].width;
     Rect bar = self->sides[side].bar;
+    Column *shard = &self->columns[first];
+    bool has_writes = count == 2 && shard[1].kind == COLUMN_WRITES;
+    if ((count == 1 && shard->kind == COLUMN_SHARD) ||
+        (has_writes && widths[0] + widths[1] <= bar.w)) {
+        place_single_shard(self, shard, has_writes ? shard + 1 : NULL);
+        return;
+    }
     share(widths, count, bar.w);
     for (uint32_t i = 0; i < count; i++) {
         self->columns[first + i].x = bar.x;
@@ -301,8 +334,8 @@ static void place_nodes(Cluster *self, const Column *column)
     NodeBox *node = &self->nodes[column->first];
     float y = rect_bottom(node->rect) + NOTE_HEIGHT + 14,
           width = fminf(column->width, fmaxf(card, WRITES_WIDTH));
-    node->writes.rect =
-        (Rect){column->x + (column->width - width) / 2, y, width, fminf(self->bottom - y - 2, 140)};
+    node->writes.rect = (Rect){column->x + (column->width - width) / 2, y, width,
+                               fminf(self->bottom - y - 2, node->writes.count == 1 ? 52 : 140)};
 }
 
 static void place_contents(Cluster *self)
@@ -318,10 +351,12 @@ static void place_contents(Cluster *self)
                                                      self->node_size, self->node_size};
         } else {
             NodeBox *node = &self->nodes[column->first];
-            float height = fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
+            float height =
+                      node->writes.count == 1 ? 52 : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
                   width = fminf(column->width - 16, 280);
             float y = fminf(rect_center(node->rect).y - height / 2, self->bottom - height);
-            float x = fminf(column->x + 8, rect_right(node->rect) + 80);
+            float x = fminf(column->x + fminf(column->width - width - 8, WRITES_GAP),
+                            rect_right(node->rect) + 80);
             node->writes.rect = (Rect){x, y, width, height};
         }
     }
@@ -338,6 +373,25 @@ static bool try_form(Cluster *self, float margin)
     return fits;
 }
 
+/* Clients side by side need them for single requests, but not for workloads. A heal rearranges
+ * the figure anyway, so earlier requests do not count. */
+static bool needs_low_lanes(const Cluster *self)
+{
+    const FigureInput *input = self->input;
+    uint64_t after = input->beats ? input->scene.seq : 0;
+    Records heals = figure_records(input, TRACE_NET_RULE_REMOVED, after);
+    if (heals.count > 0) after = heals.seqs[heals.count - 1];
+    bool has_neighbours = false;
+    bool has_requests =
+        records_between(&input->index->records, TRACE_REQUEST_SENT, after, input->end.seq).count >
+        0;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        has_neighbours = has_neighbours || self->clients[i].has_neighbours;
+        has_requests = has_requests || self->clients[i].look.host == HOST_NONE;
+    }
+    return has_neighbours && has_requests && self->area.h >= LOW_LANES_AREA;
+}
+
 static bool try_styles(Cluster *self)
 {
     find_zones(self);
@@ -345,11 +399,7 @@ static bool try_styles(Cluster *self)
     for (uint32_t i = 0; i < self->node_count; i++) {
         if (self->nodes[i].row >= self->row_count) self->row_count = self->nodes[i].row + 1;
     }
-    self->has_low_lanes = false;
-    for (uint32_t i = 0; i < self->client_count; i++) {
-        if (self->clients[i].has_neighbours && self->area.h >= LOW_LANES_AREA)
-            self->has_low_lanes = true;
-    }
+    self->has_low_lanes = needs_low_lanes(self);
     for (size_t i = 0; i < ARRAY_LENGTH(styles); i++) {
         const Style *style = &styles[i];
         if (!open_nodes(self, style->opening) && style->opening != OPEN_NONE) continue;

@@ -125,7 +125,14 @@ static bool holds_watched_key(const Cluster *self, HostId host)
 }
 
 /* Nodes of a lower rank are drawn first when there is a stack. */
-typedef enum Rank { RANK_NAMED, RANK_TROUBLED, RANK_WATCHED, RANK_OTHER, RANK_COUNT } Rank;
+typedef enum Rank {
+    RANK_NAMED,
+    RANK_TROUBLED,
+    RANK_WATCHED,
+    RANK_FIRST_OF_SIDE,
+    RANK_OTHER,
+    RANK_COUNT
+} Rank;
 
 static Rank rank_of(const Cluster *self, HostId host)
 {
@@ -141,11 +148,18 @@ static Rank rank_of(const Cluster *self, HostId host)
 static void choose_in_focus(const Cluster *self, uint32_t limit, uint64_t *chosen)
 {
     uint32_t hosts = self->model->hosts.count, nodes = 0, shards = 0;
+    uint64_t sides = 0; /* that have a node */
     for (Rank rank = 0; rank < RANK_COUNT; rank++) {
         uint32_t most = rank == RANK_OTHER ? STACKED_SHARDS : SHARD_HUES - 1;
         for (uint32_t host = 0; host < hosts && nodes < limit && shards < most; host++) {
             if (!is_node(self, host) || bitset_has(chosen, host)) continue;
-            if (rank_of(self, (HostId)host) != rank) continue;
+            uint32_t side =
+                (cluster_facts(self, (HostId)host)->island * GROUPS_MAX + self->group_of[host]) %
+                64;
+            if (rank == RANK_FIRST_OF_SIDE ? bitset_has(&sides, side)
+                                           : rank_of(self, (HostId)host) != rank)
+                continue;
+            bitset_add(&sides, side);
             uint32_t key = column_key(self, (HostId)host);
             bitset_add(chosen, host);
             nodes++;

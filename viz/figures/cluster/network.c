@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #define RADIUS   16.0f
-#define CUTS_MAX 4u /* drawn between nodes that are not primary and replica */
+#define CUTS_MAX 3u /* drawn between nodes that are not primary and replica */
 
 /* --- islands --- */
 
@@ -189,13 +189,17 @@ static void draw_bricks(const Cluster *self, Point at, Point size)
     diagram_partition(self->diagram, rect);
 }
 
-/* A dotted line through the gap between the rows, with an arrowhead if only that direction is cut. */
+/* A dashed line through the gap between the rows, with an arrowhead if only that direction is cut. */
 static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
 {
     const NodeBox *ends[] = {from, to};
-    float below = self->row_y[0] + self->row_height[0];
-    float room = self->row_count > 1 ? self->row_y[1] - below : fminf(self->bottom - below, 80);
-    float y = below + room * 0.55f + 5 * (float)number,
+    uint32_t row = from->row < to->row ? from->row : to->row;
+    if (row > 0 && row + 1 == self->row_count) row--;
+    float below = self->row_y[row] + self->row_height[row];
+    float room =
+        self->row_count > 1 ? self->row_y[row + 1] - below : fminf(self->bottom - below, 100);
+    float part = from->row != to->row ? 0.5f : from->row == row ? 0.3f : 0.7f;
+    float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
     Point points[4];
     for (size_t i = 0; i < 2; i++) {
@@ -210,41 +214,51 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
                         .has_no_head =
                             !state_reachable(&self->model->state, to->look.host, from->look.host)};
     diagram_arrow(self->diagram, 0, points, 4, style);
-    const Column *column = &self->columns[to->column];
-    float x = from->column == to->column ? (points[1].x + points[2].x) / 2
-                                         : column->x + (way > 0 ? 0 : column->width);
-    draw_bricks(self, (Point){x, y}, (Point){24, 40});
+    float length = fabsf(points[2].x - points[1].x),
+          x = points[2].x - way * fminf(length / 2, 70 + 40 * (float)number);
+    draw_bricks(self, (Point){x, y}, (Point){24, 36});
+}
+
+/* Bricks on the link of a replica, or between two nodes of a column. Returns false for other pairs. */
+static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const NodeBox *b)
+{
+    if (a->column != b->column) return false;
+    const NodeBox *replica = cluster_primary_of(self, a->look.host) == b->look.host ? a : b;
+    const NodeBox *other = replica == a ? b : a;
+    Point from, to;
+    if (cluster_primary_of(self, replica->look.host) != other->look.host ||
+        !cluster_link_ends(self, replica, &from, &to))
+        return false;
+    draw_bricks(self, (Point){(from.x + to.x) / 2, (from.y + to.y) / 2},
+                (Point){48, fabsf(to.y - from.y) > 56 ? 40 : 20});
+    return true;
 }
 
 void cluster_draw_cuts(const Cluster *self)
 {
     const TraceState *state = &self->model->state;
-    uint32_t drawn = 0;
+    uint32_t count = 0;
     diagram_focus(self->diagram, true);
-    for (uint32_t a = 0; a < self->node_count && state->rules.count > 0; a++) {
-        for (uint32_t b = 0; b < a; b++) {
-            const NodeBox *one = &self->nodes[a], *other = &self->nodes[b];
-            if (cluster_side_of(self, one) != cluster_side_of(self, other)) continue;
-            if (model_reachable(self->model, one->look.host, other->look.host)) continue;
-            if (cluster_primary_of(self, other->look.host) == one->look.host ||
-                (cluster_primary_of(self, one->look.host) != other->look.host &&
-                 state_reachable(state, one->look.host, other->look.host))) {
-                one = other;
-                other = &self->nodes[a];
-            }
-            Point from, to;
-            if (cluster_primary_of(self, one->look.host) == other->look.host &&
-                cluster_link_ends(self, one, &from, &to))
-                draw_bricks(self, (Point){(from.x + to.x) / 2, (from.y + to.y) / 2},
-                            (Point){48, to.y - from.y > 56 ? 40 : 20});
-            else if (one->column == other->column && one->row != other->row)
-                draw_bricks(self,
-                            (Point){rect_center(one->rect).x,
-                                    (fminf(rect_bottom(one->rect), rect_bottom(other->rect)) +
-                                     fmaxf(one->rect.y, other->rect.y)) /
-                                        2},
-                            (Point){48, 20});
-            else if (drawn < CUTS_MAX) draw_cut(self, one, other, drawn++);
+    for (uint32_t i = 0; i < self->node_count && state->rules.count > 0; i++) {
+        for (uint32_t k = 0; k < i; k++) {
+            const NodeBox *a = &self->nodes[k], *b = &self->nodes[i];
+            if (cluster_side_of(self, a) != cluster_side_of(self, b) || a->look.is_down ||
+                b->look.is_down)
+                continue;
+            if (model_reachable(self->model, a->look.host, b->look.host) ||
+                draw_cut_in_column(self, a, b))
+                continue;
+            bool is_open = state_reachable(state, a->look.host, b->look.host);
+            if (count < CUTS_MAX) draw_cut(self, is_open ? b : a, is_open ? a : b, count);
+            count++;
         }
     }
+    if (count <= CUTS_MAX || self->is_overview) return;
+    TextStyle style = {
+        .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = self->diagram->colors.text2};
+    Point at = {rect_right(self->area), self->bottom - 10};
+    if (self->row_y[self->row_count - 1] + self->row_height[self->row_count - 1] > at.y - 12)
+        at.y = self->area.y + 10;
+    diagram_label(self->diagram, at, style, "%u more cut link%s", count - CUTS_MAX,
+                  count == CUTS_MAX + 1 ? "" : "s");
 }

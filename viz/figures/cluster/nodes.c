@@ -45,6 +45,16 @@ static bool has_rival(const Cluster *self, const NodeBox *node)
     return false;
 }
 
+bool cluster_in_focus(const Cluster *self, HostId host)
+{
+    for (uint32_t i = 0; i < self->node_count && !figure_in_focus(self->input, host); i++) {
+        HostId other = self->nodes[i].look.host;
+        if (figure_in_focus(self->input, other) && claims_same_slots(self, host, other))
+            return true;
+    }
+    return figure_in_focus(self->input, host);
+}
+
 /* The epoch of a primary with slots, if it decides between two claims or the script asks for it. */
 static Note epoch_note(const Cluster *self, const NodeBox *node)
 {
@@ -231,7 +241,7 @@ static void draw_stack(const Cluster *self, const Side *side)
 static void draw_node(const Cluster *self, const NodeBox *node)
 {
     NodeLook look = node->look;
-    diagram_focus(self->diagram, figure_in_focus(self->input, look.host));
+    diagram_focus(self->diagram, cluster_in_focus(self, look.host));
     if (!node->is_open) {
         diagram_node(self->diagram, look, rect_center(node->rect), self->node_size);
         return;
@@ -245,6 +255,39 @@ static void draw_node(const Cluster *self, const NodeBox *node)
     diagram_card(self->diagram, look, node->rect, role, epoch_note(self, node).text);
 }
 
+/* The claim of a primary that stands below its rival. */
+static void draw_claim(const Cluster *self, const NodeBox *node)
+{
+    const Column *column = &self->columns[node->column];
+    if (node->row == 0 || self->zone_count > 0 || !self->has_bar || column->count > 2 ||
+        !has_rival(self, node))
+        return;
+    const uint64_t *slots =
+        bitpool_words(self->model->state.slots, cluster_facts(self, node->look.host)->slots);
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0),
+             end = bitset_next_clear(slots, SLOT_COUNT, first);
+    char label[40];
+    snprintf(label, sizeof(label), "claims %u\xE2\x80\x93%u", first, end - 1);
+    RangeLook look = {node->look.host,
+                      (uint16_t)first,
+                      (uint16_t)(end - 1),
+                      node->look.shard,
+                      RANGE_PLANNED,
+                      label,
+                      true,
+                      ALIGN_CENTER};
+    float width =
+        diagram_text_width(self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 24;
+    Rect rect = {rect_center(node->rect).x - width / 2,
+                 node->rect.y - (node->is_open ? 36.0f : 50.0f), width, 30};
+    if (node->is_open) rect.x = node->rect.x + 12;
+    const NodeBox *above = &self->nodes[column->first + (node == &self->nodes[column->first])];
+    if (end - first < cluster_facts(self, node->look.host)->slot_count || width > column->width ||
+        rect.y < rect_bottom(above->rect) + notes_of(self, above).height + 4)
+        return;
+    diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
+}
+
 void cluster_draw_nodes(const Cluster *self)
 {
     for (uint32_t i = 0; i < self->node_count; i++) draw_link(self, &self->nodes[i]);
@@ -253,6 +296,7 @@ void cluster_draw_nodes(const Cluster *self)
         draw_node(self, node);
         if (node->is_open) cluster_draw_keys(self, node);
         draw_notes(self, node);
+        draw_claim(self, node);
     }
     for (uint32_t i = 0; i < self->side_count; i++) {
         if (self->sides[i].hidden > 0) draw_stack(self, &self->sides[i]);
@@ -261,18 +305,21 @@ void cluster_draw_nodes(const Cluster *self)
 
 /* --- flags --- */
 
-/* A minority suspects all other nodes, so its opinion counts only for the nodes of its own island. */
+/* A minority suspects all other nodes, so its opinion counts only for the nodes of its own island.
+ * The same holds for a node that has just returned from there, and is still marked FAIL. */
 static uint16_t flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
     const HostModel *facts = cluster_facts(self, host);
     NodeId node = cluster_process(self, host)->node;
     uint16_t flag = 0;
-    if (facts->worst_flag == 0 || model->islands.count < 2 || node == NODE_NONE)
-        return facts->worst_flag;
+    if (facts->worst_flag == 0 || node == NODE_NONE) return 0;
     for (uint32_t other = 0; other < model->hosts.count; other++) {
         uint16_t island = model->hosts.items[other].island;
         if (!state_runs_node(cluster_process(self, (HostId)other))) continue;
+        if (model->hosts.items[other].worst_flag == FLAG_FAIL &&
+            cluster_process(self, host)->status == PROCESS_RUNNING)
+            continue;
         if (island != facts->island && !model->islands.items[island].has_majority) continue;
         flag |= state_belief(&model->state, (HostId)other, node)->flags & (FLAG_FAIL | FLAG_PFAIL);
     }

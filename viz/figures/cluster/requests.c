@@ -11,9 +11,12 @@
 
 #define BULK           13u /* so many requests of a client in one beat are bulk traffic */
 #define CLIENT_GAP     60.0f
+#define LANE_LENGTH    420.0f
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 420.0f
+#define MOVE_COST      0.02f /* for each px that clients move, in px that pills lack */
+#define ASIDE_COST     3.0f
 #define NUMBERED_MAX   4u
 #define NO_REPLY       "no reply"
 
@@ -152,8 +155,29 @@ static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t
     return (Rect){way > 0 ? middle + near : middle - far, 0, far - near, 0};
 }
 
+/* Where the lanes are too short, the pills of a single request stand beyond its descent, or on the
+ * other side of the client. Returns false if there is no room either. */
+static bool place_aside(const Cluster *self, const ClientBox *client, Request *request)
+{
+    Rect side = rect_inset(self->sides[client->side].rect, 12, 0);
+    Rect used =
+        rect_inset(client->screen, client->has_neighbours ? client->screen.w / 2 - 30 : -24, 0);
+    float x = request->descent.x, width = request->width;
+    float left = fminf(used.x, x - LANE_DISTANCE - 8),
+          right = fmaxf(rect_right(used), x + LANE_DISTANCE + 8);
+    bool fits_left = left - width >= side.x, fits_right = right + width <= rect_right(side);
+    float beyond = fabsf(x - rect_center(client->screen).x) - client->screen.w / 2;
+    bool is_slanted = beyond > -12 && beyond < (client->has_neighbours ? 0 : SHORTEST_LANE);
+    if (is_slanted || (!fits_left && !fits_right)) return false;
+    bool is_left = fits_left && (!fits_right || x < rect_center(used).x - LANE_DISTANCE);
+    request->x = is_left ? left - width / 2 : right + width / 2;
+    request->is_aside = true;
+    return true;
+}
+
 /* Sets the place of each request's pills, and returns how many px are lacking. */
-static float place_pills(const ClientBox *client, Request *requests, uint32_t count)
+static float place_pills(const Cluster *self, const Conversation *conversation, Request *requests,
+                         uint32_t count)
 {
     float lacking = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -163,18 +187,21 @@ static float place_pills(const ClientBox *client, Request *requests, uint32_t co
             if (k < i) before += requests[k].width + PILL_GAP;
             total += requests[k].width + PILL_GAP;
         }
-        Rect room = lane_room(client, requests, count, requests[i].descent.x);
+        Rect room = lane_room(conversation->client, requests, count, requests[i].descent.x);
         requests[i].x = room.x + (room.w - total) / 2 + before + requests[i].width / 2;
+        requests[i].is_aside = false;
         if (before == 0)
             lacking += fmaxf(total - room.w, 0) + 4 * fmaxf(PILL_WIDTH_MIN - room.w, 0);
     }
+    if (count == 1 && lacking > 0 && place_aside(self, conversation->client, requests))
+        return ASIDE_COST / (float)conversation->count;
     return lacking;
 }
 
 /* Puts the clients of a side in a row whose middle is at x, or as near as the side allows. */
 static void place_clients(Cluster *self, uint32_t side, float x)
 {
-    Rect room = rect_inset(self->sides[side].rect, 24, 0);
+    Rect room = rect_inset(self->sides[side].bar, 12, 0);
     float total = 0, count = 0;
     for (uint32_t i = 0; i < self->client_count; i++) {
         if (self->clients[i].side != side) continue;
@@ -193,6 +220,20 @@ static void place_clients(Cluster *self, uint32_t side, float x)
     }
 }
 
+/* Clients stand in the middle, unless the nodes that they use are there or the side is narrow. */
+static float home_of(const Cluster *self, uint32_t side)
+{
+    float middle = rect_center(self->sides[side].bar).x, column = 0;
+    uint32_t shards = 0, used = 0;
+    for (const Column *other = self->columns; other < self->columns + self->column_count; other++) {
+        if (other->side != side || other->kind != COLUMN_SHARD) continue;
+        if (shards++ == 0 || other->keys != 0) column = other->x + other->width / 2;
+        used += other->keys != 0;
+    }
+    if (shards != 1 && (used != 1 || self->side_count == 1)) return middle;
+    return column > middle + 1 || !self->has_bar ? column - LANE_LENGTH : column + LANE_LENGTH;
+}
+
 typedef struct Plan {
     bool is_together; /* else one request at a time */
     float text_size;
@@ -204,7 +245,7 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
 {
     enum { PLACES = 61 };
     Rect rect = self->sides[side].bar;
-    float lacking[PLACES] = {0}, home = rect_center(rect).x, step = rect.w / (PLACES - 1);
+    float lacking[PLACES] = {0}, home = home_of(self, side), step = rect.w / (PLACES - 1);
     for (const Conversation *conversation = conversations; conversation < conversations + count;
          conversation++) {
         uint32_t size =
@@ -214,14 +255,14 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
             make_requests(self, conversation, first, size, plan.text_size, requests);
             for (uint32_t i = 0; i < PLACES; i++) {
                 place_clients(self, side, rect.x + step * (float)i);
-                lacking[i] += place_pills(conversation->client, requests, size);
+                lacking[i] += place_pills(self, conversation, requests, size);
             }
         }
     }
     uint32_t best = PLACES / 2;
     for (uint32_t i = 0; i < PLACES; i++) {
-        float cost = lacking[i] + 0.02f * fabsf(rect.x + step * (float)i - home);
-        if (cost < lacking[best] + 0.02f * fabsf(rect.x + step * (float)best - home)) best = i;
+        float cost = lacking[i] + MOVE_COST * fabsf(rect.x + step * (float)i - home);
+        if (cost < lacking[best] + MOVE_COST * fabsf(rect.x + step * (float)best - home)) best = i;
     }
     place_clients(self, side, rect.x + step * (float)best);
     return lacking[best];
@@ -249,10 +290,10 @@ static void show_requests(const Cluster *self, Side *side, const Conversation *c
     uint32_t count = is_together ? conversation->count : 1;
     make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count,
                   plan.text_size, side->requests);
-    place_pills(conversation->client, side->requests, count);
+    place_pills(self, conversation, side->requests, count);
     side->request_count = is_together ? conversation->sent : 1;
-    if (count > 1) return;
     Request *request = &side->requests[0];
+    if (count > 1 || request->is_aside) return;
     request->width = fminf(request->width,
                            lane_room(conversation->client, request, 1, request->descent.x).w + 20);
     if (request->width >= fminf(PILL_WIDTH_MIN, pills_width(self, request))) return;
@@ -353,7 +394,9 @@ static void draw_slot_label(const Cluster *self, const Side *side)
         if (side->requests[i].exchange.node != request->exchange.node) return;
         if (slot >= 0 && slot != request_key_slot(request->exchange.key)) return;
     }
-    if (!request->descent.is_at_slot || request->descent.is_blocked || self->side_count > 1) return;
+    if (!request->descent.is_at_slot || request->is_aside || request->descent.is_blocked ||
+        self->side_count > 1)
+        return;
     bool is_left = request->descent.x < client_of(self, request)->screen.x;
     TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true,
                        .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,

@@ -141,14 +141,22 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
     float way = descent.x < middle ? -1.0f : 1.0f, request = descent.x,
           reply = descent.x - way * LANE_DISTANCE;
     bool is_centred = descent.node && !descent.is_at_slot && !descent.is_blocked;
-    if (lane == LANE_TRAFFIC) reply = request;
-    else if (is_centred)
-        request = descent.x + way * LANE_DISTANCE / 2, reply = descent.x - way * LANE_DISTANCE / 2;
+    if (lane == LANE_TRAFFIC) {
+        reply = request;
+    } else if (is_centred) {
+        request += way * LANE_DISTANCE / 2;
+        reply += way * LANE_DISTANCE / 2;
+    }
+
     float x = lane == LANE_REPLY ? reply : request, base = rect_bottom(screen) + 14;
     bool ends_in_lane = descent.is_blocked && !descent.node;
-    if (lane == LANE_TRAFFIC && !ends_in_lane &&
-        fabsf(x - middle) < screen.w / 2 + (client->has_neighbours ? 0 : 40)) {
-        add_point(&route, x, base);
+    float distance = fabsf(descent.x - middle);
+    float shortest = client->has_neighbours ? 0 : lane == LANE_TRAFFIC ? 22 : SHORTEST_LANE;
+    if (!ends_in_lane && distance < screen.w / 2 + shortest) {
+        float inside = fminf(distance, screen.w / 2 - (lane == LANE_TRAFFIC ? -22.0f : 12.0f));
+        float shift = way * (distance - inside);
+        if (fabsf(shift) > 1) add_point(&route, x - shift, base);
+        add_point(&route, x, fabsf(shift) > 1 ? fmaxf(self->bar_y - 12, base + 8) : base);
     } else {
         float start = middle + way * (lane == LANE_REQUEST ? 15.0f
                                       : lane == LANE_REPLY ? -15.0f

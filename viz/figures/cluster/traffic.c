@@ -9,12 +9,13 @@
 
 #include <math.h>
 
-#define BINS         5u
-#define SCANNED_MAX  128u /* operations of one bin */
-#define DECODED_MAX  12u  /* of them, those that no node has answered */
-#define DOTS_MAX     96u
-#define DOT_RADIUS   10.0f
-#define WINDOW_LEAST ((SimSpan)600 * SIM_MS)
+#define BINS                5u
+#define SCANNED_MAX         128u /* operations of one bin */
+#define DECODED_MAX         12u  /* of them, those that no node has answered */
+#define DOTS_MAX            96u
+#define FLOWS_WITH_ALL_DOTS 4u /* from so many arrows on, each shows only some of its bins */
+#define DOT_RADIUS          10.0f
+#define WINDOW_LEAST        ((SimSpan)600 * SIM_MS)
 
 typedef struct Dot {
     const ClientBox *client;
@@ -40,7 +41,9 @@ static const ClientBox *client_of(const Cluster *self, const ClientEvent *event)
             continue;
         bool is_bulk =
             event->operation.is_workload || (client->has_dots && event->seq > input->messages);
-        return is_bulk && (!input->beats || event->seq > input->scene.seq) ? client : NULL;
+        bool is_shown = !input->beats ||
+                        (event->seq > input->scene.seq && figure_shows_record(input, event->seq));
+        return is_bulk && is_shown ? client : NULL;
     }
     return NULL;
 }
@@ -171,17 +174,22 @@ void cluster_draw_traffic(const Cluster *self)
     Diagram *diagram = self->diagram;
     Traffic traffic;
     Point drawn[DOTS_MAX];
-    uint32_t count = 0;
+    uint32_t count = 0, flows = 0;
     sample(self, &traffic);
     for (uint32_t i = 0; i < traffic.count; i++) {
         uint32_t k = 0;
         while (!is_same_flow(&traffic.dots[k], &traffic.dots[i])) k++;
-        if (k == i) draw_flow(self, &traffic.dots[i]);
+        if (k < i) continue;
+        draw_flow(self, &traffic.dots[i]);
+        flows++;
     }
+    uint32_t stride = 1 + flows / FLOWS_WITH_ALL_DOTS;
     for (uint32_t i = 0; i < traffic.count; i++) {
         const Dot *dot = &traffic.dots[i];
         bool is_success = dot->event->operation.end <= CLIENT_REDIRECT;
-        if (is_success && is_blocked(self, dot)) continue;
+        if ((dot->bin + dot->node->look.host) % stride != 0 ||
+            (is_success && is_blocked(self, dot)))
+            continue;
         Route route = route_of(self, dot);
         float part = (float)(self->model->time - dot->event->time) / (float)traffic.window;
         Point at = along(&route, part);

@@ -207,8 +207,9 @@ static void draw_field(const Cluster *self, const NodeBox *node)
     if (is_harm && !writes.is_lost) stroke.dash = (Dash){7, 5, 0};
     symbol_key(diagram, rect, 11, style.on, stroke);
     Rect heading = rect_take_top(&rect, TITLE_HEIGHT);
-    diagram_text(diagram, (Point){rect_center(heading).x, heading.y + fminf(23, heading.h / 2 + 2)},
-                 style, title);
+    float y = writes.count == 1 || rect.h < 14 ? rect_center(writes.rect).y : heading.y + 23;
+    diagram_text(diagram, (Point){rect_center(heading).x, y}, style, title);
+    if (writes.count == 1) return;
     rect.h -= 6;
     draw_marks(diagram, writes, rect_inset(rect, 12, 0),
                is_harm ? colors->danger_text : colors->text2);

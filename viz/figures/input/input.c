@@ -193,11 +193,33 @@ bool figure_in_focus(const FigureInput *input, HostId host)
     return bitset_has(input->named, host) || bitset_has(input->active, host);
 }
 
+/* In a run with several clusters, those of the actors may have few enough shards. */
+static bool have_distinct_hues(const FigureInput *input)
+{
+    const Model *model = input->model;
+    uint64_t clusters[BITSET_WORDS_HOSTS] = {0};
+    uint32_t shard_of_hue[SHARD_HUES] = {0}; /* plus 1 */
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint16_t cluster = model->hosts.items[host].cluster;
+        if (bitset_has(input->actors, host) && cluster < HOSTS_MAX) bitset_add(clusters, cluster);
+    }
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostModel *facts = &model->hosts.items[host];
+        if (facts->shard == SHARD_NONE || facts->cluster >= HOSTS_MAX ||
+            !bitset_has(clusters, facts->cluster))
+            continue;
+        uint32_t *user = &shard_of_hue[facts->shard % SHARD_HUES];
+        if (*user != 0 && *user != facts->shard + 1u) return false;
+        *user = facts->shard + 1u;
+    }
+    return true;
+}
+
 ShardPalette figure_palette(const FigureInput *input, ThemeName theme)
 {
     const Model *model = input->model;
     ShardPalette palette = shard_palette(model, &(UiState){.theme = theme, .selected = HOST_NONE});
-    if (palette.count <= SHARD_HUES) palette.all_have_hues = true;
+    if (palette.count <= SHARD_HUES || have_distinct_hues(input)) palette.all_have_hues = true;
     for (uint32_t host = 0; !palette.all_have_hues && host < model->hosts.count; host++) {
         if (bitset_has(input->named, host)) shard_pin(&palette, model_shard_of(model, host));
     }
