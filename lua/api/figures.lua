@@ -26,12 +26,12 @@ return {
     parts = {} },
 
   { "gossip", watch = "heartbeats",
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = {} },
+    options = { show = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
+    parts = { "epochs" } },
 
   { "election",
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = {} },
+    options = { show = "parts", hide = "parts", subject = "node", observer = "node" },
+    parts = { "timers", "quorum", "votes", "phases", "timeout" } },
 
   { "queue", watch = "load",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },

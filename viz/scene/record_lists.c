@@ -14,8 +14,6 @@ static bool is_listed(const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_MSG_SENT: return is_rare(record->u.MSG_SENT.kind);
     case TRACE_MSG_RECEIVED: return is_rare(record->u.MSG_RECEIVED.kind);
-    case TRACE_REPORT_ADDED:
-    case TRACE_REPORT_REMOVED:
     case TRACE_WRITE_ENDED:
     case TRACE_WRITES_ENDED:
     case TRACE_READ_ENDED: return false;

@@ -1,7 +1,7 @@
 /* record_lists.h -- the records of a trace by type, so that a figure reads only those that it draws.
  *
  * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets
- * that they change, failure reports, and the operations of workloads (see RunIndex.clients). */
+ * that they change, and the operations of workloads (see RunIndex.clients). */
 #ifndef SCENE_RECORD_LISTS_H
 #define SCENE_RECORD_LISTS_H
 

@@ -36,7 +36,8 @@ static uint32_t round_corners(const Point *points, uint32_t count, Point *path)
         float after = fmaxf(distance(corner, points[i + 1]), 0.01f);
         Point a = between(corner, points[i - 1], fminf(CORNER / before, 0.5f));
         Point b = between(corner, points[i + 1], fminf(CORNER / after, 0.5f));
-        for (uint32_t step = 0; step <= CORNER_STEPS; step++) {
+        /* Corners that meet share a point; a repeated one would be painted as a knob. */
+        for (uint32_t step = distance(path[size - 1], a) < 0.01f; step <= CORNER_STEPS; step++) {
             float t = (float)step / CORNER_STEPS;
             path[size++] = between(between(a, corner, t), between(corner, b, t), t);
         }

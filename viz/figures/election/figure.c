@@ -1,21 +1,83 @@
 /* figure.c -- see figure.h. */
 #include "viz/figures/election/figure.h"
 
+#include "sim/trace/record.h"
+#include "viz/figures/cluster/figure.h"
+#include "viz/figures/election/meters.h"
+#include "viz/figures/election/outage.h"
+#include "viz/figures/election/protocol.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define METERS_WIDTH 420.0f
+#define COLUMN_GAP   90.0f /* at most */
+#define NODES_WIDTH  690.0f
+#define NODES_HEIGHT 292.0f
+#define TOP_MARGIN   12.0f
+#define ROW_GAP      14.0f /* above the outage bar */
+
+/* The nodes that take part in the failover are in focus together with those that the sentence names. */
+static void add_focus(FigureInput *input, const Failover *failover)
+{
+    const Model *model = input->model;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostModel *facts = &model->hosts.items[host];
+        bool has_heard = failover->failed.seq && !failover->asked.seq &&
+                         figure_records(input, TRACE_FAIL_HEARD, input->messages).count > 0;
+        bool takes_part = figure_is_voter(model, (HostId)host) || host == failover->subject ||
+                          host == failover->candidate || facts->deadline == DEADLINE_VOTES;
+        if (takes_part || has_heard) bitset_add(input->active, host);
+    }
+    if (failover->subject == HOST_NONE) return;
+    input->names_node = true;
+    bitset_add(input->named, failover->subject);
+}
+
 void election_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    HostId actors[8];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        Point at = {input->area.x + 75 + 150 * (float)i, input->area.y + 200};
-        diagram_focus(diagram, figure_in_focus(input, actors[i]));
-        if (figure_is_client(input, actors[i]))
-            diagram_client(diagram, figure_client_look(input->model, actors[i]),
-                           (Rect){at.x - 52, at.y - 35, 104, CLIENT_HEIGHT});
-        else diagram_node(diagram, figure_node_look(input->model, actors[i]), at, NODE_SIZE);
-    }
+    Failover failover = failover_find(input);
+    Rect nodes = input->area;
+    rect_take_top(&nodes, TOP_MARGIN);
+    Rect timeline = input->area;
+    float spare = fmaxf(timeline.h - FIGURE_AREA.h, 0); /* a higher area has more margin */
+    rect_take_top(&nodes, spare / 3);
+    rect_take_bottom(&timeline, spare / 3);
+    outage_draw(diagram, input, &failover, &timeline);
+    nodes.h = rect_bottom(timeline) - ROW_GAP - nodes.y;
+
+    bool has_meters =
+        !figure_lists(input, "hide", "quorum") || !figure_lists(input, "hide", "votes");
+    Rect meters = rect_take_right(&nodes, has_meters ? fminf(METERS_WIDTH, nodes.w * 0.45f) : 0);
+    bool is_crowded = input->model->islands.count > 1 || input->model->shards.count > 3;
+    if (has_meters)
+        rect_take_right(&nodes,
+                        is_crowded ? 40 : fminf(fmaxf(nodes.w - NODES_WIDTH, 30), COLUMN_GAP));
+    nodes.h = fminf(nodes.h, NODES_HEIGHT + spare / 3);
+    FigureInput focused = *input;
+    add_focus(&focused, &failover);
+    cluster_overview_draw(diagram, &focused, nodes);
+    diagram->background = diagram->colors.stage;
+    protocol_draw(diagram, input, &failover, nodes);
+    meters_draw(diagram, input, &failover, meters);
 }
 
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
-    return figure_usual_cue(input, record);
+    switch ((int)record->type) {
+    case TRACE_SUSPECTED:
+        return figure_is_voter(input->model, record->host) ? CUE_CONCURRENT : CUE_NONE;
+    case TRACE_FAILED:
+    case TRACE_FAIL_HEARD:
+    case TRACE_VOTE_GRANTED:
+    case TRACE_VOTE_COUNTED:
+    case TRACE_CLEARED: return CUE_CONCURRENT;
+    case TRACE_VOTE_REFUSED:
+        return record->u.VOTE_REFUSED.reason == VOTE_NOT_A_VOTER ? CUE_NONE : CUE_CONCURRENT;
+    case TRACE_ELECTION_STARTED:
+    case TRACE_ROLE_CHANGED: return CUE_MESSAGE;
+    case TRACE_ELECTION_EXPIRED: return CUE_CHANGE;
+    case TRACE_KEY_CHANGED: return CUE_NONE;
+    default: return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
+    }
 }

@@ -1,21 +1,38 @@
 /* figure.c -- see figure.h. */
 #include "viz/figures/gossip/figure.h"
 
+#include "sim/trace/record.h"
+#include "viz/figures/gossip/heartbeat.h"
+#include "viz/figures/gossip/ring.h"
+#include "viz/ui/rect.h"
+
+#define CARD_WIDTH 520.0f
+#define TOP_MARGIN 8.0f
+
 void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    HostId actors[8];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        Point at = {input->area.x + 75 + 150 * (float)i, input->area.y + 200};
-        diagram_focus(diagram, figure_in_focus(input, actors[i]));
-        if (figure_is_client(input, actors[i]))
-            diagram_client(diagram, figure_client_look(input->model, actors[i]),
-                           (Rect){at.x - 52, at.y - 35, 104, CLIENT_HEIGHT});
-        else diagram_node(diagram, figure_node_look(input->model, actors[i]), at, NODE_SIZE);
-    }
+    Fact fact = fact_find(input);
+    TraceRecord record;
+    if (fact.heartbeat) trace_get(input->model->trace, fact.heartbeat, &record);
+    const TraceRecord *heartbeat = fact.heartbeat ? &record : NULL;
+    Rect rest = input->area;
+    rect_take_top(&rest, TOP_MARGIN);
+    Rect card = rect_take_left(&rest, CARD_WIDTH);
+    rect_take_left(&rest, 12);
+    ring_draw(diagram, input, &fact, heartbeat, card, rest);
+    heartbeat_draw(diagram, input, &fact, heartbeat, card);
+    fact_deinit(&fact);
 }
 
+/* The first heartbeat of a beat is a cue as well, since it is opened if there is no news. */
 Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
-    return figure_usual_cue(input, record);
+    if (record->type == TRACE_HEARTBEAT)
+        return records_between(&input->index->records, TRACE_HEARTBEAT, input->begin.seq,
+                               record->seq)
+                           .count == 1
+                   ? CUE_MESSAGE
+                   : CUE_NONE;
+    if (fact_is_news(record)) return figure_has_actor(input, record->host) ? CUE_MESSAGE : CUE_NONE;
+    return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
 }

@@ -70,6 +70,14 @@ bool figure_number(const FigureInput *input, const char *name, uint32_t most, ui
     return true;
 }
 
+HostId figure_node_option(const FigureInput *input, const char *name)
+{
+    uint32_t host = HOST_NONE;
+    figure_number(input, name, HOSTS_MAX, &host);
+    bool is_node = host < input->model->hosts.count && !figure_is_client(input, (HostId)host);
+    return is_node ? (HostId)host : HOST_NONE;
+}
+
 /* --- actors --- */
 
 bool figure_is_client(const FigureInput *input, HostId host)
@@ -236,6 +244,19 @@ Records figure_records(const FigureInput *input, int type, uint64_t after)
 bool figure_shows_record(const FigureInput *input, uint64_t seq)
 {
     return !input->beats || beats_show(input->beats, seq);
+}
+
+HostId figure_host_of(const Model *model, NodeId node)
+{
+    const TraceState *state = &model->state;
+    HostId host = node < state->nodes.count ? state->nodes.items[node].host : HOST_NONE;
+    return host < state->hosts.count ? host : HOST_NONE;
+}
+
+bool figure_is_voter(const Model *model, HostId host)
+{
+    return host < model->hosts.count && model->hosts.items[host].is_primary &&
+           model->hosts.items[host].slot_count > 0;
 }
 
 NodeLook figure_node_look(const Model *model, HostId host)

@@ -47,6 +47,8 @@ bool figure_option(const FigureInput *input, const char *name, uint32_t index, T
 bool figure_lists(const FigureInput *input, const char *name, const char *word);
 /* The first value of an option as a number of at most `most`; false if there is none. */
 bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number);
+/* The host that an option of the type "node" names; HOST_NONE if there is none. */
+HostId figure_node_option(const FigureInput *input, const char *name);
 
 /* Whether the figure draws this host. If it names no nodes it draws all, and if it names nothing,
  * all clients too. */
@@ -64,6 +66,8 @@ bool figure_names(const FigureInput *input, const char *word);
 Records figure_records(const FigureInput *input, int type, uint64_t after);
 /* False for a record of a lesson's backstage. */
 bool figure_shows_record(const FigureInput *input, uint64_t seq);
+HostId figure_host_of(const Model *model, NodeId node); /* HOST_NONE if there is no such node */
+bool figure_is_voter(const Model *model, HostId host);  /* a primary with slots */
 NodeLook figure_node_look(const Model *model, HostId host);
 ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE: the operator */
 

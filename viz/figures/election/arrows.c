@@ -1,0 +1,285 @@
+/* arrows.c -- see arrows.h. */
+#include "viz/figures/election/arrows.h"
+
+#include "viz/ui/rect.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define CLEARANCE      7.0f  /* between an arrow and its nodes */
+#define LANE_DISTANCE  36.0f /* from a row of nodes to the first arrow that passes it */
+#define LANE_STEP      12.0f
+#define DIAMOND_RADIUS 21.0f
+#define PATH_POINTS    4u
+
+typedef struct Path {
+    Point points[PATH_POINTS];
+    uint32_t count;
+    bool is_blocked; /* it ends at a partition */
+} Path;
+
+void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
+{
+    if (arrows->count < ARROWS_MAX && arrow.from != arrow.to && arrow.from != HOST_NONE &&
+        arrow.to != HOST_NONE && diagram_find(diagram, OBJECT_NODE, arrow.from, NULL) &&
+        diagram_find(diagram, OBJECT_NODE, arrow.to, NULL))
+        arrows->items[arrows->count++] = arrow;
+}
+
+/* --- geometry --- */
+
+static Point between(Point a, Point b, float k)
+{
+    return (Point){a.x + (b.x - a.x) * k, a.y + (b.y - a.y) * k};
+}
+
+static float distance(Point a, Point b)
+{
+    return hypotf(b.x - a.x, b.y - a.y);
+}
+
+/* How far along the line from a to b it enters the rectangle, from 0 to 1; negative if it does not. */
+static float entry_into(Rect rect, Point a, Point b)
+{
+    float enters = 0, leaves = 1;
+    const float from[] = {a.x, a.y}, way[] = {b.x - a.x, b.y - a.y};
+    const float low[] = {rect.x, rect.y}, high[] = {rect_right(rect), rect_bottom(rect)};
+    for (int i = 0; i < 2; i++) {
+        if (fabsf(way[i]) < 0.001f) {
+            if (from[i] < low[i] || from[i] > high[i]) return -1;
+            continue;
+        }
+        float first = (low[i] - from[i]) / way[i], second = (high[i] - from[i]) / way[i];
+        enters = fmaxf(enters, fminf(first, second));
+        leaves = fminf(leaves, fmaxf(first, second));
+    }
+    return enters <= leaves ? enters : -1;
+}
+
+static bool path_meets(const Path *path, Rect rect)
+{
+    for (uint32_t i = 1; i < path->count; i++) {
+        if (entry_into(rect, path->points[i - 1], path->points[i]) >= 0) return true;
+    }
+    return false;
+}
+
+static Point path_at(const Path *path, float part)
+{
+    float length = 0;
+    for (uint32_t i = 1; i < path->count; i++)
+        length += distance(path->points[i - 1], path->points[i]);
+    length *= part;
+    for (uint32_t i = 1; i < path->count; i++) {
+        float step = distance(path->points[i - 1], path->points[i]);
+        if (step > 0 && length <= step)
+            return between(path->points[i - 1], path->points[i], length / step);
+        length -= step;
+    }
+    return path->points[path->count - 1];
+}
+
+static bool is_obstacle(const DiagramObject *object)
+{
+    return object->kind == OBJECT_NODE || object->kind == OBJECT_FLAG ||
+           object->kind == OBJECT_PILL || object->kind == OBJECT_RANGE ||
+           object->kind == OBJECT_LABEL;
+}
+
+bool arrows_have_room(const Diagram *diagram, Rect rect)
+{
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *object = &diagram->objects.items[i];
+        if ((is_obstacle(object) || object->kind == OBJECT_PARTITION) && object->bounds.w > 0 &&
+            rect_meets(rect, object->bounds))
+            return false;
+    }
+    return true;
+}
+
+/* --- routes --- */
+
+static bool is_clear(const Diagram *diagram, const Path *path)
+{
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *object = &diagram->objects.items[i];
+        if (is_obstacle(object) && object->bounds.w > 0 &&
+            path_meets(path, rect_inset(object->bounds, -3, -3)))
+            return false;
+    }
+    return true;
+}
+
+/* The line between two nodes, moved down by `drop`. */
+static Path straight(Rect from, Rect to, float drop)
+{
+    Point a = rect_center(from), b = rect_center(to);
+    if (fabsf(a.x - b.x) < 1) { /* beside the replication link */
+        a.x += from.w / 4;
+        b.x += from.w / 4;
+    }
+    a.y += drop;
+    b.y += drop;
+    Point start = between(b, a, entry_into(rect_inset(from, -CLEARANCE, -CLEARANCE), b, a));
+    Point end = between(a, b, entry_into(rect_inset(to, -CLEARANCE, -CLEARANCE), a, b));
+    return (Path){.points = {start, end}, .count = 2};
+}
+
+/* Through the space between the rows of primaries and replicas. */
+static Path detour(Rect from, Rect to, Rect room, uint32_t lane)
+{
+    float side = to.x > from.x ? 1 : -1, offset = LANE_STEP * (float)(lane % 3);
+    Rect upper = from.y <= to.y ? from : to;
+    bool is_last_row =
+        fabsf(from.y - to.y) < 1 && rect_bottom(upper) + 2 * LANE_DISTANCE > rect_bottom(room);
+    float y = is_last_row ? upper.y - LANE_DISTANCE + 10 - offset
+                          : rect_bottom(upper) + LANE_DISTANCE + offset;
+    Point a = {rect_center(from).x + side * from.w * 0.3f,
+               y > from.y ? rect_bottom(from) + CLEARANCE : from.y - CLEARANCE};
+    Point b = {rect_center(to).x - side * (to.w * 0.36f - offset * 0.6f),
+               y > to.y ? rect_bottom(to) + CLEARANCE : to.y - CLEARANCE};
+    return (Path){.points = {a, {a.x, y}, {b.x, y}, b}, .count = 4};
+}
+
+static void stop_at_partition(const Diagram *diagram, Path *path)
+{
+    for (uint32_t k = 0; k < diagram->objects.count; k++) {
+        const DiagramObject *object = &diagram->objects.items[k];
+        for (uint32_t i = 1; object->kind == OBJECT_PARTITION && i < path->count; i++) {
+            float part = entry_into(rect_inset(object->bounds, -12, 0), path->points[i - 1],
+                                    path->points[i]);
+            if (part < 0) continue;
+            path->points[i] = between(path->points[i - 1], path->points[i], part);
+            path->count = i + 1;
+            path->is_blocked = true;
+        }
+    }
+}
+
+static Path route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lanes)
+{
+    Rect from = diagram_find(diagram, OBJECT_NODE, arrow.from, NULL)->bounds;
+    Rect to = diagram_find(diagram, OBJECT_NODE, arrow.to, NULL)->bounds;
+    Path path = straight(from, to, fabsf(from.y - to.y) < 1 ? from.h * 0.2f : 0);
+    if (!is_clear(diagram, &path)) path = straight(from, to, from.h * 0.2f);
+    if (!is_clear(diagram, &path)) path = detour(from, to, room, (*lanes)++);
+    if (arrow.kind == ARROW_UNANSWERED || arrow.kind == ARROW_REQUEST)
+        stop_at_partition(diagram, &path);
+    return path;
+}
+
+/* --- drawing --- */
+
+static void draw_shaft(Diagram *diagram, Arrow arrow, const Path *path)
+{
+    bool is_open = arrow.kind == ARROW_UNANSWERED || arrow.kind == ARROW_VOTE_SENT;
+    ArrowStyle style = {.background = diagram->background,
+                        .color = is_open || arrow.kind == ARROW_REFUSED ? diagram->colors.text2
+                                 : arrow.kind == ARROW_FAIL ? diagram->colors.danger_text
+                                                            : COLOR_NONE,
+                        .is_dashed = is_open,
+                        .has_no_head = path->is_blocked};
+    diagram_arrow(diagram, arrow.message, path->points, path->count, style)->host = arrow.from;
+    if (!path->is_blocked) return;
+    diagram_object(diagram, OBJECT_SHAPE, arrow.from, "blocked");
+    symbol_error(diagram, path->points[path->count - 1], 11);
+}
+
+static bool covers_link(const Diagram *diagram, Rect rect)
+{
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *link = &diagram->objects.items[i];
+        if (link->kind != OBJECT_LINK || link->first >= diagram->list.items.count) continue;
+        const DrawItem *line = &diagram->list.items.items[link->first];
+        if (rect_meets(rect, rect_inset(diagram_item_bounds(&diagram->list, line, diagram->metrics),
+                                        -6, 0)))
+            return true;
+    }
+    return false;
+}
+
+/* A place on path `own` where a label of this size meets nothing else; at best, not even a link. */
+static bool find_place(const Diagram *diagram, const Path *paths, uint32_t count, uint32_t own,
+                       Point size, Point *at)
+{
+    static const float parts[] = {0.5f, 0.45f, 0.55f, 0.36f, 0.64f, 0.3f,
+                                  0.7f, 0.25f, 0.75f, 0.18f, 0.82f};
+    Point tip = paths[own].points[paths[own].count - 1];
+    for (size_t i = 0; i < 2 * ARRAY_LENGTH(parts); i++) {
+        *at = path_at(&paths[own], parts[i % ARRAY_LENGTH(parts)]);
+        Rect rect = {at->x - size.x / 2, at->y - size.y / 2, size.x, size.y};
+        bool is_free = (i >= ARRAY_LENGTH(parts) || !covers_link(diagram, rect)) &&
+                       arrows_have_room(diagram, rect_inset(rect, -2, -2)) &&
+                       !rect_contains(rect_inset(rect, -12, -12), tip);
+        for (uint32_t k = 0; is_free && k < count; k++)
+            is_free = k == own || !path_meets(&paths[k], rect);
+        if (is_free) return true;
+    }
+    return false;
+}
+
+static void draw_ballot(Diagram *diagram, Arrow arrow, Point at)
+{
+    const Theme *colors = &diagram->colors;
+    DiagramObject *object = diagram_object(diagram, OBJECT_PILL, arrow.from, "V");
+    object->entrance = ENTRANCE_TRAVEL;
+    object->state = PILL_REPLY;
+    object->bounds = (Rect){at.x - DIAMOND_RADIUS, at.y - DIAMOND_RADIUS, 2 * DIAMOND_RADIUS,
+                            2 * DIAMOND_RADIUS};
+    Color fill = arrow.kind == ARROW_VOTE ? colors->text : colors->text2;
+    symbol_diamond(diagram, at, DIAMOND_RADIUS + 1, fill, stroke_solid(diagram->background, 3));
+    diagram_text(diagram, at,
+                 (TextStyle){.size = TEXT_SIZE_SMALL,
+                             .weight = WEIGHT_BOLD,
+                             .align = ALIGN_CENTER,
+                             .color = colors->ink,
+                             .on = fill},
+                 "V");
+}
+
+/* Returns whether the label has found a place. */
+static bool draw_label(Diagram *diagram, const Arrows *arrows, const Path *paths, uint32_t index)
+{
+    static const char *const words[] = {[ARROW_UNANSWERED] = "PING",
+                                        [ARROW_SUSPICION] = "suspects",
+                                        [ARROW_FAIL] = "FAIL",
+                                        [ARROW_REFUSED] = "refused"};
+    Arrow arrow = arrows->items[index];
+    Point at;
+    if (arrow.kind == ARROW_VOTE || arrow.kind == ARROW_VOTE_SENT) {
+        Point size = {1.7f * DIAMOND_RADIUS, 1.7f * DIAMOND_RADIUS};
+        if (!find_place(diagram, paths, arrows->count, index, size, &at)) return false;
+        draw_ballot(diagram, arrow, at);
+        return true;
+    }
+    char epoch[32];
+    snprintf(epoch, sizeof(epoch), "epoch %" PRIu64, arrow.epoch);
+    PillLook look = {.message = arrow.message,
+                     .kind = arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REFUSED ? PILL_ERROR
+                                                                                     : PILL_REQUEST,
+                     .text = arrow.kind == ARROW_REQUEST ? epoch : words[arrow.kind],
+                     .align = ALIGN_CENTER,
+                     .color = arrow.kind == ARROW_UNANSWERED ? diagram->colors.text2 : COLOR_NONE,
+                     .size = TEXT_SIZE_SMALL};
+    Point size = {diagram_pill_width(diagram, look), PILL_HEIGHT};
+    if (!find_place(diagram, paths, arrows->count, index, size, &at)) return false;
+    diagram_pill(diagram, look, at);
+    return true;
+}
+
+void arrows_draw(Diagram *diagram, const Arrows *arrows, Rect room)
+{
+    Path paths[ARROWS_MAX];
+    uint32_t lanes = 0;
+    for (uint32_t i = 0; i < arrows->count; i++)
+        paths[i] = route(diagram, arrows->items[i], room, &lanes);
+    for (uint32_t i = 0; i < arrows->count; i++) draw_shaft(diagram, arrows->items[i], &paths[i]);
+    HostId labelled = HOST_NONE; /* one label is enough for a broadcast */
+    for (uint32_t i = arrows->count; i-- > 0;) {
+        Arrow arrow = arrows->items[i];
+        bool is_broadcast = arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REQUEST;
+        if (is_broadcast && arrow.from == labelled) continue;
+        if (draw_label(diagram, arrows, paths, i) && is_broadcast) labelled = arrow.from;
+    }
+}

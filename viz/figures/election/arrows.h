@@ -1,0 +1,39 @@
+/* arrows.h -- arrows between the nodes of a diagram, routed around other nodes, with labels where
+ * there is room for them. */
+#ifndef ELECTION_ARROWS_H
+#define ELECTION_ARROWS_H
+
+#include "viz/figures/diagram/vocabulary.h"
+
+#define ARROWS_MAX 12u /* further ones are left out */
+
+typedef enum ArrowKind {
+    ARROW_UNANSWERED, /* a heartbeat */
+    ARROW_SUSPICION,
+    ARROW_FAIL,
+    ARROW_REQUEST, /* for a vote */
+    ARROW_REFUSED, /* such a request */
+    ARROW_VOTE_SENT,
+    ARROW_VOTE
+} ArrowKind;
+
+typedef struct Arrow {
+    ArrowKind kind;
+    HostId from, to;
+    uint64_t message; /* identifies it */
+    uint64_t epoch;   /* of a request */
+} Arrow;
+
+typedef struct Arrows {
+    Arrow items[ARROWS_MAX];
+    uint32_t count;
+} Arrows;
+
+/* Adds the arrow if the diagram has both of its nodes. */
+void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow);
+void arrows_draw(Diagram *diagram, const Arrows *arrows, Rect room);
+
+/* Whether the rectangle meets no node, text or partition of the diagram. */
+bool arrows_have_room(const Diagram *diagram, Rect rect);
+
+#endif

@@ -1,0 +1,311 @@
+/* failover.c -- see failover.h. */
+#include "viz/figures/election/failover.h"
+
+#include "sim/trace/record.h"
+
+uint16_t failover_flag(const Model *model, HostId observer, HostId host)
+{
+    const TraceState *state = &model->state;
+    if (observer >= state->hosts.count || host >= state->hosts.count) return 0;
+    NodeId node = state->hosts.items[host].node;
+    if (node >= state->nodes.count) return 0;
+    uint16_t flags = state_belief(state, observer, node)->flags;
+    return flags & FLAG_FAIL ? FLAG_FAIL : flags & FLAG_PFAIL;
+}
+
+HostId failover_primary_of(const FigureInput *input, HostId host, uint64_t seq)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_SELF_REPL, 0, seq);
+    while (records_take_last(&records, &record)) {
+        if (record.host == host && record.u.SELF_REPL.primary != NODE_NONE)
+            return figure_host_of(input->model, record.u.SELF_REPL.primary);
+    }
+    return HOST_NONE;
+}
+
+uint32_t failover_reporters(const Model *model, HostId observer, HostId subject, uint64_t *hosts)
+{
+    if (observer >= model->state.hosts.count) return 0;
+    const Reports *reports = &model->state.hosts.items[observer].reports;
+    uint32_t count = figure_is_voter(model, observer) && failover_flag(model, observer, subject);
+    if (count > 0) bitset_add(hosts, observer);
+    for (uint32_t i = 0; i < reports->count; i++) {
+        HostId reporter = figure_host_of(model, reports->items[i].reporter);
+        if (figure_host_of(model, reports->items[i].peer) != subject ||
+            !figure_is_voter(model, reporter))
+            continue;
+        bitset_add(hosts, reporter);
+        count++;
+    }
+    return count;
+}
+
+static Moment moment_of(const TraceRecord *record)
+{
+    return (Moment){record->seq, record->time};
+}
+
+/* --- the subject --- */
+
+/* How much the trouble of a node matters; 0 if it has none. Nodes on the minority side of a
+ * partition suspect all others, so a suspicion alone counts least. */
+static int trouble_of(const Model *model, HostId host)
+{
+    const HostModel *facts = &model->hosts.items[host];
+    const Shard *shard =
+        facts->shard < model->shards.count ? &model->shards.items[facts->shard] : NULL;
+    if (!shard || shard->owner != host || shard->slots == 0) return 0;
+    if (model->state.hosts.items[host].status != PROCESS_RUNNING) return 3;
+    if (facts->island < model->islands.count && model->islands.count > 1 &&
+        !model->islands.items[facts->island].has_majority &&
+        model_cut_since(model) != SIM_TIME_NEVER)
+        return 2;
+    return facts->worst_flag != 0;
+}
+
+/* The primary whose replica has last been promoted or has asked for votes; *seq is that record. */
+static HostId last_contested(const FigureInput *input, uint64_t *seq)
+{
+    TraceRecord asked = {0}, role = {0};
+    Records elections = figure_records(input, TRACE_ELECTION_STARTED, 0);
+    records_take_last(&elections, &asked);
+    const IndexEntry *heir =
+        run_index_last(&input->index->heirs, input->model->state.seq, HOST_NONE);
+    if (heir) role = (TraceRecord){.seq = heir->seq, .host = heir->host};
+    const TraceRecord *last = role.seq > asked.seq ? &role : &asked;
+    *seq = last->seq;
+    return last->seq ? failover_primary_of(input, last->host, last->seq) : HOST_NONE;
+}
+
+/* The node of the last suspicion after a record, unless a minority raised it. */
+static HostId last_suspected(const FigureInput *input, uint64_t after)
+{
+    const Model *model = input->model;
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_SUSPECTED, after);
+    while (records_take_last(&records, &record)) {
+        if (!figure_is_voter(model, record.host)) continue;
+        uint16_t island = model->hosts.items[record.host].island;
+        if (island < model->islands.count && model->islands.items[island].has_majority)
+            return figure_host_of(model, record.u.SUSPECTED.peer);
+    }
+    return HOST_NONE;
+}
+
+static HostId find_subject(const FigureInput *input)
+{
+    const Model *model = input->model;
+    HostId subject = figure_node_option(input, "subject");
+    if (subject != HOST_NONE) return subject;
+    uint64_t seq;
+    HostId contested = last_contested(input, &seq);
+    if (contested != HOST_NONE && (model->election.active || seq > input->messages))
+        return contested;
+    int worst = 0;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        int trouble = figure_has_actor(input, (HostId)host) ? trouble_of(model, (HostId)host) : 0;
+        if (trouble <= worst) continue;
+        worst = trouble;
+        subject = (HostId)host;
+    }
+    if (subject == HOST_NONE) subject = last_suspected(input, seq);
+    return subject != HOST_NONE ? subject : contested;
+}
+
+/* --- its silence --- */
+
+static bool separates_from_voter(const Model *model, const Fault *fault, HostId subject)
+{
+    if (!fault_is_cut(fault)) return false;
+    const NetRuleState *rule = fault->rule;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        bool is_between = (bitset_has(rule->from, subject) && bitset_has(rule->to, host)) ||
+                          (bitset_has(rule->to, subject) && bitset_has(rule->from, host));
+        if (is_between && host != subject && figure_is_voter(model, (HostId)host)) return true;
+    }
+    return false;
+}
+
+/* The fault that silences the subject at a record: one of its process, or else the oldest cut. */
+static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t seq)
+{
+    const FaultList *faults = &input->index->faults;
+    const Fault *cut = NULL;
+    for (uint32_t i = array_until(&faults->all, seq); i-- > 0;) {
+        const Fault *fault = &faults->all.items[i];
+        if (!fault_is_active(fault, seq)) continue;
+        if (fault->host == subject && (fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE))
+            return fault;
+        if (separates_from_voter(input->model, fault, subject)) cut = fault;
+    }
+    return cut;
+}
+
+/* Finds the silence from its last suspicion in a range of records. */
+static void find_past_silence(Failover *self, const FigureInput *input, uint64_t after,
+                              uint64_t until)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_SUSPECTED, after, until);
+    while (records_take_last(&records, &record)) {
+        if (figure_host_of(input->model, record.u.SUSPECTED.peer) != self->subject) continue;
+        SimSpan silence = record.u.SUSPECTED.silence;
+        SimTime since = record.time > silence ? record.time - silence : 0;
+        uint64_t seq = trace_last_at(input->model->trace, since);
+        self->fault = faults_behind(&input->index->faults, &record);
+        self->begin = (Moment){seq > 0 ? seq : 1, since};
+        return;
+    }
+}
+
+static void find_silence(Failover *self, const FigureInput *input)
+{
+    const Model *model = input->model;
+    uint64_t until = self->promoted.seq ? self->promoted.seq : model->state.seq;
+    const IndexEntry *own = run_index_last(&input->index->heirs, until, self->subject);
+    self->fault = fault_at(input, self->subject, until);
+    if (!self->fault) find_past_silence(self, input, own ? own->seq : 0, until);
+    if (self->fault) self->begin = (Moment){self->fault->seq, self->fault->from};
+}
+
+/* The silence has ended if no node flags the subject any more, and no fault is left. */
+static void find_recovery(Failover *self, const FigureInput *input)
+{
+    const Model *model = input->model;
+    uint64_t until = self->promoted.seq ? self->promoted.seq : model->state.seq;
+    if (!self->begin.seq || fault_at(input, self->subject, until)) return;
+    if (!self->promoted.seq && model->hosts.items[self->subject].worst_flag) return;
+    TraceRecord record;
+    Records records =
+        records_between(&input->index->records, TRACE_CLEARED, self->begin.seq, until);
+    while (!self->recovered.seq && records_take_last(&records, &record)) {
+        if (figure_host_of(model, record.u.CLEARED.peer) == self->subject)
+            self->recovered = moment_of(&record);
+    }
+}
+
+/* --- the milestones --- */
+
+static void find_promotion(Failover *self, const FigureInput *input)
+{
+    const IndexEntries *heirs = &input->index->heirs;
+    for (uint32_t i = array_until(heirs, input->model->state.seq); i-- > 0;) {
+        const IndexEntry *heir = &heirs->items[i];
+        if (heir->host == self->subject) return; /* it has been a primary again since */
+        if (failover_primary_of(input, heir->host, heir->seq) != self->subject) continue;
+        self->promoted = (Moment){heir->seq, heir->time};
+        self->candidate = heir->host;
+        return;
+    }
+}
+
+static void find_election(Failover *self, const FigureInput *input, uint64_t until)
+{
+    const IndexEntry *own = run_index_last(&input->index->heirs, until, self->subject);
+    uint64_t after = self->recovered.seq > self->begin.seq ? self->recovered.seq : self->begin.seq;
+    if (own && own->seq > after) after = own->seq;
+    HostId wanted = self->candidate != HOST_NONE ? self->candidate : self->observer;
+    if (self->candidate == HOST_NONE && failover_primary_of(input, wanted, until) != self->subject)
+        wanted = HOST_NONE;
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_ELECTION_STARTED, after, until);
+    while (records_take_last(&records, &record)) {
+        if ((wanted != HOST_NONE && record.host != wanted) ||
+            failover_primary_of(input, record.host, record.seq) != self->subject)
+            continue;
+        self->asked = moment_of(&record);
+        self->candidate = record.host;
+        self->epoch = record.u.ELECTION_STARTED.epoch;
+        return;
+    }
+}
+
+static void find_detection(Failover *self, const FigureInput *input, uint64_t until)
+{
+    const Model *model = input->model;
+    const RecordLists *lists = &input->index->records;
+    TraceRecord record;
+    Records records = records_between(lists, TRACE_FAILED, self->begin.seq, until);
+    while (!self->failed.seq && records_take_first(&records, &record)) {
+        if (figure_host_of(model, record.u.FAILED.peer) != self->subject) continue;
+        self->failed = moment_of(&record);
+        self->decider = record.host;
+        self->reports = record.u.FAILED.reports;
+    }
+    records = records_between(lists, TRACE_SUSPECTED, self->begin.seq,
+                              self->failed.seq ? self->failed.seq : until);
+    while (!self->suspected.seq && records_take_first(&records, &record)) {
+        if (figure_host_of(model, record.u.SUSPECTED.peer) != self->subject ||
+            record.host == self->candidate || !figure_is_voter(model, record.host))
+            continue;
+        self->suspected = moment_of(&record);
+        if (self->observer == HOST_NONE && !self->failed.seq) self->observer = record.host;
+    }
+}
+
+/* The running replica of the subject that will ask first. */
+static HostId next_candidate(const Model *model, HostId subject)
+{
+    HostId best = HOST_NONE;
+    SimTime earliest = SIM_TIME_NEVER;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostModel *facts = &model->hosts.items[host];
+        if (!state_runs_node(&model->state.hosts.items[host]) || facts->is_primary ||
+            figure_host_of(model, facts->primary) != subject)
+            continue;
+        SimTime asks = facts->deadline == DEADLINE_ELECTION ? facts->deadline_at : SIM_TIME_NEVER;
+        if (best != HOST_NONE && asks >= earliest) continue;
+        best = (HostId)host;
+        earliest = asks;
+    }
+    return best;
+}
+
+/* The running voter that holds the most failure reports; `first` unless another has more. */
+static HostId leading_observer(const Model *model, HostId subject, HostId first)
+{
+    uint64_t unused[BITSET_WORDS_HOSTS] = {0};
+    bool is_running = first != HOST_NONE && state_runs_node(&model->state.hosts.items[first]);
+    HostId best = is_running ? first : HOST_NONE;
+    uint32_t most = failover_reporters(model, best, subject, unused);
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (host == subject || !state_runs_node(&model->state.hosts.items[host]) ||
+            !figure_is_voter(model, (HostId)host))
+            continue;
+        uint32_t count = failover_reporters(model, (HostId)host, subject, unused);
+        if (best != HOST_NONE && count <= most) continue;
+        best = (HostId)host;
+        most = count;
+    }
+    return best;
+}
+
+Failover failover_find(const FigureInput *input)
+{
+    HostId chosen = figure_node_option(input, "observer");
+    Failover self = {.subject = find_subject(input),
+                     .decider = HOST_NONE,
+                     .candidate = HOST_NONE,
+                     .observer = chosen};
+    self.is_inside = chosen != HOST_NONE && (self.subject == chosen || self.subject == HOST_NONE);
+    if (self.subject == HOST_NONE) return self;
+
+    find_promotion(&self, input);
+    find_silence(&self, input);
+    find_recovery(&self, input);
+    uint64_t until = self.promoted.seq ? self.promoted.seq : input->model->state.seq;
+    find_election(&self, input, until);
+    if (self.recovered.seq && (self.asked.seq || self.promoted.seq)) {
+        /* A manual failover, some time after the silence. */
+        self.fault = NULL;
+        self.begin = self.recovered = (Moment){0};
+    }
+    if (self.begin.seq) find_detection(&self, input, until);
+    if (self.candidate == HOST_NONE) self.candidate = next_candidate(input->model, self.subject);
+    if (chosen == HOST_NONE)
+        self.observer = self.failed.seq
+                            ? self.decider
+                            : leading_observer(input->model, self.subject, self.observer);
+    return self;
+}

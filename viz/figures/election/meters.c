@@ -1,0 +1,149 @@
+/* meters.c -- see meters.h. */
+#include "viz/figures/election/meters.h"
+
+#include "viz/figures/election/voters.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <string.h>
+
+#define METER_HEIGHT 130.0f /* at most */
+#define TEXT_HEIGHT  82.0f  /* of its question and its answer */
+#define METER_GAP    36.0f  /* at most */
+#define BOX_WIDTH    128.0f /* at most */
+#define BOX_GAP      10.0f
+#define QUORUM_GAP   14.0f /* more at the quorum's line */
+#define NAMED_MAX    6u
+#define MARK_WIDTH   22.0f
+
+static void draw_mark(Diagram *diagram, const Voters *meter, VoterState state, Point at)
+{
+    const Theme *colors = &diagram->colors;
+    if (state == VOTER_COUNTED && strcmp(meter->name, "votes") == 0)
+        symbol_diamond(diagram, at, 10, colors->ink, STROKE_NONE);
+    else if (state == VOTER_COUNTED) symbol_tick(diagram, at, 8, colors->ink, 3);
+    else if (state == VOTER_SILENT) symbol_cross(diagram, at, 7, colors->danger_text, 3);
+    else if (state == VOTER_REFUSED)
+        draw_line(&diagram->list, (Point){at.x - 8, at.y}, (Point){at.x + 8, at.y},
+                  stroke_round(colors->danger_text, 4));
+}
+
+static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const char *name,
+                       Rect box)
+{
+    const Theme *colors = &diagram->colors;
+    DiagramObject *object = diagram_object(diagram, OBJECT_VOTER, voter.host, meter->name);
+    object->state = voter.state;
+    object->bounds = box;
+    bool is_counted = voter.state == VOTER_COUNTED, is_narrow = box.w < MARK_WIDTH;
+    Stroke edge = is_counted                     ? stroke_solid(colors->text, 2)
+                  : voter.state == VOTER_PENDING ? stroke_dashed(colors->text2, 2, 6, 5)
+                  : voter.state == VOTER_REFUSED || is_narrow ? stroke_solid(colors->danger_text, 2)
+                                                              : stroke_solid(colors->ghost, 2);
+    Color fill = is_counted ? colors->text : diagram->background;
+    draw_rect(&diagram->list, rect_inset(box, fminf(1, box.w / 4), 1), fminf(8, box.w / 4), fill,
+              edge);
+    if (is_narrow) return;
+
+    TextStyle style = {.size = box.w > 96 ? 24 : TEXT_SIZE_SMALL,
+                       .weight = WEIGHT_BOLD,
+                       .color = is_counted                    ? colors->ink
+                                : voter.state == VOTER_SILENT ? colors->text3
+                                                              : colors->text2,
+                       .on = fill};
+    float mark = voter.state == VOTER_PENDING ? 0 : box.w > 96 ? MARK_WIDTH + 8 : MARK_WIDTH;
+    style.width = box.w - mark - 6;
+    bool has_name = meter->boxes.count <= NAMED_MAX && style.width >= 24;
+    float width = has_name ? diagram_text_width(diagram, style, name) : 0;
+    Point center = rect_center(box);
+    float left = has_name ? center.x - (mark + width) / 2 : center.x - MARK_WIDTH / 2 + 1;
+    if (has_name) diagram_text(diagram, (Point){left + mark, center.y}, style, name);
+    draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
+}
+
+static void draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row)
+{
+    uint32_t count = meter->boxes.count, quorum = voters_quorum(meter);
+    if (count == 0) return;
+    float gap = count <= 3 ? BOX_GAP : fminf(6, row.w / (float)count / 4);
+    float step = fminf((row.w - QUORUM_GAP + gap) / (float)count, BOX_WIDTH + gap);
+    for (uint32_t i = 0; i < count; i++) {
+        Voter voter = meter->boxes.items[i];
+        Rect box = {row.x + (float)i * step + (i >= quorum ? QUORUM_GAP : 0), row.y, step - gap,
+                    row.h};
+        draw_voter(diagram, meter, voter, model->state.hosts.items[voter.host].name, box);
+    }
+    float x = row.x + (float)quorum * step + (QUORUM_GAP - gap) / 2;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, meter->name);
+    draw_line(&diagram->list, (Point){x, row.y - 6}, (Point){x, rect_bottom(row) + 6},
+              stroke_round(diagram->colors.text, 3));
+}
+
+static void draw_placeholder(Diagram *diagram, const Voters *meter, Rect row)
+{
+    Color color = meter->is_harm ? diagram->colors.danger_text : diagram->colors.text2;
+    TextStyle style = {
+        .size = 24, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .color = color};
+    row.w = diagram_text_width(diagram, style, meter->placeholder) + 48;
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, meter->placeholder);
+    draw_rect(&diagram->list, rect_inset(row, 1, 1), 8, COLOR_NONE, stroke_dashed(color, 2, 6, 5));
+    diagram_text(diagram, rect_center(row), style, meter->placeholder);
+}
+
+/* Draws the meter and releases it. An open question leaves out a meter that has counted nothing,
+ * because its boxes would tell who can vote. */
+static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter, Rect rect)
+{
+    if (!input->is_question || meter.counted > 0) {
+        Rect row = {rect.x, rect.y + 44, rect.w, rect.h - TEXT_HEIGHT};
+        diagram_label(diagram, (Point){rect.x, rect.y + 16},
+                      (TextStyle){.size = 24, .weight = WEIGHT_BOLD, .width = rect.w}, "%s",
+                      meter.question);
+        if (meter.placeholder) draw_placeholder(diagram, &meter, row);
+        else draw_boxes(diagram, input->model, &meter, row);
+        diagram_label(diagram, (Point){rect.x, rect_bottom(rect) - 11},
+                      (TextStyle){.color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
+                                  .width = rect.w},
+                      "%s", meter.answer);
+    }
+    voters_deinit(&meter);
+}
+
+static HostId first_running(const FigureInput *input)
+{
+    const TraceState *state = &input->model->state;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (state_runs_node(&state->hosts.items[host]) && figure_has_actor(input, (HostId)host))
+            return (HostId)host;
+    }
+    return HOST_NONE;
+}
+
+void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect)
+{
+    const Model *model = input->model;
+    float height = fmaxf(fminf((rect.h - 8) / 2, METER_HEIGHT), TEXT_HEIGHT + 28);
+    Rect upper = {rect.x, rect.y, rect.w, height}, lower = upper;
+    lower.y += height + fmaxf(fminf(rect.h - 2 * height, METER_GAP), 0);
+    bool has_quorum = !figure_lists(input, "hide", "quorum");
+    if (failover->subject == HOST_NONE || failover->is_inside) {
+        HostId observer = failover->is_inside ? failover->observer : first_running(input);
+        if (has_quorum && observer != HOST_NONE)
+            draw_meter(diagram, input, voters_of_reach(input, observer), upper);
+        return;
+    }
+    const HostModel *subject = &model->hosts.items[failover->subject];
+    bool needs_heir = !failover->recovered.seq && figure_is_voter(model, failover->subject) &&
+                      (failover->failed.seq || failover->candidate == HOST_NONE);
+    bool has_votes = !figure_lists(input, "hide", "votes") &&
+                     (failover->asked.seq || failover->promoted.seq || needs_heir);
+    bool is_cut_off = state_runs_node(&model->state.hosts.items[failover->subject]) &&
+                      subject->island < model->islands.count &&
+                      !model->islands.items[subject->island].has_majority;
+    diagram_focus(diagram, !has_votes || !failover->failed.seq);
+    if (has_quorum) draw_meter(diagram, input, voters_of_suspicions(input, failover), upper);
+    diagram_focus(diagram, true);
+    if (has_votes) draw_meter(diagram, input, voters_of_votes(input, failover), lower);
+    else if (has_quorum && is_cut_off && !input->beats)
+        draw_meter(diagram, input, voters_of_reach(input, failover->subject), lower);
+}

@@ -1,0 +1,293 @@
+/* outage.c -- see outage.h. */
+#include "viz/figures/election/outage.h"
+
+#include "sim/trace/record.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define TICKS_HEIGHT   30.0f
+#define BAR_HEIGHT     42.0f
+#define CLIENT_ROW     62.0f
+#define HEIGHT_FOR_ROW 390.0f /* a lower figure has no client */
+#define GUTTER         84.0f  /* at the right, for the number of errors */
+#define DOT_STEP       28.0f
+#define DOT_RADIUS     11.0f
+#define DOTS_BEFORE    4u /* the outage */
+#define DOTS_AFTER     3u
+#define DOTS_MAX       64u
+#define PHASE_MIN      4.0f /* px */
+#define PHASES_MAX     4u
+#define TIMEOUT_USUAL  ((SimSpan)15 * SIM_SEC)
+
+typedef struct TimeAxis {
+    SimTime begin, end; /* of the bar; it ends at the present while the outage lasts */
+    SimSpan dot_span;   /* the time of DOT_STEP */
+    float x;            /* of `begin` */
+    uint32_t dots;
+} TimeAxis;
+
+static float x_of(const TimeAxis *axis, SimTime time)
+{
+    return axis->x +
+           (float)(((double)time - (double)axis->begin) / (double)axis->dot_span) * DOT_STEP;
+}
+
+static SimTime end_of(const FigureInput *input, const Failover *failover)
+{
+    const Fault *fault = failover->fault;
+    if (failover->is_inside && fault)
+        return fault_is_active(fault, input->model->state.seq) ? input->model->time : fault->to;
+    return failover->promoted.seq    ? failover->promoted.time
+           : failover->recovered.seq ? failover->recovered.time
+                                     : input->model->time;
+}
+
+/* The scale follows from the node timeout, so it says nothing about when the outage will end. Only
+ * an unusually long outage compresses it. */
+static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect lane)
+{
+    const Model *model = input->model;
+    SimSpan timeout = TIMEOUT_USUAL;
+    for (uint32_t host = model->state.hosts.count; host-- > 0;) {
+        if (state_in_cluster(&model->state.hosts.items[host]))
+            timeout = model->state.hosts.items[host].node_timeout_ms * SIM_MS;
+    }
+    float dots = fminf(fmaxf(lane.w / DOT_STEP, DOTS_BEFORE + DOTS_AFTER + 1), DOTS_MAX);
+    TimeAxis axis = {.x = lane.x + DOTS_BEFORE * DOT_STEP, .dots = (uint32_t)dots};
+    SimSpan span = timeout + timeout / 2 + SIM_SEC / 2;
+    if (failover->begin.seq) {
+        axis.begin = failover->begin.time;
+        axis.end = end_of(input, failover);
+        if (axis.end - axis.begin > span) span = axis.end - axis.begin;
+    }
+    axis.dot_span = span / (axis.dots - DOTS_BEFORE - DOTS_AFTER);
+    if (!failover->begin.seq) { /* only requests, up to the present */
+        SimTime last = (model->time / axis.dot_span + 1) * axis.dot_span;
+        SimSpan shown = (axis.dots - DOTS_BEFORE) * axis.dot_span;
+        axis.begin = axis.end = last > shown ? last - shown : 0;
+    }
+    return axis;
+}
+
+/* --- phases --- */
+
+typedef struct Phase {
+    const char *name, *short_name;
+    SimTime from;
+    int weight; /* 0 to 2: how much it stands out; -1: harm */
+} Phase;
+
+typedef struct Phases {
+    Phase items[PHASES_MAX];
+    uint32_t count;
+} Phases;
+
+static void add_phase(Phases *phases, Moment from, const char *name, const char *short_name,
+                      int weight)
+{
+    if (from.seq) phases->items[phases->count++] = (Phase){name, short_name, from.time, weight};
+}
+
+/* When the subject itself has stopped accepting writes. */
+static Moment write_stop(const FigureInput *input, const Failover *failover)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_SELF_STATE, failover->begin.seq);
+    while (records_take_first(&records, &record) && record.time <= end_of(input, failover)) {
+        if (record.host == failover->subject && record.u.SELF_STATE.state == STATE_FAIL)
+            return (Moment){record.seq, record.time};
+    }
+    return (Moment){0};
+}
+
+static Phases phases_of(const FigureInput *input, const Failover *failover)
+{
+    Phases phases = {0};
+    if (failover->is_inside && failover->fault && failover->fault->rule) {
+        add_phase(&phases, failover->begin, "Still accepts writes", "Accepts", 0);
+        add_phase(&phases, write_stop(input, failover), "Refuses writes", "Refuses", -1);
+    } else if (figure_lists(input, "hide", "phases")) {
+        add_phase(&phases, failover->begin, "Outage", "", -1);
+    } else {
+        bool marks = figure_lists(input, "show", "timeout");
+        bool has_heir = failover->candidate != HOST_NONE && !failover->recovered.seq;
+        add_phase(&phases, failover->begin, "Silence: no primary suspects it yet", "Silence",
+                  marks ? 2 : 0);
+        add_phase(&phases, failover->suspected, "Suspicion: PFAIL", "PFAIL", marks ? 0 : 1);
+        add_phase(&phases, failover->failed, has_heir ? "FAIL: delay before the election" : "FAIL",
+                  "FAIL", 0);
+        add_phase(&phases, failover->asked, "Vote", "", marks ? 1 : 2);
+    }
+    return phases;
+}
+
+typedef struct SpanText {
+    char chars[32];
+} SpanText;
+
+static SpanText span_text(SimSpan span, bool is_tick)
+{
+    SpanText text;
+    double ms = (double)span / SIM_MS;
+    if (is_tick || ms >= 100) snprintf(text.chars, sizeof(text.chars), "%.1f s", ms / 1000);
+    else snprintf(text.chars, sizeof(text.chars), "%.*f ms", ms < 3 ? 1 : 0, ms);
+    return text;
+}
+
+static void draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
+{
+    const Theme *colors = &diagram->colors;
+    Color fills[] = {colors->danger, colors->line2, colors->ghost, colors->text};
+    TextStyle style = {.align = ALIGN_CENTER, .on = fills[phase.weight + 1]};
+    style.color = phase.weight < 0    ? colors->danger_ink
+                  : phase.weight == 2 ? colors->ink
+                                      : COLOR_NONE;
+    style.weight = phase.weight < 0 || phase.weight == 2 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "phase")->id += index;
+    draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
+    const char *name = phase.name;
+    if (diagram_text_width(diagram, style, name) > rect.w - 12) name = phase.short_name;
+    if (diagram_text_width(diagram, style, name) > rect.w - 12) style.size = TEXT_SIZE_SMALL;
+    if (diagram_text_width(diagram, style, name) <= rect.w - 4)
+        diagram_label(diagram, rect_center(rect), style, "%s", name);
+}
+
+static const char *cause_of(const Failover *failover)
+{
+    const Fault *fault = failover->fault;
+    if (fault && fault->kind == FAULT_EXIT) return "crashes";
+    if (fault && fault->kind == FAULT_FREEZE) return "freezes";
+    return fault && fault_is_cut(fault) ? "is cut off" : "falls silent";
+}
+
+/* The times above the bar. The last one has priority, then the others from the right. */
+static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failover *failover,
+                       const TimeAxis *axis, const Phases *phases, float y)
+{
+    TextStyle style = {
+        .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text2};
+    style.width = axis->x - input->area.x;
+    diagram_label(diagram, (Point){axis->x - 4, y}, style, "%s %s",
+                  input->model->state.hosts.items[failover->subject].name, cause_of(failover));
+    SpanText total = span_text(axis->end - axis->begin, true);
+    TextStyle bold = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
+    float half = diagram_text_width(diagram, bold, total.chars) / 2;
+    float limit = fmaxf(x_of(axis, axis->end) - half, axis->x + 12);
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "elapsed");
+    diagram_text(diagram, (Point){limit, y}, bold, total.chars);
+    style = (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
+    for (uint32_t i = phases->count; i-- > 1;) {
+        SpanText text = span_text(phases->items[i].from - axis->begin, true);
+        float width = diagram_text_width(diagram, style, text.chars);
+        float at = x_of(axis, phases->items[i].from),
+              left = fminf(at - width / 2, limit - 12 - width);
+        if (left + width < at - 2 || left < axis->x + 12) continue;
+        diagram_label(diagram, (Point){left, y}, style, "%s", text.chars);
+        limit = left;
+    }
+}
+
+static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover *failover,
+                     const TimeAxis *axis, Rect rect)
+{
+    Phases phases = phases_of(input, failover);
+    float y = rect.y + TICKS_HEIGHT, left = axis->x;
+    SimSpan last = 0;
+    for (uint32_t i = 0; i < phases.count; i++) {
+        SimTime to = i + 1 < phases.count ? phases.items[i + 1].from : axis->end;
+        float width = fmaxf(x_of(axis, to) - left - 2, PHASE_MIN);
+        draw_phase(diagram, phases.items[i], i, (Rect){left, y, width, BAR_HEIGHT});
+        left += width + 2;
+        last = to - phases.items[i].from;
+    }
+    bool is_vote = strcmp(phases.items[phases.count - 1].name, "Vote") == 0;
+    if (is_vote && x_of(axis, axis->begin + last) - axis->x < 60) /* too short for a name in it */
+        diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2},
+                      (TextStyle){.weight = WEIGHT_BOLD}, "Vote%s%s",
+                      failover->promoted.seq ? ": " : "",
+                      failover->promoted.seq ? span_text(last, false).chars : "");
+    draw_ticks(diagram, input, failover, axis, &phases, rect.y + 11);
+}
+
+/* --- requests --- */
+
+static HostId find_client(const FigureInput *input)
+{
+    HostId actors[256];
+    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
+    for (uint32_t i = 0; i < count; i++) {
+        if (figure_is_client(input, actors[i])) return actors[i];
+    }
+    return HOST_NONE;
+}
+
+static uint32_t weight_of(const FigureInput *input, HostId client)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_WORKLOAD_WEIGHT, 0);
+    while (records_take_last(&records, &record)) {
+        if (record.host == client) return record.u.WORKLOAD_WEIGHT.weight;
+    }
+    return 1;
+}
+
+/* A dot stands for the requests that have ended in its time: it is an error if any has failed. */
+static void draw_requests(Diagram *diagram, const FigureInput *input, HostId client,
+                          const TimeAxis *axis, Rect row)
+{
+    enum { DOT_NONE, DOT_SUCCESS, DOT_ERROR } dots[DOTS_MAX] = {DOT_NONE};
+    SimSpan lead = DOTS_BEFORE * axis->dot_span;
+    uint64_t errors = 0;
+    uint32_t end, at = run_index_clients(input->index, input->model->state.seq,
+                                         axis->begin > lead ? axis->begin - lead : 0, &end);
+    for (; at < end; at++) {
+        const ClientEvent *event = &input->index->clients.items[at];
+        if (event->client != client || event->operation.end == CLIENT_REDIRECT) continue;
+        uint64_t dot = (event->time + lead - axis->begin) / axis->dot_span;
+        if (dot >= axis->dots) break;
+        bool has_failed = event->operation.end != CLIENT_OK;
+        errors += has_failed;
+        if (dots[dot] != DOT_ERROR) dots[dot] = has_failed ? DOT_ERROR : DOT_SUCCESS;
+    }
+    float y = rect_center(row).y + 2;
+    for (uint32_t i = 0; i < axis->dots; i++) {
+        Point center = {axis->x + ((float)i - DOTS_BEFORE + 0.5f) * DOT_STEP, y};
+        diagram_object(diagram, OBJECT_SHAPE, client, "request")->id += i;
+        if (dots[i] == DOT_SUCCESS) symbol_success(diagram, center, DOT_RADIUS);
+        if (dots[i] == DOT_ERROR) symbol_error(diagram, center, DOT_RADIUS);
+    }
+    if (errors == 0) return;
+    errors *= weight_of(input, client);
+    TextStyle style = {.size = errors < 10000 ? 26 : TEXT_SIZE_SMALL,
+                       .weight = WEIGHT_BOLD,
+                       .align = ALIGN_RIGHT,
+                       .color = diagram->colors.danger_text,
+                       .width = GUTTER};
+    diagram_object(diagram, OBJECT_LABEL, client, "errors");
+    diagram_text(diagram, (Point){rect_right(row), y - 13}, style, count_text(errors).chars);
+    style.size = TEXT_SIZE_SMALL;
+    style.weight = WEIGHT_MEDIUM;
+    diagram_text(diagram, (Point){rect_right(row), y + 14}, style,
+                 errors == 1 ? "error" : "errors");
+}
+
+void outage_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect *rect)
+{
+    HostId client = rect->h >= HEIGHT_FOR_ROW ? find_client(input) : HOST_NONE;
+    Rect row = rect_take_bottom(rect, client != HOST_NONE ? CLIENT_ROW : 0), lane = row;
+    Rect bar = rect_take_bottom(rect, TICKS_HEIGHT + BAR_HEIGHT);
+    diagram_focus(diagram, true);
+    if (client != HOST_NONE) {
+        ClientLook look = figure_client_look(input->model, client);
+        float width = diagram_client_width(diagram, look) - 12;
+        diagram_client(diagram, look, (Rect){row.x + 12, rect_bottom(row) - 56, width, 44});
+        rect_take_left(&lane, width + 38);
+    }
+    rect_take_right(&lane, GUTTER);
+    TimeAxis axis = axis_of(input, failover, lane);
+    if (failover->begin.seq) draw_bar(diagram, input, failover, &axis, bar);
+    if (client != HOST_NONE) draw_requests(diagram, input, client, &axis, row);
+}

@@ -1,0 +1,235 @@
+/* protocol.c -- see protocol.h. */
+#include "viz/figures/election/protocol.h"
+
+#include "sim/base/hash.h"
+#include "sim/trace/record.h"
+#include "viz/figures/election/arrows.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define TIMER_RADIUS  17.0f
+#define SILENT_ARROWS 3u /* more suspicions are shown only by the timers */
+
+/* --- marks on nodes --- */
+
+static void draw_timer(Diagram *diagram, HostId host, Rect node, float part)
+{
+    Point center = {rect_right(node) - 2, node.y + 4};
+    diagram_object(diagram, OBJECT_SHAPE, host, "timer")->state = (uint32_t)(100 * part);
+    draw_disc(&diagram->list, center, TIMER_RADIUS + 4, diagram->background, STROKE_NONE);
+    draw_disc(&diagram->list, center, TIMER_RADIUS, COLOR_NONE,
+              stroke_solid(diagram->colors.text, 2.5f));
+    draw_pie(&diagram->list, center, TIMER_RADIUS - 4, 0, 360 * part, diagram->colors.text);
+}
+
+static bool waits_for_reply(const HostModel *facts)
+{
+    return facts->deadline == DEADLINE_PONG ||
+           (facts->deadline == DEADLINE_WRITE_STOP && !facts->deadline_at_latest);
+}
+
+/* How much of a host's timer has run out; negative if it has none to show. */
+static float timer_of(const FigureInput *input, const Failover *failover, HostId host)
+{
+    const Model *model = input->model;
+    const HostModel *facts = &model->hosts.items[host];
+    bool is_running = facts->deadline == DEADLINE_ELECTION && !figure_lists(input, "hide", "votes");
+    if (figure_is_voter(model, host) && !failover->failed.seq &&
+        (!failover->is_inside || host == failover->observer)) {
+        if (failover_flag(model, host, failover->subject)) return 1;
+        is_running = waits_for_reply(facts);
+    }
+    if (!is_running || facts->deadline_at <= facts->deadline_from ||
+        model->time < facts->deadline_from)
+        return -1;
+    return fminf((float)(model->time - facts->deadline_from) /
+                     (float)(facts->deadline_at - facts->deadline_from),
+                 1);
+}
+
+/* At the right of the node's top corner, or on that corner if the neighbour is too near. */
+static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, Rect room)
+{
+    FlagKind kind = flag == FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
+    const char *text = flag == FLAG_FAIL ? "FAIL" : "PFAIL";
+    float width = diagram_flag_width(diagram, kind, text);
+    Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
+    Point at = {rect_right(node) - 4, node.y + 8};
+    if (!arrows_have_room(diagram, beside) || rect_right(beside) > rect_right(room) + 24)
+        at = (Point){rect_right(node) + 12 - width, node.y - 8};
+    diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
+}
+
+/* Below the corner of a replica, on the side away from the arrows. */
+static void draw_note(Diagram *diagram, HostId host, Rect node, Rect room, const char *text)
+{
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
+    float width = diagram_text_width(diagram, style, text);
+    const Rect places[] = {{rect_right(node) + 8, rect_bottom(node) - 16, width, 20},
+                           {node.x - 8 - width, rect_bottom(node) - 16, width, 20}};
+    for (size_t i = 0; i < ARRAY_LENGTH(places); i++) {
+        Rect place = places[i];
+        if (place.x < room.x || rect_right(place) > rect_right(room) ||
+            !arrows_have_room(diagram, place))
+            continue;
+        DiagramObject *label =
+            diagram_label(diagram, (Point){place.x, place.y + 10}, style, "%s", text);
+        label->host = host;
+        label->bounds = place;
+        return;
+    }
+}
+
+/* The node whose flags are drawn: the observer, as long as it runs. */
+static HostId viewer_of(const Model *model, const Failover *failover)
+{
+    const TraceState *state = &model->state;
+    if (failover->observer != HOST_NONE && state_runs_node(&state->hosts.items[failover->observer]))
+        return failover->observer;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (host != failover->subject && state_runs_node(&state->hosts.items[host]))
+            return (HostId)host;
+    }
+    return HOST_NONE;
+}
+
+static void draw_marks(Diagram *diagram, const FigureInput *input, const Failover *failover,
+                       Rect room)
+{
+    const Model *model = input->model;
+    HostId viewer = viewer_of(model, failover);
+    bool has_timers = !figure_lists(input, "hide", "timers");
+    for (uint32_t i = 0, count = diagram->objects.count; i < count; i++) {
+        DiagramObject node = diagram->objects.items[i];
+        if (node.kind != OBJECT_NODE || node.host >= model->hosts.count) continue;
+        const HostModel *facts = &model->hosts.items[node.host];
+        uint16_t flag = failover_flag(model, viewer, node.host);
+        float timer = has_timers ? timer_of(input, failover, node.host) : -1;
+        if (failover->is_inside && !facts->is_primary) continue;
+        if (flag) draw_flag(diagram, node.host, flag, node.bounds, room);
+        else if (timer >= 0) draw_timer(diagram, node.host, node.bounds, timer);
+        if (facts->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))
+            draw_note(diagram, node.host, node.bounds, room, "candidate");
+    }
+}
+
+/* --- the messages of each stage --- */
+
+static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
+                        const Failover *failover)
+{
+    const Model *model = input->model;
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < model->hosts.count && others < SILENT_ARROWS; i++) {
+        const HostModel *facts = &model->hosts.items[i];
+        Arrow arrow = {ARROW_SUSPICION, (HostId)i, failover->subject, 0, 0};
+        if (failover->is_inside)
+            arrow = (Arrow){ARROW_SUSPICION, failover->observer, (HostId)i, 0, 0};
+        if (!figure_is_voter(model, (HostId)i)) continue;
+        if (!failover_flag(model, arrow.from, arrow.to)) {
+            facts = &model->hosts.items[arrow.from];
+            if (!waits_for_reply(facts) || figure_lists(input, "hide", "timers")) continue;
+            if (!failover->is_inside) arrow.to = figure_host_of(model, facts->deadline_peer);
+            bool is_silent = failover->is_inside ? !model_reachable(model, arrow.from, arrow.to)
+                                                 : arrow.to == failover->subject;
+            if (!is_silent) continue;
+            arrow.kind = ARROW_UNANSWERED;
+        }
+        arrow.message = hash_u64(hash_u64(arrow.kind, arrow.from), arrow.to) | 1;
+        arrows_add(arrows, diagram, arrow);
+        others = arrows->count;
+    }
+}
+
+static void add_broadcast(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
+                          const Failover *failover)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_FAIL_HEARD, input->messages);
+    while (records_take_first(&records, &record)) {
+        if (figure_host_of(input->model, record.u.FAIL_HEARD.peer) == failover->subject)
+            arrows_add(arrows, diagram,
+                       (Arrow){ARROW_FAIL, figure_host_of(input->model, record.u.FAIL_HEARD.from),
+                               record.host, record.seq, 0});
+    }
+}
+
+/* What has become of an election's request at one voter. */
+static Arrow ballot_of(const FigureInput *input, const TraceRecord *election, HostId voter)
+{
+    const Model *model = input->model;
+    uint64_t epoch = election->u.ELECTION_STARTED.epoch;
+    Arrow arrow = {ARROW_REQUEST, election->host, voter, hash_u64(election->seq, voter) | 1, epoch};
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_VOTE_REFUSED, election->seq);
+    while (records_take_first(&records, &record)) {
+        if (record.host == voter && record.u.VOTE_REFUSED.epoch == epoch &&
+            figure_host_of(model, record.u.VOTE_REFUSED.candidate) == election->host)
+            arrow.kind = ARROW_REFUSED;
+    }
+    records = figure_records(input, TRACE_VOTE_GRANTED, election->seq);
+    while (records_take_first(&records, &record)) {
+        if (record.host == voter && record.u.VOTE_GRANTED.epoch == epoch &&
+            figure_host_of(model, record.u.VOTE_GRANTED.candidate) == election->host)
+            arrow = (Arrow){ARROW_VOTE_SENT, voter, election->host, record.seq, epoch};
+    }
+    records = figure_records(input, TRACE_VOTE_COUNTED, arrow.message);
+    while (arrow.kind == ARROW_VOTE_SENT && records_take_first(&records, &record)) {
+        if (record.host == election->host &&
+            figure_host_of(model, record.u.VOTE_COUNTED.voter) == voter)
+            arrow.kind = ARROW_VOTE;
+    }
+    return arrow;
+}
+
+static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
+                         const TraceRecord *election)
+{
+    const Model *model = input->model;
+    bool is_open = model->hosts.items[election->host].deadline == DEADLINE_VOTES;
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        HostId host = diagram->objects.items[i].host;
+        if (diagram->objects.items[i].kind != OBJECT_NODE || host >= model->hosts.count ||
+            !model->hosts.items[host].is_primary)
+            continue;
+        Arrow arrow = ballot_of(input, election, host);
+        bool may_answer = is_open && figure_is_voter(model, host) &&
+                          failover_flag(model, election->host, host) != FLAG_FAIL;
+        if (arrow.kind != ARROW_REQUEST || may_answer) arrows_add(arrows, diagram, arrow);
+    }
+}
+
+/* The latest election of each candidate that still waits for votes, and one that has just been won. */
+static void add_elections(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
+                          const Failover *failover)
+{
+    const Model *model = input->model;
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_ELECTION_STARTED, 0);
+    while (records_take_last(&records, &record)) {
+        if (record.host >= model->hosts.count || bitset_has(seen, record.host)) continue;
+        bitset_add(seen, record.host);
+        bool has_won =
+            record.seq == failover->asked.seq && failover->promoted.seq > input->messages;
+        if (has_won || model->hosts.items[record.host].deadline == DEADLINE_VOTES)
+            add_election(arrows, diagram, input, &record);
+    }
+}
+
+void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect room)
+{
+    Arrows arrows = {0};
+    diagram_focus(diagram, true);
+    draw_marks(diagram, input, failover, room);
+    if (failover->subject == HOST_NONE) return;
+    if (!failover->is_inside && !figure_lists(input, "hide", "votes"))
+        add_elections(&arrows, diagram, input, failover);
+    bool is_detecting = !failover->failed.seq && !failover->promoted.seq && !failover->asked.seq;
+    if (failover->is_inside || (arrows.count == 0 && is_detecting))
+        add_silence(&arrows, diagram, input, failover);
+    else if (arrows.count == 0 && !failover->promoted.seq)
+        add_broadcast(&arrows, diagram, input, failover);
+    arrows_draw(diagram, &arrows, room);
+}

@@ -1,0 +1,38 @@
+/* voters.h -- what a quorum meter shows: each primary with slots, and whether one node counts it. */
+#ifndef ELECTION_VOTERS_H
+#define ELECTION_VOTERS_H
+
+#include "viz/figures/election/failover.h"
+
+/* The `state` of an OBJECT_VOTER, in the order of the boxes. Its `name` is that of the meter. */
+typedef enum VoterState { VOTER_COUNTED, VOTER_PENDING, VOTER_REFUSED, VOTER_SILENT } VoterState;
+
+typedef struct Voter {
+    HostId host;
+    VoterState state;
+    uint64_t order; /* among those of the same state */
+} Voter;
+
+#define VOTERS_TEXT_SIZE 128
+
+typedef struct Voters {
+    const char *name; /* "suspects", "votes" or "reaches" */
+    char question[VOTERS_TEXT_SIZE], answer[VOTERS_TEXT_SIZE];
+    const char *placeholder; /* replaces the voters; else NULL */
+    ARRAY_OF(Voter) boxes;
+    uint32_t counted;
+    bool is_harm; /* the answer is bad news */
+} Voters;
+
+static inline uint32_t voters_quorum(const Voters *meter)
+{
+    return meter->boxes.count / 2 + 1;
+}
+
+/* The caller releases each result with voters_deinit. */
+Voters voters_of_suspicions(const FigureInput *input, const Failover *failover);
+Voters voters_of_votes(const FigureInput *input, const Failover *failover);
+Voters voters_of_reach(const FigureInput *input, HostId observer);
+void voters_deinit(Voters *meter);
+
+#endif

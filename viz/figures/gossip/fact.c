@@ -1,0 +1,230 @@
+/* fact.c -- see fact.h. */
+#include "viz/figures/gossip/fact.h"
+
+#include "sim/trace/record.h"
+
+#define RECORDS_EXAMINED 20000u /* the latest of one type */
+
+static const TraceType news_types[] = {[FACT_NODE] = TRACE_PEER_ADDED,
+                                       [FACT_SLOTS] = TRACE_PEER_SLOTS,
+                                       [FACT_SUSPICION] = TRACE_REPORT_ADDED};
+
+static NodeId peer_of(const TraceRecord *record)
+{
+    switch ((int)record->type) {
+    case TRACE_PEER_ADDED: return record->u.PEER_ADDED.peer;
+    case TRACE_PEER_SLOTS: return record->u.PEER_SLOTS.peer;
+    case TRACE_REPORT_ADDED: return record->u.REPORT_ADDED.peer;
+    case TRACE_SUSPECTED: return record->u.SUSPECTED.peer;
+    default: return NODE_NONE;
+    }
+}
+
+bool fact_is_news(const TraceRecord *record)
+{
+    return peer_of(record) != NODE_NONE && record->type != TRACE_SUSPECTED && record->cause > 0;
+}
+
+static Records latest(Records records)
+{
+    if (records.count <= RECORDS_EXAMINED) return records;
+    return (Records){records.trace, records.seqs + records.count - RECORDS_EXAMINED,
+                     RECORDS_EXAMINED};
+}
+
+static const Belief *belief_about(const Model *model, HostId host, HostId subject)
+{
+    static const Belief blank = {.primary = NODE_NONE};
+    NodeId node = model->state.hosts.items[subject].node;
+    return node < model->state.nodes.count ? state_belief(&model->state, host, node) : &blank;
+}
+
+/* --- which fact --- */
+
+/* The node that the record makes the subject of a fact; HOST_NONE if it starts none. */
+static HostId subject_of(const Model *model, const TraceRecord *record)
+{
+    if (record->host >= model->hosts.count) return HOST_NONE;
+    const HostState *host = &model->state.hosts.items[record->host];
+    if (record->type == TRACE_PROCESS_STARTED)
+        return record->u.PROCESS_STARTED.fresh && state_in_cluster(host) ? record->host : HOST_NONE;
+    if (record->type == TRACE_PEER_SLOTS)
+        return peer_of(record) == host->node && figure_is_voter(model, record->host) ? record->host
+                                                                                     : HOST_NONE;
+    HostId peer = figure_host_of(model, peer_of(record));
+    bool lasts = peer != HOST_NONE && model->hosts.items[peer].worst_flag != 0;
+    return lasts && figure_is_voter(model, record->host) ? peer : HOST_NONE;
+}
+
+/* The latest fact among those that the options `fact` and `subject` allow. */
+static void choose(Fact *fact, const FigureInput *input)
+{
+    static const struct {
+        const char *word;
+        TraceType type;
+    } kinds[] = {[FACT_NODE] = {"node", TRACE_PROCESS_STARTED},
+                 [FACT_SLOTS] = {"slots", TRACE_PEER_SLOTS},
+                 [FACT_SUSPICION] = {"suspicion", TRACE_SUSPECTED}};
+    TraceText word;
+    bool is_chosen = figure_option(input, "fact", 0, &word);
+    HostId wanted = figure_node_option(input, "subject");
+    uint64_t newest = 0;
+    fact->subject = wanted;
+    for (size_t kind = 0; kind < ARRAY_LENGTH(kinds); kind++) {
+        if (is_chosen && !figure_lists(input, "fact", kinds[kind].word)) continue;
+        if (is_chosen) fact->kind = (FactKind)kind;
+        TraceRecord record;
+        Records records = latest(figure_records(input, (int)kinds[kind].type, newest));
+        while (records_take_last(&records, &record)) {
+            HostId subject = subject_of(input->model, &record);
+            if (subject == HOST_NONE || (wanted != HOST_NONE && subject != wanted) ||
+                !figure_has_actor(input, subject))
+                continue;
+            *fact = (Fact){.kind = (FactKind)kind, .subject = subject, .begin = record.time};
+            newest = record.seq;
+            break;
+        }
+    }
+}
+
+/* --- who knows it --- */
+
+static bool holds_report(const Model *model, HostId host, HostId subject)
+{
+    const Reports *reports = &model->state.hosts.items[host].reports;
+    for (uint32_t i = 0; i < reports->count; i++) {
+        if (figure_host_of(model, reports->items[i].peer) == subject) return true;
+    }
+    return false;
+}
+
+static Knowledge knowledge_of(const Fact *fact, const Model *model, HostId host)
+{
+    Knowledge result = {.from = HOST_NONE};
+    if (fact->subject == HOST_NONE) return result;
+    const Belief *belief = belief_about(model, host, fact->subject);
+    switch (fact->kind) {
+    case FACT_NODE: result.knows = belief->known; break;
+    case FACT_SLOTS:
+        result.knows = belief->known && belief->slots == model->hosts.items[fact->subject].slots;
+        result.is_origin = host == fact->subject;
+        break;
+    case FACT_SUSPICION:
+        result.is_origin = figure_is_voter(model, host) && belief->flags & (FLAG_PFAIL | FLAG_FAIL);
+        result.knows = result.is_origin || holds_report(model, host, fact->subject);
+        break;
+    }
+    return result;
+}
+
+/* The sender of the message that has caused a record; HOST_NONE if a message has not. */
+static HostId sender_of(const Model *model, const TraceRecord *record)
+{
+    TraceRecord cause;
+    if (record->cause == 0 || record->cause >= record->seq) return HOST_NONE;
+    trace_get(model->trace, record->cause, &cause);
+    HostId from = cause.type == TRACE_MSG_RECEIVED ? cause.u.MSG_RECEIVED.from
+                  : cause.type == TRACE_HEARTBEAT  ? cause.u.HEARTBEAT.from
+                                                   : HOST_NONE;
+    return from < model->hosts.count ? from : HOST_NONE;
+}
+
+/* The HEARTBEAT record of the message that has caused a record; 0 if it has none. */
+static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *news)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_HEARTBEAT, 0, news->seq);
+    if (news->cause == 0 || !records_take_last(&records, &record)) return 0;
+    return record.seq == news->cause || record.cause == news->cause ? record.seq : 0;
+}
+
+static bool is_about(const Fact *fact, const Model *model, const TraceRecord *record)
+{
+    return record->host < model->hosts.count && record->host != fact->subject &&
+           peer_of(record) == model->state.hosts.items[fact->subject].node;
+}
+
+/* A node has known the fact since its last news; it has known of a suspicion since the first report. */
+static void read_news(Fact *fact, const FigureInput *input)
+{
+    const Model *model = input->model;
+    SimTime first = SIM_TIME_NEVER;
+    TraceRecord record;
+    Records records = latest(figure_records(input, (int)news_types[fact->kind], 0));
+    while (records_take_last(&records, &record) && record.time >= fact->begin) {
+        if (!is_about(fact, model, &record)) continue;
+        Knowledge *knowledge = &fact->hosts.items[record.host];
+        first = record.time;
+        if (!knowledge->knows || (knowledge->since.seq && fact->kind != FACT_SUSPICION)) continue;
+        knowledge->since = (Moment){record.seq, record.time};
+        knowledge->from = sender_of(model, &record);
+        if (!fact->heartbeat && record.seq > input->scene.seq)
+            fact->heartbeat = heartbeat_of(input, &record);
+    }
+    fact->is_news = fact->heartbeat > 0;
+    if (fact->kind == FACT_NODE && first != SIM_TIME_NEVER) fact->begin = first;
+}
+
+/* A suspicion begins with the first primary that has it since the subject last answered. */
+static void find_first_suspicion(Fact *fact, const FigureInput *input)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    TraceRecord record;
+    Records records = latest(figure_records(input, TRACE_SUSPECTED, 0));
+    while (records_take_last(&records, &record)) {
+        if (!is_about(fact, input->model, &record) || bitset_has(seen, record.host)) continue;
+        bitset_add(seen, record.host);
+        if (fact->hosts.items[record.host].is_origin) fact->begin = record.time;
+    }
+}
+
+/* Without news, the first heartbeat of the beat or else of the figure; but none while the beat waits
+ * for news, so that it opens only one. */
+static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
+{
+    TraceRecord record;
+    Records coming = records_between(&input->index->records, (int)news_types[fact->kind],
+                                     input->model->state.seq, input->end.seq);
+    while (fact->subject != HOST_NONE && records_take_first(&coming, &record)) {
+        if (is_about(fact, input->model, &record) && heartbeat_of(input, &record)) return 0;
+    }
+    Records records = figure_records(input, TRACE_HEARTBEAT, input->messages);
+    if (records.count == 0) records = figure_records(input, TRACE_HEARTBEAT, input->scene.seq);
+    return records.count > 0 ? records.seqs[0] : 0;
+}
+
+Fact fact_find(const FigureInput *input)
+{
+    const Model *model = input->model;
+    Fact fact = {0};
+    choose(&fact, input);
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        array_push(NULL, &fact.hosts, knowledge_of(&fact, model, (HostId)host));
+    if (fact.subject != HOST_NONE) {
+        if (fact.kind == FACT_SUSPICION) find_first_suspicion(&fact, input);
+        read_news(&fact, input);
+    }
+    if (!fact.heartbeat) fact.heartbeat = plain_heartbeat(&fact, input);
+    return fact;
+}
+
+void fact_deinit(Fact *fact)
+{
+    array_deinit(NULL, &fact->hosts);
+}
+
+HostId fact_rival(const Fact *fact, const Model *model, HostId host)
+{
+    const TraceState *state = &model->state;
+    const uint64_t *claimed = bitpool_words(state->slots, model->hosts.items[fact->subject].slots);
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        HostId owner = figure_host_of(model, (NodeId)node);
+        SlotsId slots = state_belief(state, host, (NodeId)node)->slots;
+        if (owner == fact->subject || slots == SLOTS_EMPTY) continue;
+        const uint64_t *words = bitpool_words(state->slots, slots);
+        for (uint32_t i = 0; i < BITSET_WORDS(SLOT_COUNT); i++) {
+            if (words[i] & claimed[i]) return owner;
+        }
+    }
+    return HOST_NONE;
+}

@@ -1,0 +1,369 @@
+/* ring.c -- see ring.h. */
+#include "viz/figures/gossip/ring.h"
+
+#include "sim/trace/record.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define PLACES_MAX   12u
+#define LARGE_MAX    8u /* so many nodes have the full size, and all have notes */
+#define NOTE_WIDTH   96.0f
+#define CURVE_POINTS 13u
+#define CENTER_CLEAR 0.66f /* of the radius: arrows keep so far from the count in the middle */
+#define BADGE_RADIUS 14.0f
+#define PI           3.14159265f
+
+typedef struct Ring {
+    const FigureInput *input;
+    const Fact *fact;
+    Rect rect;
+    Point center;
+    float radius, size; /* of the circle; of a node */
+    HostId hosts[PLACES_MAX];
+    uint32_t count, places; /* one more place than nodes if some are left out */
+    uint32_t others, others_down;
+    Point opened; /* the pill of the opened heartbeat */
+} Ring;
+
+/* --- layout --- */
+
+static bool is_node(const FigureInput *input, uint32_t host)
+{
+    return figure_has_actor(input, (HostId)host) && !figure_is_client(input, (HostId)host);
+}
+
+/* With more nodes than places, those that matter come first. All keep the order of their hosts. */
+static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
+{
+    const FigureInput *input = ring->input;
+    uint32_t hosts = input->model->hosts.count, total = 0, chosen = 0;
+    uint64_t shown[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t host = 0; host < hosts; host++) total += is_node(input, host);
+    uint32_t most = total <= PLACES_MAX ? total : PLACES_MAX - 1;
+    for (int rank = 0; rank < 3; rank++) {
+        for (uint32_t host = 0; host < hosts && chosen < most; host++) {
+            bool is_essential =
+                host == ring->fact->subject ||
+                (heartbeat && (host == heartbeat->host || host == heartbeat->u.HEARTBEAT.from));
+            if (!is_node(input, host) || bitset_has(shown, host) ||
+                (is_essential                     ? 0
+                 : bitset_has(input->named, host) ? 1
+                                                  : 2) != rank)
+                continue;
+            bitset_add(shown, host);
+            chosen++;
+        }
+    }
+    for (uint32_t host = 0; host < hosts; host++) {
+        if (bitset_has(shown, host)) ring->hosts[ring->count++] = (HostId)host;
+        else if (is_node(input, host))
+            ring->others_down += figure_node_look(input->model, (HostId)host).is_down;
+    }
+    ring->others = total - ring->count;
+    ring->places = ring->count + (ring->others > 0);
+}
+
+/* Clockwise; the first two places are at either side of the top. */
+static Point direction_of(const Ring *ring, uint32_t place)
+{
+    float angle = 2 * PI * ((float)place - 0.5f) / (float)ring->places;
+    return (Point){sinf(angle), -cosf(angle)};
+}
+
+static Point point_at(const Ring *ring, Point direction, float radius)
+{
+    return (Point){ring->center.x + direction.x * radius, ring->center.y + direction.y * radius};
+}
+
+static uint32_t place_of(const Ring *ring, HostId host)
+{
+    uint32_t place = 0;
+    while (place < ring->count && ring->hosts[place] != host) place++;
+    return place;
+}
+
+static Rect bounds_at(const Diagram *diagram, const Ring *ring, uint32_t place)
+{
+    Point at = point_at(ring, direction_of(ring, place), ring->radius);
+    NodeLook look = figure_node_look(ring->input->model, ring->hosts[place]);
+    float width = diagram_node_width(diagram, look, ring->size);
+    return (Rect){at.x - width / 2, at.y - ring->size / 2, width, ring->size};
+}
+
+/* --- arrows --- */
+
+typedef struct Curve {
+    Point points[CURVE_POINTS];
+    uint32_t count; /* 0: a node is not on the ring */
+    Point middle;
+} Curve;
+
+static Point on_curve(Point a, Point control, Point b, float t)
+{
+    float u = 1 - t;
+    return (Point){u * u * a.x + 2 * u * t * control.x + t * t * b.x,
+                   u * u * a.y + 2 * u * t * control.y + t * t * b.y};
+}
+
+/* The chord between two nodes, bent around the middle of the ring if it would pass through it. */
+static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from, HostId to)
+{
+    Curve curve = {0};
+    uint32_t first = place_of(ring, from), second = place_of(ring, to);
+    if (first == ring->count || second == ring->count || first == second) return curve;
+    Rect start = rect_inset(bounds_at(diagram, ring, first), -5, -5);
+    Rect end = rect_inset(bounds_at(diagram, ring, second), -5, -5);
+    Point a = rect_center(start), b = rect_center(end), half = {(a.x + b.x) / 2, (a.y + b.y) / 2};
+    Point way = {half.x - ring->center.x, half.y - ring->center.y};
+    float away = hypotf(way.x, way.y), chord = hypotf(b.x - a.x, b.y - a.y);
+    way = away > 1 ? (Point){way.x / away, way.y / away}
+                   : (Point){(b.y - a.y) / chord, (a.x - b.x) / chord};
+    if (away <= 1 && way.x * (ring->opened.x - half.x) + way.y * (ring->opened.y - half.y) > 0)
+        way = (Point){-way.x, -way.y};
+    bool is_short = chord < 130; /* its pill needs a detour */
+    curve.middle =
+        point_at(ring, way, is_short ? away - 62 : fmaxf(away, CENTER_CLEAR * ring->radius));
+    Point control = {2 * curve.middle.x - half.x, 2 * curve.middle.y - half.y};
+    float low = 0, high = 1;
+    while (low < 0.45f && rect_contains(start, on_curve(a, control, b, low))) low += 0.01f;
+    while (high > 0.55f && rect_contains(end, on_curve(a, control, b, high))) high -= 0.01f;
+    for (; curve.count < CURVE_POINTS; curve.count++)
+        curve.points[curve.count] =
+            on_curve(a, control, b, low + (high - low) * (float)curve.count / (CURVE_POINTS - 1));
+    return curve;
+}
+
+static void draw_beam(Diagram *diagram, Rect card, Point to)
+{
+    float left = rect_right(card) - 10;
+    Point corners[] = {{left, card.y + 3},
+                       {to.x - 26, to.y - 16},
+                       {to.x - 26, to.y + 16},
+                       {left, rect_bottom(card) - 3}};
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "beam");
+    draw_polygon(&diagram->list, corners, ARRAY_LENGTH(corners),
+                 color_alpha(diagram->colors.text, 0.06f), STROKE_NONE);
+}
+
+/* From whom each node has the fact. The opened heartbeat replaces the arrow between its two nodes. */
+static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
+{
+    for (uint32_t i = 0; i < ring->count; i++) {
+        HostId host = ring->hosts[i];
+        const Knowledge *knowledge = &ring->fact->hosts.items[host];
+        HostId from = heartbeat ? heartbeat->u.HEARTBEAT.from : HOST_NONE;
+        if (heartbeat && ((host == heartbeat->host && knowledge->from == from) ||
+                          (host == from && knowledge->from == heartbeat->host)))
+            continue;
+        Curve curve = curve_between(diagram, ring, knowledge->from, host);
+        if (curve.count == 0) continue;
+        DiagramObject *arrow =
+            diagram_arrow(diagram, knowledge->since.seq, curve.points, curve.count,
+                          (ArrowStyle){.color = diagram->colors.text3});
+        arrow->host = knowledge->from;
+    }
+}
+
+static void draw_opened(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat,
+                        const Curve *curve)
+{
+    const Knowledge *knowledge = &ring->fact->hosts.items[heartbeat->host];
+    bool is_source = ring->fact->is_news && knowledge->from == heartbeat->u.HEARTBEAT.from;
+    uint64_t message = is_source ? knowledge->since.seq : heartbeat->seq;
+    diagram_arrow(diagram, message, curve->points, curve->count, (ArrowStyle){.width = 3.5f})
+        ->host = heartbeat->u.HEARTBEAT.from;
+    diagram_pill(
+        diagram,
+        (PillLook){.message = heartbeat->seq,
+                   .kind = heartbeat->u.HEARTBEAT.kind == MSG_PONG ? PILL_REPLY : PILL_REQUEST,
+                   .text = msg_word(heartbeat->u.HEARTBEAT.kind),
+                   .align = ALIGN_CENTER,
+                   .size = TEXT_SIZE_SMALL},
+        curve->middle);
+}
+
+/* --- nodes --- */
+
+/* Whether the node can know the fact, and is counted. */
+static bool is_listener(const Ring *ring, uint32_t host)
+{
+    const Fact *fact = ring->fact;
+    return fact->subject != HOST_NONE && is_node(ring->input, host) &&
+           (host != fact->subject || fact->kind == FACT_SLOTS) &&
+           !figure_node_look(ring->input->model, (HostId)host).is_down;
+}
+
+static void draw_badge(Diagram *diagram, HostId host, bool knows, Point at)
+{
+    const Theme *colors = &diagram->colors;
+    diagram_object(diagram, OBJECT_SHAPE, host, "knows")->state = knows;
+    draw_disc(&diagram->list, at, BADGE_RADIUS + 3, colors->stage, STROKE_NONE);
+    if (knows) {
+        symbol_success(diagram, at, BADGE_RADIUS);
+        return;
+    }
+    draw_disc(&diagram->list, at, BADGE_RADIUS - 1, COLOR_NONE,
+              stroke_dashed(colors->text3, 2, 4, 3));
+    diagram_text(diagram, at,
+                 (TextStyle){.size = TEXT_SIZE_SMALL,
+                             .weight = WEIGHT_BOLD,
+                             .align = ALIGN_CENTER,
+                             .color = colors->text2},
+                 "?");
+}
+
+typedef struct Note {
+    const char *word; /* NULL: none */
+    char value[32];
+} Note;
+
+static Note note_of(const Ring *ring, HostId host)
+{
+    const Fact *fact = ring->fact;
+    const Model *model = ring->input->model;
+    const Knowledge *knowledge = &fact->hosts.items[host];
+    Note note = {0};
+    HostId other = HOST_NONE;
+    if (host == fact->subject) {
+        note.word = fact->kind == FACT_NODE ? "new" : fact->kind == FACT_SLOTS ? "owner" : NULL;
+    } else if (knowledge->is_origin) {
+        note.word = "suspects";
+        other = fact->subject;
+    } else if (knowledge->since.seq && knowledge->since.time == fact->begin) {
+        note.word = "first";
+    } else if (knowledge->since.seq) {
+        double seconds = (double)(knowledge->since.time - fact->begin) / SIM_SEC;
+        note.word = "after";
+        if (seconds < 0.095)
+            snprintf(note.value, sizeof(note.value), "%.0f ms", ceil(seconds * 1000));
+        else snprintf(note.value, sizeof(note.value), "%.*f s", seconds < 10, seconds);
+    } else if (fact->kind == FACT_SLOTS && is_listener(ring, host) && !knowledge->knows) {
+        other = fact_rival(fact, model, host);
+        note.word = other != HOST_NONE ? "believes" : NULL;
+    }
+    if (other != HOST_NONE)
+        snprintf(note.value, sizeof(note.value), "%s", model->state.hosts.items[other].name);
+    return note;
+}
+
+/* Outside the ring, where no arrow passes; on two lines if there is no room for one. */
+static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note note, bool is_bold)
+{
+    Rect node = bounds_at(diagram, ring, place);
+    bool is_left = direction_of(ring, place).x < -0.01f;
+    Point at = {is_left ? node.x - 15 : rect_right(node) + 15, rect_center(node).y};
+    float height = direction_of(ring, place).y;
+    if (ring->places > LARGE_MAX && fabsf(height) > 0.9f) { /* above or below the next node */
+        at.y += height < 0 ? -20 : 20;
+        at.x += is_left ? -6 : 6;
+    }
+    TextStyle style = {.size = TEXT_SIZE_SMALL,
+                       .weight = is_bold ? WEIGHT_BOLD : WEIGHT_MEDIUM,
+                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
+                       .color = is_bold ? diagram->colors.text : diagram->colors.text2};
+    float room = is_left ? at.x - ring->rect.x : rect_right(ring->rect) + FIGURE_BLEED - at.x;
+    char line[64];
+    snprintf(line, sizeof(line), "%s%s%s", note.word, note.value[0] ? " " : "", note.value);
+    bool is_one_line = diagram_text_width(diagram, style, line) <= room || !note.value[0];
+    if (room < 50) return;
+    style.width = room;
+    diagram_object(diagram, OBJECT_LABEL, ring->hosts[place], line);
+    diagram_text(diagram, (Point){at.x, at.y - (is_one_line ? 0.0f : 11.0f)}, style,
+                 is_one_line ? line : note.word);
+    if (!is_one_line) diagram_text(diagram, (Point){at.x, at.y + 13}, style, note.value);
+}
+
+static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
+                      const TraceRecord *heartbeat)
+{
+    const FigureInput *input = ring->input;
+    HostId host = ring->hosts[place];
+    bool knows = ring->fact->hosts.items[host].knows, is_counted = is_listener(ring, host);
+    bool is_receiver = heartbeat && host == heartbeat->host;
+    bool matters = is_receiver || (heartbeat && host == heartbeat->u.HEARTBEAT.from) ||
+                   host == ring->fact->subject || bitset_has(input->named, host);
+    Rect bounds = bounds_at(diagram, ring, place);
+    NodeLook look = figure_node_look(input->model, host);
+    diagram_focus(diagram, knows || matters || ring->fact->subject == HOST_NONE);
+    diagram_node(diagram, look, rect_center(bounds), ring->size);
+    Point outward = direction_of(ring, place); /* no arrow arrives at that corner */
+    Point corner = {outward.x < 0 ? bounds.x + 3 : rect_right(bounds) - 3,
+                    outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - 3 : bounds.y + 3};
+    if (is_counted) draw_badge(diagram, host, knows, corner);
+    diagram_focus(diagram, true);
+    Note note = note_of(ring, host);
+    if (note.word && (matters || ring->places <= LARGE_MAX))
+        draw_note(diagram, ring, place, note, is_receiver && ring->fact->is_news);
+}
+
+/* The nodes without a place, as a grey stack. */
+static void draw_others(Diagram *diagram, const Ring *ring)
+{
+    const Theme *colors = &diagram->colors;
+    Point at = point_at(ring, direction_of(ring, ring->count), ring->radius);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "others");
+    for (int layer = 1; layer >= 0; layer--) {
+        float shift = 6 * (float)layer - 3 - ring->size / 2;
+        draw_rect(&diagram->list, (Rect){at.x + shift, at.y + shift, ring->size, ring->size}, 10,
+                  colors->raised, stroke_solid(colors->ghost, 2));
+    }
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = colors->text2};
+    at.x -= ring->size / 2 + 14;
+    diagram_label(diagram, (Point){at.x, at.y - (ring->others_down ? 30.0f : 8.0f)}, style,
+                  "%u more nodes", ring->others);
+    if (ring->others_down)
+        diagram_label(diagram, (Point){at.x, at.y - 6}, style, "%u down", ring->others_down);
+}
+
+static void draw_count(Diagram *diagram, const Ring *ring)
+{
+    const Fact *fact = ring->fact;
+    uint32_t knowing = 0, listeners = 0;
+    for (uint32_t host = 0; host < fact->hosts.count; host++) {
+        listeners += is_listener(ring, host);
+        knowing += is_listener(ring, host) && fact->hosts.items[host].knows;
+    }
+    if (listeners == 0) return;
+    const char *name = ring->input->model->state.hosts.items[fact->subject].name;
+    bool has_two_lines = fact->kind == FACT_SUSPICION;
+    Point at = {ring->center.x, ring->center.y - (has_two_lines ? 30.0f : 18.0f)};
+    diagram_label(diagram, at,
+                  (TextStyle){.size = 40, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "%u of %u",
+                  knowing, listeners);
+    TextStyle style = {.align = ALIGN_CENTER, .color = diagram->colors.text2, .width = 170};
+    at.y += 38;
+    if (fact->kind == FACT_NODE) diagram_label(diagram, at, style, "know of %s", name);
+    else if (fact->kind == FACT_SLOTS) diagram_label(diagram, at, style, "know %s's slots", name);
+    else diagram_label(diagram, at, style, "know that %s", name);
+    if (has_two_lines) diagram_label(diagram, (Point){at.x, at.y + 26}, style, "is suspected");
+}
+
+void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
+               const TraceRecord *heartbeat, Rect card, Rect rect)
+{
+    Ring ring = {.input = input, .fact = fact, .rect = rect, .center = rect_center(rect)};
+    choose_nodes(&ring, heartbeat);
+    if (ring.places == 0) return;
+    ring.size = ring.places <= LARGE_MAX ? 72 : 56;
+    ring.radius = fmaxf(
+        fminf(rect.h / 2 - 4, rect.w / 2 + FIGURE_BLEED / 2 - NOTE_WIDTH) - ring.size / 2, 60);
+    ring.center.x += FIGURE_BLEED / 2;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "ring");
+    draw_disc(&diagram->list, ring.center, ring.radius, diagram->colors.panel, STROKE_NONE);
+    Curve opened = {0};
+    ring.opened = (Point){rect_right(rect), ring.center.y};
+    if (heartbeat)
+        opened = curve_between(diagram, &ring, heartbeat->u.HEARTBEAT.from, heartbeat->host);
+    if (opened.count > 0) draw_beam(diagram, card, opened.middle);
+    ring.opened = opened.middle;
+    diagram->background = diagram->colors.raised; /* text is readable on the beam too */
+    draw_sources(diagram, &ring, heartbeat);
+    draw_count(diagram, &ring);
+    for (uint32_t place = 0; place < ring.count; place++)
+        draw_node(diagram, &ring, place, heartbeat);
+    if (ring.others > 0) draw_others(diagram, &ring);
+    if (heartbeat && opened.count > 0) draw_opened(diagram, &ring, heartbeat, &opened);
+    diagram->background = diagram->colors.stage;
+}
