@@ -4,10 +4,35 @@
 --               "keys"     keys, written as rows `key`     "parts"    words of `parts`          "texts"    any strings
 --               "text"     one string                      "slot"     a slot number             "integer"  0 or more
 --               "node"     a node, as its host number      "boolean"  true or false             { "a", "b" }  one of these words
+--               "time"     a moment of the past
 --   parts     the words that `show` and `hide` accept
 --   actors    the least and the greatest number of actors, if there is a limit
 --   nodes     the least number of nodes among them
 --   watch     what the simulator records for the figure besides its keys: "slot" (the keys in it), "heartbeats" or "load"
+--   problem   a function of the options' values, which returns what is wrong with their combination
+local tables = require "base.tables"
+
+local MEASURES = { "throughput", "errors", "redirects", "latency" }
+
+---@param cells table<string, string[]>
+---@return string?
+local function chart_problem(cells)
+  local show, series = cells.show or {}, cells.series or {}
+  local measures = #tables.filter(show, function(name) return tables.index_of(MEASURES, name) end)
+  if measures == #show then
+    return (cells.labels or cells.series or cells.harm) and "labels, series and harm describe bars; list results of report in show" or nil
+  end
+  local rows = #show / math.max(#series, 1)
+  if measures > 0 then return "show mixes measures with results of report; use a figure for each" end
+  if cells.since then return "since applies to measures, not to results of report; remove it" end
+  if #series > 3 or rows > 8 then return "it has room for 8 rows of up to 3 series; show fewer results" end
+  if rows % 1 ~= 0 then return "show must list one result for each series, row by row" end
+  if cells.labels and #cells.labels ~= rows then return ("labels must have %d different entries, one for each row"):format(rows) end
+  for _, name in ipairs(cells.harm or {}) do
+    if not tables.index_of(show, name) and not tables.index_of(series, name) then return ("harm names %q, which is not in show or series"):format(name) end
+  end
+end
+
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
@@ -22,8 +47,8 @@ return {
     parts = {} },
 
   { "sequence", actors = { 2, 5 },
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = {} },
+    options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time" },
+    parts = { "lag", "stale", "writes" } },
 
   { "gossip", watch = "heartbeats",
     options = { show = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
@@ -37,7 +62,7 @@ return {
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
     parts = {} },
 
-  { "chart",
-    options = { keys = "keys", show = "texts", hide = "parts", title = "text" },
-    parts = {} },
+  { "chart", problem = chart_problem,
+    options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts" },
+    parts = { "events" } },
 }

@@ -1,6 +1,6 @@
 -- Lessons: beats, the figures that illustrate them, work backstage, and the statements of the end card.
 local core = require "core"
-local check, errors, tables = require "base.check", require "base.errors", require "base.tables"
+local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
 local figures, narration = require "figures", require "narration"
 local fail, shown = errors.fail, errors.shown
@@ -97,6 +97,11 @@ local PLURAL = { keys = true, texts = true, parts = true }
 function CELLS.parts(value, what, kind) return one_of(value, kind.parts, what) end
 function CELLS.slot(value, what) return check.integer(value, 0, 16383, what) end
 function CELLS.integer(value, what) return check.integer(value, 0, 1 << 40, what) end
+function CELLS.time(value, what)
+  local ns = duration.to_ns(value, what)
+  if ns > core.now() then fail("%s must be a time in the past, such as an earlier result of now(), not %s", what, shown(value)) end
+  return core.span_text(ns)
+end
 function CELLS.boolean(value, what)
   if type(value) ~= "boolean" then fail("%s must be true or false, not %s", what, shown(value)) end
   return tostring(value)
@@ -174,6 +179,8 @@ function lesson.figure(options)
   for _, word in ipairs(cells.show or {}) do
     if tables.index_of(cells.hide or {}, word) then fail("figure \"%s\": %s is in both show and hide; remove one", kind[1], shown(word)) end
   end
+  local problem = kind.problem and kind.problem(cells)
+  if problem then fail("figure \"%s\": %s", kind[1], problem) end
   narration.end_motion()
   core.note("figure", number, table.concat(rows, "\n"))
   watch(kind, nodes, cells)

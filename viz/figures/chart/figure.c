@@ -1,21 +1,110 @@
 /* figure.c -- see figure.h. */
 #include "viz/figures/chart/figure.h"
 
+#include "sim/trace/record.h"
+#include "viz/figures/chart/bars.h"
+#include "viz/figures/chart/chart.h"
+#include "viz/figures/diagram/numbers.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define EXACT_MAX 10000.0 /* larger results are rounded, as in a sentence */
+
+typedef struct Result {
+    Bar bar;
+    uint64_t seq; /* 0: it has not been reported */
+    bool is_duration;
+} Result;
+
+static Result parse_result(const TraceRecord *record)
+{
+    Result result = {.bar.text = figure_text(record->u.REPORT.value), .seq = record->seq};
+    char *text = result.bar.text.chars, *end;
+    double number = strtod(text, &end);
+    SimSpan span;
+    Error error;
+    if (end != text && *end == 0 && isfinite(number)) {
+        result.bar.value = fmax(number, 0);
+        if (number >= EXACT_MAX) snprintf(text, OBJECT_TEXT_SIZE, "%s", rounded_text(number).chars);
+        else if (number >= 1000)
+            snprintf(text, OBJECT_TEXT_SIZE, "%s", count_text((uint64_t)llround(number)).chars);
+        else snprintf(text, OBJECT_TEXT_SIZE, "%.3g", number);
+    } else if (text_parse_span(text, &span, &error)) {
+        result.bar.value = (double)span / (double)SIM_SEC;
+        result.is_duration = true;
+        snprintf(text, OBJECT_TEXT_SIZE, "%s", rounded_span_text(span).chars);
+    }
+    return result;
+}
+
+/* The last report of this name up to a record. */
+static Result result_of(const FigureInput *input, TraceText name, uint64_t until)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_REPORT, 0, until);
+    while (records_take_last(&records, &record)) {
+        TraceText other = record.u.REPORT.name;
+        if (other.size == name.size && name.size > 0 &&
+            memcmp(other.chars, name.chars, name.size) == 0)
+            return parse_result(&record);
+    }
+    return (Result){0};
+}
+
+static uint16_t shard_named(const Model *model, const char *name)
+{
+    for (uint32_t host = 0; host < model->state.hosts.count; host++) {
+        if (strcmp(model->state.hosts.items[host].name, name) == 0)
+            return model_shard_of(model, host);
+    }
+    return SHARD_NONE;
+}
+
+/* `show` lists the results row by row. */
+static void read_bars(Bars *bars, const FigureInput *input)
+{
+    TraceText text, name;
+    while (bars->series_count < BAR_SERIES_MAX &&
+           figure_option(input, "series", bars->series_count, &text))
+        bars->series[bars->series_count++] = figure_text(text);
+    uint32_t width = bars->series_count > 0 ? bars->series_count : 1;
+    for (uint32_t i = 0; i < BAR_ROWS_MAX * width && figure_option(input, "show", i, &name); i++) {
+        BarRow *row = &bars->rows[i / width];
+        if (i % width == 0) {
+            row->label =
+                figure_text(figure_option(input, "labels", i / width, &text) ? text : name);
+            row->shard = shard_named(input->model, row->label.chars);
+            bars->row_count++;
+        }
+        Result now = result_of(input, name, input->model->state.seq);
+        Result last = result_of(input, name, input->end.seq);
+        if (!now.seq && !last.seq) now.bar.text = figure_text(trace_text("not reported"));
+        now.bar.is_harm = figure_lists(input, "harm", figure_text(name).chars) ||
+                          figure_lists(input, "harm", bars->series[i % width].chars);
+        row->bars[i % width] = now.bar;
+        bars->most = fmax(bars->most, last.bar.value);
+        if (last.is_duration) bars->unit = "s";
+    }
+}
+
 void chart_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    HostId actors[8];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        Point at = {input->area.x + 75 + 150 * (float)i, input->area.y + 200};
-        diagram_focus(diagram, figure_in_focus(input, actors[i]));
-        if (figure_is_client(input, actors[i]))
-            diagram_client(diagram, figure_client_look(input->model, actors[i]),
-                           (Rect){at.x - 52, at.y - 35, 104, CLIENT_HEIGHT});
-        else diagram_node(diagram, figure_node_look(input->model, actors[i]), at, NODE_SIZE);
+    TraceText first;
+    if (!figure_option(input, "show", 0, &first) || chart_is_measure(first)) {
+        chart_draw_measures(diagram, input);
+        return;
     }
+    Bars bars = {0};
+    read_bars(&bars, input);
+    bars_draw(diagram, &bars, figure_title(diagram, input, NULL));
 }
 
 Cue chart_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
-    return figure_usual_cue(input, record);
+    bool is_shown = record->type == TRACE_REPORT &&
+                    figure_lists(input, "show", figure_text(record->u.REPORT.name).chars);
+    return is_shown ? CUE_MESSAGE : CUE_NONE;
 }

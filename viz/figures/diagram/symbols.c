@@ -13,12 +13,31 @@ Stroke stroke_round(Color color, float width)
     return (Stroke){.color = color, .width = width, .round_caps = true};
 }
 
+/* A partition that lies on its side: two rows of bricks, counted from the left. */
+static void draw_courses(Diagram *diagram, Rect rect)
+{
+    for (int row = 0; row < 2; row++) {
+        for (int half = -row; (float)half * BRICK < rect.w - 4; half += 2) {
+            float left = fmaxf((float)half * BRICK, 0);
+            float right = fminf((float)(half + 2) * BRICK, rect.w);
+            Rect brick = {rect.x + left, rect.y + (float)row * rect.h / 2, right - left,
+                          rect.h / 2};
+            draw_rect(&diagram->list, rect_inset(brick, MORTAR, MORTAR), 1.5f,
+                      diagram->colors.text3, STROKE_NONE);
+        }
+    }
+}
+
 DiagramObject *diagram_partition(Diagram *diagram, Rect rect)
 {
     static const float joints[2][4] = {{0, 0.5f, 1, 1}, {0, 0.25f, 0.75f, 1}};
     DiagramObject *object = diagram_object(diagram, OBJECT_PARTITION, HOST_NONE, "");
     object->entrance = ENTRANCE_RISE;
     object->bounds = rect;
+    if (rect.w > rect.h) {
+        draw_courses(diagram, rect);
+        return object;
+    }
     uint32_t rows = (uint32_t)fmaxf(roundf(rect.h / BRICK), 1);
     float height = rect.h / (float)rows;
     for (uint32_t row = 0; row < rows; row++) {

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#define TITLE_HEIGHT       64.0f
 #define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
 
 /* --- options --- */
@@ -76,6 +77,31 @@ HostId figure_node_option(const FigureInput *input, const char *name)
     figure_number(input, name, HOSTS_MAX, &host);
     bool is_node = host < input->model->hosts.count && !figure_is_client(input, (HostId)host);
     return is_node ? (HostId)host : HOST_NONE;
+}
+
+bool figure_since(const FigureInput *input, Moment *since)
+{
+    TraceText text;
+    SimTime time;
+    Error error;
+    if (!figure_option(input, "since", 0, &text) ||
+        !text_parse_span(figure_text(text).chars, &time, &error) || time > input->begin.time)
+        return false;
+    *since = (Moment){time > 0 ? trace_last_at(input->model->trace, time - 1) : 0, time};
+    return true;
+}
+
+Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallback)
+{
+    Rect area = input->area;
+    TraceText title = trace_text(fallback ? fallback : "");
+    if (!figure_option(input, "title", 0, &title) && !fallback) return area;
+    diagram_label(diagram, (Point){area.x, area.y + 28},
+                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .width = area.w * 0.8f}, "%.*s",
+                  (int)title.size, title.chars);
+    area.y += TITLE_HEIGHT;
+    area.h -= TITLE_HEIGHT;
+    return area;
 }
 
 /* --- actors --- */

@@ -49,6 +49,10 @@ bool figure_lists(const FigureInput *input, const char *name, const char *word);
 bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number);
 /* The host that an option of the type "node" names; HOST_NONE if there is none. */
 HostId figure_node_option(const FigureInput *input, const char *name);
+/* The moment just before the time of the option `since`; false without it. */
+bool figure_since(const FigureInput *input, Moment *since);
+/* Draws the option `title`, or else `fallback` unless it is NULL. Returns the area below it. */
+Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallback);
 
 /* Whether the figure draws this host. If it names no nodes it draws all, and if it names nothing,
  * all clients too. */

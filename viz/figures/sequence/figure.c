@@ -1,21 +1,138 @@
 /* figure.c -- see figure.h. */
 #include "viz/figures/sequence/figure.h"
 
-void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
+#include "sim/trace/record.h"
+#include "viz/figures/sequence/sequence.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define PITCH_MAX   230.0f
+#define CHANGES_MAX 8u /* of one lane; more are bulk traffic */
+
+/* The first of the figure's keys that the node has had; otherwise the first of all. */
+static TraceText key_of(const Sequence *self, HostId host)
 {
-    HostId actors[8];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        Point at = {input->area.x + 75 + 150 * (float)i, input->area.y + 200};
-        diagram_focus(diagram, figure_in_focus(input, actors[i]));
-        if (figure_is_client(input, actors[i]))
-            diagram_client(diagram, figure_client_look(input->model, actors[i]),
-                           (Rect){at.x - 52, at.y - 35, 104, CLIENT_HEIGHT});
-        else diagram_node(diagram, figure_node_look(input->model, actors[i]), at, NODE_SIZE);
+    TraceText key, first = {0};
+    for (uint32_t i = 0; figure_option(self->input, "key", i, &key); i++) {
+        if (watched_state(&self->input->index->watched, key, host, self->end.seq).seq) return key;
+        if (i == 0) first = key;
     }
+    return first;
 }
 
+static void place_tracks(Sequence *self, Rect area)
+{
+    const FigureInput *input = self->input;
+    HostId hosts[TRACKS_MAX];
+    float width = 112;
+    self->track_count = figure_actors(input, hosts, TRACKS_MAX);
+    float gaps = fmaxf((float)self->track_count - 1, 1), margin = gaps > 2 ? 36 : 50;
+    rect_take_top(&area, 40);
+    rect_take_bottom(&area, 30);
+    self->pitch = fminf((area.h - 2 * margin) / gaps, PITCH_MAX);
+    area = rect_inset(area, 0, (area.h - 2 * margin - gaps * self->pitch) / 2);
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        Track *track = &self->tracks[i];
+        *track = (Track){.host = hosts[i],
+                         .is_client = figure_is_client(input, hosts[i]),
+                         .y = area.y + margin - 4 + (float)i * self->pitch};
+        if (track->is_client) {
+            ClientLook look = figure_client_look(input->model, hosts[i]);
+            width = fmaxf(width, diagram_client_width(self->diagram, look) + 8);
+            continue;
+        }
+        NodeLook look = figure_node_look(input->model, hosts[i]);
+        width = fmaxf(width, diagram_node_width(self->diagram, look, NODE_SIZE));
+        track->key = key_of(self, hosts[i]);
+    }
+    rect_take_left(&area, width + 18);
+    self->plot = area;
+}
+
+/* A scene begins with its first beat, unless the script has named a time. */
+static Moment start_of(Sequence *self)
+{
+    const FigureInput *input = self->input;
+    Moment start = input->begin;
+    self->hides_backstage = !figure_since(input, &start);
+    for (uint32_t i = input->beats ? input->beats->count : 0; self->hides_backstage && i-- > 0;) {
+        Moment begin = input->beats->items[i].begin;
+        if (begin.seq >= input->scene.seq && begin.seq < start.seq) start = begin;
+    }
+    return start;
+}
+
+static bool fits(Sequence *self, Moment start, Detail detail)
+{
+    self->start = start;
+    self->detail = detail;
+    sequence_read_events(self);
+    bool is_few = self->call_count <= CALLS_MAX;
+    for (uint32_t i = 0; i < self->track_count; i++)
+        is_few = is_few && self->tracks[i].values.count <= 1 + CHANGES_MAX;
+    return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
+}
+
+/* Earlier beats give way before the labels do. */
+static void choose_detail(Sequence *self)
+{
+    Moment scene = start_of(self), beat = self->input->begin;
+    bool has_earlier = self->hides_backstage && scene.seq < beat.seq;
+    for (uint32_t i = 0; has_earlier && i < self->input->beats->count; i++) {
+        const Beat *other = &self->input->beats->items[i];
+        if (other->begin.seq == self->input->messages) beat = other->begin;
+    }
+    self->start = scene;
+    bool has_messages = false;
+    for (uint32_t i = 0; i < self->track_count; i++)
+        has_messages = has_messages || self->tracks[i].is_client || self->tracks[i].key.size > 0;
+    if (has_messages && !figure_lists(self->input, "show", "writes") &&
+        !sequence_has_workload(self)) {
+        for (Detail detail = DETAIL_FULL; detail < DETAIL_BULK; detail++) {
+            if (fits(self, scene, detail)) return;
+            if (has_earlier && fits(self, beat, detail) && self->call_count > 0) return;
+        }
+    }
+    fits(self, scene, DETAIL_BULK);
+}
+
+static void release(Sequence *self)
+{
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        array_deinit(NULL, &self->tracks[i].values);
+        array_deinit(NULL, &self->tracks[i].roles);
+    }
+    array_deinit(NULL, &self->copies);
+    array_deinit(NULL, &self->links);
+    array_deinit(NULL, &self->anchors);
+}
+
+void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
+{
+    const Model *model = input->model;
+    Sequence self = {.diagram = diagram,
+                     .input = input,
+                     .end = input->end,
+                     .now = {model->time, 2 * model->state.seq + 1}};
+    if (self.end.seq < model->state.seq) self.end = (Moment){model->state.seq, model->time};
+    place_tracks(&self, figure_title(diagram, input, NULL));
+    sequence_read_roles(&self);
+    choose_detail(&self);
+
+    if (figure_lists(input, "show", "writes")) sequence_draw_handover(&self);
+    else if (self.detail != DETAIL_BULK && !figure_lists(input, "hide", "lag"))
+        sequence_draw_lag(&self);
+    sequence_draw_axis(&self);
+    if (self.detail == DETAIL_BULK) sequence_draw_bulk(&self);
+    sequence_draw_lanes(&self);
+    if (self.detail != DETAIL_BULK) sequence_draw_messages(&self);
+    release(&self);
+}
+
+/* The operator has no lane. */
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
+    if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED) return CUE_NONE;
     return figure_usual_cue(input, record);
 }

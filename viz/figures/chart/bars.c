@@ -1,0 +1,111 @@
+/* bars.c -- see bars.h. */
+#include "viz/figures/chart/bars.h"
+
+#include "viz/figures/chart/chart.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define BAR_HEIGHT_MAX 60.0f
+#define BAR_GAP        6.0f
+#define AXIS_HEIGHT    36.0f
+#define TEXT_GAP       14.0f
+
+typedef struct BarLayout {
+    Axis axis;
+    uint32_t series_count;
+    float row_height, bar_height;
+    TextStyle label, value, series;
+} BarLayout;
+
+static float room_beside(const Diagram *diagram, const Bars *bars, const BarLayout *layout,
+                         uint32_t row, uint32_t series)
+{
+    float width =
+        diagram_text_width(diagram, layout->value, bars->rows[row].bars[series].text.chars);
+    if (bars->series_count > 0)
+        width += 10 + diagram_text_width(diagram, layout->series, bars->series[series].chars);
+    return width + TEXT_GAP + 4;
+}
+
+static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
+{
+    BarLayout layout = {.series_count = bars->series_count > 0 ? bars->series_count : 1};
+    float count = (float)layout.series_count, labels = 0;
+    rect_take_bottom(&area, AXIS_HEIGHT);
+    layout.row_height = area.h / (float)bars->row_count;
+    layout.bar_height = fminf(BAR_HEIGHT_MAX, layout.row_height * 0.78f / count - BAR_GAP / 2);
+    float size = layout.bar_height >= 44 ? 32 : layout.bar_height >= 30 ? 24 : TEXT_SIZE_SMALL;
+    layout.value = (TextStyle){.size = size, .weight = WEIGHT_BOLD, .width = area.w / 5};
+    layout.series = (TextStyle){.size = fminf(size, 24), .width = area.w / 4};
+    layout.label =
+        (TextStyle){.size = fminf(size, 26), .weight = WEIGHT_SEMIBOLD, .width = area.w / 3};
+    double most = bars->most;
+    for (uint32_t row = 0; row < bars->row_count; row++) {
+        labels =
+            fmaxf(labels, diagram_text_width(diagram, layout.label, bars->rows[row].label.chars));
+        for (uint32_t i = 0; i < layout.series_count; i++)
+            most = fmax(most, bars->rows[row].bars[i].value);
+    }
+    rect_take_left(&area, labels + 24);
+
+    /* The axis is so long that each text has room beside its bar. */
+    double to = most > 0 ? most * 1.2 : 1;
+    for (uint32_t row = 0; row < bars->row_count; row++) {
+        for (uint32_t i = 0; i < layout.series_count; i++) {
+            float rest = fmaxf(area.w - room_beside(diagram, bars, &layout, row, i), 1);
+            to = fmax(to, bars->rows[row].bars[i].value * (double)(area.w / rest));
+        }
+    }
+    layout.axis = (Axis){.to = to, .step = axis_step(to * (double)(130 / area.w)), .area = area};
+    return layout;
+}
+
+static void draw_bar(Diagram *diagram, const Bars *bars, const BarLayout *layout, const BarRow *row,
+                     uint32_t series, float y)
+{
+    const Theme *colors = &diagram->colors;
+    const Bar *bar = &row->bars[series];
+    float left = layout->axis.area.x + 1, right = axis_position(&layout->axis, bar->value);
+    Rect rect = {left, y, bar->value > 0 ? fmaxf(right - left, 3) : 0, layout->bar_height};
+    TextStyle value = layout->value, name = layout->series;
+    Point at = {rect_right(rect) + TEXT_GAP, y + rect.h / 2};
+    DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, row->label.chars);
+    snprintf(object->value, sizeof(object->value), "%s", bar->text.chars);
+    object->state = bar->is_harm;
+    value.color = bar->is_harm ? colors->danger_text : colors->text;
+    name.color = bar->is_harm ? colors->danger_text : colors->text2;
+    float width = diagram_text_width(diagram, value, bar->text.chars);
+    float room = room_beside(diagram, bars, layout, (uint32_t)(row - bars->rows), series);
+    draw_rect(&diagram->list, (Rect){rect_right(rect) + 2, y, room - 4, rect.h}, 0,
+              diagram->background, STROKE_NONE); /* hides the grid behind the text */
+    Color plain = series == 0 || row->bars[0].is_harm ? colors->text2 : colors->text3;
+    if (series == 2) plain = colors->text;
+    if (bar->is_harm) chart_draw_harm(diagram, rect);
+    else
+        draw_rect(&diagram->list, rect, 0,
+                  row->shard != SHARD_NONE ? diagram_fill(diagram, row->shard) : plain,
+                  STROKE_NONE);
+    diagram_text(diagram, at, value, bar->text.chars);
+    if (bars->series_count > 0 && bar->text.chars[0])
+        diagram_text(diagram, (Point){at.x + width + 10, at.y + (value.size - name.size) / 3}, name,
+                     bars->series[series].chars);
+}
+
+void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
+{
+    if (bars->row_count == 0) return;
+    BarLayout layout = layout_of(diagram, bars, area);
+    layout.axis.unit = bars->unit;
+    chart_draw_axis(diagram, &layout.axis);
+    for (uint32_t i = 0; i < bars->row_count; i++) {
+        const BarRow *row = &bars->rows[i];
+        float middle = area.y + ((float)i + 0.5f) * layout.row_height;
+        float pitch = layout.bar_height + BAR_GAP;
+        float top = middle - ((float)layout.series_count * pitch - BAR_GAP) / 2;
+        diagram_label(diagram, (Point){area.x, middle}, layout.label, "%s", row->label.chars);
+        for (uint32_t series = 0; series < layout.series_count; series++)
+            draw_bar(diagram, bars, &layout, row, series, top + (float)series * pitch);
+    }
+}

@@ -1,0 +1,321 @@
+/* measures.c -- throughput, errors, redirects and latency over time; see chart.h.
+ *
+ * All numbers come from sim/analysis/metrics. A column appears when its time is over. */
+#include "viz/figures/chart/chart.h"
+
+#include "sim/analysis/metrics/metrics.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define COLUMNS_MAX  48u
+#define GROUPS_MAX   (SHARD_HUES + 1) /* the last is "others" */
+#define EVENTS_MAX   12u
+#define WINDOW_MAX   (120 * SIM_SEC) /* unless the script names the start */
+#define PANEL_HEIGHT 112.0f
+#define GLYPH_SIZE   44.0f
+
+typedef enum Measure { THROUGHPUT, ERRORS, REDIRECTS, LATENCY, MEASURE_COUNT } Measure;
+
+static const struct {
+    const char *name, *heading, *unit;
+} measures[MEASURE_COUNT] = {{"throughput", "Requests a second", NULL},
+                             {"errors", "Errors a second", NULL},
+                             {"redirects", "Redirects a second", NULL},
+                             {"latency", "Median latency", "ms"}};
+
+typedef struct Column {
+    double groups[GROUPS_MAX];    /* successful requests a second */
+    double values[MEASURE_COUNT]; /* a second; the latency in ms */
+} Column;
+
+typedef struct Chart {
+    Diagram *diagram;
+    const FigureInput *input;
+    bool shows[MEASURE_COUNT];
+    SimTime from;
+    SimSpan span; /* of a column */
+    Axis time;    /* in seconds since `from` */
+    Column columns[COLUMNS_MAX];
+    uint32_t count, past; /* columns until the end of the beat, and until now */
+    uint64_t errors, redirects;
+    uint16_t shards[GROUPS_MAX];
+    uint32_t group_count;
+} Chart;
+
+bool chart_is_measure(TraceText name)
+{
+    for (uint32_t i = 0; i < MEASURE_COUNT; i++) {
+        if (strcmp(figure_text(name).chars, measures[i].name) == 0) return true;
+    }
+    return false;
+}
+
+/* --- numbers --- */
+
+static void choose_window(Chart *self)
+{
+    const FigureInput *input = self->input;
+    const Metrics *metrics = input->index->measure;
+    SimTime to = input->end.time > input->model->time ? input->end.time : input->model->time, last;
+    SimSpan tick = metrics_tick(metrics);
+    Moment since;
+    if (figure_since(input, &since)) self->from = since.time;
+    else if (!metrics_active(metrics, &self->from, &last) || self->from > to)
+        self->from = input->scene.time;
+    else if (to - self->from > WINDOW_MAX) self->from = (to - WINDOW_MAX) / SIM_SEC * SIM_SEC;
+    self->from = (self->from + tick - 1) / tick * tick;
+    SimSpan whole = clock_since(to, self->from);
+    for (self->span = tick; whole / self->span > COLUMNS_MAX;) self->span *= 2;
+    self->count = (uint32_t)(whole / self->span);
+    self->past = (uint32_t)(clock_since(input->model->time, self->from) / self->span);
+    self->time.to = (double)(whole > 4 * tick ? whole : SIM_SEC) / (double)SIM_SEC;
+}
+
+static void choose_groups(Chart *self)
+{
+    Color fill, ink;
+    for (uint32_t shard = 0; shard < self->input->model->shards.count; shard++) {
+        if (self->group_count < SHARD_HUES &&
+            shard_hue(&self->diagram->palette, (uint16_t)shard, &fill, &ink))
+            self->shards[self->group_count++] = (uint16_t)shard;
+    }
+    self->shards[self->group_count++] = SHARD_NONE;
+}
+
+static uint32_t group_of(const Chart *self, uint32_t host)
+{
+    uint32_t group = 0;
+    uint16_t shard = model_shard_of(self->input->model, host);
+    while (group + 1 < self->group_count && self->shards[group] != shard) group++;
+    return group;
+}
+
+static void read_columns(Chart *self)
+{
+    const Metrics *metrics = self->input->index->measure;
+    double seconds = (double)self->span / (double)SIM_SEC;
+    MetricsRows rows = {0};
+    for (uint32_t i = 0; i < self->count; i++) {
+        Column *column = &self->columns[i];
+        SimTime from = self->from + i * self->span;
+        metrics_table(metrics, METRIC_NODE, from, from + self->span, &rows);
+        for (uint32_t k = 0; k < rows.count; k++) {
+            if (!figure_has_actor(self->input, (HostId)rows.items[k].number)) continue;
+            double rate = (double)rows.items[k].operations / seconds;
+            column->groups[group_of(self, rows.items[k].number)] += rate;
+            column->values[THROUGHPUT] += rate;
+        }
+        MetricsRow all = metrics_row(metrics, METRIC_ALL, 0, from, from + self->span);
+        column->values[ERRORS] = self->shows[ERRORS] ? (double)all.failed / seconds : 0;
+        column->values[REDIRECTS] = (double)(all.moved + all.asked) / seconds;
+        column->values[LATENCY] = (double)all.p50 / (double)SIM_MS;
+    }
+    array_deinit(NULL, &rows);
+    SimTime now = self->input->model->time;
+    if (now <= self->from) return;
+    MetricsRow total = metrics_row(metrics, METRIC_ALL, 0, self->from, now);
+    self->errors = total.failed;
+    self->redirects = total.moved + total.asked;
+}
+
+/* --- drawing --- */
+
+static float x_of(const Chart *self, SimTime time)
+{
+    return axis_position(&self->time, (double)clock_since(time, self->from) / (double)SIM_SEC);
+}
+
+static Rect column_rect(const Chart *self, const Axis *axis, uint32_t index, double low,
+                        double high)
+{
+    float left = x_of(self, self->from + index * self->span), top = axis_position(axis, high);
+    float right = x_of(self, self->from + (index + 1) * self->span);
+    return (Rect){left + 1.5f, top, right - left - 3,
+                  fmaxf(axis_position(axis, low) - top - 1.5f, 2)};
+}
+
+static Axis value_axis(const Chart *self, Measure measure, Rect area)
+{
+    double most = 0;
+    for (uint32_t i = 0; i < self->count; i++) {
+        const double *values = self->columns[i].values;
+        most = fmax(most, values[measure] + (measure == THROUGHPUT ? values[ERRORS] : 0));
+    }
+    if (measure != LATENCY || most <= 0) most = fmax(most, 1);
+    double step = axis_step(most / fmax(floor((double)area.h / 56), 1));
+    return (Axis){.to = fmax(most * 1.05, step),
+                  .step = step,
+                  .area = area,
+                  .is_vertical = true,
+                  .unit = measures[measure].unit};
+}
+
+/* The owner of each shard stands beside the last column, in the order of the stack. */
+static void draw_owners(const Chart *self, const Axis *axis)
+{
+    const Model *model = self->input->model;
+    uint32_t shown[GROUPS_MAX], count = 0;
+    for (uint32_t group = self->group_count; group-- > 0;) {
+        bool has_requests = false;
+        for (uint32_t i = 0; i < self->past; i++)
+            has_requests = has_requests || self->columns[i].groups[group] > 0;
+        if (has_requests) shown[count++] = group;
+    }
+    float pitch = fminf(GLYPH_SIZE + 8, axis->area.h / fmaxf((float)count, 1));
+    for (uint32_t i = 0; i < count; i++) {
+        uint16_t shard = self->shards[shown[i]];
+        Point at = {rect_right(axis->area) + 46,
+                    rect_bottom(axis->area) - ((float)i + 0.5f) * pitch};
+        HostId owner = shard == SHARD_NONE ? HOST_NONE : model->shards.items[shard].owner;
+        if (shard == SHARD_NONE)
+            diagram_label(self->diagram, at,
+                          (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "others");
+        if (owner == HOST_NONE) continue;
+        NodeLook look = figure_node_look(model, owner);
+        at.x += (diagram_node_width(self->diagram, look, GLYPH_SIZE) - GLYPH_SIZE) / 2;
+        diagram_node(self->diagram, look, at, pitch - 6);
+    }
+}
+
+static void draw_stack(const Chart *self, const Axis *axis, uint32_t index)
+{
+    Diagram *diagram = self->diagram;
+    const Column *column = &self->columns[index];
+    double low = 0;
+    for (uint32_t group = self->group_count; group-- > 0;) {
+        if (column->groups[group] <= 0) continue;
+        draw_rect(&diagram->list, column_rect(self, axis, index, low, low + column->groups[group]),
+                  0, diagram_fill(diagram, self->shards[group]), STROKE_NONE);
+        low += column->groups[group];
+    }
+    if (column->values[ERRORS] > 0)
+        chart_draw_harm(diagram, column_rect(self, axis, index, low, low + column->values[ERRORS]));
+}
+
+static void draw_panel(const Chart *self, Measure measure, Rect area)
+{
+    Diagram *diagram = self->diagram;
+    Axis axis = value_axis(self, measure, area);
+    chart_draw_axis(diagram, &axis);
+    for (uint32_t i = 0; i < self->past; i++) {
+        double value = self->columns[i].values[measure];
+        DiagramObject *object =
+            diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, measures[measure].name);
+        snprintf(object->value, sizeof(object->value), "%.0f", value);
+        Rect rect = column_rect(self, &axis, i, 0, value);
+        if (measure == THROUGHPUT) draw_stack(self, &axis, i);
+        else if (value > 0 && measure == ERRORS) chart_draw_harm(diagram, rect);
+        else if (value > 0) draw_rect(&diagram->list, rect, 0, diagram->colors.text2, STROKE_NONE);
+    }
+    if (measure == THROUGHPUT) draw_owners(self, &axis);
+}
+
+static void draw_total(const Chart *self, Measure measure, Point at)
+{
+    Diagram *diagram = self->diagram;
+    uint64_t total = measure == ERRORS ? self->errors : self->redirects;
+    bool is_harm = measure == ERRORS && total > 0;
+    TextStyle style = {.size = 24,
+                       .weight = WEIGHT_BOLD,
+                       .align = ALIGN_RIGHT,
+                       .color = is_harm ? diagram->colors.danger_text : diagram->colors.text};
+    char text[64];
+    snprintf(text, sizeof(text), "%s %s%s", total > 0 ? count_text(total).chars : "no",
+             measure == ERRORS ? "error" : "redirect", total == 1 ? "" : "s");
+    diagram_label(diagram, at, style, "%s", text);
+    float x = at.x - diagram_text_width(diagram, style, text) - 24;
+    if (is_harm) chart_draw_harm(diagram, (Rect){x - 14, at.y - 12, 26, 24});
+    else if (measure == ERRORS) symbol_success(diagram, (Point){x, at.y}, 12);
+}
+
+/* A dashed line for each fault and failover, and a bracket for each operation. */
+static void draw_events(const Chart *self, Rect area)
+{
+    Diagram *diagram = self->diagram;
+    SimTime now = self->input->model->time;
+    uint32_t count, drawn = 0;
+    const Annotation *events = metrics_annotations(self->input->index->measure, &count);
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD, .width = 300};
+    Stroke stroke = stroke_dashed(diagram->colors.text, 2, 5, 5);
+    float free_from = area.x, y = area.y - 22;
+    for (uint32_t i = 0; i < count && drawn < EVENTS_MAX && events[i].from <= now; i++) {
+        const Annotation *event = &events[i];
+        bool lasts = event->kind == ANNOTATION_OPERATION;
+        if ((lasts ? event->to : event->from) < clock_since(self->from, self->span)) continue;
+        float x = x_of(self, event->from), width = diagram_text_width(diagram, style, event->text);
+        float end = lasts ? x_of(self, event->to < now ? event->to : now) : x;
+        drawn++;
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, event->text);
+        if (lasts) {
+            Point bracket[] = {{x, y + 24}, {x, y + 16}, {end, y + 16}, {end, y + 24}};
+            draw_polyline(&diagram->list, bracket, 4, stroke_solid(diagram->colors.text2, 2));
+        } else {
+            draw_line(&diagram->list, (Point){x, y + (x < free_from ? 14.0f : -10.0f)},
+                      (Point){x, rect_bottom(area)}, stroke);
+        }
+        float left = lasts ? fmaxf((x + end - width) / 2, x) : x - 10 - width;
+        if (left < free_from) left = x + 10;
+        if (left < free_from || left + width > rect_right(self->input->area)) continue;
+        diagram_text(diagram, (Point){left, y - (lasts ? 4.0f : 0.0f)}, style, event->text);
+        free_from = fmaxf(left + width, x) + 12;
+    }
+}
+
+/* Errors stand on top of the throughput; every other measure has a panel of its own. */
+static bool has_panel(const Chart *self, Measure measure)
+{
+    return self->shows[measure] && (measure != ERRORS || !self->shows[THROUGHPUT]);
+}
+
+static void draw_panels(Chart *self)
+{
+    Diagram *diagram = self->diagram;
+    const FigureInput *input = self->input;
+    Measure first = THROUGHPUT;
+    while (!has_panel(self, first)) first++;
+    Rect area = figure_title(diagram, input, measures[first].heading);
+    float right = rect_right(area);
+    if (first == REDIRECTS || self->shows[ERRORS])
+        draw_total(self, first == REDIRECTS ? first : ERRORS, (Point){right, input->area.y + 28});
+    rect_take_top(&area, 34);
+    rect_take_bottom(&area, 36);
+    rect_take_left(&area,
+                   value_axis(self, first, area).to < 5000 && !self->shows[LATENCY] ? 70 : 110);
+    rect_take_right(&area, 80);
+    self->time.area = (Rect){area.x, rect_bottom(area), area.w, 0};
+    self->time.unit = "s";
+    self->time.step = (double)axis_time_step((SimSpan)(self->time.to * 1e9 / 10)) / 1e9;
+    chart_draw_axis(diagram, &self->time);
+    float height = fminf(PANEL_HEIGHT, area.h * 0.33f);
+    for (Measure measure = LATENCY; measure > first; measure--) {
+        if (!has_panel(self, measure)) continue;
+        Rect panel = rect_take_bottom(&area, height);
+        float y = rect_take_top(&panel, 60).y + 34;
+        diagram_label(diagram, (Point){input->area.x, y},
+                      (TextStyle){.size = 24, .weight = WEIGHT_BOLD}, "%s",
+                      measures[measure].heading);
+        if (measure == REDIRECTS) draw_total(self, measure, (Point){right, y});
+        draw_panel(self, measure, panel);
+    }
+    draw_panel(self, first, area);
+    if (!figure_lists(input, "hide", "events")) draw_events(self, area);
+}
+
+void chart_draw_measures(Diagram *diagram, const FigureInput *input)
+{
+    Chart self = {.diagram = diagram, .input = input};
+    bool shows_any = false;
+    if (!input->index->measure) return;
+    for (uint32_t i = 0; i < MEASURE_COUNT; i++) {
+        self.shows[i] = figure_lists(input, "show", measures[i].name);
+        shows_any = shows_any || self.shows[i];
+    }
+    if (!shows_any) self.shows[THROUGHPUT] = self.shows[ERRORS] = true;
+    choose_window(&self);
+    choose_groups(&self);
+    read_columns(&self);
+    draw_panels(&self);
+}

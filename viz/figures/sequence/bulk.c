@@ -1,0 +1,247 @@
+/* bulk.c -- many requests and copies, and the periods in which nodes acknowledge writes; see
+ * sequence.h. Each lane shows one message for every DOT_PITCH px. */
+#include "viz/figures/sequence/sequence.h"
+
+#include "viz/figures/diagram/numbers.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define DOT_PITCH   28.0f
+#define DOT_RADIUS  10.0f
+#define SLANT       10.0f
+#define COLUMNS_MAX 64u
+#define PAUSE_MIN   SIM_SEC /* that ends a period of writes */
+
+static uint32_t column_of(const Sequence *self, Instant instant)
+{
+    float column = (sequence_x(self, instant) - self->anchors.items[0].x) / DOT_PITCH;
+    return (uint32_t)fminf(fmaxf(column, 0), COLUMNS_MAX - 1);
+}
+
+static float column_x(const Sequence *self, uint32_t column)
+{
+    return self->anchors.items[0].x + ((float)column + 0.3f) * DOT_PITCH;
+}
+
+/* A thin line between two lanes. At a cut it ends in a cross, or goes on to its late arrival. */
+static void draw_thread(const Sequence *self, Transfer flight, float x, Color color)
+{
+    Diagram *diagram = self->diagram;
+    const Fault *cut = sequence_cut(self, flight.from, flight.to, flight.sent);
+    float side = flight.to > flight.from ? 1 : -1;
+    Point from = {x, sequence_port(self, flight.from, flight.to, flight.sent).y};
+    Point to = sequence_port(self, flight.to, flight.from, flight.arrived);
+    bool has_arrived = sequence_has_passed(self, flight.arrived);
+    if (self->tracks[flight.from].is_client) from.y += side * DOT_RADIUS;
+    to.x += x - sequence_x(self, flight.sent) + SLANT;
+    ArrowStyle style = {.color = color, .width = 2};
+    if (!cut) {
+        if (has_arrived) arrow_draw(&diagram->list, (Point[]){from, to}, 2, style, 1);
+        return;
+    }
+    Point stop = {x + SLANT / 2, sequence_stop_y(self, cut, flight.from, flight.to)};
+    if (has_arrived) {
+        to.x = sequence_x(self, flight.arrived);
+        draw_line(&diagram->list, (Point){stop.x, stop.y + side * WALL_HEIGHT}, to,
+                  stroke_solid(color, 2));
+    } else {
+        stop.y -= side * 8;
+    }
+    draw_line(&diagram->list, from, stop, stroke_solid(color, 2));
+    if (!has_arrived) symbol_error(diagram, stop, 7);
+}
+
+/* --- requests --- */
+
+typedef struct Dot {
+    bool is_set, has_ended;
+    ClientEnd end;
+    HostId node;
+    Instant sent;
+} Dot;
+
+static bool is_of_workload(const Sequence *self, const ClientEvent *event)
+{
+    return event->operation.is_workload && sequence_track(self, event->client) != TRACK_NONE &&
+           sequence_shows(self, event->seq);
+}
+
+bool sequence_has_workload(const Sequence *self)
+{
+    const RunIndex *index = self->input->index;
+    uint32_t end = array_until(&index->clients, self->end.seq);
+    for (uint32_t i = array_until(&index->clients, self->start.seq); i < end; i++) {
+        if (is_of_workload(self, &index->clients.items[i])) return true;
+    }
+    return false;
+}
+
+static void find_commands(const Sequence *self, HostId client, Dot *dots)
+{
+    const IndexEntries *calls = &self->input->index->calls;
+    uint32_t end = array_until(calls, self->now.order / 2);
+    for (uint32_t i = array_until(calls, self->start.seq); i < end; i++) {
+        const IndexEntry *sent = &calls->items[i];
+        if (sent->host != client || sent->is_end || !sequence_shows(self, sent->seq)) continue;
+        Instant at = instant_of(sent->seq, sent->time);
+        Dot *dot = &dots[column_of(self, at)];
+        if (dot->is_set) continue;
+        *dot = (Dot){.is_set = true, .node = sent->to, .sent = at};
+        for (uint32_t k = i + 1; k < end && !dot->has_ended; k++) {
+            const IndexEntry *ended = &calls->items[k];
+            if (!ended->is_end || ended->call != sent->call) continue;
+            /* A success after retries does not belong to the time of the first attempt. */
+            uint32_t column = column_of(self, instant_of(ended->seq, ended->time));
+            if (ended->end == CLIENT_OK && column > column_of(self, at) + 1) break;
+            dot->has_ended = true;
+            dot->end = ended->end;
+            if (ended->to != HOST_NONE) dot->node = ended->to;
+        }
+    }
+}
+
+/* An operation of a workload is recorded when it ends. A failure takes the place of a success. */
+static void find_operations(const Sequence *self, HostId client, Dot *dots)
+{
+    const RunIndex *index = self->input->index;
+    uint32_t first = array_until(&index->clients, self->start.seq);
+    uint32_t end = array_until(&index->clients, self->now.order / 2);
+    for (uint32_t i = first; i < end; i += 1 + (end - first) / 4000) {
+        const ClientEvent *event = &index->clients.items[i];
+        if (event->client != client || !is_of_workload(self, event)) continue;
+        Instant at = instant_of(event->seq, event->time);
+        Dot *dot = &dots[column_of(self, at)];
+        if (!dot->is_set || (dot->end == CLIENT_OK && event->operation.end != CLIENT_OK))
+            *dot = (Dot){true, true, event->operation.end, event->operation.to, at};
+    }
+}
+
+/* A request without a reply names no node: it went to one behind a cut, if there is one. */
+static uint32_t target_of(const Sequence *self, uint32_t client, const Dot *dot)
+{
+    for (uint32_t i = 0; dot->node == HOST_NONE && i < self->track_count; i++) {
+        if (!self->tracks[i].is_client && sequence_cut(self, client, i, dot->sent)) return i;
+    }
+    return sequence_track(self, dot->node);
+}
+
+static void draw_requests(const Sequence *self, uint32_t client)
+{
+    Diagram *diagram = self->diagram;
+    const Track *track = &self->tracks[client];
+    Dot dots[COLUMNS_MAX] = {0};
+    find_commands(self, track->host, dots);
+    find_operations(self, track->host, dots);
+    for (uint32_t i = 0; i < COLUMNS_MAX; i++) {
+        const Dot *dot = &dots[i];
+        if (!dot->is_set) continue;
+        Point center = {column_x(self, i), track->y};
+        uint32_t node = target_of(self, client, dot);
+        diagram_object(diagram, OBJECT_SHAPE, track->host, "request")->state = dot->end;
+        if (node != TRACK_NONE && !figure_lists(self->input, "show", "writes")) {
+            bool is_cut = sequence_cut(self, client, node, dot->sent);
+            Transfer flight = {client, node, dot->sent, is_cut ? INSTANT_NEVER : dot->sent, {0}};
+            draw_thread(self, flight, center.x, diagram->colors.text3);
+        }
+        if (!dot->has_ended || dot->end == CLIENT_REDIRECT)
+            draw_disc(&diagram->list, center, DOT_RADIUS - 1, diagram->background,
+                      stroke_solid(diagram->colors.text, 2.5f));
+        else if (dot->end == CLIENT_OK) symbol_success(diagram, center, DOT_RADIUS);
+        else symbol_error(diagram, center, DOT_RADIUS);
+    }
+}
+
+void sequence_draw_bulk(const Sequence *self)
+{
+    uint64_t drawn[TRACKS_MAX] = {0}; /* columns, by receiver */
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        if (self->tracks[i].is_client) draw_requests(self, i);
+    }
+    if (figure_lists(self->input, "show", "writes")) return;
+    for (uint32_t i = 0; i < self->copies.count; i++) {
+        const Transfer *copy = &self->copies.items[i];
+        uint32_t column = column_of(self, copy->sent);
+        if (!sequence_has_passed(self, copy->sent) || bitset_has(&drawn[copy->to], column))
+            continue;
+        bitset_add(&drawn[copy->to], column);
+        uint16_t shard = model_shard_of(self->input->model, self->tracks[copy->from].host);
+        diagram_object(self->diagram, OBJECT_SHAPE, self->tracks[copy->to].host, "copy")->state =
+            sequence_has_passed(self, copy->arrived);
+        draw_thread(self, *copy, column_x(self, column) + SLANT,
+                    diagram_stroke(self->diagram, shard));
+    }
+}
+
+/* --- periods of writes --- */
+
+typedef struct Period {
+    Instant first, last;
+} Period;
+
+/* The next period of a track from value *next on; false if there is none. */
+static bool take_period(const Sequence *self, const Track *track, uint32_t *next, Period *period)
+{
+    bool has_begun = false;
+    for (; *next < track->values.count; ++*next) {
+        const ValueChange *value = &track->values.items[*next];
+        if (value->change != KEY_STORED || !sequence_has_passed(self, value->at)) continue;
+        if (has_begun && value->at.time - period->last.time > PAUSE_MIN) break;
+        if (!has_begun) period->first = value->at;
+        period->last = value->at;
+        has_begun = true;
+    }
+    return has_begun;
+}
+
+void sequence_draw_writes(const Sequence *self, const Track *track)
+{
+    Diagram *diagram = self->diagram;
+    uint16_t shard = model_shard_of(self->input->model, track->host);
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD,
+                       .align = ALIGN_CENTER,
+                       .color = diagram_ink(diagram, shard),
+                       .on = diagram_fill(diagram, shard)};
+    Period period;
+    for (uint32_t next = 0; take_period(self, track, &next, &period);) {
+        float left = sequence_x(self, period.first), right = sequence_x(self, period.last);
+        Rect rect = {left, track->y - BAND_HEIGHT / 2, fmaxf(right - left, 4), BAND_HEIGHT};
+        const char *text = "acknowledges writes";
+        diagram_object(diagram, OBJECT_SHAPE, track->host, "writes");
+        draw_rect(&diagram->list, rect, 2, style.on, STROKE_NONE);
+        if (diagram_text_width(diagram, style, text) + 16 > rect.w) text = "writes";
+        if (diagram_text_width(diagram, style, text) + 16 <= rect.w)
+            diagram_text(diagram, rect_center(rect), style, text);
+    }
+}
+
+/* The gap or the overlap between the first two nodes that have acknowledged writes. */
+void sequence_draw_handover(const Sequence *self)
+{
+    Period old = {INSTANT_NEVER, INSTANT_NEVER}, new = old, period;
+    const Track *first = NULL;
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        uint32_t next = 0;
+        if (!take_period(self, &self->tracks[i], &next, &period)) continue;
+        if (instant_is_before(period.first, old.first)) {
+            new = old;
+            old = period;
+            first = &self->tracks[i];
+        } else if (instant_is_before(period.first, new.first)) {
+            new = period;
+        }
+    }
+    if (!first || new.first.time == SIM_TIME_NEVER) return;
+    for (uint32_t next = 0;
+         take_period(self, first, &next, &period) && instant_is_before(period.first, new.last);)
+        old = period;
+    bool overlap = instant_is_before(new.first, old.last);
+    Instant from = overlap ? new.first : old.last;
+    Instant to = !overlap ? new.first : instant_is_before(old.last, new.last) ? old.last : new.last;
+    char label[80];
+    snprintf(label, sizeof(label), "%s: %s writes", rounded_span_text(to.time - from.time).chars,
+             overlap ? "both acknowledge" : "neither acknowledges");
+    sequence_draw_period(self, sequence_x(self, from), sequence_x(self, to),
+                         overlap ? FLAG_HARM : FLAG_NOTICE, label);
+}

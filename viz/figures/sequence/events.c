@@ -1,0 +1,326 @@
+/* events.c -- what happens to the actors of a sequence; see sequence.h. */
+#include "viz/figures/sequence/sequence.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/request.h"
+
+#include <string.h>
+
+#define CHANGES_MAX      4000u
+#define FLIGHT_MAX       SIM_MS /* of a request on a link without added latency */
+#define CONFIRMATION_MAX 200u   /* records between a replica's confirmation and the reply to WAIT */
+
+uint32_t sequence_track(const Sequence *self, HostId host)
+{
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        if (self->tracks[i].host == host) return i;
+    }
+    return TRACK_NONE;
+}
+
+bool sequence_shows(const Sequence *self, uint64_t seq)
+{
+    return !self->hides_backstage || figure_shows_record(self->input, seq);
+}
+
+static bool is_same(TraceText a, TraceText b)
+{
+    return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
+}
+
+/* --- the network --- */
+
+static bool applies(const Sequence *self, const Fault *fault, uint32_t from, uint32_t to)
+{
+    const NetRuleState *rule = fault->rule;
+    HostId a = self->tracks[from].host, b = self->tracks[to].host;
+    return rule && ((bitset_has(rule->from, a) && bitset_has(rule->to, b)) ||
+                    (!rule->oneway && bitset_has(rule->from, b) && bitset_has(rule->to, a)));
+}
+
+const Fault *sequence_cut(const Sequence *self, uint32_t from, uint32_t to, Instant instant)
+{
+    const FaultList *faults = &self->input->index->faults;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        if (fault_is_active(fault, instant.order / 2) && applies(self, fault, from, to) &&
+            fault->rule->cut)
+            return fault;
+    }
+    return NULL;
+}
+
+uint32_t sequence_wall_below(const Sequence *self, const Fault *cut)
+{
+    for (uint32_t last = 0; last + 1 < self->track_count; last++) {
+        bool divides = true;
+        for (uint32_t a = 0; a <= last; a++) {
+            for (uint32_t b = last + 1; b < self->track_count; b++)
+                divides = divides && applies(self, cut, a, b) && applies(self, cut, b, a);
+        }
+        if (divides) return last;
+    }
+    return TRACK_NONE;
+}
+
+static SimSpan added_latency(const Sequence *self, uint32_t from, uint32_t to, uint64_t seq)
+{
+    const FaultList *faults = &self->input->index->faults;
+    SimSpan latency = 0;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        if (fault_is_active(fault, seq) && applies(self, fault, from, to))
+            latency += fault->rule->latency;
+    }
+    return latency;
+}
+
+static void add_link(Sequence *self, const Fault *fault)
+{
+    for (uint32_t a = 0; a < self->track_count; a++) {
+        for (uint32_t b = a + 1; b < self->track_count; b++) {
+            if (!applies(self, fault, a, b) && !applies(self, fault, b, a)) continue;
+            SlowLink link = {a, b, instant_of(fault->seq, fault->from), fault->rule->latency,
+                             fault->rule->oneway};
+            array_push(NULL, &self->links, link);
+            return;
+        }
+    }
+}
+
+static void read_links(Sequence *self)
+{
+    const FaultList *faults = &self->input->index->faults;
+    array_clear(&self->links);
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        if (fault->seq > self->start.seq && fault->seq <= self->end.seq && fault->rule &&
+            fault->rule->latency > 0 && sequence_shows(self, fault->seq))
+            add_link(self, fault);
+    }
+}
+
+/* --- roles --- */
+
+static void add_role(Sequence *self, const TraceRecord *record)
+{
+    const TraceState *state = &self->input->model->state;
+    uint32_t index = sequence_track(self, record->host);
+    if (index == TRACK_NONE) return;
+    RoleChange role = {instant_of(record->seq, record->time), record->type == TRACE_PROCESS_EXITED,
+                       false, HOST_NONE};
+    if (record->type == TRACE_SELF_REPL) {
+        NodeId primary = record->u.SELF_REPL.primary;
+        role.is_replica = record->u.SELF_REPL.link != REPL_NONE;
+        if (role.is_replica && primary < state->nodes.count)
+            role.primary = state->nodes.items[primary].host;
+    }
+    Track *track = &self->tracks[index];
+    array_push(NULL, &track->roles, role);
+    uint32_t at = track->roles.count - 1;
+    for (; at > 0 && instant_is_before(role.at, track->roles.items[at - 1].at); at--)
+        track->roles.items[at] = track->roles.items[at - 1];
+    track->roles.items[at] = role;
+}
+
+void sequence_read_roles(Sequence *self)
+{
+    static const TraceType types[] = {TRACE_SELF_REPL, TRACE_PROCESS_STARTED, TRACE_PROCESS_EXITED};
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        TraceRecord record;
+        Records records =
+            records_between(&self->input->index->records, (int)types[i], 0, self->end.seq);
+        while (records_take_first(&records, &record)) add_role(self, &record);
+    }
+}
+
+RoleChange sequence_role_at(const Track *track, Instant instant)
+{
+    for (uint32_t i = track->roles.count; i-- > 0;) {
+        if (!instant_is_before(instant, track->roles.items[i].at)) return track->roles.items[i];
+    }
+    return (RoleChange){.primary = HOST_NONE};
+}
+
+/* --- values and copies --- */
+
+static void send_copies(Sequence *self, uint32_t from, ValueChange write)
+{
+    for (uint32_t to = 0; to < self->track_count; to++) {
+        if (sequence_role_at(&self->tracks[to], write.at).primary == self->tracks[from].host)
+            array_push(NULL, &self->copies,
+                       ((Transfer){from, to, write.at, INSTANT_NEVER, write.value}));
+    }
+}
+
+/* Copies arrive in the order of their writes; *next follows the last one that did. A full
+ * synchronisation sends the value anew. */
+static void receive_copy(Sequence *self, Transfer arrival, KeyChange change, uint32_t *next)
+{
+    if (change == KEY_SYNCED) {
+        array_push(NULL, &self->copies, arrival);
+        *next = self->copies.count;
+    }
+    for (uint32_t i = *next; i < self->copies.count; i++) {
+        Transfer *copy = &self->copies.items[i];
+        if (copy->from != arrival.from || copy->to != arrival.to ||
+            !is_same(copy->value, arrival.value))
+            continue;
+        copy->arrived = arrival.arrived;
+        *next = i + 1;
+        return;
+    }
+}
+
+static void read_values(Sequence *self)
+{
+    const RunIndex *index = self->input->index;
+    uint32_t next[TRACKS_MAX] = {0};
+    TraceRecord record;
+    array_clear(&self->copies);
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        Track *track = &self->tracks[i];
+        KeyState state = watched_state(&index->watched, track->key, track->host, self->start.seq);
+        array_clear(&track->values);
+        array_push(NULL, &track->values,
+                   ((ValueChange){{0, 0}, state.value, state.exists, KEY_INITIAL}));
+    }
+    Records records =
+        records_between(&index->records, TRACE_KEY_CHANGED, self->start.seq, self->end.seq);
+    for (; records.count > CHANGES_MAX; records.count--) records.seqs++;
+    while (records_take_first(&records, &record)) {
+        const TraceKEY_CHANGED *key = &record.u.KEY_CHANGED;
+        uint32_t at = sequence_track(self, record.host), from = sequence_track(self, key->from);
+        if (at == TRACK_NONE || !is_same(key->key, self->tracks[at].key)) continue;
+        ValueChange value = {instant_of(record.seq, record.time), key->value, key->exists,
+                             key->change};
+        array_push(NULL, &self->tracks[at].values, value);
+        if (!sequence_shows(self, record.seq)) continue;
+        Transfer arrival = {from, at, {record.time, value.at.order - 1}, value.at, key->value};
+        if (key->change == KEY_STORED) send_copies(self, at, value);
+        else if (from != TRACK_NONE && (key->change == KEY_REPLICATED || key->change == KEY_SYNCED))
+            receive_copy(self, arrival, key->change, &next[at]);
+    }
+}
+
+/* --- calls --- */
+
+static bool is_drawn(const Exchange *exchange, const void *context)
+{
+    const Sequence *self = context;
+    return sequence_track(self, exchange->client) != TRACK_NONE &&
+           sequence_track(self, exchange->node) != TRACK_NONE &&
+           sequence_shows(self, exchange->sent);
+}
+
+/* The trace has no record of a request's arrival, unless it writes the key. Otherwise request and
+ * reply each take half of the time, as far as the latency of the link explains it. */
+static void place_flights(const Sequence *self, Call *call)
+{
+    const Exchange *exchange = &call->exchange;
+    const Track *node = &self->tracks[call->node];
+    SimSpan flight = added_latency(self, call->client, call->node, exchange->sent);
+    SimSpan took = (exchange->ended ? exchange->ended_at : self->end.time) - exchange->sent_at;
+    call->is_held = !exchange->has_reply || took > 2 * (flight + FLIGHT_MAX);
+    if (!call->is_held || flight > took / 2) flight = took / 2;
+    call->sent = (Instant){exchange->sent_at, 2 * exchange->sent};
+    call->arrived = (Instant){call->sent.time + flight, call->sent.order + 1};
+    call->ended = exchange->ended ? instant_of(exchange->ended, exchange->ended_at) : INSTANT_NEVER;
+    call->replied = call->ended;
+    if (!exchange->has_reply) return;
+    call->replied = (Instant){call->ended.time - flight, call->ended.order - 1};
+    if (sequence_cut(self, call->client, call->node, call->sent))
+        call->arrived = (Instant){call->replied.time, call->replied.order - 1};
+    for (uint32_t i = 1; i < node->values.count && is_same(exchange->key, node->key); i++) {
+        Instant at = node->values.items[i].at;
+        if (node->values.items[i].change != KEY_STORED || instant_is_before(at, call->sent) ||
+            instant_is_before(call->ended, at))
+            continue;
+        call->arrived = at;
+        if (call->replied.time < at.time) call->replied.time = at.time;
+        return;
+    }
+}
+
+/* Confirmations are recorded from level 2 on. */
+static void find_confirmation(const Sequence *self, Call *call)
+{
+    const Exchange *exchange = &call->exchange;
+    const Trace *trace = self->input->model->trace;
+    call->confirmation.from = TRACK_NONE;
+    if (!request_is_word(request_word(exchange->command, 0), "wait") || !exchange->has_reply ||
+        strcmp(exchange->reply, "0") == 0)
+        return;
+    for (uint64_t seq = exchange->ended;
+         seq > exchange->sent && exchange->ended - seq < CONFIRMATION_MAX; seq--) {
+        TraceRecord received, sent;
+        trace_get(trace, seq, &received);
+        if (received.type != TRACE_MSG_RECEIVED || received.host != exchange->node ||
+            received.u.MSG_RECEIVED.kind != MSG_REPL || received.cause == 0 ||
+            received.cause >= seq)
+            continue;
+        trace_get(trace, received.cause, &sent);
+        call->confirmation = (Transfer){.from = sequence_track(self, sent.host),
+                                        .to = call->node,
+                                        .sent = instant_of(sent.seq, sent.time),
+                                        .arrived = instant_of(seq, received.time)};
+        if (call->replied.time < received.time) call->replied.time = received.time;
+        return;
+    }
+}
+
+static bool is_acknowledged(const Sequence *self, KeyState write, uint64_t seq)
+{
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        const Call *call = &self->calls[i];
+        if (call->arrived.order == 2 * write.seq) return call->ended.order <= 2 * seq;
+    }
+    return true;
+}
+
+/* A replica returns its old value, although the primary had acknowledged another one before the
+ * request was sent. */
+static bool is_stale(const Sequence *self, const Call *call)
+{
+    const WatchedIndex *watched = &self->input->index->watched;
+    const Exchange *read = &call->exchange;
+    HostId primary = sequence_role_at(&self->tracks[call->node], call->sent).primary;
+    if (primary == HOST_NONE || !read->has_reply || read->end != CLIENT_OK) return false;
+    KeyState own = watched_state(watched, read->key, read->node, read->sent);
+    KeyState newest = watched_state(watched, read->key, primary, read->sent);
+    bool is_old = watched_state(watched, read->key, read->node, read->ended).seq == own.seq ||
+                  is_same(trace_text(read->reply), own.value);
+    return is_old && newest.change == KEY_STORED && !is_same(own.value, newest.value) &&
+           is_acknowledged(self, newest, read->sent);
+}
+
+static void read_calls(Sequence *self)
+{
+    Exchange found[CALLS_MAX + 1];
+    ExchangeQuery query = {self->start.seq, self->end.seq, true, is_drawn, self};
+    self->call_count = exchanges_last(self->input->index, &self->input->model->state, &query, found,
+                                      ARRAY_LENGTH(found));
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        Call *call = &self->calls[i];
+        bool is_read = request_is_word(request_word(found[i].command, 0), "get") &&
+                       found[i].end == CLIENT_OK && !found[i].is_asking;
+        *call = (Call){.exchange = found[i],
+                       .client = sequence_track(self, found[i].client),
+                       .node = sequence_track(self, found[i].node)};
+        is_read = is_read && is_same(found[i].key, self->tracks[call->node].key);
+        place_flights(self, call);
+        find_confirmation(self, call);
+        call->is_compact =
+            !call->is_held && (self->detail == DETAIL_COMPACT || (is_read && self->call_count > 3));
+    }
+    for (uint32_t i = 0; i < self->call_count; i++)
+        self->calls[i].is_stale = is_stale(self, &self->calls[i]);
+}
+
+void sequence_read_events(Sequence *self)
+{
+    read_values(self);
+    read_links(self);
+    self->call_count = 0;
+    if (self->detail != DETAIL_BULK) read_calls(self);
+}

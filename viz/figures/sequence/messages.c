@@ -1,0 +1,268 @@
+/* messages.c -- the single requests, replies and copies of a sequence; see sequence.h. */
+#include "viz/figures/sequence/sequence.h"
+
+#include "viz/figures/diagram/numbers.h"
+#include "viz/scene/request.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define PILL_WIDTH_MAX 330.0f
+#define PILL_GAP       10.0f
+#define STOP_WIDTH     46.0f /* of a message that a cut stops */
+#define LAG_WIDTH_MIN  60.0f /* a shorter lag is not shaded */
+#define COMPACT_SIZE   (2 * EXCHANGE_LABEL_SIZE + 8)
+
+static float x_at(Point from, Point to, float y)
+{
+    return fabsf(to.y - from.y) < 1 ? from.x
+                                    : from.x + (to.x - from.x) * (y - from.y) / (to.y - from.y);
+}
+
+/* --- arrows --- */
+
+/* The path of a message as far as it has come. It waits at a cut until it arrives after all. */
+static void draw_flight(const Sequence *self, Transfer flight, Point from, Point to,
+                        ArrowStyle style)
+{
+    Diagram *diagram = self->diagram;
+    const Fault *cut = sequence_cut(self, flight.from, flight.to, flight.sent);
+    uint64_t message = flight.sent.order * TRACKS_MAX + flight.to;
+    bool has_arrived = sequence_has_passed(self, flight.arrived);
+    if (cut) {
+        Point stop = {from.x + STOP_WIDTH, sequence_stop_y(self, cut, flight.from, flight.to)};
+        float side = flight.to > flight.from ? 1 : -1;
+        if (sequence_wall_below(self, cut) == TRACK_NONE)
+            diagram_partition(diagram, (Rect){stop.x - 40, stop.y + (side - 1) * WALL_HEIGHT / 2,
+                                              80, WALL_HEIGHT});
+        stop.y -= 11 * side;
+        style.has_no_head = !has_arrived;
+        Point path[] = {from, stop, {fmaxf(stop.x, to.x - STOP_WIDTH), stop.y}, to};
+        diagram_arrow(diagram, message, path, has_arrived ? 4 : 2, style);
+        if (has_arrived) return;
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stopped");
+        symbol_error(diagram, stop, 11);
+        return;
+    }
+    if (!has_arrived) {
+        float now = sequence_x(self, self->now);
+        if (flight.arrived.time == SIM_TIME_NEVER) to.x = from.x + 2 * fmaxf(now - from.x, 30);
+        float part = fminf(fmaxf((now - from.x) / fmaxf(to.x - from.x, 1), 0.05f), 1);
+        to = (Point){from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
+    }
+    diagram_arrow(diagram, message, (Point[]){from, to}, 2, style);
+}
+
+static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed, const char *label)
+{
+    Diagram *diagram = self->diagram;
+    if (!sequence_has_passed(self, flight.sent)) return;
+    uint16_t shard = model_shard_of(self->input->model, self->tracks[flight.from].host);
+    Point from = sequence_port(self, flight.from, flight.to, flight.sent);
+    Point to = sequence_port(self, flight.to, flight.from, flight.arrived);
+    if (!is_dashed) from.x += 8;
+    Color color = diagram_stroke(diagram, shard);
+    draw_flight(self, flight, from, to,
+                (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
+    if (!label || !sequence_has_passed(self, flight.arrived) || to.x - from.x < 200 ||
+        sequence_cut(self, flight.from, flight.to, flight.sent))
+        return;
+    /* Near the upper lane there is room on the outside of the arrow, below the line. */
+    float y = fminf(from.y, to.y) + (is_dashed ? 0.62f * fabsf(to.y - from.y) : 20);
+    diagram_label(diagram, (Point){x_at(from, to, y + (is_dashed ? -12.0f : 12.0f)) + 16, y},
+                  (TextStyle){.color = diagram->colors.text2}, "%s", label);
+}
+
+static void draw_link(const Sequence *self, const SlowLink *link)
+{
+    Diagram *diagram = self->diagram;
+    Point upper = sequence_port(self, link->upper, link->lower, link->at);
+    Point lower = sequence_port(self, link->lower, link->upper, link->at);
+    Point middle = {upper.x, (upper.y + lower.y) / 2};
+    ArrowStyle style = {.color = diagram->colors.text2, .width = 2, .is_dashed = true};
+    diagram_arrow(diagram, link->at.order * TRACKS_MAX, (Point[]){middle, upper}, 2, style);
+    diagram_arrow(diagram, link->at.order * TRACKS_MAX + 1, (Point[]){middle, lower}, 2, style);
+    diagram_label(diagram, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
+                  (TextStyle){.color = diagram->colors.text2}, "%s %s",
+                  rounded_span_text(link->latency).chars,
+                  link->is_one_way ? "one way" : "each way");
+}
+
+/* --- calls --- */
+
+static bool shows_stale(const Sequence *self, const Call *call)
+{
+    return call->is_stale && sequence_has_passed(self, call->ended) &&
+           !figure_lists(self->input, "hide", "stale");
+}
+
+static PillLook request_pill(const Call *call)
+{
+    return (PillLook){
+        .message = call->sent.order, .text = call->exchange.request, .width = PILL_WIDTH_MAX};
+}
+
+/* `text` has room for COMPACT_SIZE bytes. */
+static PillLook reply_pill(const Call *call, char *text)
+{
+    const Exchange *exchange = &call->exchange;
+    TraceText command = request_word(exchange->command, 0);
+    const char *reply = exchange->has_reply ? exchange->reply : "no reply";
+    if (call->is_compact)
+        snprintf(text, COMPACT_SIZE, "%.20s \xE2\x86\x92 %s", figure_text(command).chars, reply);
+    else snprintf(text, COMPACT_SIZE, "%s", reply);
+    bool has_failed = exchange->end == CLIENT_ERROR || exchange->end == CLIENT_LOST;
+    return (PillLook){.message = call->ended.order,
+                      .kind = exchange->is_ask ? PILL_ASK
+                              : has_failed     ? PILL_ERROR
+                                               : PILL_REPLY,
+                      .text = text,
+                      .width = PILL_WIDTH_MAX};
+}
+
+CallWidths sequence_call_widths(const Sequence *self, const Call *call)
+{
+    char text[COMPACT_SIZE];
+    return (CallWidths){diagram_pill_width(self->diagram, request_pill(call)),
+                        diagram_pill_width(self->diagram, reply_pill(call, text))};
+}
+
+typedef struct CallPath {
+    Point sent, arrived, replied, ended;
+    float label_y;
+} CallPath;
+
+static CallPath path_of(const Sequence *self, const Call *call)
+{
+    float side = call->node > call->client ? 1 : -1;
+    CallPath path = {sequence_port(self, call->client, call->node, call->sent),
+                     sequence_port(self, call->node, call->client, call->arrived),
+                     sequence_port(self, call->node, call->client, call->replied),
+                     sequence_port(self, call->client, call->node, call->ended),
+                     self->tracks[call->client].y + side * fminf(56, self->pitch / 2 - 7)};
+    if (call->is_compact) path.sent.y = path.ended.y += side * PILL_HEIGHT / 2;
+    return path;
+}
+
+/* The client waits: a bar on its lane. */
+static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
+{
+    Diagram *diagram = self->diagram;
+    bool has_ended = sequence_has_passed(self, call->ended);
+    Instant until = has_ended ? call->ended : self->now;
+    float y = self->tracks[call->client].y, right = fmaxf(sequence_x(self, until), path.sent.x + 8);
+    diagram_object(diagram, OBJECT_SHAPE, self->tracks[call->client].host, "waiting");
+    draw_rect(&diagram->list, (Rect){path.sent.x, y - 4, right - path.sent.x, 8}, 4,
+              diagram->colors.text2, STROKE_NONE);
+    if (!has_ended) return;
+    Point at = {(path.sent.x + right) / 2, y + (call->node > call->client ? -24.0f : 24.0f)};
+    diagram_label(diagram, at, (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER},
+                  "waits %s", rounded_span_text(until.time - call->sent.time).chars);
+}
+
+static void draw_call_arrows(const Sequence *self, const Call *call)
+{
+    const Theme *colors = &self->diagram->colors;
+    CallPath path = path_of(self, call);
+    ArrowStyle style = {.color = shows_stale(self, call) ? colors->danger_text : colors->text};
+    Transfer request = {call->client, call->node, call->sent, call->sent, {0}};
+    if (sequence_cut(self, call->client, call->node, call->sent))
+        request.arrived = call->exchange.has_reply ? call->arrived : INSTANT_NEVER;
+    if (call->is_held) draw_waiting(self, call, path);
+    draw_flight(self, request, path.sent, path.arrived, style);
+    if (call->confirmation.from != TRACK_NONE)
+        draw_transfer(self, call->confirmation, true, "confirmation");
+    if (!call->exchange.has_reply || !sequence_has_passed(self, call->ended)) return;
+    style.is_dashed = call->exchange.is_ask;
+    diagram_arrow(self->diagram, call->ended.order * TRACKS_MAX + call->client,
+                  (Point[]){path.replied, path.ended}, 2, style);
+}
+
+/* The word stands on the side of the reply that no copy crosses. */
+static void draw_stale(const Sequence *self, const Call *call, CallPath path)
+{
+    Diagram *diagram = self->diagram;
+    float y = call->is_compact ? (path.ended.y + path.replied.y) / 2
+                               : 2 * self->tracks[call->client].y - path.label_y;
+    bool is_left = false;
+    for (uint32_t i = 0; i < self->copies.count; i++) {
+        const Transfer *copy = &self->copies.items[i];
+        float x = x_at(sequence_port(self, copy->from, copy->to, copy->sent),
+                       sequence_port(self, copy->to, copy->from, copy->arrived), y);
+        is_left = is_left || (x > path.arrived.x && x < path.ended.x + 110);
+    }
+    TextStyle style = {.weight = WEIGHT_BOLD,
+                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
+                       .color = diagram->colors.danger_text};
+    diagram_label(diagram, (Point){is_left ? path.sent.x - 6 : path.ended.x + 6, y}, style,
+                  "stale");
+}
+
+static void draw_call_labels(const Sequence *self, const Call *call)
+{
+    char text[COMPACT_SIZE];
+    CallPath path = path_of(self, call);
+    PillLook request = request_pill(call), reply = reply_pill(call, text);
+    bool has_ended = sequence_has_passed(self, call->ended);
+    if (shows_stale(self, call)) {
+        reply.kind = PILL_ERROR;
+        draw_stale(self, call, path);
+    }
+    if (call->is_compact) {
+        FigureText command = figure_text(request_word(call->exchange.command, 0));
+        request.text = command.chars;
+        request.align = reply.align = ALIGN_CENTER;
+        diagram_pill(self->diagram, has_ended ? reply : request,
+                     (Point){path.arrived.x + 4, self->tracks[call->client].y});
+        return;
+    }
+    float half = (path.arrived.y > path.sent.y ? 1.0f : -1.0f) * PILL_HEIGHT / 2;
+    float x = x_at(path.sent, path.arrived, path.label_y - half) - PILL_GAP;
+    if (sequence_cut(self, call->client, call->node, call->sent)) x = path.sent.x + STOP_WIDTH + 16;
+    else if (call->is_held) x = x_at(path.sent, path.arrived, path.label_y + half) + PILL_GAP;
+    request.align = call->is_held ? ALIGN_LEFT : ALIGN_RIGHT;
+    diagram_pill(self->diagram, request, (Point){x, path.label_y});
+    if (has_ended)
+        diagram_pill(
+            self->diagram, reply,
+            (Point){x_at(path.replied, path.ended, path.label_y - half) + PILL_GAP, path.label_y});
+}
+
+/* --- all of them --- */
+
+void sequence_draw_lag(const Sequence *self)
+{
+    bool is_labelled = false;
+    for (uint32_t i = self->copies.count; i-- > 0;) {
+        const Transfer *copy = &self->copies.items[i];
+        if (!sequence_has_passed(self, copy->sent)) continue;
+        bool has_arrived = sequence_has_passed(self, copy->arrived);
+        Instant until = has_arrived ? copy->arrived : self->now;
+        float left = sequence_x(self, copy->sent), right = sequence_x(self, until);
+        if (until.time - copy->sent.time < SIM_MS || (right - left < LAG_WIDTH_MIN && is_labelled))
+            continue;
+        char label[64];
+        snprintf(label, sizeof(label), "%s: the replica is behind",
+                 rounded_span_text(until.time - copy->sent.time).chars);
+        bool has_label = !is_labelled && (has_arrived || copy->arrived.time == SIM_TIME_NEVER);
+        sequence_draw_period(self, left, right, FLAG_HARM, has_label ? label : NULL);
+        is_labelled = is_labelled || has_label;
+    }
+}
+
+void sequence_draw_messages(const Sequence *self)
+{
+    for (uint32_t i = 0; i < self->links.count; i++) {
+        if (sequence_has_passed(self, self->links.items[i].at))
+            draw_link(self, &self->links.items[i]);
+    }
+    for (uint32_t i = 0; i < self->copies.count; i++)
+        draw_transfer(self, self->copies.items[i], false, self->copies.count == 1 ? "copy" : NULL);
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        if (sequence_has_passed(self, self->calls[i].sent)) draw_call_arrows(self, &self->calls[i]);
+    }
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        if (sequence_has_passed(self, self->calls[i].sent)) draw_call_labels(self, &self->calls[i]);
+    }
+}

@@ -1,0 +1,215 @@
+/* scale.c -- the time axis of a sequence; see sequence.h.
+ *
+ * The axis is linear, except that short flights and labels get the room that they need, and that
+ * long idle gaps and the backstage shrink to a break. */
+#include "viz/figures/sequence/sequence.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define FLIGHT_WIDTH  18.0f
+#define TURN_WIDTH    8.0f /* between a request's arrival and its reply */
+#define BREAK_WIDTH   130.0f
+#define LABEL_GAP     12.0f
+#define LINK_WIDTH    190.0f
+#define HELD_WIDTH    180.0f
+#define MARGIN        24.0f
+#define PX_PER_NS_MAX (150.0 / SIM_MS)
+#define IDLE_FACTOR   4u /* a break is so many times longer than all that is drawn to scale */
+
+/* Keeps the anchors sorted; equal ones stay in the order of their addition. */
+static void add(Sequence *self, Anchor anchor)
+{
+    if (anchor.at.time == SIM_TIME_NEVER) return;
+    array_push(NULL, &self->anchors, anchor);
+    Anchor *items = self->anchors.items;
+    uint32_t at = self->anchors.count - 1;
+    for (; at > 1 && instant_is_before(anchor.at, items[at - 1].at); at--)
+        items[at] = items[at - 1];
+    items[at] = anchor;
+}
+
+static Anchor plain(Instant at, float gap, int pending)
+{
+    return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .pending = pending};
+}
+
+static void add_call(Sequence *self, const Call *call)
+{
+    CallWidths widths = sequence_call_widths(self, call);
+    uint32_t row = call->node > call->client ? 2 * call->client + 1 : 2 * call->client - 1;
+    Anchor sent = plain(call->sent, LABEL_GAP, 1), ended = plain(call->ended, FLIGHT_WIDTH, -1);
+    Anchor arrived = plain(call->arrived, FLIGHT_WIDTH, 0);
+    Anchor replied = plain(call->replied, TURN_WIDTH, 0);
+    sent.has_tick = true;
+    ended.has_tick = call->is_held;
+    sent.row = ended.row = row;
+    if (call->is_compact) {
+        arrived.row = 2 * call->client;
+        arrived.left = arrived.right = widths.reply / 2;
+    } else if (call->is_held) {
+        sent.right = fmaxf(widths.request + FLIGHT_WIDTH, HELD_WIDTH) + 2 * LABEL_GAP;
+        replied.row = row;
+    } else {
+        sent.left = widths.request + LABEL_GAP;
+    }
+    if (!call->is_compact) ended.right = widths.reply + LABEL_GAP;
+    add(self, sent);
+    add(self, arrived);
+    if (call->exchange.has_reply) add(self, replied);
+    add(self, ended);
+    if (call->confirmation.from != TRACK_NONE)
+        add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
+}
+
+static void add_track(Sequence *self, uint32_t index)
+{
+    const Track *track = &self->tracks[index];
+    for (uint32_t i = 1; i < track->values.count; i++) {
+        const ValueChange *value = &track->values.items[i];
+        if (!sequence_shows(self, value->at.order / 2)) continue;
+        Anchor anchor = plain(value->at, 0, 0);
+        anchor.row = 2 * index;
+        anchor.right =
+            sequence_band_width(self, i + 1 == track->values.count ? track : NULL, value);
+        anchor.has_tick = value->change != KEY_STORED;
+        add(self, anchor);
+    }
+    for (uint32_t i = 0; i < track->roles.count && track->key.size == 0; i++) {
+        Anchor anchor = plain(track->roles.items[i].at, 0, 0);
+        anchor.has_tick = true;
+        if (anchor.at.order > 2 * self->start.seq) add(self, anchor);
+    }
+}
+
+static void add_events(Sequence *self)
+{
+    for (uint32_t i = 0; i < self->call_count; i++) add_call(self, &self->calls[i]);
+    for (uint32_t i = 0; i < self->copies.count; i++) {
+        const Transfer *copy = &self->copies.items[i];
+        if (copy->arrived.time == SIM_TIME_NEVER) continue;
+        add(self, plain(copy->sent, 0, 1));
+        add(self, plain(copy->arrived, FLIGHT_WIDTH, -1));
+    }
+    for (uint32_t i = 0; i < self->track_count; i++) add_track(self, i);
+    for (uint32_t i = 0; i < self->links.count; i++) {
+        const SlowLink *link = &self->links.items[i];
+        Anchor anchor = plain(link->at, LABEL_GAP, 0);
+        anchor.row = 2 * link->lower - 1;
+        anchor.right = LINK_WIDTH;
+        add(self, anchor);
+        anchor.row = 2 * link->upper + 1;
+        anchor.gap = anchor.right = 0;
+        if (link->lower > link->upper + 1) add(self, anchor);
+    }
+}
+
+static void add_backstage(Sequence *self)
+{
+    const Beats *beats = self->input->beats;
+    for (uint32_t i = 1; self->hides_backstage && beats && i < beats->count; i++) {
+        Moment from = beats->items[i - 1].end, to = beats->items[i].begin;
+        if (from.seq <= self->start.seq || to.seq > self->end.seq || from.time == to.time) continue;
+        Anchor after = plain(instant_of(to.seq, to.time), 0, 0);
+        after.follows_break = true;
+        add(self, plain((Instant){from.time, 2 * from.seq + 1}, 0, 0));
+        add(self, after);
+    }
+}
+
+static SimSpan span_before(const Sequence *self, uint32_t index)
+{
+    return clock_since(self->anchors.items[index].at.time, self->anchors.items[index - 1].at.time);
+}
+
+static void find_breaks(Sequence *self)
+{
+    SimSpan drawn = 0;
+    for (int pass = 0; pass < 2; pass++) {
+        int pending = 0;
+        for (uint32_t i = 1; i < self->anchors.count; i++) {
+            Anchor *anchor = &self->anchors.items[i];
+            SimSpan span = span_before(self, i);
+            bool is_idle = pending <= 0 && span >= SIM_SEC;
+            if (pass == 0 && !is_idle && !anchor->follows_break) drawn += span;
+            if (pass == 1 && is_idle && drawn > 0 && span > IDLE_FACTOR * drawn)
+                anchor->follows_break = true;
+            pending += anchor->pending;
+        }
+    }
+}
+
+/* The first value of each lane must be legible, and no arrow may cross it. */
+static float reserve_first_labels(const Sequence *self, float *free_from)
+{
+    float widest = 0;
+    bool crosses = self->detail == DETAIL_BULK;
+    for (uint32_t i = 0; i < 2 * self->track_count; i++) free_from[i] = self->plot.x - LABEL_GAP;
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        const Track *track = &self->tracks[i];
+        if (track->is_client) continue;
+        float width = sequence_band_width(self, track, &track->values.items[0]);
+        free_from[2 * (size_t)i] += width;
+        widest = fmaxf(widest, width);
+    }
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        const Call *call = &self->calls[i];
+        crosses = crosses || call->node > call->client + 1 || call->client > call->node + 1;
+    }
+    return self->plot.x + (crosses ? widest : MARGIN);
+}
+
+/* Sets the x of all anchors, and returns the right end of the rightmost label. */
+static float place(Sequence *self, double px_per_ns)
+{
+    float free_from[2 * TRACKS_MAX];
+    float x = reserve_first_labels(self, free_from), right = x;
+    for (uint32_t i = 0; i < self->anchors.count; i++) {
+        Anchor *anchor = &self->anchors.items[i];
+        if (anchor->follows_break) x = fmaxf(x, right - BREAK_WIDTH / 3) + BREAK_WIDTH;
+        else if (i > 0) x += fmaxf(anchor->gap, (float)((double)span_before(self, i) * px_per_ns));
+        if (anchor->row != TRACK_NONE) {
+            x = fmaxf(x, free_from[anchor->row] + LABEL_GAP + anchor->left);
+            free_from[anchor->row] = x + anchor->right;
+        }
+        for (uint32_t k = i;
+             k > 1 && !instant_is_before(self->anchors.items[k - 1].at, anchor->at);)
+            self->anchors.items[--k].x = x;
+        anchor->x = x;
+        right = fmaxf(right, x + fmaxf(anchor->right, MARGIN));
+    }
+    return right;
+}
+
+bool sequence_scale(Sequence *self)
+{
+    array_clear(&self->anchors);
+    add(self, plain(instant_of(self->start.seq, self->start.time), 0, 0));
+    add(self, plain((Instant){self->end.time, 2 * self->end.seq + 1}, 0, 0));
+    add_backstage(self);
+    if (self->detail != DETAIL_BULK) {
+        add_events(self);
+        find_breaks(self);
+    }
+    double low = 0, high = PX_PER_NS_MAX;
+    for (int i = 0; i < 40; i++) {
+        double middle = (low + high) / 2;
+        if (place(self, middle) <= rect_right(self->plot)) low = middle;
+        else high = middle;
+    }
+    return place(self, low) <= rect_right(self->plot);
+}
+
+float sequence_x(const Sequence *self, Instant instant)
+{
+    const Anchor *items = self->anchors.items;
+    uint32_t at;
+    array_search(at, 1, self->anchors.count, !instant_is_before(instant, items[at].at));
+    const Anchor *before = &items[at - 1];
+    float x = before->x;
+    if (at < self->anchors.count && instant.time > before->at.time)
+        x += (items[at].x - x) *
+             (float)((double)(instant.time - before->at.time) / (double)span_before(self, at));
+    return fminf(x, rect_right(self->plot));
+}

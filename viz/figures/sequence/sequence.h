@@ -1,0 +1,171 @@
+/* sequence.h -- the inside of the sequence figure.
+ *
+ *   events.c    what happens to the actors, from the trace
+ *   scale.c     the x of each moment
+ *   lanes.c     actors, their values or roles, and the time axis
+ *   messages.c  single requests, replies and copies
+ *   bulk.c      many of them, and the periods in which nodes acknowledge writes
+ *
+ * Events are collected up to the end of the beat, so that the scale is the same in all its stills.
+ * Only those up to `now` are drawn. */
+#ifndef SEQUENCE_SEQUENCE_H
+#define SEQUENCE_SEQUENCE_H
+
+#include "viz/figures/input/input.h"
+#include "viz/scene/exchanges.h"
+
+#define TRACKS_MAX  5u
+#define TRACK_NONE  UINT32_MAX
+#define CALLS_MAX   8u /* more requests are bulk traffic */
+#define BAND_HEIGHT 42.0f
+#define WALL_HEIGHT 26.0f
+
+/* A point of the time axis. `order` sorts those of equal time: twice the number of a record, or an
+ * odd number for a moment between two records. */
+typedef struct Instant {
+    SimTime time;
+    uint64_t order;
+} Instant;
+
+static inline Instant instant_of(uint64_t seq, SimTime time)
+{
+    return (Instant){time, 2 * seq};
+}
+
+static inline bool instant_is_before(Instant a, Instant b)
+{
+    return a.time != b.time ? a.time < b.time : a.order < b.order;
+}
+
+#define INSTANT_NEVER ((Instant){SIM_TIME_NEVER, UINT64_MAX})
+
+typedef struct ValueChange {
+    Instant at;
+    TraceText value;
+    bool exists;
+    KeyChange change;
+} ValueChange;
+
+typedef struct RoleChange {
+    Instant at;
+    bool is_down, is_replica;
+    HostId primary;
+} RoleChange;
+
+typedef struct Track { /* the lane of an actor */
+    HostId host;
+    bool is_client;
+    float y;
+    TraceText key;                /* whose value it shows; empty: it shows its role */
+    ARRAY_OF(ValueChange) values; /* the first is the value at the start */
+    ARRAY_OF(RoleChange) roles;   /* of the whole run; before the first it is a primary */
+} Track;
+
+typedef struct Transfer { /* a write on its way to a replica, or the replica's confirmation */
+    uint32_t from, to;    /* tracks */
+    Instant sent, arrived;
+    TraceText value;
+} Transfer;
+
+typedef struct Call {
+    Exchange exchange;
+    uint32_t client, node; /* tracks */
+    Instant sent, arrived, replied, ended;
+    bool is_compact; /* one pill on the client's lane stands for request and reply */
+    bool is_held;    /* the node does not reply at once */
+    bool is_stale;
+    Transfer confirmation; /* what a WAIT has waited for; `from` is TRACK_NONE without one */
+} Call;
+
+typedef struct SlowLink {
+    uint32_t upper, lower; /* tracks */
+    Instant at;
+    SimSpan latency;
+    bool is_one_way;
+} SlowLink;
+
+typedef struct Anchor { /* an instant that has a place of its own */
+    Instant at;
+    float gap;         /* the least distance from the previous one */
+    uint32_t row;      /* of its label: twice a track, plus 1 below it; or TRACK_NONE */
+    float left, right; /* the room that the label needs */
+    int pending;       /* 1: a message departs; -1: it arrives */
+    bool has_tick;
+    bool follows_break; /* the time since the previous one is left out */
+    float x;
+} Anchor;
+
+typedef enum Detail { DETAIL_FULL, DETAIL_COMPACT, DETAIL_BULK } Detail;
+
+typedef struct Sequence {
+    Diagram *diagram;
+    const FigureInput *input;
+    Track tracks[TRACKS_MAX];
+    uint32_t track_count;
+    Rect plot;   /* between the actors and the right edge, above the axis */
+    float pitch; /* between two lanes */
+    Detail detail;
+    bool hides_backstage;
+    Moment start, end;
+    Instant now;
+    Call calls[CALLS_MAX + 1];
+    uint32_t call_count;
+    ARRAY_OF(Transfer) copies;
+    ARRAY_OF(SlowLink) links;
+    ARRAY_OF(Anchor) anchors;
+} Sequence;
+
+static inline bool sequence_has_passed(const Sequence *self, Instant instant)
+{
+    return !instant_is_before(self->now, instant);
+}
+
+/* --- events.c --- */
+
+uint32_t sequence_track(const Sequence *self, HostId host); /* TRACK_NONE: no actor */
+bool sequence_shows(const Sequence *self, uint64_t seq);
+void sequence_read_roles(Sequence *self);
+/* Replaces the values, copies, links and calls with those between `start` and `end`. */
+void sequence_read_events(Sequence *self);
+RoleChange sequence_role_at(const Track *track, Instant instant);
+/* The cut that stops a message between two tracks at this instant, or NULL. */
+const Fault *sequence_cut(const Sequence *self, uint32_t from, uint32_t to, Instant instant);
+/* The track below which a cut divides all lanes in two; TRACK_NONE if it does not. */
+uint32_t sequence_wall_below(const Sequence *self, const Fault *cut);
+
+/* --- scale.c --- */
+
+bool sequence_scale(Sequence *self); /* false: the labels do not fit */
+float sequence_x(const Sequence *self, Instant instant);
+
+/* --- lanes.c --- */
+
+void sequence_draw_lanes(const Sequence *self);
+void sequence_draw_axis(const Sequence *self);
+float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
+/* Where a message leaves or meets a lane, on the side of another one. */
+Point sequence_port(const Sequence *self, uint32_t track, uint32_t other, Instant instant);
+/* The y at which a message meets a cut. */
+float sequence_stop_y(const Sequence *self, const Fault *cut, uint32_t from, uint32_t to);
+/* Shades a period across all lanes, and labels it above them. */
+void sequence_draw_period(const Sequence *self, float left, float right, FlagKind kind,
+                          const char *label);
+
+/* --- messages.c --- */
+
+typedef struct CallWidths {
+    float request, reply; /* of a compact call, `reply` is that of its only pill */
+} CallWidths;
+
+CallWidths sequence_call_widths(const Sequence *self, const Call *call);
+void sequence_draw_lag(const Sequence *self);
+void sequence_draw_messages(const Sequence *self);
+
+/* --- bulk.c --- */
+
+bool sequence_has_workload(const Sequence *self);
+void sequence_draw_bulk(const Sequence *self);
+void sequence_draw_handover(const Sequence *self); /* behind the lanes */
+void sequence_draw_writes(const Sequence *self, const Track *track);
+
+#endif
