@@ -150,6 +150,15 @@ static void paint_colors(Canvas *canvas, const Mask *mask, int left, int top, Bo
     }
 }
 
+#define EMPTY_RUN 8 /* px of a mask that are tested at once */
+
+static bool is_empty_run(const uint8_t *coverage)
+{
+    uint64_t run;
+    memcpy(&run, coverage, sizeof(run));
+    return run == 0;
+}
+
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color)
 {
     int left = x + mask->left;
@@ -163,12 +172,51 @@ void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color)
         const uint8_t *coverage = mask->coverage + (ptrdiff_t)(row - top) * mask->width - left;
         uint32_t *pixels = canvas->pixels + (ptrdiff_t)row * canvas->stride;
         for (int column = inside.left; column < inside.right; column++) {
+            while (column + EMPTY_RUN < inside.right && is_empty_run(coverage + column))
+                column += EMPTY_RUN;
             uint32_t weight = (weight_of(coverage[column]) * alpha) >> 8;
             if (weight == 0) continue;
             pixels[column] = weight == 256 ? rgb : blend(pixels[column], rgb, weight);
         }
     }
     if (mask->colors != NULL) paint_colors(canvas, mask, left, top, inside, alpha);
+}
+
+static void fill_covered(Canvas *canvas, Box box, Color color, uint32_t coverage)
+{
+    canvas_fill_box(canvas, box, (color & ~0xFFu) | (alpha_of(color) * coverage + 127) / 255);
+}
+
+void canvas_mask_stretched(Canvas *canvas, const Mask *mask, Box origins, Color color)
+{
+    Box clip = canvas->clip;
+    int left = origins.left + mask->left, top = origins.top + mask->top;
+    int column = mask->width / 2, row = mask->height / 2;
+    int more_x = origins.right - origins.left, more_y = origins.bottom - origins.top;
+    Box gap = {left + column, top + row, left + column + more_x, top + row + more_y};
+    for (int corner = 0; corner < 4; corner++) {
+        bool is_right = corner % 2 == 1, is_low = corner >= 2;
+        canvas->clip = box_intersect(
+            clip, (Box){is_right ? gap.right : clip.left, is_low ? gap.bottom : clip.top,
+                        is_right ? clip.right : gap.left, is_low ? clip.bottom : gap.top});
+        canvas_mask(canvas, mask, is_right ? origins.right : origins.left,
+                    is_low ? origins.bottom : origins.top, color);
+    }
+    canvas->clip = clip;
+    const uint8_t *middle = mask->coverage + (ptrdiff_t)row * mask->width;
+    for (int y = 0; y < mask->height && more_x > 0; y++) {
+        int at = top + y + (y < row ? 0 : more_y);
+        fill_covered(canvas, (Box){gap.left, at, gap.right, at + 1}, color,
+                     mask->coverage[(ptrdiff_t)y * mask->width + column]);
+    }
+    for (int x = 0, end; x < mask->width && more_y > 0; x = end) {
+        for (end = x + 1; end < mask->width && middle[end] == middle[x];) end++;
+        /* The run that has the middle column includes the gap. */
+        fill_covered(canvas,
+                     (Box){left + x + (x <= column ? 0 : more_x), gap.top,
+                           left + end + (end <= column ? 0 : more_x), gap.bottom},
+                     color, middle[x]);
+    }
 }
 
 /* ---- cells ---- */

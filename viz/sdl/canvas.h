@@ -43,6 +43,9 @@ void canvas_source(const Canvas *canvas, Color color);
 void canvas_fill_box(Canvas *canvas, Box box, Color color);
 /* Paints the mask with its origin at device px (x, y) in a colour. */
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color);
+/* The same with its middle column and row repeated: the origin of its top left quarter is at the top
+ * left of `origins`, and that of its bottom right quarter at the bottom right. */
+void canvas_mask_stretched(Canvas *canvas, const Mask *mask, Box origins, Color color);
 /* A picture of cells (DRAW_CELLS). */
 void canvas_cells(Canvas *canvas, const DrawItem *item, const Color *colors);
 

@@ -176,6 +176,12 @@ static void paint_item(Painter *painter, const DrawList *list, const DrawItem *i
     }
 }
 
+/* Filling the window is the most expensive item of a frame, so it is not done twice. */
+static bool repeats_background(const DrawItem *item, Color background)
+{
+    return item->kind == DRAW_RECT && item->fill == background && (item->stroke.color & 0xFF) == 0;
+}
+
 void painter_paint(Painter *painter, const DrawList *list, Color background)
 {
     Canvas *canvas = &painter->canvas;
@@ -185,8 +191,10 @@ void painter_paint(Painter *painter, const DrawList *list, Color background)
     set_clip(painter, all);
     cairo_surface_flush(painter->target);
     canvas_fill_box(canvas, all, background | 0xFF);
-    for (uint32_t i = 0; i < list->items.count; i++)
-        paint_item(painter, list, &list->items.items[i]);
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const DrawItem *item = &list->items.items[i];
+        if (i > 0 || !repeats_background(item, background | 0xFF)) paint_item(painter, list, item);
+    }
     SIM_ASSERT(painter->clip_count == 0); /* every draw_clip has its draw_unclip */
     cairo_surface_flush(painter->target);
 }

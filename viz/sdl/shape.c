@@ -8,9 +8,10 @@
 
 #include <math.h>
 
-#define SPRITE_PX_MAX 128 /* larger shapes are painted directly */
-#define SPRITE_BYTES  (16u << 20)
-#define PHASES        4 /* sub-pixel positions of a disc in each direction */
+#define SPRITE_PX_MAX   128 /* larger shapes are painted directly */
+#define STRAIGHT_PX_MAX 65536
+#define SPRITE_BYTES    (16u << 20)
+#define PHASES          4 /* sub-pixel positions of a disc in each direction */
 
 struct ShapeCache {
     MaskCache *masks;
@@ -113,10 +114,28 @@ static void sprite_render(ShapeCache *cache, Mask *mask, const Outline *outline,
     cairo_surface_destroy(surface);
 }
 
-/* Paints a small outline, filled (stroke 0) or stroked. */
-static void sprite_paint(Canvas *canvas, ShapeCache *cache, const Outline *outline, double stroke,
+/* The whole px by which a side of a rounded rect is longer than its corners need. */
+static int straight_px(double length, double radius, double stroke)
+{
+    double spare = length - 2 * (ceil(radius + stroke / 2) + 3);
+    return radius >= 0 && length > SPRITE_PX_MAX && spare > 0 ? (int)fmin(spare, STRAIGHT_PX_MAX)
+                                                              : 0;
+}
+
+/* A large rounded rect has the sprite of a small one with the same corners. */
+static Outline shortened(const Outline *outline, double stroke)
+{
+    Outline small = *outline;
+    small.right -= straight_px(outline->right - outline->left, outline->radius, stroke);
+    small.bottom -= straight_px(outline->bottom - outline->top, outline->radius, stroke);
+    return small;
+}
+
+/* Paints an outline that fits a sprite, filled (stroke 0) or stroked. */
+static void sprite_paint(Canvas *canvas, ShapeCache *cache, const Outline *whole, double stroke,
                          Color color)
 {
+    const Outline small = shortened(whole, stroke), *outline = &small;
     int x = (int)floor(outline->left + 0.5 / PHASES);
     int y = (int)floor(outline->top + 0.5 / PHASES);
     int phase_x = (int)floor((outline->left - x) * PHASES + 0.5);
@@ -140,14 +159,17 @@ static void sprite_paint(Canvas *canvas, ShapeCache *cache, const Outline *outli
         sprite_render(cache, fresh, &at_phase, stroke);
         mask = fresh;
     }
-    canvas_mask(canvas, mask, x, y, color);
+    Box origins = {x, y, x + (int)lround(whole->right - small.right),
+                   y + (int)lround(whole->bottom - small.bottom)};
+    if (origins.right == x && origins.bottom == y) canvas_mask(canvas, mask, x, y, color);
+    else canvas_mask_stretched(canvas, mask, origins, color);
 }
 
-static bool fits_sprite(const Outline *outline, const Stroke *stroke)
+static bool fits_sprite(const Outline *outline, double stroke)
 {
-    double width = outline->right - outline->left;
-    double height = outline->bottom - outline->top;
-    if (stroke != NULL && stroke->dash.on > 0) return false;
+    Outline small = shortened(outline, stroke);
+    double width = small.right - small.left;
+    double height = small.bottom - small.top;
     return width > 0 && height > 0 && width <= SPRITE_PX_MAX && height <= SPRITE_PX_MAX;
 }
 
@@ -161,7 +183,7 @@ static bool is_outside(const Canvas *canvas, const Outline *outline, double marg
 
 static void outline_fill(Canvas *canvas, ShapeCache *cache, const Outline *outline, Color color)
 {
-    if (fits_sprite(outline, NULL)) {
+    if (fits_sprite(outline, 0)) {
         sprite_paint(canvas, cache, outline, 0, color);
         return;
     }
@@ -173,8 +195,8 @@ static void outline_fill(Canvas *canvas, ShapeCache *cache, const Outline *outli
 static void outline_stroke(Canvas *canvas, ShapeCache *cache, const Outline *outline,
                            const Stroke *stroke)
 {
-    if (fits_sprite(outline, stroke)) {
-        double width = (double)canvas_stroke_width(canvas, stroke->width);
+    double width = (double)canvas_stroke_width(canvas, stroke->width);
+    if (stroke->dash.on <= 0 && fits_sprite(outline, width)) {
         sprite_paint(canvas, cache, outline, width, stroke->color);
         return;
     }
