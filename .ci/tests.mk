@@ -206,8 +206,8 @@ test-machines: packages
 	tests/e2e/machines.sh $(OUT)
 
 BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
-BENCH_VIEW := bench_frame
-$(OUT)/$(BENCH_VIEW): $(OUT)/obj/tests/bench/$(BENCH_VIEW).o $(call obj,$(APP_LOGIC_SRC) \
+BENCH_VIEW := bench_frame bench_lesson
+$(addprefix $(OUT)/,$(BENCH_VIEW)): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(APP_LOGIC_SRC) \
   $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
 $(addprefix $(OUT)/,$(filter-out $(BENCH_VIEW),$(BENCH))): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(LUA_SRC)) $(LIBSUPPORT) $(LIBVIZ) $(LIBSIM)

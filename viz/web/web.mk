@@ -81,8 +81,8 @@ site: web
 .PHONY: bench-web
 bench-web: web
 	@.ci/packages.sh browser
-	@$(MAKE) $(SUB) programs $(OUT)/$(BENCH_VIEW)
+	@$(MAKE) $(SUB) programs $(OUT)/bench_frame
 	@$(OUT)/slotscope page 9 -o $(WEB)/nine.html >/dev/null
 	@$(OUT)/slotscope page big-300 -o $(WEB)/big.html >/dev/null
 	@node $(WEB)/player/frames.mjs "$(WEB)/nine.html#t=20" "$(WEB)/big.html#t=20"
-	@$(OUT)/$(BENCH_VIEW) 12 300
+	@$(OUT)/bench_frame 12 300
