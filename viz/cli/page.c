@@ -21,7 +21,7 @@
 typedef struct Page {
     const char *path;
     ByteWriter file;
-    bool is_trace;
+    bool is_trace, has_beats;
     Text title;
     cJSON *run;
 } Page;
@@ -69,6 +69,16 @@ static void take_title(const Trace *trace, Text *title)
     }
 }
 
+static bool records_beats(const Trace *trace)
+{
+    TraceRecord record;
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_BEAT) return true;
+    }
+    return false;
+}
+
 static void append_base64(Text *out, const uint8_t *bytes, size_t size)
 {
     static const char letters[] =
@@ -93,6 +103,7 @@ static bool add_trace(Page *page, Error *err)
     Trace *trace = trace_read(page->file.bytes, page->file.size, err);
     if (!trace) return false;
     take_title(trace, &page->title);
+    page->has_beats = records_beats(trace);
     trace_destroy(trace);
     Text base64 = {0};
     append_base64(&base64, page->file.bytes, page->file.size);
@@ -113,9 +124,25 @@ static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error
     if (!script) return false;
     bool fine = script_run(script, 0, err) != SCRIPT_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
+    page->has_beats = script_has_beats(script);
     script_destroy(script);
     cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
     return fine;
+}
+
+/* Without "beat", the page opens in the dashboard. */
+static bool add_beat(Page *page, const CommandLine *line, Error *err)
+{
+    uint32_t beat;
+    bool has_from = line->values[OPTION_FROM].given;
+    if (!cli_beat(line, false, &beat, err)) return false;
+    if (beat > 0 && has_from)
+        return error_set(err, "--beat cannot be combined with --from, which shows the dashboard");
+    if (beat > 0 && !page->has_beats)
+        return error_set(err, "--beat: %s has no beats; use --from with a virtual time instead",
+                         page->path);
+    if (!has_from) cJSON_AddNumberToObject(page->run, "beat", beat > 0 ? beat : 1);
+    return true;
 }
 
 static bool add_run(Page *page, const CommandLine *line, Error *err)
@@ -138,7 +165,7 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     bool fine = page->is_trace ? add_trace(page, err) : add_script(page, line, seed, err);
     if (page->title.size == 0) text_append(&page->title, "%s", name);
     cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
-    return fine;
+    return fine && add_beat(page, line, err);
 }
 
 /* --- the page --- */

@@ -57,3 +57,11 @@ void markup_narration(const Model *model, TraceText text, Text *out)
         i = end;
     }
 }
+
+void markup_plain(TraceText text, Text *out)
+{
+    for (uint32_t i = 0; i < text.size; i++) {
+        char c = text.chars[i] == '\n' ? ' ' : text.chars[i];
+        if (c != '*' && c != '`') text_append_bytes(out, &c, 1);
+    }
+}

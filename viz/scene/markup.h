@@ -6,5 +6,7 @@
 
 /* Appends `text` as markup, with the names of hosts in bold. */
 void markup_narration(const Model *model, TraceText text, Text *out);
+/* Appends `text` as one line without its marks. */
+void markup_plain(TraceText text, Text *out);
 
 #endif

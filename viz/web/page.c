@@ -94,6 +94,7 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
         return false;
     }
     ThemeName theme = is_open ? app.ui.theme : THEME_DARK;
+    next.lesson.is_still = app.lesson.is_still;
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
     options.theme = theme;
@@ -110,12 +111,55 @@ EXPORT const char *page_problem(void)
     return is_open && app.source.status == SCRIPT_FAILED ? app.source.failure.text : "";
 }
 
+/* --- lesson mode --- */
+
+/* The beat that is shown, from 1; the end card follows the last one. 0: the dashboard is shown. */
+EXPORT uint32_t page_beat(void)
+{
+    return app.lesson.is_shown ? app.lesson.screen.beat + 1 : 0;
+}
+
+/* Shows a beat, or the end card if there are fewer; nothing changes in a run without beats. */
+EXPORT void page_show_beat(uint32_t beat)
+{
+    lesson_show(&app, beat - 1);
+    wall_start(&wall, &app);
+}
+
+EXPORT void page_show_dashboard(void)
+{
+    if (!app.lesson.is_shown) return;
+    lesson_toggle_dashboard(&app);
+    app.ui.message[0] = '\0';
+}
+
+EXPORT void page_set_still(bool is_still)
+{
+    app.lesson.is_still = is_still;
+}
+
+/* After page_open, for a page of the site. `next_title` is "" in the last lesson. */
+EXPORT void page_set_course(const char *next_title)
+{
+    CoursePlace *place = &app.lesson.screen.course;
+    place->has_list = true;
+    snprintf(place->next_title, sizeof(place->next_title), "%s", next_title);
+}
+
+EXPORT LessonRequest page_take_request(void)
+{
+    LessonRequest request = app.lesson.request;
+    app.lesson.request = REQUEST_NOTHING;
+    return request;
+}
+
 /* --- time --- */
 
 /* A part of the way to a moment, in seconds; false when it is reached. So a page can be used, and left,
  * while a long run is on its way. */
 EXPORT bool page_reach(double seconds)
 {
+    page_show_dashboard();
     SimTime time = (SimTime)(seconds * 1e9 + 0.5), end = source_end(&app.source);
     bool goes_on = app.source.script && end < time;
     if (goes_on) source_run(&app.source, end + app.span_max < time ? end + app.span_max : time);
@@ -125,7 +169,7 @@ EXPORT bool page_reach(double seconds)
     return false;
 }
 
-/* One turn between two pictures, as the window's loop has it (viz/app/main.c). */
+/* One turn between two pictures, as the window's loop has it (viz/app/loop_run.c). */
 EXPORT void page_turn(void)
 {
     play_turn(&app, &wall);
@@ -138,7 +182,7 @@ EXPORT double page_time(void)
 
 EXPORT bool page_stands(void)
 {
-    return app.ui.paused || app.ui.question_open;
+    return app.lesson.is_shown || app.ui.paused || app.ui.question_open;
 }
 
 EXPORT bool page_is_dirty(void)
@@ -185,7 +229,7 @@ EXPORT bool page_wants_size(void)
 /* The draw list: four arrays of {items, count, capacity}: items, points, characters, colours. */
 EXPORT const DrawList *page_frame(void)
 {
-    TextMetrics metrics = {.width = text_width_of};
+    TextMetrics metrics = {.state = &app, .width = text_width_of}; /* `state` identifies them */
     app_frame(&app, &metrics);
     app.dirty = false;
     return &app.list;
@@ -200,7 +244,8 @@ EXPORT uint32_t page_stage_color(void)
 EXPORT const char *page_words(void)
 {
     text_clear(&words);
-    scene_describe(&app.model, &app.ui, &words);
+    if (app.lesson.is_shown) lesson_screen_describe(&app.lesson.screen, &words);
+    else scene_describe(&app.model, &app.ui, &words);
     return text_chars(&words);
 }
 

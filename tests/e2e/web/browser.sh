@@ -7,7 +7,16 @@ pictures=${2:-}
 [ -z "$pictures" ] || pictures=$(mkdir -p "$pictures" && realpath "$pictures")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-"$out/slotscope" page 9 -o "$work/lesson.html" >/dev/null
+cat >"$work/dashboard.lua" <<'END'
+-- A scenario without beats.
+title "A failover"
+local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = "5s" }
+wait "120s"
+c.n1:kill()
+predict { "Which node takes over?", choices = { "Its replica", "No node" }, answer = 1 }
+wait "20s"
+END
+"$out/slotscope" page "$work/dashboard.lua" -o "$work/lesson.html" >/dev/null
 # What a scenario says is text, wherever it stands.
 cat >"$work/hostile.lua" <<'END'
 title '</title></script><img src=x onerror="document.body.dataset.broken=1">'
@@ -15,8 +24,25 @@ say '</script><img src=x onerror="document.body.dataset.broken=1">'
 local c = cluster { primaries = 3, formed = true }
 wait "5s"
 END
+cat >"$work/beats.lua" <<'END'
+title "Beats"
+local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = "2s" }
+beat "Three primaries share the **slots**."
+  wait "100ms"
+beat "*n1* crashes."
+  c.n1:kill()
+  wait "100ms"
+predict { "Which node takes over?", choices = { "Its replica", "No node" }, answer = 1,
+          why = { "It wins the election.", "The replica wins the election." } }
+  wait "6s"
+beat "The cluster serves all slots again."
+  wait "1s"
+END
+"$out/slotscope" page "$work/beats.lua" -o "$work/beats.html" >/dev/null
+"$out/slotscope" page "$work/beats.lua" --beat 2 -o "$work/second.html" >/dev/null
+"$out/slotscope" page "$work/beats.lua" --from 0 -o "$work/from.html" >/dev/null
 "$out/slotscope" page "$work/hostile.lua" -o "$work/hostile.html" >/dev/null
-"$out/slotscope" run 9 --quiet --until 20s --trace "$work/nine.trace" >/dev/null
-"$out/slotscope" page "$work/nine.trace" -o "$work/trace.html" >/dev/null
+"$out/slotscope" run "$work/dashboard.lua" --quiet --until 20s --trace "$work/run.trace" >/dev/null
+"$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 cd "$out/web/player"
 node browser.mjs "$work" $pictures

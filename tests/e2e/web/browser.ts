@@ -1,5 +1,5 @@
 // browser.ts -- a page in a real browser: it shows a lesson, and mouse, keys and console do what they do in the window.
-//   node browser.mjs PAGES [FOLDER]      PAGES has lesson.html, hostile.html and trace.html (browser.sh); FOLDER gets pictures
+//   node browser.mjs PAGES [FOLDER]      PAGES has the pages that browser.sh writes; FOLDER gets pictures
 import assert from "node:assert/strict";
 import { join, resolve } from "node:path";
 import axe from "axe-core";
@@ -11,11 +11,12 @@ const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
 const problems: string[] = [];
 page.on("pageerror", (error) => problems.push(error.message));
 page.on("request", (request) => {
-  if (!/^(file|data|blob):/.test(request.url())) problems.push(`it asks ${request.url()}`);
+  if (!/^(file|data|blob|about):/.test(request.url())) problems.push(`it asks ${request.url()}`);
 });
 
-async function open(name: string): Promise<void> {
-  await page.goto(`file://${resolve(pages)}/${name}.html`);
+async function open(name: string, hash = ""): Promise<void> {
+  await page.goto("about:blank");
+  await page.goto(`file://${resolve(pages)}/${name}.html${hash}`);
   await page.waitForFunction(() => window.slotscope?._page_time() >= 0);
 }
 
@@ -109,7 +110,7 @@ const [saved] = await Promise.all([
 ]);
 await saved.saveAs(join(pages, "saved.html"));
 await open("saved");
-assert.match(await page.locator(".cm-content").innerText(), /Lesson 9/);
+assert.match(await page.locator(".cm-content").innerText(), /A scenario without beats/);
 assert.match(await page.locator(".status").innerText(), /Error in line/, "the mistake is still in it");
 
 // Texts of a scenario are texts.
@@ -124,10 +125,66 @@ await reach(15);
 await picture("trace");
 assert.equal(await page.locator(".editor").count(), 0);
 
+// A lesson with beats opens in lesson mode. With reduced motion, each key press is one beat.
+const beat = () => page.evaluate(() => window.slotscope._page_beat());
+const says = (text: RegExp) => page.locator(".words", { hasText: text }).waitFor({ state: "attached" });
+await page.emulateMedia({ reducedMotion: "reduce" });
+await open("beats");
+await says(/Three primaries share the slots\./);
+assert.ok(await page.locator(".editor").isHidden(), "the script would reveal the answers");
+await picture("beat");
+await isAccessible("lesson mode");
+await page.keyboard.press("PageDown");
+assert.equal(await beat(), 2);
+await page.keyboard.press("PageDown");
+await says(/Which node takes over/);
+assert.doesNotMatch(await words(), /election/);
+await page.keyboard.press("2");
+await says(/The replica wins the election/);
+await picture("verdict");
+
+// A click on Next; V opens the dashboard and returns; the link names the beat.
+const box = (await canvas.boundingBox())!,
+  scale = Math.min(box.width / 1280, box.height / 720);
+await page.mouse.click(box.x + box.width / 2 + 540 * scale, box.y + box.height / 2 + 310 * scale);
+await says(/serves all slots again/);
+await page.keyboard.press("v");
+await says(/n1\s*has been down/);
+await page.keyboard.press("v");
+await page.getByRole("button", { name: "Copy link" }).click();
+assert.match(page.url(), /#beat=4&seed=1$/);
+
+// An edited script runs again at the same beat.
+await page.getByRole("button", { name: "Show script" }).click();
+await page.locator(".cm-content").click();
+await page.keyboard.press("Control+Enter");
+assert.equal(await beat(), 4);
+await picture("script");
+
+// Without reduced motion, the first key press only finishes the motion.
+await page.emulateMedia({ reducedMotion: "no-preference" });
+await open("second");
+await page.evaluate(() => {
+  for (const key of ["Enter", "PageDown"]) document.activeElement?.dispatchEvent(new KeyboardEvent("keydown", { key }));
+});
+assert.equal(await beat(), 2);
+for (const [name, hash, want] of [
+  ["beats", "#beat=3", 3],
+  ["beats", "#t=0", 0],
+  ["from", "", 0],
+] as const) {
+  await open(name, hash);
+  assert.equal(await beat(), want, `${name}${hash}`);
+}
+await open("beats", "#beat=99");
+assert.match(await page.locator(".status").innerText(), /There is no beat 99: this lesson has 4\./);
+
 // On a phone the question is asked beside the nodes, and a thumb answers it.
 await page.setViewportSize({ width: 844, height: 390 });
+await open("beats");
+assert.equal(await beat(), 0, "a phone plays a lesson in the dashboard");
 await open("lesson");
-await reach(13.2);
+await reach(120.2);
 await page.locator(".question button").first().click();
 await page.waitForFunction(() => document.querySelector(".question button:disabled"));
 await picture("phone");

@@ -36,6 +36,8 @@ FigureText header_title(const LessonScreen *screen);
 
 /* question.c: returns the top of what it has drawn. */
 float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended);
+/* Appends the verdict, with markup, if it is shown now. */
+void prediction_verdict(LessonScreen *screen, const Beat *beat, bool has_motion_ended, Text *text);
 
 /* end_card.c, key_help.c */
 void end_card_draw(LessonScreen *screen);

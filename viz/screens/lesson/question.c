@@ -208,7 +208,7 @@ static float draw_texts(const Card *card, TraceText above, TraceText text, float
     return top;
 }
 
-float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
+static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
 {
     Card card = {.screen = screen,
                  .question = lesson_question(screen, beat->question),
@@ -216,6 +216,18 @@ float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_en
                  .is_open = lesson_screen_shot(screen).is_open};
     card.has_verdict =
         !card.is_open && beat->outcome > 0 && (has_motion_ended || beat->kind == BEAT_VERDICT);
+    return card;
+}
+
+void prediction_verdict(LessonScreen *screen, const Beat *beat, bool has_motion_ended, Text *text)
+{
+    Card card = card_of(screen, beat, has_motion_ended);
+    if (card.has_verdict) write_verdict(&card, text);
+}
+
+float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
+{
+    Card card = card_of(screen, beat, has_motion_ended);
     Rect rects[CHOICES_MAX] = {{0}};
     float bottom = place_choices(&card, rects) - 8;
     for (uint32_t i = 0; i < card.question.count; i++) draw_choice(&card, i, rects[i]);

@@ -69,6 +69,9 @@ Shot lesson_screen_shot(const LessonScreen *screen); /* not at the end card */
 /* How long the present motion is; 0 at the end card. */
 uint32_t lesson_screen_duration(LessonScreen *screen);
 
+/* describe.c: appends what the screen says, as lines of a name, a tab and plain text. */
+void lesson_screen_describe(LessonScreen *screen, Text *out);
+
 /* question.c */
 typedef struct LessonQuestion {
     TraceText text;

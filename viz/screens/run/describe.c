@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
+#include "viz/scene/markup.h"
 #include "viz/scene/shard.h"
 
 #include <string.h>
@@ -97,15 +98,6 @@ static void tell_slots(const Model *model, Text *out)
 
 /* --- the story --- */
 
-/* What is said has marks for names and commands, which are no words. */
-static void append_said(Text *out, TraceText said)
-{
-    for (uint32_t i = 0; i < said.size; i++) {
-        char c = said.chars[i] == '\n' ? ' ' : said.chars[i];
-        if (c != '*' && c != '`') text_append_bytes(out, &c, 1);
-    }
-}
-
 static void tell_record(const Model *model, uint64_t seq, Text *out)
 {
     TraceRecord record;
@@ -113,18 +105,18 @@ static void tell_record(const Model *model, uint64_t seq, Text *out)
     trace_get(model->trace, seq, &record);
     if (record.type == TRACE_SAY) {
         text_append(out, "Narrator\t");
-        append_said(out, record.u.SAY.text);
+        markup_plain(record.u.SAY.text, out);
         text_append(out, "\n");
     }
     if (record.type != TRACE_PREDICT) return;
     text_append(out, "Question\t");
-    append_said(out, record.u.PREDICT.question);
+    markup_plain(record.u.PREDICT.question, out);
     uint32_t number = 1;
     TraceText choices = record.u.PREDICT.choices;
     for (uint32_t at = 0, from = 0; at <= choices.size; at++) {
         if (at < choices.size && choices.chars[at] != '\n') continue;
         text_append(out, " %u: ", number++);
-        append_said(out, (TraceText){choices.chars + from, at - from});
+        markup_plain((TraceText){choices.chars + from, at - from}, out);
         text_append(out, ".");
         from = at + 1;
     }
@@ -159,11 +151,11 @@ void scene_question(const Model *model, const UiState *ui, Text *out)
     CardQuestion question;
     if (!card_question(model, ui, &question)) return;
     if (!question.is_open && model->state.say_seq >= question.since) return;
-    append_said(out, (TraceText){question.words, (uint32_t)strlen(question.words)});
+    markup_plain((TraceText){question.words, (uint32_t)strlen(question.words)}, out);
     text_append(out, "\n");
     for (uint32_t i = 0; i < question.count; i++) {
         text_append(out, "%c\t", sign_of(&question, ui, (int)i + 1));
-        append_said(out, (TraceText){question.choices[i], (uint32_t)strlen(question.choices[i])});
+        markup_plain((TraceText){question.choices[i], (uint32_t)strlen(question.choices[i])}, out);
         text_append(out, "\n");
     }
 }

@@ -14,6 +14,12 @@ export interface Slotscope {
   _page_set_options(seedLow: number, seedHigh: number, settings: number): void;
   _page_open(name: number, bytes: number, size: number): number;
   _page_problem(): number;
+  _page_beat(): number;
+  _page_show_beat(beat: number): void;
+  _page_show_dashboard(): void;
+  _page_set_still(isStill: number): void;
+  _page_set_course(nextTitle: number): void;
+  _page_take_request(): number;
   _page_reach(seconds: number): number;
   _page_trace(size: number): number;
   _page_turn(): void;

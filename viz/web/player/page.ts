@@ -7,6 +7,7 @@ import { button, element } from "./dom";
 import { Editor } from "./editor";
 import { createMeasure, loadFonts } from "./fonts";
 import { InputSource } from "./input";
+import { Lesson } from "./lesson";
 import { bytesOf, openRun, type Run, readModule, type Slotscope, withText } from "./module";
 import { Painter } from "./painter";
 import { Phone } from "./phone";
@@ -30,6 +31,7 @@ interface RunData {
   seed: string;
   settings: Record<string, string>;
   from: number;
+  beat?: number; // absent: the page opens in the dashboard
   guide?: string;
 }
 
@@ -47,10 +49,13 @@ class Page {
   private readonly left = element("section", "left");
   private readonly progress = element("div", "progress");
   private readonly phone: Phone;
+  private readonly lesson: Lesson;
+  private readonly showPanel = button("", () => this.setPanel(!document.body.classList.contains("with-panel")));
   private editor: Editor | null = null;
   private scale = 0; // of the type; 0: as the size suggests
   private wanted = -1; // a moment on the way to which the run is
   private wordsDue = 0;
+  private said = "";
 
   constructor(
     private readonly slotscope: Slotscope,
@@ -60,6 +65,7 @@ class Page {
     this.painter = new Painter(slotscope, this.context);
     this.input = new InputSource(slotscope, this.canvas, () => this.saySoon());
     this.phone = new Phone(slotscope, this.input, (seconds) => this.reach(seconds));
+    this.lesson = new Lesson(slotscope, phoneSized, data.beat !== undefined);
     this.build();
     new ResizeObserver(() => this.resize()).observe(this.canvas);
     window.addEventListener("hashchange", () => this.obeyAddress());
@@ -68,8 +74,10 @@ class Page {
   start(): void {
     // A page may have been saved with a mistake in its script: then there is an empty picture until it is mended.
     if (!this.open(this.run)) openRun(this.slotscope, { ...this.run, text: "", trace: undefined });
-    this.obeyAddress();
-    if (this.wanted < 0 && this.data.from > 0) this.reach(this.data.from);
+    if (!this.obeyAddress()) {
+      if (this.data.beat !== undefined) this.showBeat(this.data.beat);
+      else if (this.data.from > 0) this.reach(this.data.from);
+    }
     this.resize();
     requestAnimationFrame((now) => this.turn(now));
     this.canvas.focus({ preventScroll: true });
@@ -86,6 +94,9 @@ class Page {
     document.title = `${this.data.title} - Slotscope`;
     name.append(element("p", "kind", this.data.name.replace(/\.lua$/, "")), element("h1", "", this.data.title));
     header.append(name, element("p", "promise", "Runs in your browser. No data is sent."), tools);
+    this.showPanel.classList.add("show-panel");
+    this.setPanel(false);
+    tools.append(...this.lesson.links(), this.showPanel);
     if (this.data.guide) {
       const link = element("a", "button", "Guide");
       link.href = this.data.guide;
@@ -95,7 +106,7 @@ class Page {
     if (document.querySelector("script[src]") === null) tools.append(button("Save as a file", () => this.save()));
     tools.append(
       button("Copy link to this moment", () => void this.copyLink()),
-      button("Full screen", () => void right.requestFullscreen()),
+      button("Full screen", () => void right.requestFullscreen().then(() => this.canvas.focus())),
     );
     this.canvas.tabIndex = 0;
     this.canvas.setAttribute("role", "application");
@@ -122,6 +133,12 @@ class Page {
     document.body.append(header, this.phone.head, main, this.phone.side, this.phone.bar);
   }
 
+  /** Lesson mode hides the panel at first: the script contains the answers. */
+  private setPanel(isShown: boolean): void {
+    document.body.classList.toggle("with-panel", isShown);
+    this.showPanel.textContent = `${isShown ? "Hide" : "Show"} ${this.data.text === undefined ? "text" : "script"}`;
+  }
+
   private buildScript(text: string): void {
     const panel = element("section", "panel script-panel"),
       place = element("div", "editor"),
@@ -141,13 +158,27 @@ class Page {
     this.tell(problem);
     if (problem !== "") return false;
     this.run = run;
+    this.lesson.attach();
     return true;
   }
 
   /** The old picture stays until the new run is there; a mistake stops nothing. */
   private runAgain(): void {
     if (!this.editor) return;
-    if (this.open({ ...this.run, text: this.editor.text })) this.resize();
+    const { beat, isWanted } = this.lesson;
+    if (!this.open({ ...this.run, text: this.editor.text })) return;
+    if (isWanted) this.lesson.show(Math.max(beat, 1));
+    this.resize();
+  }
+
+  private showBeat(beat: number): void {
+    const problem = this.lesson.show(beat);
+    this.wanted = -1;
+    this.progress.hidden = true;
+    this.saySoon();
+    if (problem === "") return;
+    this.status.textContent = problem;
+    this.setPanel(true);
   }
 
   private tell(problem: string): void {
@@ -156,14 +187,21 @@ class Page {
     this.status.classList.toggle("danger", problem !== "");
   }
 
-  private obeyAddress(): void {
+  /** Returns whether the address names a time or a beat. */
+  private obeyAddress(): boolean {
     const moment = readAddress(location.hash);
     const settings = new Map([...this.run.settings, ...moment.settings]),
       seed = moment.seed ?? this.run.seed;
     const isOther =
       seed !== this.run.seed || [...moment.settings].some(([name, value]) => this.run.settings.get(name) !== value);
-    if (isOther) this.open({ ...this.run, seed, settings });
-    if (moment.time > 0) this.reach(moment.time);
+    const isReopened = isOther && this.open({ ...this.run, seed, settings });
+    if (moment.time !== null) {
+      this.lesson.isWanted = false;
+      this.reach(moment.time);
+    } else if (moment.beat > 0) this.showBeat(moment.beat);
+    else if (isReopened && this.lesson.isWanted) this.showBeat(1);
+    if (isReopened) this.resize();
+    return moment.time !== null || moment.beat > 0;
   }
 
   private reach(seconds: number): void {
@@ -171,7 +209,8 @@ class Page {
   }
 
   private moment(): string {
-    return writeAddress({ time: this.slotscope._page_time(), seed: this.run.seed, settings: this.run.settings });
+    const { seed, settings } = this.run;
+    return writeAddress({ time: this.slotscope._page_time(), beat: this.lesson.beat, seed, settings });
   }
 
   private async copyLink(): Promise<void> {
@@ -219,6 +258,7 @@ class Page {
   }
 
   private paint(): void {
+    this.lesson.update();
     const list = this.slotscope._page_frame();
     const ratio = window.devicePixelRatio || 1;
     this.painter.paint(list, this.slotscope._page_stage_color(), this.input.scale * ratio);
@@ -245,7 +285,7 @@ class Page {
       .replace(/^\tAt [\d.]+ s /, "");
   }
 
-  /** One turn of the page: as the loop of the window (viz/app/main.c). */
+  /** One turn of the page: as the loop of the window (viz/app/loop_run.c). */
   private turn(now: number): void {
     const { slotscope } = this;
     if (this.wanted >= 0) this.goOn();
@@ -256,7 +296,7 @@ class Page {
     }
     if (slotscope._page_is_dirty()) {
       this.paint();
-      if (now > this.wordsDue) this.say(now);
+      if (now > this.wordsDue || slotscope._page_stands()) this.say(now);
     }
     requestAnimationFrame((next) => this.turn(next));
   }
@@ -291,10 +331,10 @@ class Page {
 
   private say(now: number): void {
     this.wordsDue = now + 500;
-    const lines = this.slotscope
-      .UTF8ToString(this.slotscope._page_words())
-      .split("\n")
-      .filter((line) => line !== "");
+    const text = this.slotscope.UTF8ToString(this.slotscope._page_words());
+    if (this.lesson.beat > 0 && text === this.said) return; // it would be read out again
+    this.said = text;
+    const lines = text.split("\n").filter((line) => line !== "");
     // New sentences are read out at pauses only.
     this.words.setAttribute("aria-live", this.slotscope._page_stands() ? "polite" : "off");
     const focused = document.activeElement?.textContent;
@@ -303,7 +343,7 @@ class Page {
         const tab = line.indexOf("\t"),
           name = line.slice(0, tab),
           term = element("dt", "");
-        const isNode = name !== "" && this.placeOf(name) !== null;
+        const isNode = name !== "" && this.lesson.beat === 0 && this.placeOf(name) !== null;
         const choose = isNode ? button(name, () => this.choose(name)) : null;
         if (choose) term.append(choose);
         else term.textContent = name;

@@ -17,6 +17,7 @@ interface Lesson extends Scenario {
   title: string;
   questions: string[];
   at: number; // of the first question
+  beats: number; // before it
 }
 
 const scenariosIn = (folder: string, guides: string): Scenario[] =>
@@ -42,11 +43,12 @@ function page(title: string, body: string): string {
 
 /** Title and questions as the scenario tells them, and when it asks the first one. */
 function readLesson(scenario: Scenario): Lesson {
-  const lesson: Lesson = { ...scenario, title: "", questions: [], at: 10 };
+  const lesson: Lesson = { ...scenario, title: "", questions: [], at: 10, beats: 0 };
   for (const line of slotscope("run", lesson.path, "--level", "1", "--json", "-", "--quiet").split("\n")) {
-    if (!line.includes('"TITLE"') && !line.includes('"PREDICT"')) continue;
+    if (!/"(TITLE|PREDICT|BEAT)"/.test(line)) continue;
     const record = JSON.parse(line);
     if (record.type === "TITLE") lesson.title = record.text;
+    if (record.type === "BEAT" && lesson.questions.length === 0) lesson.beats++;
     if (record.type !== "PREDICT") continue;
     if (lesson.questions.length === 0) lesson.at = Number(record.time) / 1e9;
     lesson.questions.push(record.question);
@@ -54,23 +56,24 @@ function readLesson(scenario: Scenario): Lesson {
   return lesson;
 }
 
-function writeLesson(lesson: Lesson): void {
-  const { path, guide } = lesson,
-    hasGuide = existsSync(guide);
-  const words = ["page", path, "-o", join(site, `${lesson.name}.html`), "--player", "./"];
-  slotscope(...words, ...(hasGuide ? ["--guide", `${lesson.name}-guide.html`] : []));
-  slotscope(
-    "render",
-    path,
-    "--at",
-    String(lesson.at),
-    "-o",
-    join(site, `${lesson.name}.png`),
-    "--size",
-    "640x360",
-    "--scale",
-    "0.75",
+/** The player reads these links (lesson.ts). */
+function linkPage(file: string, next: Lesson | undefined): void {
+  const toNext = next ? `<link rel="next" href="${next.name}.html" title="${escaped(next.title)}">\n` : "";
+  const links = `<link rel="index" href="index.html">\n${toNext}</head>`;
+  writeFileSync(
+    file,
+    readFileSync(file, "utf8").replace("</head>", () => links),
   );
+}
+
+function writeLesson(lesson: Lesson, next: Lesson | undefined): void {
+  const { path, guide } = lesson,
+    hasGuide = existsSync(guide),
+    file = join(site, `${lesson.name}.html`);
+  slotscope("page", path, "-o", file, "--player", "./", ...(hasGuide ? ["--guide", `${lesson.name}-guide.html`] : []));
+  linkPage(file, next);
+  const moment = lesson.beats > 0 ? ["--beat", String(lesson.beats)] : ["--at", String(lesson.at)];
+  slotscope("render", path, ...moment, "-o", join(site, `${lesson.name}.png`), "--size", "640x360", "--scale", "0.75");
   if (hasGuide) writeFileSync(join(site, `${lesson.name}-guide.html`), page(lesson.title, guideOf(guide)));
 }
 
@@ -94,15 +97,16 @@ rmSync(site, { recursive: true, force: true });
 mkdirSync(site, { recursive: true });
 for (const file of ["player.js", "player.css", "notices.txt"]) copyFileSync(join(out, "web", file), join(site, file));
 /** Writes the page of a scenario; returns what the index has of it. */
-function row(scenario: Scenario): string {
-  const lesson = readLesson(scenario);
-  writeLesson(lesson);
+function row(lesson: Lesson, next: Lesson | undefined): string {
+  writeLesson(lesson, next);
   const questions = lesson.questions.map((question) => `<li>${escaped(plain(question))}</li>`).join("");
   const number = /^\d+/.test(lesson.name) ? `${Number(lesson.name.slice(0, 2))} ` : "";
   console.log(`${lesson.name}.html`);
   return `<article><a href="${lesson.name}.html"><img src="${lesson.name}.png" alt="" width="320" height="180" loading="lazy">
 <h2>${number}${escaped(lesson.title)}</h2></a><ul>${questions}</ul></article>`;
 }
+const lessonRows = lessons.map(readLesson).map((lesson, i, all) => row(lesson, all[i + 1]));
+const incidentRows = incidents.map((incident) => row(readLesson(incident), undefined));
 writeFileSync(
   join(site, "index.html"),
   page(
@@ -110,10 +114,10 @@ writeFileSync(
     `<h1>How Redis Cluster works</h1>
 <p>Each lesson is a simulated cluster that you can stop, rewind and break. It runs in your browser: nothing is installed, and no data is sent.
 The lessons are followed by <a href="#incidents">incidents</a>, which reproduce production problems.</p>
-<div class="lessons">\n${lessons.map(row).join("\n")}\n</div>
+<div class="lessons">\n${lessonRows.join("\n")}\n</div>
 <h1 id="incidents">Incidents</h1>
 <p>Each incident shows the symptoms, the cause and the remedy.</p>
-<div class="lessons">\n${incidents.map(row).join("\n")}\n</div>
+<div class="lessons">\n${incidentRows.join("\n")}\n</div>
 <p><a href="notices.txt">Licenses and third-party notices</a></p>`,
   ),
 );
