@@ -2,7 +2,7 @@
 local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
-local figures, narration = require "figures", require "narration"
+local figures, keyslot, narration = require "figures", require "keyslot", require "narration"
 local fail, shown = errors.fail, errors.shown
 
 local lesson = {}
@@ -161,7 +161,7 @@ local is_sampling = false -- heartbeats or load are being recorded
 ---@param cells table<string, any[]>
 local function watch(kind, nodes, cells)
   local keys = tables.filter(cells.keys or {}, function(key) return not key:find "{%d+%.%.%d+}" end)
-  local slot = kind.watch == "slot" and cells.slot and cells.slot[1] or nil
+  local slot = kind.watch == "slot" and (cells.slot and cells.slot[1] or cells.keys and cells.keys[1] and keyslot.slot_of(cells.keys[1])) or nil
   local heartbeats, load = kind.watch == "heartbeats", kind.watch == "load"
   if keys[1] or slot or heartbeats or load or is_sampling then core.watch(table.concat(keys, "\n"), slot, nodes, heartbeats, load) end
   is_sampling = heartbeats or load

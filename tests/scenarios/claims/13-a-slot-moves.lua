@@ -1,39 +1,40 @@
--- What lesson 13 says.
-local keys, replies, redirects = all "slot_keys", all "call_replied", all "redirected"
-local SLOT = 1179
+-- What lesson 13 says. A sentence about a beat's motion is checked when the next one begins.
+local counts, replies, redirects = all "slot_keys", all "request_ended", all "redirected"
+local SLOT = 1191
 
--- What the node said of its keys in the slot last.
-local function keys_at(node)
-  for i = #keys, 1, -1 do
-    if keys[i].node == node then return keys[i].keys end
+local function keys_on(name)
+  for i = #counts, 1, -1 do
+    if counts[i].node == find(name) then return counts[i].keys end
   end
   return 0
 end
-local function last_reply(node)
-  for i = #replies, 1, -1 do
-    if replies[i].node == node then return replies[i].reply end
+local function last_reply() return replies[#replies].reply end
+local function address(name) return SLOT .. " " .. find(name).ip .. ":6379" end
+local function last_redirect()
+  for i = #redirects, 1, -1 do
+    if redirects[i].node.name == "shop" then return redirects[i] end
   end
 end
 
-claim("Slot %s holds %s keys. An operator moves it from *%s* to *%s*.", function(slot, count, from, to)
-  return slot == SLOT and from == the_cluster:owner(slot) and to == find "n4" and count == from:call("CLUSTER", "COUNTKEYSINSLOT", slot)
+claim("A fourth primary, *%s*, has joined. It owns no slots", function(added) return added == find "n4" and added:slots() == 0 end)
+claim("Let's give it slot %s, which holds Mia's cart and three orders.", function(slot)
+  return slot == slot_of "cart:mia" and find "n1":call("CLUSTER", "COUNTKEYSINSLOT", slot) == 4
 end)
-claim("`{cart58}:%*` is at *n4* now. *%s* answers ASK: send this one request to *%s*.", function(node, to)
-  return node == the_cluster:owner(SLOT) and last_reply(node) == "-ASK 1179 " .. to.ip .. ":6379" and keys_at(to) == 6
+claim("The slot is now split between two nodes.", function() return keys_on "n1" == 2 and keys_on "n4" == 2 end)
+claim("Without `ASKING`, *%s* redirects the shop to *%s*.", function(asked, owner)
+  return asked == find "n4" and select(2, asked:call "GET cart:mia") == "MOVED " .. address(owner.name)
 end)
-claim("*%s* names *%s*. All keys have moved, but *%s* still owns the slot.", function(asked, named, owner)
-  return asked == find "n2" and named == owner and owner == asked:owner(SLOT) and keys_at(owner) == 0
+claim("A request for two keys, one on each node", function() -- after the new key
+  return last_redirect().ask and keys_on "n1" == 2 and keys_on "n4" == 3
 end)
-claim("The client *cart* sent %s GETs while the slot moved. It got %s ASK, %s MOVED and no error.", function(gets, asked, moved)
-  local ask, move = 0, 0
-  for _, e in ipairs(redirects) do
-    if e.ask then ask = ask + 1 else move = move + 1 end
-  end
-  return gets == find "cart".begun and asked == ask and moved == move
+claim("The tool moves the last two keys.", function() return last_reply():find "^%-TRYAGAIN" and keys_on "n1" == 2 end)
+claim("Now *%s* replies MOVED", function(old)
+  return old == find "n1" and select(2, old:call "GET cart:mia") == "MOVED " .. address "n4"
+    and find "n4":info().cluster_my_epoch > old:info().cluster_my_epoch
 end)
+claim("they kept every key reachable.", function() return not last_redirect().ask and find "cart".errors == 0 and find "cart".asked > 0 end)
 
-answer("How many slots will *n4* own", function() return find "n4":slots() == 0 and "none" end)
-answer("What does *n1* answer?", function() return select(2, find "n1":call("SET", "{cart58}:99", "x")):sub(1, 3) .. " n4" end)
-answer("Whom does *n2* name?", function()
-  return select(2, find "n2":call("GET", "{cart58}:1")):find(find "n1".ip, 1, true) and "n1"
+answer("which has moved. What is the reply?", function() return last_reply() == "-ASK " .. address "n4" and "Try n4" end)
+answer("redirect a request for the cart?", function()
+  return keys_on "n1" == 0 and select(2, find "n2":call "GET cart:mia") == "MOVED " .. address "n1" and "To n1"
 end)

@@ -1,45 +1,32 @@
--- What lesson 14 says.
-local SLOT = 1179
+-- What lesson 14 says. A sentence about a beat's motion is checked when the next one begins.
+local SLOT = 1191
 local redirects, moved, dropped, atomic = all "redirected", all "operation_moved", all "data_dropped", all "atomic_migration"
 
--- How many keys of the slot are at the node now.
-local function keys_at(node) return node:call("CLUSTER", "COUNTKEYSINSLOT", SLOT) end
-local function shares(node) return node:nodes():find("%[" .. SLOT .. "%-[<>]%-") ~= nil end
+local function keys_on(name) return find(name):call("CLUSTER", "COUNTKEYSINSLOT", SLOT) end
+local function is_marked(name) return find(name):nodes():find("%[" .. SLOT .. "%-[<>]%-") ~= nil end
 
-claim("*%s* will own a quarter of all slots: 4096.", function(node) return node == find "n4" and node:slots() == 0 end)
-claim("The client *shop* got %s MOVED and %s ASK, and no error.", function(moves, asks)
-  local ask, move = 0, 0
-  for _, e in ipairs(redirects) do
-    if e.ask then ask = ask + 1 else move = move + 1 end
+-- Is the piece of this node the next one to move, and does it include the key's slot?
+local function moves_next(donor, key)
+  return donor == the_cluster:owner(slot_of(key)) and donor:slots() > 5400 and find "n4":slots() % 1365 < 50
+end
+
+claim("*%s* needs 4,096 slots", function(added) return added == find "n4" and added:slots() == 0 end)
+claim("It starts with *%s*.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
+claim("*%s*'s share includes `stock:tea`.", function(donor) return moves_next(donor, "stock:tea") end)
+claim("*%s*'s share includes slot 1191, with Mia's cart.", function(donor) return moves_next(donor, "cart:mia") end)
+claim("The shop followed %s redirects, and no request failed.", function(count)
+  local on_n4 = ""
+  for _, key in ipairs { "cart:mia", "stock:mug", "user:zoe", "cart:zoe", "stock:tea", "user:mia" } do
+    if the_cluster:owner(slot_of(key)) == find "n4" then on_n4 = on_n4 .. key .. " " end
   end
-  return moves == move and asks == ask and #moved == 4096
+  return count == #redirects and #moved == 4096 and find "shop".errors == 0 and on_n4 == "cart:mia stock:tea "
 end)
-claim("Slot %s holds %s keys. A tool moves it from *%s* to *%s*.", function(slot, count, from, to)
-  return slot == SLOT and from == the_cluster:owner(slot) and count == keys_at(from) and to == find "n1"
-end)
-claim("Nothing has changed. *%s* and *%s* still share the slot, and nobody finishes the move.", function(a, b)
-  return a ~= b and shares(a) and shares(b)
-end)
-claim("*%s* no longer owns the slot, so it deleted its %s keys. They are lost.", function(node, count)
-  return dropped[#dropped].node == node and count == 6 and keys_at(node) == 0
-end)
-claim("first made *%s* the owner, because it had most of the keys. Then it moved the others. All %s keys are there.", function(node, count)
-  return node == the_cluster:owner(SLOT) and keys_at(node) == count
-end)
-claim("*%s* still has all 1000 keys, because they are in one slot.", function(node) return node:call "DBSIZE" == 1000 end)
-claim("*%s* and *%s* finished the move by themselves. All %s keys are there.", function(from, to, count)
-  local last = atomic[#atomic]
-  local source = last.importing and last.peer or last.node
-  return last.step == "done" and from == source and to == the_cluster:owner(SLOT) and keys_at(to) >= count and count == 12 and keys_at(from) == 0
+claim("This is an **open slot**.", function() return is_marked "n1" and is_marked "n4" end)
+claim("Mia's cart is gone", function() return find "n4":call "EXISTS cart:mia" == 0 and keys_on "n1" == 0 end)
+claim("With the slot closed", function() return keys_on "n4" == 4 and not is_marked "n1" and not is_marked "n4" end)
+claim("They know the plan", function()
+  return the_cluster:owner(SLOT) == find "n1" and atomic[#atomic].keys == 4 and atomic[#atomic].step ~= "done"
 end)
 
-answer("Which redirects will the client *cafe* get?", function()
-  local asks, moves = 0, 0
-  for _, e in ipairs(redirects) do
-    if e.node.name == "cafe" and e.ask then asks = asks + 1 elseif e.node.name == "cafe" then moves = moves + 1 end
-  end
-  return asks == 0 and moves > 0 and "only MOVED"
-end)
-answer("dies before the first key has gone.", function() return "it moves to " .. the_cluster:owner(SLOT).name end)
-answer("We wait ten minutes. What happens to the slot?", function() return shares(find "n1") and shares(find "n4") and "nothing" end)
-answer("do with its six keys?", function() return #dropped > 0 and "it deletes them" end)
+answer("What has happened ten minutes later?", function() return keys_on "n1" == 2 and keys_on "n4" == 2 and "Nothing" end)
+answer("do with its keys?", function() return dropped[#dropped].node == find "n1" and keys_on "n4" == 2 and "Deletes them" end)

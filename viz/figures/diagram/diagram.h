@@ -52,6 +52,7 @@ typedef struct DiagramObject {
     uint16_t first_slot, last_slot; /* of a range */
     bool in_focus;
     Entrance entrance;
+    bool follows;          /* a new message that starts when the other new ones have arrived */
     Point origin;          /* ENTRANCE_FLY: where its centre starts */
     Rect bounds;           /* unless the figure sets it, diagram_finish does */
     uint32_t first, count; /* items of the draw list */

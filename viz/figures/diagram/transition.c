@@ -21,6 +21,7 @@ typedef struct Transition {
     Indexes before;       /* for each object of `to`, the same one in `from` */
     Indexes after;        /* and the other way round */
     float travel, change; /* progress, from 0 to 1 */
+    float following;      /* of the messages that follow others */
     DrawList *list;
 } Transition;
 
@@ -117,9 +118,12 @@ static uint32_t longer(uint32_t a, uint32_t b)
 static TransitionTime time_of(const Transition *self)
 {
     TransitionTime time = {0};
+    bool has_wave[2] = {false, false};
     for (uint32_t i = 0; i < self->to->objects.count; i++) {
         const DiagramObject *new = &self->to->objects.items[i], *old = earlier(self, i);
-        if (flies(old, new) || (!old && new->entrance == ENTRANCE_GROW)) time.travel = TRAVEL_MS;
+        if (flies(old, new) || (!old && new->entrance == ENTRANCE_GROW))
+            has_wave[new->follows] = true;
+        time.travel = TRAVEL_MS * (uint32_t)(has_wave[0] + has_wave[1]);
         time.change = longer(time.change, change_ms(self, old, new));
     }
     for (uint32_t i = 0; i < self->from->objects.count; i++) {
@@ -240,16 +244,17 @@ static void draw_risen(const Transition *self, const Diagram *diagram, const Dia
 /* Figures fade out before their successors fade in, so that their texts do not mix. */
 static void draw_entrance(const Transition *self, const DiagramObject *object)
 {
+    float travel = object->follows ? self->following : self->travel;
     switch (object->entrance) {
     case ENTRANCE_FADE:
         copy(self, self->to, object, TRANSFORM_NONE, unit(1.6f * self->change - 0.6f));
         break;
     case ENTRANCE_TRAVEL:
-        copy(self, self->to, object, TRANSFORM_NONE, unit(2.5f * self->travel - 0.6f));
+        copy(self, self->to, object, TRANSFORM_NONE, unit(2.5f * travel - 0.6f));
         break;
     case ENTRANCE_GROW:
         arrow_draw(self->list, self->to->paths.items + object->path_first, object->path_count,
-                   object->arrow, self->travel);
+                   object->arrow, travel);
         break;
     case ENTRANCE_RISE: draw_risen(self, self->to, object, self->change); break;
     case ENTRANCE_FLY: break; /* above everything else */
@@ -277,7 +282,8 @@ void transition_draw(DrawList *list, const Diagram *from, const Diagram *to, flo
     float ms = part * (float)(time.travel + time.change);
     self.list = list;
     self.change = time.change ? ease(unit((ms - (float)time.travel) / (float)time.change)) : 1;
-    self.travel = time.travel ? ease(unit(ms / (float)time.travel)) : self.change;
+    self.travel = time.travel ? ease(unit(ms / TRAVEL_MS)) : self.change;
+    self.following = time.travel > TRAVEL_MS ? ease(unit(ms / TRAVEL_MS - 1)) : self.travel;
 
     draw_exits(&self, 0, time.travel > 0);
     for (uint32_t i = 0; i < to->objects.count; i++) {

@@ -285,6 +285,20 @@ bool figure_is_voter(const Model *model, HostId host)
            model->hosts.items[host].slot_count > 0;
 }
 
+/* A target of a migration that has never owned a slot has the hue of the shard that it will found. */
+static uint16_t shard_shown(const Model *model, HostId host)
+{
+    uint32_t next = model->shards.count;
+    if (model->hosts.items[host].shard != SHARD_NONE) return model->hosts.items[host].shard;
+    for (uint32_t i = 0; i < model->migration.nodes.count; i++) {
+        const MigrationNode *node = &model->migration.nodes.items[i];
+        if (!node->is_target || model_shard_of(model, node->host) != SHARD_NONE) continue;
+        if (node->host == host) return (uint16_t)next;
+        next++;
+    }
+    return SHARD_NONE;
+}
+
 NodeLook figure_node_look(const Model *model, HostId host)
 {
     const HostState *state = &model->state.hosts.items[host];
@@ -292,7 +306,7 @@ NodeLook figure_node_look(const Model *model, HostId host)
     bool is_replica = !facts->is_primary && facts->primary != NODE_NONE;
     return (NodeLook){.host = host,
                       .name = state->name,
-                      .shard = facts->shard,
+                      .shard = shard_shown(model, host),
                       .role = is_replica              ? NODE_REPLICATES
                               : facts->slot_count > 0 ? NODE_OWNS_SLOTS
                                                       : NODE_WITHOUT_SLOTS,

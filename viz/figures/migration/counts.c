@@ -1,0 +1,198 @@
+/* counts.c -- see counts.h.
+ *
+ * A node records SLOT_KEYS only while it marks the slot. Without a mark, its last count is carried
+ * on by the MIGRATE commands that succeeded. */
+#include "viz/figures/migration/counts.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/migration/orders.h"
+
+#define RECORDS_MAX 1024u /* of one type that are examined */
+#define KEYS_MAX    256u  /* of one MIGRATE that are counted */
+
+static uint32_t least(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+/* --- counts at a record --- */
+
+/* The last SLOT_KEYS, SLOT_OPENED or SLOT_CLOSED of a side. False if there is none. */
+static bool last_of(const FigureInput *input, const Migration *migration, Side side, TraceType type,
+                    uint64_t until, TraceRecord *record)
+{
+    Records records =
+        records_between(&input->index->records, (int)type, migration->began - 1, until);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, record); i++) {
+        uint16_t slot = type == TRACE_SLOT_KEYS     ? record->u.SLOT_KEYS.slot
+                        : type == TRACE_SLOT_OPENED ? record->u.SLOT_OPENED.slot
+                                                    : record->u.SLOT_CLOSED.slot;
+        if (slot == migration->slot && record->host == migration->hosts[side]) return true;
+    }
+    return false;
+}
+
+static uint32_t add_transfers(const Migration *migration, Side side, Orders orders, uint32_t keys)
+{
+    Order order;
+    while (orders_take(&orders, &order)) {
+        Side sender = migration_side(migration, order.node);
+        uint32_t moved = 0;
+        if (!order.is_ok || sender == SIDE_COUNT) continue;
+        while (moved < KEYS_MAX && order_key(order.command, migration->slot, moved).size > 0)
+            moved++;
+        keys = sender == side ? keys - least(keys, moved) : keys + moved;
+    }
+    return keys;
+}
+
+uint32_t counts_at(const FigureInput *input, const Migration *migration, Side side, uint64_t seq)
+{
+    TraceRecord opened, counted, closed;
+    uint32_t keys = 0;
+    uint64_t unmarked = migration->began;
+    if (last_of(input, migration, side, TRACE_SLOT_OPENED, seq, &opened)) {
+        if (last_of(input, migration, side, TRACE_SLOT_KEYS, seq, &counted) &&
+            counted.seq > opened.seq)
+            keys = counted.u.SLOT_KEYS.keys;
+        if (!last_of(input, migration, side, TRACE_SLOT_CLOSED, seq, &closed) ||
+            closed.seq < opened.seq)
+            return keys;
+        unmarked = closed.seq;
+    }
+    return add_transfers(migration, side, orders_between(input, unmarked, seq), keys);
+}
+
+/* --- losses --- */
+
+static uint64_t last_crash(const FigureInput *input, const Migration *migration, Side side)
+{
+    Records records = figure_records(input, TRACE_PROCESS_EXITED, migration->began);
+    TraceRecord record;
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (record.host == migration->hosts[side]) return record.seq;
+    }
+    return 0;
+}
+
+/* Whether the node's last change of its own slots, at the time of this record, lacks the slot. */
+static bool has_lost_slot(const FigureInput *input, uint16_t slot, const TraceRecord *drop)
+{
+    Records records = records_between(&input->index->records, TRACE_PEER_SLOTS, 0, drop->seq);
+    TraceRecord record;
+    bool has_slot;
+    while (records_take_last(&records, &record) && record.time == drop->time) {
+        if (record.host == drop->host &&
+            migration_own_slots(input->model, &record, slot, &has_slot))
+            return !has_slot;
+    }
+    return false;
+}
+
+/* The source deletes the keys of a slot that it loses. If that was its last slot, it may become a
+ * replica instead, and discard all its data. */
+static uint64_t first_drop(const FigureInput *input, const Migration *migration)
+{
+    static const TraceType types[] = {TRACE_DATA_DROPPED, TRACE_ROLE_CHANGED};
+    HostId source = migration->hosts[SIDE_SOURCE];
+    if (migration_claims(input->model, source, migration->slot)) return 0;
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        Records records = figure_records(input, (int)types[i], migration->began);
+        TraceRecord record;
+        for (uint32_t n = 0; n < RECORDS_MAX && records_take_first(&records, &record); n++) {
+            if (record.host == source && has_lost_slot(input, migration->slot, &record))
+                return record.seq;
+        }
+    }
+    return 0;
+}
+
+static bool has_replica(const Model *model, HostId host)
+{
+    uint16_t shard = model_shard_of(model, host);
+    for (uint32_t i = 0; shard != SHARD_NONE && i < model->hosts.count; i++) {
+        if (i != host && model->hosts.items[i].shard == shard &&
+            state_runs_node(&model->state.hosts.items[i]))
+            return true;
+    }
+    return false;
+}
+
+static void add_crashed(const Model *model, HostId host, Side side, uint32_t keys,
+                        KeyCounts *counts)
+{
+    if (has_replica(model, host)) counts->at_risk[side] = keys;
+    else counts->lost[side] = keys;
+}
+
+/* --- the two kinds of migration --- */
+
+static void count_side(const FigureInput *input, const Migration *migration, Side side,
+                       KeyCounts *counts)
+{
+    uint64_t crash = last_crash(input, migration, side);
+    uint64_t drop = side == SIDE_SOURCE ? first_drop(input, migration) : 0;
+    uint64_t marked = migration->marked[side];
+    counts->stored[side] = counts_at(input, migration, side, input->model->state.seq);
+    if (crash > 0 && (drop == 0 || crash < drop)) {
+        uint32_t had = counts_at(input, migration, side, crash);
+        uint32_t loaded = marked > crash ? counts_at(input, migration, side, marked + 1) : 0;
+        if (marked < crash) counts->stored[side] = 0;
+        add_crashed(input->model, migration->hosts[side], side, had - least(had, loaded), counts);
+    } else if (drop > 0) {
+        counts->lost[side] = counts_at(input, migration, side, drop);
+        if (!migration->is_marked[side] || counts->stored[side] == counts->lost[side])
+            counts->stored[side] = 0;
+    }
+}
+
+/* Keys that the target has stored for a MIGRATE whose confirmation the source still awaits. */
+static uint32_t count_copies(const FigureInput *input, const Migration *migration,
+                             const KeyCounts *counts)
+{
+    const IndexEntry *last = run_index_last(&input->index->orders, input->model->state.seq,
+                                            migration->hosts[SIDE_SOURCE]);
+    Order order;
+    if (!last || last->is_end || last->seq < migration->began) return 0;
+    Orders orders = orders_between(input, last->seq - 1, last->seq);
+    if (!orders_take(&orders, &order) || order_key(order.command, migration->slot, 0).size == 0)
+        return 0;
+    uint32_t before = counts_at(input, migration, SIDE_SOURCE, order.sent) +
+                      counts_at(input, migration, SIDE_TARGET, order.sent);
+    uint32_t source = counts->stored[SIDE_SOURCE], target = counts->stored[SIDE_TARGET];
+    return least(source + target - least(source + target, before), least(source, target));
+}
+
+static bool has_failed(AtomicStep step)
+{
+    return step == ATOMIC_FAILED || step == ATOMIC_CANCELLED;
+}
+
+static KeyCounts count_atomic(const FigureInput *input, const Migration *migration)
+{
+    const AtomicModel *atomic = migration->atomic;
+    bool is_taken = atomic->taken != SIM_TIME_NEVER, is_crashed[SIDE_COUNT];
+    uint32_t had[SIDE_COUNT] = {atomic->gives == ATOMIC_DONE ? 0 : atomic->keys,
+                                has_failed(atomic->takes) ? 0 : atomic->came};
+    KeyCounts counts = {.is_known = atomic->keys > 0 || atomic->gives != ATOMIC_CONNECTS};
+    for (Side side = 0; side < SIDE_COUNT; side++) {
+        is_crashed[side] = last_crash(input, migration, side) > 0;
+        counts.stored[side] = is_crashed[side] ? 0 : had[side];
+    }
+    Side keeper = is_taken && counts.stored[SIDE_SOURCE] == 0 ? SIDE_TARGET : SIDE_SOURCE;
+    if (is_crashed[keeper])
+        add_crashed(input->model, migration->hosts[keeper], keeper, had[keeper], &counts);
+    counts.copies = least(counts_held(&counts, SIDE_SOURCE), counts_held(&counts, SIDE_TARGET));
+    return counts;
+}
+
+KeyCounts counts_find(const FigureInput *input, const Migration *migration)
+{
+    if (migration->atomic) return count_atomic(input, migration);
+    KeyCounts counts = {.is_known = migration->marked[SIDE_SOURCE] > 0};
+    if (migration->began == 0) return counts;
+    count_side(input, migration, SIDE_SOURCE, &counts);
+    count_side(input, migration, SIDE_TARGET, &counts);
+    counts.copies = count_copies(input, migration, &counts);
+    return counts;
+}

@@ -1,0 +1,231 @@
+/* migration.c -- see migration.h. */
+#include "viz/figures/migration/migration.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/request.h"
+
+#include <string.h>
+
+#define OTHER_MARKS_MAX 64u   /* of other slots, between two marks of one migration */
+#define CLAIMS_MAX      1024u /* records that are examined for the change of owner */
+#define KILLED          "the operator was killed"
+
+Side migration_side(const Migration *migration, HostId host)
+{
+    if (host == migration->hosts[SIDE_SOURCE]) return SIDE_SOURCE;
+    return host == migration->hosts[SIDE_TARGET] ? SIDE_TARGET : SIDE_COUNT;
+}
+
+static bool set_has(const Model *model, SlotsId set, uint16_t slot)
+{
+    return set != SLOTS_EMPTY && bitset_has(bitpool_words(model->state.slots, set), slot);
+}
+
+bool migration_claims(const Model *model, HostId host, uint16_t slot)
+{
+    return host < model->hosts.count && set_has(model, model->hosts.items[host].slots, slot);
+}
+
+static HostId host_of(const Model *model, NodeId node)
+{
+    return node < model->state.nodes.count ? model->state.nodes.items[node].host : HOST_NONE;
+}
+
+bool migration_own_slots(const Model *model, const TraceRecord *record, uint16_t slot,
+                         bool *has_slot)
+{
+    if (host_of(model, record->u.PEER_SLOTS.peer) != record->host) return false;
+    *has_slot = set_has(model, record->u.PEER_SLOTS.slots, slot);
+    return true;
+}
+
+/* --- the slot --- */
+
+int migration_named_slot(const FigureInput *input)
+{
+    uint32_t slot;
+    TraceText key;
+    if (figure_number(input, "slot", SLOT_COUNT - 1, &slot)) return (int)slot;
+    return figure_option(input, "key", 0, &key) ? request_key_slot(key) : -1;
+}
+
+static uint64_t last_record(const FigureInput *input, TraceType type)
+{
+    Records records = figure_records(input, (int)type, 0);
+    return records.count > 0 ? records.seqs[records.count - 1] : 0;
+}
+
+/* The slot that is moving, else one that was left open, else the last one that moved. */
+static int current_slot(const Model *model)
+{
+    const OperationModel *operation = &model->operation;
+    uint16_t last = model->migration.slot;
+    bool is_running = operation->seq > 0 && operation->ended == 0;
+    if (last < SLOT_COUNT && (is_running || model_slot_is_open(model, last, HOST_NONE, NULL)))
+        return last;
+    if (model->open_slots.count > 0) return model->open_slots.items[0].slot;
+    if (last < SLOT_COUNT) return last;
+    return operation->plan.count > 0 ? operation->plan.items[0].first : -1;
+}
+
+/* --- the two nodes --- */
+
+/* Before this record, a finished migration belongs to an earlier scene. */
+static uint64_t horizon(const FigureInput *input)
+{
+    return input->beats ? input->scene.seq : 0;
+}
+
+static bool find_atomic(const FigureInput *input, int named_slot, Migration *migration)
+{
+    const Model *model = input->model;
+    const AtomicModel *atomic = &model->operation.atomic;
+    uint64_t last = last_record(input, TRACE_ATOMIC_MIGRATION);
+    if (!atomic->is_there || atomic->set == SLOTS_EMPTY) return false;
+    if (last < last_record(input, TRACE_SLOT_OPENED)) return false;
+    if (last < horizon(input) && atomic->released != SIM_TIME_NEVER) return false;
+    if (named_slot >= 0 && !set_has(model, atomic->set, (uint16_t)named_slot)) return false;
+
+    const uint64_t *slots = bitpool_words(model->state.slots, atomic->set);
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        if (named_slot >= 0 && slot != (uint32_t)named_slot) continue;
+        if (migration->slot_count++ == 0) migration->slot = (uint16_t)slot;
+        migration->last_slot = (uint16_t)slot;
+    }
+    migration->atomic = atomic;
+    migration->hosts[SIDE_SOURCE] = atomic->source;
+    migration->hosts[SIDE_TARGET] = atomic->target;
+    migration->began = model->operation.seq;
+    return true;
+}
+
+/* Reads the slot's marks backwards, as long as they name the same source and target. */
+static void find_marks(const FigureInput *input, Migration *migration)
+{
+    bool is_open = model_slot_is_open(input->model, migration->slot, HOST_NONE, NULL);
+    Records records = figure_records(input, TRACE_SLOT_OPENED, 0);
+    TraceRecord record;
+    for (uint32_t others = 0; others < OTHER_MARKS_MAX && records_take_last(&records, &record);) {
+        const TraceSLOT_OPENED *mark = &record.u.SLOT_OPENED;
+        if (mark->slot != migration->slot) {
+            others += migration->began > 0 || (!is_open && record.seq < input->scene.seq);
+            continue;
+        }
+        Side side = mark->importing ? SIDE_TARGET : SIDE_SOURCE;
+        HostId peer = host_of(input->model, mark->peer);
+        if (migration->began == 0) {
+            migration->hosts[side] = record.host;
+            migration->hosts[!side] = peer;
+        }
+        if (migration->hosts[side] != record.host || migration->hosts[!side] != peer) break;
+        if (migration->marked[side] == 0) migration->marked[side] = record.seq;
+        migration->began = record.seq;
+    }
+}
+
+/* Whether the slot was closed before the scene began. A crash removes a mark without a record. */
+static bool is_past(const FigureInput *input, const Migration *migration)
+{
+    if (migration->began > horizon(input) ||
+        model_slot_is_open(input->model, migration->slot, HOST_NONE, NULL))
+        return false;
+    return last_record(input, TRACE_SLOT_CLOSED) < horizon(input) &&
+           last_record(input, TRACE_PROCESS_EXITED) < horizon(input);
+}
+
+/* Before the first mark: the owner, and the planned target or else the first other actor. */
+static void choose_nodes(const FigureInput *input, Migration *migration)
+{
+    const Model *model = input->model;
+    HostId actors[64], *hosts = migration->hosts;
+    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
+    if (hosts[SIDE_SOURCE] == HOST_NONE && hosts[SIDE_TARGET] == HOST_NONE) {
+        HostId owner = model->holder_host[migration->slot], planned = model->migration.target;
+        if (figure_has_actor(input, owner)) hosts[SIDE_SOURCE] = owner;
+        if (model->operation.ended == 0 && planned != owner && figure_has_actor(input, planned))
+            hosts[SIDE_TARGET] = planned;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (figure_is_client(input, actors[i]) ||
+            migration_side(migration, actors[i]) != SIDE_COUNT)
+            continue;
+        if (hosts[SIDE_SOURCE] == HOST_NONE) hosts[SIDE_SOURCE] = actors[i];
+        else if (hosts[SIDE_TARGET] == HOST_NONE) hosts[SIDE_TARGET] = actors[i];
+    }
+}
+
+/* --- progress --- */
+
+static uint64_t find_taken(const FigureInput *input, const Migration *migration)
+{
+    Records records = figure_records(input, TRACE_PEER_SLOTS, migration->began);
+    TraceRecord record;
+    bool has_slot;
+    if (migration->began == 0 || migration->owner != migration->hosts[SIDE_TARGET]) return 0;
+    for (uint32_t i = 0; i < CLAIMS_MAX && records_take_first(&records, &record); i++) {
+        if (record.host == migration->owner &&
+            migration_own_slots(input->model, &record, migration->slot, &has_slot) && has_slot)
+            return record.seq;
+    }
+    return migration->began;
+}
+
+/* It was killed during this migration, and has not been started again. */
+static bool is_operator_down(const FigureInput *input, const Migration *migration)
+{
+    Records ends = figure_records(input, TRACE_OPERATION_ENDED, migration->began);
+    TraceRecord end, record;
+    if (migration->began == 0 || !records_take_last(&ends, &end)) return false;
+    if (strcmp(figure_text(end.u.OPERATION_ENDED.why).chars, KILLED) != 0) return false;
+    if (last_record(input, TRACE_OPERATION_BEGUN) > end.seq) return false;
+    const IndexEntries *orders = &input->index->orders;
+    uint32_t first = array_until(orders, end.seq);
+    for (uint32_t i = array_until(orders, input->model->state.seq), n = 0;
+         i-- > first && n < OTHER_MARKS_MAX; n++) {
+        trace_get(input->model->trace, orders->items[i].seq, &record);
+        if (record.type != TRACE_CALL_SENT) continue;
+        TraceText command = record.u.CALL_SENT.command;
+        if (request_is_word(request_word(command, 0), "migrate") ||
+            request_is_word(request_word(command, 1), "setslot"))
+            return false;
+    }
+    return true;
+}
+
+static void read_state(const FigureInput *input, Migration *migration)
+{
+    const Model *model = input->model;
+    migration->owner = model->holder_host[migration->slot];
+    for (uint32_t i = 0; i < model->open_slots.count; i++) {
+        const OpenSlotModel *open = &model->open_slots.items[i];
+        if (open->slot != migration->slot) continue;
+        if (open->migrating && open->source == migration->hosts[SIDE_SOURCE])
+            migration->is_marked[SIDE_SOURCE] = true;
+        if (open->importing && open->target == migration->hosts[SIDE_TARGET])
+            migration->is_marked[SIDE_TARGET] = true;
+    }
+    migration->taken = find_taken(input, migration);
+    migration->is_operator_down = is_operator_down(input, migration);
+}
+
+bool migration_find(const FigureInput *input, Migration *migration)
+{
+    int slot = migration_named_slot(input);
+    *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
+    if (!find_atomic(input, slot, migration)) {
+        if (slot < 0) slot = current_slot(input->model);
+        if (slot < 0 || slot >= SLOT_COUNT) return false;
+        migration->slot = migration->last_slot = (uint16_t)slot;
+        migration->slot_count = 1;
+        Migration unmarked = *migration;
+        find_marks(input, migration);
+        if (is_past(input, migration)) *migration = unmarked;
+        choose_nodes(input, migration);
+    }
+    uint32_t count = input->model->hosts.count;
+    if (migration->hosts[SIDE_SOURCE] >= count || migration->hosts[SIDE_TARGET] >= count)
+        return false;
+    read_state(input, migration);
+    return true;
+}
