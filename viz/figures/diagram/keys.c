@@ -43,7 +43,8 @@ static TextStyle draw_card(Diagram *diagram, KeyLook look, Rect rect)
     Color behind = look.on ? look.on : diagram->background;
     TextStyle style = {.size = look.size, .is_mono = true, .on = colors->well};
     Stroke stroke = stroke_solid(look.is_stack ? colors->text3 : colors->line2, 1.5f);
-    Color outline = color_readable(colors->text, behind, CONTRAST_TEXT);
+    bool is_inverse = color_contrast(colors->ink, behind) > color_contrast(colors->text, behind);
+    Color outline = color_readable(is_inverse ? colors->ink : colors->text, behind, CONTRAST_TEXT);
     switch (look.state) {
     case KEY_SHOWN: break;
     case KEY_HIGHLIGHTED:

@@ -27,6 +27,8 @@ static bool last_of(const FigureInput *input, const Migration *migration, Side s
         uint16_t slot = type == TRACE_SLOT_KEYS     ? record->u.SLOT_KEYS.slot
                         : type == TRACE_SLOT_OPENED ? record->u.SLOT_OPENED.slot
                                                     : record->u.SLOT_CLOSED.slot;
+        if (type == TRACE_SLOT_OPENED && record->u.SLOT_OPENED.importing != (side == SIDE_TARGET))
+            continue;
         if (slot == migration->slot && record->host == migration->hosts[side]) return true;
     }
     return false;
@@ -146,21 +148,24 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
     }
 }
 
-/* Keys that the target has stored for a MIGRATE whose confirmation the source still awaits. */
-static uint32_t count_copies(const FigureInput *input, const Migration *migration,
-                             const KeyCounts *counts)
+/* While a MIGRATE is under way, its keys are on both nodes, or on a target that does not count. */
+static void allow_for_transfer(const FigureInput *input, const Migration *migration,
+                               KeyCounts *counts)
 {
     const IndexEntry *last = run_index_last(&input->index->orders, input->model->state.seq,
                                             migration->hosts[SIDE_SOURCE]);
     Order order;
-    if (!last || last->is_end || last->seq < migration->began) return 0;
+    if (!last || last->is_end || last->seq < migration->began) return;
     Orders orders = orders_between(input, last->seq - 1, last->seq);
     if (!orders_take(&orders, &order) || order_key(order.command, migration->slot, 0).size == 0)
-        return 0;
+        return;
     uint32_t before = counts_at(input, migration, SIDE_SOURCE, order.sent) +
                       counts_at(input, migration, SIDE_TARGET, order.sent);
-    uint32_t source = counts->stored[SIDE_SOURCE], target = counts->stored[SIDE_TARGET];
-    return least(source + target - least(source + target, before), least(source, target));
+    uint32_t now = counts_total(counts);
+    if (now > before)
+        counts->copies = least(now - before, least(counts_held(counts, SIDE_SOURCE),
+                                                   counts_held(counts, SIDE_TARGET)));
+    else if (!migration->is_marked[SIDE_TARGET]) counts->stored[SIDE_TARGET] += before - now;
 }
 
 static bool has_failed(AtomicStep step)
@@ -193,6 +198,6 @@ KeyCounts counts_find(const FigureInput *input, const Migration *migration)
     if (migration->began == 0) return counts;
     count_side(input, migration, SIDE_SOURCE, &counts);
     count_side(input, migration, SIDE_TARGET, &counts);
-    counts.copies = count_copies(input, migration, &counts);
+    allow_for_transfer(input, migration, &counts);
     return counts;
 }

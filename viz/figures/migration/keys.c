@@ -102,20 +102,29 @@ static void name_written(const FigureInput *input, const Migration *migration, M
         keys->count = 0;
 }
 
-/* How far a MIGRATE has come shows in the count of the node that receives it. */
+static uint32_t excess(uint32_t a, uint32_t b)
+{
+    return a > b ? a - b : 0;
+}
+
+/* How far a pending MIGRATE has come shows in the counts of the two nodes. */
 static void apply_transfer(const FigureInput *input, const Migration *migration, const Order *order,
                            MigrationKeys *keys)
 {
     Side from = migration_side(migration, order->node), to = from == SIDE_SOURCE;
     if (from == SIDE_COUNT || order_key(order->command, migration->slot, 0).size == 0) return;
-    bool has_arrived =
-        order->is_ok || (order->is_pending &&
-                         keys->counts.stored[to] > counts_at(input, migration, to, order->sent));
-    for (uint32_t i = 0; has_arrived; i++) {
+    uint32_t copied = order->is_ok ? MIGRATION_KEYS_MAX : 0, deleted = copied;
+    if (order->is_pending) {
+        copied =
+            excess(counts_held(&keys->counts, to), counts_at(input, migration, to, order->sent));
+        deleted = excess(counts_at(input, migration, from, order->sent),
+                         counts_held(&keys->counts, from));
+    }
+    for (uint32_t i = 0; i < copied; i++) {
         TraceText name = order_key(order->command, migration->slot, i);
         MigrationKey *key = name.size > 0 ? migration_keys_need(keys, name) : NULL;
         if (!key) break;
-        key->state[from] = order->is_pending && keys->counts.copies > 0 ? KEY_SHOWN : KEY_ABSENT;
+        key->state[from] = i < deleted ? KEY_ABSENT : KEY_SHOWN;
         key->state[to] = KEY_SHOWN;
         key->is_imported[to] = true;
         key->is_new[to] = order->sent > input->begin.seq;

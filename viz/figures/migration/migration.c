@@ -100,6 +100,24 @@ static bool find_atomic(const FigureInput *input, int named_slot, Migration *mig
     return true;
 }
 
+/* redis-cli --cluster fix makes the source import the slot, while it still migrates it, so that it
+ * accepts MIGRATE. That mark does not begin a migration in the other direction. */
+static bool is_second_mark(const FigureInput *input, const Migration *migration,
+                           const TraceRecord *earlier)
+{
+    if (migration->marked[SIDE_SOURCE] > 0 || earlier->u.SLOT_OPENED.importing ||
+        earlier->host != migration->hosts[SIDE_TARGET])
+        return false;
+    Records records =
+        records_between(&input->index->records, TRACE_SLOT_CLOSED, earlier->seq, migration->began);
+    TraceRecord record;
+    while (records_take_first(&records, &record)) {
+        if (record.host == earlier->host && record.u.SLOT_CLOSED.slot == migration->slot)
+            return false;
+    }
+    return true;
+}
+
 /* Reads the slot's marks backwards, as long as they name the same source and target. */
 static void find_marks(const FigureInput *input, Migration *migration)
 {
@@ -114,7 +132,8 @@ static void find_marks(const FigureInput *input, Migration *migration)
         }
         Side side = mark->importing ? SIDE_TARGET : SIDE_SOURCE;
         HostId peer = host_of(input->model, mark->peer);
-        if (migration->began == 0) {
+        if (migration->began == 0 || is_second_mark(input, migration, &record)) {
+            migration->marked[SIDE_TARGET] = 0;
             migration->hosts[side] = record.host;
             migration->hosts[!side] = peer;
         }

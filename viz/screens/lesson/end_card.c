@@ -33,7 +33,8 @@ static const DiagramObject *find_named(const Diagram *still, const char *name)
     for (uint32_t i = still->objects.count; i-- > 0;) {
         const DiagramObject *object = &still->objects.items[i];
         if (strncmp(object->name, name, size) != 0) continue;
-        if (object->kind == OBJECT_KEY && object->state == KEY_ABSENT) continue;
+        bool is_empty = object->state == KEY_ABSENT || object->state == KEY_MISSED;
+        if (object->kind == OBJECT_KEY && is_empty) continue;
         if (object->name[size] == '\0') return object;
         if (object->name[size] == ' ' && !found) found = object;
     }
