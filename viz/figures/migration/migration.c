@@ -26,15 +26,10 @@ bool migration_claims(const Model *model, HostId host, uint16_t slot)
     return host < model->hosts.count && set_has(model, model->hosts.items[host].slots, slot);
 }
 
-static HostId host_of(const Model *model, NodeId node)
-{
-    return node < model->state.nodes.count ? model->state.nodes.items[node].host : HOST_NONE;
-}
-
 bool migration_own_slots(const Model *model, const TraceRecord *record, uint16_t slot,
                          bool *has_slot)
 {
-    if (host_of(model, record->u.PEER_SLOTS.peer) != record->host) return false;
+    if (figure_host_of(model, record->u.PEER_SLOTS.peer) != record->host) return false;
     *has_slot = set_has(model, record->u.PEER_SLOTS.slots, slot);
     return true;
 }
@@ -131,7 +126,7 @@ static void find_marks(const FigureInput *input, Migration *migration)
             continue;
         }
         Side side = mark->importing ? SIDE_TARGET : SIDE_SOURCE;
-        HostId peer = host_of(input->model, mark->peer);
+        HostId peer = figure_host_of(input->model, mark->peer);
         if (migration->began == 0 || is_second_mark(input, migration, &record)) {
             migration->marked[SIDE_TARGET] = 0;
             migration->hosts[side] = record.host;
