@@ -66,6 +66,8 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
+    "$slotscope" render 4 --beat 5 --size 1280x720 -o "$folder/lesson-04.png"
+    publish lesson-04 1280
     for name in failover exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
     label failover run 270,15 50,130 200,432 720,130 855,334 115,470

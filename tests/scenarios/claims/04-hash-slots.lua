@@ -1,22 +1,28 @@
--- What lesson 4 says.
-claim("Redis computes a number from each key, its CRC16. For the key `foo` it is %s.", function(number)
-  return number == 44950 and number % 16384 == slot_of "foo"
-end)
-claim("*%s* owns slot %s, so *%s* stores the key.", function(owner, slot, holder)
-  return owner == the_cluster:owner(slot) and slot == slot_of "foo" and holder == owner and holder:call("GET", "foo") == "bar"
-end)
-claim("Their slots are %s and %s. Similar keys have very different slots.", function(first, second)
-  return first == slot_of "user:1001" and second == slot_of "user:1002"
-end)
-claim("*n1* has %s keys, *n2* %s and *n3* %s.", function(...)
-  for i, count in ipairs { ... } do
-    if find("n" .. i):call "DBSIZE" ~= count then return false end
-  end
-  return true
-end)
-claim("So all these keys are in slot %s, and *%s* has them all.", function(slot, node)
-  return slot == slot_of "{shop}" and node:call("CLUSTER", "COUNTKEYSINSLOT", slot) == 2000
-end)
+-- What lesson 4 says. The nodes are asked, so that the claims do not depend on the helpers that the lesson uses.
+local function keyslot(key) return find "n1":call("CLUSTER", "KEYSLOT", key) end
 
-answer("Where are their slots?", function() return math.abs(slot_of "user:1001" - slot_of "user:1002") > 1 and "anywhere" end)
-answer("How will the three primaries share", function() return find "n1":call "DBSIZE" * 2 < 10000 and "nearly evenly" end)
+claim("That is the key's slot: %s.", function(slot) return slot == keyslot "cart:mia" and slot == hash_of "cart:mia" % 16384 end)
+claim("Slots 0 to %s belong to *%s*, so that's where the cart is.", function(last, node)
+  return the_cluster:owner(0) == node and the_cluster:owner(last) == node and the_cluster:owner(last + 1) ~= node
+    and node:call("GET", "cart:mia") == "tea"
+end)
+claim("`order:1` is in slot %s, on *%s*.", function(slot, node) return slot == keyslot "order:1" and the_cluster:owner(slot) == node end)
+claim("Thousands of orders spread almost evenly", function()
+  local sizes = {}
+  wait_until(function() return find "shop".acked == 10000 end, "5s")
+  for i, node in ipairs(the_cluster.nodes) do sizes[i] = node:call "DBSIZE" end
+  table.sort(sizes)
+  return sizes[1] > 3000 and sizes[3] < sizes[1] * 1.05
+end)
+claim("`order:16858` lands in %s too", function(slot) return slot == keyslot "order:16858" and slot == keyslot "cart:mia" end)
+claim("We will hand slots 0 to 1364 over from *%s* to *n2*.", function(node)
+  return the_cluster:owner(0) == node and the_cluster:owner(1364) == node
+end)
+claim("The cart moved to *%s* because its slot did.", function(node) return node:call("GET", "cart:mia") == "tea" end)
+claim("Same tag, same slot, same node.", function() return keyslot "{mia}:cart" == keyslot "{mia}:user" end)
+
+answer("Where is `order:2`?", function()
+  local slot = slot_of "order:2"
+  return slot ~= slot_of "order:1" + 1 and the_cluster:owner(slot) == find "n1" and "It could be anywhere"
+end)
+answer("Which slot is `cart:mia` in afterwards?", function() return "Still " .. keyslot "cart:mia" end)

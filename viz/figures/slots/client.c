@@ -178,17 +178,26 @@ void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId clie
     SimTime now = input->model->time;
     SimSpan window = window_of(input), step = window / SAMPLES;
     const Redirect *redirect = last_redirect(input, client, now > window ? now - window : 0);
-    Rect taken = redirect ? draw_redirect(diagram, layout, redirect) : (Rect){0};
+    Rect taken[SAMPLES + 1];
+    uint32_t taken_count = 0;
+    if (redirect) taken[taken_count++] = draw_redirect(diagram, layout, redirect);
     diagram_label(
         diagram, (Point){(layout->area.x + layout->bar.x - 32) / 2, layout->bar.y - 24},
         (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text3},
         "requests");
-    for (uint64_t i = 0; i < SAMPLES && i <= now / step; i++) {
-        const ClientEvent *event = sample(input, client, (now / step - i) * step, step);
+    for (uint64_t i = SAMPLES; i-- > 0;) { /* the oldest first, so that it keeps its place */
+        const ClientEvent *event =
+            i <= now / step ? sample(input, client, (now / step - i) * step, step) : NULL;
         int slot = event ? slot_of_event(input, event) : -1;
         if (slot < 0) continue;
-        float x = slots_x(layout->bar, (uint16_t)slot);
-        if (x + DOT > taken.x && x - DOT < rect_right(taken)) continue;
-        draw_request(diagram, layout, event, x, (float)(now - event->time) / (float)window);
+        Rect column = {slots_x(layout->bar, (uint16_t)slot) - DOT, layout->map.y, 2 * DOT,
+                       layout->bar.y - layout->map.y};
+        bool is_free = true;
+        for (uint32_t k = 0; k < taken_count; k++)
+            is_free = is_free && !rect_meets(column, taken[k]);
+        if (!is_free) continue;
+        taken[taken_count++] = column;
+        draw_request(diagram, layout, event, column.x + DOT,
+                     (float)(now - event->time) / (float)window);
     }
 }

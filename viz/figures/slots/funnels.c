@@ -1,15 +1,15 @@
 /* funnels.c -- the bar of all slots, joined to the nodes that own them; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
-#include "sim/base/hash.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
 
-#define FUNNELS_MAX 32u
-#define COLUMN_MIN  96.0f
-#define OTHERS      130.0f /* the width of their label */
+#define FUNNELS_MAX  32u
+#define LABELLED_MIN 162.0f /* the width of a run with room for two numbers of five digits */
+#define COLUMN_MIN   96.0f
+#define OTHERS       130.0f /* the width of their label */
 
 typedef struct Funnels {
     const Lookup *lookup;
@@ -19,24 +19,6 @@ typedef struct Funnels {
     Rect nodes[OWNERS_MAX];
     float column; /* the width of each node's */
 } Funnels;
-
-/* Funnels cross least when the nodes stand in the order of their slots. */
-static void sort_by_slots(Owners *owners, const Model *model)
-{
-    uint32_t middles[OWNERS_MAX];
-    for (uint32_t i = 0; i < owners->count; i++) {
-        HostId host = owners->hosts[i];
-        uint32_t middle = 0, at = i;
-        for (uint32_t seen = 0; middle < SLOT_COUNT && 2 * seen <= owners->slots[host]; middle++)
-            seen += model->holder_host[middle] == host;
-        for (; at > 0 && middles[at - 1] > middle; at--) {
-            middles[at] = middles[at - 1];
-            owners->hosts[at] = owners->hosts[at - 1];
-        }
-        middles[at] = middle;
-        owners->hosts[at] = host;
-    }
-}
 
 static float widest_node(const Diagram *diagram, const Funnels *self)
 {
@@ -62,7 +44,6 @@ static void lay_out(Funnels *self, const Diagram *diagram)
     if (column * (float)self->owners.count > lookup->area.w || self->owners.others > 0)
         slots_choose_owners(&self->owners, lookup->input, wanted,
                             (uint32_t)fminf((lookup->area.w - OTHERS) / column + 1, 6));
-    sort_by_slots(&self->owners, model);
     float width = lookup->area.w - (self->owners.others > 0 ? OTHERS : 0);
     self->column = width / fmaxf((float)self->owners.count, 1);
     for (uint32_t i = 0; i < self->owners.count; i++) {
@@ -84,7 +65,14 @@ static const Rect *node_of(const Funnels *self, HostId host)
 
 /* --- the bar --- */
 
-/* The first slot at the left end and the last at the right, unless a mark is in the way. */
+static bool is_leaving(const FigureInput *input, uint16_t slot)
+{
+    const OperationModel *operation = slots_operation(input);
+    return operation && operation->ended == 0 && bitset_has(operation->planned_slots, slot) &&
+           !bitset_has(operation->moved_slots, slot);
+}
+
+/* The first slot at the left end and the last at the right, unless something is in the way. */
 static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rect rect)
 {
     char texts[2][8];
@@ -97,9 +85,9 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
         snprintf(texts[end], sizeof(texts[end]), "%u", end == 0 ? look.first : look.last);
         widths[end] = diagram_text_width(diagram, style, texts[end]);
     }
-    for (uint32_t end = 0; end < 2 && widths[0] + widths[1] + 30 < rect.w; end++) {
+    for (uint32_t end = 0; end < 2 && rect.w >= LABELLED_MIN; end++) {
         float x = end == 0 ? rect.x + 8 : rect_right(rect) - 8 - widths[1];
-        bool is_free = true;
+        bool is_free = !is_leaving(self->lookup->input, end == 0 ? look.first : look.last);
         for (uint32_t i = 0; i < self->marked_count; i++) {
             float mark = slots_x(self->lookup->bar, self->marked[i]);
             is_free = is_free && (mark < x - 6 || mark > x + widths[end] + 6);
@@ -134,24 +122,51 @@ static void draw_owned(Diagram *diagram, const Funnels *self)
     diagram_focus(diagram, true);
 }
 
-/* Through the bar, and on to the owner. */
-static void draw_mark(Diagram *diagram, const Funnels *self, uint16_t slot)
+static void draw_leaving(Diagram *diagram, const Lookup *lookup)
 {
+    const OperationModel *operation = slots_operation(lookup->input);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "leaving");
+    for (uint32_t i = 0; operation && i < operation->plan.count && i < FUNNELS_MAX; i++) {
+        SlotRun run = slots_remaining(operation, operation->plan.items[i]);
+        if (run.first <= run.last && is_leaving(lookup->input, run.first))
+            symbol_stripes(diagram, range_rect(lookup->bar, run.first, run.last),
+                           slots_shard(lookup->input->model, operation->plan.items[i].to));
+    }
+}
+
+/* Through the bar, and on to the owner. It glides to the next key that is followed. */
+static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
+{
+    uint16_t slot = self->marked[index];
     const Lookup *lookup = self->lookup;
     HostId owner = lookup->input->model->holder_host[slot];
     const Rect *node = node_of(self, owner);
     float x = slots_x(lookup->bar, slot), top = rect_bottom(lookup->bar) + 2;
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "mark")->id += slot;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "mark");
     draw_rect(&diagram->list, (Rect){x - 4, lookup->bar.y, 8, lookup->bar.h}, 0,
               diagram->colors.text, stroke_solid(diagram->background, 2.5f));
     if (!node || lookup->stage < STAGE_OWNER) return;
     float y = top + (node->y - top) * 0.38f, to = rect_center(*node).x;
     Point points[] = {{x, top}, {x, y}, {to, y}, {to, node->y - 2}};
-    diagram_arrow(diagram, hash_u64(slot, owner) | 1, points, ARRAY_LENGTH(points),
-                  (ArrowStyle){0});
+    diagram_arrow(diagram, 1 + index, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }
 
 /* --- nodes --- */
+
+/* Before the hash is known, the key could be on any node. */
+static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
+{
+    Rect key = self->lookup->paths[0].key_box, node = self->nodes[index];
+    float share = ((float)index + 0.5f) / (float)self->owners.count;
+    Point from = {key.x + key.w * share, rect_bottom(key) + 10};
+    Point points[] = {from, {rect_center(node).x, node.y - 44}};
+    DiagramObject *line = diagram_arrow(
+        diagram, 0, points, 2,
+        (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true, .has_no_head = true});
+    line->id -= 1; /* it does not turn into an arrow of the path */
+    diagram_label(diagram, (Point){rect_center(node).x, node.y - 22},
+                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
+}
 
 /* Two lines beside a node. */
 static void draw_note(Diagram *diagram, const Funnels *self, uint32_t index, const char *first,
@@ -165,10 +180,13 @@ static void draw_note(Diagram *diagram, const Funnels *self, uint32_t index, con
     if (fmaxf(diagram_text_width(diagram, bold, first), diagram_text_width(diagram, bold, second)) >
         room)
         return;
-    diagram_label(diagram, (Point){x, y - 14}, is_first_bold ? bold : plain, "%s", first)->host =
-        self->owners.hosts[index];
-    diagram_label(diagram, (Point){x, y + 14}, is_first_bold ? plain : bold, "%s", second)->id +=
-        index;
+    for (uint32_t line = 0; line < 2; line++) {
+        DiagramObject *label =
+            diagram_label(diagram, (Point){x, y - 14 + 28 * (float)line},
+                          is_first_bold == (line == 0) ? bold : plain, "%s", line ? second : first);
+        label->host = self->owners.hosts[index];
+        label->id += label->host;
+    }
 }
 
 static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
@@ -211,15 +229,19 @@ void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked
     const Model *model = lookup->input->model;
     Funnels self = {.lookup = lookup, .marked = marked, .marked_count = count};
     lay_out(&self, diagram);
-    if (lookup->stage == STAGE_OWNER) draw_owned(diagram, &self);
+    if (lookup->stage == STAGE_OWNER) {
+        draw_owned(diagram, &self);
+        draw_leaving(diagram, lookup);
+    }
     if (lookup->stage == STAGE_SLOT)
         draw_run(diagram, &self,
                  (RangeLook){HOST_NONE, 0, SLOT_COUNT - 1, SHARD_NONE, RANGE_OWNED, .label = ""});
-    for (uint32_t i = 0; i < count; i++) draw_mark(diagram, &self, marked[i]);
+    for (uint32_t i = 0; i < count; i++) draw_mark(diagram, &self, i);
     for (uint32_t i = 0; i < self.owners.count; i++) {
         HostId host = self.owners.hosts[i];
         diagram_node(diagram, figure_node_look(model, host), rect_center(self.nodes[i]),
                      lookup->node_size);
+        if (lookup->stage == STAGE_KEY && lookup->path_count == 1) draw_guess(diagram, &self, i);
         if (lookup->stage < STAGE_OWNER) continue;
         if (keys) draw_key_count(diagram, &self, i, keys[host]);
         else draw_owns(diagram, &self, i);

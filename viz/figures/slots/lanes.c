@@ -187,15 +187,15 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
         if (leaves.first - stays.first > stays.last - leaves.last) stays.last = leaves.first - 1;
         else stays.first = leaves.last + 1;
     }
-    Rect free = range_rect(strip, stays.first, stays.last);
+    Rect room = range_rect(strip, stays.first, stays.last);
     TextStyle style = {.size = TEXT_SIZE_SMALL,
                        .weight = WEIGHT_SEMIBOLD,
                        .is_mono = true,
                        .align = ALIGN_CENTER,
                        .color = diagram_ink(diagram, look.shard),
                        .on = diagram_fill(diagram, look.shard)};
-    if (look.state == RANGE_OWNED && diagram_text_width(diagram, style, range->name) + 12 < free.w)
-        diagram_text(diagram, (Point){rect_center(free).x, rect_center(free).y - 2}, style,
+    if (look.state == RANGE_OWNED && diagram_text_width(diagram, style, range->name) + 12 < room.w)
+        diagram_text(diagram, (Point){rect_center(room).x, rect_center(room).y - 2}, style,
                      range->name);
 }
 

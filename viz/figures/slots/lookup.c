@@ -1,7 +1,6 @@
 /* lookup.c -- the layout of the form, and which keys it follows; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
-#include "sim/base/hash.h"
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
@@ -120,21 +119,25 @@ static void draw_drop(Diagram *diagram, const Lookup *lookup, const Pin *pin)
     float y = lookup->pin_y - 36, from = rect_center(box).x, to = rect_center(pin->card).x;
     Point points[] = {{from, rect_bottom(box) + 6}, {from, y}, {to, y}, {to, lookup->pin_y - 3}};
     if (y < points[0].y + 8 || pin->card.w <= 0) return;
-    diagram_arrow(diagram, hash_bytes(HASH_START, pin->key.chars, pin->key.size) | 1, points,
-                  ARRAY_LENGTH(points), (ArrowStyle){0});
+    diagram_arrow(diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }
 
 static void draw_paths(Diagram *diagram, Lookup *lookup, Pins *pins)
 {
+    const Model *model = lookup->input->model;
     uint16_t marked[PATHS_MAX];
     uint32_t count = 0;
     choose_paths(lookup, pins);
+    for (uint32_t i = 0; i < lookup->path_count && lookup->stage >= STAGE_SLOT; i++) {
+        if (!lookup->paths[i].is_asked) marked[count++] = lookup->paths[i].slot;
+    }
+    for (uint32_t i = 0; i < count && lookup->stage == STAGE_OWNER; i++)
+        shard_pin(&diagram->palette, slots_shard(model, model->holder_host[marked[i]]));
     slots_draw_paths(diagram, lookup);
     pins_place(pins, diagram, lookup->bar, lookup->pin_y, NULL, 0);
     for (uint32_t i = 0; i < pins->count; i++) {
         Pin *pin = &pins->items[i];
         if (!pin->is_highlighted) continue;
-        marked[count++] = pin->slot;
         if (lookup->path_count == 1) draw_drop(diagram, lookup, pin);
         for (uint32_t k = 0; lookup->path_count > 1 && k < lookup->path_count; k++) {
             if (lookup->paths[k].key.chars == pin->key.chars)

@@ -14,8 +14,8 @@ typedef enum Stage { STAGE_KEY, STAGE_HASH, STAGE_SLOT, STAGE_OWNER } Stage; /* 
 typedef struct Path {
     TraceText key;
     uint16_t slot;
-    bool is_asked; /* an open question is about it: its hash and slot are not shown */
-    Rect slot_box; /* set by slots_draw_paths */
+    bool is_asked;          /* an open question is about it: its hash and slot are not shown */
+    Rect key_box, slot_box; /* set by slots_draw_paths */
 } Path;
 
 typedef struct Lookup {

@@ -110,6 +110,19 @@ static void insert_by_shard(Owners *owners, const Model *model, HostId host)
     owners->hosts[at] = host;
 }
 
+/* Takes at most `places` hosts of a rank, spread over the cluster. */
+static void take_evenly(Owners *owners, const Model *model, const uint8_t *ranks, uint32_t rank,
+                        uint32_t places)
+{
+    uint32_t total = 0, seen = 0, taken = 0;
+    for (uint32_t host = 0; host < model->hosts.count; host++) total += ranks[host] == rank;
+    for (uint32_t host = 0; host < model->hosts.count && taken < places; host++) {
+        if (ranks[host] != rank || seen++ * places < taken * total) continue;
+        insert_by_shard(owners, model, (HostId)host);
+        taken++;
+    }
+}
+
 void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_t *wanted,
                          uint32_t room)
 {
@@ -129,11 +142,8 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
     }
     uint32_t most = room < OWNERS_MAX ? room : OWNERS_MAX;
     if ((total > actors || actors > most) && most > 1) most--;
-    for (uint32_t rank = RANK_MAX + 1; rank > 0; rank--) {
-        for (HostId host = 0; host < model->hosts.count && owners->count < most; host++) {
-            if (ranks[host] == rank) insert_by_shard(owners, model, host);
-        }
-    }
+    for (uint32_t rank = RANK_MAX + 1; rank > 0; rank--)
+        take_evenly(owners, model, ranks, rank, most - owners->count);
     owners->others = total - owners->count;
 }
 

@@ -1,7 +1,6 @@
 /* path.c -- the arithmetic from a key to its slot (protocol.md §1.1, §1.2); see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
-#include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
 #include "viz/ui/rect.h"
 
@@ -25,6 +24,12 @@ static Row row_of(const Lookup *lookup, uint32_t index)
     float count = (float)lookup->path_count, unit = rest.w / 100;
     rect_take_top(&rest, HEADING);
     float height = floorf(fmaxf(fminf((rest.h - 4) / count - ROW_GAP, ROW_MAX), 26));
+    if (lookup->stage < STAGE_SLOT) { /* without the bar, what there is stands in the middle */
+        float room = lookup->bar.y - rest.y - (height + ROW_GAP) * count;
+        bool has_bits = figure_lists(lookup->input, "show", "bits");
+        rest.x += unit * (lookup->stage == STAGE_KEY ? 36.5f : has_bits ? 8.5f : 21.5f);
+        rest.y += floorf(room * 0.4f);
+    }
     rest = (Rect){rest.x, rest.y + (height + ROW_GAP) * (float)index, rest.w, height};
     Row row = {.size = roundf(fmaxf(fminf(height * 0.64f, unit * 4), TEXT_SIZE_SMALL))};
     row.key = rect_take_left(&rest, 27 * unit);
@@ -36,13 +41,13 @@ static Row row_of(const Lookup *lookup, uint32_t index)
 }
 
 /* The hash tag is underlined, and the rest of such a key is pale. */
-static void draw_key(Diagram *diagram, const Lookup *lookup, TraceText key, Row row)
+static void draw_key(Diagram *diagram, TraceText key, Row row)
 {
     const Theme *colors = &diagram->colors;
     FigureText name = figure_text(key);
     KeyPart part = keyslot_part(key.chars, key.size);
     DiagramObject *object = diagram_object(diagram, OBJECT_KEY, HOST_NONE, name.chars);
-    object->id = hash_u64(OBJECT_KEY, (uint64_t)lookup->path_count); /* its place, not its pin */
+    object->id = OBJECT_KEY; /* its row stays when the key changes, and is not the pin */
     symbol_key(diagram, rect_inset(row.key, 1.5f, 1.5f), row.key.h / 4, colors->well,
                stroke_solid(colors->text, 3));
     TextStyle style = {
@@ -74,21 +79,22 @@ static void draw_step(Diagram *diagram, Rect cell, uint64_t id, const char *labe
 {
     float y = rect_center(cell).y + (cell.h < ROW_MAX - 12 ? 8.0f : 0.0f);
     Point points[] = {{cell.x, y}, {rect_right(cell), y}};
-    diagram_arrow(diagram, id, points, 2, (ArrowStyle){0});
+    diagram_arrow(diagram, 0, points, 2, (ArrowStyle){0})->id += id;
     TextStyle style = {.is_mono = true, .align = ALIGN_CENTER};
     if (diagram_text_width(diagram, style, label) > cell.w - 16) style.size = TEXT_SIZE_SMALL;
-    diagram_label(diagram, (Point){rect_center(cell).x - 6, y - 20}, style, "%s", label)->entrance =
-        ENTRANCE_TRAVEL;
+    diagram_label(diagram, (Point){rect_center(cell).x - 6, y - 20}, style, "%s", label);
 }
 
 /* The remainder by 16,384 is what is left of the 16 bits without the first two. */
-static void draw_bits(Diagram *diagram, Rect cell, uint16_t hash)
+static void draw_bits(Diagram *diagram, const Lookup *lookup, Rect cell, uint16_t hash)
 {
     char bits[17] = {0};
     for (uint32_t i = 0; i < 16; i++) bits[i] = hash >> (15 - i) & 1 ? '1' : '0';
     TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = true, .color = diagram->colors.text3};
+    float y = rect_center(cell).y;
+    if (lookup->stage < STAGE_SLOT) style.size = fmaxf(floorf(cell.w / 10), TEXT_SIZE_SMALL);
+    else y += cell.h < ROW_MAX - 12 ? -12.0f : 22.0f; /* clear of the arrow */
     float digit = diagram_text_width(diagram, style, "0");
-    float y = rect_center(cell).y + (cell.h < ROW_MAX - 12 ? -12.0f : 22.0f);
     Point at = {rect_center(cell).x - 8 * digit - 10, y};
     diagram_label(diagram, at, style, "%.2s", bits);
     draw_line(&diagram->list, (Point){at.x - 3, y}, (Point){at.x + 2 * digit + 3, y},
@@ -119,12 +125,12 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row
     bool has_bits = figure_lists(lookup->input, "show", "bits") && !path->is_asked;
     TextStyle number = {
         .size = row.size, .weight = WEIGHT_SEMIBOLD, .is_mono = true, .align = ALIGN_CENTER};
-    draw_key(diagram, lookup, path->key, row);
+    draw_key(diagram, path->key, row);
     if (lookup->stage < STAGE_HASH) return;
     draw_step(diagram, row.first_arrow, 1 + 2 * index, "CRC16");
     if (path->is_asked) diagram_label(diagram, rect_center(row.hash), number, "?");
     else diagram_label(diagram, rect_center(row.hash), number, "%u", key_hash(path->key));
-    if (has_bits) draw_bits(diagram, row.second_arrow, key_hash(path->key));
+    if (has_bits) draw_bits(diagram, lookup, row.second_arrow, key_hash(path->key));
     if (lookup->stage < STAGE_SLOT) return;
     draw_step(diagram, row.second_arrow, 2 + 2 * index,
               has_bits && row.key.h < ROW_MAX - 12 ? "" : "mod 16384");
@@ -172,6 +178,7 @@ void slots_draw_paths(Diagram *diagram, Lookup *lookup)
     draw_headings(diagram, lookup);
     for (uint32_t i = 0; i < lookup->path_count; i++) {
         Row row = row_of(lookup, i);
+        lookup->paths[i].key_box = row.key;
         lookup->paths[i].slot_box = row.slot;
         draw_row(diagram, lookup, i, row);
     }

@@ -12,6 +12,7 @@
 #define SPACING    8.0f
 #define CLEARANCE  12.0f /* between a card and a gap */
 #define STEM_INSET 14.0f
+#define REACH      64.0f /* how far beside its card the slot of a pin may be */
 
 void pins_read(Pins *pins, const FigureInput *input)
 {
@@ -27,7 +28,7 @@ void pins_read(Pins *pins, const FigureInput *input)
     }
 }
 
-float pin_width(const Diagram *diagram, const Pin *pin)
+static float pin_width(const Diagram *diagram, const Pin *pin)
 {
     FigureText name = figure_text(pin->key);
     KeyLook look = {.name = name.chars, .size = TEXT_SIZE_SMALL};
@@ -35,31 +36,6 @@ float pin_width(const Diagram *diagram, const Pin *pin)
 }
 
 /* --- layout --- */
-
-/* Gives cards to as many pins as fit into the row: highlighted ones first, then the last ones. */
-static void choose_cards(Pins *pins, const Diagram *diagram, float room, float y)
-{
-    for (uint32_t pass = 0; pass < 2; pass++) {
-        for (uint32_t i = pins->count; i-- > 0;) {
-            Pin *pin = &pins->items[i];
-            if (pin->is_highlighted != (pass == 0)) continue;
-            float width = pin_width(diagram, pin);
-            pin->card = (Rect){0, y, width <= room ? width : 0, PIN_HEIGHT};
-            if (width <= room) room -= width + SPACING;
-        }
-    }
-}
-
-static void sort_by_slot(Pins *pins)
-{
-    for (uint32_t i = 1; i < pins->count; i++) {
-        Pin pin = pins->items[i];
-        uint32_t at = i;
-        for (; at > 0 && pins->items[at - 1].slot > pin.slot; at--)
-            pins->items[at] = pins->items[at - 1];
-        pins->items[at] = pin;
-    }
-}
 
 static float stride(const Pin *pin)
 {
@@ -93,12 +69,10 @@ static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
     }
 }
 
-void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
-                uint32_t gap_count)
+/* False if a card finds no room within reach of its slot. */
+static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap_count)
 {
     uint32_t first = 0;
-    choose_cards(pins, diagram, bar.w, y);
-    sort_by_slot(pins);
     for (uint32_t gap = 0; gap <= gap_count; gap++) {
         float left = gap > 0 ? gaps[gap - 1] + CLEARANCE : bar.x;
         float right = gap < gap_count ? gaps[gap] - CLEARANCE : rect_right(bar), used = 0;
@@ -112,7 +86,37 @@ void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const flo
         spread(pins->items + first, end - first, bar, left, right);
         first = end;
     }
-    for (; first < pins->count; first++) pins->items[first].card.w = 0;
+    for (uint32_t i = 0; i < pins->count; i++) {
+        Rect card = pins->items[i].card;
+        float offset = fabsf(slots_x(bar, pins->items[i].slot) - rect_center(card).x);
+        if (card.w > 0 && (i >= first || offset - card.w / 2 > REACH)) return false;
+    }
+    return true;
+}
+
+/* Cards are added while they fit: highlighted ones first, then from the end of the list. */
+void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
+                uint32_t gap_count)
+{
+    uint32_t places[PINS_MAX]; /* of each pin after sorting */
+    Pins listed = *pins;
+    for (uint32_t i = 0; i < pins->count; i++) {
+        places[i] = 0;
+        for (uint32_t k = 0; k < pins->count; k++)
+            places[i] += listed.items[k].slot < listed.items[i].slot ||
+                         (listed.items[k].slot == listed.items[i].slot && k < i);
+        pins->items[places[i]] = listed.items[i];
+        pins->items[places[i]].card = (Rect){0, y, 0, PIN_HEIGHT};
+    }
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        for (uint32_t i = pins->count; i-- > 0;) {
+            Pin *pin = &pins->items[places[i]];
+            if (pin->is_highlighted != (pass == 0)) continue;
+            pin->card.w = pin_width(diagram, pin);
+            if (!spread_between(pins, bar, gaps, gap_count)) pin->card.w = 0;
+        }
+    }
+    spread_between(pins, bar, gaps, gap_count);
 }
 
 /* --- drawing --- */
@@ -140,7 +144,7 @@ void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin)
 static void draw_stem(Diagram *diagram, const Pin *pin, Rect bar)
 {
     bool is_above = pin->card.y < bar.y;
-    Point foot = {slots_x(bar, pin->slot), is_above ? bar.y : rect_bottom(bar)};
+    Point foot = {slots_x(bar, pin->slot), is_above ? bar.y - 2 : rect_bottom(bar) + 2};
     Color color = pin->is_highlighted ? diagram->colors.text : diagram->colors.text2;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, figure_text(pin->key).chars);
     if (pin->card.w > 0) {

@@ -22,7 +22,6 @@ typedef struct Pins {
 
 /* The single keys of the option `keys`. Those that the sentence names are highlighted. */
 void pins_read(Pins *pins, const FigureInput *input);
-float pin_width(const Diagram *diagram, const Pin *pin);
 /* Sorts the pins by slot, and puts their cards into a row at `y`, each as near to its slot as the
  * others allow. No card covers one of the x coordinates in `gaps`, which ascend. */
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
