@@ -18,7 +18,17 @@ local function cell(value, what)
   return narration.format(what, text)
 end
 
+-- A lesson shows figures only. For each kind of picture, the figure that replaces it.
+local FIGURE_FOR = {
+  key = 'figure { "slots", c, keys = "foo" }',
+  bars = 'report and figure { "chart", show = { "its name" } }',
+  boxes = 'figure { "slots", c, keys = "user:{1..10000}" }',
+  receipts = 'figure { "cluster", c, client }',
+  maps = 'figure { "slots", c, client }',
+}
+
 local function show(kind, rows)
+  if narration.is_lesson() then fail("picture.%s cannot be shown in a scenario with beats; use %s instead", kind, FIGURE_FOR[kind]) end
   for i, row in ipairs(rows) do rows[i] = table.concat(row, "\t") end
   core.note("picture", kinds[kind], table.concat(rows, "\n"))
 end

@@ -133,6 +133,7 @@ static void mistakes_are_explained(void)
         {"backstage(function() beat 'a' end)", "beat cannot be called inside backstage"},
         {"beat 'a' backstage(function() " ASK " end)", "predict cannot be called inside backstage"},
         {"backstage 'a'", "backstage expects a function"},
+        {"picture.key 'foo' beat 'a'", "with beats; use figure { \"slots\""},
         {"figure 'cluster'", "figure expects a table"},
         {"figure { c.n1 }", "figure expects its kind as the first entry"},
         {"figure { 'clustr' }", "did you mean \"cluster\"?"},

@@ -50,7 +50,7 @@ static void key_to_owner(void)
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"12182\""), 0);
     CU_ASSERT_EQUAL(shown(&bench, 15 * SIM_SEC, "\"12182\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"foo: slot 12182\""), 1); /* in the slot map */
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "owns 10923"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"slot 12182\""), 1);
     bench_close(&bench);
 }
 
@@ -62,8 +62,8 @@ static void keys_in_boxes(void)
     CU_ASSERT_EQUAL(shown(&bench, 25 * SIM_SEC, "\"51 keys\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"49 keys\""), 1);
     CU_ASSERT_EQUAL(shown(&bench, 35 * SIM_SEC, "\"32 not found\""), 2); /* of each */
-    CU_ASSERT_EQUAL(shown(&bench, 45 * SIM_SEC, "\"28 keys\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"35 keys\""), 1);
+    CU_ASSERT_EQUAL(shown(&bench, 45 * SIM_SEC, "\"28\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"35\""), 1);
     bench_close(&bench);
 }
 
@@ -92,7 +92,24 @@ static void maps_of_clients(void)
     bench_open(&bench, script);
     CU_ASSERT_EQUAL(shown(&bench, 75 * SIM_SEC, "\"some words\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"0 MOVED\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"stale: 1\""), 2);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"1 slot out of date\""), 2);
+    bench_close(&bench);
+}
+
+static void receipts_count_lost_writes(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "local shop = c:client { name = 'shop', rate = 10, keys = 'k{1..9}', "
+                       "in_order = true, limit = 9 }\n"
+                       "picture.receipts { shop }\n"
+                       "wait '5s'\n"
+                       "for _, n in ipairs(c.nodes) do n:kill() n:wipe() end\n"
+                       "picture.receipts { shop, compare = true }\n"
+                       "wait '5s'\n");
+    CU_ASSERT_EQUAL(shown(&bench, 4 * SIM_SEC, "shop: 9 acknowledged"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"9 lost\""), 0);
+    CU_ASSERT_EQUAL(shown(&bench, 8 * SIM_SEC, "\"9 lost\""), 1);
     bench_close(&bench);
 }
 
@@ -143,5 +160,6 @@ void test_pictures_suite(void)
     CU_add_test(suite, "keys_in_boxes", keys_in_boxes);
     CU_add_test(suite, "nodes_come_back", nodes_come_back);
     CU_add_test(suite, "maps_of_clients", maps_of_clients);
+    CU_add_test(suite, "receipts_count_lost_writes", receipts_count_lost_writes);
     CU_add_test(suite, "broken_rows", broken_rows);
 }

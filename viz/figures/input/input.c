@@ -112,6 +112,15 @@ bool figure_is_client(const FigureInput *input, HostId host)
     return host < state->hosts.count && state->hosts.items[host].status == PROCESS_NEVER;
 }
 
+HostId figure_host_named(const FigureInput *input, TraceText name)
+{
+    const TraceState *state = &input->model->state;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (is_text(name, state->hosts.items[host].name)) return (HostId)host;
+    }
+    return HOST_NONE;
+}
+
 bool figure_has_actor(const FigureInput *input, HostId host)
 {
     return host < input->model->state.hosts.count && bitset_has(input->actors, host);

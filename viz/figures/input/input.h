@@ -60,6 +60,7 @@ bool figure_has_actor(const FigureInput *input, HostId host);
 /* Writes at most `most` actors in the script's order; returns how many were written. */
 uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
 bool figure_is_client(const FigureInput *input, HostId host);
+HostId figure_host_named(const FigureInput *input, TraceText name); /* HOST_NONE: there is none */
 
 /* A node is in focus if the sentence names it, names no node at all, or the motion involves it. */
 bool figure_in_focus(const FigureInput *input, HostId host);

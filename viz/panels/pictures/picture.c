@@ -1,19 +1,21 @@
-/* picture.c -- which picture stands now, and what all of them share (pictures.h). */
+/* picture.c -- which picture stands now, and which figure draws it (pictures.h). */
 #include "viz/panels/pictures/pictures.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/chart/picture.h"
+#include "viz/figures/cluster/receipts.h"
+#include "viz/figures/motion/fit.h"
+#include "viz/figures/slots/pictures.h"
 #include "viz/scene/panel.h"
-#include "viz/ui/label.h"
 #include "viz/ui/rect.h"
 
-#include <stdio.h>
-#include <string.h>
+#include <math.h>
 
-#define LEFT       24.0f
-#define TITLE_BASE 34.0f
-#define UNDER      22.0f
-#define TITLE_ROOM 72.0f
-#define TITLE_LOW  30.0f
+#define FALL_SPAN     ((SimSpan)2 * SIM_SEC) /* of the keys of picture.boxes */
+#define RECEIPTS      114.0f                 /* their height, in px of a figure */
+#define RECEIPTS_LOW  75.0f
+#define RECEIPTS_LINE 46.0f /* without the marks */
+#define STAGE_LEAST   250.0f
 
 static bool hides_nodes(PictureKind kind)
 {
@@ -22,18 +24,15 @@ static bool hides_nodes(PictureKind kind)
 
 Picture picture_now(const Model *model, const UiState *state)
 {
-    Picture picture = {.model = model, .state = state, .kind = PICTURE_NONE};
-    if (!state->index) return picture;
+    Picture none = {.kind = PICTURE_NONE};
+    if (!state->index) return none;
     const IndexEntry *entry = run_index_last(&state->index->pictures, model->state.seq, HOST_NONE);
-    if (!entry) return picture;
+    if (!entry) return none;
     TraceRecord record;
     trace_get(model->trace, entry->seq, &record);
     /* Who looks at the cluster as a node believes it to be wants to see the nodes. */
-    if (hides_nodes(record.u.PICTURE.kind) && panel_is_belief(model, state)) return picture;
-    picture.kind = record.u.PICTURE.kind;
-    picture.rows = record.u.PICTURE.rows;
-    picture.since = record.time;
-    return picture;
+    if (hides_nodes(record.u.PICTURE.kind) && panel_is_belief(model, state)) return none;
+    return (Picture){record.u.PICTURE.kind, record.u.PICTURE.rows, {record.seq, record.time}};
 }
 
 bool picture_hides_nodes(const Model *model, const UiState *state)
@@ -41,71 +40,39 @@ bool picture_hides_nodes(const Model *model, const UiState *state)
     return hides_nodes(picture_now(model, state).kind);
 }
 
+/* A strip at the bottom of the stage, at the scale of the stage's figure. */
+static FigureFit fit_receipts(const UiState *state, Rect stage)
+{
+    FigureFit fit = figure_fit(stage, state->projector);
+    fit.area.h = stage.h < STAGE_LEAST ? RECEIPTS_LINE
+                 : stage.h < STAGE_LOW ? RECEIPTS_LOW
+                                       : RECEIPTS;
+    fit.transform.offset.y = rect_bottom(stage) - rect_bottom(fit.area) * fit.transform.scale;
+    fit.area.h -= 6;
+    return fit;
+}
+
 Rect picture_room(const Model *model, const UiState *state, Rect stage)
 {
-    if (picture_now(model, state).kind == PICTURE_RECEIPTS)
-        rect_take_bottom(&stage, picture_receipts_height(stage));
+    if (picture_now(model, state).kind != PICTURE_RECEIPTS) return stage;
+    FigureFit fit = fit_receipts(state, stage);
+    stage.h = fmaxf(floorf(transform_rect(fit.transform, fit.area).y) - stage.y, 0);
     return stage;
 }
 
-float picture_motion(const Picture *picture, SimSpan delay, SimSpan takes)
+static void draw_picture(Diagram *still, const FigureInput *input, Picture picture)
 {
-    SimTime from = picture->since + delay, now = picture->model->time;
-    if (now <= from) return 0;
-    if (now >= from + takes) return 1;
-    float left = 1 - (float)(now - from) / (float)takes;
-    return 1 - left * left;
-}
-
-void picture_chars(const PictureRow *row, uint32_t cell, char *out, size_t size)
-{
-    TraceText text = {"", 0};
-    if (cell < row->count) text = row->cells[cell];
-    snprintf(out, size, "%.*s", (int)text.size, text.chars);
-}
-
-HostId picture_host(const Picture *picture, const char *name)
-{
-    const TraceState *state = &picture->model->state;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        if (strcmp(state->hosts.items[i].name, name) == 0) return (HostId)i;
+    SimSpan age = input->model->time - picture.since.time;
+    float progress = age >= FALL_SPAN ? 1 : (float)age / (float)FALL_SPAN;
+    switch (picture.kind) {
+    case PICTURE_KEY: slots_picture_key(still, input, picture.rows); break;
+    case PICTURE_BARS: chart_picture_bars(still, input, picture.rows); break;
+    case PICTURE_BOXES: slots_picture_boxes(still, input, picture.rows, progress); break;
+    case PICTURE_MAPS: slots_picture_maps(still, input, picture.rows); break;
+    case PICTURE_RECEIPTS: cluster_picture_receipts(still, input, picture.rows); break;
+    case PICTURE_NONE:
+    case PICTURE_COUNT: break;
     }
-    return HOST_NONE;
-}
-
-Color picture_hue(const Picture *picture, HostId host, Color *ink)
-{
-    const Theme *theme = picture->ui.theme;
-    Color fill = theme->raised;
-    *ink = theme->text;
-    if (host >= picture->model->hosts.count) return fill;
-    uint16_t shard = picture->model->hosts.items[host].shard;
-    if (shard != SHARD_NONE) shard_hue(&picture->palette, shard, &fill, ink);
-    return fill;
-}
-
-static bool is_low(const Picture *picture)
-{
-    return picture->rect.h < STAGE_LOW;
-}
-
-void picture_title(const Picture *picture, const char *title, const char *under)
-{
-    const Theme *theme = picture->ui.theme;
-    Point at = {picture->rect.x + LEFT, picture->rect.y + (is_low(picture) ? 22 : TITLE_BASE)};
-    float width = picture->rect.w - 2 * LEFT;
-    label_cut(&picture->ui, at, width, TYPE_STAGE_TITLE, theme->text, title);
-    if (is_low(picture)) return;
-    at.y += UNDER;
-    label_cut(&picture->ui, at, width, TYPE_BODY, theme->text2, under);
-}
-
-Rect picture_field(const Picture *picture)
-{
-    Rect field = rect_inset(picture->rect, LEFT, 0);
-    rect_take_top(&field, is_low(picture) ? TITLE_LOW : TITLE_ROOM);
-    rect_take_bottom(&field, is_low(picture) ? 4 : 16);
-    return field;
 }
 
 void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
@@ -113,17 +80,22 @@ void scene_picture(DrawList *list, const Model *model, const UiState *state, Rec
 {
     Picture picture = picture_now(model, state);
     if (picture.kind == PICTURE_NONE) return;
-    picture.ui = panel_ui(list, state, metrics);
-    picture.palette = shard_palette(model, state);
-    picture.rect = stage;
-    if (hides_nodes(picture.kind)) draw_rect(list, stage, 0, picture.ui.theme->stage, STROKE_NONE);
-    switch (picture.kind) {
-    case PICTURE_KEY: picture_draw_key(&picture); break;
-    case PICTURE_BARS: picture_draw_bars(&picture); break;
-    case PICTURE_BOXES: picture_draw_boxes(&picture); break;
-    case PICTURE_MAPS: picture_draw_maps(&picture); break;
-    case PICTURE_RECEIPTS: picture_draw_receipts(&picture); break;
-    case PICTURE_NONE:
-    case PICTURE_COUNT: break;
-    }
+    bool is_whole = hides_nodes(picture.kind);
+    FigureFit fit = is_whole ? figure_fit(stage, state->projector) : fit_receipts(state, stage);
+    FigureInput input = {.model = model,
+                         .index = state->index,
+                         .area = fit.area,
+                         .scene = picture.since,
+                         .begin = picture.since,
+                         .end = {model->state.seq, model->time},
+                         .messages = picture.since.seq};
+    figure_input_prepare(&input);
+    ShardPalette palette = figure_palette(&input, state->theme);
+    Diagram still = {0};
+    diagram_begin(&still, metrics, &palette);
+    draw_picture(&still, &input, picture);
+    diagram_finish(&still);
+    if (is_whole) draw_rect(list, stage, 0, palette.theme->stage, STROKE_NONE);
+    figure_fit_draw(list, &still, fit);
+    diagram_deinit(&still);
 }

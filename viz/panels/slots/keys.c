@@ -1,4 +1,4 @@
-/* keys.c -- a picture follows keys to their slots (pictures/key.c): these cells have a frame and a name. */
+/* keys.c -- a picture follows keys to their slots: these cells have a frame and a name. */
 #include "viz/panels/slots/slots.h"
 
 #include "sim/base/keyslot.h"

@@ -1,0 +1,10 @@
+/* picture.h -- picture.bars, drawn as the bars of a chart. */
+#ifndef CHART_PICTURE_H
+#define CHART_PICTURE_H
+
+#include "viz/figures/input/input.h"
+
+/* `rows` are those of the PICTURE record (sim/trace/picture.h). */
+void chart_picture_bars(Diagram *diagram, const FigureInput *input, TraceText rows);
+
+#endif

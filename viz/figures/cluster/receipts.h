@@ -1,0 +1,11 @@
+/* receipts.h -- picture.receipts: a mark for each acknowledged write of one or two clients. Those
+ * that the script has found to be lost are struck out. */
+#ifndef CLUSTER_RECEIPTS_H
+#define CLUSTER_RECEIPTS_H
+
+#include "viz/figures/input/input.h"
+
+/* `rows` are those of the PICTURE record (sim/trace/picture.h). */
+void cluster_picture_receipts(Diagram *diagram, const FigureInput *input, TraceText rows);
+
+#endif

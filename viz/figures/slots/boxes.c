@@ -1,0 +1,141 @@
+/* boxes.c -- a card for each server, with a square for each of its keys; see boxes.h. */
+#include "viz/figures/slots/boxes.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define GAP     20.0f
+#define PADDING 16.0f
+#define LINE    28.0f
+#define HEADING 52.0f
+
+typedef struct Tally {
+    uint32_t stored[PICTURE_CELLS_MAX];
+    uint32_t missed[PICTURE_CELLS_MAX]; /* of those: a client would ask another server */
+    uint32_t most;                      /* on one server, when all have fallen */
+} Tally;
+
+/* Keys fall in their order. Once there are more servers, their misses are counted in that order. */
+static Tally tally_of(const Boxes *boxes, float progress)
+{
+    Tally tally = {.most = 1};
+    uint32_t all[PICTURE_CELLS_MAX] = {0}, count = boxes->keys.count;
+    uint32_t until = (uint32_t)(progress * (float)count);
+    ARRAY_OF(uint16_t) hashes = {0};
+    array_reserve(NULL, &hashes, count);
+    key_range_hashes(&boxes->keys, hashes.items, count);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t server = hashes.items[i] % boxes->filled;
+        if (++all[server] > tally.most) tally.most = all[server];
+        tally.stored[server] += i < until || boxes->filled < boxes->names.count;
+        tally.missed[server] += boxes->rule == BOX_MISSES && i < until &&
+                                hashes.items[i] % boxes->names.count != server;
+    }
+    array_deinit(NULL, &hashes);
+    return tally;
+}
+
+static float cell_size(Rect field, uint32_t count)
+{
+    static const float sizes[] = {20, 16, 12, 10, 8, 6, 5, 4, 3, 2, 1.5f};
+    for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
+        if (floorf(field.w / sizes[i]) * floorf(field.h / sizes[i]) >= (float)count)
+            return sizes[i];
+    }
+    return 1;
+}
+
+/* From the bottom up, with the misses on top. */
+static void draw_squares(Diagram *diagram, Rect field, const Tally *tally, uint32_t server)
+{
+    const Theme *colors = &diagram->colors;
+    float cell = cell_size(field, tally->most);
+    uint32_t columns = (uint32_t)fmaxf(field.w / cell, 1), stored = tally->stored[server];
+    uint32_t rows = (stored + columns - 1) / columns, found = stored - tally->missed[server];
+    if ((float)rows * cell > field.h) rows = (uint32_t)(field.h / cell);
+    if (rows == 0) return;
+    ARRAY_OF(Color) squares = {0};
+    for (uint32_t row = rows; row-- > 0;) {
+        for (uint32_t i = row * columns; i < (row + 1) * columns; i++)
+            array_push(NULL, &squares,
+                       i < found    ? colors->text2
+                       : i < stored ? colors->danger
+                                    : colors->panel);
+    }
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "keys");
+    draw_cells(&diagram->list, (Point){field.x, rect_bottom(field) - (float)rows * cell},
+               (uint16_t)columns, (uint16_t)rows, cell, squares.items, cell >= 3 ? 0.6f : 0,
+               colors->panel);
+    array_deinit(NULL, &squares);
+}
+
+static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tally, uint32_t server,
+                          Rect inside)
+{
+    TextStyle style = {.weight = WEIGHT_BOLD, .on = diagram->colors.panel, .width = inside.w};
+    Rect lines = rect_take_bottom(&inside, boxes->filled < boxes->names.count ? 2 * LINE : LINE);
+    rect_take_bottom(&inside, 8);
+    draw_squares(diagram, inside, tally, server);
+    diagram_label(diagram, (Point){lines.x, lines.y + LINE / 2}, style, "%s keys",
+                  count_text(tally->stored[server]).chars);
+    style.color = diagram->colors.danger_text;
+    if (tally->missed[server] > 0)
+        diagram_label(diagram, (Point){lines.x, lines.y + LINE * 1.5f}, style, "%s not found",
+                      count_text(tally->missed[server]).chars);
+}
+
+/* Returns the room for its keys. */
+static Rect draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
+                        uint32_t server, Rect card)
+{
+    FigureText name = figure_text(boxes->names.cells[server]);
+    HostId host = boxes->hosts[server];
+    NodeLook look = {.host = host,
+                     .name = name.chars,
+                     .shard = SHARD_NONE,
+                     .role = NODE_WITHOUT_SLOTS,
+                     .is_down = host != HOST_NONE && figure_node_look(input->model, host).is_down};
+    char remainder[24];
+    snprintf(remainder, sizeof(remainder), "remainder %u", server);
+    diagram_card(diagram, look, card, remainder, "");
+    rect_take_top(&card, CARD_HEADER - 10);
+    return rect_inset(card, PADDING, 10);
+}
+
+static void draw_single(Diagram *diagram, const Boxes *boxes, Rect inside, Point from)
+{
+    FigureText name = figure_text(boxes->keys.before);
+    KeyLook look = {.host = HOST_NONE, .name = name.chars, .state = KEY_HIGHLIGHTED};
+    float width = fminf(fmaxf(diagram_key_width(diagram, look), 120), inside.w);
+    float x = rect_center(inside).x, top = inside.y - CARD_HEADER - 2;
+    Point points[] = {from, {from.x, from.y + 14}, {x, from.y + 14}, {x, top}};
+    diagram_arrow(diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
+    diagram_key(diagram, look, (Rect){x - width / 2, inside.y + 12, width, KEY_HEIGHT});
+}
+
+void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress)
+{
+    Rect area = input->area, heading = rect_take_top(&area, HEADING);
+    TextStyle style = {.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = area.w};
+    uint32_t servers = boxes->names.count, hash = key_hash(boxes->keys.before);
+    Point at = {rect_center(heading).x, heading.y + 22};
+    Tally tally = {0};
+    if (boxes->is_single) {
+        diagram_label(diagram, at, style, "hash of %s = %u = %u \xC3\x97 %u + %u",
+                      figure_text(boxes->keys.before).chars, hash, servers, hash / servers,
+                      hash % servers);
+        rect_take_top(&area, 44);
+        area.h = fminf(area.h, 200);
+    } else {
+        diagram_label(diagram, at, style, "server = hash of the key mod %u", servers);
+        tally = tally_of(boxes, progress);
+    }
+    for (uint32_t i = 0; i < servers; i++) {
+        Rect inside = draw_server(diagram, input, boxes, i, rect_column(area, i, servers, GAP));
+        if (!boxes->is_single) draw_contents(diagram, boxes, &tally, i, inside);
+        else if (i == hash % boxes->filled)
+            draw_single(diagram, boxes, inside, (Point){at.x, at.y + 24});
+    }
+}

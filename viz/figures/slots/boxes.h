@@ -1,0 +1,20 @@
+/* boxes.h -- servers without slots: the remainder of a key's hash selects the server. */
+#ifndef SLOTS_BOXES_H
+#define SLOTS_BOXES_H
+
+#include "sim/trace/picture.h"
+#include "viz/figures/input/input.h"
+#include "viz/figures/slots/key_range.h"
+
+typedef struct Boxes {
+    KeyRange keys;
+    bool is_single; /* the only key is keys.before */
+    BoxRule rule;
+    PictureRow names;                /* of the servers */
+    HostId hosts[PICTURE_CELLS_MAX]; /* HOST_NONE: the run has no host of that name */
+    uint32_t filled;                 /* the keys are stored on so many servers; at least 1 */
+} Boxes;
+
+void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress);
+
+#endif

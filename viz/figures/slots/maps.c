@@ -1,0 +1,100 @@
+/* maps.c -- the slot maps of up to three clients, above the true owners; see pictures.h. */
+#include "viz/figures/slots/pictures.h"
+
+#include "sim/trace/picture.h"
+#include "viz/figures/slots/lanes.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define CLIENTS_MAX 3u
+#define PITCH_MAX   124.0f
+#define BAR_HEIGHT  44.0f
+
+typedef struct MapRow {
+    HostId host; /* HOST_NONE: the script supplies the map */
+    FigureText name, note;
+    ClientMap supplied;
+} MapRow;
+
+static uint32_t count_moved(const FigureInput *input, HostId client)
+{
+    const RunIndex *index = input->index;
+    uint32_t end, count = 0;
+    uint32_t i = run_index_redirects(index, input->model->state.seq, input->scene.time, &end);
+    for (; i < end; i++)
+        count += index->redirects.items[i].client == client && !index->redirects.items[i].ask;
+    return count;
+}
+
+static bool read_row(MapRow *map, const FigureInput *input, const PictureRow *row)
+{
+    const TraceState *state = &input->model->state;
+    *map = (MapRow){.host = HOST_NONE};
+    if (row->count == 1) {
+        map->host = (HostId)picture_number(row, 0, HOSTS_MAX - 1);
+        if (map->host >= state->hosts.count) return false;
+        map->name = figure_text(trace_text(state->hosts.items[map->host].name));
+        snprintf(map->note.chars, sizeof(map->note.chars), "%s MOVED",
+                 count_text(count_moved(input, map->host)).chars);
+        return true;
+    }
+    map->name = figure_text(row->cells[0]);
+    map->note = figure_text(row->cells[1]);
+    return row->count < 3 || row->cells[2].size == 0 ||
+           clientmap_change(NULL, &(ClientMap){0}, row->cells[2], state->hosts.count,
+                            &map->supplied);
+}
+
+static ClientLook look_of(const MapRow *map)
+{
+    return (ClientLook){map->host, map->name.chars, false};
+}
+
+static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *map, Rect bar)
+{
+    const Model *model = input->model;
+    Rect screen = {input->area.x + 12, bar.y - 6, bar.x - input->area.x - 52, 46};
+    diagram_client(diagram, look_of(map), screen);
+    MapCounts counts = slots_draw_client_map(
+        diagram, model,
+        map->host == HOST_NONE ? &map->supplied : &model->state.hosts.items[map->host].client_map,
+        bar);
+    Point at = {bar.x, rect_bottom(bar) + 21};
+    TextStyle style = {.color = diagram->colors.text2};
+    if (counts.stale > 0)
+        diagram_label(diagram, at, style, "%s slot%s out of date", count_text(counts.stale).chars,
+                      counts.stale == 1 ? "" : "s");
+    else if (counts.known == SLOT_COUNT) diagram_label(diagram, at, style, "knows all slots");
+    else
+        diagram_label(diagram, at, style, "knows %s slot%s", count_text(counts.known).chars,
+                      counts.known == 1 ? "" : "s");
+    style = (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .width = bar.w - 270};
+    diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
+}
+
+void slots_picture_maps(Diagram *diagram, const FigureInput *input, TraceText rows)
+{
+    MapRow maps[CLIENTS_MAX];
+    PictureRow row;
+    Rect area = input->area;
+    uint32_t count = 0;
+    float left = 0;
+    for (; count < CLIENTS_MAX && picture_row(rows, count, &row); count++) {
+        if (!read_row(&maps[count], input, &row)) break;
+        left = fmaxf(left, diagram_client_width(diagram, look_of(&maps[count])) + 52);
+    }
+    if (count == 0) return;
+    float pitch = floorf(fminf((area.h - BAR_HEIGHT - 16) / (float)count, PITCH_MAX));
+    float y = area.y + floorf((area.h - BAR_HEIGHT - pitch * (float)count) / 2);
+    for (uint32_t i = 0; i < count; i++) {
+        draw_row(diagram, input, &maps[i],
+                 (Rect){area.x + left, y + pitch * (float)i, area.w - left, RANGE_HEIGHT});
+        array_deinit(NULL, &maps[i].supplied);
+    }
+    Rect bar = {area.x + left, y + pitch * (float)count, area.w - left, BAR_HEIGHT};
+    diagram_label(diagram, (Point){area.x + (left - 28) / 2, rect_center(bar).y},
+                  (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "owners");
+    slots_draw_owner_bar(diagram, input, bar);
+}
