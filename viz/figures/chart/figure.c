@@ -54,15 +54,6 @@ static Result result_of(const FigureInput *input, TraceText name, uint64_t until
     return (Result){0};
 }
 
-static uint16_t shard_named(const Model *model, const char *name)
-{
-    for (uint32_t host = 0; host < model->state.hosts.count; host++) {
-        if (strcmp(model->state.hosts.items[host].name, name) == 0)
-            return model_shard_of(model, host);
-    }
-    return SHARD_NONE;
-}
-
 /* `show` lists the results row by row. */
 static void read_bars(Bars *bars, const FigureInput *input)
 {
@@ -76,7 +67,8 @@ static void read_bars(Bars *bars, const FigureInput *input)
         if (i % width == 0) {
             row->label =
                 figure_text(figure_option(input, "labels", i / width, &text) ? text : name);
-            row->shard = shard_named(input->model, row->label.chars);
+            row->shard = model_shard_of(input->model,
+                                        figure_host_named(input, trace_text(row->label.chars)));
             bars->row_count++;
         }
         Result now = result_of(input, name, input->model->state.seq);

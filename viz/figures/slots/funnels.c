@@ -82,7 +82,7 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
                        .color = diagram_ink(diagram, look.shard),
                        .on = diagram_fill(diagram, look.shard)};
     for (uint32_t end = 0; end < 2; end++) {
-        snprintf(texts[end], sizeof(texts[end]), "%u", end == 0 ? look.first : look.last);
+        snprintf(texts[end], sizeof(texts[end]), "%d", end == 0 ? look.first : look.last);
         widths[end] = diagram_text_width(diagram, style, texts[end]);
     }
     for (uint32_t end = 0; end < 2 && rect.w >= LABELLED_MIN; end++) {

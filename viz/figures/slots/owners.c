@@ -13,7 +13,7 @@ _Static_assert(SLOT_COUNT / WIDE_SLOTS + SLOT_COUNT / NARROW_STRIDE < SLOT_RUNS_
 
 void slots_runs(SlotRuns *runs, const HostId hosts[SLOT_COUNT])
 {
-    SlotRun narrow[SLOT_COUNT / NARROW_STRIDE];
+    SlotRun narrow[SLOT_COUNT / NARROW_STRIDE] = {0};
     uint32_t narrow_count = 0, uncovered = 0;
     runs->count = 0;
     for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
@@ -135,7 +135,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
     }
     for (HostId host = 0; host < model->hosts.count; host++) {
         bool counts = is_candidate(owners, input, host);
-        bool is_actor = counts && figure_has_actor(input, host);
+        bool is_actor = counts && (figure_has_actor(input, host) || bitset_has(wanted, host));
         ranks[host] = is_actor ? (uint8_t)(1 + rank_of(input, wanted, host)) : 0;
         total += counts;
         actors += is_actor;

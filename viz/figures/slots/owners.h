@@ -34,8 +34,8 @@ typedef struct Owners {
     uint16_t slots[HOSTS_MAX]; /* how many each host owns */
 } Owners;
 
-/* The primaries among the actors. If not all fit into `room` places, one place remains for the
- * others, and named nodes, those of a move and the hosts in `wanted` are preferred. */
+/* The primaries among the actors and `wanted`. If not all fit into `room` places, one place remains
+ * for the others, and named nodes, those of a move and the wanted ones are preferred. */
 void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_t *wanted,
                          uint32_t room);
 

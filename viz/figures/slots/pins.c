@@ -98,13 +98,12 @@ static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count)
 {
-    uint32_t places[PINS_MAX]; /* of each pin after sorting */
+    uint32_t places[PINS_MAX] = {0}; /* of each pin after sorting */
     Pins listed = *pins;
     for (uint32_t i = 0; i < pins->count; i++) {
-        places[i] = 0;
         for (uint32_t k = 0; k < pins->count; k++)
             places[i] += listed.items[k].slot < listed.items[i].slot ||
-                         (listed.items[k].slot == listed.items[i].slot && k < i);
+                         (k < i && listed.items[k].slot == listed.items[i].slot);
         pins->items[places[i]] = listed.items[i];
         pins->items[places[i]].card = (Rect){0, y, 0, PIN_HEIGHT};
     }
