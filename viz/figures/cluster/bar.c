@@ -8,12 +8,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#define RUNS_MAX   32u   /* a bar with more is drawn as a texture */
 #define BAND_WIDTH 48.0f /* of a funnel that runs down through zones */
 #define SMALL      16.0f /* narrower ranges are drawn above their neighbours */
 
+typedef struct SlotRun {
+    uint16_t first, last;
+    HostId owner; /* HOST_NONE: none, or several that are not drawn */
+    RangeState state;
+    bool is_contested;
+} SlotRun;
+
 typedef struct Bar {
     HostId owners[SLOT_COUNT];
-    SlotRun runs[CLUSTER_RANGES_MAX];
+    SlotRun runs[RUNS_MAX];
     uint32_t count;
     bool is_texture; /* it has too many runs */
 } Bar;
@@ -83,7 +91,7 @@ static void find_runs(const Cluster *self, const Side *side, Bar *bar)
         SlotRun *last = bar->count > 0 ? &bar->runs[bar->count - 1] : NULL;
         if (!last || last->owner != run.owner || last->state != run.state ||
             last->is_contested != run.is_contested) {
-            bar->is_texture = bar->count == CLUSTER_RANGES_MAX;
+            bar->is_texture = bar->count == RUNS_MAX;
             if (bar->is_texture) return;
             last = &bar->runs[bar->count++];
             *last = run;
@@ -124,7 +132,7 @@ static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
     float before = 0, own = 0, total = 0;
     for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
         if (other->owner != run->owner || other->state != run->state) continue;
-        float weight = fmaxf((float)(other->last - other->first), SLOT_COUNT / 64);
+        float weight = fmaxf((float)(other->last - other->first), SLOT_COUNT / 64.0f);
         if (other < run) before += weight;
         if (other == run) own = weight;
         total += weight;
@@ -148,7 +156,7 @@ static void draw_funnel(const Cluster *self, const Side *side, const Bar *bar, c
     uint16_t shard = model_shard_of(self->model, run->owner);
     diagram_focus(diagram, run->state == RANGE_OWNED && is_in_focus(self, *run));
     DiagramObject *funnel = diagram_funnel(diagram, run->owner, shard, range, mouth);
-    funnel->id += (uint64_t)(side - self->sides) << 32;
+
     DrawItem *shape = &diagram->list.items.items[funnel->first];
     if (range.w < SMALL) shape->stroke = stroke_solid(diagram_stroke(diagram, shard), 1.5f);
     mouth.h = target.y - mouth.y;
@@ -211,14 +219,34 @@ static void draw_range(const Cluster *self, const Side *side, const Bar *bar, Sl
     look.is_prose = run.state != RANGE_OWNED;
     look.label = run.state == RANGE_OWNED        ? label
                  : run.state == RANGE_NOT_SERVED ? "not served"
-                                                 : "unreachable";
+                                                 : "";
     if (!place_label(self, side, &look, rect)) {
         look.label = run.state == RANGE_OWNED ? name : "";
         look.is_prose = true;
         if (!place_label(self, side, &look, rect)) look.label = "";
     }
     diagram_focus(self->diagram, is_in_focus(self, run));
-    diagram_range(self->diagram, look, rect)->id += (uint64_t)(side - self->sides);
+    diagram_range(self->diagram, look, rect)->id += run.state == RANGE_UNREACHABLE;
+}
+
+/* One label for each stretch of unreachable ranges. */
+static void draw_unreachable_labels(const Cluster *self, const Side *side, const Bar *bar)
+{
+    Diagram *diagram = self->diagram;
+    diagram_focus(diagram, true);
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                       .color = diagram->colors.text2};
+    float width = diagram_text_width(diagram, style, "unreachable") + 14;
+    for (uint32_t first = 0, end = 0; first < bar->count; first = ++end) {
+        while (end < bar->count && bar->runs[end].state == RANGE_UNREACHABLE) end++;
+        if (end == first) continue;
+        Rect rect = range_rect(side->bar, bar->runs[first].first, bar->runs[end - 1].last);
+        Rect plate = rect_inset(rect, (rect.w - width) / 2, 4);
+        if (rect.w < width || is_crossed(side, plate.x, rect_right(plate))) continue;
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unreachable");
+        draw_rect(&diagram->list, plate, 4, diagram->background, STROKE_NONE);
+        diagram_text(diagram, rect_center(rect), style, "unreachable");
+    }
 }
 
 /* Whether bulk traffic may descend between two places. */
@@ -311,6 +339,7 @@ void cluster_draw_bar(const Cluster *self, const Side *side)
                 draw_range(self, side, &bar, run);
         }
     }
+    draw_unreachable_labels(self, side, &bar);
     draw_small_labels(self, side, &bar);
     for (uint32_t i = 0; i < bar.count; i++) {
         if (!bar.runs[i].is_contested) continue;

@@ -5,7 +5,8 @@
  *
  *   members.c   which nodes and clients are drawn, on which side and in which column
  *   writes.c    writes that exist on one side of a cut only
- *   layout.c    sizes and places, and which nodes are open
+ *   layout.c    which nodes are open, and the heights of the rows
+ *   columns.c   the widths of sides and columns, and the places of what is in them
  *   cards.c     the watched keys of open nodes
  *   bar.c       slot bars and funnels
  *   nodes.c     nodes, replication links, flags and notes
@@ -27,15 +28,15 @@
 #define CLUSTER_CLIENTS_MAX 6u
 #define CLUSTER_ZONES_MAX   4u
 #define CLUSTER_KEYS_MAX    64u
-#define CLUSTER_RANGES_MAX  32u /* a bar with more is drawn as a texture */
-#define CLUSTER_SHOWN_MAX   3u  /* requests of a client that are drawn together */
+#define CLUSTER_SHOWN_MAX   3u /* requests of a client that are drawn together */
+#define NODE_SIZE_LEAST     44.0f
 #define SCREEN_HEIGHT       54.0f
 #define NOTE_HEIGHT         28.0f
 
 /* Acknowledged writes that a cut keeps from a replica. */
 typedef struct IsolatedWrites {
     uint64_t count;
-    bool is_expected; /* there are some by the end of the beat */
+    bool is_expected; /* there are some by the end of the beat, and they get a field */
     bool is_lost;
     Rect rect;
 } IsolatedWrites;
@@ -58,13 +59,6 @@ typedef struct Column {
     uint32_t keys_per_row;
     float x, width;
 } Column;
-
-typedef struct SlotRun {
-    uint16_t first, last;
-    HostId owner; /* HOST_NONE: none, or several that are not drawn */
-    RangeState state;
-    bool is_contested;
-} SlotRun;
 
 /* The points of an arrow from a client to a node. */
 typedef struct Route {
@@ -125,6 +119,7 @@ typedef struct Cluster {
     const char *zones[CLUSTER_ZONES_MAX]; /* the rows, if zone_count > 0 */
     uint32_t side_count, column_count, node_count, client_count, key_count, zone_count;
     uint32_t omitted_nodes, omitted_clients; /* on sides for which there is no room */
+    bool has_fields;                         /* else isolated writes are only a note */
     bool has_bar, has_client_row, has_low_lanes;
 
     KeyForm key_form;
@@ -170,6 +165,14 @@ void cluster_draw_writes(const Cluster *self);
 /* --- layout.c --- */
 
 void cluster_lay_out(Cluster *self);
+
+/* --- columns.c --- */
+
+/* Returns false if the columns do not fit with this margin each. */
+bool cluster_place_sides(Cluster *self, float margin);
+/* Puts as many keys side by side as fit, in rows of equal length. Returns the most rows. */
+uint32_t cluster_arrange_keys(Cluster *self);
+void cluster_place_contents(Cluster *self); /* once the rows have their heights */
 
 /* --- cards.c --- */
 

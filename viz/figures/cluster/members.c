@@ -23,8 +23,7 @@ const NodeBox *cluster_node(const Cluster *self, HostId host)
 HostId cluster_primary_of(const Cluster *self, HostId host)
 {
     const HostModel *facts = cluster_facts(self, host);
-    if (facts->is_primary || facts->primary >= self->model->state.nodes.count) return HOST_NONE;
-    return self->model->state.nodes.items[facts->primary].host;
+    return facts->is_primary ? HOST_NONE : figure_host_of(self->model, facts->primary);
 }
 
 static bool is_node(const Cluster *self, uint32_t host)
@@ -103,9 +102,8 @@ static HostId column_host(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
     uint16_t shard = cluster_facts(self, host)->shard;
-    if (shard < model->shards.count &&
-        model->shards.items[shard].founder < model->state.nodes.count)
-        return model->state.nodes.items[model->shards.items[shard].founder].host;
+    if (shard < model->shards.count)
+        return figure_host_of(model, model->shards.items[shard].founder);
     HostId primary = cluster_primary_of(self, host);
     return primary == HOST_NONE ? host : primary;
 }
@@ -235,6 +233,7 @@ static void add_nodes(Cluster *self, uint32_t index, const uint64_t *chosen)
             self->nodes[at] = self->nodes[at - 1];
         self->nodes[at] = (NodeBox){.look = figure_node_look(self->model, host),
                                     .writes = cluster_isolated_writes(self, host)};
+        if (!self->has_fields) self->nodes[at].writes.is_expected = false;
     }
     for (uint32_t end = first; first < self->node_count; first = end) {
         uint32_t key = column_key(self, self->nodes[first].look.host);

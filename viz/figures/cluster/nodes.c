@@ -140,6 +140,12 @@ static Notes notes_of(const Cluster *self, const NodeBox *node)
     if (refuses_requests(self, node) &&
         !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
         add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
+    if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question) {
+        Note note = {NOTE_HARM, ""};
+        snprintf(note.text, sizeof(note.text), "%.15s %s", count_text(node->writes.count).chars,
+                 node->writes.is_lost ? "lost" : "at risk");
+        add_note(self, &notes, room, note);
+    }
     if (is_scattered(self, node)) {
         Note note = {NOTE_PLAIN, ""};
         uint16_t slots = cluster_facts(self, node->look.host)->slot_count;
@@ -210,6 +216,12 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
     HostId host = replica->look.host;
     if (!cluster_link_ends(self, replica, &from, &to)) return;
     diagram_focus(self->diagram, figure_in_focus(self->input, host));
+    if (self->zone_count > 0) { /* it may run on a funnel of its own hue */
+        diagram_object(self->diagram, OBJECT_SHAPE, host, "behind the link");
+        Rect strip = {fminf(from.x, to.x) - 11, fminf(from.y, to.y), 22, fabsf(to.y - from.y)};
+        if (fabsf(to.x - from.x) < 1)
+            draw_rect(&self->diagram->list, strip, 0, self->diagram->colors.hull1, STROKE_NONE);
+    }
     diagram_link(self->diagram, host, replica->look.shard, from, to,
                  !cluster_link_is_up(self, host));
 }
@@ -242,6 +254,12 @@ static void draw_node(const Cluster *self, const NodeBox *node)
 {
     NodeLook look = node->look;
     diagram_focus(self->diagram, cluster_in_focus(self, look.host));
+    if (self->zone_count > 0 && look.role != NODE_OWNS_SLOTS) { /* a funnel may pass behind it */
+        diagram_object(self->diagram, OBJECT_SHAPE, look.host, "behind the node");
+        draw_rect(&self->diagram->list, rect_inset(node->rect, -3, -3),
+                  self->node_size * (look.role == NODE_REPLICATES ? 0.6f : 0.2f),
+                  self->diagram->background, STROKE_NONE);
+    }
     if (!node->is_open) {
         diagram_node(self->diagram, look, rect_center(node->rect), self->node_size);
         return;

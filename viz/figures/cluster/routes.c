@@ -17,7 +17,7 @@ float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane
         return self->top + (lane == LANE_TRAFFIC   ? 12 + SCREEN_HEIGHT / 2
                             : lane == LANE_REQUEST ? 26
                                                    : 26 + LANE_PITCH);
-    if (lane == LANE_TRAFFIC) return self->bar_y - (self->has_low_lanes ? 48 : 24);
+    if (lane == LANE_TRAFFIC) return self->bar_y - (self->has_low_lanes ? 48.0f : 24.0f);
     return self->bar_y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
 }
 
@@ -162,7 +162,7 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
                                       : lane == LANE_REPLY ? -15.0f
                                                            : 0.0f);
         if (client->has_neighbours) add_point(&route, start, base);
-        else start = middle + way * (screen.w / 2 + (lane == LANE_REPLY ? 16 : 8));
+        else start = middle + way * (screen.w / 2 + (lane == LANE_REPLY ? 16.0f : 8.0f));
         add_point(&route, start, y);
         add_point(&route, x, y);
     }

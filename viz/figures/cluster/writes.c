@@ -15,6 +15,7 @@
 #define RULES_MAX    16u            /* only the latest are examined */
 #define LOSS_SHOWN   (10 * SIM_SEC) /* outside a lesson */
 #define MARKS_MAX    240u
+#define MARKS_WIDTH  256.0f /* at most, so that marks keep their rows when the field moves */
 #define TITLE_HEIGHT 42.0f
 
 typedef struct Span { /* of record numbers */
@@ -106,6 +107,15 @@ static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
     return true;
 }
 
+/* In a lesson, a loss stays until the next figure or backstage. */
+static bool is_recent(const Cluster *self, Moment loss)
+{
+    const FigureInput *input = self->input;
+    if (!input->beats) return self->model->time <= loss.time + LOSS_SHOWN;
+    return loss.seq > input->scene.seq &&
+           figure_records(input, TRACE_BACKSTAGE, loss.seq).count == 0;
+}
+
 static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId other, Span cut)
 {
     const FigureInput *input = self->input;
@@ -121,8 +131,7 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
         if (!cluster_facts(self, other)->is_primary) return writes;
     } else {
         Moment lost = ended.seq > promoted.seq ? ended : promoted;
-        if (input->beats ? lost.seq < input->scene.seq : self->model->time > lost.time + LOSS_SHOWN)
-            return writes;
+        if (!is_recent(self, lost)) return writes;
         writes.is_lost = true;
     }
     uint64_t now = self->model->state.seq;
@@ -211,7 +220,7 @@ static void draw_field(const Cluster *self, const NodeBox *node)
     diagram_text(diagram, (Point){rect_center(heading).x, y}, style, title);
     if (writes.count == 1) return;
     rect.h -= 6;
-    draw_marks(diagram, writes, rect_inset(rect, 12, 0),
+    draw_marks(diagram, writes, rect_inset(rect, fmaxf(12, (rect.w - MARKS_WIDTH) / 2), 0),
                is_harm ? colors->danger_text : colors->text2);
 }
 
@@ -225,8 +234,11 @@ void cluster_draw_writes(const Cluster *self)
         draw_field(self, node);
         float y = rect_center(node->rect).y;
         Point arrow[] = {{rect_right(node->rect) + 6, y}, {field.x - 6, y}};
-        bool is_next = i + 1 == self->node_count || self->nodes[i + 1].column != node->column ||
-                       self->nodes[i + 1].row != node->row;
+        bool is_next = true;
+        for (uint32_t k = i + 1; k < self->node_count; k++) {
+            if (self->nodes[k].column == node->column && self->nodes[k].row == node->row)
+                is_next = false;
+        }
         if (node->writes.is_lost && is_next && arrow[1].x - arrow[0].x > 24)
             diagram_arrow(self->diagram, 0, arrow, 2,
                           (ArrowStyle){.color = self->diagram->colors.danger_text});

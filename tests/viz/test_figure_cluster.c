@@ -1,0 +1,180 @@
+/* test_figure_cluster.c -- the objects of the cluster figure, compared with the run. */
+#include "tests/viz/figure_bench.h"
+
+#include "viz/figures/diagram/vocabulary.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <math.h>
+#include <string.h>
+
+void test_figure_cluster_suite(void);
+
+#define SIX                                                                                        \
+    "local c = cluster { primaries = 3, formed = true, node_timeout = '2s', save = '' }\n"         \
+    "c:scale { replicas = 1 }\n"                                                                   \
+    "local n1, n4, shop = c.n1, c.n4, client { name = 'shop' }\n"                                  \
+    "local conn = shop:connect(n1) conn:call 'SET cart:mia tea' wait '1s'\n"
+
+enum { N1, N2, N3, N4 };
+
+static DiagramObject object(const Diagram *still, ObjectKind kind, HostId host, const char *name)
+{
+    const DiagramObject *found = diagram_find(still, kind, host, name);
+    CU_ASSERT_PTR_NOT_NULL(found);
+    return found ? *found : (DiagramObject){0};
+}
+
+static Point node_at(const Diagram *still, HostId host)
+{
+    return rect_center(object(still, OBJECT_NODE, host, NULL).bounds);
+}
+
+static uint32_t count_ranges(const Diagram *still, RangeState state)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < still->objects.count; i++)
+        count +=
+            still->objects.items[i].kind == OBJECT_RANGE && still->objects.items[i].state == state;
+    return count;
+}
+
+static void a_request_crosses_the_bar_at_its_slot_and_the_copy_follows(void)
+{
+    Bench bench;
+    bench_open(&bench, SIX "figure { 'cluster', c, shop, keys = 'cart:mia' }\n"
+                           "link(n1, n4, { latency = '50ms' })\n"
+                           "beat 'Write.' conn:call 'SET cart:mia mug'\n"
+                           "beat 'Copy.' wait '100ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    Rect range = object(still, OBJECT_RANGE, N1, NULL).bounds;
+    Point tip = still->paths.items[object(still, OBJECT_ARROW, HOST_NONE, NULL).path_count - 1];
+    CU_ASSERT(fabsf(tip.x - (range.x + range.w * 1191 / 5461)) < 2 && tip.y > rect_bottom(range));
+    CU_ASSERT_EQUAL(object(still, OBJECT_PILL, HOST_NONE, "OK").state, PILL_REPLY);
+    CU_ASSERT_EQUAL(object(still, OBJECT_KEY, N4, "cart:mia").state, KEY_STALE);
+    CU_ASSERT_STRING_EQUAL(object(still, OBJECT_KEY, N4, "cart:mia").value, "tea");
+
+    still = still_of_beat(&bench, 2);
+    DiagramObject copy = object(still, OBJECT_KEY, N4, "cart:mia");
+    CU_ASSERT_STRING_EQUAL(copy.value, "mug");
+    CU_ASSERT(copy.entrance == ENTRANCE_FLY &&
+              rect_contains(object(still, OBJECT_KEY, N1, NULL).bounds, copy.origin));
+    bench_close(&bench);
+}
+
+static void a_promoted_replica_moves_up_and_the_isolated_write_is_lost(void)
+{
+    Bench bench;
+    bench_open(&bench, SIX "figure { 'cluster', c, shop, keys = 'cart:mia' }\n"
+                           "beat 'Cut.' cut(n1, n4) conn:call 'SET cart:mia mug'\n"
+                           "beat 'Crash.' n1:kill() wait '100ms'\n"
+                           "beat 'Failover.' wait '6s'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    Point top = node_at(still, N1);
+    CU_ASSERT_EQUAL(count_ranges(still, RANGE_OWNED), 3); /* one bar: a cut link is no partition */
+    CU_ASSERT(object(still, OBJECT_LINK, N4, NULL).state &&
+              still_has_text(still, "1 write only on n1"));
+    CU_ASSERT_EQUAL(object(still_of_beat(&bench, 2), OBJECT_RANGE, N1, NULL).state,
+                    RANGE_NOT_SERVED);
+
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT(fabsf(node_at(still, N4).y - top.y) < 12 && node_at(still, N1).y > top.y + 100);
+    CU_ASSERT_EQUAL(object(still, OBJECT_RANGE, N4, NULL).state, RANGE_OWNED);
+    CU_ASSERT_EQUAL(object(still, OBJECT_KEY, N1, "cart:mia").state, KEY_LOST);
+    CU_ASSERT(diagram_find(still, OBJECT_FLAG, N1, "FAIL") &&
+              still_has_text(still, "1 write lost"));
+    bench_close(&bench);
+}
+
+static void each_side_of_a_partition_has_its_own_bar(void)
+{
+    Bench bench;
+    bench_open(
+        &bench,
+        SIX "figure { 'cluster', c, shop, keys = 'cart:mia' }\n"
+            "beat 'Cut.' isolate { n1, shop } for i = 1, 7 do conn:call('SET', 'cart:mia', i) end\n"
+            "beat 'Takeover.' n4:call 'CLUSTER FAILOVER TAKEOVER' wait '200ms'\n"
+            "beat 'Stop.' wait '4s'\n"
+            "beat 'Heal.' heal() wait '12s'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    float bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds.x;
+    CU_ASSERT(node_at(still, N1).x < bricks && bricks < node_at(still, N4).x);
+    CU_ASSERT(count_ranges(still, RANGE_OWNED) == 3 && count_ranges(still, RANGE_UNREACHABLE) == 3);
+    CU_ASSERT(still_has_text(still, "Minority: 1 of 3") &&
+              still_has_text(still, "Majority: 2 of 3"));
+    CU_ASSERT(still_has_text(still, "7 writes only on n1") && !still_has_text(still, "two owners"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "two owners"));
+
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT(!still_has_text(still, "two owners") && still_has_text(still, "refuses requests"));
+    CU_ASSERT(still_has_text(still, "epoch 1") && !diagram_find(still, OBJECT_FLAG, N2, NULL));
+    still = still_of_beat(&bench, 4);
+    CU_ASSERT(still_count(still, OBJECT_PARTITION) == 0 && still_has_text(still, "7 writes lost"));
+    bench_close(&bench);
+}
+
+static void a_request_stops_at_a_partition(void)
+{
+    Bench bench;
+    bench_open(
+        &bench,
+        SIX "beat 'Cut.' isolate(n1) spawn(function() conn:call 'GET cart:mia' end) wait '100ms'\n"
+            "backstage(heal)\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    Rect bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds;
+    CU_ASSERT(still_count(still, OBJECT_ARROW) == 1 && still_count(still, OBJECT_PILL) == 1);
+    CU_ASSERT(object(still, OBJECT_ARROW, HOST_NONE, NULL).bounds.x > rect_right(bricks));
+    bench_close(&bench);
+}
+
+static void zones_are_rows_and_each_island_is_a_side(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 6, replicas = 1, formed = true, zones = { "
+                       "'a', 'b', 'c' } }\n"
+                       "wait '2s' isolate 'a' isolate 'b' wait '2s'\n");
+    const Diagram *still = still_at(&bench, FIGURE_CLUSTER, SIM_SEC);
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 12 && still_has_text(still, "zone c"));
+    CU_ASSERT(node_at(still, N1).y == node_at(still, N4).y &&
+              node_at(still, N2).y < node_at(still, N3).y);
+    still = still_at(&bench, FIGURE_CLUSTER, 3 * SIM_SEC);
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 12 && still_count(still, OBJECT_PARTITION) == 2);
+    bench_close(&bench);
+}
+
+static void a_large_cluster_has_a_stack_that_counts_the_rest(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 30, replicas = 1, formed = true }\n"
+                       "beat 'Watch *n20*.' c.n45:kill() wait '10ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 6 &&
+              diagram_find(still, OBJECT_NODE, HOST_NONE, "n20"));
+    CU_ASSERT(still_has_text(still, "54 more nodes") && still_has_text(still, "1 crashed"));
+    bench_close(&bench);
+}
+
+static void clusters_have_their_own_bars_and_a_small_range_is_named(void)
+{
+    Bench bench;
+    bench_open(&bench, "local a = cluster { primaries = 3, formed = true }\n"
+                       "local b = cluster { primaries = 3, formed = true }\n"
+                       "a:move_slot(1191, a.n2) wait '2s' beat 'Two.' wait '1ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(count_ranges(still, RANGE_OWNED) == 8 && still_count(still, OBJECT_FUNNEL) == 8);
+    CU_ASSERT(still_count(still, OBJECT_PARTITION) == 0 && still_has_text(still, "n2: 1191"));
+    bench_close(&bench);
+}
+
+void test_figure_cluster_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure_cluster", NULL, NULL);
+    CU_ADD_TEST(suite, a_request_crosses_the_bar_at_its_slot_and_the_copy_follows);
+    CU_ADD_TEST(suite, a_promoted_replica_moves_up_and_the_isolated_write_is_lost);
+    CU_ADD_TEST(suite, each_side_of_a_partition_has_its_own_bar);
+    CU_ADD_TEST(suite, a_request_stops_at_a_partition);
+    CU_ADD_TEST(suite, zones_are_rows_and_each_island_is_a_side);
+    CU_ADD_TEST(suite, a_large_cluster_has_a_stack_that_counts_the_rest);
+    CU_ADD_TEST(suite, clusters_have_their_own_bars_and_a_small_range_is_named);
+}

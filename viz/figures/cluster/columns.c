@@ -1,0 +1,227 @@
+/* columns.c -- the widths of sides and columns, and the places of what is in them; see cluster.h. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <math.h>
+
+#define NODE_GAP     14.0f
+#define CARD_WIDTH   320.0f
+#define WRITES_WIDTH 280.0f
+#define WRITES_GAP   44.0f /* for the arrow from their node */
+#define NOTES_WIDTH  190.0f
+#define STACK_WIDTH  176.0f
+
+/* --- widths --- */
+
+static float node_width(const Cluster *self, const NodeBox *node, float card)
+{
+    return node->is_open ? card : diagram_node_width(self->diagram, node->look, self->node_size);
+}
+
+/* Of the nodes of a column in one row, with their gaps. */
+static float row_width(const Cluster *self, const Column *column, uint32_t row, float card)
+{
+    float width = 0;
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        if (self->nodes[i].row == row) width += node_width(self, &self->nodes[i], card) + NODE_GAP;
+    }
+    return width;
+}
+
+static float widest_row(const Cluster *self, const Column *column, float card)
+{
+    float width = 0;
+    for (uint32_t row = 0; row < self->row_count; row++)
+        width = fmaxf(width, row_width(self, column, row, card));
+    return width;
+}
+
+static bool has_writes_below(const Cluster *self, const Column *column)
+{
+    const Column *next = column + 1;
+    return column->count == 1 && self->nodes[column->first].writes.is_expected &&
+           (next == self->columns + self->column_count || next->kind != COLUMN_WRITES);
+}
+
+static float least_width(const Cluster *self, const Column *column, float margin)
+{
+    if (column->kind == COLUMN_STACK) return STACK_WIDTH;
+    if (column->kind == COLUMN_WRITES)
+        return WRITES_WIDTH + (self->side_count == 1 ? WRITES_GAP + 16 : 0);
+    float width = widest_row(self, column, cluster_card_width(self, column, 1)) + margin;
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        HostId host = self->nodes[i].look.host;
+        const Contest *contest = &self->model->contest;
+        bool is_contested = contest->total > 0 && (host == contest->a || host == contest->b);
+        if (is_contested && self->node_size > NODE_SIZE_LEAST) width = fmaxf(width, NOTES_WIDTH);
+    }
+    return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
+}
+
+/* Widens the narrowest until the widths add up to `total`. Returns false if they exceed it; they
+ * are then reduced in proportion. */
+static bool share(float *widths, uint32_t count, float total)
+{
+    float sum = 0, low = 0, high = total;
+    for (uint32_t i = 0; i < count; i++) sum += widths[i];
+    bool fits = sum <= total;
+    for (int step = 0; fits && step < 20; step++) {
+        float level = (low + high) / 2, filled = 0;
+        for (uint32_t i = 0; i < count; i++) filled += fmaxf(widths[i], level);
+        if (filled > total) high = level;
+        else low = level;
+    }
+    for (uint32_t i = 0; i < count; i++)
+        widths[i] = fits ? fmaxf(widths[i], low) : widths[i] * total / sum;
+    return fits;
+}
+
+/* A single shard stands below its slots, or on the only side halfway to the middle. It stays there
+ * when its writes appear. */
+static void place_single_shard(Cluster *self, Column *shard, Column *writes)
+{
+    Rect bar = self->sides[shard->side].bar;
+    float middle = rect_center(bar).x, range = middle;
+    for (uint32_t i = 0; i < shard->count; i++)
+        cluster_range_middle(self, &self->nodes[shard->first + i], &range);
+    middle = self->side_count == 1 ? (middle + range) / 2 : range;
+    float usual = fmaxf(widest_row(self, shard, CARD_WIDTH), NOTES_WIDTH);
+    float around = 2 * fminf(middle - bar.x, rect_right(bar) - middle);
+    float beside = writes ? writes->width : 0;
+    shard->width = fminf(fmaxf(shard->width, fmaxf(usual, writes ? 0 : around)), bar.w - beside);
+    shard->x =
+        fmaxf(fminf(middle - shard->width / 2, rect_right(bar) - beside - shard->width), bar.x);
+    if (writes) writes->x = shard->x + shard->width;
+}
+
+static void place_columns(Cluster *self, uint32_t side)
+{
+    float widths[CLUSTER_COLUMNS_MAX] = {0};
+    uint32_t first = 0, count = 0;
+    while (first < self->column_count && self->columns[first].side != side) first++;
+    for (; first + count < self->column_count && self->columns[first + count].side == side; count++)
+        widths[count] = self->columns[first + count].width;
+    Rect bar = self->sides[side].bar;
+    Column *shard = &self->columns[first];
+    bool has_writes = count == 2 && shard[1].kind == COLUMN_WRITES;
+    if ((count == 1 && shard->kind == COLUMN_SHARD) ||
+        (has_writes && widths[0] + widths[1] <= bar.w)) {
+        place_single_shard(self, shard, has_writes ? shard + 1 : NULL);
+        return;
+    }
+    share(widths, count, bar.w);
+    for (uint32_t i = 0; i < count; i++) {
+        self->columns[first + i].x = bar.x;
+        self->columns[first + i].width = widths[i];
+        bar.x += widths[i];
+    }
+}
+
+bool cluster_place_sides(Cluster *self, float margin)
+{
+    uint32_t count = self->side_count;
+    float widths[CLUSTER_SIDES_MAX] = {0}, clients[CLUSTER_SIDES_MAX] = {0};
+    float padding = count == 1 ? FIGURE_BLEED : count <= 3 ? 20.0f : 6.0f;
+    self->partition_width = count <= 3 ? PARTITION_WIDTH : count <= 6 ? 28.0f : 14.0f;
+    float gap = self->partition_width + (count <= 3 ? 16.0f : 4.0f);
+    float labels = self->zone_count > 0 ? ZONE_LABEL_WIDTH : 0;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        Column *column = &self->columns[i];
+        column->width = least_width(self, column, margin);
+        widths[column->side] += column->width;
+    }
+    for (uint32_t i = 0; i < self->client_count; i++)
+        clients[self->clients[i].side] +=
+            diagram_client_width(self->diagram, self->clients[i].look) + 30;
+    for (uint32_t i = 0; i < count; i++)
+        widths[i] =
+            fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + 2 * padding + labels;
+    bool fits = share(widths, count, self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1));
+    float x = self->area.x - FIGURE_BLEED;
+    for (uint32_t i = 0; i < count; i++) {
+        Side *side = &self->sides[i];
+        side->rect = (Rect){roundf(x), self->area.y, roundf(widths[i]), self->area.h};
+        side->bar = (Rect){side->rect.x + padding + labels, 0, side->rect.w - 2 * padding - labels,
+                           RANGE_HEIGHT};
+        place_columns(self, i);
+        x += widths[i] + gap;
+    }
+    return fits;
+}
+
+uint32_t cluster_arrange_keys(Cluster *self)
+{
+    uint32_t most = 0;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        Column *column = &self->columns[i];
+        uint32_t count = bitset_count(&column->keys, 1),
+                 per_row = count > 3 ? (count + 1) / 2 : count;
+        bool is_open = false;
+        for (uint32_t k = 0; k < column->count; k++)
+            is_open = is_open || self->nodes[column->first + k].is_open;
+        column->keys_per_row = 1;
+        if (count == 0 || !is_open) continue;
+        while (per_row > 1 &&
+               widest_row(self, column, cluster_card_width(self, column, per_row)) > column->width)
+            per_row--;
+        uint32_t rows = (count + per_row - 1) / per_row;
+        column->keys_per_row = (count + rows - 1) / rows;
+        if (rows > most) most = rows;
+    }
+    return most > 0 ? most : 1;
+}
+
+/* --- nodes --- */
+
+static void place_nodes(Cluster *self, const Column *column)
+{
+    float least = cluster_card_width(self, column, column->keys_per_row);
+    float card = fmaxf(CARD_WIDTH, least + (column->keys_per_row > 2 ? 60.0f : 0.0f));
+    while (card > least && widest_row(self, column, card) > column->width)
+        card = fmaxf(card - 4, least);
+    for (uint32_t row = 0; row < self->row_count; row++) {
+        float x = column->x + (column->width - row_width(self, column, row, card) + NODE_GAP) / 2;
+        for (uint32_t i = column->first; i < column->first + column->count; i++) {
+            NodeBox *node = &self->nodes[i];
+            if (node->row != row) continue;
+            float height = node->is_open ? self->row_height[row] : self->node_size;
+            float y = self->row_y[row] + (row == 0 ? 0 : (self->row_height[row] - height) / 2);
+            node->rect = (Rect){roundf(x), y, node_width(self, node, card), height};
+            x += node->rect.w + NODE_GAP;
+        }
+    }
+    if (!has_writes_below(self, column)) return;
+    NodeBox *node = &self->nodes[column->first];
+    float y = rect_bottom(node->rect) + NOTE_HEIGHT + 14;
+    if (!node->is_open && self->bottom - y > 96) y += FLAG_HEIGHT;
+    float width = fminf(column->width, fmaxf(card, WRITES_WIDTH));
+    node->writes.rect = (Rect){column->x + (column->width - width) / 2, y, width,
+                               fminf(self->bottom - y - 2, node->writes.count == 1 ? 52 : 140)};
+}
+
+void cluster_place_contents(Cluster *self)
+{
+    for (uint32_t i = 0; i < self->side_count; i++) self->sides[i].bar.y = self->bar_y;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        const Column *column = &self->columns[i];
+        float middle = column->x + column->width / 2;
+        if (column->kind == COLUMN_SHARD) {
+            place_nodes(self, column);
+        } else if (column->kind == COLUMN_STACK) {
+            self->sides[column->side].stack = (Rect){middle - self->node_size / 2, self->row_y[0],
+                                                     self->node_size, self->node_size};
+        } else {
+            NodeBox *node = &self->nodes[column->first];
+            float right = 0;
+            for (uint32_t k = 0; k < self->node_count; k++) {
+                if (self->nodes[k].column == node->column)
+                    right = fmaxf(right, rect_right(self->nodes[k].rect));
+            }
+            float height =
+                      node->writes.count == 1 ? 52 : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
+                  width = fminf(column->width - 16, 280);
+            float y = fminf(rect_center(node->rect).y - height / 2, self->bottom - height);
+            float x = fminf(column->x + fminf(column->width - width - 8, WRITES_GAP), right + 80);
+            node->writes.rect = (Rect){x, y, width, height};
+        }
+    }
+}
