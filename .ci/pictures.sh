@@ -70,6 +70,8 @@ END
     publish lesson-04 1280
     for name in failover exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
+    "$slotscope" render 11 --beat 8 --size 1280x720 -o "$folder/lesson-11.png"
+    publish lesson-11 1280
     label failover run 270,15 50,130 200,432 720,130 855,334 115,470
     label drill drill 600,85 290,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
@@ -89,7 +91,7 @@ shot rumour $lessons/06-the-mesh-and-the-rumour.lua 1.2,60,80,105,end --tab agre
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n5
 shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4
-shot split $lessons/11-split-brain.lua 12,19,21.8,30,end --tab agreement
+shot split $lessons/11-split-brain.lua 12,17,19,30,end --tab agreement
 shot tags $lessons/20-hash-tags-and-limits.lua 6.2,21.15,33.4,40.5,end --select n2
 shot healing $lessons/12-healing-epochs-factions.lua 20,35,85,160,end --tab agreement
 incidents=scenarios/incidents

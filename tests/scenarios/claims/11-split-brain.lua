@@ -1,73 +1,64 @@
--- What lesson 11 says. Who accepts orders at which moment: tests/unit/world/test_split_brain.c.
-local walls, heals, writes = all "net_rule_added", all "net_rule_removed", all "write_ended"
-local states, wins, syncs = all "self_state", all "election_won", all "repl_synced"
+-- What lesson 11 says. Whether both sides acknowledge writes at the same time: tests/unit/world/test_split_brain.c.
+local cuts, heals, replies = all "net_rule_added", all "net_rule_removed", all "request_ended"
+local states, wins, failures = all "self_state", all "election_won", all "failed"
 
-local function since_wall(list, node) -- how long after the last wall this happened at the node
-  local wall = walls[#walls]
+-- The events of a list since the last partition began, that a function accepts.
+local function since_cut(list, accepts)
+  local found = {}
   for _, e in ipairs(list) do
-    if e.time > wall.time and e.node == node then return e.time - wall.time end
+    if e.time >= cuts[#cuts].time and accepts(e) then found[#found + 1] = e end
   end
-end
--- Orders of a shop with an OK, from a second before the last wall on, and while it stood. A key of its own for each.
-local function accepted(shop)
-  local list, wall, heal = {}, walls[#walls], #heals == #walls and heals[#heals]
-  for _, e in ipairs(writes) do
-    local is_behind = e.time + "1s" > wall.time and (not heal or e.time < heal.time)
-    if is_behind and e.node == find(shop) and e["end"] == "acknowledged" then list[#list + 1] = e end
-  end
-  return list
-end
-local function lost(shop) -- those that the owner does not have
-  local count = 0
-  for _, e in ipairs(accepted(shop)) do
-    if not the_cluster:owner(866):call("GET", e.key) then count = count + 1 end
-  end
-  return count
+  return found
 end
 
-claim("Two shops write their orders to *%s*: a bakery and a cafe.", function(owner) return owner == the_cluster:owner(866) end)
-claim("A wall cuts the network in two. *%s* and the bakery are in the minority.", function(owner)
-  return owner == the_cluster:owner(866) and #heals == 0
+-- The replies to DECR with which a node has acknowledged sales.
+local function sales_of(node)
+  return since_cut(replies, function(e) return e.to == node and e.reply:sub(1, 1) == ":" end)
+end
+
+local function stock_left(sale) return tonumber(sale.reply:match "%-?%d+") end
+
+local function owner() return the_cluster:owner(slot_of "stock:mug") end
+
+claim("Each sale lowers `stock:mug` on *%s*, and *%s* copies the change.", function(primary, replica)
+  return primary == owner() and replica:primary() == primary
 end)
-claim("*%s* still accepts every order of the bakery. The cafe gets no answer.", function(owner)
-  local last = writes[#writes]
-  return last.node == find "bakery" and last.to == owner and last["end"] == "acknowledged"
+claim("None of these writes reaches *%s*.", function(replica)
+  wait "250ms"
+  return replica == find "n4" and #sales_of(owner()) > 2 and replica:offset() < owner():offset()
 end)
-claim("*%s* cannot reach most of the primaries. So it refuses orders now, %s after the wall.", function(old, time)
-  return old:state() == "fail" and old:owner(866) == old and about(time, since_wall(states, old))
+claim("From the other side, *%s* looks as if it had crashed.", function(primary)
+  return primary == owner() and primary:state() == "ok" and #heals == 0
 end)
-claim("The majority has elected *%s*, %s after the wall. It accepts the orders of the cafe.", function(heir, time)
-  return heir == wins[#wins].node and about(time, since_wall(wins, heir)) and heir:owner(866) == heir
+claim("*n1* stopped after %s. The **majority side**", function(time)
+  local stop = since_cut(states, function(e) return e.node == find "n1" end)[1]
+  return find("n1"):state() == "fail" and time == about(stop.time - cuts[#cuts].time)
 end)
-claim("The network will be repaired now. While the wall stood, the bakery got an OK for %s orders.", function(orders)
-  local behind = 0
-  for _, e in ipairs(accepted "bakery") do
-    if e.time > walls[1].time then behind = behind + 1 end
-  end
-  return orders == behind
+claim("*web2* sells again, counting down from %s.", function(stock)
+  local primary = wins[#wins].node
+  wait_until(function() return sales_of(primary)[1] end, "30s")
+  return primary == find "n4" and stock_left(sales_of(primary)[1]) == stock - 1 and find("n1"):role() == "primary"
 end)
-claim("All %s orders are lost. The bakery had an OK for each of them.", function(orders) return orders == lost "bakery" end)
-claim("Two nodes claimed slot %s. *%s* has the higher epoch, %s, so it wins.", function(slot, heir, epoch)
-  return slot == 866 and heir == the_cluster:owner(slot) and epoch == heir:epoch() and epoch > 3
+claim("*%s* sees the higher epoch, becomes a replica, and overwrites its data with a copy from *%s*.", function(old, new)
+  return old == find "n1" and new == wins[#wins].node and new == owner()
 end)
-claim("*%s* deleted its data and copied that of *%s*.", function(old, heir)
-  local sync = syncs[#syncs]
-  return sync.full and sync.node == old and sync.primary == heir
+claim("The shop believes in %s mugs that it has already sold.", function(mugs)
+  local kept = sales_of(find "n4")
+  return mugs == #sales_of(find "n1") and stock_left(kept[#kept]) == 500 - #kept
 end)
-claim("With T = %s the bakery lost %s orders.", function(time, orders)
-  local told = the_cluster.n2:call "CONFIG GET cluster-node-timeout"
-  return time == tostring(duration(told[2] .. "ms")) and orders == lost "bakery"
+claim("so there was no election. *%s* is still the primary, and *%s* has all %s sales.", function(primary, replica, count)
+  local any = function() return true end
+  return #since_cut(failures, any) == 0 and #since_cut(wins, any) == 0 and primary == find "n1" and replica == find "n4"
+    and primary:offset() == replica:offset() and count == #sales_of(primary)
 end)
-claim("Now only %s orders of the bakery are lost.", function(orders) return orders == lost "bakery" end)
-claim("But *%s* had no replica on its side of the wall. So it refused the orders of the cafe, too.", function(heir)
-  return heir == the_cluster:owner(866) and #accepted "cafe" < 30
+claim("*n1* has only %s sales to lose this time. But the promoted *%s* has no replica either", function(count, promoted)
+  local refusals = since_cut(replies, function(e) return e.to == promoted and e.reply:find "NOREPLICAS" end)
+  return count == #sales_of(find "n1") and count < 30 and promoted == wins[#wins].node and #refusals > 0 and #sales_of(promoted) == 0
 end)
 
-answer("What does *n1* answer?", function() return writes[#writes].to == find "n1" and writes[#writes]["end"] == "acknowledged" and "OK" end)
-answer("will still be there afterwards?", function()
-  for _, e in ipairs(accepted "bakery") do
-    if e.time > walls[1].time and the_cluster:owner(866):call("GET", e.key) then return "some" end
-  end
-  return "none"
+answer("What does *n1* reply?", function() return #sales_of(find "n1") == 1 and "Success" end)
+answer("What happens to the", function()
+  local old = find "n1"
+  wait_until(function() return old:role() == "replica" end, "60s")
+  return old:primary() == find "n4" and "They are lost"
 end)
-answer("What does this cost?", function() return #accepted "cafe" < 30 and "the cafe cannot write either" end)

@@ -1,6 +1,6 @@
 /* test_split_brain.c -- what lesson 11 says of who accepts writes, compared with its run.
  *
- * Whether both sides of the wall accept writes at the same time is chance. So the words follow the
+ * Whether both sides of the partition accept writes at the same time is chance. So the words follow the
  * run, and here the run is followed a second time, from the records of its trace alone. */
 #include "tests/support/script_run.h"
 
@@ -16,12 +16,14 @@
 void test_split_brain_suite(void);
 
 #define LESSON "scenarios/lessons/11-split-brain.lua"
-#define SLOT   866u /* of the key that the lesson writes */
-#define SEEDS  12u  /* in about one run of four, with T = 15 s, both sides accept writes */
+#define SLOT   4675u /* of the key that the lesson writes */
+#define SEEDS  12u   /* in about one run of four, with T = 15 s, both sides accept writes */
 
 typedef struct Accepting {
     uint32_t now;  /* processes that take a write for the slot */
     uint32_t most; /* that ever did at one moment */
+    HostId writer; /* that executed the last write */
+    uint32_t writer_changes;
 } Accepting;
 
 typedef bool Truth(const Accepting *accepting);
@@ -43,23 +45,23 @@ static bool some_do(const Accepting *accepting)
 
 static bool two_did(const Accepting *accepting)
 {
-    return accepting->most == 2;
+    return accepting->most == 2 && accepting->writer_changes > 1;
 }
 
 static bool two_never_did(const Accepting *accepting)
 {
-    return accepting->most == 1;
+    return accepting->writer_changes == 1;
 }
 
 static const struct {
     const char *words;
     Truth *is_true;
 } claims[] = {
-    {"still accepts every order of the bakery", one_does},
-    {"So it refuses orders now", at_most_one_does},
-    {"It accepts the orders of the cafe", some_do},
-    {"both nodes accepted orders. But most", two_did},
-    {"never accepted orders at the same time", two_never_did},
+    {"so it keeps selling", one_does},
+    {"stopped after", at_most_one_does},
+    {"Two nodes now claim one key", some_do},
+    {"both primaries were acknowledging writes", two_did},
+    {"never acknowledged writes at the same time", two_never_did},
 };
 
 /* A process takes a write when it runs, is a primary that owns the slot, and says ok. */
@@ -103,6 +105,10 @@ static void compare_run(const Trace *trace, uint32_t *told)
         TraceRecord next = {0};
         if (seq < trace_count(trace)) trace_get(trace, seq + 1, &next);
         if (next.time != record.time) count_accepting(&state, &accepting);
+        if (record.type == TRACE_KEY_CHANGED && record.u.KEY_CHANGED.change == KEY_STORED) {
+            accepting.writer_changes += record.host != accepting.writer;
+            accepting.writer = record.host;
+        }
         if (record.type != TRACE_SAY) continue;
         char said[2100];
         count_accepting(&state, &accepting);
