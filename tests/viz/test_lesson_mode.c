@@ -254,6 +254,18 @@ static void errors_and_failed_checks_are_shown(void)
     bench_close(&bench);
 }
 
+static void an_endless_task_does_not_keep_a_lesson_from_ending(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at_beat(
+        &bench, "beat 'Only.'\nspawn(function() while true do wait '1s' end end)\nwait '90s'\n", 0);
+
+    CU_ASSERT(screen->is_complete && screen->beats.count == 1);
+    CU_ASSERT(source_end(&bench.app.source) > 90 * SIM_SEC &&
+              source_end(&bench.app.source) < 160 * SIM_SEC);
+    bench_close(&bench);
+}
+
 static void a_long_sentence_takes_room_from_the_figure(void)
 {
     Bench bench;
@@ -292,6 +304,7 @@ void test_lesson_mode_suite(void)
     CU_ADD_TEST(suite, the_dashboard_shows_the_same_moment_and_its_faults_are_discarded);
     CU_ADD_TEST(suite, a_trace_plays_like_its_script);
     CU_ADD_TEST(suite, errors_and_failed_checks_are_shown);
+    CU_ADD_TEST(suite, an_endless_task_does_not_keep_a_lesson_from_ending);
     CU_ADD_TEST(suite, a_long_sentence_takes_room_from_the_figure);
     CU_ADD_TEST(suite, a_script_without_beats_stays_in_the_dashboard);
 }

@@ -7,7 +7,8 @@
 #define SLICE          ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
 #define RECORDS_A_TURN 20000u                 /* of running ahead, so that input is not delayed */
 #define SLICES_A_TURN  200u
-#define RUN_MAX        ((SimSpan)24 * 3600 * SIM_SEC) /* a longer script counts as ended there */
+#define RUN_MAX        ((SimSpan)4 * 3600 * SIM_SEC) /* a longer script counts as ended there */
+#define EPILOGUE_MAX   ((SimSpan)60 * SIM_SEC)       /* for spawned tasks, after the last line */
 #define FRAME_MS_MAX   100u /* a busy machine does not skip a part of the motion */
 #define SLOW_FACTOR    4u
 
@@ -20,14 +21,23 @@ bool lesson_is_available(const App *app)
 
 /* --- running ahead --- */
 
+static bool has_ended(App *app)
+{
+    const Source *source = &app->source;
+    if (source->status != SCRIPT_RUNNING) return true;
+    if (!source->has_begun || script_line(source->script) > 0)
+        app->lesson.last.time = source_end(source);
+    return source_end(source) >= RUN_MAX ||
+           source_end(source) >= app->lesson.last.time + EPILOGUE_MAX;
+}
+
 static void read_beats(App *app)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
     const Source *source = &app->source;
     run_index_update(&app->index, source->trace);
-    if (!screen->is_complete &&
-        (source->status != SCRIPT_RUNNING || source_end(source) >= RUN_MAX)) {
+    if (!screen->is_complete && has_ended(app)) {
         screen->is_complete = true;
         screen->failure = source->status == SCRIPT_FAILED ? source->failure.text : NULL;
         player->last = (Moment){trace_count(source->trace), source_end(source)};
