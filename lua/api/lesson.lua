@@ -81,6 +81,8 @@ end
 
 -- Figures.
 
+for _, kind in ipairs(figures) do kind.options.clock = "boolean" end -- an option of the header, above any figure
+
 ---@param value any
 ---@param words string[]
 ---@param what string

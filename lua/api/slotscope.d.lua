@@ -141,6 +141,7 @@ function beat(text, ...) end
 function backstage(fn) end
 
 ---@class FigureSpec
+---@field clock? boolean false: the header does not show how much time passes
 ---@field [1] "cluster"|"slots"|"migration"|"sequence"|"gossip"|"election"|"queue"|"chart"
 ---@field [integer] Node|Client|Cluster|Node[]|string The actors.
 ---@field keys? string|string[] The keys to draw.

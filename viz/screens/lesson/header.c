@@ -46,6 +46,14 @@ static uint64_t rounded(uint64_t number)
     return (number + unit / 2) / unit * unit;
 }
 
+static bool has_clock(const LessonScreen *screen, const Beat *beat)
+{
+    TraceRecord record;
+    if (beat->figure == 0) return true;
+    trace_get(screen->source.model->trace, beat->figure, &record);
+    return !figure_lists(&(FigureInput){.rows = record.u.FIGURE.rows}, "clock", "false");
+}
+
 /* A long beat shows how much time has passed in it; a short one how much it is slowed down. */
 static void describe_time(const LessonScreen *screen, char *text, size_t size)
 {
@@ -54,7 +62,7 @@ static void describe_time(const LessonScreen *screen, char *text, size_t size)
     SimSpan span = beat->end.time - beat->begin.time;
     SimSpan passed = screen->source.model->time - beat->begin.time;
     SimSpan shown = (SimSpan)(motion->ms - motion->steps.items[0].ms) * SIM_MS;
-    if (motion->shot.is_open || span == 0 || shown == 0) return;
+    if (motion->shot.is_open || span == 0 || shown == 0 || !has_clock(screen, beat)) return;
     if (span >= 2 * SIM_SEC && passed >= 60 * SIM_SEC)
         snprintf(text, size, "%s later", duration_text(passed, DURATION_ELAPSED).chars);
     else if (span >= 2 * SIM_SEC) snprintf(text, size, "%.1f s later", (double)passed / 1e9);
