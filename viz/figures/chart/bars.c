@@ -11,6 +11,7 @@
 #define BAR_GAP        6.0f
 #define AXIS_HEIGHT    36.0f
 #define TEXT_GAP       14.0f
+#define NARROW         1000.0f /* a narrower chart has no room for the largest text */
 
 typedef struct BarLayout {
     Axis axis;
@@ -37,7 +38,8 @@ static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
     layout.row_height = area.h / (float)bars->row_count;
     layout.bar_height = fminf(BAR_HEIGHT_MAX, layout.row_height * 0.78f / count - BAR_GAP / 2);
     float size = layout.bar_height >= 44 ? 32 : layout.bar_height >= 30 ? 24 : TEXT_SIZE_SMALL;
-    layout.value = (TextStyle){.size = size, .weight = WEIGHT_BOLD, .width = area.w / 5};
+    if (area.w < NARROW) size = fminf(size, 24);
+    layout.value = (TextStyle){.size = size, .weight = WEIGHT_BOLD, .width = area.w * 0.4f};
     layout.series = (TextStyle){.size = fminf(size, 24), .width = area.w / 4};
     layout.label =
         (TextStyle){.size = fminf(size, 26), .weight = WEIGHT_SEMIBOLD, .width = area.w / 3};

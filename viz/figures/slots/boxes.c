@@ -6,10 +6,11 @@
 #include <math.h>
 #include <stdio.h>
 
-#define GAP     20.0f
-#define PADDING 16.0f
-#define LINE    28.0f
-#define HEADING 52.0f
+#define GAP       20.0f
+#define PADDING   16.0f
+#define LINE      28.0f
+#define HEADING   52.0f
+#define CARD_WIDE 210.0f /* with room for its remainder */
 
 typedef struct Tally {
     uint32_t stored[PICTURE_CELLS_MAX];
@@ -99,7 +100,7 @@ static Rect draw_server(Diagram *diagram, const FigureInput *input, const Boxes 
                      .is_down = host != HOST_NONE && figure_node_look(input->model, host).is_down};
     char remainder[24];
     snprintf(remainder, sizeof(remainder), "remainder %u", server);
-    diagram_card(diagram, look, card, remainder, "");
+    diagram_card(diagram, look, card, card.w >= CARD_WIDE ? remainder : "", "");
     rect_take_top(&card, CARD_HEADER - 10);
     return rect_inset(card, PADDING, 10);
 }

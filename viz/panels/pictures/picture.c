@@ -40,10 +40,15 @@ bool picture_hides_nodes(const Model *model, const UiState *state)
     return hides_nodes(picture_now(model, state).kind);
 }
 
+static FigureFit fit_stage(const UiState *state, Rect stage)
+{
+    return figure_fit(stage, panel_ui(NULL, state, NULL).projector);
+}
+
 /* A strip at the bottom of the stage, at the scale of the stage's figure. */
 static FigureFit fit_receipts(const UiState *state, Rect stage)
 {
-    FigureFit fit = figure_fit(stage, state->projector);
+    FigureFit fit = fit_stage(state, stage);
     fit.area.h = stage.h < STAGE_LEAST ? RECEIPTS_LINE
                  : stage.h < STAGE_LOW ? RECEIPTS_LOW
                                        : RECEIPTS;
@@ -81,7 +86,7 @@ void scene_picture(DrawList *list, const Model *model, const UiState *state, Rec
     Picture picture = picture_now(model, state);
     if (picture.kind == PICTURE_NONE) return;
     bool is_whole = hides_nodes(picture.kind);
-    FigureFit fit = is_whole ? figure_fit(stage, state->projector) : fit_receipts(state, stage);
+    FigureFit fit = is_whole ? fit_stage(state, stage) : fit_receipts(state, stage);
     FigureInput input = {.model = model,
                          .index = state->index,
                          .area = fit.area,
