@@ -29,6 +29,8 @@ static bool claims_same_slots(const Cluster *self, HostId a, HostId b)
     if (a == b || one->slots == SLOTS_EMPTY || other->slots == SLOTS_EMPTY ||
         one->cluster != other->cluster)
         return false;
+    if (figure_node_look(self->model, a).is_down || figure_node_look(self->model, b).is_down)
+        return false;
     const uint64_t *x = bitpool_words(self->model->state.slots, one->slots);
     const uint64_t *y = bitpool_words(self->model->state.slots, other->slots);
     for (uint32_t i = 0; i < BITSET_WORDS(SLOT_COUNT); i++) {
@@ -273,15 +275,34 @@ static void draw_node(const Cluster *self, const NodeBox *node)
     diagram_card(self->diagram, look, node->rect, role, epoch_note(self, node).text);
 }
 
-/* The claim of a primary that stands below its rival. */
-static void draw_claim(const Cluster *self, const NodeBox *node)
+/* Beside a closed node if there is room, and otherwise above it. Returns false if there is none. */
+static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
 {
     const Column *column = &self->columns[node->column];
-    if (node->row == 0 || self->zone_count > 0 || !self->has_bar || column->count > 2 ||
+    rect->x = rect_right(node->rect) + 10;
+    rect->y = rect_bottom(node->rect) - rect->h - 4;
+    bool is_free = !node->is_open && rect_right(*rect) <= rect_right(self->sides[column->side].bar);
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *other = &self->nodes[i];
+        if (rect_meets(other->rect, *rect) || rect_meets(other->writes.rect, *rect))
+            is_free = false;
+    }
+    if (is_free) return true;
+    rect->x = node->is_open ? node->rect.x + 12 : rect_center(node->rect).x - rect->w / 2;
+    rect->y = node->rect.y - (node->is_open ? 36.0f : 50.0f);
+    const NodeBox *above = &self->nodes[column->first + (node == &self->nodes[column->first])];
+    return column->count == 2 && rect->w <= column->width &&
+           rect->y >= rect_bottom(above->rect) + notes_of(self, above).height + 4;
+}
+
+/* The claim of a primary that stands below its rival, if it is one range. */
+static void draw_claim(const Cluster *self, const NodeBox *node)
+{
+    const HostModel *facts = cluster_facts(self, node->look.host);
+    if (node->row == 0 || self->zone_count > 0 || !self->has_bar || self->is_overview ||
         !has_rival(self, node))
         return;
-    const uint64_t *slots =
-        bitpool_words(self->model->state.slots, cluster_facts(self, node->look.host)->slots);
+    const uint64_t *slots = bitpool_words(self->model->state.slots, facts->slots);
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0),
              end = bitset_next_clear(slots, SLOT_COUNT, first);
     char label[40];
@@ -294,16 +315,11 @@ static void draw_claim(const Cluster *self, const NodeBox *node)
                       label,
                       true,
                       ALIGN_CENTER};
-    float width =
-        diagram_text_width(self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 24;
-    Rect rect = {rect_center(node->rect).x - width / 2,
-                 node->rect.y - (node->is_open ? 36.0f : 50.0f), width, 30};
-    if (node->is_open) rect.x = node->rect.x + 12;
-    const NodeBox *above = &self->nodes[column->first + (node == &self->nodes[column->first])];
-    if (end - first < cluster_facts(self, node->look.host)->slot_count || width > column->width ||
-        rect.y < rect_bottom(above->rect) + notes_of(self, above).height + 4)
-        return;
-    diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
+    Rect rect = {
+        0, 0, diagram_text_width(self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 24,
+        30};
+    if (end - first == facts->slot_count && place_claim(self, node, &rect))
+        diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
 }
 
 void cluster_draw_nodes(const Cluster *self)

@@ -188,7 +188,7 @@ void cluster_draw_traffic(const Cluster *self)
         const Dot *dot = &traffic.dots[i];
         bool is_success = dot->event->operation.end <= CLIENT_REDIRECT;
         if ((dot->bin + dot->node->look.host) % stride != 0 ||
-            (is_success && is_blocked(self, dot)))
+            (is_success && (dot->node->look.is_down || is_blocked(self, dot))))
             continue;
         Route route = route_of(self, dot);
         float part = (float)(self->model->time - dot->event->time) / (float)traffic.window;

@@ -147,8 +147,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     uint16_t shard = cluster_facts(self, host)->shard;
     Records records = figure_records(self->input, TRACE_NET_RULE_ADDED, 0);
     TraceRecord record;
-    if (self->is_overview || shard == SHARD_NONE || cluster_hides(self, "writes"))
-        records.count = 0;
+    if (self->is_overview || shard == SHARD_NONE) records.count = 0;
     for (uint32_t i = 0; i < RULES_MAX && records_take_last(&records, &record); i++) {
         NetRuleState rule;
         Error err;
@@ -161,7 +160,9 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
                 continue;
             IsolatedWrites writes = writes_behind(self, host, (HostId)other,
                                                   (Span){record.seq, removal_of(self, &record)});
-            if (writes.is_expected) return writes;
+            if (!writes.is_expected) continue;
+            return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost}
+                                                 : writes;
         }
     }
     return (IsolatedWrites){0};
