@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
 
 #include <string.h>
 
@@ -284,23 +285,20 @@ static void add_client(Cluster *self, HostId host, const Side *side)
     self->clients[self->client_count++] = client;
 }
 
-static bool is_operator_request(const Exchange *exchange, const void *context)
-{
-    const FigureInput *input = context;
-    return exchange->client == HOST_NONE && figure_has_actor(input, exchange->node) &&
-           figure_shows_record(input, exchange->sent);
-}
-
 /* The operator is drawn in the beats in which it sends commands. */
 static void find_operator(Cluster *self)
 {
     const FigureInput *input = self->input;
-    ExchangeQuery query = {input->messages, input->end.seq, false, is_operator_request, input};
-    Exchange last;
     if (!input->beats || cluster_hides(self, "operator")) return;
-    if (exchanges_last(input->index, &self->model->state, &query, &last, 1) == 0) return;
-    const NodeBox *node = cluster_node(self, last.node);
-    if (node) add_client(self, HOST_NONE, &self->sides[cluster_side_of(self, node)]);
+    Records calls =
+        records_between(&input->index->records, TRACE_CALL_SENT, input->messages, input->end.seq);
+    TraceRecord record;
+    for (uint32_t i = 0; i < RECENT_EVENTS && records_take_last(&calls, &record); i++) {
+        const NodeBox *node = cluster_node(self, record.host);
+        if (!node || !figure_shows_record(input, record.seq)) continue;
+        add_client(self, HOST_NONE, &self->sides[cluster_side_of(self, node)]);
+        return;
+    }
 }
 
 static void find_clients(Cluster *self, uint32_t most_sides)

@@ -42,6 +42,19 @@ static bool is_shown(const Exchange *exchange, const void *context)
            figure_shows_record(filter->cluster->input, exchange->sent);
 }
 
+/* Whether a client sends some requests, but not in bulk. This is faster than reading them. */
+static bool sends_few(const Cluster *self, HostId client, uint64_t after, uint64_t until)
+{
+    const IndexEntries *calls = &self->input->index->calls;
+    uint32_t count = 0, first = array_until(calls, after), enough = self->input->beats ? BULK : 1;
+    for (uint32_t i = array_until(calls, until); i-- > first && count < enough;) {
+        const IndexEntry *entry = &calls->items[i];
+        count += entry->host == client && entry->call != 0 && !entry->is_end &&
+                 figure_shows_record(self->input, entry->seq);
+    }
+    return count > 0 && count < BULK;
+}
+
 static void read_conversation(const Cluster *self, Conversation *conversation, ClientBox *client,
                               uint64_t after, uint64_t until)
 {
@@ -69,6 +82,8 @@ static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after,
     for (uint32_t i = 0; i < self->client_count; i++) {
         ClientBox *client = &self->clients[i];
         if (client->side != side || (client->has_neighbours && !self->has_low_lanes)) continue;
+        if (client->look.host != HOST_NONE && !sends_few(self, client->look.host, after, until))
+            continue;
         read_conversation(self, &found[count], client, after, until);
         if (found[count].count > 0 && found[count].count < BULK) count++;
     }
