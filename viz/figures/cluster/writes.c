@@ -161,8 +161,8 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
             IsolatedWrites writes = writes_behind(self, host, (HostId)other,
                                                   (Span){record.seq, removal_of(self, &record)});
             if (!writes.is_expected) continue;
-            return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost}
-                                                 : writes;
+            if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
+            return writes;
         }
     }
     return (IsolatedWrites){0};
