@@ -63,7 +63,7 @@ static void a_crashed_target_loses_its_keys_and_does_not_reply(void)
     const Diagram *still =
         open_at(&bench,
                 CLUSTER "c:client { rate = 20, keys = '{cart58}:{1..6}', mix = { get = 1 } }\n" //
-                HALF_MOVED "c.n2:kill() wait '5s'",
+                HALF_MOVED "c.n2:kill() wait '3s' c.n2:restart() wait '4s' c:fix() wait '1s'",
                 900);
     CU_ASSERT_EQUAL(state_of(still, OBJECT_PILL, HOST_NONE, "ASK 1179 n2"), PILL_ASK);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_CLIENT), 2);
@@ -73,6 +73,10 @@ static void a_crashed_target_loses_its_keys_and_does_not_reply(void)
     CU_ASSERT_EQUAL(count_keys(still, N1, KEY_SHOWN), 6);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_PILL), 3);
     CU_ASSERT_TRUE(still_has_text(still, "no reply"));
+
+    still = still_at(&bench, FIGURE_MIGRATION, 9 * SIM_SEC);
+    CU_ASSERT_EQUAL(state_of(still, OBJECT_KEY, N2, "{cart58}:6"), KEY_LOST);
+    CU_ASSERT_EQUAL(count_keys(still, N2, KEY_SHOWN), 6);
     bench_close(&bench);
 }
 

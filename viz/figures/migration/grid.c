@@ -13,7 +13,7 @@
 #define COLUMNS_MIN     2u
 #define COLUMNS_MAX     4u
 #define GAP             8.0f
-#define CELL_HEIGHT_MIN 30.0f
+#define CELL_HEIGHT_MIN 28.0f
 #define CELL_HEIGHT_MAX 56.0f
 #define RULE_HEIGHT     54.0f
 #define WORDS_MAX       16u /* of a request, among which its keys are looked for */
@@ -100,7 +100,14 @@ static uint32_t shared_prefix(const MigrationKeys *keys)
 
 static const char *label_of(const MigrationScene *scene, const MigrationKey *key)
 {
-    return key->name.chars[0] ? key->name.chars + scene->prefix : "";
+    return key->name.chars[0] ? key->name.chars + scene->prefix : "key";
+}
+
+static CountText stack_label(uint32_t keys)
+{
+    CountText label = {""};
+    if (keys > 0) snprintf(label.chars, sizeof(label.chars), "+%.20s", count_text(keys).chars);
+    return label;
 }
 
 static Rect cell_of(const Grid *grid, uint32_t index)
@@ -129,12 +136,29 @@ static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *gri
     for (uint32_t i = 0; i < grid->shown; i++)
         widest = fmaxf(widest, diagram_text_width(scene->diagram, (TextStyle){.is_mono = true},
                                                   label_of(scene, &scene->keys.items[i])));
+    if (grid->shown < total) {
+        TextStyle small = {.size = TEXT_SIZE_SMALL, .is_mono = true};
+        widest = fmaxf(widest, diagram_text_width(scene->diagram, small,
+                                                  stack_label(total - grid->shown).chars) *
+                                       TEXT_SIZE_LABEL / TEXT_SIZE_SMALL +
+                                   6);
+    }
     grid->text_size = widest <= room ? TEXT_SIZE_LABEL : TEXT_SIZE_SMALL;
     return widest * grid->text_size / TEXT_SIZE_LABEL <= room;
 }
 
-/* The fewest columns that hold all keys. Names that do not fit lose their prefix, and then get
- * wider cells. */
+/* Takes the fewest columns that hold all keys, and returns whether their labels fit. */
+static bool fit_columns(const MigrationScene *scene, Grid *grid)
+{
+    uint32_t total = counts_total(&scene->keys.counts);
+    for (uint32_t columns = COLUMNS_MIN;; columns++) {
+        bool fits = try_columns(scene, columns, grid);
+        if (columns == COLUMNS_MAX || (grid->shown >= total && grid->shown == scene->keys.count))
+            return fits;
+    }
+}
+
+/* Names that do not fit lose their prefix, and then get wider cells. */
 static Grid lay_out(MigrationScene *scene)
 {
     Rect card = scene->layout.cards[SIDE_SOURCE];
@@ -142,16 +166,10 @@ static Grid lay_out(MigrationScene *scene)
     if (card.h < 230) below -= 6;
     Grid grid = {.room = {card.x + CARD_INSET, card.y + CARD_HEADER + 2, card.w - 2 * CARD_INSET,
                           fmaxf(card.h - CARD_HEADER - 2 - below, CELL_HEIGHT_MIN)}};
-    uint32_t columns = COLUMNS_MIN, total = counts_total(&scene->keys.counts);
-    while (try_columns(scene, columns, &grid) && columns < COLUMNS_MAX &&
-           (grid.shown < total || grid.shown < scene->keys.count))
-        columns++;
-    if (try_columns(scene, columns, &grid)) return grid;
+    if (fit_columns(scene, &grid)) return grid;
     scene->prefix = shared_prefix(&scene->keys);
-    while (try_columns(scene, columns, &grid) && columns < COLUMNS_MAX &&
-           (grid.shown < total || grid.shown < scene->keys.count))
-        columns++;
-    while (!try_columns(scene, columns, &grid) && columns > COLUMNS_MIN) columns--;
+    bool fits = fit_columns(scene, &grid);
+    while (!fits && grid.columns > COLUMNS_MIN) fits = try_columns(scene, grid.columns - 1, &grid);
     return grid;
 }
 
@@ -169,9 +187,7 @@ static void draw_stack(const MigrationScene *scene, const Grid *grid, Side side,
     uint32_t rest = counts_held(counts, side);
     for (uint32_t i = 0; i < grid->shown; i++)
         rest -= rest > 0 && scene->keys.items[i].state[side] != KEY_ABSENT;
-    char label[32] = "";
-    if (rest > 0) snprintf(label, sizeof(label), "+%u", rest);
-    if (rest > 9999) snprintf(label, sizeof(label), "+%uk", rest / 1000);
+    CountText label = stack_label(rest);
     KeyStyle state = rest == 0                   ? KEY_ABSENT
                      : counts->stored[side] > 0  ? KEY_SHOWN
                      : counts->at_risk[side] > 0 ? KEY_AT_RISK
@@ -180,7 +196,7 @@ static void draw_stack(const MigrationScene *scene, const Grid *grid, Side side,
     diagram_key(scene->diagram,
                 (KeyLook){.host = scene->migration.hosts[side],
                           .name = "",
-                          .label = label,
+                          .label = label.chars,
                           .state = state,
                           .is_stack = true,
                           .on = on,

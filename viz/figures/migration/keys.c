@@ -126,6 +126,7 @@ static void apply_transfer(const FigureInput *input, const Migration *migration,
         if (!key) break;
         key->state[from] = i < deleted ? KEY_ABSENT : KEY_SHOWN;
         key->state[to] = KEY_SHOWN;
+        key->moved = order->sent;
         key->is_imported[to] = true;
         key->is_new[to] = order->sent > input->begin.seq;
     }
@@ -160,14 +161,19 @@ static void add_nameless(MigrationKeys *keys)
     }
 }
 
+/* The keys that arrived first are the lost ones: the others came after the loss. */
 static void mark_losses(MigrationKeys *keys, Side side)
 {
-    uint32_t lost = keys->counts.lost[side], at_risk = keys->counts.at_risk[side];
-    for (uint32_t i = 0, seen = 0; i < keys->count; i++) {
-        KeyStyle *state = &keys->items[i].state[side];
-        if (*state == KEY_ABSENT) continue;
-        if (seen < lost + at_risk) *state = seen < lost ? KEY_LOST : KEY_AT_RISK;
-        seen++;
+    uint32_t lost = keys->counts.lost[side], harmed = lost + keys->counts.at_risk[side];
+    for (uint32_t n = 0; n < harmed; n++) {
+        MigrationKey *oldest = NULL;
+        for (uint32_t i = 0; i < keys->count; i++) {
+            MigrationKey *key = &keys->items[i];
+            if (key->state[side] == KEY_SHOWN && (!oldest || key->moved < oldest->moved))
+                oldest = key;
+        }
+        if (!oldest) return;
+        oldest->state[side] = n < lost ? KEY_LOST : KEY_AT_RISK;
     }
 }
 

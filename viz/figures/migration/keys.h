@@ -11,6 +11,7 @@ typedef struct MigrationKey {
     KeyStyle state[SIDE_COUNT];   /* KEY_SHOWN, KEY_ABSENT, KEY_AT_RISK or KEY_LOST */
     bool is_new[SIDE_COUNT];      /* it has arrived or was written during this beat */
     bool is_imported[SIDE_COUNT]; /* it came from the other side */
+    uint64_t moved;               /* the last MIGRATE of a key that is not watched; else 0 */
 } MigrationKey;
 
 typedef struct MigrationKeys {

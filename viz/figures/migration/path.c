@@ -58,7 +58,7 @@ static void draw_way(const MigrationScene *scene)
                                .is_dashed = counts_held(&scene->keys.counts, SIDE_TARGET) == 0});
     if (!model_reachable(model, hosts[SIDE_SOURCE], hosts[SIDE_TARGET]))
         diagram_partition(scene->diagram, (Rect){rect_center(middle).x - PARTITION_WIDTH / 2,
-                                                 y - 20, PARTITION_WIDTH, 40});
+                                                 y - 28, PARTITION_WIDTH, 40});
 }
 
 static void draw_counts(const MigrationScene *scene)

@@ -124,9 +124,14 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
         return;
     bool is_updated = traffic_updates_map(scene->input, first->client, slot, first->sent);
     if (first->is_ask ? is_updated : !is_updated) return;
-    diagram_label(scene->diagram, (Point){rect_center(screen).x, rect_bottom(screen) + 34},
-                  (TextStyle){.align = ALIGN_CENTER, .color = scene->diagram->colors.text2}, "%s",
-                  is_updated ? "its map is updated" : "its map does not change");
+    const Rect *strips = scene->layout.strips;
+    const char *note = is_updated ? "its map is updated" : "its map does not change";
+    TextStyle style = {.align = ALIGN_CENTER, .color = scene->diagram->colors.text2};
+    if (diagram_text_width(scene->diagram, style, note) + 16 >
+        strips[SIDE_TARGET].x - rect_right(strips[SIDE_SOURCE]))
+        return;
+    diagram_label(scene->diagram, (Point){rect_center(screen).x, rect_bottom(screen) + 34}, style,
+                  "%s", note);
 }
 
 static void draw_client(const MigrationScene *scene)
