@@ -68,6 +68,10 @@ END
 
     "$slotscope" render 4 --beat 5 --size 1280x720 -o "$folder/lesson-04.png"
     publish lesson-04 1280
+    "$slotscope" render 13 --beat 8 --size 1280x720 -o "$folder/lesson-13.png"
+    publish lesson-13 1280
+    "$slotscope" render 14 --beat 11 --size 1280x720 -o "$folder/lesson-14.png"
+    publish lesson-14 1280
     for name in failover exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
     "$slotscope" render 11 --beat 8 --size 1280x720 -o "$folder/lesson-11.png"

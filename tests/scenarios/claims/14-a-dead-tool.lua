@@ -13,7 +13,7 @@ end
 claim("*%s* needs 4,096 slots", function(added) return added == find "n4" and added:slots() == 0 end)
 claim("It starts with *%s*.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
 claim("*%s*'s share includes `stock:tea`.", function(donor) return moves_next(donor, "stock:tea") end)
-claim("*%s*'s share includes slot 1191, with Mia's cart.", function(donor) return moves_next(donor, "cart:mia") end)
+claim("*%s*'s share includes slot 1191, with `cart:mia`.", function(donor) return moves_next(donor, "cart:mia") end)
 claim("The shop followed %s redirects, and no request failed.", function(count)
   local on_n4 = ""
   for _, key in ipairs { "cart:mia", "stock:mug", "user:zoe", "cart:zoe", "stock:tea", "user:mia" } do

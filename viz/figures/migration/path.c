@@ -144,6 +144,6 @@ void migration_draw_path(const MigrationScene *scene)
     if (migration_side(migration, migration->owner) == SIDE_COUNT) draw_other_owner(scene);
     bool is_free =
         traffic->third == HOST_NONE && (traffic->client == HOST_NONE || !traffic->has_operator);
-    if (migration->taken > scene->input->messages && is_free && scene->layout.has_guest)
-        draw_handover(scene);
+    uint64_t since = traffic->requests.count > 0 ? scene->input->begin.seq : scene->input->messages;
+    if (migration->taken > since && is_free && scene->layout.has_guest) draw_handover(scene);
 }

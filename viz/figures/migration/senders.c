@@ -194,11 +194,10 @@ static void draw_operator(const MigrationScene *scene)
     const Chain *commands = &scene->traffic.commands;
     float y = scene->layout.lane_y + 12;
     Rect screen = draw_laptop(scene, y);
-    bool is_numbered =
-        scene->input->beats && (commands->count > 1 || scene->traffic.has_one_transfer);
+    bool is_numbered = scene->traffic.numbers_commands;
+    if (scene->migration.is_operator_down) return;
     for (uint32_t i = 0, number = 1; i < commands->count; i++) {
         Exchange command = abridged(scene, commands->items[i]);
-        if (scene->migration.is_operator_down) return;
         ExchangePlace place =
             place_at_side(scene, migration_side(&scene->migration, command.node), screen, y);
         place.reply[1].y = place.reply[2].y = place.reply_pill.y = y + LANE_GAP - 4;

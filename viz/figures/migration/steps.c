@@ -30,12 +30,20 @@ static const char *closing_command(const MigrationScene *scene)
     return "NODE";
 }
 
+static bool is_transferring(const MigrationScene *scene)
+{
+    const Chain *commands = &scene->traffic.commands;
+    if (commands->count == 0) return false;
+    const Exchange *last = &commands->items[commands->count - 1];
+    return last->ended == 0 && order_key(last->command, scene->migration.slot, 0).size > 0;
+}
+
 static void find_classic(const MigrationScene *scene, Step steps[STEPS])
 {
     const Migration *migration = &scene->migration;
     const KeyCounts *counts = &scene->keys.counts;
     bool is_taken = migration->taken > 0, is_drained = counts_held(counts, SIDE_SOURCE) == 0;
-    bool has_moved = counts_held(counts, SIDE_TARGET) > 0;
+    bool has_moved = counts_held(counts, SIDE_TARGET) > 0 || is_transferring(scene);
     bool has_loss = counts->lost[SIDE_SOURCE] + counts->lost[SIDE_TARGET] > 0;
     bool is_later = has_moved || is_taken;
     steps[0] = (Step){"IMPORTING", STEP_AHEAD};

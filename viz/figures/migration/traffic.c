@@ -200,6 +200,7 @@ static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *tr
     if (operator_sends && !client_sends && requests > 0) requests = traffic->requests.count = 0;
     traffic->has_one_transfer =
         commands == 1 && order_key(command[0].command, orders->slot, 0).size > 0;
+    traffic->numbers_commands = commands > 1 || traffic->has_one_transfer;
     traffic->has_operator = commands > 0 || orders->migration->is_operator_down;
     traffic->client = requests > 0            ? request.client
                       : traffic->has_operator ? HOST_NONE

@@ -19,6 +19,7 @@ typedef struct Traffic {
     HostId third; /* another node that the client asks or the sentence names, or HOST_NONE */
     Chain requests, commands; /* of the client, and of the operator */
     bool has_one_transfer;    /* the beat has exactly one MIGRATE */
+    bool numbers_commands;    /* it has several messages of the operator's, or that MIGRATE */
 } Traffic;
 
 void traffic_find(const FigureInput *input, const Migration *migration, Traffic *traffic);
