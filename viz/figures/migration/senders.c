@@ -177,7 +177,7 @@ static Exchange abridged(const MigrationScene *scene, Exchange command)
 static Rect draw_laptop(const MigrationScene *scene, float center_y)
 {
     ClientLook look = figure_client_look(scene->input->model, HOST_NONE);
-    look.is_down = scene->migration.is_operator_down;
+    look.is_down = scene->traffic.is_operator_down;
     float width = diagram_client_width(scene->diagram, look);
     Rect screen = {rect_center(scene->layout.frame).x - width / 2, center_y - CLIENT_HEIGHT / 2,
                    width, CLIENT_HEIGHT};
@@ -195,7 +195,7 @@ static void draw_operator(const MigrationScene *scene)
     float y = scene->layout.lane_y + 12;
     Rect screen = draw_laptop(scene, y);
     bool is_numbered = scene->traffic.numbers_commands;
-    if (scene->migration.is_operator_down) return;
+    if (scene->traffic.is_operator_down) return;
     for (uint32_t i = 0, number = 1; i < commands->count; i++) {
         Exchange command = abridged(scene, commands->items[i]);
         ExchangePlace place =
@@ -215,7 +215,7 @@ static void draw_operator_below(const MigrationScene *scene)
     const MigrationLayout *layout = &scene->layout;
     float y = layout->guest_y + 2;
     Rect screen = draw_laptop(scene, y);
-    if (commands->count == 0 || scene->migration.is_operator_down) return;
+    if (commands->count == 0 || scene->traffic.is_operator_down) return;
     Exchange command = abridged(scene, commands->items[commands->count - 1]);
     bool is_left = command.node == scene->migration.hosts[SIDE_SOURCE];
     Point way[] = {{is_left ? screen.x - 8 : rect_right(screen) + 8, y},

@@ -43,6 +43,11 @@ static bool is_wanted(const Exchange *exchange, const void *context)
 static uint32_t last_exchanges(const Wanted *wanted, uint64_t after, uint64_t until,
                                Exchange *found, uint32_t most)
 {
+    if (wanted->migration && !wanted->input->beats) { /* a resharding has thousands of commands */
+        const IndexEntry *first =
+            run_index_last(&wanted->input->index->orders, wanted->migration->began, HOST_NONE);
+        if (first && first->seq > after) after = first->seq - 1;
+    }
     ExchangeQuery query = {after, until, !wanted->migration, is_wanted, wanted};
     return exchanges_last(wanted->input->index, &wanted->input->model->state, &query, found, most);
 }
@@ -200,6 +205,8 @@ static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *tr
     if (operator_sends && !client_sends && requests > 0) requests = traffic->requests.count = 0;
     traffic->has_one_transfer =
         commands == 1 && order_key(command[0].command, orders->slot, 0).size > 0;
+    if (commands > 0 && command[commands - 1].sent > input->model->state.seq)
+        traffic->is_operator_down = false; /* it has been started again */
     traffic->numbers_commands = commands > 1 || traffic->has_one_transfer;
     traffic->has_operator = commands > 0 || orders->migration->is_operator_down;
     traffic->client = requests > 0            ? request.client
@@ -211,7 +218,8 @@ void traffic_find(const FigureInput *input, const Migration *migration, Traffic 
 {
     Wanted clients = {input, NULL, migration->slot}, orders = {input, migration, migration->slot};
     Chain *requests = &traffic->requests;
-    *traffic = (Traffic){.client = HOST_NONE, .has_operator = true};
+    *traffic = (Traffic){
+        .client = HOST_NONE, .has_operator = true, .is_operator_down = migration->is_operator_down};
     find_chain(&orders, migration, &traffic->commands);
     find_chain(&clients, migration, requests);
     if (requests->count == 0 && migration->began > 0) {

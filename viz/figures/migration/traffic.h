@@ -15,7 +15,7 @@ typedef struct Chain {
 
 typedef struct Traffic {
     HostId client; /* HOST_NONE: none is drawn */
-    bool has_operator;
+    bool has_operator, is_operator_down;
     HostId third; /* another node that the client asks or the sentence names, or HOST_NONE */
     Chain requests, commands; /* of the client, and of the operator */
     bool has_one_transfer;    /* the beat has exactly one MIGRATE */
