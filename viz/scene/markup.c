@@ -61,7 +61,7 @@ void markup_narration(const Model *model, TraceText text, Text *out)
 void markup_plain(TraceText text, Text *out)
 {
     for (uint32_t i = 0; i < text.size; i++) {
-        char c = text.chars[i] == '\n' ? ' ' : text.chars[i];
-        if (c != '*' && c != '`') text_append_bytes(out, &c, 1);
+        const char *at = text.chars[i] == '\n' ? " " : &text.chars[i];
+        if (*at != '*' && *at != '`') text_append_bytes(out, at, 1);
     }
 }

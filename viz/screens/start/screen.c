@@ -14,7 +14,7 @@
 #define RIGHT       1240.0f
 #define TITLE_Y     62.0f
 #define TILE_RADIUS 12.0f
-#define MESSAGE     ((Rect){LEFT, 24, RIGHT - LEFT, 70})
+#define MESSAGE     ((Rect){LEFT, 24, RIGHT - LEFT, 64})
 
 /* --- text --- */
 
