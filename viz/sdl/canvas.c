@@ -70,7 +70,7 @@ void canvas_source(const Canvas *canvas, Color color)
 #define GREEN    0x0000FF00u
 
 /* source over destination with weight 0..256. */
-static uint32_t blend(uint32_t destination, uint32_t source, uint32_t weight)
+static inline uint32_t blend(uint32_t destination, uint32_t source, uint32_t weight)
 {
     uint32_t rest = 256 - weight;
     uint32_t red_blue =
@@ -150,13 +150,23 @@ static void paint_colors(Canvas *canvas, const Mask *mask, int left, int top, Bo
     }
 }
 
-#define EMPTY_RUN 8 /* px of a mask that are tested at once */
+#define RUN 8 /* px of a mask that are tested at once: most runs are empty or full */
 
-static bool is_empty_run(const uint8_t *coverage)
+static void blend_row(uint32_t *pixels, const uint8_t *coverage, int count, uint32_t rgb,
+                      uint32_t alpha)
 {
-    uint64_t run;
-    memcpy(&run, coverage, sizeof(run));
-    return run == 0;
+    for (int x = 0; x < count; x += RUN) {
+        int end = least(x + RUN, count);
+        uint64_t run = 1;
+        if (end == x + RUN) memcpy(&run, coverage + x, sizeof(run));
+        if (run == 0) continue;
+        if (run == UINT64_MAX && alpha == 256) {
+            for (int i = x; i < end; i++) pixels[i] = rgb;
+            continue;
+        }
+        for (int i = x; i < end; i++)
+            pixels[i] = blend(pixels[i], rgb, (weight_of(coverage[i]) * alpha) >> 8);
+    }
 }
 
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color)
@@ -171,13 +181,8 @@ void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color)
     for (int row = inside.top; row < inside.bottom; row++) {
         const uint8_t *coverage = mask->coverage + (ptrdiff_t)(row - top) * mask->width - left;
         uint32_t *pixels = canvas->pixels + (ptrdiff_t)row * canvas->stride;
-        for (int column = inside.left; column < inside.right; column++) {
-            while (column + EMPTY_RUN < inside.right && is_empty_run(coverage + column))
-                column += EMPTY_RUN;
-            uint32_t weight = (weight_of(coverage[column]) * alpha) >> 8;
-            if (weight == 0) continue;
-            pixels[column] = weight == 256 ? rgb : blend(pixels[column], rgb, weight);
-        }
+        blend_row(pixels + inside.left, coverage + inside.left, inside.right - inside.left, rgb,
+                  alpha);
     }
     if (mask->colors != NULL) paint_colors(canvas, mask, left, top, inside, alpha);
 }
