@@ -123,7 +123,7 @@ static double run_ahead(App *app)
 {
     double longest = 0;
     app->lesson.screen.elapsed = MOTION_MS_MAX;
-    while (!app->lesson.screen.is_complete) {
+    while (lesson_is_busy(app)) {
         double begun = cpu_ms();
         lesson_pass_time(app, FRAME_MS);
         longest = fmax(longest, cpu_ms() - begun);

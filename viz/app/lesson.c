@@ -4,13 +4,14 @@
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 
-#define SLICE          ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
-#define RECORDS_A_TURN 20000u                 /* of running ahead, so that input is not delayed */
-#define SLICES_A_TURN  200u
-#define RUN_MAX        ((SimSpan)4 * 3600 * SIM_SEC) /* a longer script counts as ended there */
-#define EPILOGUE_MAX   ((SimSpan)60 * SIM_SEC)       /* for spawned tasks, after the last line */
-#define FRAME_MS_MAX   100u /* a busy machine does not skip a part of the motion */
-#define SLOW_FACTOR    4u
+#define SLICE           ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
+#define RECORDS_A_TURN  20000u                 /* of running ahead, so that input is not delayed */
+#define PREPARED_A_TURN 1000u                  /* records */
+#define SLICES_A_TURN   200u
+#define RUN_MAX         ((SimSpan)4 * 3600 * SIM_SEC) /* a longer script counts as ended there */
+#define EPILOGUE_MAX    ((SimSpan)60 * SIM_SEC)       /* for spawned tasks, after the last line */
+#define FRAME_MS_MAX    100u /* a busy machine does not skip a part of the motion */
+#define SLOW_FACTOR     4u
 
 bool lesson_is_available(const App *app)
 {
@@ -31,7 +32,8 @@ static bool has_ended(App *app)
            source_end(source) >= app->lesson.last.time + EPILOGUE_MAX;
 }
 
-static void read_beats(App *app)
+/* `known` is the last record that the beats have been read up to. */
+static void read_beats(App *app, uint64_t known)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
@@ -43,13 +45,16 @@ static void read_beats(App *app)
         player->last = (Moment){trace_count(source->trace), source_end(source)};
         app->dirty = true;
     }
+    if (known > 0 && !screen->is_complete && !beats_change_after(&app->index.records, known))
+        return;
     beats_read(&screen->beats, &app->index.records, screen->is_complete ? &player->last : NULL);
 }
 
 static void run_slice(App *app)
 {
+    uint64_t known = trace_count(app->source.trace);
     source_run_script(&app->source, source_end(&app->source) + SLICE);
-    read_beats(app);
+    read_beats(app, known);
 }
 
 static void need_beat(App *app, uint32_t beat)
@@ -63,8 +68,10 @@ void lesson_complete(App *app)
     need_beat(app, UINT32_MAX);
 }
 
+/* The model follows, so that the first frame of a later beat need not wait for it. */
 static void run_ahead(App *app)
 {
+    model_prepare(&app->model, PREPARED_A_TURN);
     uint64_t limit = trace_count(app->source.trace) + RECORDS_A_TURN;
     for (uint32_t i = 0; i < SLICES_A_TURN && !app->lesson.screen.is_complete &&
                          trace_count(app->source.trace) < limit;
@@ -93,7 +100,7 @@ static void attach(App *app)
     screen->file_name = text_file_name(source->name);
     screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
     screen->is_planned = false;
-    read_beats(app);
+    read_beats(app, 0);
 }
 
 void lesson_go_to(App *app, uint32_t beat)
@@ -199,7 +206,7 @@ static bool is_moving(App *app)
 
 bool lesson_is_busy(App *app)
 {
-    return is_moving(app) || !app->lesson.screen.is_complete;
+    return is_moving(app) || !app->lesson.screen.is_complete || !model_is_prepared(&app->model);
 }
 
 void lesson_pass_time(App *app, uint64_t wall_ms)

@@ -112,6 +112,18 @@ static void move_state(Model *model, uint64_t seq)
     history_extend(&model->cache->history, seq);
 }
 
+void model_prepare(Model *model, uint32_t count)
+{
+    History *history = &model->cache->history;
+    uint64_t last = trace_count(model->trace);
+    history_extend(history, history->seq + count < last ? history->seq + count : last);
+}
+
+bool model_is_prepared(const Model *model)
+{
+    return model->cache->history.seq >= trace_count(model->trace);
+}
+
 /* --- deriving --- */
 
 static void count_states(Model *model)

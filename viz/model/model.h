@@ -245,6 +245,9 @@ void model_seek(Model *model, SimTime time);
 void model_seek_record(Model *model, uint64_t seq);
 /* The same at a later time, which is not after that of the next record. */
 void model_seek_moment(Model *model, uint64_t seq, SimTime time);
+/* Indexes up to `count` more records, so that a later seek is fast. The moment stays the same. */
+void model_prepare(Model *model, uint32_t count);
+bool model_is_prepared(const Model *model); /* for the whole trace */
 /* The slots are those of the cluster of this host; HOST_NONE: of the first cluster. */
 void model_look_at(Model *model, HostId host);
 /* What the process of a host thinks of all others, as sets of nodes; a node that it holds for

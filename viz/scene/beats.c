@@ -70,6 +70,12 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
     if (last && open.begin.seq > 0) finish(beats, open, *last);
 }
 
+bool beats_change_after(const RecordLists *records, uint64_t seq)
+{
+    TraceRecord record;
+    return next_boundary(records, seq, UINT64_MAX, &record);
+}
+
 uint32_t beats_find(const Beats *beats, uint64_t seq)
 {
     uint32_t at;

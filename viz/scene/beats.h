@@ -30,6 +30,8 @@ typedef ARRAY_OF(Beat) Beats;
 /* Replaces *beats with those whose motion has ended. `last` is the end of the script, or NULL
  * while it runs. */
 void beats_read(Beats *beats, const RecordLists *records, const Moment *last);
+/* Whether a record after this one begins or ends a beat. */
+bool beats_change_after(const RecordLists *records, uint64_t seq);
 /* The index of the last beat that begins at or before a record; 0 if there is none. */
 uint32_t beats_find(const Beats *beats, uint64_t seq);
 /* Whether a record belongs to the motion of a beat, and not to the backstage. */
