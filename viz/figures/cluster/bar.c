@@ -105,17 +105,17 @@ bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x)
     const Side *side = &self->sides[cluster_side_of(self, node)];
     const HostModel *facts = cluster_facts(self, node->look.host);
     const uint64_t *slots = bitpool_words(self->model->state.slots, facts->slots);
-    uint32_t most = facts->slot_count / 2u;
+    uint32_t most = 0;
     if (!self->has_bar || (node->row > 0 && self->zone_count == 0)) return false;
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;) {
         uint32_t end = bitset_next_clear(slots, SLOT_COUNT, slot);
         if (end - slot > most) {
             *x = rect_center(range_rect(side->bar, (uint16_t)slot, (uint16_t)(end - 1))).x;
-            return true;
+            most = end - slot;
         }
         slot = bitset_next(slots, SLOT_COUNT, end);
     }
-    return false;
+    return most > 0;
 }
 
 /* --- drawing --- */

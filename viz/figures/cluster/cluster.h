@@ -185,7 +185,7 @@ void cluster_draw_keys(const Cluster *self, const NodeBox *node);
 /* --- bar.c --- */
 
 void cluster_draw_bar(const Cluster *self, const Side *side);
-/* The middle of the range with most of the node's slots; false if no range has more than half. */
+/* The middle of the node's largest range; false if no funnel leads to it. */
 bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x);
 
 /* --- nodes.c --- */

@@ -218,7 +218,7 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
     HostId host = replica->look.host;
     if (!cluster_link_ends(self, replica, &from, &to)) return;
     diagram_focus(self->diagram, figure_in_focus(self->input, host));
-    if (self->zone_count > 0) { /* it may run on a funnel of its own hue */
+    if (self->zone_count > 0 && to.y < from.y) { /* it runs on a funnel of its own hue */
         diagram_object(self->diagram, OBJECT_SHAPE, host, "behind the link");
         Rect strip = {fminf(from.x, to.x) - 11, fminf(from.y, to.y), 22, fabsf(to.y - from.y)};
         if (fabsf(to.x - from.x) < 1)

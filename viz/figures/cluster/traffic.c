@@ -48,7 +48,7 @@ static const ClientBox *client_of(const Cluster *self, const ClientEvent *event)
     return NULL;
 }
 
-/* An operation without a reply was meant for the owner of its key. */
+/* An operation without a reply was meant for the owner of its key in the client's slot map. */
 static HostId intended_node(const Cluster *self, const ClientEvent *event)
 {
     TraceRecord record;
@@ -56,12 +56,21 @@ static HostId intended_node(const Cluster *self, const ClientEvent *event)
     trace_get(self->model->trace, event->seq, &record);
     if (record.type == TRACE_WRITE_ENDED) slot = request_key_slot(record.u.WRITE_ENDED.key);
     if (record.type == TRACE_READ_ENDED) slot = request_key_slot(record.u.READ_ENDED.key);
-    return slot < 0 ? HOST_NONE : self->model->holder_host[slot];
+    if (slot < 0) return HOST_NONE;
+    HostId owner =
+        clientmap_host(&cluster_process(self, event->client)->client_map, (uint16_t)slot);
+    return owner == HOST_NONE ? self->model->holder_host[slot] : owner;
 }
 
 static bool is_same_flow(const Dot *a, const Dot *b)
 {
     return a->client == b->client && a->node == b->node;
+}
+
+/* Its last operations would point at the range of its successor. */
+static bool was_replaced(const Cluster *self, const NodeBox *node)
+{
+    return self->has_bar && node->look.role == NODE_WITHOUT_SLOTS && node->look.is_down;
 }
 
 static void sample_bin(const Cluster *self, Traffic *traffic, uint64_t bin)
@@ -80,7 +89,8 @@ static void sample_bin(const Cluster *self, Traffic *traffic, uint64_t bin)
         dot.node = cluster_node(self, node);
         uint32_t k = before;
         while (k < traffic->count && !is_same_flow(&traffic->dots[k], &dot)) k++;
-        if (dot.node && k == traffic->count) traffic->dots[traffic->count++] = dot;
+        if (dot.node && !was_replaced(self, dot.node) && k == traffic->count)
+            traffic->dots[traffic->count++] = dot;
     }
 }
 
