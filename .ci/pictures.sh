@@ -66,6 +66,10 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
+    "$slotscope" render 1 --beat 8 --size 1280x720 -o "$folder/lesson-01.png"
+    publish lesson-01 1280
+    "$slotscope" render 8 --beat 8 --size 1280x720 -o "$folder/lesson-08.png"
+    publish lesson-08 1280
     "$slotscope" render 4 --beat 5 --size 1280x720 -o "$folder/lesson-04.png"
     publish lesson-04 1280
     "$slotscope" render 13 --beat 8 --size 1280x720 -o "$folder/lesson-13.png"
@@ -90,7 +94,6 @@ if [ "${3:-}" = manual ]; then
 fi
 
 shot birth $lessons/05-birth-of-a-cluster.lua 1,4.2,9,14,end --select n1
-shot replicas $lessons/08-primaries-and-replicas.lua 13.2,24.18,25.4,50,end --select n5
 shot rumour $lessons/06-the-mesh-and-the-rumour.lua 1.2,60,80,105,end --tab agreement
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n5

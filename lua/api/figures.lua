@@ -60,7 +60,7 @@ return {
 
   { "queue", watch = "load",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = {} },
+    parts = { "throughput", "latency", "request" } },
 
   { "chart", problem = chart_problem,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts" },

@@ -395,6 +395,11 @@ uint32_t workload_under_way(const Workload *workload)
     return workload->under_way;
 }
 
+uint32_t workload_loops(const Workload *workload)
+{
+    return workload_is_over(workload) || workload->config.rate > 0 ? 0 : workload->config.loops;
+}
+
 bool workload_rests(const Workload *workload)
 {
     return workload_is_over(workload) && workload->under_way == 0;

@@ -205,5 +205,6 @@ const WorkloadCounts *workload_counts(const Workload *workload);
 uint32_t workload_under_way(const Workload *workload); /* operations not ended */
 /* It was stopped or has reached its limit, and all that it sent has ended. */
 bool workload_rests(const Workload *workload);
+uint32_t workload_loops(const Workload *workload); /* 0 at a fixed rate, or when it is over */
 
 #endif

@@ -15,8 +15,9 @@ uint32_t command_watch(Sim *sim, const Command *command)
     sim->watch->request = command->u.watch;
     sim->watch->includes_all = bitset_next(command->u.watch.hosts, HOSTS_MAX, 0) >= HOSTS_MAX;
     watch_keys_begin(sim, command);
+    bool begins = command->u.watch.load && !sim->samples_load;
     sim->samples_load = command->u.watch.load;
-    if (sim->samples_load) watch_load_begin(sim);
+    if (begins) watch_load_begin(sim);
     return 0;
 }
 

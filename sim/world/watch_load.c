@@ -82,6 +82,14 @@ static void sample_host(Sim *sim, HostId number, SimSpan span)
     else if (watch_includes(sim->watch, number)) watch_note(sim, number, &record);
 }
 
+static void sample_workload(Sim *sim, const WorkloadHost *client, SimSpan span)
+{
+    TraceRecord record = {.type = TRACE_LOAD_SAMPLED};
+    record.u.LOAD_SAMPLED.span = span;
+    record.u.LOAD_SAMPLED.waiting = workload_loops(client->workload);
+    if (record.u.LOAD_SAMPLED.waiting > 0) watch_note(sim, client->host, &record);
+}
+
 void watch_load_sample(Sim *sim)
 {
     SimSpan span = sim->now - sim->watch->sampled;
@@ -89,4 +97,6 @@ void watch_load_sample(Sim *sim)
     sim->watch->sampled = sim->now;
     sim->cause = 0;
     for (uint32_t i = 0; i < sim->hosts.count; i++) sample_host(sim, (HostId)i, span);
+    for (uint32_t i = 1; i < sim->workloads.count; i++)
+        sample_workload(sim, &sim->workloads.items[i], span);
 }

@@ -1,55 +1,54 @@
 -- What lesson 1 says.
-local deaths, failures, states = all "process_exited", all "failed", all "self_state"
-local peaks = {} -- a name -> the most writes that this crowd had acknowledged in 100 ms, as writes a second
-local function look()
-  for _, name in ipairs { "load10", "load50", "load400" } do
-    local there, crowd = pcall(find, name)
-    if there then
-      local before = peaks[name] or { acked = 0, rate = 0 }
-      peaks[name] = { acked = crowd.acked, rate = math.max(before.rate, (crowd.acked - before.acked) * 10) }
+local exits, roles, replies = all "process_exited", all "role_changed", all "request_ended"
+local SERVICE_TIME = 17.55e-6 -- of a small request, in seconds (docs/reference/clients.md)
+
+-- The highest throughput of each group of clients, over 50 ms.
+local peaks = {}
+local function sample()
+  for _, name in ipairs { "load5", "load50", "load400" } do
+    local exists, crowd = pcall(find, name)
+    if exists then
+      local before = peaks[name] or { acked = crowd.acked, rate = 0 }
+      peaks[name] = { acked = crowd.acked, rate = math.max(before.rate, (crowd.acked - before.acked) * 20) }
     end
   end
 end
-every("100ms", look)
+every("50ms", sample)
 
--- Is "57,000" what this crowd got done when it was at its best?
-local function is_peak(text, name)
-  local count = tonumber((tostring(text):gsub(",", "")))
-  return count ~= nil and count > peaks[name].rate * 0.97 and count < peaks[name].rate * 1.03
+---@param text any
+---@param unit string
+---@param value number
+---@param tolerance number
+---@return boolean
+local function is_near(text, unit, value, tolerance)
+  local number = tonumber((tostring(text):gsub(",", ""):match("^([%d.]+)" .. unit .. "$")))
+  return number ~= nil and math.abs(number - value) <= tolerance
 end
-local one -- what one server executed
+
 local function keys_of(name) return find(name):call "DBSIZE" end
 
-claim("10 clients write without a pause. *%s* executes %s writes a second.", function(node, count)
-  return node == find "n1" and is_peak(count, "load10")
+claim("With 50 clients it never rests", function() return math.abs(peaks.load5.rate * SERVICE_TIME - 0.5) < 0.08 end) -- and with 5, half the time
+claim("The server now executes %s requests a second.", function(rate)
+  return is_near(rate, "", peaks.load50.rate, 1500) and peaks.load50.rate * SERVICE_TIME > 0.98
 end)
-claim("50 clients write. *n1* executes %s writes a second, and has no time left.", function(count) return is_peak(count, "load50") end)
-claim("400 clients write, but *n1* executes no more. Each write now takes %s ms. With 50 clients it took %s ms.", function(long, short)
-  one = peaks.load400.rate
-  return math.abs(long - 400 / one * 1000) < 0.6 and math.abs(short - 50 / one * 1000) < 0.6 -- Little's law
+claim("from request to reply, rises from %s to %s.", function(short, long) -- Little's law
+  return is_near(short, " ms", 50000 / peaks.load50.rate, 0.1) and is_near(long, " ms", 400000 / peaks.load400.rate, 0.6)
 end)
-claim("We write all keys again. *n1* stores %s of them, *n2* %s and *n3* %s.", function(first, second, third)
-  return first == keys_of "n1" and second == keys_of "n2" and third == keys_of "n3" and first + second + third == 10000
+claim("Together they handle %s requests a second, three times as many as one server.", function(rate)
+  return is_near(rate, "", peaks.load400.rate, 8000) and math.abs(peaks.load400.rate / peaks.load50.rate - 3) < 0.15
 end)
-claim("Three servers execute %s writes a second. One executed %s.", function(three, single)
-  return is_peak(three, "load400") and is_peak(single, "load50")
+claim("and its two keys are gone.", function() return keys_of "n2" == 2 and keys_of "n3" == 2 and exits[1].node == find "n1" end)
+claim("Six machines handle no more writes than three", function()
+  return peaks.load400.rate < 3.1 * peaks.load50.rate and #the_cluster:replicas() == 3
 end)
-claim("*%s* dies. It stored %s keys. *%s* and *%s* still execute writes.", function(dead, keys, a, b)
-  return dead == deaths[1].node and keys == 10000 - keys_of "n2" - keys_of "n3" and a ~= b and a:state() == "ok" and b:state() == "ok"
-end)
-claim("%s after the death of *%s*, *n2* and *n3* began to refuse all writes.", function(time, dead)
-  return dead == failures[1].peer and about(time, states[#states].time - deaths[1].time) and states[#states].state == "fail"
-end)
-claim("But the keys of *%s* were only in memory: %s of %s are left.", function(node, left, all)
-  return node == deaths[1].node and keys_of(node.name) == 0 and left == keys_of "n2" + keys_of "n3" and all == 10000
-end)
-claim("Six servers execute %s writes a second, as many as three servers.", function(count) return is_peak(count, "load400") end)
-claim("*%s*, its replica, took over. After %s the cluster served again, with all %s keys.", function(heir, time, keys)
-  return heir == find "n4" and heir:role() == "primary" and about(time, states[#states].time - deaths[2].time)
-    and keys == keys_of "n2" + keys_of "n3" + keys_of "n4"
+claim("*%s* after about %s, with all keys intact.", function(heir, time)
+  return heir == roles[#roles].node and heir:role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
+    and is_near(time, " seconds?", (roles[#roles].time - exits[2].time):seconds(), 1)
 end)
 
-answer("How many writes will the three servers execute together?", function() return peaks.load400.rate > 2.8 * one and "three times" end)
-answer("a client writes a key that *n2* owns. What will *n2* answer?", function()
-  return select(2, find "n2":call("SET", "user:1", "x")):find "^CLUSTERDOWN" and "an error"
+answer("What is the throughput with 400 clients?", function() return math.abs(peaks.load400.rate / peaks.load50.rate - 1) < 0.03 and "The same" end)
+answer("What does it get?", function()
+  for _, e in ipairs(replies) do
+    if e.reply:find "^%-CLUSTERDOWN" then return "An error" end
+  end
 end)

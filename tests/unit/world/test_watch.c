@@ -161,6 +161,10 @@ static TraceLOAD_SAMPLED load_of(uint32_t loops, uint32_t weight, uint64_t *requ
             slice_integer((Slice){record.u.REPORT.value.chars, record.u.REPORT.value.size}, &count))
             *requests = (uint64_t)count;
         if (record.type != TRACE_LOAD_SAMPLED) continue;
+        if (record.host != 0) {
+            CU_ASSERT_EQUAL(record.u.LOAD_SAMPLED.waiting, loops);
+            continue;
+        }
         sum.span += record.u.LOAD_SAMPLED.span;
         sum.busy += record.u.LOAD_SAMPLED.busy;
         sum.executed += record.u.LOAD_SAMPLED.executed;

@@ -180,6 +180,19 @@ static void draw_owners(const Chart *self, const Axis *axis)
     }
 }
 
+static float owners_width(const Chart *self)
+{
+    const Model *model = self->input->model;
+    float width = GLYPH_SIZE;
+    for (uint32_t group = 0; group + 1 < self->group_count; group++) {
+        HostId owner = model->shards.items[self->shards[group]].owner;
+        if (owner != HOST_NONE)
+            width = fmaxf(width, diagram_node_width(self->diagram, figure_node_look(model, owner),
+                                                    GLYPH_SIZE));
+    }
+    return width;
+}
+
 static void draw_stack(const Chart *self, const Axis *axis, uint32_t index)
 {
     Diagram *diagram = self->diagram;
@@ -231,6 +244,16 @@ static void draw_total(const Chart *self, Measure measure, Point at)
     else if (measure == ERRORS) symbol_success(diagram, (Point){x, at.y}, 12);
 }
 
+/* The metrics say "killed", as the dashboard does; the course says "crashes". */
+static FigureText event_text(const Annotation *event)
+{
+    FigureText text = figure_text(trace_text(event->text));
+    char *word = strstr(text.chars, " killed");
+    if (word && event->kind == ANNOTATION_FAULT)
+        snprintf(word, sizeof(text.chars) - (size_t)(word - text.chars), " crashes");
+    return text;
+}
+
 /* A dashed line for each fault and failover, and a bracket for each operation. */
 static void draw_events(const Chart *self, Rect area)
 {
@@ -241,14 +264,15 @@ static void draw_events(const Chart *self, Rect area)
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .width = 300};
     Stroke stroke = stroke_dashed(diagram->colors.text, 2, 5, 5);
     float free_from = area.x, y = area.y - 22;
-    for (uint32_t i = 0; i < count && drawn < EVENTS_MAX && events[i].from <= now; i++) {
+    for (uint32_t i = 0; i < count && drawn < EVENTS_MAX && events[i].from < now; i++) {
         const Annotation *event = &events[i];
+        FigureText text = event_text(event);
         bool lasts = event->kind == ANNOTATION_OPERATION;
         if ((lasts ? event->to : event->from) < clock_since(self->from, self->span)) continue;
-        float x = x_of(self, event->from), width = diagram_text_width(diagram, style, event->text);
+        float x = x_of(self, event->from), width = diagram_text_width(diagram, style, text.chars);
         float end = lasts ? x_of(self, event->to < now ? event->to : now) : x;
         drawn++;
-        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, event->text);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, text.chars);
         if (lasts) {
             Point bracket[] = {{x, y + 24}, {x, y + 16}, {end, y + 16}, {end, y + 24}};
             draw_polyline(&diagram->list, bracket, 4, stroke_solid(diagram->colors.text2, 2));
@@ -259,7 +283,7 @@ static void draw_events(const Chart *self, Rect area)
         float left = lasts ? fmaxf((x + end - width) / 2, x) : x - 10 - width;
         if (left < free_from) left = x + 10;
         if (left < free_from || left + width > rect_right(self->input->area)) continue;
-        diagram_text(diagram, (Point){left, y - (lasts ? 4.0f : 0.0f)}, style, event->text);
+        diagram_text(diagram, (Point){left, y - (lasts ? 4.0f : 0.0f)}, style, text.chars);
         free_from = fmaxf(left + width, x) + 12;
     }
 }
@@ -284,7 +308,7 @@ static void draw_panels(Chart *self)
     rect_take_bottom(&area, 36);
     rect_take_left(&area,
                    value_axis(self, first, area).to < 5000 && !self->shows[LATENCY] ? 70 : 110);
-    rect_take_right(&area, 80);
+    rect_take_right(&area, 36 + owners_width(self));
     self->time.area = (Rect){area.x, rect_bottom(area), area.w, 0};
     self->time.unit = "s";
     self->time.step = (double)axis_time_step((SimSpan)(self->time.to * 1e9 / 10)) / 1e9;

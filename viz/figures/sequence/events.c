@@ -228,7 +228,7 @@ static void place_flights(const Sequence *self, Call *call)
     call->ended = exchange->ended ? instant_of(exchange->ended, exchange->ended_at) : INSTANT_NEVER;
     call->replied = call->ended;
     if (!exchange->has_reply) return;
-    call->replied = (Instant){call->ended.time - flight, call->ended.order - 1};
+    call->replied = (Instant){call->ended.time - flight + (flight > 0), call->ended.order - 1};
     if (sequence_cut(self, call->client, call->node, call->sent))
         call->arrived = (Instant){call->replied.time, call->replied.order - 1};
     for (uint32_t i = 1; i < node->values.count && is_same(exchange->key, node->key); i++) {

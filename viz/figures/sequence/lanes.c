@@ -292,7 +292,7 @@ void sequence_draw_axis(const Sequence *self)
         whole += anchors[i].follows_break ? 0 : anchors[i].at.time - anchors[i - 1].at.time;
     SimSpan step = axis_time_step((SimSpan)((double)whole * (double)(TICK_WIDTH / self->plot.w)));
     bool is_bulk = self->detail == DETAIL_BULK;
-    Ticks ticks = {self, self->plot.x, is_bulk ? step : axis_time_step(whole / 200), {{0}}};
+    Ticks ticks = {self, self->plot.x, is_bulk ? step : axis_time_step(whole / 60), {{0}}};
     if (!is_bulk && ticks.unit < 100 * SIM_US) ticks.unit = 100 * SIM_US;
 
     float y = rect_bottom(self->plot);

@@ -46,11 +46,13 @@ static void add_call(Sequence *self, const Call *call)
     ended.has_tick = call->is_held;
     sent.row = ended.row = row;
     if (call->is_compact) {
-        arrived.row = 2 * call->client;
-        arrived.left = arrived.right = widths.reply / 2;
+        sent.row = 2 * call->client;
+        sent.left = widths.reply / 2 - FLIGHT_WIDTH - TURN_WIDTH / 2;
+        sent.right = widths.reply - sent.left;
     } else if (call->is_held) {
         sent.right = fmaxf(widths.request + FLIGHT_WIDTH, HELD_WIDTH) + 2 * LABEL_GAP;
         replied.row = row;
+        if (call->arrived.time == call->replied.time) arrived.row = row; /* after a cut */
     } else {
         sent.left = widths.request + LABEL_GAP;
     }

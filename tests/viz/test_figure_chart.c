@@ -1,0 +1,51 @@
+/* test_figure_chart.c -- the chart figure: results as bars, and measures over time. */
+#include "tests/viz/figure_bench.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+void test_figure_chart_suite(void);
+
+static void bars_show_the_reported_results(void)
+{
+    Bench bench;
+    bench_open(&bench, "cluster { formed = true } report('a', 56872) report('b', duration '7.9s')\n"
+                       "figure { 'chart', show = { 'a', 'b', 'c', 'd' }, harm = 'b' } beat 'x'\n"
+                       "wait '1ms' beat 'y' report('c', 3)");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *a = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "a");
+    const DiagramObject *b = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "b");
+    CU_ASSERT(a && strcmp(a->value, "57,000") == 0 && !a->state);
+    CU_ASSERT(b && strcmp(b->value, "8 s") == 0 && b->state);
+    const DiagramObject *c = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "c");
+    CU_ASSERT(c && strcmp(c->value, "not reported") == 0);
+    c = diagram_find(still_of_beat(&bench, 2), OBJECT_SHAPE, HOST_NONE, "c");
+    CU_ASSERT(c && strcmp(c->value, "3") == 0);
+    bench_close(&bench);
+}
+
+static void measures_follow_the_workload(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true } c:client { rate = 80, attempts = 1 }\n"
+                       "figure { 'chart' } beat 'x' wait '4s' beat 'y' c.n2:kill() wait '2s'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *first = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "throughput");
+    CU_ASSERT(first && labs(strtol(first->value, NULL, 10) - 80) <= 8);
+    CU_ASSERT(still_has_text(still, "no errors") && !still_has_text(still, "n2 crashes"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 3);
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(!still_has_text(still, "no errors") && still_has_text(still, "n2 crashes"));
+    bench_close(&bench);
+}
+
+void test_figure_chart_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
+    CU_ADD_TEST(suite, bars_show_the_reported_results);
+    CU_ADD_TEST(suite, measures_follow_the_workload);
+}

@@ -1,0 +1,47 @@
+/* test_figure_queue.c -- the queue figure: one node, and many. */
+#include "tests/viz/figure_bench.h"
+
+#include <CUnit/CUnit.h>
+
+void test_figure_queue_suite(void);
+
+static void the_queue_grows_with_the_clients(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true, machine = { cores = 4 } }\n"
+                       "local function load(n) c:client { loops = n, weight = 50,\n"
+                       "  keys = '{cart:mia}:{1..9}' } wait '250ms' end\n"
+                       "figure { 'queue', c.n1, hide = 'throughput' } beat 'a' load(5)\n"
+                       "figure { 'queue', c.n1 } beat 'b' load(395)");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "5 clients") && still_has_text(still, "No queue"));
+    CU_ASSERT(still_has_text(still, "4 cores") && !still_has_text(still, "a second"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "400 clients") && still_has_text(still, "57,000 a second"));
+    CU_ASSERT(still_has_text(still, "100% busy") && still_has_text(still, "latency: 7 ms"));
+    const DiagramObject *queue = diagram_find(still, OBJECT_SHAPE, 0, "queue");
+    CU_ASSERT(queue && queue->state == 39);
+    bench_close(&bench);
+}
+
+static void the_busiest_of_many_nodes_get_a_row(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 12, formed = true }\n"
+                       "c:client { loops = 20, weight = 50, keys = '{foo}:{1..9}' }\n"
+                       "figure { 'queue', c } beat 'a' wait '250ms'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 5);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_NODE, HOST_NONE, "n9")); /* slot 12182 */
+    CU_ASSERT(still_has_text(still, "7 others"));
+    bench_close(&bench);
+}
+
+void test_figure_queue_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("test_figure_queue", NULL, NULL);
+    CU_ADD_TEST(suite, the_queue_grows_with_the_clients);
+    CU_ADD_TEST(suite, the_busiest_of_many_nodes_get_a_row);
+}

@@ -1,0 +1,84 @@
+/* test_figure_sequence.c -- the sequence figure: values, stale reads, cuts, bulk traffic and breaks. */
+#include "tests/viz/figure_bench.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void test_figure_sequence_suite(void);
+
+#define SHOP                                                                                       \
+    "local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = '1s' }\n"      \
+    "local n1, shop = c.n1, client { name = 'shop' } local n4 = c:replicas_of(n1)[1]\n"            \
+    "local a, b = shop:connect(n1), shop:connect(n4)\n"                                            \
+    "a:call 'SET cart:mia tea' b:call 'READONLY' wait '10ms'\n"
+
+static uint32_t count_named(const Diagram *still, const char *name)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < still->objects.count; i++)
+        count += strcmp(still->objects.items[i].name, name) == 0;
+    return count;
+}
+
+static void only_reads_between_the_ok_and_the_copy_are_stale(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "link(n1, n4, { latency = '80ms' }) local t = now()\n"
+                            "figure { 'sequence', n1, shop, n4, keys = 'cart:mia' } beat 'a'\n"
+                            "b:call 'GET cart:mia' a:call 'SET cart:mia jam'\n"
+                            "for _ = 1, 3 do wait '30ms' b:call 'GET cart:mia' end\n"
+                            "figure { 'sequence', n1, shop, n4, keys = 'cart:mia', since = t,\n"
+                            "  hide = { 'stale', 'lag' } } beat 'b'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(count_named(still, "stale"), 2);
+    CU_ASSERT(still_has_text(still, "80 ms: the replica is behind"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5 * 2 + 2); /* the copy and the axis */
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "SET cart:mia jam"));
+    CU_ASSERT_FALSE(still_has_text(still, "stale") || still_has_text(still, "behind"));
+    bench_close(&bench);
+}
+
+static void wait_blocks_and_a_cut_stops_the_copy(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "link(n1, n4, { latency = '50ms' })\n"
+                            "figure { 'sequence', shop, n1, n4, keys = 'cart:mia' } beat 'a'\n"
+                            "a:call 'SET cart:mia jam' a:call 'WAIT 1 0'\n"
+                            "figure { 'sequence', shop, n1, n4, keys = 'cart:mia' } beat 'b'\n"
+                            "cut(n1, n4) a:call 'SET cart:mia pot' wait '20s' b:call 'PING'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "waits 100 ms") && still_has_text(still, "confirmation"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT_EQUAL(count_named(still, "stopped"), 1);
+    CU_ASSERT(still_has_text(still, "20 s later"));
+    bench_close(&bench);
+}
+
+static void bulk_traffic_shows_the_gap_between_two_primaries(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "local t = now() figure { 'sequence', shop, n1, n4, keys = 'stock:mug' }\n"
+                    "beat 'a' for _ = 1, 20 do a:call 'INCR stock:mug' wait '50ms' end\n"
+                    "backstage(function() n1:kill() wait '6s' b:call 'INCR stock:mug' end)\n"
+                    "figure { 'sequence', shop, n1, n4, keys = 'stock:mug', since = t,\n"
+                    "  show = 'writes' } beat 'b'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_PILL), 0);
+    CU_ASSERT_EQUAL(count_named(still, "request"), 20);
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "6 s: neither acknowledges writes"));
+    bench_close(&bench);
+}
+
+void test_figure_sequence_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
+    CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
+    CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
+    CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
+}
