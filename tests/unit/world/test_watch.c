@@ -238,7 +238,8 @@ static void copy_without_watching(const Trace *recorded, Sim *sim)
 static const char busy_run[] =
     "local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = '1s' }\n"
     "c:client { rate = 200, keys = 'k:{1..3}' }\n"
-    "figure { 'gossip', c, keys = { 'k:1', 'k:2', 'k:3' } } wait '1s' c.n1:kill()\n"
+    "figure { 'cluster', c, keys = { 'k:1', 'k:2', 'k:3' } }\n"
+    "figure { 'gossip', c } wait '1s' c.n1:kill()\n"
     "wait_until(function() return c:owner(0) end, '20s')\n"
     "figure { 'queue', c } c.n1:restart() wait '2s'\n"
     "c:client { rate = 5000, weight = 50 } wait '300ms' figure { 'cluster' } wait '300ms'";
