@@ -72,7 +72,7 @@ END
     publish lesson-08 1280
     "$slotscope" render 4 --beat 5 --size 1280x720 -o "$folder/lesson-04.png"
     publish lesson-04 1280
-    "$slotscope" render 13 --beat 8 --size 1280x720 -o "$folder/lesson-13.png"
+    "$slotscope" render 13 --beat 9 --size 1280x720 -o "$folder/lesson-13.png"
     publish lesson-13 1280
     "$slotscope" render 14 --beat 11 --size 1280x720 -o "$folder/lesson-14.png"
     publish lesson-14 1280

@@ -16,6 +16,7 @@ local function last_redirect()
   end
 end
 
+claim("Mia's cart is in slot %s.", function(slot) return slot == slot_of "cart:mia" and #the_cluster:primaries() == 3 end)
 claim("A fourth primary, *%s*, has joined. It owns no slots", function(added) return added == find "n4" and added:slots() == 0 end)
 claim("Let's give it slot %s, which holds Mia's cart and three orders.", function(slot)
   return slot == slot_of "cart:mia" and find "n1":call("CLUSTER", "COUNTKEYSINSLOT", slot) == 4

@@ -59,7 +59,7 @@ static void draw_expected_strip(const MigrationScene *scene)
     bool is_expected =
         migration->atomic ? is_leaving(migration) : migration->is_marked[SIDE_TARGET];
     if (!is_expected || migration->owner == migration->hosts[SIDE_TARGET]) return;
-    if (scene->input->is_question) return;
+    if (scene->input->is_question || scene->traffic.third != HOST_NONE) return;
     NodeLook target = figure_node_look(scene->input->model, migration->hosts[SIDE_TARGET]);
     DiagramObject *object = diagram_range(scene->diagram,
                                           (RangeLook){.host = target.host,

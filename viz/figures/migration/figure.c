@@ -23,7 +23,7 @@ static MigrationLayout lay_out(Rect area)
     if (frame.w < FIGURE_AREA.w) width = floorf(frame.w * 0.35f);
     Rect card = {frame.x, top, width, rect_bottom(frame) - (is_full ? 46.0f : 34.0f) - top};
     float strip_width = fminf(STRIP_WIDTH, width - 120), strip_y = top - (is_full ? 64.0f : 52.0f);
-    float strip_x = fmaxf(110, width - strip_width - 40);
+    float strip_x = fmaxf(110, width - strip_width - 56);
 
     MigrationLayout layout = {.frame = frame, .cards = {card, card}, .lane_y = frame.y + 26};
     layout.cards[SIDE_TARGET].x = rect_right(frame) - width;

@@ -48,6 +48,7 @@ typedef struct ExchangePlace {
     Point request[3], reply[3];
     Point request_pill, reply_pill;
     float pill_width;
+    bool is_beside; /* the request's pill ends at its point, and the reply's begins at its own */
 } ExchangePlace;
 
 /* `number` is that of the request, or 0; the reply has the next one. */

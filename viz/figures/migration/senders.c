@@ -11,15 +11,18 @@
 
 #define MAP_WIDTH  140.0f
 #define GUEST_SIZE 64.0f
-#define GUEST_LANE 72.0f /* from the centre to the arrows of a third node */
+#define GUEST_LANE 13.0f /* from the centre to the arrows of a third node */
 
 /* --- one exchange --- */
 
 static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *place, Point at,
                       bool follows)
 {
-    look.align = ALIGN_CENTER;
-    if (diagram_pill_width(diagram, look) > place->pill_width) look.size = TEXT_SIZE_SMALL;
+    look.align = !place->is_beside           ? ALIGN_CENTER
+                 : look.kind == PILL_REQUEST ? ALIGN_RIGHT
+                                             : ALIGN_LEFT;
+    if (place->is_beside || diagram_pill_width(diagram, look) > place->pill_width)
+        look.size = TEXT_SIZE_SMALL;
     look.width = place->pill_width;
     diagram_pill(diagram, look, at)->follows = follows;
 }
@@ -74,22 +77,21 @@ static ExchangePlace place_at_side(const MigrationScene *scene, Side side, Rect 
                            .pill_width = fabsf(start - limit) - 8};
 }
 
-/* The pills stand at different heights, so that neither covers the other's arrow. */
+/* Two straight arrows, each with its pill beside it. */
 static void draw_third(const MigrationScene *scene, const Exchange *exchange, Rect screen,
                        uint32_t number)
 {
-    Diagram *diagram = scene->diagram;
-    NodeLook look = figure_node_look(scene->input->model, exchange->node);
-    Point center = {rect_center(screen).x, scene->layout.guest_y};
-    float half = diagram_node_width(diagram, look, GUEST_SIZE) / 2 + 2,
-          top = rect_bottom(screen) + 16;
-    float lane = fmaxf(GUEST_LANE, half + 24), left = center.x - lane, right = center.x + lane;
-    ExchangePlace place = {.request = {{left, top}, {left, center.y}, {center.x - half, center.y}},
-                           .reply = {{center.x + half, center.y}, {right, center.y}, {right, top}},
-                           .request_pill = {left, top + 28},
-                           .reply_pill = {right, top + 72},
-                           .pill_width = 4 * lane - 24};
-    migration_draw_exchange(diagram, exchange, &place, number);
+    const MigrationLayout *layout = &scene->layout;
+    float x = rect_center(screen).x, left = x - GUEST_LANE, right = x + GUEST_LANE;
+    float top = rect_bottom(screen) + 16, bottom = layout->guest_y - GUEST_SIZE / 2 - 3;
+    float y = layout->middle.y - 32, room = left - 10 - rect_right(layout->strips[SIDE_SOURCE]);
+    ExchangePlace place = {.request = {{left, top}, {left, y}, {left, bottom}},
+                           .reply = {{right, bottom}, {right, y}, {right, top}},
+                           .request_pill = {left - 10, y},
+                           .reply_pill = {right + 10, y},
+                           .pill_width = room - 2,
+                           .is_beside = true};
+    migration_draw_exchange(scene->diagram, exchange, &place, number);
 }
 
 /* --- the client --- */
