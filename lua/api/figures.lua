@@ -29,7 +29,7 @@ local function chart_problem(cells)
   if rows % 1 ~= 0 then return "show must list one result for each series, row by row" end
   if cells.labels and #cells.labels ~= rows then return ("labels must have %d different entries, one for each row"):format(rows) end
   for _, name in ipairs(cells.harm or {}) do
-    if not tables.index_of(show, name) and not tables.index_of(series, name) then return ("harm names %q, which is not in show or series"):format(name) end
+    if not tables.index_of(show, name) and not tables.index_of(series, name) then return ("harm: %q is not in show or series"):format(name) end
   end
 end
 

@@ -157,7 +157,7 @@ static Axis value_axis(const Chart *self, Measure measure, Rect area)
 static void draw_owners(const Chart *self, const Axis *axis)
 {
     const Model *model = self->input->model;
-    uint32_t shown[GROUPS_MAX], count = 0;
+    uint32_t shown[GROUPS_MAX] = {0}, count = 0;
     for (uint32_t group = self->group_count; group-- > 0;) {
         bool has_requests = false;
         for (uint32_t i = 0; i < self->past; i++)

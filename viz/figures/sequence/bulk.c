@@ -56,10 +56,10 @@ static void draw_thread(const Sequence *self, Transfer flight, float x, Color co
 /* --- requests --- */
 
 typedef struct Dot {
-    bool is_set, has_ended;
+    Instant sent;
     ClientEnd end;
     HostId node;
-    Instant sent;
+    bool is_set, has_ended;
 } Dot;
 
 static bool is_of_workload(const Sequence *self, const ClientEvent *event)
@@ -114,7 +114,7 @@ static void find_operations(const Sequence *self, HostId client, Dot *dots)
         Instant at = instant_of(event->seq, event->time);
         Dot *dot = &dots[column_of(self, at)];
         if (!dot->is_set || (dot->end == CLIENT_OK && event->operation.end != CLIENT_OK))
-            *dot = (Dot){true, true, event->operation.end, event->operation.to, at};
+            *dot = (Dot){at, event->operation.end, event->operation.to, true, true};
     }
 }
 

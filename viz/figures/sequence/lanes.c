@@ -1,6 +1,7 @@
 /* lanes.c -- the actors of a sequence, their values or roles, and the time axis; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
+#include "sim/base/hash.h"
 #include "viz/figures/diagram/numbers.h"
 #include "viz/ui/axis.h"
 #include "viz/ui/rect.h"
@@ -68,6 +69,7 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
                                            : KEY_SHOWN};
     DiagramObject *object = diagram_key(diagram, look, rect);
     snprintf(object->value, sizeof(object->value), "%s", value.chars);
+    object->id = hash_bytes(object->id, first->value.chars, first->value.size);
     if (!is_newest) object->kind = OBJECT_SHAPE; /* the node no longer has this value */
     if (!last->exists) return;
 

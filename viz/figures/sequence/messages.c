@@ -192,6 +192,9 @@ static void draw_stale(const Sequence *self, const Call *call, CallPath path)
                        sequence_port(self, copy->to, copy->from, copy->arrived), y);
         is_left = is_left || (x > path.arrived.x && x < path.ended.x + 110);
     }
+    bool is_crowded = call > self->calls && call[-1].is_stale &&
+                      path.sent.x - sequence_x(self, call[-1].ended) < 150;
+    if (is_left && is_crowded) y += 28;
     TextStyle style = {.weight = WEIGHT_BOLD,
                        .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
                        .color = diagram->colors.danger_text};

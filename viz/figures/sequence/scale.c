@@ -35,6 +35,12 @@ static Anchor plain(Instant at, float gap, int pending)
     return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .pending = pending};
 }
 
+/* Keeps an instant clear of the labels in a row. */
+static void keep_clear(Sequence *self, Instant at, uint32_t row, float left)
+{
+    add(self, (Anchor){.at = at, .row = row, .left = left});
+}
+
 static void add_call(Sequence *self, const Call *call)
 {
     CallWidths widths = sequence_call_widths(self, call);
@@ -57,10 +63,14 @@ static void add_call(Sequence *self, const Call *call)
         sent.left = widths.request + LABEL_GAP;
     }
     if (!call->is_compact) ended.right = widths.reply + LABEL_GAP;
+    if (!call->is_compact) keep_clear(self, call->sent, 2 * call->client, 0);
+    if (call->arrived.order % 2 == 0) /* it writes the key: the old value must have its room */
+        keep_clear(self, call->sent, 2 * call->node, -FLIGHT_WIDTH);
     add(self, sent);
     add(self, arrived);
     if (call->exchange.has_reply) add(self, replied);
     add(self, ended);
+    if (!call->is_compact) keep_clear(self, call->ended, 2 * call->client, 0);
     if (call->confirmation.from != TRACK_NONE)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
@@ -146,8 +156,8 @@ static void find_breaks(Sequence *self)
 static float reserve_first_labels(const Sequence *self, float *free_from)
 {
     float widest = 0;
-    bool crosses = self->detail == DETAIL_BULK;
-    for (uint32_t i = 0; i < 2 * self->track_count; i++) free_from[i] = self->plot.x - LABEL_GAP;
+    bool crosses = self->detail == DETAIL_BULK && !figure_lists(self->input, "show", "writes");
+    for (uint32_t i = 0; i < 2 * TRACKS_MAX; i++) free_from[i] = self->plot.x - LABEL_GAP;
     for (uint32_t i = 0; i < self->track_count; i++) {
         const Track *track = &self->tracks[i];
         if (track->is_client) continue;
