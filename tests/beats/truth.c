@@ -5,6 +5,7 @@
 
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
+#include "viz/figures/election/voters.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -93,6 +94,53 @@ static void check_range(Checker *checker, const TraceState *state, const Diagram
                name, slot);
         return;
     }
+}
+
+/* --- votes --- */
+
+/* The epoch of the last election so far; 0 if there was none. */
+static uint64_t last_election(const App *app)
+{
+    TraceRecord record;
+    Records started =
+        records_between(&app->index.records, TRACE_ELECTION_STARTED, 0, app->model.state.seq);
+    return records_take_last(&started, &record) ? record.u.ELECTION_STARTED.epoch : 0;
+}
+
+/* A vote is drawn as counted once it has been granted, and at the latest when the candidate counts it. */
+static void check_vote(Checker *checker, const DiagramObject *voter)
+{
+    const App *app = checker->app;
+    const TraceState *state = &app->model.state;
+    const char *name = state->hosts.items[voter->host].name;
+    Records grants = records_between(&app->index.records, TRACE_VOTE_GRANTED, 0, state->seq);
+    TraceRecord record;
+    uint64_t granted = 0;
+    while (records_take_first(&grants, &record)) {
+        if (record.host == voter->host && record.u.VOTE_GRANTED.epoch == last_election(app))
+            granted = record.seq;
+    }
+    if (voter->state == VOTER_COUNTED && !granted)
+        report(checker, "%s is drawn with a vote that it has not given", name);
+    Records counts = records_between(&app->index.records, TRACE_VOTE_COUNTED, granted, state->seq);
+    while (granted && voter->state != VOTER_COUNTED && records_take_first(&counts, &record)) {
+        if (record.u.VOTE_COUNTED.voter == state->hosts.items[voter->host].node)
+            report(checker, "the vote of %s has been counted, but is not drawn", name);
+    }
+}
+
+static void check_suspicion(Checker *checker, const DiagramObject *voter)
+{
+    const App *app = checker->app;
+    Records suspicions =
+        records_between(&app->index.records, TRACE_SUSPECTED, 0, app->model.state.seq);
+    Records heard = records_between(&app->index.records, TRACE_FAIL_HEARD, 0, app->model.state.seq);
+    TraceRecord record;
+    while (records_take_first(&suspicions, &record) || records_take_first(&heard, &record)) {
+        if (record.host == voter->host) return;
+    }
+    report(checker, "%s is drawn with a suspicion that it has never had",
+           app->model.state.hosts.items[voter->host].name);
 }
 
 /* --- keys --- */
@@ -194,6 +242,10 @@ void check_facts(Checker *checker, const Diagram *still, FigureKind kind)
         if (object->kind == OBJECT_RANGE && object->state == RANGE_OWNED)
             check_range(checker, state, object);
         if (object->kind == OBJECT_KEY) check_key(checker, object, kind);
+        if (object->kind != OBJECT_VOTER) continue;
+        if (strcmp(object->name, "votes") == 0) check_vote(checker, object);
+        if (strcmp(object->name, "suspects") == 0 && object->state == VOTER_COUNTED)
+            check_suspicion(checker, object);
     }
     if (kind == FIGURE_MIGRATION) check_conservation(checker, still);
 }

@@ -15,7 +15,7 @@
 typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_TERM, RICH_MONO } RichFace;
 
 #define CHARS_MAX     512u /* bytes of one line; a longer one is broken there */
-#define COMMAND_KEPT  20u  /* bytes of a command in a lesson that stays on one line */
+#define PHRASE_KEPT   20u  /* bytes of a command or term in a lesson that stays on one line */
 #define RUNS_MAX      48u
 #define PARAGRAPH_GAP 0.45f /* of a line, between paragraphs */
 
@@ -455,15 +455,15 @@ static void place_word(Rich *rich)
     if (!rich->is_unfinished) rich->is_glued = false;
 }
 
-/* Is the space at the reading point between a number and its unit, or in a short command? */
+/* Is the space at the reading point between a number and its unit, or in a short phrase? */
 static bool is_space_kept(const Rich *rich)
 {
     static const char *const units[] = {"us", "ms", "s", "min", "h", "%", "KB", "MB", "GB"};
     const Line *word = &rich->word;
     const char *rest = rich->next + 1;
     if (word->size == 0) return false;
-    if (rich->face == RICH_MONO && rich->style->glyph)
-        return word->size + strcspn(rest, "`") < COMMAND_KEPT;
+    if ((rich->face == RICH_MONO || rich->face == RICH_TERM) && rich->style->glyph)
+        return word->size + strcspn(rest, "`*") < PHRASE_KEPT;
     size_t size = strcspn(rest, " \n.,;:?!)*`");
     for (size_t i = 0; strchr("0123456789", word->chars[word->size - 1]) && i < ARRAY_LENGTH(units);
          i++) {

@@ -1,0 +1,48 @@
+#!/bin/sh
+# The mechanical tests of tests/beats on every lesson with beats, and on every figure with 1, 6, 12 and 60 nodes.
+#   tests/e2e/beats.sh BUILD
+set -u
+suite=beats
+beats=$PWD/$1/beats
+root=$PWD
+. tests/e2e/wants.sh
+
+passes() {
+    checks=$((checks + 1))
+    "$beats" "$@" >out 2>&1 || fail "$(cat out)"
+}
+
+for lesson in "$root"/scenarios/lessons/*.lua; do
+    if grep -q '^beat[ (]' "$lesson"; then passes "$lesson" --seeds 5; fi
+done
+passes "$root/scenarios/examples/library.lua"
+for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
+
+# The checks themselves can fail.
+cat >flawed.lua <<'END'
+local c = cluster { primaries = 3, formed = true }
+figure { "cluster", c.n1 }
+beat "*n2* has `cart:zoe`."
+beat(("A sentence that is too long. "):rep(8))
+predict { "Which?", choices = { "This", "That" }, answer = 1 }
+END
+"$beats" flawed.lua >out
+for finding in 'marks n2, which is not drawn' 'marks cart:zoe' 'beat 2: the text is too long' 'choice 2 has no reason'; do
+    holds "build/beats does not report: $finding" grep -q "$finding" out
+done
+
+# The command line.
+wants 0 render "$root/scenarios/examples/library.lua" --beat all --size 640x360 -o all.png
+holds "--beat all does not number its pictures" test -s all-1.png -a -s all-6.png -a ! -e all-7.png
+wants 0 render "$root/scenarios/examples/library.lua" --beat 6 --size 640x360 -o one.png
+holds "--beat 6 differs from the sixth of --beat all" cmp one.png all-6.png
+wants 2 render "$root/scenarios/examples/library.lua" --beat 7 -o no.png
+holds "the number of beats is not named" grep -q 'has 6 beats' err
+wants 2 render crash --beat 1 -o no.png
+holds "a scenario without beats is not explained" grep -q 'has no beats; use --at' err
+for wrong in "--beat 0" "--beat x" "--beat 1 --at 2" "--beat 1 --select n1"; do
+    # shellcheck disable=SC2086 # several arguments
+    wants 2 render 13 $wrong -o no.png
+done
+holds "a refused call has written a picture" test ! -e no.png
+verdict "help and list"
