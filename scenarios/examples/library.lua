@@ -23,4 +23,4 @@ beat "A replica has replaced its primary: this is a **failover**."
 takeaway { "Replicas keep data available.", "One takes over when its primary crashes.", owner, "book:emma" }
 
 figure { "election", c, subject = owner }
-beat "The other primaries had to agree first, and that took most of the time."
+beat "Most of the outage was waiting: the other primaries had to notice the silence first."

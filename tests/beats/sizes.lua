@@ -2,7 +2,11 @@
 title "Every figure"
 
 local count = setting("nodes", 6)
-local c = cluster { primaries = math.max(count // 2, 1), replicas = count > 1 and 1 or 0, formed = true, node_timeout = "2s" }
+local c = cluster { primaries = math.max(count // 2, 1), replicas = count > 1 and 1 or 0, formed = count > 1, node_timeout = "2s" }
+if count == 1 then
+  c.n1:call "CLUSTER ADDSLOTSRANGE 0 16383"
+  wait "3s"
+end
 local shop = c:client { name = "shop", rate = 0 }
 local slot = slot_of "cart:mia"
 local owner = c:owner(slot)

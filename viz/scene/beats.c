@@ -19,15 +19,26 @@ static bool next_boundary(const RecordLists *lists, uint64_t after, uint64_t unt
     return first > 0;
 }
 
-/* A beat keeps the messages of the previous one if it answers a question, or if it only comments
- * on them: it takes no time. */
-static void finish(Beats *beats, Beat beat, Moment end)
+/* It takes no time, and injects no fault. */
+static bool is_comment(const RecordLists *lists, const Beat *beat)
+{
+    static const TraceType faults[] = {TRACE_PROCESS_EXITED, TRACE_PROCESS_FROZEN,
+                                       TRACE_NET_RULE_ADDED, TRACE_NET_RULE_REMOVED};
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        if (records_between(lists, (int)faults[i], beat->begin.seq, beat->end.seq).count > 0)
+            return false;
+    }
+    return beat->end.time == beat->begin.time;
+}
+
+/* A beat keeps the messages of the previous one if it answers a question, or comments on them. */
+static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end)
 {
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
     beat.end = end;
     beat.messages = beat.begin.seq;
     if (before && before->figure == beat.figure) {
-        if (end.time == beat.begin.time && beat.kind != BEAT_QUESTION)
+        if (is_comment(lists, &beat) && beat.kind != BEAT_QUESTION)
             beat.messages = before->messages;
         else if (before->kind == BEAT_QUESTION && beat.kind != BEAT_QUESTION)
             beat.messages = before->begin.seq;
@@ -64,10 +75,10 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
             next.begin.seq = 0;
             if (record.type == TRACE_FIGURE) figure = record.seq;
         }
-        if (open.begin.seq > 0) finish(beats, open, (Moment){record.seq - 1, record.time});
+        if (open.begin.seq > 0) finish(beats, records, open, (Moment){record.seq - 1, record.time});
         open = next;
     }
-    if (last && open.begin.seq > 0) finish(beats, open, *last);
+    if (last && open.begin.seq > 0) finish(beats, records, open, *last);
 }
 
 bool beats_change_after(const RecordLists *records, uint64_t seq)
