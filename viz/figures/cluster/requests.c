@@ -16,7 +16,7 @@
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 420.0f
 #define MOVE_COST      0.02f /* for each px that clients move, in px that pills lack */
-#define ASIDE_COST     3.0f
+#define ASIDE_COST     7.5f  /* of pills that stand beside their arrows */
 #define NUMBERED_MAX   4u
 #define NO_REPLY       "no reply"
 

@@ -22,7 +22,7 @@ static bool has_lanes(const FigureInput *input)
 
 void slots_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    Rect area = slots_title(diagram, input);
+    Rect area = figure_title(diagram, input, NULL);
     if (has_lanes(input)) slots_draw_lanes(diagram, input, area);
     else slots_draw_lookup(diagram, input, area, slots_beat_progress(input));
 }

@@ -103,7 +103,16 @@ Rect lane_strip(const LaneLayout *layout, HostId host)
 
 /* --- the bar --- */
 
-void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, Rect bar)
+static bool has_lane(const Owners *owners, HostId host)
+{
+    for (uint32_t i = 0; i < owners->count; i++) {
+        if (owners->hosts[i] == host) return true;
+    }
+    return false;
+}
+
+void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owners *owners,
+                          Rect bar)
 {
     const Model *model = input->model;
     SlotRuns runs;
@@ -112,7 +121,10 @@ void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, Rect bar)
         SlotRun run = runs.items[i];
         RangeLook look = slots_range_look(model, run);
         if (run.host != HOST_NONE) look.label = model->state.hosts.items[run.host].name;
+        bool focus =
+            diagram_focus(diagram, !owners || run.host == HOST_NONE || has_lane(owners, run.host));
         diagram_range(diagram, look, range_rect(bar, run.first, run.last));
+        diagram_focus(diagram, focus);
     }
     if (model->contest.count == 0) return;
     slots_runs(&runs, model->second_host);
@@ -176,7 +188,9 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     const OperationModel *operation = slots_operation(layout->input);
     RangeLook look = slots_range_look(layout->input->model, run);
     Rect strip = lane_strip(layout, run.host);
+    bool focus = diagram_focus(diagram, has_lane(&layout->owners, run.host));
     DiagramObject *range = diagram_range(diagram, look, range_rect(strip, run.first, run.last));
+    diagram_focus(diagram, focus);
     range->id += 1; /* the bar has the same run */
     SlotRun stays = run;
     for (uint32_t i = 0; operation && i < operation->plan.count; i++) {
@@ -296,7 +310,7 @@ void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area)
     }
 
     draw_row_labels(diagram, &layout, layout.bar, "owners", "slots");
-    slots_draw_owner_bar(diagram, input, layout.bar);
+    slots_draw_owner_bar(diagram, input, &layout.owners, layout.bar);
     uint32_t rest = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) rest += layout.owners.slots[host];
     for (uint32_t lane = 0; lane < layout.count; lane++) {

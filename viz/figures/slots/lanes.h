@@ -25,8 +25,9 @@ typedef struct LaneLayout {
 void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area);
 /* The strip of all slots in the lane of a host. */
 Rect lane_strip(const LaneLayout *layout, HostId host);
-/* A bar of all slots with the names of their owners. */
-void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, Rect bar);
+/* A bar of all slots with the names of their owners. Those of `owners` are in focus; NULL: all. */
+void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owners *owners,
+                          Rect bar);
 
 /* --- moves.c --- */
 

@@ -96,5 +96,5 @@ void slots_picture_maps(Diagram *diagram, const FigureInput *input, TraceText ro
     Rect bar = {area.x + left, y + pitch * (float)count, area.w - left, BAR_HEIGHT};
     diagram_label(diagram, (Point){area.x + (left - 28) / 2, rect_center(bar).y},
                   (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "owners");
-    slots_draw_owner_bar(diagram, input, bar);
+    slots_draw_owner_bar(diagram, input, NULL, bar);
 }

@@ -146,15 +146,3 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
         take_evenly(owners, model, ranks, rank, most - owners->count);
     owners->others = total - owners->count;
 }
-
-Rect slots_title(Diagram *diagram, const FigureInput *input)
-{
-    Rect area = input->area;
-    TraceText title;
-    if (!figure_option(input, "title", 0, &title)) return area;
-    Rect row = rect_take_top(&area, 44);
-    diagram_label(diagram, (Point){row.x, row.y + 20},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .width = row.w}, "%s",
-                  figure_text(title).chars);
-    return area;
-}

@@ -44,7 +44,4 @@ const OperationModel *slots_operation(const FigureInput *input);
 /* The slots of a planned range that have not moved yet; `first` is above `last` if there is none. */
 SlotRun slots_remaining(const OperationModel *operation, OperationRange range);
 
-/* Draws the option `title`, and returns the area below it. */
-Rect slots_title(Diagram *diagram, const FigureInput *input);
-
 #endif

@@ -63,6 +63,16 @@ static uint32_t count_lines(LessonScreen *screen, Prose prose, const Text *text)
                            0.01f);
 }
 
+static bool begins_clause(const char *text)
+{
+    static const char *const words[] = {"and ",     "but ",   "so ",   "yet ",
+                                        "because ", "while ", "which "};
+    for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
+        if (strncmp(text, words[i], strlen(words[i])) == 0) return true;
+    }
+    return false;
+}
+
 /* A text of two lines is broken after a sentence, or else after a clause, if both parts fit. */
 static void break_well(LessonScreen *screen, Prose prose, Text *text)
 {
@@ -71,6 +81,7 @@ static void break_well(LessonScreen *screen, Prose prose, Text *text)
     for (size_t kind = 0; kind < ARRAY_LENGTH(endings); kind++) {
         for (uint32_t at = text->size - 1; at > 0; at--) {
             if (text->chars[at] != ' ' || !strchr(endings[kind], text->chars[at - 1])) continue;
+            if (text->chars[at - 1] == ',' && !begins_clause(text->chars + at + 1)) continue;
             text->chars[at] = '\n';
             if (count_lines(screen, prose, text) == 2) return;
             text->chars[at] = ' ';
