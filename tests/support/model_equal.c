@@ -103,9 +103,8 @@ static bool same_migration(const MigrationModel *a, const MigrationModel *b)
     for (uint32_t i = 0; i < a->nodes.count; i++) {
         if (!same_migration_node(&a->nodes.items[i], &b->nodes.items[i])) return false;
     }
-    return SAME(slot) && SAME(keys) && SAME(source) && SAME(target) && SAME(pair_since) &&
-           SAME(source_before) && SAME(target_before) && SAME(ended) && SAME(imported) &&
-           SAME(migrated) && SAME(closed) && SAME(first_migrated) && SAME(since);
+    return SAME(slot) && SAME(keys) && SAME(source) && SAME(target) && SAME(ended) &&
+           SAME(imported) && SAME(migrated) && SAME(closed) && SAME(first_migrated) && SAME(since);
 }
 
 static bool same_procedure(const ProcedureModel *a, const ProcedureModel *b)

@@ -82,33 +82,6 @@ static uint32_t no_two_agree(Reading *r, const Claim *c)
     return claim_if(r->facts.largest == 1 && r->facts.tables > 1);
 }
 
-/* How many nodes that fits: each of them may have a note that says so. */
-static uint32_t doubted_nodes(const Reading *r, uint16_t flag, uint64_t by, uint64_t others)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
-        uint32_t rest = r->facts.running - fact_runs(&r->facts, (HostId)i);
-        count += fact_is_node(&r->facts, (HostId)i) && rest == others &&
-                 fact_doubts(&r->facts, (HostId)i, flag) == by;
-    }
-    return count;
-}
-
-static uint16_t flag_of(const char *word)
-{
-    return strcmp(word, "F!") == 0 ? FLAG_FAIL : FLAG_PFAIL;
-}
-
-static uint32_t note_doubted_by_all(Reading *r, const Claim *c)
-{
-    return doubted_nodes(r, flag_of(c->word[0]), c->number[0], c->number[0]);
-}
-
-static uint32_t note_doubted_by_some(Reading *r, const Claim *c)
-{
-    return doubted_nodes(r, flag_of(c->word[0]), c->number[0], c->number[1]);
-}
-
 static bool is_down(const Reading *r, HostId host)
 {
     return fact_is_node(&r->facts, host) && !fact_runs(&r->facts, host);
@@ -124,15 +97,6 @@ static uint32_t nobody_noticed(Reading *r, const Claim *c)
             return CLAIM_MANY;
     }
     return 0;
-}
-
-static uint32_t nobody_knows(Reading *r, const Claim *c)
-{
-    (void)c;
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++)
-        count += is_down(r, (HostId)i) && !fact_is_known(&r->facts, (HostId)i);
-    return count;
 }
 
 static uint32_t are_down(Reading *r, const Claim *c)
@@ -218,6 +182,16 @@ static uint32_t owners_refuse(Reading *r, const Claim *c)
     HostId host = HOST_NONE;
     (void)c;
     return refusing(r, &host);
+}
+
+static uint32_t primaries_refuse(Reading *r, const Claim *c)
+{
+    (void)c;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++)
+        count += fact_runs(&r->facts, (HostId)i) && fact_is_primary(&r->facts, (HostId)i) &&
+                 r->facts.state->hosts.items[i].state != STATE_OK;
+    return count;
 }
 
 static uint32_t slots_with_owner(Reading *r, const Claim *c)
@@ -372,31 +346,6 @@ static uint32_t no_side_cut_off(Reading *r, const Claim *c)
     return claim_if(count == 1);
 }
 
-/* A primary on the island named last: would it take a write for any of its slots? */
-static bool accepts_there(const Reading *r)
-{
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
-        if (r->facts.group_of[i] != r->place || !fact_is_primary(&r->facts, (HostId)i)) continue;
-        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-            if (r->facts.writers[slot] > 0 && fact_takes_writes(&r->facts, (HostId)i, slot))
-                return true;
-        }
-    }
-    return false;
-}
-
-static uint32_t island_accepts(Reading *r, const Claim *c)
-{
-    (void)c;
-    return claim_if(accepts_there(r));
-}
-
-static uint32_t island_refuses(Reading *r, const Claim *c)
-{
-    (void)c;
-    return claim_if(!accepts_there(r));
-}
-
 static uint32_t not_everybody(Reading *r, const Claim *c)
 {
     (void)c;
@@ -476,16 +425,27 @@ static bool is_counted_there(const Reading *r, uint64_t voters, uint64_t size)
     return false;
 }
 
+/* Each side of the figure has its own caption. */
+static uint32_t islands_counting(Reading *r, uint64_t voters, uint64_t size)
+{
+    uint32_t count = 0;
+    int named = r->place;
+    for (r->place = 0; r->place < (int)r->facts.groups; r->place++)
+        count += is_counted_there(r, voters, size);
+    r->place = named;
+    return count;
+}
+
 static uint32_t island_majority(Reading *r, const Claim *c)
 {
     bool is_one = c->number[0] > c->number[1] / 2;
-    return claim_if(is_one && is_counted_there(r, c->number[0], c->number[1]));
+    return is_one ? islands_counting(r, c->number[0], c->number[1]) : 0;
 }
 
 static uint32_t island_minority(Reading *r, const Claim *c)
 {
     bool is_one = c->number[0] > c->number[1] / 2;
-    return claim_if(!is_one && is_counted_there(r, c->number[0], c->number[1]));
+    return is_one ? 0 : islands_counting(r, c->number[0], c->number[1]);
 }
 
 static uint32_t reaches(Reading *r, const Claim *c)
@@ -609,15 +569,19 @@ static uint32_t votes_given(Reading *r, const Claim *c)
     return claim_if(c->number[0] == fact_votes(&r->facts, candidate) && c->number[1] == needed);
 }
 
-static uint32_t voted_for(Reading *r, const Claim *c)
+/* The election figure counts the votes that have arrived. */
+static uint32_t votes_so_far(Reading *r, const Claim *c)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
-        if (!fact_runs(&r->facts, (HostId)i)) continue;
-        HostId chosen = fact_voted_for(&r->facts, (HostId)i);
-        count += chosen != HOST_NONE && strcmp(fact_name(&r->facts, chosen), c->word[0]) == 0;
-    }
-    return count;
+    if (r->candidate == HOST_NONE) return 0;
+    const HostState *host = &r->facts.state->hosts.items[r->candidate];
+    return claim_if(c->number[0] == host->votes && c->number[2] == host->size / 2u + 1);
+}
+
+static uint32_t wins(Reading *r, const Claim *c)
+{
+    HostId winner = fact_host(&r->facts, c->word[0]);
+    return claim_if(winner != HOST_NONE && c->number[0] > c->number[1] / 2 &&
+                    c->number[0] <= fact_votes(&r->facts, winner));
 }
 
 /* In the epochs in which votes were asked for last. */
@@ -656,19 +620,6 @@ static uint32_t gets_ready(Reading *r, const Claim *c)
     return claim_if(host != HOST_NONE && copies(r, host, r->subject));
 }
 
-static uint32_t has_not_voted(Reading *r, const Claim *c)
-{
-    (void)c;
-    uint32_t count = 0;
-    HostId candidate = candidate_of(r);
-    if (candidate == HOST_NONE) return 0;
-    uint64_t epoch = r->facts.state->hosts.items[candidate].auth_epoch;
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++)
-        count += fact_runs(&r->facts, (HostId)i) && fact_is_primary(&r->facts, (HostId)i) &&
-                 r->facts.state->hosts.items[i].last_vote_epoch != epoch;
-    return count;
-}
-
 /* --- an operation in steps --- */
 
 static uint32_t restarted(Reading *r, const Claim *c)
@@ -700,10 +651,9 @@ const ClaimRow claim_rows[] = {
     {"$ different slot tables", opinions, false},
     {"the most common is shared by $ of # nodes", largest_opinion, false},
     {"no two nodes agree", no_two_agree, true},
-    {"$ at all # others", note_doubted_by_all, false},
-    {"$ at # of # others", note_doubted_by_some, false},
+    {"refuses requests", primaries_refuse, false},
+    {"two owners", two_owners, false},
     {"not detected yet", nobody_noticed, false},
-    {"unknown to all nodes", nobody_knows, false},
     {"# nodes are down", are_down, false},
     {"# nodes mark it as FAIL", hold_for_failed, false},
     {"# node marks it as FAIL", hold_for_failed, true},
@@ -757,25 +707,25 @@ const ClaimRow claim_rows[] = {
     {"none of them has a majority", none_has_majority, true},
     {"$ of them have a majority in their own view", some_have_majority, false},
     {"Partial network partition", not_everybody, false},
-    {"still accepting writes", island_accepts, false},
-    {"no longer accepts writes", island_refuses, false},
-    {"rejects writes", island_refuses, false},
     {"$ stops writes (timer due $)", stops_itself, false},
-    {"majority: # of # voters", island_majority, false},
-    {"no majority: # of # voters", island_minority, false},
+    {"Majority: # of # primaries", island_majority, false},
+    {"Majority: # of #", island_majority, true},
+    {"Minority: # of # primaries", island_minority, false},
+    {"Minority: # of #", island_minority, true},
     {"$ reaches", reaches, true},
     {"# of # voters, # needed", voters_needed, true},
-    {"majority", zone_majority, false},
+    {"majority", zone_majority, true},
     {"joint majority", zone_majority, true},
-    {"no majority", zone_minority, false},
+    {"no majority", zone_minority, true},
     {"Reachable voters", voters_within_reach, false},
     {"# of #, # needed", numbers_within_reach, false},
     {"Epoch # election", election, false},
     {"$ requests votes to replace $", asks_for_votes, false},
     {"Votes for $", votes_for, false},
     {"# granted, # needed", votes_given, false},
-    {"voted for $", voted_for, false},
-    {"has not voted", has_not_voted, false},
+    {"Who votes for $ in epoch #?", votes_for, false},
+    {"# of # so far. A quorum is #.", votes_so_far, false},
+    {"# of # is a quorum, so $ wins.", wins, false},
     {"#, needs #", votes_counted, false},
     {"one vote per epoch", votes_are_single, false},
     {"$ prepares an election", gets_ready, false},

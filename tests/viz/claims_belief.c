@@ -63,26 +63,11 @@ static uint32_t believes_nothing(Reading *r, const Claim *c)
     return claim_if(!fact_lives(&r->facts, r->observer));
 }
 
-/* Notes beside nodes: each may stand once for each node that it fits. */
-static uint32_t unheard(Reading *r, const Claim *c)
+/* A flag may stand once for each node that it fits. */
+static uint32_t flagged_pfail(Reading *r, const Claim *c)
 {
-    uint32_t count = 0;
-    if (fact_host(&r->facts, c->word[0]) != r->observer) return 0;
-    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++)
-        count += fact_is_node(&r->facts, (HostId)i) && !belief_of(r, (HostId)i);
-    return fact_lives(&r->facts, r->observer) ? count : 0;
-}
-
-static uint32_t held_for_failed(Reading *r, const Claim *c)
-{
-    bool is_its = fact_host(&r->facts, c->word[0]) == r->observer;
-    return is_its ? count_beliefs(r).failed : 0;
-}
-
-static uint32_t silent_to_it(Reading *r, const Claim *c)
-{
-    bool is_its = fact_host(&r->facts, c->word[0]) == r->observer;
-    return is_its ? count_beliefs(r).suspected : 0;
+    (void)c;
+    return count_beliefs(r).suspected;
 }
 
 /* Voters that it does not suspect, of all that it knows. */
@@ -141,9 +126,7 @@ const ClaimRow belief_rows[] = {
     {"it knows # nodes: # P?, # F!", doubts_some, false},
     {"it knows only itself", knows_itself, false},
     {"nothing: the node is not running", believes_nothing, false},
-    {"unknown to $", unheard, false},
-    {"marked FAIL by $", held_for_failed, false},
-    {"suspected by $", silent_to_it, false},
+    {"PFAIL", flagged_pfail, false},
     {"# of #, # needed", trusted, false},
     {"# slots", slots_of_owner, false},
     {"$ replicates it", copies_it, false},

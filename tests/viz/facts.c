@@ -451,18 +451,6 @@ uint32_t fact_votes(const Facts *facts, HostId candidate)
     return count;
 }
 
-HostId fact_voted_for(const Facts *facts, HostId voter)
-{
-    uint64_t epoch = facts->state->hosts.items[voter].last_vote_epoch;
-    for (uint32_t i = facts->ballots.count; i > 0 && epoch > 0; i--) {
-        const Ballot *ballot = &facts->ballots.items[i - 1];
-        if (ballot->candidate == NODE_NONE || ballot->host != voter) continue;
-        if (ballot->epoch != epoch) return HOST_NONE;
-        return facts->state->nodes.items[ballot->candidate].host;
-    }
-    return HOST_NONE;
-}
-
 bool fact_voted_twice(const Facts *facts, uint64_t epoch)
 {
     for (uint32_t i = 0; i < facts->ballots.count; i++) {

@@ -78,10 +78,8 @@ bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted);
 
 /* It has asked for votes in that epoch, and its role is still that of then. */
 bool fact_is_asking(const Facts *facts, HostId host, uint64_t epoch);
-/* By the records: the votes for a candidate since it asked last, and whom a host has voted for in
- * its lastVoteEpoch (HOST_NONE). */
+/* By the records: the votes for a candidate since it asked last. */
 uint32_t fact_votes(const Facts *facts, HostId candidate);
-HostId fact_voted_for(const Facts *facts, HostId voter);
 /* Has a node given two votes in that epoch? */
 bool fact_voted_twice(const Facts *facts, uint64_t epoch);
 

@@ -118,7 +118,7 @@ void stage_bench_kill(StageBench *bench, HostId host)
 
 void stage_bench_plan(StageBench *bench)
 {
-    stage_plan(&bench->plan, &bench->model, &bench->ui, bench->rect);
+    stage_plan(&bench->plan, &bench->model, &bench->ui, bench->rect, &bench->metrics);
 }
 
 void stage_bench_draw(StageBench *bench)

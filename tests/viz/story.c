@@ -342,7 +342,7 @@ void story_view_stage(StoryView *view, SimTime time)
 {
     StagePlan plan = {0};
     story_view_seek(view, time);
-    stage_plan(&plan, &view->model, &view->ui, view->layout.stage);
+    stage_plan(&plan, &view->model, &view->ui, view->layout.stage, &view->metrics);
     scene_stage(&view->list, &view->model, &view->ui, &plan, view->layout.stage, &view->metrics);
     stage_plan_deinit(&plan);
 }

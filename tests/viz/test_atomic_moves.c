@@ -97,16 +97,14 @@ static void the_stage_tells_stream_pause_and_owner(void)
     char words[40];
     play.view.ui.speed_permille = 1; /* so slowly that everybody has taken his seat by then */
     story_view_frame(&play.view, copied + 1);
-    snprintf(words, sizeof(words), "0 of %u keys", play.view.model.operation.atomic.keys);
+    snprintf(words, sizeof(words), " of %u keys", play.view.model.operation.atomic.keys);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 still serves them") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "still serves them") > 0);
     story_view_frame(&play.view, paused + 1);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 pauses all writes") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "all slots at once") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Write pause") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n2 owns the slots") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "6 of 6 updated") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "old owner") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 slots have moved to n2 atomically") > 0);
     script_view_close(&play);
 }
@@ -116,8 +114,8 @@ static void a_failed_move_says_so(void)
     ScriptView play;
     script_view_follow(&play, in_vain);
     story_view_frame(&play.view, trace_end(play.view.model.trace));
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "failed") > 0);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "n2 owns the slots"), 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "It is down.") > 0);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "old owner"), 0);
     script_view_close(&play);
 }
 

@@ -240,6 +240,7 @@ static uint64_t look_at_run(Claims *claims, const Run *run, uint64_t seed)
     CU_ASSERT_TRUE_FATAL(app_open(&claims->app, run->path, &options, &err));
     Source *source = &claims->app.source;
     while (source->status == SCRIPT_RUNNING) source_run(source, source_end(source) + 10 * SIM_SEC);
+    claims->app.ui.paused = true; /* else a frame may be the start of a transition */
     plan_looks(claims);
     uint32_t stride = run->stride ? run->stride : 1;
     /* thousands of slots that move are thousands of moments that look alike */

@@ -31,71 +31,6 @@ static bool says(const ScriptView *play, const char *words)
     return draw_occurs(&play->view.list, quoted) == 1;
 }
 
-/* The first redirection is drawn leg by leg; there is no leg before it, and none is left long after the
- * last one. Both questions name the key that had gone first. */
-static void client_that_is_sent_on_has_four_legs(void)
-{
-    ScriptView play;
-    script_view_open(&play, reads);
-    const Redirect *first = &play.view.index.redirects.items[0];
-    CU_ASSERT_TRUE_FATAL(play.view.index.redirects.count > 0 && first->ask && first->slot == 1179);
-    static const struct {
-        uint32_t after_ms, legs;
-    } rows[] = {{0, 0}, {700, 1}, {1300, 2}, {1900, 3}, {2500, 4}, {10000, 0}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        story_view_stage(&play.view,
-                         i ? first->time + rows[i].after_ms * SIM_MS : first->time - SIM_MS);
-        CU_ASSERT_EQUAL(says(&play, "GET {cart58}:2"), rows[i].legs >= 1);
-        CU_ASSERT_EQUAL(says(&play, "ASK n2: one request"), rows[i].legs >= 2);
-        CU_ASSERT_EQUAL(says(&play, "ASKING, GET {cart58}:2"), rows[i].legs >= 3);
-        CU_ASSERT_EQUAL(says(&play, "\"two pears\""), rows[i].legs >= 4);
-    }
-    script_view_close(&play);
-}
-
-/* As old traces have it: the redirections are there, the reads are not. */
-static void question_without_a_record_has_legs_without_a_key(void)
-{
-    ScriptView play;
-    script_view_open(&play, reads);
-    SimTime first = play.view.index.redirects.items[0].time;
-    story_view_seek(&play.view, first + 2500 * SIM_MS);
-    array_clear(&play.view.index.clients);
-    StagePlan plan = {0};
-    stage_plan(&plan, &play.view.model, &play.view.ui, play.view.layout.stage);
-    scene_stage(&play.view.list, &play.view.model, &play.view.ui, &plan, play.view.layout.stage,
-                &play.view.metrics);
-    stage_plan_deinit(&plan);
-    CU_ASSERT_TRUE(says(&play, "request") && says(&play, "ASKING, request") &&
-                   says(&play, "reply"));
-    script_view_close(&play);
-}
-
-/* An ASK leaves the map of a client as it was, and MOVED changes it. */
-static void card_says_what_the_client_knows(void)
-{
-    ScriptView play;
-    script_view_open(&play, reads);
-    const RunIndex *index = &play.view.index;
-    SimTime asked = index->redirects.items[0].time;
-    const Redirect *moved = &index->redirects.items[index->redirects.count - 1];
-    CU_ASSERT_FALSE_FATAL(moved->ask);
-    const struct {
-        SimTime at;
-        const char *map, *news;
-    } rows[] = {{asked - 100 * SIM_MS, "map: 1179 → n1", "no redirect yet"},
-                {asked + SIM_MS, "map: 1179 → n1", "ASK does not change it"},
-                {moved->time - SIM_US, "map: 1179 → n1", "the entry is stale"},
-                {moved->time + SIM_MS, "map: 1179 → n2", "updated by MOVED"}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        story_view_stage(&play.view, rows[i].at);
-        CU_ASSERT_TRUE(says(&play, rows[i].map));
-        if (!says(&play, rows[i].news)) CU_FAIL(rows[i].news);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"cart\""), 1);
-    }
-    script_view_close(&play);
-}
-
 /* Three writes fail while an operator moves many slots; a fourth one has two keys and counts once. */
 static void errors_of_clients_have_a_lane_beside_many_slots(void)
 {
@@ -333,9 +268,6 @@ static void one_slot_has_four_lanes(void)
 void test_client_side_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the client's side of a reshard", NULL, NULL);
-    CU_add_test(suite, "legs", client_that_is_sent_on_has_four_legs);
-    CU_add_test(suite, "an old trace", question_without_a_record_has_legs_without_a_key);
-    CU_add_test(suite, "card", card_says_what_the_client_knows);
     CU_add_test(suite, "as a client has it", the_lens_shows_the_map_of_a_client);
     CU_add_test(suite, "which client", the_lens_follows_the_selected_client);
     CU_add_test(suite, "one slot on the timeline", one_slot_has_four_lanes);

@@ -45,7 +45,7 @@ static void box_tells_the_last_second_by_shape_and_word(void)
         {"connection refused", "\"1 error\"", "\"connection refused\""},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Story story = served(6);
+        Story story = served(15);
         StoryView view;
         shop_asks(&story, 1, "GET a", rows[i].reply);
         story_view_open(&view, story.trace, 1920, 1080);
@@ -60,66 +60,6 @@ static void box_tells_the_last_second_by_shape_and_word(void)
         story_at(&story, 3000); /* two seconds later it is no news */
         story_view_stage(&view, 3 * SIM_SEC);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, rows[i].box), 0);
-        story_view_close(&view);
-        story_close(&story);
-    }
-}
-
-static Point on_curve(const Point *points, float t)
-{
-    float u = 1 - t, a = u * u, b = 2 * u * t, c = t * t;
-    return (Point){a * points[0].x + b * points[1].x + c * points[2].x,
-                   a * points[0].y + b * points[1].y + c * points[2].y};
-}
-
-/* How many nodes lie on the lines that begin at the row of clients. */
-static uint32_t nodes_under_lines(const StoryView *view, const StagePlan *plan, HostId client,
-                                  HostId to)
-{
-    uint32_t count = 0, lines = 0;
-    float row = plan->places.items[client].at.y - 2 * plan->places.items[client].radius;
-    for (uint32_t i = 0; i < view->list.items.count; i++) {
-        const DrawItem *item = &view->list.items.items[i];
-        if (item->kind != DRAW_CURVE) continue;
-        const Point *points = view->list.points.items + item->first;
-        if (points[0].y < row) continue; /* a line of the mesh */
-        lines++;
-        for (HostId node = 0; node < client; node++) {
-            const HostPlace *place = &plan->places.items[node];
-            bool is_hit = false;
-            for (float t = 0; t <= 1; t += 0.02f) {
-                Point at = on_curve(points, t);
-                float dx = at.x - place->at.x, dy = at.y - place->at.y;
-                is_hit = is_hit || dx * dx + dy * dy < place->radius * place->radius;
-            }
-            count += is_hit && node != to;
-        }
-    }
-    CU_ASSERT_EQUAL(lines, 1);
-    return count;
-}
-
-/* A line that runs behind a node seems to end there. */
-static void lines_of_clients_go_round_nodes(void)
-{
-    static const float screens[][2] = {{1920, 1080}, {853, 480}, {853, 640}}; /* logical */
-    for (uint32_t i = 0; i < 6 * ARRAY_LENGTH(screens); i++) {
-        HostId to = (HostId)(i % 6);
-        const float *screen = screens[i / 6];
-        Story story = served(6);
-        StoryView view;
-        StagePlan plan = {0};
-        HostId shop = shop_asks(&story, to, "GET a", "+OK");
-        story_view_open(&view, story.trace, screen[0], screen[1]);
-
-        story_view_stage(&view, SIM_SEC);
-
-        stage_plan(&plan, &view.model, &view.ui, view.layout.stage);
-        uint32_t hidden = nodes_under_lines(&view, &plan, shop, to);
-        if (hidden > 0)
-            printf("\n  to n%u, %.0fx%.0f", to + 1, (double)screen[0], (double)screen[1]);
-        CU_ASSERT_EQUAL(hidden, 0);
-        stage_plan_deinit(&plan);
         story_view_close(&view);
         story_close(&story);
     }
@@ -190,7 +130,7 @@ static void boxes_cover_nothing_in_any_form(void)
         for (int k = 0; k < 4; k++) story_client(&story, "shop", "");
         story_view_open(&view, story.trace, rows[i].width, rows[i].height);
         story_view_seek(&view, 0);
-        stage_plan(&plan, &view.model, &view.ui, view.layout.stage);
+        stage_plan(&plan, &view.model, &view.ui, view.layout.stage, &view.metrics);
         CU_ASSERT_EQUAL_FATAL(plan.places.count, rows[i].nodes + 4);
         Stage stage = {.plan = &plan};
         stage_map(&stage.map, &view.model, &view.ui, view.layout.stage);
@@ -202,11 +142,7 @@ static void boxes_cover_nothing_in_any_form(void)
             CU_ASSERT_TRUE(rect_bottom(box) <= rect_bottom(view.layout.stage));
             CU_ASSERT_EQUAL(stage_host_at(&plan, rect_center(box)), c);
             for (uint32_t n = 0; n < plan.places.count; n++) {
-                const HostPlace *place = &plan.places.items[n];
-                float r = place->radius;
-                Rect body = {place->at.x - r, place->at.y - r, 2 * r, 2 * r};
-                if (n >= rows[i].nodes) body = stage_client_box(&stage, (HostId)n);
-                if (n != c && rect_meets(box, body)) {
+                if (n != c && rect_meets(box, plan.places.items[n].body)) {
                     printf("\n  %u nodes at %g: client %u lies on host %u", rows[i].nodes,
                            (double)rows[i].width, c, n);
                     CU_FAIL("a box covers something");
@@ -242,29 +178,7 @@ static void console_shows_the_talk_from_both_sides(void)
     story_close(&story);
 }
 
-/* Six machines beside each other on stages of every width: rounding once kept a frame from ending. */
-static void many_clients_have_their_places_at_every_width(void)
-{
-    Story story = served(6);
-    for (int i = 0; i < 6; i++) {
-        char name[4] = {'c', (char)('1' + i)};
-        story_client(&story, name, "");
-    }
-    for (uint32_t width = 900; width < 2000; width++) {
-        StoryView view;
-        StagePlan plan = {0};
-        story_view_open(&view, story.trace, (float)width, 1080);
-        story_view_seek(&view, 0);
-        stage_plan(&plan, &view.model, &view.ui, view.layout.stage);
-        for (uint32_t i = 7; i < 12; i++)
-            CU_ASSERT_TRUE(plan.places.items[i].at.x > plan.places.items[i - 1].at.x);
-        stage_plan_deinit(&plan);
-        story_view_close(&view);
-    }
-    story_close(&story);
-}
-
-/* A client that was there before a node stands below all nodes, as the others do, and no node makes room
+/* A client that was there before a node stands above all nodes, as the others do, and no node makes room
  * for it. */
 static void clients_have_no_seat_among_nodes(void)
 {
@@ -296,7 +210,7 @@ static void clients_have_no_seat_among_nodes(void)
             CU_ASSERT_DOUBLE_EQUAL(a.x, b.x, 0.01);
             CU_ASSERT_DOUBLE_EQUAL(a.y, b.y, 0.01);
         }
-        CU_ASSERT_TRUE(place(&first, 3).y > place(&first, 5).y);
+        CU_ASSERT_TRUE(place(&first, 3).y < place(&first, 5).y);
         bench_close(&first);
         bench_close(&last);
     }
@@ -308,10 +222,8 @@ void test_clients_view_suite(void)
     CU_add_test(suite, "the last second", box_tells_the_last_second_by_shape_and_word);
     CU_add_test(suite, "not before", nothing_is_shown_before_the_client_knows_it);
     CU_add_test(suite, "belief", belief_shows_no_lines_of_clients);
-    CU_add_test(suite, "lines go round nodes", lines_of_clients_go_round_nodes);
     CU_add_test(suite, "no belief of a client", client_has_no_belief_to_look_through);
     CU_add_test(suite, "boxes cover nothing", boxes_cover_nothing_in_any_form);
-    CU_add_test(suite, "many clients", many_clients_have_their_places_at_every_width);
     CU_add_test(suite, "no seat among nodes", clients_have_no_seat_among_nodes);
     CU_add_test(suite, "console", console_shows_the_talk_from_both_sides);
 }

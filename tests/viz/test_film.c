@@ -35,34 +35,21 @@ static void open_fast(Bench *bench, const char *options)
     bench->app.metrics = draw_metrics_plain();
 }
 
-static float key_left(const Bench *bench)
-{
-    return draw_occurs(&bench->app.list, "\"MIGRATE {cart58}") > 0
-               ? draw_text_at(&bench->app.list, ":3").x
-               : -1;
-}
-
 /* At the usual speed the whole move would be over between two frames. */
-static void first_key_is_seen_on_its_way(void)
+static void first_steps_of_a_move_are_animated(void)
 {
     Bench bench;
     open_fast(&bench, "");
-    uint32_t slow = 0, crossing = 0, slow_later = 0;
-    float before = -1;
+    uint32_t slow = 0, changing = 0, slow_later = 0;
     for (uint32_t i = 0; i < FRAMES_MAX && bench.app.time < 2 * SIM_SEC; i++) {
         play_advance(&bench.app, FRAME_WALL_MS);
         frame(&bench);
-        if (bench.app.ui.slow_factor == 0) continue;
-        slow++;
-        float left = key_left(&bench);
-        if (left < 0) continue;
-        CU_ASSERT_TRUE(left >= before); /* from left to right, and never back */
-        before = left;
-        crossing++;
+        slow += bench.app.ui.slow_factor != 0;
+        changing += bench.app.plan.is_changing;
     }
     uint32_t seconds = slow * FRAME_WALL_MS / 100;
-    CU_ASSERT_TRUE(seconds >= 20 && seconds <= 27); /* tenths: seats, the slot, the key */
-    CU_ASSERT_TRUE(crossing * FRAME_WALL_MS >= 900 && crossing * FRAME_WALL_MS <= 1300);
+    CU_ASSERT_TRUE(seconds >= 20 && seconds <= 27); /* tenths: the figure, the slot, the key */
+    CU_ASSERT_TRUE(changing + 3 >= slow);
     for (uint32_t i = 0; i < FRAMES_MAX && bench.app.time < 6 * SIM_SEC; i++) {
         play_advance(&bench.app, FRAME_WALL_MS);
         slow_later += bench.app.ui.slow_factor != 0;
@@ -71,32 +58,23 @@ static void first_key_is_seen_on_its_way(void)
     bench_close(&bench);
 }
 
-static void first_ask_is_seen_leg_by_leg(void)
+/* A paused view must not show the still from before the crash. */
+static void paused_stage_shows_the_moment_itself(void)
 {
     Bench bench;
-    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
-                       "for i = 1, 3 do c:set('{cart58}:' .. i, i) end\n"
-                       "local shop = c:client { name = 'shop', rate = 50, "
-                       "keys = '{cart58}:{1..3}', mix = { get = 1 } }\n"
-                       "wait '1s'\n"
-                       "c:move_slot(1179, c.n2, { pipeline = 1, pace = '200ms' })\n"
-                       "wait '3s'\n");
-    uint32_t frames[4] = {0}; /* by how many legs have a number */
-    SimTime asked = SIM_TIME_NEVER;
-    for (uint32_t i = 0; i < FRAMES_MAX && bench.app.time < 4 * SIM_SEC; i++) {
-        play_advance(&bench.app, FRAME_WALL_MS);
-        frame(&bench);
-        const RunIndex *index = &bench.app.index;
-        if (index->redirects.count == 0 || !index->redirects.items[0].ask) continue;
-        asked = index->redirects.items[0].time;
-        if (bench.app.time < asked || bench.app.ui.slow_factor == 0) continue;
-        uint32_t legs = 0;
-        legs += draw_occurs(&bench.app.list, "\"ASK n2: one request\"") > 0;
-        legs += draw_occurs(&bench.app.list, "\"ASKING, GET ") > 0;
-        frames[legs]++;
-    }
-    CU_ASSERT_NOT_EQUAL(asked, SIM_TIME_NEVER);
-    for (uint32_t i = 0; i < 3; i++) CU_ASSERT_TRUE(frames[i] * FRAME_WALL_MS >= 400);
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 3, formed = true }\n"
+                  "wait '3s' c.n1:kill() wait '1s'\n",
+                  3 * SIM_SEC);
+    bench.app.ui.paused = false;
+    frame(&bench);
+    CU_ASSERT_TRUE(bench.app.plan.is_changing);
+    CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
+
+    bench.app.ui.paused = true;
+    frame(&bench);
+
+    CU_ASSERT_FALSE(bench.app.plan.is_changing);
     bench_close(&bench);
 }
 
@@ -117,6 +95,7 @@ static void stage_depends_on_the_moment_alone(void)
         App *apps[] = {&bench.app, &other.app};
         Text *texts[] = {&played, &jumped};
         play_jump(&other.app, bench.app.time);
+        other.app.ui.paused = bench.app.ui.paused;
         for (uint32_t k = 0; k < 2; k++) {
             frame(k ? &other : &bench);
             Rect stage = app_layout(apps[k]).stage;
@@ -135,28 +114,6 @@ static void stage_depends_on_the_moment_alone(void)
     draw_deinit(&list);
     bench_close(&bench);
     bench_close(&other);
-}
-
-/* The slot leaves its cell on the map, and the tray of the source is there when it has landed. */
-static void slot_flies_from_the_map_to_its_source(void)
-{
-    Bench bench;
-    open_fast(&bench, ", pace = '1s'");
-    bench.app.director = false;
-    go(&bench, 5 * SIM_SEC);
-    SimTime migrated = bench.app.model.migration.migrated;
-    CU_ASSERT_NOT_EQUAL_FATAL(migrated, SIM_TIME_NEVER);
-    go(&bench, migrated - SIM_MS);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"still here\""), 0);
-    uint32_t calm = draw_lines(&bench.app.list, "pattern");
-    go(&bench, migrated + 200 * SIM_MS);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"still here\""), 0);
-    CU_ASSERT_TRUE(draw_lines(&bench.app.list, "pattern") > calm);
-
-    go(&bench, migrated + 401 * SIM_MS);
-
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"still here\""), 1);
-    bench_close(&bench);
 }
 
 /* How often a name stands in the panel of the slots. */
@@ -211,18 +168,15 @@ static void film_takes_its_time(void)
     CU_ASSERT_DOUBLE_EQUAL(film_ms(&ui, SIM_SEC, SIM_SEC + 150 * SIM_US), 1500, 0.01);
     CU_ASSERT_DOUBLE_EQUAL(film_ms(&ui, 0, SIM_SEC + 50 * SIM_US), 1500, 0.1);
     CU_ASSERT_DOUBLE_EQUAL(film_ms(&ui, 2 * SIM_SEC, SIM_SEC), 0, 0);
-    SimTime now = SIM_SEC + 50 * SIM_US, even = film_even(&ui, SIM_SEC, now);
-    CU_ASSERT_EQUAL(now - even, 500 * SIM_MS);
-    CU_ASSERT_EQUAL(film_part(&ui, SIM_TIME_NEVER, now, 100), 1);
+    CU_ASSERT_EQUAL(film_part(&ui, SIM_TIME_NEVER, SIM_SEC, 100), 1);
 }
 
 void test_film_suite(void)
 {
     CU_pSuite suite = CU_add_suite("film of a move", NULL, NULL);
-    CU_ADD_TEST(suite, first_key_is_seen_on_its_way);
-    CU_ADD_TEST(suite, first_ask_is_seen_leg_by_leg);
+    CU_ADD_TEST(suite, first_steps_of_a_move_are_animated);
+    CU_ADD_TEST(suite, paused_stage_shows_the_moment_itself);
     CU_ADD_TEST(suite, stage_depends_on_the_moment_alone);
-    CU_ADD_TEST(suite, slot_flies_from_the_map_to_its_source);
     CU_ADD_TEST(suite, tiles_turn_when_the_news_comes);
     CU_ADD_TEST(suite, film_takes_its_time);
 }

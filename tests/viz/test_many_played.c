@@ -42,7 +42,7 @@ static void a_slot_that_goes_is_no_alarm(void)
 }
 
 /* Whoever stops sees the slot that is open then, still and whole, and can follow it step by step. Going
- * on, or another moment of the timeline, brings the fields back. */
+ * on, or another moment of the timeline, brings the slots figure back. */
 static void pause_shows_the_slot_that_is_open(void)
 {
     Bench bench;
@@ -61,9 +61,9 @@ static void pause_shows_the_slot_that_is_open(void)
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, title), 1);
     snprintf(title, sizeof(title), "slot %u of 400\"", bench.app.model.operation.moved + 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, title), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"arrived\""), 1);
+    CU_ASSERT_EQUAL(stage_choose_figure(&bench.app.model, &bench.app.ui).kind, FIGURE_MIGRATION);
     for (int i = 0; i < 200 && bench.app.model.open_slots.count > 0; i++) press(&bench, '.');
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"all here\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, " has moved from n"), 1);
 
     press(&bench, ' ');
     play_advance(&bench.app, FRAME_WALL_MS);

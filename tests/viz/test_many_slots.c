@@ -3,6 +3,7 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
 #include "viz/panels/slots/slots.h"
+#include "viz/panels/stage/plan.h"
 
 #include <CUnit/CUnit.h>
 
@@ -227,30 +228,16 @@ static void the_metrics_tell_the_last_whole_second(void)
 
 /* --- the stage --- */
 
-/* The cells of a field count what the model counts, and nothing jumps from one frame to the next. */
-static void the_stage_has_a_field_for_each_source_and_does_not_flicker(void)
+/* Nothing jumps from one frame to the next. */
+static void the_stage_shows_all_slots_and_does_not_flicker(void)
 {
     ScriptView play;
     open_reshard(&play);
-    char words[48];
     SimTime time = middle();
-    story_view_frame(&play.view, time);
-    const OperationModel *operation = &play.view.model.operation;
-    for (uint32_t i = 0; i < operation->parts.count; i++) {
-        const OperationPart *part = &operation->parts.items[i];
-        snprintf(words, sizeof(words), "\"from %s\"",
-                 play.view.model.state.hosts.items[part->from].name);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
-    }
-    snprintf(words, sizeof(words), "\"of %u moves known\"", operation->moved);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
     for (uint32_t frame = 0; frame < 60; frame++) { /* a second, during which 50 slots open */
         story_view_frame(&play.view, time + frame * 16 * SIM_MS);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"M\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"I\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"remaining\""), 1);
+        CU_ASSERT_EQUAL(stage_choose_figure(&play.view.model, &play.view.ui).kind, FIGURE_SLOTS);
         CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"p99 latency\""), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "α"), 0); /* letters of factions */
     }
     script_view_close(&play);
 }
@@ -289,7 +276,6 @@ void test_many_slots_suite(void)
                 the_timeline_has_sources_arrivals_and_redirects);
     CU_add_test(suite, "the metrics tell the last whole second",
                 the_metrics_tell_the_last_whole_second);
-    CU_add_test(suite, "the stage has a field for each source, and does not flicker",
-                the_stage_has_a_field_for_each_source_and_does_not_flicker);
+    CU_ADD_TEST(suite, the_stage_shows_all_slots_and_does_not_flicker);
     CU_add_test(suite, "the title tells how far it is", the_title_tells_how_far_it_is);
 }

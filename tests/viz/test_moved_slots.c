@@ -1,6 +1,7 @@
 /* test_moved_slots.c -- the model, the timeline and the slot map stay true during and after migrations. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "tests/viz/story.h"
 #include "viz/scene/moving_slot.h"
 
 #include <CUnit/CUnit.h>
@@ -106,11 +107,79 @@ static void every_owner_has_a_label_on_the_map(void)
     bench_close(&bench);
 }
 
+/* Three primaries and a newcomer, n4. Slot 324 goes from n1 to n4 between 1 s and 10 s, and at 12 s
+ * another one from n2 to n4. */
+static Story two_moves(uint32_t hosts)
+{
+    Story story = story_open(hosts, 5000);
+    story_three_primaries(&story);
+    story_states(&story, STATE_OK);
+    story_at(&story, 1000);
+    story_opens(&story, 3, 324, 0, true);
+    story_at(&story, 2000);
+    story_opens(&story, 0, 324, 3, false);
+    story_at(&story, 10000);
+    story_closes(&story, 3, 324, true);
+    story_closes(&story, 0, 324, false);
+    story_at(&story, 12000);
+    story_opens(&story, 3, 6000, 1, true);
+    story_at(&story, 14000);
+    story_closes(&story, 3, 6000, true);
+    story_at(&story, 40000);
+    story_note(&story, TRACE_SAY, "the end");
+    return story;
+}
+
+static void newcomer_has_its_shard_before_its_first_slot(void)
+{
+    Story story = two_moves(4);
+    StoryView view;
+    story_view_open(&view, story.trace, 1920, 1080);
+    story_view_seek(&view, 900 * SIM_MS);
+    CU_ASSERT_EQUAL(view.model.hosts.items[3].shard, SHARD_NONE);
+    story_view_seek(&view, 1100 * SIM_MS);
+    CU_ASSERT_EQUAL(view.model.hosts.items[3].shard, 3);
+    CU_ASSERT_EQUAL(view.model.hosts.items[3].slot_count, 0);
+    story_view_close(&view);
+    story_close(&story);
+}
+
+/* All sources and targets of a plan belong to the migration from its start. */
+static void a_plan_names_all_nodes_at_once(void)
+{
+    Story story = story_open(4, 5000);
+    StoryView view;
+    for (HostId i = 0; i < 3; i++)
+        story_owner(&story, i, i ? i == 1 ? "100-199" : "200-299" : "0-99", i + 1u);
+    story_states(&story, STATE_OK);
+    story_at(&story, 1000);
+    story_opens(&story, 3, 0, 0, true);
+    story_closes(&story, 3, 0, true);
+    story_at(&story, 30000);
+    TraceRecord begun = {.time = 30 * SIM_SEC, .host = HOST_NONE, .type = TRACE_OPERATION_BEGUN};
+    begun.u.OPERATION_BEGUN.name = trace_text("rebalance");
+    TraceRecord plan = {.time = 30 * SIM_SEC, .host = HOST_NONE, .type = TRACE_OPERATION_PLAN};
+    plan.u.OPERATION_PLAN.operation = (uint32_t)trace_append(story.trace, &begun);
+    plan.u.OPERATION_PLAN.slots = trace_text("1-9=0>3 100-109=1>3 200-209=2>3");
+    trace_append(story.trace, &plan);
+    story_at(&story, 32000);
+    story_note(&story, TRACE_SAY, "the end");
+    story_view_open(&view, story.trace, 1920, 1080);
+    story_view_seek(&view, 31 * SIM_SEC);
+
+    CU_ASSERT_EQUAL(view.model.migration.nodes.count, 4);
+    CU_ASSERT_EQUAL(view.model.migration.since, 30 * SIM_SEC);
+    story_view_close(&view);
+    story_close(&story);
+}
+
 void test_moved_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: moved slots", NULL, NULL);
     CU_ADD_TEST(suite, atomic_migration_is_no_split_brain);
     CU_ADD_TEST(suite, lanes_name_the_owner_of_each_time);
+    CU_ADD_TEST(suite, newcomer_has_its_shard_before_its_first_slot);
+    CU_ADD_TEST(suite, a_plan_names_all_nodes_at_once);
     CU_ADD_TEST(suite, keys_count_without_a_mark);
     CU_ADD_TEST(suite, selecting_a_new_node_keeps_the_slot_map);
     CU_ADD_TEST(suite, every_owner_has_a_label_on_the_map);

@@ -1,5 +1,4 @@
-/* test_one_slot.c -- the picture of one slot that moves: the steps over the stage, and each key in its
- * own seat on one of two trays. */
+/* test_one_slot.c -- one slot that moves: its steps, and what the panels say about it. */
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
@@ -7,7 +6,6 @@
 #include "viz/panels/slots/panel.h"
 #include "viz/scene/moving_slot.h"
 #include "viz/scene/slot_answers.h"
-#include "viz/scene/slot_keys.h"
 
 #include <CUnit/CUnit.h>
 
@@ -38,13 +36,9 @@ static void steps_follow_the_marks_and_the_keys(void)
         uint64_t ms;
         MoveStep now;
         uint32_t source, target;
-        const char *says;
-    } rows[] = {{2500, STEP_IMPORTING, 0, 0, "not set on n1"},
-                {3500, STEP_MIGRATING, 3, 0, "0 of 3 keys"},
-                {5900, STEP_MIGRATE, 2, 1, "1 of 3 keys"},
-                {7900, STEP_MIGRATE, 1, 2, "2 of 3 keys"},
-                {9900, STEP_MIGRATE, 0, 3, "assign the owner"},
-                {11900, STEP_NODE, 0, 3, "n2 is the owner"}};
+    } rows[] = {{2500, STEP_IMPORTING, 0, 0}, {3500, STEP_MIGRATING, 3, 0},
+                {5900, STEP_MIGRATE, 2, 1},   {7900, STEP_MIGRATE, 1, 2},
+                {9900, STEP_MIGRATE, 0, 3},   {11900, STEP_NODE, 0, 3}};
     ScriptView play;
     begin(&play, "", "");
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
@@ -54,7 +48,6 @@ static void steps_follow_the_marks_and_the_keys(void)
         CU_ASSERT_EQUAL(slot.now, rows[i].now);
         CU_ASSERT_EQUAL(slot.source_keys, rows[i].source);
         CU_ASSERT_EQUAL(slot.target_keys, rows[i].target);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, rows[i].says), 1);
     }
     MovingSlot slot;
     story_view_stage(&play.view, trace_end(play.view.trace));
@@ -63,48 +56,7 @@ static void steps_follow_the_marks_and_the_keys(void)
     script_view_close(&play);
 }
 
-/* A key has the same number on both sides and at all times, also when one goes back in time. */
-static void key_keeps_its_seat(void)
-{
-    ScriptView play;
-    begin(&play, "", "");
-    uint32_t at_target = 0;
-    for (uint64_t ms = 12000; ms >= 3500; ms -= 500) {
-        MovingSlot slot;
-        SlotKeys keys;
-        story_view_seek(&play.view, ms * SIM_MS);
-        CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-        slot_keys_find(&play.view.model, &play.view.index, &slot, &keys);
-        CU_ASSERT_EQUAL_FATAL(keys.count, 3);
-        CU_ASSERT_STRING_EQUAL(keys.items[0].name, "{cart58}:1");
-        CU_ASSERT_STRING_EQUAL(keys.items[2].name, "{cart58}:3");
-        at_target = 0;
-        for (uint32_t i = 0; i < 3; i++) at_target += keys.items[i].is_at_target;
-        CU_ASSERT_EQUAL(at_target, slot.target_keys);
-    }
-    CU_ASSERT_EQUAL(at_target, 0);
-    script_view_close(&play);
-}
-
-/* Where the trace does not name all keys, there is a seat for each all the same. */
-static void keys_without_a_name_are_counted(void)
-{
-    ScriptView play;
-    begin(&play, "c.n1:call('EVAL', \"redis.call('set', '{cart58}:x', 1)\", 1, '{cart58}:x')\n",
-          "");
-    MovingSlot slot;
-    SlotKeys keys;
-    story_view_seek(&play.view, 3500 * SIM_MS);
-    CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-    slot_keys_find(&play.view.model, &play.view.index, &slot, &keys);
-    CU_ASSERT_EQUAL(slot.source_keys, 4);
-    CU_ASSERT_EQUAL_FATAL(keys.count, 4);
-    CU_ASSERT_STRING_EQUAL(keys.items[2].name, "{cart58}:3");
-    CU_ASSERT_STRING_EQUAL(keys.items[3].name, "");
-    script_view_close(&play);
-}
-
-/* The operator dies after its tenth command: hours later the slot is still shown as open. */
+/* The operator dies after its tenth command: the slot is still shown as open. */
 static void broken_move_stays_in_the_picture(void)
 {
     ScriptView play;
@@ -113,7 +65,7 @@ static void broken_move_stays_in_the_picture(void)
     story_view_stage(&play.view, trace_end(play.view.trace));
     CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
     CU_ASSERT_TRUE(slot.is_broken && !slot.is_over);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"interrupted\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "the migration was interrupted"), 1);
     script_view_close(&play);
 }
 
@@ -222,8 +174,6 @@ void test_one_slot_suite(void)
 {
     CU_pSuite suite = CU_add_suite("one slot: view", NULL, NULL);
     CU_add_test(suite, "steps", steps_follow_the_marks_and_the_keys);
-    CU_add_test(suite, "a key's seat", key_keeps_its_seat);
-    CU_add_test(suite, "keys without a name", keys_without_a_name_are_counted);
     CU_add_test(suite, "answers", answers_are_those_of_the_nodes);
     CU_add_test(suite, "commands", commands_of_the_operator_are_listed);
     CU_add_test(suite, "an open question", answer_of_an_open_question_is_hidden);

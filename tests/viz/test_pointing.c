@@ -71,7 +71,9 @@ static void mouse_finds_messages_in_flight(void)
     frame(&bench);
     CU_ASSERT_EQUAL(bench.app.ui.hovered_message, record.seq);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"AUTH_ACK  n"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, " votes for n"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, " votes for n") -
+                        draw_occurs(&bench.app.list, "Who votes"),
+                    1);
 
     click(&bench, at, BUTTON_LEFT);
     CU_ASSERT_EQUAL(bench.app.ui.chosen_message, record.seq);
@@ -94,7 +96,7 @@ static void label_stays_with_the_mouse(void)
     frame(&bench);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"primary of 5461 slots"), 1);
 
-    bench.app.plan.places.items[0].at.x += 200;
+    bench.app.plan.places.items[0].body.x += 200;
     frame(&bench);
 
     CU_ASSERT_EQUAL(bench.app.ui.hovered, HOST_NONE);

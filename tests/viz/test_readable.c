@@ -169,7 +169,7 @@ static uint32_t flags_at_nodes(App *app, uint32_t *elsewhere)
 /* Each side holds all of the other for failing: that is said once a side, not at every node. */
 static void cut_marks_islands_and_not_every_node(void)
 {
-    static const char *const primaries[] = {"3", "30", "100"}; /* ring, capsules, tiles */
+    static const char *const primaries[] = {"30", "100"}; /* capsules, tiles */
     for (size_t i = 0; i < ARRAY_LENGTH(primaries); i++) {
         AppOptions options = {.source.seed = 1, .source.setting_count = 1};
         options.source.settings[0] = (ScriptSetting){"primaries", primaries[i]};

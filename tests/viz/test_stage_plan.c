@@ -108,13 +108,12 @@ static float largest_move(const StageBench *a, const StageBench *b)
     return most;
 }
 
-/* A cluster of 3 + 3 (or 20 x 3 in three zones, ...) is created where its nodes stood before. */
+/* A large cluster is created where its nodes stood before. */
 static void creating_a_cluster_moves_nobody(void)
 {
     static const struct {
         uint32_t hosts, shards, zones;
-    } rows[] = {{6, 3, 0},   {3, 3, 0},   {12, 6, 0},   {9, 3, 3},
-                {60, 20, 3}, {60, 30, 0}, {300, 100, 3}};
+    } rows[] = {{60, 20, 3}, {60, 30, 0}, {300, 100, 3}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         StageBench before, after;
         stage_bench_init(&before, rows[i].hosts, rows[i].zones, full);
@@ -134,14 +133,14 @@ static void creating_a_cluster_moves_nobody(void)
 static void failover_moves_nobody(void)
 {
     StageBench before, after;
-    stage_bench_init(&before, 6, 0, full);
-    stage_bench_create(&before, 3);
-    stage_bench_init(&after, 6, 0, full);
-    stage_bench_create(&after, 3);
+    stage_bench_init(&before, 16, 0, full);
+    stage_bench_create(&before, 8);
+    stage_bench_init(&after, 16, 0, full);
+    stage_bench_create(&after, 8);
     stage_bench_kill(&after, 0);
-    after.model.hosts.items[4].is_primary = true;
-    after.model.hosts.items[4].slot_count = 5461;
-    after.model.shards.items[0].owner = 4;
+    after.model.hosts.items[9].is_primary = true;
+    after.model.hosts.items[9].slot_count = 5461;
+    after.model.shards.items[0].owner = 9;
     after.model.time += 60 * SIM_SEC;
 
     stage_bench_plan(&before);
@@ -155,7 +154,7 @@ static void failover_moves_nobody(void)
 /* view.md §4: islands drift up to 40 px, and stay apart and inside. */
 static void cut_moves_nobody_by_more_than_40_px(void)
 {
-    static const uint32_t sizes[] = {6, 9, 12, 60, 300};
+    static const uint32_t sizes[] = {15, 60, 300};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         for (uint32_t zones = 0; zones <= 3; zones += 3) {
             StageBench before, after;

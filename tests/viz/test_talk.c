@@ -1,5 +1,4 @@
-/* test_talk.c -- what clients ask nodes and get, on the stage: requests, copies that are late, who is
- * waited for, and machines that get no answer. */
+/* test_talk.c -- requests on the stage: commands, replicas that lag, and clients that get no reply. */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
@@ -8,7 +7,6 @@
 
 #include <CUnit/CUnit.h>
 
-#include <math.h>
 #include <string.h>
 
 void test_talk_suite(void);
@@ -34,8 +32,7 @@ static const char script[] =
     "wait '900ms'\n"
     "writer:call('SET', 'hello', 'three')\n"
     "writer:call 'WAIT 1 5000'\n"
-    "wait '10s'\n"
-    "for i = 1, 20 do n1:feed(50) wait '50ms' end\n";
+    "wait '11s'\n";
 
 /* When the command line was asked for the n-th time. */
 static SimTime asked(const Bench *bench, const char *line, uint32_t nth)
@@ -58,57 +55,37 @@ static void expect_shown(const Bench *bench, const char *words, uint32_t count)
     if (draw_occurs(&bench->app.list, words) != count) CU_FAIL(words);
 }
 
-static void replica_that_is_behind_answers_with_an_old_value(void)
-{
-    Bench bench;
-    bench_open_at(&bench, script, 40 * SIM_SEC);
-    SimTime write = asked(&bench, "SET hello two", 1);
-
-    go(&bench, write + 20 * SIM_MS);
-    expect_shown(&bench, "\"SET hello two\"", 2); /* here and in the console */
-    expect_shown(&bench, "\"stale: n1 has \"two\"\"", 1);
-    expect_shown(&bench, " lags by ", 1);
-    expect_shown(&bench, "\"offset ", 2);
-
-    go(&bench, asked(&bench, "GET hello", 2) + 10 * SIM_MS); /* the copy is there */
-    expect_shown(&bench, "\"stale: ", 0);
-    expect_shown(&bench, " lags by ", 0);
-    expect_shown(&bench, "\"offset ", 2);
-
-    app_resize(&bench.app, 1280, 720, 1.5f);
-    go(&bench, write + 20 * SIM_MS);
-    expect_shown(&bench, "\"SET hello\"", 1);
-    expect_shown(&bench, " lags by ", 1); /* a small screen says it in words, too */
-    bench_close(&bench);
-}
-
-static void wait_tells_who_has_the_write(void)
+/* The figure draws the operator's last command for some seconds. */
+static void commands_are_drawn_with_their_replies(void)
 {
     Bench bench;
     bench_open_at(&bench, script, 40 * SIM_SEC);
     SimTime wait = asked(&bench, "WAIT 1 5000", 1);
+    app_resize(&bench.app, 1280, 720, 1.5f); /* without the dock */
 
+    go(&bench, asked(&bench, "GET hello", 1) + 20 * SIM_MS);
+    expect_shown(&bench, "\"GET hello\"", 1);
+    expect_shown(&bench, "\"one\"", 1); /* the replica is behind */
     go(&bench, wait + 50 * SIM_MS);
-    expect_shown(&bench, "\"waiting 50.0 ms\"", 1);
-    expect_shown(&bench, " does not have it yet\"", 1);
-    go(&bench, wait + 120 * SIM_MS);
-    expect_shown(&bench, " has it, ACK pending\"", 1);
-    go(&bench, wait + 200 * SIM_MS);
-    expect_shown(&bench, "\"waiting ", 0);
-    go(&bench, wait + 10 * SIM_SEC); /* long ago */
+    expect_shown(&bench, "\"WAIT 1 5000\"", 1);
+    go(&bench, wait + 10 * SIM_SEC);
     expect_shown(&bench, "\"WAIT 1 5000\"", 0);
     bench_close(&bench);
 }
 
-static void writes_without_a_client_are_counted(void)
+static void replica_that_falls_behind_has_a_note(void)
 {
+    static const char lagging[] =
+        "local c = cluster { primaries = 3, replicas = 1, formed = true }\n"
+        "c:client { name = 'shop', rate = 100, keys = 'hello' }\n"
+        "wait '5s'\n"
+        "link(c.n1, c:replicas_of(c.n1)[1], { latency = '2s' })\n"
+        "wait '3s'\n";
     Bench bench;
-    bench_open_at(&bench, script, 40 * SIM_SEC);
-    SimTime begin = asked(&bench, "WAIT 1 5000", 1) + 10 * SIM_SEC;
-    go(&bench, begin + SIM_SEC);
-    expect_shown(&bench, " writes/s\"", 1);
-    go(&bench, begin + 5 * SIM_SEC);
-    expect_shown(&bench, " writes/s\"", 0);
+    bench_open_at(&bench, lagging, 4900 * SIM_MS);
+    expect_shown(&bench, " bytes behind", 0);
+    go(&bench, 7 * SIM_SEC);
+    expect_shown(&bench, " bytes behind", 1);
     bench_close(&bench);
 }
 
@@ -146,7 +123,7 @@ static Story served(uint32_t nodes)
 static void draw_stage(StoryView *view, StagePlan *plan, uint64_t ms)
 {
     story_view_seek(view, ms * SIM_MS);
-    stage_plan(plan, &view->model, &view->ui, view->layout.stage);
+    stage_plan(plan, &view->model, &view->ui, view->layout.stage, &view->metrics);
     scene_stage(&view->list, &view->model, &view->ui, plan, view->layout.stage, &view->metrics);
 }
 
@@ -163,11 +140,11 @@ static void client_without_answers_says_so(void)
     story_at(&story, 60000);
     story_view_open(&view, story.trace, 1920, 1080);
     draw_stage(&view, &plan, 1500);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last reply"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "no reply for"), 0);
     draw_stage(&view, &plan, 6000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"last reply 5.000 s ago\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"no reply for 5 s\""), 1);
     draw_stage(&view, &plan, 59000); /* it has ended long ago */
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "last reply"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "no reply for"), 0);
     stage_plan_deinit(&plan);
     story_view_close(&view);
     story_close(&story);
@@ -208,55 +185,9 @@ static void client_at_rest_misses_no_answer(void)
         source_run(&app.source, rows[i].at);
         play_jump(&app, rows[i].at);
         app_frame(&app, &metrics);
-        CU_ASSERT_EQUAL(draw_occurs(&app.list, "\"last reply"), rows[i].silent);
+        CU_ASSERT_EQUAL(draw_occurs(&app.list, "\"no reply for"), rows[i].silent);
     }
     app_close(&app);
-}
-
-/* The nearest that a curve of the list comes to a point. */
-static float distance(const DrawList *list, const DrawItem *item, Point to)
-{
-    const Point *p = list->points.items + item->first;
-    float nearest = 1e9f;
-    for (float t = 0; t <= 1; t += 0.02f) {
-        float u = 1 - t;
-        float x = u * u * p[0].x + 2 * u * t * p[1].x + t * t * p[2].x;
-        float y = u * u * p[0].y + 2 * u * t * p[1].y + t * t * p[2].y;
-        nearest = fminf(nearest, hypotf(x - to.x, y - to.y));
-    }
-    return nearest;
-}
-
-/* A line under another node would seem to end there. */
-static void lines_of_clients_keep_off_other_nodes(void)
-{
-    for (HostId to = 0; to < 6; to++) {
-        Story story = served(6);
-        StoryView view;
-        StagePlan plan = {0};
-        HostId shop = story_client(&story, "shop", "");
-        story_at(&story, 1000);
-        story_request(&story, shop, to, "SET a b", "+OK");
-        story_view_open(&view, story.trace, 1920, 1080);
-        draw_stage(&view, &plan, 1000);
-        uint32_t lines = 0;
-        Color color = theme_get(view.ui.theme)->text3;
-        for (uint32_t i = 0; i < view.list.items.count; i++) {
-            const DrawItem *item = &view.list.items.items[i];
-            if (item->kind != DRAW_CURVE || item->stroke.color != color) continue;
-            lines++;
-            for (uint32_t node = 0; node < 6; node++) {
-                const HostPlace *place = &plan.places.items[node];
-                float away = distance(&view.list, item, place->at);
-                if (node == to) CU_ASSERT_TRUE(away < place->radius * 2);
-                if (node != to) CU_ASSERT_TRUE(away > place->radius);
-            }
-        }
-        CU_ASSERT_EQUAL(lines, 1);
-        stage_plan_deinit(&plan);
-        story_view_close(&view);
-        story_close(&story);
-    }
 }
 
 /* The two writers of the lesson stand on their islands with what they get: OK, nothing, a refusal. */
@@ -267,8 +198,8 @@ static void split_brain_shows_its_writers(void)
         SimSpan after; /* the wall */
         const char *words;
     } rows[] = {{3 * SIM_SEC, "\"10/s\""}, /* the bakery */
-                {3 * SIM_SEC, "\"last reply 3."},
-                {9 * SIM_SEC, "\"write rejected\""},
+                {3 * SIM_SEC, "\"no reply for "},
+                {9 * SIM_SEC, "\"refuses requests\""},
                 {14 * SIM_SEC, "\"10/s\""}}; /* the cafe */
     App app;
     Error err = {{0}};
@@ -283,9 +214,12 @@ static void split_brain_shows_its_writers(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         play_jump(&app, wall + rows[i].after);
         app_frame(&app, &metrics);
-        if (draw_occurs(&app.list, rows[i].words) != 1) CU_FAIL(rows[i].words);
-        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"bakery\"") >= 2); /* its box, and its receipt */
-        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"cafe\"") >= 2);
+        if (draw_occurs(&app.list, rows[i].words) != 1) {
+            printf("\n  %s", rows[i].words);
+            CU_FAIL("missing words");
+        }
+        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"bakery") >= 2); /* its laptop, and its receipt */
+        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"cafe") >= 2);
     }
     app.ui.selected = app_find_host(&app, "bakery"); /* the Inspector lists what it got */
     app_frame(&app, &metrics);
@@ -297,12 +231,10 @@ static void split_brain_shows_its_writers(void)
 void test_talk_suite(void)
 {
     CU_pSuite suite = CU_add_suite("stage: what clients say", NULL, NULL);
-    CU_ADD_TEST(suite, replica_that_is_behind_answers_with_an_old_value);
-    CU_ADD_TEST(suite, wait_tells_who_has_the_write);
-    CU_ADD_TEST(suite, writes_without_a_client_are_counted);
+    CU_ADD_TEST(suite, commands_are_drawn_with_their_replies);
+    CU_ADD_TEST(suite, replica_that_falls_behind_has_a_note);
     CU_ADD_TEST(suite, director_lets_a_slow_copy_be_seen);
     CU_ADD_TEST(suite, split_brain_shows_its_writers);
     CU_ADD_TEST(suite, client_without_answers_says_so);
     CU_ADD_TEST(suite, client_at_rest_misses_no_answer);
-    CU_ADD_TEST(suite, lines_of_clients_keep_off_other_nodes);
 }

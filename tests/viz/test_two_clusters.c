@@ -43,7 +43,8 @@ static void slots_are_those_of_the_chosen_cluster(void)
     go(&bench, 12 * SIM_SEC);
     frame(&bench);
     CU_ASSERT_EQUAL(bench.app.model.owner_host[0], 10); /* b5 has taken over */
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"F! at all 5 others\""), 2);
+    CU_ASSERT_EQUAL(bench.app.model.hosts.items[0].failed_by, 5);
+    CU_ASSERT_EQUAL(bench.app.model.hosts.items[6].failed_by, 5);
     /* Both have had an election in epoch 7. */
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"one vote per epoch\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"one owner per slot\""), 1);

@@ -1,4 +1,4 @@
-/* test_ui_meter.c -- quorum, countdown, parts, tables: geometry that carries meaning. */
+/* test_ui_meter.c -- quorum, parts, tables: geometry that carries meaning. */
 #include "tests/viz/draw_expect.h"
 #include "viz/ui/meter.h"
 #include "viz/ui/table.h"
@@ -97,27 +97,6 @@ static void quorum_without_voters_draws_nothing(void)
     CU_ASSERT_EQUAL(used.w, 0);
     CU_ASSERT_EQUAL(bench.list.items.count, 0);
     bench_deinit(&bench);
-}
-
-static void countdown_is_as_full_as_time_is_left(void)
-{
-    static const struct {
-        float left;
-        const char *clip;
-    } rows[] = {{1, "clip 0 0 200 40"},
-                {0.25f, "clip 0 0 50 40"},
-                {0, "clip 0 0 0 40"},
-                {7, "clip 0 0 200 40"}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        UiBench bench;
-        bench_init(&bench);
-        meter_countdown(&bench.ui, (Rect){0, 0, 200, 40}, rows[i].left, "still writing", "0.7 s");
-        CU_ASSERT_EQUAL(draw_lines(&bench.list, rows[i].clip), 1);
-        CU_ASSERT_EQUAL(draw_lines(&bench.list, "unclip"), 1);
-        bool has_danger = draw_occurs(&bench.list, "FF8A45FF") > 0;
-        CU_ASSERT_EQUAL(has_danger, rows[i].left > 0);
-        bench_deinit(&bench);
-    }
 }
 
 static void parts_share_the_width_by_weight(void)
@@ -236,7 +215,6 @@ void test_ui_meter_suite(void)
     CU_ADD_TEST(suite, quorum_tells_four_states_without_hue);
     CU_ADD_TEST(suite, quorum_of_many_is_a_field_with_a_step);
     CU_ADD_TEST(suite, quorum_without_voters_draws_nothing);
-    CU_ADD_TEST(suite, countdown_is_as_full_as_time_is_left);
     CU_ADD_TEST(suite, parts_share_the_width_by_weight);
     CU_ADD_TEST(suite, parts_of_nothing_are_an_empty_track);
     CU_ADD_TEST(suite, spark_spans_its_rect_and_clamps);

@@ -184,11 +184,13 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->index = &app->index;
     ui->known_to = source_end(&app->source);
     ui->seen_to = app->seen_to;
+    ui->has_beats = lesson_is_available(app);
     ui->source_line = line_now(app);
     console_frame(app);
     /* Not every step that a script names is taken: at the end the run itself knows better. */
     bool goes_on = app->source.script && app->source.status == SCRIPT_RUNNING;
     ui->steps_total = goes_on ? app->source_steps : app->index.steps.count;
     draw_clear(&app->list);
+    stage_plan_transition(&app->plan, &app->model, ui, app_layout(app).stage, metrics);
     scene_frame(&app->list, &app->model, ui, &app->plan, &app->lanes, metrics);
 }

@@ -66,6 +66,7 @@ void fault_wall(App *app, Point from, Point to, bool oneway)
     Command command = {0};
     uint32_t left = 0, right = 0;
     for (uint32_t i = 0; i < app->plan.places.count && i < app->model.state.hosts.count; i++) {
+        if (app->plan.places.items[i].radius <= 0) continue;
         bool is_left = side(from, to, app->plan.places.items[i].at) < 0;
         bitset_add(is_left ? command.u.rule.from : command.u.rule.to, i);
         if (is_left) left++;

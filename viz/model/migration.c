@@ -147,7 +147,6 @@ void model_derive_migration(Model *model)
     array_clear(&migration->nodes);
     *migration = (MigrationModel){
         .nodes = migration->nodes, .slot = SLOT_COUNT, .source = HOST_NONE, .target = HOST_NONE};
-    migration->source_before = migration->target_before = HOST_NONE;
     migration->imported = migration->migrated = migration->closed = SIM_TIME_NEVER;
     migration->since = migration->first_migrated = SIM_TIME_NEVER;
     uint32_t round = 0;
@@ -165,11 +164,6 @@ void model_derive_migration(Model *model)
     const MigrationPair *last = &history->pairs.items[count - 1];
     migration->source = last->source;
     migration->target = last->target;
-    migration->pair_since = last->time;
-    if (last > &history->pairs.items[first]) {
-        migration->source_before = last[-1].source;
-        migration->target_before = last[-1].target;
-    }
     derive_slot(history, history->pairs.items[first].seq, model->state.seq, migration);
     const MigrationPair *begin = &history->pairs.items[begun];
     migration->since = begin->time;

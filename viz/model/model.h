@@ -199,10 +199,8 @@ typedef struct MigrationModel {    /* the last one */
     SimTime imported, migrated, closed;
     /* Since when the last round goes on, and when the source of its first slot was told. */
     SimTime since, first_migrated;
-    HostId source, target;               /* of it; HOST_NONE: not known */
-    SimTime pair_since;                  /* and since when it is these two */
-    HostId source_before, target_before; /* the two before them; HOST_NONE: there were none */
-    SimTime ended;                       /* no slot is open any more; SIM_TIME_NEVER: it goes on */
+    HostId source, target; /* of it; HOST_NONE: not known */
+    SimTime ended;         /* no slot is open any more; SIM_TIME_NEVER: it goes on */
 } MigrationModel;
 
 typedef struct ModelCache ModelCache; /* viz/model/inside.h */
@@ -250,6 +248,11 @@ void model_prepare(Model *model, uint32_t count);
 bool model_is_prepared(const Model *model); /* for the whole trace */
 /* The slots are those of the cluster of this host; HOST_NONE: of the first cluster. */
 void model_look_at(Model *model, HostId host);
+/* Roles, flags and slots as one node believes them to be, or as a client's slot map has them. A host
+ * that the observer does not know has CLUSTER_NONE. The result borrows from `truth`, is valid until
+ * that moves, and is only for drawing the cluster figure. */
+Model *model_seen_create(const Model *truth, HostId observer);
+void model_seen_destroy(Model *seen); /* NULL is allowed */
 /* What the process of a host thinks of all others, as sets of nodes; a node that it holds for
  * failing is not among the suspected. Empty when no process is there. Whoever wants to know what
  * many think of many asks here: the beliefs themselves fill more memory than a frame has time to

@@ -3,14 +3,14 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/many.h"
+#include "viz/scene/panel.h"
 #include "viz/scene/request.h"
 
 #include <string.h>
 
-#define SEATS_MS  700u  /* the nodes glide to their seats, and the target gets its tray */
-#define SLOT_MS   500u  /* the slot flies from the map to its source */
+#define CHANGE_MS 600u  /* another figure, a role, a crash, a partition */
 #define KEY_MS    1100u /* a key crosses, and lands */
-#define ASK_MS    2500u /* four legs */
+#define ASK_MS    1500u
 #define STREAM_MS 1200u /* of slots that go at once, the keys */
 #define PAUSE_MS  900u  /* and the writes that wait */
 #define OWNER_MS  700u
@@ -69,28 +69,54 @@ static SimTime first_ask(const Model *model, const RunIndex *index, SimTime sinc
 
 static void add_atomic(Film *film, const AtomicModel *atomic, SimTime since)
 {
-    add(film, since, SEATS_MS);
+    add(film, since, CHANGE_MS);
     if (atomic->copied != SIM_TIME_NEVER) add(film, atomic->copied, STREAM_MS);
     if (atomic->paused != SIM_TIME_NEVER) add(film, atomic->paused, PAUSE_MS);
     if (atomic->taken != SIM_TIME_NEVER) add(film, atomic->taken, OWNER_MS);
 }
 
-void film_find(const Model *model, const UiState *ui, Film *out)
+static void add_migration(Film *out, const Model *model, const UiState *ui)
 {
     const MigrationModel *migration = &model->migration;
-    *out = (Film){0};
-    if (!ui->index || move_form(model, ui) == MOVE_NONE) return;
+    if (move_form(model, ui) == MOVE_NONE) return;
     SimTime since = migration->since;
     if (model->operation.atomic.is_there && many_slots(model, ui)) {
         add_atomic(out, &model->operation.atomic, since);
         return;
     }
+    add(out, since, CHANGE_MS);
     if (are_many(model, since)) return;
     SimTime key = first_key(model, ui->index, since), ask = first_ask(model, ui->index, since);
-    add(out, since, SEATS_MS);
-    if (migration->first_migrated != SIM_TIME_NEVER) add(out, migration->first_migrated, SLOT_MS);
+    if (migration->first_migrated != SIM_TIME_NEVER) add(out, migration->first_migrated, CHANGE_MS);
     if (key != SIM_TIME_NEVER) add(out, key, KEY_MS);
     if (ask != SIM_TIME_NEVER) add(out, ask, ASK_MS);
+}
+
+/* The last record of a type, or the moment `delay` after it, once that has come. */
+static void add_last(Film *film, const Model *model, const UiState *ui, TraceType type,
+                     SimSpan delay)
+{
+    TraceRecord record;
+    Records records = records_between(&ui->index->records, (int)type, 0, model->state.seq);
+    if (records_take_last(&records, &record) && record.time > 0 &&
+        record.time + delay <= model->time)
+        add(film, record.time + delay, CHANGE_MS);
+}
+
+void film_find(const Model *model, const UiState *ui, Film *out)
+{
+    static const TraceType changes[] = {TRACE_PROCESS_EXITED, TRACE_ROLE_CHANGED,
+                                        TRACE_NET_RULE_ADDED, TRACE_NET_RULE_REMOVED};
+    *out = (Film){0};
+    if (!ui->index) return;
+    add_migration(out, model, ui);
+    if (!panel_has_few_nodes(model)) return;
+    for (size_t i = 0; i < ARRAY_LENGTH(changes); i++) add_last(out, model, ui, changes[i], 0);
+    add_last(out, model, ui, TRACE_ELECTION_WON, FIGURE_HOLD);
+    SimTime ended = model->migration.ended;
+    if (model->migration.nodes.count > 0 && ended != SIM_TIME_NEVER &&
+        ended + FIGURE_HOLD <= model->time)
+        add(out, ended + FIGURE_HOLD, CHANGE_MS);
 }
 
 /* Virtual ns between two moments in which time nearly stands. Spans may overlap. */
@@ -120,14 +146,4 @@ float film_part(const UiState *ui, SimTime from, SimTime to, float ms)
 {
     float part = from == SIM_TIME_NEVER ? 1 : film_ms(ui, from, to) / ms;
     return part < 1 ? part : 1;
-}
-
-SimTime film_even(const UiState *ui, SimTime from, SimTime now)
-{
-    uint64_t pace = (ui->speed_permille > 0 ? (uint64_t)ui->speed_permille : 1000) * NS_A_MS;
-    if (ui->looks_closer) return 0;
-    SimSpan slow = slow_between(&ui->film, from, now);
-    SimSpan longer = slow / FILM_SLOW_PACE * pace;
-    SimSpan more = longer > slow ? longer - slow : 0;
-    return from > more ? from - more : 0;
 }

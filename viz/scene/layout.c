@@ -90,7 +90,7 @@ static Layout layout_full(const UiState *ui, uint32_t lane_count)
 #define SMALL_HEIGHT_LOW  560 /* below this two lanes are enough */
 #define SMALL_MAP_PART    0.38f
 #define SMALL_MARGIN      24 /* device px */
-#define SMALL_STAGE_WIDTH 400
+#define SMALL_STAGE_WIDTH 590
 
 /* On a low screen a question with many words takes its room from the timeline first, as far as one
  * lane: time stands then, and the nodes must stay large. */

@@ -53,23 +53,6 @@ bool many_had(const Model *model, const UiState *ui, uint16_t slot)
            bitset_has(operation->moved_slots, slot) && is_fast(model, ui);
 }
 
-void many_keep_steady(const Model *model, const UiState *ui, HostId *source, HostId *target)
-{
-    const OperationModel *operation = &model->operation;
-    uint64_t from[BITSET_WORDS_HOSTS] = {0}, to[BITSET_WORDS_HOSTS] = {0};
-    uint64_t speed = ui->speed_permille > 0 ? (uint64_t)ui->speed_permille : 1;
-    for (uint32_t i = 0; i < operation->parts.count; i++) {
-        bitset_add(from, operation->parts.items[i].from);
-        bitset_add(to, operation->parts.items[i].to);
-    }
-    /* Wall time for the share of one node, at the pace of the whole operation. */
-    uint64_t sources = bitset_count(from, BITSET_WORDS_HOSTS);
-    uint64_t targets = bitset_count(to, BITSET_WORDS_HOSTS);
-    uint64_t took_ms = many_took(model) / SIM_MS, moved = operation->moved * speed;
-    if (sources > 1 && took_ms * operation->planned < moved * sources) *source = HOST_NONE;
-    if (targets > 1 && took_ms * operation->planned < moved * targets) *target = HOST_NONE;
-}
-
 void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET_WORDS_HOSTS])
 {
     memset(clients, 0, BITSET_WORDS_HOSTS * sizeof(*clients));
@@ -83,21 +66,6 @@ void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
         if (model->state.hosts.items[i].client_map.count == 0) bitset_remove(clients, i);
     }
-}
-
-ManySentOn many_sent_on(const Model *model, const UiState *ui, HostId client)
-{
-    ManySentOn sent = {0};
-    SimTime to = model->time / SIM_SEC * SIM_SEC, from = to > SIM_SEC ? to - SIM_SEC : 0;
-    if (!ui->index) return sent;
-    uint32_t end, at = run_index_redirects(ui->index, model->state.seq, from, &end);
-    for (; at < end && ui->index->redirects.items[at].time < to; at++) {
-        const Redirect *redirect = &ui->index->redirects.items[at];
-        if (redirect->client != client) continue;
-        if (redirect->ask) sent.asked++;
-        else sent.moved++;
-    }
-    return sent;
 }
 
 MoveForm move_form(const Model *model, const UiState *ui)

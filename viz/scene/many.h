@@ -28,18 +28,9 @@ const OperationModel *many_slots(const Model *model, const UiState *ui);
 bool many_had(const Model *model, const UiState *ui, uint16_t slot);
 /* How long the operation has been at work, up to its end; never 0. */
 SimSpan many_took(const Model *model);
-/* Of many nodes some may give or get only a few slots each. A side that changes more often than once a
- * second of wall time becomes HOST_NONE: nobody could follow it. */
-void many_keep_steady(const Model *model, const UiState *ui, HostId *source, HostId *target);
 
 /* Clients that have got something lately and have a map, as a set of hosts. */
 #define MANY_LATELY ((SimSpan)10 * SIM_SEC)
 void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET_WORDS_HOSTS]);
-
-typedef struct ManySentOn {
-    uint32_t moved, asked;
-} ManySentOn;
-/* How often a client was sent on in the last whole second, so that the numbers can be read. */
-ManySentOn many_sent_on(const Model *model, const UiState *ui, HostId client);
 
 #endif

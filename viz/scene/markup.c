@@ -48,7 +48,8 @@ void markup_narration(const Model *model, TraceText text, Text *out)
         while (end < text.size && is_word(text.chars[end])) end++;
         if (end == i) {
             char c = text.chars[i++];
-            if (c == '*' || c == '`') marked = !marked;
+            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* of a **term** */
+            if ((c == '*' && !is_second_star) || c == '`') marked = !marked;
             text_append_bytes(out, &c, 1);
             continue;
         }

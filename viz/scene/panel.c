@@ -127,3 +127,11 @@ const Belief *panel_belief(const Model *model, HostId host, NodeId node)
     if (host >= model->state.host_stride || node >= model->state.node_stride) return &blank;
     return state_belief(&model->state, host, node);
 }
+
+bool panel_has_few_nodes(const Model *model)
+{
+    uint32_t nodes = 0;
+    for (uint32_t i = 0; i < model->state.hosts.count; i++)
+        nodes += model->state.hosts.items[i].status != PROCESS_NEVER;
+    return nodes <= FIGURE_NODES_MAX;
+}

@@ -36,6 +36,9 @@ bool panel_is_belief(const Model *model, const UiState *ui);
 HostId panel_client(const Model *model, const UiState *ui);
 bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these */
 
+#define FIGURE_NODES_MAX 12u /* more are capsules or tiles, unless slots move */
+bool panel_has_few_nodes(const Model *model);
+
 /* Names for people. */
 const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
 void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */

@@ -6,8 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LOST_LASTS (10 * SIM_SEC) /* so long it is told that connections were lost */
-#define READABLE   20u            /* requests a second of which one is told with its text */
+#define READABLE      20u /* requests a second of which one is told with its text */
+#define REQUEST_STAYS (5 * SIM_SEC)
+#define LOST_LASTS    (10 * SIM_SEC) /* so long it is told that connections were lost */
 
 /* --- the index --- */
 
@@ -141,19 +142,16 @@ static const RealTold *last_request(const RealPair *pair, uint64_t seq, SimTime 
                                                                  : NULL;
 }
 
-void real_talks(const Model *model, const UiState *ui, Talk *talks, uint32_t hosts)
+uint64_t real_last_request(const Model *model, const UiState *ui, HostId node)
 {
-    SimTime from = model->time > TALK_LASTS ? model->time - TALK_LASTS : 0;
+    SimTime from = model->time > REQUEST_STAYS ? model->time - REQUEST_STAYS : 0;
+    uint64_t last = 0;
     for (uint32_t i = 0; i < real_pairs(ui); i++) {
         const RealPair *pair = &ui->index->real.pairs.items[i];
-        const RealTold *told = last_request(pair, model->state.seq, from);
-        if (!told || told->answers > READABLE || pair->to >= hosts) continue;
-        Talk *talk = &talks[pair->to];
-        if (talk->asked > told->seq) continue;
-        talk->asked = talk->ended = told->seq;
-        talk->since = told->time;
-        talk->is_error = told->errors + told->redirects > 0;
+        const RealTold *told = pair->to == node ? last_request(pair, model->state.seq, from) : NULL;
+        if (told && told->answers <= READABLE && told->seq > last) last = told->seq;
     }
+    return last;
 }
 
 HostId real_busiest(const Model *model, const UiState *ui)

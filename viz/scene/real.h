@@ -36,8 +36,8 @@ RealNow real_sum(const Model *model, const UiState *ui, HostId program);
 void real_rate(uint32_t rate, char *out, size_t size); /* "20 000/s" */
 /* "30 open, 120/s", shorter, and shorter again; "" */
 void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size);
-/* Adds what they lately asked of each node, unless there is too much to read (talk.h). */
-void real_talks(const Model *model, const UiState *ui, Talk *talks, uint32_t hosts);
+/* The record of the last request to a node, if it is recent and there are few; else 0. */
+uint64_t real_last_request(const Model *model, const UiState *ui, HostId node);
 /* The program that has most connections; HOST_NONE. */
 HostId real_busiest(const Model *model, const UiState *ui);
 

@@ -27,7 +27,7 @@ typedef enum SlotLayout { SLOTS_AUTO, SLOTS_TAPE, SLOTS_HILBERT } SlotLayout;
 
 /* Spans in which the director lets time nearly stand, so that what happens then can be seen
  * (viz/scene/film.h). In the order of time. */
-#define FILM_SLOW_MAX 4u
+#define FILM_SLOW_MAX 10u
 typedef struct Film {
     uint32_t count; /* 0: time passes evenly */
     struct {
@@ -83,7 +83,7 @@ typedef struct UiState {
     uint32_t menu_row;           /* chosen by key */
     bool timeline_focus;         /* arrows move in time, not over slots */
     uint32_t slow_factor;        /* the director slows time to 1/this; 0: speed_permille holds */
-    Film film;                   /* of the slot that moves; what glides or flies goes by it */
+    Film film;                   /* animations take their time from it */
     bool looks_closer;           /* stopped to see one slot, though many move */
     bool is_reading;             /* time stands until the sentence on the card has been read */
     bool slot_by_key;            /* hovered_slot was walked to: its label stands at the map */
@@ -105,6 +105,7 @@ typedef struct UiState {
     /* The run stands beside another future of it: everybody has the place that he has in this model, whatever
      * happens. NULL: it is alone. */
     const Model *beside;
+    bool has_beats; /* V opens lesson mode */
     const Ask *ask; /* a question of the view with its answers; NULL: none is open */
 } UiState;
 

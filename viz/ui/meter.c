@@ -24,32 +24,6 @@ static void draw_track(const Ui *ui, Rect rect, float radius)
               needs_edge ? stroke_solid(theme->line, 1) : STROKE_NONE);
 }
 
-float meter_countdown_room(const Ui *ui, Rect rect, const char *seconds)
-{
-    return rect.w - 36 - label_width(ui, TYPE_CLOCK, seconds) - 24;
-}
-
-void meter_countdown(const Ui *ui, Rect rect, float left, const char *words, const char *seconds)
-{
-    const Theme *theme = ui->theme;
-    bool is_over = left <= 0;
-    Color color = is_over ? theme->text2 : theme->danger_text;
-    draw_rect(ui->list, rect, 7, theme->well, STROKE_NONE);
-    /* The fill is cut off by a clip, so that it keeps the round corners of the track. */
-    Rect filled = {rect.x, rect.y, rect.w * clamp01(left), rect.h};
-    draw_clip(ui->list, filled);
-    draw_rect(ui->list, rect, 7, theme->danger_bg, STROKE_NONE);
-    draw_unclip(ui->list);
-    draw_rect(ui->list, rect, 7, COLOR_NONE, stroke_solid(theme->line, 1));
-
-    Point lock = {rect.x + 18, rect.y + rect.h / 2};
-    icon_draw(ui->list, is_over ? ICON_LOCK : ICON_LOCK_OPEN, lock, 16, color);
-    Rect words_rect = {rect.x + 36, rect.y, meter_countdown_room(ui, rect, seconds), rect.h};
-    label_in(ui, words_rect, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->text, words);
-    Point at = {rect_right(rect) - 12, label_middle(ui, rect, TYPE_CLOCK)};
-    label_draw(ui, at, ALIGN_RIGHT, TYPE_CLOCK, color, seconds);
-}
-
 /* ---- parts of a whole ---- */
 
 static void draw_part(const Ui *ui, Rect rect, const MeterPart *part)

@@ -1,4 +1,4 @@
-/* meter.h -- quantities as bars and boxes: quorum, countdown, share, sparkline.
+/* meter.h -- quantities as bars and boxes: quorum, share, sparkline.
  *
  * View tokens §9. What is filled is said a second time in words by the caller. */
 #ifndef UI_METER_H
@@ -23,12 +23,6 @@ typedef struct Voter {
  * row, with a stepped line. Returns the size it covers (w, h) at rect (x, y) = top left. */
 Rect meter_quorum(const Ui *ui, Point top_left, const Voter *voters, uint32_t count,
                   uint32_t needed);
-
-/* "still accepting writes 0.7 s": lock, words, seconds; `left` 0..1 is the part of the time that is
- * left. 40 high. At 0 the lock is closed. */
-void meter_countdown(const Ui *ui, Rect rect, float left, const char *words, const char *seconds);
-/* What its words may be wide. */
-float meter_countdown_room(const Ui *ui, Rect rect, const char *seconds);
 
 /* A row of parts in their colours on a well, 2 px apart: "Covered now", factions by count. Parts
  * are weights. A part with a pattern is hatched (view tokens §7 "second faction"). */

@@ -309,7 +309,8 @@ EXPORT bool page_choose(const char *name)
 EXPORT const Point *page_place(const char *name)
 {
     HostId host = app_find_host(&app, name);
-    return host < app.plan.places.count ? &app.plan.places.items[host].at : NULL;
+    bool is_drawn = host < app.plan.places.count && app.plan.places.items[host].radius > 0;
+    return is_drawn ? &app.plan.places.items[host].at : NULL;
 }
 
 /* --- input --- */

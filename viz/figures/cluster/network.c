@@ -199,6 +199,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     float room =
         self->row_count > 1 ? self->row_y[row + 1] - below : fminf(self->bottom - below, 100);
     float part = from->row != to->row ? 0.5f : from->row == row ? 0.3f : 0.7f;
+    if (self->row_count == 1) part = 0.6f; /* below the notes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
     Point points[4];

@@ -60,10 +60,14 @@ static void read_conversation(const Cluster *self, Conversation *conversation, C
 {
     Filter filter = {self, client->look.host};
     ExchangeQuery query = {after, until, client->look.host != HOST_NONE, is_shown, &filter};
-    uint32_t most = self->input->beats ? BULK : 1;
+    uint32_t most = self->input->beats ? BULK : 2;
     *conversation = (Conversation){.client = client};
     conversation->count = exchanges_last(self->input->index, &self->model->state, &query,
                                          conversation->exchanges, most);
+    /* The dashboard draws the last request, and the redirect that has led to it. */
+    if (!self->input->beats && conversation->count == 2 &&
+        conversation->exchanges[0].redirect_to != conversation->exchanges[1].node)
+        conversation->exchanges[0] = conversation->exchanges[--conversation->count];
     while (conversation->sent < conversation->count &&
            conversation->exchanges[conversation->sent].sent <= self->model->state.seq)
         conversation->sent++;

@@ -153,8 +153,22 @@ static void draw_flow(const Cluster *self, const Dot *dot)
     Route route = route_of(self, dot);
     ArrowStyle style = {
         .color = diagram->colors.text3, .width = 2.5f, .has_no_head = is_blocked(self, dot)};
-    DiagramObject *arrow = diagram_arrow(diagram, 0, route.points, route.count, style);
-    arrow->id += (uint64_t)dot->client->look.host << 16 | dot->node->look.shard;
+    uint64_t id = (uint64_t)dot->client->look.host << 16 | dot->node->look.shard;
+    Rect bar = self->sides[dot->client->side].bar;
+    uint32_t first = 0;
+    while (first + 1 < route.count && route.points[first + 1].y <= rect_bottom(bar)) first++;
+    if (self->has_bar && first + 1 < route.count && route.points[first].y < bar.y) {
+        /* On its way to a node without a range, it passes behind the bar and its labels. */
+        Route above = route;
+        ArrowStyle line = style;
+        line.has_no_head = true;
+        above.points[first + 1].y = bar.y;
+        diagram_arrow(diagram, 0, above.points, first + 2, line)->id += ~id;
+        route.points[first].y = rect_bottom(bar);
+    } else {
+        first = 0;
+    }
+    diagram_arrow(diagram, 0, route.points + first, route.count - first, style)->id += id;
     if (style.has_no_head) symbol_error(diagram, route.points[route.count - 1], 12);
 }
 
@@ -209,7 +223,8 @@ void cluster_draw_traffic(const Cluster *self)
                        is_success ? "success" : "error")
             ->id += dot->event->seq;
         draw_copies(self, dot, part);
-        if (k < count) continue;
+        Rect bar = self->sides[dot->client->side].bar; /* a dot would cover its labels */
+        if (k < count || rect_contains(rect_inset(bar, 0, -DOT_RADIUS / 2), at)) continue;
         drawn[count++] = at;
         if (is_success) symbol_success(diagram, at, DOT_RADIUS);
         else symbol_error(diagram, at, DOT_RADIUS);

@@ -190,6 +190,10 @@ static void find_recovery(Failover *self, const FigureInput *input)
 static void find_promotion(Failover *self, const FigureInput *input)
 {
     const IndexEntries *heirs = &input->index->heirs;
+    const Model *model = input->model;
+    uint16_t shard = model_shard_of(model, self->subject);
+    /* It owns its shard: any promotion was in an earlier cluster on the same hosts. */
+    if (shard < model->shards.count && model->shards.items[shard].owner == self->subject) return;
     for (uint32_t i = array_until(heirs, input->model->state.seq); i-- > 0;) {
         const IndexEntry *heir = &heirs->items[i];
         if (heir->host == self->subject) return; /* it has been a primary again since */

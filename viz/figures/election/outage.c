@@ -12,6 +12,7 @@
 #define BAR_HEIGHT     42.0f
 #define CLIENT_ROW     62.0f
 #define HEIGHT_FOR_ROW 390.0f /* a lower figure has no client */
+#define CAUSE_WIDTH    170.0f /* left of the bar, for "n1 is cut off" */
 #define GUTTER         84.0f  /* at the right, for the number of errors */
 #define DOT_STEP       28.0f
 #define DOT_RADIUS     11.0f
@@ -286,6 +287,8 @@ void outage_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
         diagram_client(diagram, look, (Rect){row.x + 12, rect_bottom(row) - 56, width, 44});
         rect_take_left(&lane, width + 38);
     }
+    float left = lane.x - row.x + DOTS_BEFORE * DOT_STEP;
+    rect_take_left(&lane, fmaxf(CAUSE_WIDTH - left, 0));
     rect_take_right(&lane, GUTTER);
     TimeAxis axis = axis_of(input, failover, lane);
     if (failover->begin.seq) draw_bar(diagram, input, failover, &axis, bar);

@@ -61,6 +61,8 @@ static void draw_way(const MigrationScene *scene)
                                                  y - 28, PARTITION_WIDTH, 40});
 }
 
+#define COPIED_WIDTH 320.0f /* that the longer wording of the counts needs */
+
 static void draw_counts(const MigrationScene *scene)
 {
     Diagram *diagram = scene->diagram;
@@ -76,7 +78,7 @@ static void draw_counts(const MigrationScene *scene)
     diagram_label(diagram, at, centered(scene, diagram->colors.text2), "%s of %s%s %s %s %s",
                   count_text(counts->stored[SIDE_TARGET]).chars, count_text(total).chars,
                   scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys",
-                  is_copy ? "copied to" : "on",
+                  is_copy && scene->layout.middle.w > COPIED_WIDTH ? "copied to" : "on",
                   scene->input->model->state.hosts.items[scene->migration.hosts[SIDE_TARGET]].name);
     at.y += room > 90 ? 40.0f : 31.0f;
     if (lost + at_risk > 0) {

@@ -28,7 +28,13 @@ void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metric
 {
     figure_input_prepare(input);
     ShardPalette palette = figure_palette(input, theme);
-    diagram_begin(diagram, metrics, &palette);
+    figure_draw_with(diagram, input, metrics, &palette);
+}
+
+void figure_draw_with(Diagram *diagram, const FigureInput *input, const TextMetrics *metrics,
+                      const ShardPalette *palette)
+{
+    diagram_begin(diagram, metrics, palette);
     figures[input->kind].draw(diagram, input);
     diagram_finish(diagram);
 }

@@ -12,7 +12,7 @@
 #define WIDTH_MAX  1400.0f
 #define HEIGHT_MAX 640.0f
 #define WIDTH_MIN  700.0f /* no figure fits into less: the text has to shrink then */
-#define HEIGHT_MIN 300.0f
+#define HEIGHT_MIN 280.0f
 
 static float scale_for(Rect room, float width, float height)
 {

@@ -9,6 +9,7 @@
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 
+#include <math.h>
 #include <stdio.h>
 
 #define STRIPE_PERIOD  8
@@ -195,6 +196,11 @@ void slots_draw_leader(const SlotView *view, float right, const SlotWords *label
     float side = view->cell * MAP_SIDE;
     bool is_low = from.y + LEADER_DROP + 16 > view->map.y + side;
     float sign = is_low ? -1 : 1, y = from.y + sign * LEADER_DROP;
+    for (uint32_t i = 0; i < labels->count; i++) { /* it turns before it reaches a label */
+        Rect label = rect_inset(labels->rects[i], 0, -6);
+        if (rect_right(label) > from.x && y > label.y && y < rect_bottom(label))
+            y = is_low ? fminf(rect_bottom(label), from.y) : fmaxf(label.y, from.y);
+    }
     Stroke line = stroke_solid(theme->text, 1);
     Color over = color_alpha(theme->stage, 0.6f);
     draw_line(view->ui.list, (Point){from.x, from.y + sign * FRAME / 2}, (Point){from.x, y},

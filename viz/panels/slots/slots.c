@@ -137,7 +137,9 @@ static void draw_split(const SlotView *view, Rect line)
     snprintf(words, sizeof(words), "Split-brain: %s and %s", panel_host(view->model, contest->b),
              panel_host(view->model, contest->a));
     Rect rest = {line.x + 30, line.y, line.w - 84, line.h};
-    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->danger_ink, words);
+    bool fits = label_width(ui, TYPE_BODY_STRONG, words) <= rest.w;
+    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->danger_ink,
+             fits ? words : "Split-brain");
 }
 
 static void draw_small(const SlotView *view)

@@ -34,7 +34,6 @@ HostLook stage_look_by_client(const Stage *stage, HostId host)
     look.is_unknown = slots == 0;
     if (look.is_unknown) return look;
     look.is_primary = look.has_slots = true;
-    look.share = (float)slots / SLOT_COUNT;
     if (host < stage->model->hosts.count) look.shard = stage->model->hosts.items[host].shard;
     return look;
 }

@@ -1,10 +1,7 @@
-/* client.c -- machines of clients: a box with a lamp for each, and to whom they talked in the
- * last second.
+/* client.c -- simulated clients: how the last second went for each, and among many nodes a box with
+ * a line to each node that has sent an error or a redirect (view tokens §8).
  *
- * What is answered is common: one line to a node, and a number. Errors and redirections are rare:
- * the last of them on each line is told by shape and word (view tokens §8). Both come from what the
- * clients got (REQUEST_ENDED, WRITE_ENDED, READ_ENDED), so nothing is shown before the client knows it. Whoever
- * got answers and gets none any more is shown as well: a wall makes no error. */
+ * All comes from what the clients got, so nothing is shown before the client knows it. */
 #include "viz/panels/stage/client.h"
 
 #include "sim/trace/record.h"
@@ -30,7 +27,6 @@
 typedef struct Tally { /* of one client, in the last second; with one node or with all */
     HostId client, to;
     uint32_t ok, redirects, errors;
-    bool is_passing;         /* it was sent on by that node, and has its answer from another one */
     const ClientEvent *rare; /* the last one that was none of the first kind; NULL none */
 } Tally;
 
@@ -118,54 +114,21 @@ static Tally *tally_with(const Stage *stage, Tallies *tallies, HostId client, Ho
     return &tallies->items[tallies->count - 1];
 }
 
-bool client_has_lines(const Stage *stage, HostId to)
-{
-    return stage->map.form == FORM_RING || migration_layout_is_lifted(&stage->map.seats, to);
-}
-
-/* Where a question is drawn leg by leg there is no other line. */
-static bool has_legs(const Stage *stage, HostId asker, HostId client, HostId to)
-{
-    return client == asker && (to == stage->moving.source || to == stage->moving.target);
-}
-
-/* Nodes that sent a client on: it asked them, too. */
-static void collect_passing(const Stage *stage, HostId asker, Tallies *tallies)
-{
-    const RunIndex *index = stage->state->index;
-    SimTime now = stage->model->time;
-    uint32_t end, first = run_index_redirects(index, stage->model->state.seq,
-                                              now > WINDOW ? now - WINDOW : 0, &end);
-    for (uint32_t i = first; i < end; i++) {
-        const Redirect *redirect = &index->redirects.items[i];
-        if (stage->observer != HOST_NONE && redirect->client != stage->observer) continue;
-        if (has_legs(stage, asker, redirect->client, redirect->by)) continue;
-        if (!client_has_lines(stage, redirect->by)) continue;
-        Tally *tally = tally_with(stage, tallies, redirect->client, redirect->by);
-        if (tally) tally->is_passing = true;
-    }
-}
-
-/* By client and node, as many as are drawn: common talk only where there are few nodes. */
+/* Errors and redirects by client and node, as many as are drawn. */
 static void collect(const Stage *stage, Tallies *tallies)
 {
     uint32_t end;
-    HostId asker = stage_legs_client(stage);
     tallies->count = 0;
     memset(tallies->at, 0, sizeof(tallies->at));
     bool is_own = stage_is_by_client(stage); /* it knows of itself alone, and a node of nobody */
     if (stage->observer != HOST_NONE && !is_own) return;
     for (uint32_t i = window(stage, &end); i < end; i++) {
         const ClientEvent *event = &stage->state->index->clients.items[i];
-        const ClientOperation *operation = &event->operation;
-        bool is_common = operation->end == CLIENT_OK;
+        if (event->operation.end == CLIENT_OK) continue;
         if (is_own && event->client != stage->observer) continue;
-        if (is_common && !client_has_lines(stage, operation->to)) continue;
-        if (is_common && has_legs(stage, asker, event->client, operation->to)) continue;
-        Tally *tally = tally_with(stage, tallies, event->client, operation->to);
+        Tally *tally = tally_with(stage, tallies, event->client, event->operation.to);
         if (tally) count_event(tally, event);
     }
-    if (stage->state->index) collect_passing(stage, asker, tallies);
 }
 
 /* One may have been there before a node. */
@@ -181,74 +144,26 @@ HostId stage_next_client(const Stage *stage, uint32_t from)
 Rect stage_client_box(const Stage *stage, HostId client)
 {
     if (real_is_program(client)) return stage->plan->programs[client - REAL_FIRST];
-    const HostPlace *place = &stage->plan->places.items[client];
-    float width = stage->map.client_pitch - CLIENT_GAP;
-    float height = stage->map.is_low ? CLIENT_ROW_LOW - 6 : CLIENT_ROW - 10;
-    return (Rect){place->at.x - width / 2, place->at.y - height / 2, width, height};
+    return stage->plan->places.items[client].body;
 }
 
 /* ---- lines ---- */
 
-void client_draw_line(const Stage *stage, const StagePath *path, HostId to, Stroke stroke)
-{
-    path_draw(stage, path, path->from, path->to, stroke);
-    if (client_has_lines(stage, to)) path_arrow(stage, path, path->to, 1, stroke.color);
-}
-
 static void draw_line_to(const Stage *stage, const Tally *tally)
 {
-    const Theme *theme = stage->theme;
     StagePath line = stage_client_path(stage, tally->client, tally->to);
-    Stroke stroke = stroke_solid(theme->text3, 1.5f);
-    if (tally->rare && tally->rare->operation.end != CLIENT_REDIRECT)
-        stroke = stroke_dashed(theme->danger_text, 1.75f, 7, 5);
-    else if (tally->rare || (tally->is_passing && tally->ok == 0))
-        stroke = stroke_dashed(theme->text2, 1.75f, 8, 6);
-    client_draw_line(stage, &line, tally->to, stroke);
-}
-
-/* Whom a silent client asked last; HOST_NONE. */
-static HostId silent_to(const Stage *stage, HostId client, SimSpan *silence)
-{
-    if (stage->observer != HOST_NONE || stage->map.form != FORM_RING) return HOST_NONE;
-    const ClientEvent *event = before_silence(stage, client);
-    if (!event || event->operation.to >= stage->map.hosts) return HOST_NONE;
-    *silence = stage->model->time - event->time;
-    return event->operation.to;
-}
-
-void placer_add_clients(Placer *placer, const Stage *stage)
-{
-    Tallies tallies;
-    SimSpan silence;
-    collect(stage, &tallies);
-    for (uint32_t i = 0; i < tallies.count; i++) {
-        StagePath line = stage_client_path(stage, tallies.items[i].client, tallies.items[i].to);
-        placer_add_path(placer, &line);
-    }
-    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
-         i = stage_next_client(stage, i + 1u)) {
-        HostId to = silent_to(stage, i, &silence);
-        if (to == HOST_NONE) continue;
-        StagePath line = stage_client_path(stage, i, to);
-        placer_add_path(placer, &line);
-    }
+    Stroke stroke = tally->rare->operation.end == CLIENT_REDIRECT
+                        ? stroke_dashed(stage->theme->text2, 1.75f, 8, 6)
+                        : stroke_dashed(stage->theme->danger_text, 1.75f, 7, 5);
+    path_draw(stage, &line, line.from, line.to, stroke);
 }
 
 void stage_client_lines(const Stage *stage)
 {
     Tallies tallies;
-    SimSpan silence;
     if (stage->map.steps.hides_clients) return;
     collect(stage, &tallies);
     for (uint32_t i = 0; i < tallies.count; i++) draw_line_to(stage, &tallies.items[i]);
-    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
-         i = stage_next_client(stage, i + 1u)) {
-        HostId to = silent_to(stage, i, &silence);
-        if (to == HOST_NONE) continue;
-        StagePath line = stage_client_path(stage, i, to);
-        client_draw_line(stage, &line, to, stroke_dashed(stage->theme->text3, 1.5f, 2, 6));
-    }
 }
 
 /* ---- what went wrong ---- */
@@ -285,7 +200,7 @@ static bool covers_names(const Stage *stage, Rect rect)
     return false;
 }
 
-/* Bodies of nodes, cards, trays and words that stand already are not covered. */
+/* Nodes, clients and other words are not covered. */
 static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
 {
     bool inside = rect.x >= stage->rect.x + 4 && rect_right(rect) <= rect_right(stage->rect) - 4 &&
@@ -295,19 +210,12 @@ static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
     }
     for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
          i = stage_next_client(stage, i + 1u)) {
-        if (rect_meets(stage_client_area(stage, i), rect)) return false;
+        if (rect_meets(stage_client_box(stage, i), rect)) return false;
     }
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        const HostPlace *place = &stage->plan->places.items[i];
-        float reach = place->radius * 1.05f;
-        Rect body = {place->at.x - reach, place->at.y - reach, 2 * reach, 2 * reach};
-        if (rect_meets(body, rect)) return false;
+        if (rect_meets(stage->plan->places.items[i].body, rect)) return false;
     }
-    Rect trays[2];
-    if (stage_tray_rects(stage, trays) &&
-        (rect_meets(trays[0], rect) || rect_meets(trays[1], rect)))
-        return false;
-    return inside && !covers_names(stage, rect) && !stage_hides_token(stage, rect);
+    return inside && !covers_names(stage, rect) && !stage_covers_figure(stage, rect);
 }
 
 /* A rect of that size on the line, as near to its middle as there is room; the token of an error
@@ -374,25 +282,9 @@ static bool is_beside_free(const Stage *stage, HostId client, Rect rect)
 {
     for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
          i = stage_next_client(stage, i + 1u)) {
-        if (i != client && rect_meets(stage_client_area(stage, i), rect)) return false;
+        if (i != client && rect_meets(stage_client_box(stage, i), rect)) return false;
     }
     return rect_right(rect) <= rect_right(stage->rect) - 4;
-}
-
-/* An error that no node is known for: behind the box, since there is no line. */
-static void draw_homeless(const Stage *stage, HostId client, const Tally *tally,
-                          StageWords *covered)
-{
-    char words[100];
-    if (tally->errors == 0 || !tally->rare || stage->map.form != FORM_RING) return;
-    if (!tally->rare->operation.is_workload || tally->rare->operation.to != HOST_NONE) return;
-    rare_words(stage, tally->rare, words, sizeof(words));
-    Rect box = stage_client_box(stage, client);
-    float width = label_width(&stage->ui, TYPE_TABLE, words) + 2 * TOKEN + 12;
-    Rect rect = {rect_right(box) + 8, box.y + box.h / 2 - 11, width, 22};
-    if (!is_beside_free(stage, client, rect) || covered->count == STAGE_WORDS_MAX) return;
-    covered->rects[covered->count++] = rect;
-    draw_error(stage, rect, false, words);
 }
 
 void client_draw_silence(const Stage *stage, HostId client, const StagePath *path,
@@ -403,7 +295,7 @@ void client_draw_silence(const Stage *stage, HostId client, const StagePath *pat
     if (covered->count == STAGE_WORDS_MAX) return;
     if (stage->map.is_low) words = low_words;
     float width = label_width(&stage->ui, TYPE_BODY_STRONG, words) + 16;
-    Rect box = stage_client_area(stage, client);
+    Rect box = stage_client_box(stage, client);
     Rect behind = {rect_right(box) + 8, box.y + box.h / 2 - 11, width, 22};
     bool is_behind_free = is_beside_free(stage, client, behind);
     /* On a low stage the line is short, and messages wait beside it. */
@@ -416,20 +308,6 @@ void client_draw_silence(const Stage *stage, HostId client, const StagePath *pat
     draw_rect(stage->list, rect, 11, stage->theme->stage,
               stroke_dashed(stage->theme->text3, 1, 3, 3));
     label_in(&stage->ui, rect, ALIGN_CENTER, 0, TYPE_BODY_STRONG, stage->theme->text, words);
-}
-
-/* On the line to whom it asked last. */
-static void draw_silence(const Stage *stage, HostId client, StageWords *covered)
-{
-    SimSpan silence;
-    HostId to = silent_to(stage, client, &silence);
-    if (to == HOST_NONE) return;
-    char seconds[24], words[64], low_words[40];
-    stage_seconds(stage, silence, seconds);
-    snprintf(words, sizeof(words), "last reply %s s ago", seconds);
-    snprintf(low_words, sizeof(low_words), "%s s ago", seconds);
-    StagePath line = stage_client_path(stage, client, to);
-    client_draw_silence(stage, client, &line, words, low_words, covered);
 }
 
 /* ---- boxes ---- */
@@ -470,11 +348,15 @@ static uint32_t steady_rate(const Stage *stage, const Tally *tally)
 bool stage_client_pace(const Stage *stage, HostId client, char out[32])
 {
     Tally tally = tally_of(stage, client);
+    const ClientEvent *last = before_silence(stage, client);
     out[0] = '\0';
     if (tally.errors > 0)
         snprintf(out, 32, "%u error%s", tally.errors, tally.errors == 1 ? "" : "s");
     else if (tally.redirects > 0) snprintf(out, 32, "%u redir.", tally.redirects);
     else if (tally.ok > 0) snprintf(out, 32, "%u/s", steady_rate(stage, &tally));
+    else if (last)
+        snprintf(out, 32, "no reply for %u s",
+                 (unsigned)((stage->model->time - last->time) / SIM_SEC));
     return tally.errors > 0;
 }
 
@@ -501,13 +383,13 @@ void client_draw_box(const Stage *stage, HostId client, ClientLuck luck, const C
     label_in(ui, inside, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->text, name);
 }
 
-static void draw_box(const Stage *stage, HostId client, StageWords *covered)
+static void draw_box(const Stage *stage, HostId client)
 {
     ClientPaces paces = {0};
     Tally tally = tally_of(stage, client);
-    draw_homeless(stage, client, &tally, covered);
     stage_client_pace(stage, client, paces.words[0]);
-    memcpy(paces.words[1], paces.words[0], strcspn(paces.words[0], " ")); /* the number alone */
+    if (tally.rare)
+        memcpy(paces.words[1], paces.words[0], strcspn(paces.words[0], " ")); /* the number alone */
     client_draw_box(stage, client, (ClientLuck){tally.ok, tally.redirects, tally.errors}, &paces);
 }
 
@@ -517,14 +399,9 @@ void stage_clients(Stage *stage)
     StageWords *covered = &stage->client_words;
     if (stage->map.steps.hides_clients) return;
     collect(stage, &tallies);
-    for (uint32_t i = 0; i < tallies.count; i++) {
-        if (tallies.items[i].rare) draw_rare(stage, &tallies.items[i], covered);
-    }
+    for (uint32_t i = 0; i < tallies.count; i++) draw_rare(stage, &tallies.items[i], covered);
     for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
          i = stage_next_client(stage, i + 1u)) {
-        Rect box = stage_client_box(stage, i);
-        if (rect_right(box) >= rect_right(stage->rect)) continue;
-        draw_silence(stage, i, covered);
-        if (!stage_has_client_card(stage, i)) draw_box(stage, i, covered);
+        if (rect_right(stage_client_box(stage, i)) < rect_right(stage->rect)) draw_box(stage, i);
     }
 }

@@ -2,7 +2,7 @@
 #ifndef PANELS_STAGE_CLIENT_H
 #define PANELS_STAGE_CLIENT_H
 
-#include "viz/panels/stage/place.h"
+#include "viz/panels/stage/stage.h"
 
 /* What a client got lately. */
 typedef struct ClientLuck {
@@ -14,9 +14,6 @@ typedef struct ClientPaces { /* how much it asks, in words: the longest first, "
     char words[CLIENT_PACES][32];
 } ClientPaces;
 
-/* Is common talk with the node drawn, too? Among many nodes that would be a hedge of lines. */
-bool client_has_lines(const Stage *stage, HostId to);
-void client_draw_line(const Stage *stage, const StagePath *path, HostId to, Stroke stroke);
 /* A word on the line, where there is room: an error, or a redirection. */
 void client_draw_trouble(const Stage *stage, const StagePath *path, bool is_redirect,
                          const char *words, StageWords *covered);

@@ -3,7 +3,7 @@
  * Rare ones are drawn one by one at any size; pings and pongs as small discs while they can be told
  * apart, and counted otherwise. A message that nobody will deliver waits at the wall. What flew for
  * less than two frames is a line that flashes: a slow token would be a lie. */
-#include "viz/panels/stage/place.h"
+#include "viz/panels/stage/stage.h"
 
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
@@ -16,7 +16,6 @@
 #define FLASH_MS       90.0f
 #define FLASH_RECORDS  600u    /* looked at for flashes */
 #define FLASHES_MS     2500.0f /* so long the legend speaks of them */
-#define WAITING_HOSTS  6u      /* up to so many nodes what waits at a wall is drawn */
 #define CROWD          24u     /* rare ones under way at once */
 #define FAN_MAX        150u    /* long lines of rare messages; of more the trails get short */
 #define SHORT_TAIL     0.15f   /* of the way */
@@ -38,19 +37,26 @@ static bool is_common(const FlightState *flight)
            !flight->rare;
 }
 
+/* The election figure has its own arrows for the votes. */
+static bool is_in_figure(const Stage *stage, unsigned kind)
+{
+    return stage->map.figure.kind == FIGURE_ELECTION &&
+           (kind == MSG_AUTH_REQUEST || kind == MSG_AUTH_ACK);
+}
+
 /* With many nodes the chosen one's messages are shown alone; a believer sees only its own. */
 static bool concerns(const Stage *stage, HostId from, HostId to)
 {
     if (from >= stage->map.hosts || to >= stage->map.hosts || from == to) return false;
+    if (!stage_has_place(stage, from) || !stage_has_place(stage, to)) return false;
     HostId ego = stage->observer;
-    if (ego == HOST_NONE && stage->map.form != FORM_RING) ego = stage->state->selected;
+    if (ego == HOST_NONE && stage->map.form != FORM_FIGURE) ego = stage->state->selected;
     return ego == HOST_NONE || from == ego || to == ego;
 }
 
 static FlightView view_of(const Stage *stage, const FlightState *flight)
 {
-    bool is_stream = flight->kind == MSG_REPL;
-    FlightView view = {.path = stage_path(stage, flight->from, flight->to, is_stream)};
+    FlightView view = {.path = stage_path(stage, flight->from, flight->to)};
     view.is_common = is_common(flight);
     SimTime now = stage->model->time;
     float age = now > flight->sent ? (float)(now - flight->sent) : 0;
@@ -60,38 +66,12 @@ static FlightView view_of(const Stage *stage, const FlightState *flight)
     view.is_waiting = flight->due == 0 && !passes;
     float to = view.path.to;
     if (view.is_waiting) {
-        float out, in;
-        path_walls(stage, &view.path, flight->from, flight->to, &out, &in);
-        to = fmaxf(view.path.from, out - 0.03f);
+        to = fmaxf(view.path.from, path_blocked_at(stage, &view.path, flight->from) - 0.03f);
         part = fminf(1, age / (WAIT_MS * 1e6f));
     }
     view.t = view.path.from + (to - view.path.from) * part;
     view.tail = view.path.from;
     return view;
-}
-
-void stage_keep_ways(const Stage *stage, Placer *placer)
-{
-    const Flights *flights = &stage->model->state.flights;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
-        if (is_common(flight) || !concerns(stage, flight->from, flight->to)) continue;
-        FlightView view = view_of(stage, flight);
-        if (view.is_waiting) view.path.from = view.path.to = view.t;
-        placer_add_way(placer, &view.path);
-    }
-}
-
-bool stage_hides_token(const Stage *stage, Rect words)
-{
-    const Flights *flights = &stage->model->state.flights;
-    Rect near = rect_inset(words, -TOKEN_RADIUS, -TOKEN_RADIUS);
-    if (stage->map.form != FORM_RING) return false;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
-        if (is_common(flight) || !concerns(stage, flight->from, flight->to)) continue;
-        FlightView view = view_of(stage, flight);
-        if (rect_contains(near, path_at(&view.path, view.t))) return true;
-    }
-    return false;
 }
 
 /* Every so manieth request of a great many has a line: the eye counts none of them anyway. */
@@ -106,7 +86,7 @@ static void draw_trail(const Stage *stage, const FlightView *view, MsgKind kind)
     bool is_tile = stage->is_crowded;
     if (view->is_waiting) return;
     if (view->is_common) {
-        if (stage->map.form == FORM_RING) return;
+        if (stage->map.form == FORM_FIGURE) return;
         path_draw(stage, &view->path, fmaxf(view->tail, view->t - 0.15f), view->t,
                   stroke_solid(color_alpha(theme->text3, 0.7f), 1));
         return;
@@ -133,13 +113,10 @@ static void draw_trail(const Stage *stage, const FlightView *view, MsgKind kind)
 
 static void draw_flash(const Stage *stage, HostId from, HostId to, MsgKind kind, float fresh)
 {
-    StagePath path = stage_path(stage, from, to, false);
-    bool is_rare = kind != MSG_PING && kind != MSG_PONG;
+    StagePath path = stage_path(stage, from, to);
     Color color = kind == MSG_FAIL ? stage->theme->danger_text : stage->theme->text2;
-    bool is_ring = stage->map.form == FORM_RING;
-    float alpha = (is_rare && is_ring ? 0.9f : 0.55f) * fresh;
     path_draw(stage, &path, path.from, path.to,
-              stroke_solid(color_alpha(color, alpha), is_rare && is_ring ? 2.25f : 1.25f));
+              stroke_solid(color_alpha(color, 0.55f * fresh), 1.25f));
 }
 
 /* One received message: flashes if its flight was too short to be seen at this speed. True: it did. */
@@ -150,8 +127,10 @@ static bool flash_record(const Stage *stage, const TraceRecord *record, float sp
     HostId from = record->u.MSG_RECEIVED.from;
     if (record->type != TRACE_MSG_RECEIVED || (unsigned)kind >= MSG_COUNT) return false;
     if (kind == MSG_REPL || kind == MSG_CALL || kind == MSG_REPLY) return false;
+    if (is_in_figure(stage, kind)) return false;
     bool is_rare = kind != MSG_PING && kind != MSG_PONG;
-    if (!is_rare && stage->map.hosts > COMMON_HOSTS) return false;
+    if (!is_rare && (stage->map.hosts > COMMON_HOSTS || stage->map.form == FORM_FIGURE))
+        return false;
     if (!concerns(stage, from, record->host) || record->cause == 0) return false;
     trace_get(stage->model->trace, record->cause, &sent);
     if ((float)(record->time - sent.time) / 1e6f / speed > SHOT_MS) return false;
@@ -196,17 +175,18 @@ static bool is_drawn(const Stage *stage, const FlightState *flight, uint32_t com
     if (is_for_nobody(stage, flight)) return false;
     if (!is_common(flight)) return true;
     bool has_ego = stage->observer != HOST_NONE ||
-                   (stage->map.form != FORM_RING && stage->state->selected != HOST_NONE);
+                   (stage->map.form != FORM_FIGURE && stage->state->selected != HOST_NONE);
     if (stage->map.hosts > COMMON_HOSTS && !has_ego) return false;
     return common < COMMON_MAX;
 }
 
 /* A believer cannot see what is kept from it; and what piles up at a strait is counted, not
- * drawn, where many nodes send it. */
+ * drawn, where many nodes send it. A figure gets only the messages that will arrive. */
 static bool is_hidden(const Stage *stage, const FlightState *flight, const FlightView *view)
 {
-    bool has_ego = stage->map.form != FORM_RING && stage->state->selected != HOST_NONE;
-    bool is_counted = view->is_common ? stage->map.hosts > WAITING_HOSTS : stage->is_crowded;
+    bool has_ego = stage->state->selected != HOST_NONE;
+    bool is_counted = view->is_common || stage->is_crowded;
+    if (flight->due == 0 && stage->map.form == FORM_FIGURE) return true;
     if (view->is_waiting && is_counted && !has_ego) return true;
     return stage->observer != HOST_NONE && view->is_waiting && flight->to == stage->observer;
 }
@@ -227,8 +207,10 @@ void stage_trails(Stage *stage)
     const Flights *flights = &stage->model->state.flights;
     for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
         bool common = is_common(flight);
-        if (common && flight->kind != MSG_REPL) stage->common++;
-        if (!is_drawn(stage, flight, stage->common_shown)) continue;
+        bool is_counted = flight->due > 0 || stage->map.form != FORM_FIGURE;
+        if (common && is_counted && flight->kind != MSG_REPL) stage->common++;
+        if (!is_drawn(stage, flight, stage->common_shown) || is_in_figure(stage, flight->kind))
+            continue;
         FlightView view = view_of(stage, flight);
         if (view.is_waiting) stage->waiting++;
         if (is_hidden(stage, flight, &view)) continue;
@@ -251,17 +233,9 @@ static void mark_token(const Stage *stage, const FlightState *flight, Point at, 
         draw_disc(stage->list, at, reach + 4, COLOR_NONE, stroke_solid(theme->text3, 1));
 }
 
-/* Links pass behind the trays of a slot that moves, and so do pings: they would hide words. */
-static bool is_behind(const Rect trays[2], Point at)
-{
-    return rect_contains(trays[0], at) || rect_contains(trays[1], at);
-}
-
 /* Those with letters come last: no ping lies on them. */
 static void draw_tokens(const Stage *stage, float scale, bool rare)
 {
-    Rect trays[2];
-    bool has_trays = stage_tray_rects(stage, trays);
     uint32_t common = 0;
     const Flights *flights = &stage->model->state.flights;
     for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
@@ -270,8 +244,9 @@ static void draw_tokens(const Stage *stage, float scale, bool rare)
         if (is_hidden(stage, flight, &view)) continue;
         common++;
         Point at = path_at(&view.path, view.t);
-        if (has_trays && !rare && is_behind(trays, at)) continue;
-        stage_token(stage, (MsgKind)flight->kind, at, scale);
+        if (!is_in_figure(stage, flight->kind))
+            stage_token(stage, (MsgKind)flight->kind, at, scale);
+        else if (!stage_arrow_middle(stage, flight->from, flight->to, &at)) continue;
         mark_token(stage, flight, at, TOKEN_RADIUS * scale);
     }
 }
@@ -279,9 +254,7 @@ static void draw_tokens(const Stage *stage, float scale, bool rare)
 void stage_tokens(const Stage *stage)
 {
     float crowd = stage->map.form == FORM_TILES ? 0.4f * fminf(1, stage->map.pitch / 28) : 0.4f;
-    float scale = stage->is_crowded              ? crowd
-                  : stage->map.form == FORM_RING ? fmaxf(0.7f, stage->map.radius / 40)
-                                                 : 0.7f;
+    float scale = stage->is_crowded ? crowd : 0.7f;
     draw_tokens(stage, 1, false);
     draw_tokens(stage, scale, true);
 }

@@ -26,7 +26,7 @@ bool stage_is_cut(const Stage *stage)
 
 /* The island with the majority is cool, the others are warm; without any they take turns. Words say
  * it as well. */
-Color stage_hull_color(const Stage *stage, uint16_t island)
+static Color island_color(const Stage *stage, uint16_t island)
 {
     if (!stage_is_cut(stage)) return stage->theme->hull1;
     bool any_majority = false;
@@ -37,27 +37,13 @@ Color stage_hull_color(const Stage *stage, uint16_t island)
     return is_cool ? stage->theme->hull1 : stage->theme->hull2;
 }
 
-Color stage_ground(const Stage *stage, HostId host)
-{
-    if (stage->map.form == FORM_RING && (stage->map.has_zones || stage_is_cut(stage)))
-        return stage_hull_color(stage, island_of(stage, host));
-    return stage->theme->stage;
-}
-
 /* ---- bands ---- */
-
-static bool is_joined(const Stage *stage, uint32_t zone)
-{
-    const StageMap *map = &stage->map;
-    return zone + 1 < map->zone_count && map->zones_are_islands && stage_is_cut(stage) &&
-           map->form == FORM_RING && map->zone_island[zone] == map->zone_island[zone + 1];
-}
 
 static void draw_band(const Stage *stage, Rect rect, uint16_t island)
 {
     Stroke edge = stage_is_cut(stage) ? stroke_solid(stage->theme->line2, HULL_EDGE) : STROKE_NONE;
     if (stage->theme->hull1 == stage->theme->stage) edge = stroke_solid(stage->theme->line2, 1);
-    draw_rect(stage->list, rect, BAND_RADIUS, stage_hull_color(stage, island), edge);
+    draw_rect(stage->list, rect, BAND_RADIUS, island_color(stage, island), edge);
 }
 
 /* The water between zones i and i + 1 if they are parted; empty otherwise. */
@@ -138,17 +124,13 @@ void stage_strait_words(const Stage *stage)
     }
 }
 
-static void draw_bands(const Stage *stage)
+void stage_islands(const Stage *stage)
 {
     const StageMap *map = &stage->map;
     uint32_t blocks = map->form == FORM_CAPSULES ? map->blocks : 1;
     for (uint32_t block = 0; block < blocks; block++) {
         for (uint32_t i = 0; i < map->zone_count; i++) {
             Rect rect = map->zones[i];
-            while (is_joined(stage, i)) {
-                i++;
-                rect.w = map->zones[i].x + map->zones[i].w - rect.x;
-            }
             rect.y += (float)block * map->block_height;
             draw_band(stage, rect, map->zones_are_islands ? map->zone_island[i] : 0);
         }
@@ -156,11 +138,10 @@ static void draw_bands(const Stage *stage)
     draw_straits(stage);
 }
 
-/* ---- all ---- */
-
 /* Many nodes whose islands are not whole zones: a tint behind each node outside the first one. */
-static void draw_tints(const Stage *stage)
+void stage_tints(const Stage *stage)
 {
+    if (!stage_is_cut(stage) || stage->map.zones_are_islands) return;
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         if (island_of(stage, i) == 0) continue;
         Point at = stage->plan->places.items[i].at;
@@ -169,20 +150,4 @@ static void draw_tints(const Stage *stage)
         draw_rect(stage->list, rect, TINT_RADIUS, stage->theme->danger_bg,
                   stroke_dashed(stage->theme->text3, 1, 2, 3));
     }
-}
-
-void stage_islands(Stage *stage)
-{
-    const StageMap *map = &stage->map;
-    bool has_bands = map->has_zones || map->form == FORM_CAPSULES;
-    if (map->form == FORM_TILES || has_bands) draw_bands(stage);
-    if (!stage_is_cut(stage)) return;
-    if (map->form == FORM_RING && !map->has_zones) stage_soft_hulls(stage);
-    else if (!map->zones_are_islands && map->form == FORM_RING) draw_tints(stage);
-}
-
-void stage_tints(const Stage *stage)
-{
-    if (stage_is_cut(stage) && !stage->map.zones_are_islands && stage->map.form != FORM_RING)
-        draw_tints(stage);
 }

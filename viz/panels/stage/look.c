@@ -122,9 +122,7 @@ static HostLook look_in_truth(const Stage *stage, HostId host)
     look.shard = model->shard;
     look.flag = stage->has_flags_inside ? stage->flag_inside[host] : model->worst_flag;
     bool is_common_view = 2u * (model->failed_by + model->suspected_by) >= stage->model->running;
-    if (stage->map.form != FORM_RING && !stage->has_flags_inside && !is_common_view) look.flag = 0;
-    look.epoch = model->epoch;
-    look.share = model->is_primary ? (float)model->slot_count / SLOT_COUNT : 0;
+    if (!stage->has_flags_inside && !is_common_view) look.flag = 0;
     return look;
 }
 
@@ -171,17 +169,11 @@ static HostLook look_in_belief(const Stage *stage, HostId host)
     look.is_primary = (belief->flags & FLAG_PRIMARY) != 0;
     look.flag = belief->flags & FLAG_FAIL ? FLAG_FAIL : belief->flags & FLAG_PFAIL;
     look.is_down = look.flag == FLAG_FAIL;
-    look.epoch = belief->epoch;
     look.has_slots = belief->slots != SLOTS_EMPTY;
-    look.share =
-        look.has_slots ? (float)bitpool_members(state->slots, belief->slots) / SLOT_COUNT : 0;
     HostId primary = stage_host_of(stage, belief->primary);
     look.shard = shard_of_belief(stage, belief, host);
-    if (!look.is_primary && primary < stage->model->hosts.count) {
+    if (!look.is_primary && primary < stage->model->hosts.count)
         look.shard = stage->model->hosts.items[primary].shard;
-        if (belief->primary < state->node_stride)
-            look.epoch = state_belief(state, stage->observer, belief->primary)->epoch;
-    }
     look.says_fail = is_self && state->hosts.items[host].state == STATE_FAIL;
     if (!is_self) look.freshness = freshness_of(stage, belief);
     return look;
@@ -191,11 +183,6 @@ static HostLook look_in_belief(const Stage *stage, HostId host)
 static void find_moves(const Stage *stage, HostId host, HostLook *look)
 {
     if (stage->observer != HOST_NONE && stage->observer != host) return;
-    if (stage->many) { /* a slot is open for a moment only: the letters would flicker */
-        look->migrates = host == stage->map.seats.source && stage->many->ended == 0;
-        look->imports = host == stage->map.seats.target && stage->many->ended == 0;
-        return;
-    }
     for (uint32_t i = 0; i < stage->model->open_slots.count; i++) {
         const OpenSlotModel *entry = &stage->model->open_slots.items[i];
         look->migrates |= entry->migrating && entry->source == host;

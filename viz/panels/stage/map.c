@@ -1,4 +1,4 @@
-/* map.c -- zones, seats and the form of the stage; places for up to twelve nodes. */
+/* map.c -- the form of the stage, its room, and the zones and columns of many nodes. */
 #include "viz/panels/stage/stage.h"
 
 #include "viz/panels/pictures/pictures.h"
@@ -7,30 +7,10 @@
 #include <math.h>
 #include <string.h>
 
-#define RADIUS          40.0f
-#define RADIUS_MIN      14.0f
-#define RADIUS_LOW      30.0f /* on a low stage, to leave room for words */
-#define NEIGHBOUR_GAP   10.0f
-#define NEIGHBOUR_LOW   4.0f /* in zones on a low stage: so near each other, badges still have room */
-#define STAGE_FLAT      260.0f /* one of two stages, too low for clients */
-#define FREE_CORNER     900.0f
-#define WALL_GAP        14.0f
-#define DEGREES         0.017453293f
-#define ZONE_MARGIN     16.0f
-#define ZONE_GAP        16.0f
-#define ZONE_HEAD       172.0f
-#define ZONE_HEAD_SHORT 88.0f  /* four lines of words */
-#define ZONE_HEAD_LOW   72.0f  /* three */
-#define ZONE_HEAD_FLAT  50.0f  /* two */
-#define ZONE_HIGH       480.0f /* from here on there is room for meters in headings */
-#define ZONE_LOW        300.0f
-#define ZONE_FLAT       200.0f
-#define ZONE_FOOT       28.0f
-#define ZONE_FOOT_SHORT 10.0f
-#define ROW_SHIFT       0.5f /* of every second column, so that links pass between nodes */
-#define ROW_SHIFT_SHORT 0.35f
-#define CUT_FLASH_MS    150.0f
-#define CUT_DRIFT_MS    400.0f
+#define STAGE_FLAT     260.0f /* one of two stages, too low for clients */
+#define ELECTION_WIDTH 880.0f /* of the figure's area; its meters do not fit into less */
+#define CUT_FLASH_MS   150.0f
+#define CUT_DRIFT_MS   400.0f
 
 /* ---- zones ---- */
 
@@ -191,240 +171,10 @@ static void find_seats(StageMap *map, const Model *model)
     }
 }
 
-/* ---- the ring ---- */
-
-typedef struct RingShape {
-    float start; /* degrees of the first primary */
-    float turn;  /* from a primary to its first replica */
-    float inner_x, inner_y, outer_x, outer_y;
-} RingShape;
-
-static float angle_of(const StageMap *map, uint32_t host, const RingShape *shape)
-{
-    float angle = shape->start + 360.0f * (float)map->column[host] / (float)map->columns;
-    return map->row[host] == 0 ? angle : angle + shape->turn + 24 * (float)(map->row[host] - 1);
-}
-
-static void place_ring(const StageMap *map, const RingShape *shape, HostPlace *places)
-{
-    Point center = rect_center(map->field);
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        if (stage_is_seatless(map, i)) continue;
-        float angle = angle_of(map, i, shape);
-        bool is_inner = map->row[i] == 0;
-        float rx = is_inner ? shape->inner_x : shape->outer_x;
-        float ry = is_inner ? shape->inner_y : shape->outer_y;
-        places[i].at =
-            (Point){center.x + rx * cosf(angle * DEGREES), center.y + ry * sinf(angle * DEGREES)};
-    }
-}
-
-static float radius_max(const StageMap *map)
-{
-    return map->is_low ? RADIUS_LOW : RADIUS;
-}
-
-/* The largest body with which nobody touches a neighbour's rings. */
-static float radius_that_fits(const StageMap *map, const HostPlace *places)
-{
-    float nearest = 1e9f;
-    for (uint32_t a = 0; a < map->hosts; a++) {
-        for (uint32_t b = a + 1; b < map->hosts; b++) {
-            if (stage_is_seatless(map, a) || stage_is_seatless(map, b)) continue;
-            float dx = places[a].at.x - places[b].at.x, dy = places[a].at.y - places[b].at.y;
-            float distance = sqrtf(dx * dx + dy * dy);
-            if (distance < nearest) nearest = distance;
-        }
-    }
-    float gap = map->is_low && map->has_zones ? NEIGHBOUR_LOW : NEIGHBOUR_GAP;
-    float radius = (nearest - gap) / (2 * NODE_REACH);
-    if (radius > radius_max(map)) return radius_max(map);
-    return radius < RADIUS_MIN ? RADIUS_MIN : radius;
-}
-
-/* In a narrow band room stays beside the nodes for what waits at the wall. */
-static float radius_in_bands(const StageMap *map, const HostPlace *places)
-{
-    float radius = radius_that_fits(map, places);
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        if (stage_is_seatless(map, i)) continue;
-        Rect band = map->zones[map->zone_of[i]];
-        float left = places[i].at.x - band.x, right = rect_right(band) - places[i].at.x;
-        radius = fminf(radius, (fminf(left, right) - WALL_GAP) / NODE_REACH);
-    }
-    return fmaxf(radius, RADIUS_MIN);
-}
-
-/* How far up or down the outermost replica stands, of the ellipse's half height. */
-static float steepest(const StageMap *map, const RingShape *shape)
-{
-    float most = 0.2f;
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        if (map->row[i] == 0) continue;
-        float sine = fabsf(sinf(angle_of(map, i, shape) * DEGREES));
-        if (sine > most) most = sine;
-    }
-    return most;
-}
-
-/* Candidates for the ring's proportions; the first ones are those of view tokens §6. */
-static const float starts[] = {-90, -60, -120, -150};
-static const float turns[] = {30, 0, 15, 20, 45, 60, -30, 90};
-static const float inner_heights[] = {0.267f, 0.22f, 0.30f, 0.14f};
-static const float inner_widths[] = {0.22f, 0.27f, 0.17f, 0.32f};
-
-static RingShape ring_shape(const StageMap *map, uint32_t index)
-{
-    Rect field = map->field;
-    float reach = radius_max(map) * NODE_REACH + 2;
-    float high = field.h / 2 - reach, wide = field.w / 2 - reach - (map->is_low ? 4 : 40);
-    RingShape shape = {.start = starts[index / 128 % 4], .turn = turns[index % 8]};
-    shape.inner_y = fminf(high, inner_heights[index / 8 % 4] * field.h);
-    shape.inner_x = inner_widths[index / 32 % 4] * field.w;
-    shape.outer_x = fminf(field.w * 0.38f, wide);
-    if (map->is_low) shape.outer_x = wide;
-    shape.outer_y = fminf(field.h * 0.41f, high / steepest(map, &shape));
-    if (map->rows == 1) { /* nobody outside: the ring may be wider */
-        shape.inner_x = shape.outer_x * 0.86f;
-        shape.inner_y = high;
-    }
-    if (map->nodes == 1) shape.inner_x = shape.inner_y = 0;
-    return shape;
-}
-
-/* Six nodes stand as view tokens §6 say; for more, or on a small stage, other proportions are tried
- * and the one that leaves the most room is taken. */
-static void place_on_ring(StageMap *map, HostPlace *places)
-{
-    RingShape best = ring_shape(map, 0);
-    float best_radius = 0;
-    for (uint32_t i = 0; i < 8 * 4 * 4 * 4 && best_radius < radius_max(map); i++) {
-        RingShape shape = ring_shape(map, i);
-        place_ring(map, &shape, places);
-        float radius = radius_that_fits(map, places);
-        if (radius > best_radius) best_radius = radius, best = shape;
-    }
-    place_ring(map, &best, places);
-    map->radius = best_radius;
-}
-
-/* Where the middle of a host's island lies, seen from the centre. */
-static Point island_middle(const StageMap *map, const Model *model, const HostPlace *places,
-                           uint32_t host)
-{
-    Point center = rect_center(map->field), sum = {0, 0};
-    float count = 0;
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        if (stage_is_seatless(map, i) || island_of(model, i) != island_of(model, host)) continue;
-        sum.x += places[i].at.x - center.x;
-        sum.y += places[i].at.y - center.y;
-        count++;
-    }
-    return (Point){sum.x / count, sum.y / count};
-}
-
-/* Islands on the ring drift away from the centre, each as a whole, and stay on the stage. */
-static void drift_ring(const StageMap *map, const Model *model, HostPlace *places)
-{
-    Point shifts[RING_HOSTS_MAX];
-    if (map->drift <= 0) return;
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        shifts[i] = (Point){0, 0};
-        if (stage_is_seatless(map, i)) continue;
-        Point middle = island_middle(map, model, places, i);
-        float length = sqrtf(middle.x * middle.x + middle.y * middle.y);
-        float by = length / 4 < DRIFT_MAX * 0.7f ? length / 4 : DRIFT_MAX * 0.7f;
-        if (length < 1) length = 1;
-        shifts[i] =
-            (Point){middle.x / length * by * map->drift, middle.y / length * by * map->drift};
-    }
-    float keep = map->radius * NODE_REACH;
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        Point *at = &places[i].at;
-        float right = rect_right(map->field) - keep, bottom = rect_bottom(map->field) - keep;
-        at->x = fminf(fmaxf(at->x + shifts[i].x, map->field.x + keep), right);
-        at->y = fminf(fmaxf(at->y + shifts[i].y, map->field.y + keep), bottom);
-    }
-}
-
-/* ---- zones side by side ---- */
-
-static uint32_t zone_hosts(const StageMap *map, uint32_t zone)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < map->hosts; i++)
-        count += map->zone_of[i] == zone && !stage_is_seatless(map, i);
-    return count;
-}
-
-static uint32_t zone_columns(uint32_t hosts)
-{
-    return hosts <= 2 ? 1 : hosts <= 6 ? 2 : 3;
-}
-
-/* Bands from left to right, as wide as their nodes want; a strait opens between islands. */
-static void place_zone_bands(StageMap *map)
-{
-    float weights[ZONES_MAX], total = 0;
-    for (uint32_t i = 0; i < map->zone_count; i++) {
-        uint32_t columns = zone_columns(zone_hosts(map, i));
-        weights[i] = columns == 1 ? 1.2f : (float)columns;
-        total += weights[i];
-    }
-    float gaps = ZONE_GAP * (float)(map->zone_count - 1);
-    float room = map->field.w - gaps, x = map->field.x;
-    for (uint32_t i = 0; i < map->zone_count; i++) {
-        float width = room * weights[i] / total;
-        map->zones[i] = (Rect){x, map->field.y, width, map->field.h};
-        x += width + ZONE_GAP;
-    }
-    if (!map->zones_are_islands) return;
-    float strait = map->short_heads ? STRAIT_NARROW : STRAIT_WIDTH;
-    float apart = (strait - ZONE_GAP) / 2 * map->drift;
-    for (uint32_t i = 0; i + 1 < map->zone_count; i++) {
-        if (map->zone_island[i] == map->zone_island[i + 1]) continue;
-        map->zones[i].w -= apart;
-        map->zones[i + 1].x += apart;
-        map->zones[i + 1].w -= apart;
-    }
-}
-
-static void place_in_zone(const StageMap *map, uint32_t zone, HostPlace *places)
-{
-    Rect band = map->zones[zone];
-    uint32_t count = zone_hosts(map, zone), columns = zone_columns(count);
-    uint32_t rows = (count + columns - 1) / columns;
-    float foot = map->short_heads ? ZONE_FOOT_SHORT : ZONE_FOOT;
-    Rect area = {band.x, band.y + map->head, band.w, band.h - map->head - foot};
-    float shift = columns <= 1 ? 0 : map->short_heads ? ROW_SHIFT_SHORT : ROW_SHIFT;
-    float pitch = area.h / ((float)rows + shift);
-    uint32_t index = 0;
-    for (uint32_t i = 0; i < map->hosts; i++) {
-        if (map->zone_of[i] != zone || stage_is_seatless(map, i)) continue;
-        uint32_t column = index / rows, row = index % rows;
-        bool lower = columns > 1 && column % 2 == 0;
-        places[i].at.x = area.x + area.w * ((float)column + 0.5f) / (float)columns;
-        places[i].at.y = area.y + pitch * ((float)row + 0.5f + (lower ? shift : 0));
-        index++;
-    }
-}
-
 /* ---- all ---- */
 
-/* The less room a band has, the fewer lines its heading gets. */
-static float head_of_zones(const StageMap *map)
+static void count_hosts(StageMap *map, const Model *model)
 {
-    if (!map->short_heads) return ZONE_HEAD;
-    return map->field.h >= ZONE_LOW    ? ZONE_HEAD_SHORT
-           : map->field.h >= ZONE_FLAT ? ZONE_HEAD_LOW
-                                       : ZONE_HEAD_FLAT;
-}
-
-void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect)
-{
-    const Model *own = model;
-    if (ui->beside) model = ui->beside;
-    rect = picture_room(model, ui, rect);
     map->hosts = model->state.hosts.count;
     if (map->hosts > HOSTS_MAX) map->hosts = HOSTS_MAX;
     map->clients = 0;
@@ -432,9 +182,6 @@ void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect)
         map->hosts--;
         map->clients++;
     }
-    map->form = map->hosts <= RING_HOSTS_MAX       ? FORM_RING
-                : map->hosts <= CAPSULES_HOSTS_MAX ? FORM_CAPSULES
-                                                   : FORM_TILES;
     /* Clients have no seat among the nodes. */
     memset(map->seatless, 0, sizeof(map->seatless));
     map->nodes = map->hosts;
@@ -443,59 +190,60 @@ void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect)
         bitset_add(map->seatless, i);
         map->nodes--;
     }
+}
+
+/* Takes the title, the legend and the row of clients off the stage. A figure draws simulated
+ * clients itself. */
+static void find_field(StageMap *map, const Model *model, const UiState *ui, Rect rect)
+{
+    bool is_figure = map->form == FORM_FIGURE;
     map->programs = real_count(ui, model->state.seq);
     if (map->programs > PROGRAMS_SHOWN) map->programs = PROGRAMS_SHOWN;
-    uint32_t machines = map->clients + map->hosts - map->nodes, clients = machines + map->programs;
-    map->zone_count = 0;
-    find_zones(map, model);
-    match_islands(map, own);
-    map->drift = ui->beside ? 0 : drift_now(model, ui);
-    map->columns = map->rows = 1;
-    if (map->form != FORM_TILES) find_seats(map, model);
-    /* On a wide stage up to three shards leave the corner of the title free. */
-    bool is_free = map->form == FORM_RING && !map->has_zones && map->columns <= 3 &&
-                   map->nodes <= 9 && (rect.w >= FREE_CORNER || map->nodes == 1);
+    uint32_t machines = is_figure ? 0 : map->clients + map->hosts - map->nodes;
+    uint32_t clients = machines + map->programs;
     map->is_low = rect.h < STAGE_LOW;
-    float top = is_free || map->is_low ? 8 : TITLE_HEIGHT;
-    float foot =
-        map->form == FORM_RING && map->has_zones ? ZONE_MARGIN + LEGEND_HEIGHT - 12 : LEGEND_HEIGHT;
-    if (map->is_low) foot = 8;
     map->steps.procedure = procedure_shown(model, ui);
     map->steps.hides_clients =
-        map->steps.procedure && map->form != FORM_RING && move_form(model, ui) == MOVE_NONE;
-    if (ui->beside && rect.h < STAGE_FLAT) map->steps.hides_clients = true;
+        (map->steps.procedure && !is_figure) || (ui->beside && rect.h < STAGE_FLAT);
+    float edge = is_figure ? 0 : 8;
+    float top = map->is_low ? edge : TITLE_HEIGHT, foot = map->is_low ? edge : LEGEND_HEIGHT;
     /* Where real clients can come, or will have come, nodes need not move for the first one. */
     bool has_row = clients > 0 || ui->is_served || real_pairs(ui) > 0;
     if (has_row && !map->steps.hides_clients) foot += map->is_low ? CLIENT_ROW_LOW : CLIENT_ROW;
-    map->field = (Rect){rect.x + 24, rect.y + top, rect.w - 32, rect.h - top - foot};
-    if (map->field.w < 1) map->field.w = 1;
-    if (map->field.h < 1) map->field.h = 1;
+    map->field =
+        (Rect){rect.x + 24, rect.y + top, fmaxf(1, rect.w - 32), fmaxf(1, rect.h - top - foot)};
     float pitch = map->field.w / (float)(clients > 0 ? clients : 1);
     float widest = machines > 0 ? CLIENT_PITCH : PROGRAM_PITCH;
     map->client_pitch = fminf(widest, fmaxf(CLIENT_PITCH_LEAST, pitch));
     stage_steps_divide(map, model, ui, rect);
-    map->short_heads = map->is_low || (map->has_zones && map->field.h <= ZONE_HIGH);
-    map->head = head_of_zones(map);
-    migration_layout_divide(map, model, ui, rect);
 }
 
-void stage_map_places(StageMap *map, const Model *model, HostPlace *places)
+void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect)
 {
-    if (map->hosts == 0) return;
-    map->radius = RADIUS;
-    bool is_ring = map->form == FORM_RING && !map->has_zones;
-    if (map->form == FORM_CAPSULES) {
-        stage_place_capsules(map, places);
-    } else if (map->form == FORM_TILES) {
-        stage_place_tiles(map, places);
-    } else if (map->has_zones) {
-        place_zone_bands(map);
-        for (uint32_t i = 0; i < map->zone_count; i++) place_in_zone(map, i, places);
-        map->radius = radius_in_bands(map, places);
-    } else {
-        place_on_ring(map, places);
-    }
-    for (uint32_t i = 0; i < map->hosts; i++) places[i].radius = map->radius;
-    migration_layout_take(map, model, places);
-    if (is_ring) drift_ring(map, model, places);
+    const Model *own = model;
+    map->figure = stage_choose_figure(model, ui);
+    if (ui->beside) model = ui->beside;
+    count_hosts(map, model);
+    map->form = map->figure.is_shown               ? FORM_FIGURE
+                : map->hosts <= CAPSULES_HOSTS_MAX ? FORM_CAPSULES
+                                                   : FORM_TILES;
+    find_field(map, model, ui, picture_room(model, ui, rect));
+    map->zone_count = 0;
+    map->zones_are_islands = false;
+    if (map->figure.kind == FIGURE_ELECTION && stage_fit(map, ui).area.w < ELECTION_WIDTH)
+        map->figure.kind = FIGURE_CLUSTER;
+    if (map->form == FORM_FIGURE) return;
+    find_zones(map, model);
+    match_islands(map, own);
+    map->drift = ui->beside ? 0 : drift_now(model, ui);
+    map->columns = map->rows = 1;
+    if (map->form == FORM_CAPSULES) find_seats(map, model);
+}
+
+void stage_map_places(StageMap *map, HostPlace *places)
+{
+    if (map->form == FORM_CAPSULES) stage_place_capsules(map, places);
+    else stage_place_tiles(map, places);
+    for (uint32_t i = 0; i < map->hosts; i++)
+        places[i] = stage_round_place(places[i].at, map->radius);
 }

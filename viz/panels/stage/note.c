@@ -1,505 +1,218 @@
-/* note.c -- words beside a node: what it is doing now, where they cover nothing.
+/* note.c -- a few words beside a host of the figure, for what the figure does not draw.
  *
- * Only what is unusual is said, the most important first; a note that finds no room is left out, as
- * the Inspector says the same. */
-#include "sim/base/duration.h"
-#include "viz/panels/stage/place.h"
-#include "viz/panels/stage/speech.h"
+ * Only what is unusual is said. A note that finds no room is left out: the Inspector says the same. */
+#include "viz/panels/stage/stage.h"
 
+#include "sim/base/duration.h"
+#include "sim/trace/record.h"
+#include "viz/draw/letters.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
-#define MINOR     50 /* weight of what a low stage leaves out */
-#define MAJOR     90 /* and of what keeps its second line there */
-#define NOTES_MAX 8u
-#define HULL_GRID 20.0f
-#define EDGE      8.0f /* of a band, which words do not touch */
-
-typedef struct NoteLine {
-    TypeRole role;
-    char words[56];
-} NoteLine;
+#define LINES_MAX 3u
+#define LINE_SIZE 28u /* bytes */
+#define NOTES_MAX 24u
+#define GAP       9.0f
+#define PADDING   3.0f
+#define LAG_LEAST (20 * STREAM_PING) /* bytes; fewer may be replication pings */
+#define LAG_SPAN  ((SimSpan)500 * SIM_MS)
+#define MARKS_MAX 4000u
 
 typedef struct Note {
-    int weight; /* higher: placed first */
-    HostId host;
     uint32_t count;
-    NoteLine lines[3];
+    bool is_harm;
+    char lines[LINES_MAX][LINE_SIZE + 4];
 } Note;
 
-static void say(Note *note, TypeRole role, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-static void say(Note *note, TypeRole role, const char *format, ...)
+static void say(Note *note, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void say(Note *note, const char *format, ...)
 {
-    if (note->count == ARRAY_LENGTH(note->lines)) return;
-    NoteLine *line = &note->lines[note->count++];
+    if (note->count == LINES_MAX) return;
     va_list args;
+    char line[2 * sizeof(note->lines[0])];
     va_start(args, format);
-    vsnprintf(line->words, sizeof(line->words), format, args);
+    vsnprintf(line, sizeof(line), format, args);
     va_end(args);
-    line->role = role;
-}
-
-/* ---- what there is to say ---- */
-
-static uint32_t running_others(const Stage *stage, HostId host)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        bool is_apart =
-            stage->model->hosts.items[i].is_apart != stage->model->hosts.items[host].is_apart;
-        count += i != host && !is_apart && stage_is_running(stage, (HostId)i);
+    uint32_t size = (uint32_t)strlen(line),
+             kept = size > LINE_SIZE ? letters_whole(line, LINE_SIZE) : size;
+    for (uint32_t i = 0; i < kept; i++) { /* a key or value may hold any byte */
+        if ((unsigned char)line[i] < ' ' || line[i] == 127) line[i] = '.';
     }
-    return count;
+    snprintf(note->lines[note->count++], sizeof(note->lines[0]), "%.*s%s", (int)kept, line,
+             kept < size ? "..." : "");
 }
 
-/* "F! at all 5 others", "P? at 2 of 5 others", "nobody has noticed". */
-static void say_flags(const Stage *stage, Note *note)
-{
-    const HostModel *host = &stage->model->hosts.items[note->host];
-    uint32_t others = running_others(stage, note->host);
-    uint32_t flagged = host->failed_by > 0 ? host->failed_by : host->suspected_by;
-    const char *flag = host->failed_by > 0 ? "F!" : "P?";
-    if (!stage_is_known(stage, note->host)) say(note, TYPE_BODY, "unknown to all nodes");
-    else if (flagged == 0) say(note, TYPE_BODY, "not detected yet");
-    else if (others == 1) say(note, TYPE_BODY, "%s at the only other node", flag);
-    else if (flagged == others) say(note, TYPE_BODY, "%s at all %u others", flag, others);
-    else say(note, TYPE_BODY, "%s at %u of %u others", flag, flagged, others);
-}
+/* --- what there is to say --- */
 
-static void note_down(const Stage *stage, Note *note, const char *word)
+static void note_machine(const HostState *state, Note *note)
 {
-    const HostState *state = &stage->model->state.hosts.items[note->host];
-    char seconds[24];
-    SimTime now = stage->model->time;
-    stage_seconds(stage, now > state->since ? now - state->since : 0, seconds);
-    note->weight = 90;
-    say(note, TYPE_ANNOTATION, "%s %s s", word, seconds);
-    say_flags(stage, note);
-}
-
-static void note_dead(const Stage *stage, Note *note)
-{
-    note_down(stage, note, "down");
-    if (model_ended_badly(stage->model, note->host)) say(note, TYPE_LABEL, "exited with an error");
-}
-
-static void note_candidate(const Stage *stage, Note *note)
-{
-    const HostModel *host = &stage->model->hosts.items[note->host];
-    note->weight = 100;
-    if (stage->map.is_low) { /* there is no title that says it */
-        say(note, TYPE_ANNOTATION, "requests votes");
-        say(note, TYPE_ANNOTATION_MONO, "epoch %llu",
-            (unsigned long long)stage->model->election.epoch);
-        return;
-    }
-    say(note, TYPE_ANNOTATION, "candidate");
-    say(note, TYPE_ANNOTATION_MONO, "currentEpoch %llu",
-        (unsigned long long)stage->model->election.epoch);
-    if (host->deadline != DEADLINE_VOTES || host->deadline_at <= stage->model->time) return;
-    char seconds[24];
-    stage_seconds(stage, host->deadline_at - stage->model->time, seconds);
-    say(note, TYPE_LABEL, "times out in %s s", seconds);
-}
-
-static void note_waiting(const Stage *stage, Note *note)
-{
-    const HostModel *host = &stage->model->hosts.items[note->host];
-    const HostState *state = &stage->model->state.hosts.items[note->host];
-    char seconds[24];
-    stage_seconds(stage, host->deadline_at - stage->model->time, seconds);
-    note->weight = 95;
-    say(note, TYPE_ANNOTATION, "election in %s s", seconds);
-    say(note, TYPE_BODY, "replica rank %u", state->rank);
-}
-
-static void note_voter(const Stage *stage, Note *note)
-{
-    const HostModel *host = &stage->model->hosts.items[note->host];
-    const HostState *state = &stage->model->state.hosts.items[note->host];
-    if (!host->is_primary) {
-        HostId primary = stage_host_of(stage, state->repl_primary);
-        note->weight = 20;
-        if (primary != HOST_NONE)
-            say(note, TYPE_LABEL, "replica of %s: no vote", stage_host_name(stage, primary));
-    } else if (host->slot_count == 0) {
-        note->weight = 20;
-        say(note, TYPE_LABEL, "no slots: no vote");
-    } else if (host->voted) {
-        note->weight = 80;
-        HostId chosen = stage_host_of(stage, host->voted_for);
-        say(note, TYPE_ANNOTATION, "voted for %s", stage_host_name(stage, chosen));
-        say(note, TYPE_ANNOTATION_MONO, "lastVoteEpoch %llu",
-            (unsigned long long)state->last_vote_epoch);
-    } else {
-        note->weight = 75;
-        say(note, TYPE_ANNOTATION, "has not voted");
-        say(note, TYPE_ANNOTATION_MONO, "currentEpoch %llu",
-            (unsigned long long)state->current_epoch);
+    if (state->slow_permille != 1000 && state->slow_permille != 0)
+        say(note, "%u times slower", state->slow_permille / 1000);
+    if (state->disk_full) say(note, "disk full");
+    if (state->clock_ms != 0) {
+        uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
+        say(note, "clock %s %s", duration_text(ms * SIM_MS, DURATION_EXACT).chars,
+            state->clock_ms < 0 ? "behind" : "ahead");
     }
 }
 
-/* The slot has just become its own; the source may not have been told. */
-static bool note_new_owner(const Stage *stage, Note *note)
+/* A replica that still lacks what its primary had LAG_SPAN ago. */
+static void note_lag(const Stage *stage, HostId replica, Note *note)
 {
-    const MovingSlot *moving = &stage->moving;
-    bool is_its = stage->has_moving && moving->is_over && moving->target == note->host;
-    if (!is_its || moving->now == STEP_COUNT || stage->state->question_open) return false;
-    note->weight = 72;
-    say(note, TYPE_ANNOTATION, "target, owner");
-    say(note, TYPE_ANNOTATION_MONO, "slot %u", moving->slot);
-    return true;
-}
-
-/* "slot 324 to n7, 13 keys left", "3 slots from n1". False: it moves none. */
-static bool note_moves(const Stage *stage, Note *note, bool imports)
-{
-    uint32_t count = 0;
-    const OpenSlotModel *first = NULL;
-    if (stage->many) return false; /* it would be another one in the next frame */
-    for (uint32_t i = 0; i < stage->model->open_slots.count; i++) {
-        const OpenSlotModel *entry = &stage->model->open_slots.items[i];
-        bool is_its = imports ? entry->importing && entry->target == note->host
-                              : entry->migrating && entry->source == note->host;
-        if (is_its && count++ == 0) first = entry;
+    const HostState *hosts = stage->model->state.hosts.items;
+    const RunIndex *index = stage->state->index;
+    HostId primary = stage_host_of(stage, hosts[replica].repl_primary);
+    if (!index || !stage_is_running(stage, primary)) return;
+    uint64_t ahead = hosts[primary].repl_offset, has = hosts[replica].repl_offset, recent = 0;
+    uint32_t i = run_index_stream(index, stage->model->state.seq);
+    for (uint32_t n = 0; i-- > 0; n++) {
+        const StreamMark *mark = &index->stream.items[i];
+        if (mark->time + LAG_SPAN < stage->model->time) break;
+        if (n == MARKS_MAX) return;
+        if (mark->host == primary) recent += mark->grown;
     }
-    if (count == 0) return imports && note_new_owner(stage, note);
-    const char *other = stage_host_name(stage, imports ? first->source : first->target);
-    uint32_t keys = imports ? first->target_keys : first->source_keys;
-    note->weight = 72;
-    bool owns = stage->model->holder_host[first->slot] == note->host;
-    say(note, TYPE_ANNOTATION, "%s%s", imports ? "target" : "source",
-        owns && count == 1 && !stage->state->question_open ? ", owner" : "");
-    if (count > 1)
-        say(note, TYPE_ANNOTATION_MONO, "%u slots %s others", count, imports ? "from" : "to");
-    else
-        say(note, TYPE_ANNOTATION_MONO, "slot %u %s %s", first->slot, imports ? "from" : "to",
-            other);
-    if (count == 1 && !stage->state->question_open) /* a class may be asked for it */
-        say(note, TYPE_LABEL, "%u key%s %s", keys, keys == 1 ? "" : "s", imports ? "here" : "left");
-    return true;
+    if (ahead > has + recent + LAG_LEAST)
+        say(note, "%s bytes behind", count_text(ahead - has).chars);
 }
 
-/* Before there are slots: who has heard of how many. */
-static void note_stranger(const Stage *stage, Note *note)
+/* Before there are slots: how many nodes it knows. */
+static void note_acquaintances(const Stage *stage, HostId host, Note *note)
 {
     const TraceState *state = &stage->model->state;
     uint32_t known = 0;
-    if (note->host >= state->host_stride) return;
+    if (host >= state->host_stride || !state_in_cluster(&state->hosts.items[host])) return;
     for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
-        const Belief *belief = state_belief(state, note->host, (NodeId)i);
+        const Belief *belief = state_belief(state, host, (NodeId)i);
         known += belief->known && !(belief->flags & FLAG_HANDSHAKE);
     }
-    uint32_t shaking = state->hosts.items[note->host].handshakes.count;
-    if (known >= stage->map.hosts) return;
-    note->weight = 30;
-    if (shaking > 0) say(note, TYPE_LABEL, "knows %u, handshake with %u", known, shaking);
-    else if (!state_in_cluster(&state->hosts.items[note->host]))
-        say(note, TYPE_LABEL, "not in a cluster");
-    else if (known <= 1) say(note, TYPE_LABEL, "knows only itself");
-    else say(note, TYPE_LABEL, "knows %u of %u", known, stage->map.hosts);
+    if (known < stage->map.nodes) say(note, "knows %u of %u", known, stage->map.nodes);
 }
 
-static bool took_over(const Stage *stage, HostId host)
+/* A real client's single request, as from redis-cli, and the reply. */
+static void note_real_request(const Stage *stage, HostId host, Note *note)
 {
-    const HostModel *model = &stage->model->hosts.items[host];
-    if (!model->is_primary || model->slot_count == 0) return false;
-    if (model->shard == SHARD_NONE || model->shard >= stage->model->shards.count) return false;
-    HostId founder = stage_host_of(stage, stage->model->shards.items[model->shard].founder);
-    if (founder == host || founder >= stage->model->hosts.count) return false;
-    const HostModel *before = &stage->model->hosts.items[founder];
-    bool settled =
-        stage_is_running(stage, founder) && !before->is_primary && stage->model->opinions <= 1;
-    return !settled;
+    TraceRecord record;
+    Text reply = {0};
+    uint64_t seq = real_last_request(stage->model, stage->state, host);
+    if (seq == 0) return;
+    trace_get(stage->model->trace, seq, &record);
+    const TraceREAL_CLIENTS *told = &record.u.REAL_CLIENTS;
+    talk_reply(stage->model, told->reply, &reply);
+    say(note, "%.*s%s%.*s", (int)told->from.size, told->from.chars, told->from.size > 0 ? ": " : "",
+        (int)told->question.size, told->question.chars);
+    say(note, "%s", text_chars(&reply));
+    text_deinit(&reply);
 }
 
-/* What is wrong with its machine, though its process runs. */
-static bool note_machine(const HostState *state, Note *note)
+/* Only the migration figure draws open slots. */
+static void note_open_slots(const Stage *stage, HostId host, Note *note)
 {
-    if (state->slow_permille != 1000 && state->slow_permille != 0)
-        say(note, TYPE_LABEL, "%u times slower", state->slow_permille / 1000);
-    if (state->disk_full) say(note, TYPE_LABEL, "disk full");
-    if (state->clock_ms != 0) {
-        uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
-
-        say(note, TYPE_LABEL, "clock %s %s", duration_text(ms * SIM_MS, DURATION_EXACT).chars,
-            state->clock_ms < 0 ? "behind" : "ahead");
-    }
-    if (note->count > 0) note->weight = 50;
-    return note->count > 0;
+    FigureKind kind = stage->map.figure.kind;
+    const OpenSlotStates *open = &stage->model->state.hosts.items[host].open_slots;
+    if (open->count == 0 || kind == FIGURE_MIGRATION || kind == FIGURE_SLOTS) return;
+    if (open->count > 1) say(note, "%u open slots", open->count);
+    else
+        say(note, "%s %u", open->items[0].importing ? "importing" : "migrating",
+            open->items[0].slot);
 }
 
-static void note_in_truth(const Stage *stage, Note *note)
+static void note_node(const Stage *stage, HostId host, Note *note)
 {
     const Model *model = stage->model;
-    const HostModel *host = &model->hosts.items[note->host];
-    const HostState *state = &model->state.hosts.items[note->host];
-    if (state->status == PROCESS_DEAD) note_dead(stage, note);
-    else if (state->status == PROCESS_IS_FROZEN) note_down(stage, note, "frozen");
-    else if (state->status != PROCESS_RUNNING) return;
-    else if (model->election.active && model->election.candidate == note->host)
-        note_candidate(stage, note);
-    else if (host->deadline == DEADLINE_ELECTION && host->deadline_at > model->time)
-        note_waiting(stage, note);
-    else if (model->election.active) note_voter(stage, note);
-    else if (note_moves(stage, note, false) || note_moves(stage, note, true)) return;
-    else if (model_refuses_copy(model, note->host)) {
-        note->weight = 85;
-        say(note, TYPE_ANNOTATION, "cannot load the RDB");
-        say(note, TYPE_BODY, "its primary is too new");
-    } else if (took_over(stage, note->host)) {
-        note->weight = 70;
-        say(note, TYPE_ANNOTATION, "promoted");
-        say(note, TYPE_ANNOTATION_MONO, "configEpoch %llu", (unsigned long long)host->epoch);
-    } else if (host->worst_flag != 0 && model->islands.count <= 1) {
-        note->weight = 60;
-        say(note, TYPE_ANNOTATION, "alive");
-        say_flags(stage, note);
-    } else if (!note_machine(state, note) && model->shards.count == 0) {
-        note_stranger(stage, note);
+    if (model_ended_badly(model, host)) say(note, "exited with an error");
+    if (!stage_is_running(stage, host)) return;
+    if (model_refuses_copy(model, host)) say(note, "cannot load the RDB");
+    note_machine(&model->state.hosts.items[host], note);
+    note->is_harm = note->count > 0;
+    note_real_request(stage, host, note);
+    note_open_slots(stage, host, note);
+    if (model_is_mixed(model))
+        say(note, "%s", model->versions.items[model->hosts.items[host].version].name.chars);
+    if (model->shards.count == 0) note_acquaintances(stage, host, note);
+    else note_lag(stage, host, note);
+}
+
+static void note_client(const Stage *stage, HostId client, Note *note)
+{
+    char pace[32];
+    note->is_harm = stage_client_pace(stage, client, pace);
+    if (pace[0] != '\0') say(note, "%s", pace);
+}
+
+/* The observer's own open slots; where a client's slot map is out of date. */
+static void note_in_lens(const Stage *stage, HostId host, Note *note)
+{
+    uint32_t stale = stage->in_map[host].old;
+    note->is_harm = stale > 0;
+    if (host == stage->observer) note_open_slots(stage, host, note);
+    if (stale > 0) say(note, "%u stale slot%s", stale, stale == 1 ? "" : "s");
+}
+
+/* --- placing --- */
+
+typedef struct Placed {
+    uint32_t count;
+    Rect rects[NOTES_MAX];
+} Placed;
+
+static bool is_free(const Stage *stage, const Placed *placed, Rect rect)
+{
+    Rect field = stage->map.field;
+    if (rect.x < stage->rect.x || rect_right(rect) > rect_right(stage->rect)) return false;
+    if (rect.y < fmaxf(field.y - GAP, stage->rect.y) || rect_bottom(rect) > rect_bottom(field))
+        return false;
+    for (uint32_t i = 0; i < placed->count; i++) {
+        if (rect_meets(placed->rects[i], rect)) return false;
     }
+    return !stage_covers_figure(stage, rect);
 }
 
-/* By the slot map of a client. */
-static void note_in_map(const Stage *stage, Note *note)
+static bool find_room(const Stage *stage, const Placed *placed, Rect body, Rect *rect)
 {
-    const InMap *in_map = &stage->in_map[note->host];
-    const HostModel *host = &stage->model->hosts.items[note->host];
-    const char *client = stage_host_name(stage, stage->observer);
-    note->weight = 50;
-    if (in_map->slots == 0 && host->is_primary && host->slot_count > 0)
-        say(note, TYPE_LABEL, "missing from %s's map", client);
-    else if (in_map->old == 1) say(note, TYPE_LABEL, "1 slot has moved away");
-    else if (in_map->old > 0) say(note, TYPE_LABEL, "%u slots have moved away", in_map->old);
-}
-
-static void note_in_belief(const Stage *stage, Note *note)
-{
-    HostLook look = stage_look(stage, note->host);
-    const char *name = stage_host_name(stage, stage->observer);
-    if (!stage_is_believer(stage)) return;
-    /* no node hears of a client machine */
-    if (stage->model->state.hosts.items[note->host].status == PROCESS_NEVER) return;
-    note->weight = 50;
-    bool is_self = note->host == stage->observer;
-    if (is_self && (note_moves(stage, note, false) || note_moves(stage, note, true))) return;
-    bool is_alone = !state_in_cluster(&stage->model->state.hosts.items[note->host]);
-    if (is_alone) say(note, TYPE_LABEL, "not in a cluster");
-    else if (look.is_unknown) say(note, TYPE_LABEL, "unknown to %s", name);
-    else if (look.flag == FLAG_FAIL) say(note, TYPE_LABEL, "marked FAIL by %s", name);
-    else if (look.flag == FLAG_PFAIL) say(note, TYPE_LABEL, "suspected by %s", name);
-}
-
-/* A low stage has room for the news only. */
-static void shorten(Note *note)
-{
-    if (note->weight < MINOR) note->count = 0;
-    if (note->count > 1 && note->weight < MAJOR) note->count = 1;
-}
-
-/* ---- placing ---- */
-
-static Rect bounds_of(const Stage *stage)
-{
-    return (Rect){stage->rect.x + 24, stage->rect.y + 8, stage->rect.w - 32,
-                  stage->rect.h - (stage->map.is_low ? 4 : LEGEND_HEIGHT) - 8};
-}
-
-static void add_obstacles(const Stage *stage, Placer *placer)
-{
-    Rect title = stage->title;
-    placer_add_rect(placer, (Rect){title.x, title.y, title.w + 8, title.h + 10});
-    placer_add_nodes(placer, stage);
-    Rect trays[2];
-    bool has_trays = stage_tray_rects(stage, trays);
-    for (uint32_t i = 0; has_trays && i < 2; i++) placer_add_rect(placer, trays[i]);
-    Rect fields[STAGE_FIELDS_MAX];
-    uint32_t count = stage_field_rects(stage, fields);
-    for (uint32_t i = 0; i < count; i++) placer_add_rect(placer, fields[i]);
-    uint32_t cards = stage_client_cards(stage, trays);
-    for (uint32_t i = 0; i < cards; i++) placer_add_rect(placer, trays[i]);
-    if (stage->has_moving || (stage->many && stage->many->atomic.is_there))
-        placer_add_rect(placer, stage->map.seats.rail);
-    if (stage->map.steps.procedure) {
-        placer_add_rect(placer, stage->map.steps.rail);
-        placer_add_rect(placer, stage->map.steps.boxes);
+    Point middle = {rect_center(body).x - rect->w / 2, rect_center(body).y - rect->h / 2};
+    const Point places[] = {{rect_right(body) + GAP, middle.y},
+                            {middle.x, rect_bottom(body) + GAP / 2},
+                            {body.x - GAP - rect->w, middle.y},
+                            {rect_right(body) + GAP, rect_bottom(body) - rect->h / 2},
+                            {rect_right(body), body.y - rect->h / 2},
+                            {middle.x, body.y - GAP / 2 - rect->h}};
+    for (size_t i = 0; i < ARRAY_LENGTH(places); i++) {
+        *rect = (Rect){places[i].x, places[i].y, rect->w, rect->h};
+        if (is_free(stage, placed, *rect)) return true;
     }
-    placer_add_legs(placer, stage);
-    placer_add_beside(placer, stage);
-    for (uint32_t i = 0; i < stage->client_words.count; i++)
-        placer_add_rect(placer, stage->client_words.rects[i]);
-    for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
-         i = stage_next_client(stage, i + 1u))
-        placer_add_rect(placer, stage_client_box(stage, i));
-    placer_add_clients(placer, stage);
-    placer_add_programs(placer, stage);
-    for (uint32_t a = 0; a < stage->map.hosts; a++) {
-        for (uint32_t b = a + 1; b < stage->map.hosts; b++) {
-            LinkKind kind = stage_link_kind(stage, (HostId)a, (HostId)b);
-            if (kind == LINK_ABSENT) continue;
-            StagePath path = stage_path(stage, (HostId)a, (HostId)b, kind >= LINK_COPY);
-            placer_add_path(placer, &path);
-        }
-    }
-    stage_keep_ways(stage, placer);
+    return false;
 }
 
-/* Headings would rather stand outside the islands than over them. */
-static void add_hulls(const Stage *stage, Placer *placer)
+static void draw_note(const Stage *stage, Placed *placed, Rect body, const Note *note)
 {
-    Rect rect = placer->bounds;
-    for (uint32_t i = 0; i < stage->model->islands.count; i++) {
-        for (float y = rect.y; y < rect_bottom(rect); y += HULL_GRID) {
-            for (float x = rect.x; x < rect_right(rect); x += HULL_GRID) {
-                Point at = {x, y};
-                if (stage_is_in_hull(stage, (uint16_t)i, at)) placer_add_point(placer, at);
-            }
-        }
-    }
-}
-
-typedef struct Heading {
-    const Stage *stage;
-    uint16_t island;
-} Heading;
-
-static bool is_beside_own(const void *context, Rect rect)
-{
-    const Heading *heading = context;
-    HostId host = place_nearest_host(heading->stage, rect);
-    return host != HOST_NONE && heading->stage->model->hosts.items[host].island == heading->island;
-}
-
-/* In one line, or in two; beside another island only if there is no room elsewhere. */
-static Placed find_heading(const Stage *stage, const Placer *placer, uint16_t island, Point middle)
-{
-    static const float widths[] = {250, 190};
-    Heading heading = {stage, island};
-    Placed place = {0};
-    for (uint32_t turn = 0; turn < 2 && !place.found; turn++) {
-        for (uint32_t k = 0; k < ARRAY_LENGTH(widths); k++) {
-            Rect size = stage_island_heading(stage, island, (Point){0, 0}, widths[k], true);
-            Placed found = placer_near_if(placer, middle, size.w, size.h + 6,
-                                          turn == 0 ? is_beside_own : NULL, &heading);
-            if (found.found && (!place.found || found.cost < place.cost)) place = found;
-        }
-    }
-    return place;
-}
-
-/* Words over bands are at fixed places; those of soft hulls look for room. */
-static void place_headings(const Stage *stage, Placer *placer)
-{
-    const StageMap *map = &stage->map;
-    bool is_cut = stage_is_cut(stage);
-    if (map->has_zones) {
-        for (uint32_t i = 0; i < map->zone_count; i++) {
-            Rect band = map->zones[i];
-            float height = is_cut ? map->head : 44;
-            placer_add_rect(placer, (Rect){band.x, band.y, band.w, height});
-            if (i + 1 < map->zone_count)
-                placer_add_rect(placer,
-                                (Rect){rect_right(band) - EDGE, band.y,
-                                       map->zones[i + 1].x - rect_right(band) + 2 * EDGE, band.h});
-        }
-        return;
-    }
-    if (!is_cut) return;
-    uint32_t lines = placer->point_count;
-    add_hulls(stage, placer);
-    for (uint32_t i = 0; i < stage->model->islands.count; i++) {
-        Point sum = {0, 0};
-        float count = 0;
-        for (uint32_t j = 0; j < map->hosts; j++) {
-            if (stage->model->hosts.items[j].island != i) continue;
-            sum.x += stage->plan->places.items[j].at.x;
-            sum.y += stage->plan->places.items[j].at.y;
-            count++;
-        }
-        if (count == 0 || stage->model->islands.items[i].hosts == 0) continue;
-        Point middle = {sum.x / count, sum.y / count};
-        Placed place = find_heading(stage, placer, (uint16_t)i, middle);
-        if (!place.found) continue;
-        Rect plate = {place.rect.x - 10, place.rect.y - 4, place.rect.w + 20, place.rect.h + 8};
-        if (place.crosses)
-            draw_rect(stage->list, plate, 10, color_alpha(stage->theme->stage, 0.88f), STROKE_NONE);
-        stage_island_heading(stage, (uint16_t)i, (Point){place.rect.x, place.rect.y}, place.rect.w,
-                             false);
-        placer_add_rect(placer, plate);
-    }
-    placer->point_count = lines; /* notes beside nodes may stand on the hull */
-}
-
-static Color line_color(const Theme *theme, TypeRole role)
-{
-    if (role == TYPE_ANNOTATION) return theme->text;
-    return role == TYPE_LABEL ? theme->text3 : theme->text2;
-}
-
-static void draw_note(const Stage *stage, Placer *placer, const Note *note)
-{
-    const HostPlace *node = &stage->plan->places.items[note->host];
-    float width = 0, height = 0;
-    for (uint32_t i = 0; i < note->count; i++) {
-        float line = label_width(&stage->ui, note->lines[i].role, note->lines[i].words);
-        if (line > width) width = line;
-        height += type_style(note->lines[i].role, stage->ui.projector).line;
-    }
-    float hull = stage_is_cut(stage) && !stage->map.has_zones ? 8 : 0;
-    Placed place = placer_beside(placer, node->at, node->radius * NODE_REACH + hull, width, height,
-                                 rect_center(stage->map.field), place_is_of_owner,
-                                 &(PlaceOwner){stage, note->host});
-    bool is_minor = stage->map.is_low && note->weight < MAJOR;
-    if (!place.found || (is_minor && place.crosses)) return;
-    placer_add_rect(placer, place.rect);
-    if (place.crosses) {
-        draw_rect(stage->list, rect_inset(place.rect, -4, 0), 4,
-                  color_alpha(stage_ground(stage, note->host), 0.82f), STROKE_NONE);
-    }
-    float x = place.rect.x;
-    if (place.align == ALIGN_RIGHT) x = rect_right(place.rect);
-    if (place.align == ALIGN_CENTER) x = place.rect.x + place.rect.w / 2;
-    Rect rest = place.rect;
-    for (uint32_t i = 0; i < note->count; i++) {
-        TypeRole role = note->lines[i].role;
-        Rect line = rect_take_top(&rest, type_style(role, stage->ui.projector).line);
-        label_draw(&stage->ui, (Point){x, label_middle(&stage->ui, line, role)}, place.align, role,
-                   line_color(stage->theme, role), note->lines[i].words);
-    }
+    float line = type_style(TYPE_BODY, stage->ui.projector).size + 2 * PADDING;
+    Rect rect = {0, 0, 0, line * (float)note->count};
+    for (uint32_t i = 0; i < note->count; i++)
+        rect.w =
+            fmaxf(rect.w, label_width(&stage->ui, TYPE_BODY, note->lines[i]) + 2 * PADDING + 1);
+    if (placed->count == NOTES_MAX || !find_room(stage, placed, body, &rect)) return;
+    placed->rects[placed->count++] = rect;
+    draw_rect(stage->list, rect, 4, color_alpha(stage->theme->stage, 0.8f), STROKE_NONE);
+    for (uint32_t i = 0; i < note->count; i++)
+        label_in(&stage->ui, rect_take_top(&rect, line), ALIGN_LEFT, PADDING, TYPE_BODY,
+                 note->is_harm ? stage->theme->danger_text : stage->theme->text2, note->lines[i]);
 }
 
 void stage_notes(const Stage *stage)
 {
-    if (stage->map.form != FORM_RING || stage->model->hosts.count < stage->map.hosts) return;
-    Placer placer;
-    placer_init(&placer, bounds_of(stage));
-    add_obstacles(stage, &placer);
-    stage_link_words(stage, &placer);
-    place_headings(stage, &placer);
-    stage_offsets(stage, &placer);
-    Note notes[RING_HOSTS_MAX];
-    for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        notes[i] = (Note){.host = (HostId)i};
-        if (stage->observer == HOST_NONE) note_in_truth(stage, &notes[i]);
-        else if (stage_is_by_client(stage)) note_in_map(stage, &notes[i]);
-        else note_in_belief(stage, &notes[i]);
-        if (stage->map.is_low) shorten(&notes[i]);
+    Placed placed = {0};
+    if (stage->plan->is_changing) return;
+    for (uint32_t host = 0; host < stage->model->hosts.count; host++) {
+        Note note = {0};
+        if (!stage_has_place(stage, host)) continue;
+        if (stage->observer != HOST_NONE) note_in_lens(stage, (HostId)host, &note);
+        else if (!stage_is_in_row(&stage->map, host)) note_node(stage, (HostId)host, &note);
+        else if (stage->map.figure.kind == FIGURE_CLUSTER) note_client(stage, (HostId)host, &note);
+        if (note.count > 0) draw_note(stage, &placed, stage->plan->places.items[host].body, &note);
     }
-    for (uint32_t n = 0; n < NOTES_MAX; n++) {
-        Note *next = NULL;
-        for (uint32_t i = 0; i < stage->map.hosts; i++) {
-            bool better = notes[i].count > 0 && (next == NULL || notes[i].weight > next->weight);
-            if (better) next = &notes[i];
-        }
-        if (next == NULL) break;
-        draw_note(stage, &placer, next);
-        next->count = 0;
-    }
-    /* An operation asks every node again and again: that is no talk to follow. */
-    if (!stage->map.steps.procedure) stage_speeches(stage, &placer);
 }

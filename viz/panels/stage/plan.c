@@ -1,17 +1,24 @@
 /* plan.c -- where every host stands, for drawing and for the mouse. */
 #include "viz/panels/stage/stage.h"
 
+#include "viz/ui/rect.h"
+
 #define REACH 4.0f /* px round a node that still belong to it */
 
-void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage)
+void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage,
+                const TextMetrics *metrics)
 {
     StageMap map;
     stage_map(&map, model, ui, stage);
-    array_reserve(NULL, &plan->places, map.hosts + map.clients);
-    plan->places.count = map.hosts + map.clients;
-    if (map.hosts > 0) stage_map_places(&map, model, plan->places.items);
-    if (map.clients > 0 || map.nodes < map.hosts)
+    array_clear(&plan->places);
+    for (uint32_t i = 0; i < map.hosts + map.clients; i++)
+        array_push(NULL, &plan->places, (HostPlace){0});
+    if (map.form == FORM_FIGURE) {
+        stage_plan_figure(plan, &map, model, ui, metrics);
+    } else {
+        stage_map_places(&map, plan->places.items);
         stage_place_clients(&map, model, ui, plan->places.items);
+    }
     stage_place_programs(&map, model, ui, plan);
     plan->form = (int)map.form;
 }
@@ -19,6 +26,8 @@ void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect sta
 void stage_plan_deinit(StagePlan *plan)
 {
     array_deinit(NULL, &plan->places);
+    diagram_deinit(&plan->still);
+    diagram_deinit(&plan->before);
 }
 
 HostId stage_host_at(const StagePlan *plan, Point at)
@@ -30,9 +39,9 @@ HostId stage_host_at(const StagePlan *plan, Point at)
     for (uint32_t i = 0; i < plan->places.count; i++) {
         const HostPlace *place = &plan->places.items[i];
         float dx = at.x - place->at.x, dy = at.y - place->at.y;
-        float reach = place->radius + REACH;
         float square = dx * dx + dy * dy;
-        if (square > reach * reach) continue;
+        if (place->radius <= 0 || !rect_contains(rect_inset(place->body, -REACH, -REACH), at))
+            continue;
         if (nearest != HOST_NONE && square >= nearest_square) continue;
         nearest = (HostId)i;
         nearest_square = square;

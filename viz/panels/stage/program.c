@@ -1,14 +1,13 @@
 /* program.c -- real clients (viz/scene/real.h): a box for each program, behind those of the machines of the run.
  *
- * Among few nodes a line leads to each node where it has a connection: thin while it asks nothing. Among
- * many only trouble has a line, and what belongs to the selected node or program. */
+ * A line leads to a node only where there is trouble, or if the node or the program is selected. */
 #include "sim/trace/record.h"
 #include "viz/panels/stage/client.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define LINES_MAX 24u /* of a selected program among many nodes */
+#define LINES_MAX 24u /* of a selected program */
 
 /* Its box has found a place in the row. */
 static bool is_there(const Stage *stage, HostId program)
@@ -41,8 +40,8 @@ static bool find_line(const Stage *stage, uint32_t i, RealNow *now)
     if (stage->observer != HOST_NONE || stage->map.steps.hides_clients) return false;
     if (!real_now(stage->model, stage->state, i, now)) return false;
     if (now->to >= stage->map.hosts || !is_there(stage, now->program)) return false;
-    return client_has_lines(stage, now->to) || trouble_of(now) != TROUBLE_NONE ||
-           now->to == chosen || now->program == chosen;
+    if (!stage_has_place(stage, now->to)) return false;
+    return trouble_of(now) != TROUBLE_NONE || now->to == chosen || now->program == chosen;
 }
 
 /* Calls for each line, up to a number that can be told apart. */
@@ -51,17 +50,6 @@ static uint32_t next_line(const Stage *stage, uint32_t i, uint32_t *drawn, RealN
     uint32_t count = real_pairs(stage->state);
     while (i < count && !find_line(stage, i, now)) i++;
     return i < count && (*drawn)++ < LINES_MAX ? i : count;
-}
-
-void placer_add_programs(Placer *placer, const Stage *stage)
-{
-    RealNow now;
-    uint32_t drawn = 0, count = real_pairs(stage->state);
-    for (uint32_t i = next_line(stage, 0, &drawn, &now); i < count;
-         i = next_line(stage, i + 1, &drawn, &now)) {
-        StagePath line = stage_client_path(stage, now.program, now.to);
-        placer_add_path(placer, &line);
-    }
 }
 
 static Stroke stroke_of(const Theme *theme, const RealNow *now)
@@ -79,7 +67,7 @@ void stage_program_lines(const Stage *stage)
     for (uint32_t i = next_line(stage, 0, &drawn, &now); i < count;
          i = next_line(stage, i + 1, &drawn, &now)) {
         StagePath line = stage_client_path(stage, now.program, now.to);
-        client_draw_line(stage, &line, now.to, stroke_of(stage->theme, &now));
+        path_draw(stage, &line, line.from, line.to, stroke_of(stage->theme, &now));
     }
 }
 
@@ -122,13 +110,12 @@ static void draw_words(const Stage *stage, const RealNow *now, Trouble trouble, 
     client_draw_trouble(stage, &line, trouble == TROUBLE_SENT_ON, words, covered);
 }
 
-/* Among many nodes the same words would stand at each of them: a program has them once, with the sum. False:
+/* The same words would stand at every node: a program has them once, with the sum. False:
  * they stand already. */
 static bool sum_up(const Stage *stage, Trouble trouble, uint8_t told[PROGRAMS_SHOWN], RealNow *now)
 {
     uint8_t bit = (uint8_t)(1u << trouble);
     uint32_t i = (uint32_t)now->program - REAL_FIRST;
-    if (stage->map.form == FORM_RING) return true;
     if (told[i] & bit) return false;
     told[i] |= bit;
     RealNow sum = real_sum(stage->model, stage->state, now->program);

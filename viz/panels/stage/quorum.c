@@ -1,5 +1,4 @@
-/* quorum.c -- who can still decide: the words over islands and bands, their voters, and how
- * long a minority goes on accepting writes. */
+/* quorum.c -- who can still decide: the voters of an island, and the words over the bands of zones. */
 #include "viz/panels/stage/stage.h"
 
 #include "viz/scene/panel.h"
@@ -10,20 +9,12 @@
 #include <math.h>
 #include <stdio.h>
 
-#define HEADING_LINE  25.0f
-#define METER_TOP     12.0f
-#define METER_HEIGHT  22.0f
-#define COUNTDOWN_TOP 16.0f
-#define COUNTDOWN     40.0f
-#define OPINION_GAP   4.0f
-#define BESIDE_GAP    8.0f
-#define SHORT_TOP     8.0f
-#define NARROW_SIDE   0.12f /* of a narrow band, beside its name */
-#define TWO_LINES     46.0f /* a lower band of capsules has its name alone */
-#define TILE_SIDE     14.0f
-#define TILE_NAME     28.0f /* base line of a zone's name above its tiles */
-#define TILE_FIRST    16.0f /* the same, and that of the second line, where there are two */
-#define TILE_SECOND   33.0f
+#define BESIDE_GAP  8.0f
+#define TWO_LINES   46.0f /* a lower band of capsules has its name alone */
+#define TILE_SIDE   14.0f
+#define TILE_NAME   28.0f /* base line of a zone's name above its tiles */
+#define TILE_FIRST  16.0f /* the same, and that of the second line, where there are two */
+#define TILE_SECOND 33.0f
 
 static uint16_t island_of(const Stage *stage, HostId host)
 {
@@ -95,158 +86,6 @@ uint32_t stage_sort_voters(Voter *voters, uint32_t count)
     }
     for (uint32_t i = 0; i < count; i++) voters[i] = sorted[i];
     return reached;
-}
-
-/* ---- countdown ---- */
-
-typedef struct WriteStop {     /* of the primaries on an island */
-    bool has_primary, accepts; /* somebody there still takes writes */
-    SimTime at, from;          /* at: when the last one will have noticed; 0 not known */
-} WriteStop;
-
-static WriteStop write_stop(const Stage *stage, uint16_t island)
-{
-    WriteStop stop = {0};
-    for (uint32_t i = 0; i < stage->model->hosts.count; i++) {
-        const HostModel *host = &stage->model->hosts.items[i];
-        if (host->island != island || !stage_is_running(stage, (HostId)i)) continue;
-        if (!host->is_primary || host->slot_count == 0) continue;
-        stop.has_primary = true;
-        if (stage->model->state.hosts.items[i].state != STATE_OK) continue;
-        stop.accepts = true;
-        if (host->deadline != DEADLINE_WRITE_STOP || host->deadline_at <= stop.at) continue;
-        stop.at = host->deadline_at;
-        stop.from = host->deadline_from;
-    }
-    return stop;
-}
-
-static void draw_countdown(const Stage *stage, Rect rect, const WriteStop *stop)
-{
-    SimTime now = stage->model->time;
-    static const char *const ways[] = {"still accepting writes", "accepts writes", "writes"};
-    uint32_t way = 0;
-    if (!stop->accepts) {
-        meter_countdown(&stage->ui, rect, 0,
-                        rect.w < 240 ? "rejects writes" : "no longer accepts writes", "");
-        return;
-    }
-    char seconds[24], words[32] = "";
-    float left = 1;
-    if (stop->at > now) {
-        stage_seconds(stage, stop->at - now, seconds);
-        snprintf(words, sizeof(words), "%s s", seconds);
-        if (stop->at > stop->from) left = (float)(stop->at - now) / (float)(stop->at - stop->from);
-    }
-    float room = meter_countdown_room(&stage->ui, rect, words);
-    while (way < 2 && label_width(&stage->ui, TYPE_BODY_STRONG, ways[way]) > room) way++;
-    meter_countdown(&stage->ui, rect, left, ways[way], words);
-}
-
-/* ---- headings ---- */
-
-static float draw_voters(const Stage *stage, uint16_t island, Point at, bool measure)
-{
-    Voter voters[VOTERS_MAX];
-    uint32_t count = stage_voters(stage, stage->model->islands.items[island].observer, voters);
-    if (count == 0) return 0;
-    stage_sort_voters(voters, count);
-    if (!measure) meter_quorum(&stage->ui, at, voters, count, 0);
-    return count <= 8 ? (float)count * 52 : (float)count * 16;
-}
-
-/* What the island believes of the others, below all that is said already. */
-static void add_opinion(const Stage *stage, uint16_t island, float width, bool measure, Rect *used)
-{
-    float high = type_style(TYPE_BODY, stage->ui.projector).line + OPINION_GAP;
-    Rect line = {used->x, rect_bottom(*used) + OPINION_GAP, width, high - OPINION_GAP};
-    Point at = {line.x, label_middle(&stage->ui, line, TYPE_BODY)};
-    float wide = stage_island_opinion(stage, island, at, width, measure);
-    if (wide == 0) return;
-    used->h += high;
-    if (wide > used->w) used->w = wide;
-}
-
-/* Up to four short lines, where there is no room for meters. */
-static Rect short_heading(const Stage *stage, uint16_t island, Point at, float width, bool measure)
-{
-    const Island *row = &stage->model->islands.items[island];
-    WriteStop stop = write_stop(stage, island);
-    char lines[3][ISLAND_NAME_SIZE] = {"", "", ""};
-    model_island_name(stage->model, island, lines[0]);
-    snprintf(lines[1], sizeof(lines[1]), "%s", row->has_majority ? "majority" : "no majority");
-    bool tells = !row->has_majority && stop.has_primary;
-    if (tells && !stop.accepts) snprintf(lines[2], sizeof(lines[2]), "rejects writes");
-    if (tells && stop.accepts && stop.at > stage->model->time) {
-        char seconds[24];
-        stage_seconds(stage, stop.at - stage->model->time, seconds);
-        snprintf(lines[2], sizeof(lines[2]), "stops in %s s", seconds);
-    }
-    Rect used = {at.x, at.y, 0, 0}, line = {at.x, at.y, 0, 0};
-    float room = stage->map.has_zones ? stage->map.head - SHORT_TOP : 200; /* above the nodes */
-    for (uint32_t i = 0; i < 3 && lines[i][0] != '\0'; i++) {
-        static const TypeRole roles[] = {TYPE_ANNOTATION, TYPE_BODY_STRONG, TYPE_LABEL};
-        TypeRole role = i == 0 ? label_role_for(&stage->ui, roles, 3, width, lines[0]) : TYPE_LABEL;
-        Color color = i == 0 ? stage->theme->text : stage->theme->text2;
-        if (i == 2 && stop.accepts) color = stage->theme->danger_text;
-        float wide = fminf(label_width(&stage->ui, role, lines[i]), width);
-        bool is_beside = i == 1 && line.w + BESIDE_GAP + wide <= width;
-        if (is_beside) {
-            line.x += line.w + BESIDE_GAP;
-        } else {
-            line = (Rect){at.x, at.y + used.h, 0, type_style(role, stage->ui.projector).line};
-            if (used.h + line.h > room) break;
-            used.h += line.h;
-        }
-        line.w = wide;
-        if (!measure)
-            label_cut(&stage->ui, (Point){line.x, label_middle(&stage->ui, line, role)},
-                      wide + 0.5f, role, color, lines[i]);
-        used.w = fmaxf(used.w, rect_right(line) - at.x);
-    }
-    if (used.h + line.h + 2 * OPINION_GAP < room) {
-        add_opinion(stage, island, width, measure, &used);
-    } else { /* beside the last line */
-        Point rest = {rect_right(line) + 2 * BESIDE_GAP, label_middle(&stage->ui, line, TYPE_BODY)};
-        stage_island_opinion(stage, island, rest, at.x + width - rest.x, measure);
-    }
-    return used;
-}
-
-Rect stage_island_heading(const Stage *stage, uint16_t island, Point at, float width, bool measure)
-{
-    if (stage->map.short_heads) return short_heading(stage, island, at, width, measure);
-    const Theme *theme = stage->theme;
-    const Island *row = &stage->model->islands.items[island];
-    WriteStop stop = write_stop(stage, island);
-    char title[ISLAND_NAME_SIZE], words[64];
-    model_island_name(stage->model, island, title);
-    snprintf(words, sizeof(words), "%s: %u of %u voters",
-             row->has_majority ? "majority" : "no majority", row->voters, row->size);
-    float y = at.y + 18;
-    float name = label_width(&stage->ui, TYPE_STAGE_TITLE, title) + 12;
-    bool in_one_line = name + label_width(&stage->ui, TYPE_BODY, words) <= width;
-    if (!measure)
-        label_draw(&stage->ui, (Point){at.x, y}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text, title);
-    if (!in_one_line) y += 20;
-    Point beside = {at.x + (in_one_line ? name : 0), y};
-    Color color = row->has_majority || row->voters == 0 ? theme->text2 : theme->text;
-    if (!measure) label_draw(&stage->ui, beside, ALIGN_LEFT, TYPE_BODY, color, words);
-    float bottom = y + METER_TOP;
-    float meter = draw_voters(stage, island, (Point){at.x, bottom}, true);
-    if (meter > 0 && meter <= width) {
-        draw_voters(stage, island, (Point){at.x, bottom}, measure);
-        bottom += METER_HEIGHT;
-    }
-    if (!row->has_majority && stop.has_primary) {
-        bottom += COUNTDOWN_TOP;
-        Rect bar = {at.x, bottom, fminf(width, 300), COUNTDOWN};
-        if (!measure) draw_countdown(stage, bar, &stop);
-        bottom += COUNTDOWN;
-    }
-    Rect used = {at.x, at.y, width, bottom - at.y};
-    add_opinion(stage, island, width, measure, &used);
-    return used;
 }
 
 /* ---- words of bands ---- */
@@ -374,39 +213,12 @@ static void tile_words(const Stage *stage, uint32_t zone)
                stage->theme->text3, words);
 }
 
-/* A zone of the small form, or the first zone of an island: its heading at the top left. */
-static void zone_words(const Stage *stage, uint32_t zone)
-{
-    const StageMap *map = &stage->map;
-    Rect band = map->zones[zone];
-    bool is_cut = stage_is_cut(stage);
-    if (is_cut && map->zones_are_islands) {
-        if (zone > 0 && map->zone_island[zone - 1] == map->zone_island[zone]) return;
-        float right = band.x + band.w;
-        for (uint32_t i = zone + 1; i < map->zone_count; i++) {
-            if (map->zone_island[i] == map->zone_island[zone]) right = rect_right(map->zones[i]);
-        }
-        float left = map->short_heads ? 14 : 24, top = map->short_heads ? SHORT_TOP : 14;
-        stage_island_heading(stage, map->zone_island[zone], (Point){band.x + left, band.y + top},
-                             right - band.x - 2 * left, false);
-        return;
-    }
-    char name[ZONE_NAME_SIZE];
-    zone_name(stage, zone, name);
-    static const TypeRole roles[] = {TYPE_STAGE_TITLE, TYPE_TITLE, TYPE_BODY_STRONG};
-    float left = fminf(24, band.w * NARROW_SIDE), room = band.w - 2 * left;
-    TypeRole role = label_role_for(&stage->ui, roles, ARRAY_LENGTH(roles), room, name);
-    label_cut(&stage->ui, (Point){band.x + left, band.y + 32}, room, role, stage->theme->text,
-              name);
-}
-
 void stage_bands_words(const Stage *stage)
 {
     const StageMap *map = &stage->map;
     stage_strait_words(stage);
     for (uint32_t i = 0; i < map->zone_count; i++) {
         if (map->form == FORM_TILES) tile_words(stage, i);
-        else if (map->form == FORM_CAPSULES && map->has_zones) capsule_words(stage, i);
-        else if (map->form == FORM_RING && map->has_zones) zone_words(stage, i);
+        else if (map->has_zones) capsule_words(stage, i);
     }
 }

@@ -6,10 +6,8 @@
 
 #include <math.h>
 
-#define SAMPLES      24u
-#define WIDE_COLUMNS 12u
-#define WIDE_ROWS    6u
-#define CLEAR        4.0f /* px between a line and the rings of a node that it passes */
+#define SAMPLES 24u
+#define CLEAR   4.0f /* px between a line and a node that it passes */
 
 static bool is_near(Point a, Point b, float distance)
 {
@@ -19,10 +17,7 @@ static bool is_near(Point a, Point b, float distance)
 
 static float reach_of(const Stage *stage, HostId host)
 {
-    bool is_large =
-        stage->map.form == FORM_RING || migration_layout_is_lifted(&stage->map.seats, host);
-    float factor = is_large ? NODE_REACH : 1.2f;
-    return stage->plan->places.items[host].radius * factor;
+    return stage->plan->places.items[host].radius * 1.2f;
 }
 
 static bool touches(const StagePath *path, Point node, float reach)
@@ -49,19 +44,14 @@ static bool passes_boxes(const Stage *stage, const StagePath *path, HostId clien
     return false;
 }
 
-/* How near a line comes to nodes that it passes. */
-typedef enum Passing { PASS_RINGS, PASS_BODIES } Passing;
-
 static uint32_t count_in_the_way(const Stage *stage, const StagePath *path, HostId client,
-                                 HostId to, Passing passing)
+                                 HostId to)
 {
     uint32_t count = passes_boxes(stage, path, client) ? stage->map.hosts : 0;
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         if (i == to || stage->model->state.hosts.items[i].status == PROCESS_NEVER) continue;
         Point node = stage->plan->places.items[i].at;
-        float body = stage->plan->places.items[i].radius + 1;
-        count +=
-            touches(path, node, passing == PASS_RINGS ? reach_of(stage, (HostId)i) + CLEAR : body);
+        count += touches(path, node, reach_of(stage, (HostId)i) + CLEAR);
     }
     return count;
 }
@@ -76,24 +66,6 @@ static StagePath bent(const Stage *stage, Point a, Point b, float by)
     return (StagePath){.a = a, .control = control, .b = b};
 }
 
-/* The shortest of some wide curves that passes everything; `best` stays when there is none. */
-static bool go_far_round(const Stage *stage, HostId client, HostId to, Passing passing,
-                         StagePath *best)
-{
-    float shortest = 1e9f;
-    for (uint32_t i = 0; i < WIDE_COLUMNS * WIDE_ROWS; i++) {
-        StagePath path = *best;
-        path.control.x = stage->rect.x + stage->rect.w * (float)(i % WIDE_COLUMNS) / WIDE_COLUMNS;
-        path.control.y = stage->rect.y + stage->rect.h * (float)(i / WIDE_COLUMNS) / WIDE_ROWS;
-        float length = hypotf(path.control.x - path.a.x, path.control.y - path.a.y) +
-                       hypotf(path.control.x - path.b.x, path.control.y - path.b.y);
-        if (length >= shortest || count_in_the_way(stage, &path, client, to, passing) > 0) continue;
-        shortest = length;
-        *best = path;
-    }
-    return shortest < 1e9f;
-}
-
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to)
 {
     static const float bends[] = {0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280};
@@ -104,13 +76,10 @@ StagePath stage_client_path(const Stage *stage, HostId client, HostId to)
     bool can_pass = stage->map.form != FORM_TILES; /* among tiles there is no way round */
     for (uint32_t i = 0; i < ARRAY_LENGTH(bends) && can_pass && least > 0; i++) {
         StagePath path = bent(stage, a, b, bends[i]);
-        uint32_t count = count_in_the_way(stage, &path, client, to, PASS_RINGS);
+        uint32_t count = count_in_the_way(stage, &path, client, to);
         if (count < least) best = path;
         if (count < least) least = count;
     }
-    if (stage->map.form == FORM_RING && least > 0 &&
-        !go_far_round(stage, client, to, PASS_RINGS, &best))
-        go_far_round(stage, client, to, PASS_BODIES, &best);
     best.to = 1;
     while (best.to > 0.5f && is_near(path_at(&best, best.to), b, reach_of(stage, to)))
         best.to -= 0.5f / SAMPLES;

@@ -9,9 +9,9 @@
 #include <stdio.h>
 
 #define CAPSULE_WIDTH 38.0f
-#define FLAG_HEIGHT   16.0f
+#define BADGE_HEIGHT  16.0f
 #define PALE          0.40f
-#define PILL_HEIGHT   20.0f
+#define NAME_HEIGHT   20.0f
 #define PILLS_MAX     6u /* names shown beside tiles */
 
 /* ---- capsule outlines ---- */
@@ -66,8 +66,7 @@ static void draw_capsule(const Stage *stage, uint32_t column)
         }
         for (uint32_t i = 0; i < map->hosts; i++) {
             if (map->column[i] != column || map->zone_of[i] != zone) continue;
-            if (migration_layout_is_lifted(&map->seats, (HostId)i) || stage_is_seatless(map, i))
-                continue;
+            if (stage_is_seatless(map, i)) continue;
             Point at = stage->plan->places.items[i].at;
             if (!run.any || at.y < run.top) run.top = at.y;
             if (!run.any || at.y > run.bottom) run.bottom = at.y;
@@ -86,8 +85,7 @@ void stage_capsules(const Stage *stage)
         float x = 0;
         bool any = false;
         for (uint32_t i = 0; i < stage->map.hosts && !any; i++) {
-            any = stage->map.column[i] == column && !stage_is_seatless(&stage->map, i) &&
-                  !migration_layout_is_lifted(&stage->map.seats, (HostId)i);
+            any = stage->map.column[i] == column && !stage_is_seatless(&stage->map, i);
             if (any) x = stage->plan->places.items[i].at.x;
         }
         if (!any) continue;
@@ -180,10 +178,10 @@ static void draw_flag(const Stage *stage, const HostPlace *place, const HostLook
     bool failed = look->flag == FLAG_FAIL;
     BadgeKind kind = failed ? BADGE_FAIL : look->flag ? BADGE_SUSPECT : BADGE_MOVING;
     const char *letters = failed ? "F!" : look->flag ? "P?" : moves;
-    bool has_room = stage->map.row_pitch >= 2 * place->radius + 0.75f * FLAG_HEIGHT;
+    bool has_room = stage->map.row_pitch >= 2 * place->radius + 0.75f * BADGE_HEIGHT;
     if (stage->map.form == FORM_CAPSULES && has_room) {
-        Point at = {place->at.x, place->at.y + place->radius + FLAG_HEIGHT / 2 - 2};
-        control_badge(&stage->ui, at, FLAG_HEIGHT, kind, letters, stage->theme->panel);
+        Point at = {place->at.x, place->at.y + place->radius + BADGE_HEIGHT / 2 - 2};
+        control_badge(&stage->ui, at, BADGE_HEIGHT, kind, letters, stage->theme->panel);
         return;
     }
     if (place->radius >= 10 && stage->map.pitch >= 20) {
@@ -237,14 +235,14 @@ static bool covers_other(const Pills *pills, Rect rect)
 static void draw_pill(const Stage *stage, HostId host, const HostPlace *place, Pills *pills)
 {
     const char *name = stage_host_name(stage, host);
-    float width = control_pill_width(&stage->ui, PILL_HEIGHT, TYPE_BODY_STRONG, name);
+    float width = control_pill_width(&stage->ui, NAME_HEIGHT, TYPE_BODY_STRONG, name);
     float away = place->radius + 13, y = place->at.y + away;
     if (y + 10 > stage->rect.y + stage->rect.h - LEGEND_HEIGHT / 2) y = place->at.y - away;
-    Rect rect = {place->at.x - width / 2, y - PILL_HEIGHT / 2, width, PILL_HEIGHT};
-    float further = y > place->at.y ? PILL_HEIGHT + 2 : -PILL_HEIGHT - 2;
+    Rect rect = {place->at.x - width / 2, y - NAME_HEIGHT / 2, width, NAME_HEIGHT};
+    float further = y > place->at.y ? NAME_HEIGHT + 2 : -NAME_HEIGHT - 2;
     while (covers_other(pills, rect)) rect.y += further;
     pills->rects[pills->count++] = rect;
-    control_pill_at(&stage->ui, (Point){place->at.x, rect.y + PILL_HEIGHT / 2}, PILL_HEIGHT, false,
+    control_pill_at(&stage->ui, (Point){place->at.x, rect.y + NAME_HEIGHT / 2}, NAME_HEIGHT, false,
                     name);
 }
 
@@ -261,13 +259,12 @@ void stage_small_nodes(const Stage *stage)
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         const HostPlace *place = &stage->plan->places.items[i];
         if (stage->model->state.hosts.items[i].status == PROCESS_NEVER) continue;
-        if (migration_layout_is_lifted(&stage->map.seats, (HostId)i)) continue;
         HostLook look = stage_look(stage, (HostId)i);
         draw_shape(stage, place, &look);
         draw_number(stage, (HostId)i, place, &look);
         draw_small_rings(stage, (HostId)i, place, &look);
         draw_flag(stage, place, &look);
-        stage_step_mark(stage, (HostId)i, place, false);
+        stage_step_mark(stage, (HostId)i, place);
     }
 }
 

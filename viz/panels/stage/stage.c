@@ -2,18 +2,14 @@
 #include "viz/panels/stage/stage.h"
 
 #include "viz/panels/pictures/pictures.h"
-#include "viz/panels/slots/panel.h"
-#include "viz/scene/film.h"
 #include "viz/scene/panel.h"
 
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"
 
-#define FLIES_MS_MAX 1000.0f /* no slot needs longer from the map to a node */
-#define POINTED_MAX  5000u   /* messages under way; among more nobody can point at one */
+#define POINTED_MAX 5000u /* messages under way; among more nobody can point at one */
 
-/* The node whose beliefs are shown: the selected one, when the lens is on it; or the client whose map. */
-static HostId observer_of(const Model *model, const UiState *ui)
+HostId stage_observer(const Model *model, const UiState *ui)
 {
     return panel_is_belief(model, ui) ? ui->selected : panel_client(model, ui);
 }
@@ -49,8 +45,7 @@ static Stage stage_of(DrawList *list, const Model *model, const UiState *ui, con
                    .metrics = metrics,
                    .rect = picture_room(model, ui, rect),
                    .palette = shard_palette(model, ui),
-                   .observer = observer_of(model, ui),
-                   .many = many_slots(model, ui)};
+                   .observer = stage_observer(model, ui)};
     stage.ui = panel_ui(list, ui, metrics);
     stage.ui.mouse = ui->mouse;
     stage_map(&stage.map, model, ui, rect);
@@ -60,8 +55,16 @@ static Stage stage_of(DrawList *list, const Model *model, const UiState *ui, con
         stage.map.clients = plan->places.count - stage.map.hosts;
     stage_read_client_map(&stage);
     HostPlace places[HOSTS_MAX];
-    stage_map_places(&stage.map, model, places); /* for the bands; nodes stand as planned */
+    if (stage.map.form != FORM_FIGURE)
+        stage_map_places(&stage.map, places); /* for the bands; nodes stand as planned */
     return stage;
+}
+
+/* The figures of moving slots draw only what concerns those. */
+static bool shows_messages(const Stage *stage)
+{
+    FigureKind kind = stage->map.figure.kind;
+    return stage->map.form != FORM_FIGURE || (kind != FIGURE_MIGRATION && kind != FIGURE_SLOTS);
 }
 
 uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan *plan, Rect rect,
@@ -73,10 +76,8 @@ uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan
     if (count == 0 || count > POINTED_MAX) return 0;
     Stage stage = stage_of(&list, model, ui, plan, rect, metrics);
     stage.ui.hits = &hits;
-    stage.has_moving = moving_slot_find(model, ui, &stage.moving); /* its trays hide some */
-    stage_islands(&stage); /* messages wait at their shores */
     stage_count_rare(&stage);
-    stage_tokens(&stage);
+    if (shows_messages(&stage)) stage_tokens(&stage);
     const Hit *hit = hit_at(&hits, at);
     uint64_t seq = hit && hit->action == ACTION_MESSAGE ? (uint64_t)hit->argument : 0;
     draw_deinit(&list);
@@ -84,16 +85,31 @@ uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan
     return seq;
 }
 
-void scene_flying_slot(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
-                       const Layout *layout, const TextMetrics *metrics)
+static void draw_figure(Stage *stage)
 {
-    SimTime migrated = model->migration.migrated;
-    if (migrated == SIM_TIME_NEVER || move_form(model, ui) != MOVE_ONE_SLOT) return;
-    if (film_ms(ui, migrated, model->time) > FLIES_MS_MAX) return;
-    Stage stage = stage_of(list, model, ui, plan, layout->stage, metrics);
-    stage.has_moving = moving_slot_find(model, ui, &stage.moving);
-    if (stage.has_moving && stage.moving.migrating)
-        stage_flying_slot(&stage, scene_slot_rect(layout, ui, model, stage.moving.slot));
+    stage_figure(stage);
+    stage_notes(stage);
+    stage_program_lines(stage);
+    if (!shows_messages(stage)) return;
+    stage_trails(stage);
+    stage_tokens(stage);
+}
+
+static void draw_many_nodes(Stage *stage)
+{
+    stage_flags_inside(stage);
+    stage_islands(stage);
+    stage_capsules(stage);
+    stage_tints(stage);
+    stage_client_lines(stage);
+    stage_program_lines(stage);
+    if (stage->map.form == FORM_TILES) stage_small_nodes(stage);
+    stage_trails(stage);
+    if (stage->map.form == FORM_CAPSULES) stage_small_nodes(stage);
+    stage_tokens(stage);
+    stage_clients(stage);
+    stage_pills(stage);
+    stage_bands_words(stage);
 }
 
 void scene_stage(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
@@ -103,37 +119,11 @@ void scene_stage(DrawList *list, const Model *model, const UiState *ui, const St
     draw_rect(list, rect, 0, stage.theme->stage, STROKE_NONE);
     draw_clip(list, rect);
     stage.has_moving = moving_slot_find(model, ui, &stage.moving);
-    stage.has_sent_on = stage.has_moving && sent_on_find(model, ui, &stage.moving, &stage.sent_on);
-    if (stage.has_sent_on) stage.sent_on.first = film_even(ui, stage.sent_on.first, model->time);
-    stage_flags_inside(&stage);
-    stage_islands(&stage);
-    stage_capsules(&stage);
-    stage_tints(&stage);
-    stage_links(&stage);
-    stage_client_lines(&stage);
-    stage_program_lines(&stage);
-    stage_trays(&stage);
-    stage_fields(&stage);
-    if (stage.map.form == FORM_TILES) {
-        stage_small_nodes(&stage);
-        stage_trails(&stage);
-    } else {
-        stage_trails(&stage);
-        if (stage.map.form != FORM_RING) stage_small_nodes(&stage);
-    }
-    stage_nodes(&stage);
-    stage_tokens(&stage);
-    stage_clients(&stage);
+    if (stage.map.form == FORM_FIGURE) draw_figure(&stage);
+    else draw_many_nodes(&stage);
     stage_programs(&stage);
-    stage_draw_client_cards(&stage);
-    stage_beside_clients(&stage);
-    stage_legs(&stage);
-    stage_pills(&stage);
-    stage_bands_words(&stage);
     stage_title(&stage);
-    stage_rail(&stage);
     stage_steps(&stage);
-    stage_notes(&stage);
     stage_legend(&stage);
     draw_drag(&stage);
     draw_unclip(list);

@@ -31,7 +31,6 @@
 #define BOXES_FROM  640.0f /* height of a stage that has room for them */
 #define FLAT_FROM   470.0f
 #define TICK_PART   0.5f /* of a node's radius */
-#define TICK_NAME   7.5f /* of a name in the middle of a node, above it */
 #define TICK_MOST   9.0f
 #define TICK_LEAST  3.5f /* of a tile: a dot */
 #define TICK_SMALL  6.5f /* of a capsule's node */
@@ -44,12 +43,7 @@ void stage_steps_divide(StageMap *map, const Model *model, const UiState *ui, Re
     if (!steps->procedure) return;
     float high = map->is_low ? RAIL_LOW : RAIL_HEIGHT;
     steps->rail = (Rect){rect.x + 24, rect.y + (map->is_low ? 6 : RAIL_TOP), rect.w - 32, high};
-    /* Slots that move have a picture of their own, which needs the room and tells the same. */
-    bool is_free = move_form(model, ui) == MOVE_NONE;
-    float boxes = !is_free               ? 0
-                  : rect.h >= BOXES_FROM ? BOXES
-                  : rect.h >= FLAT_FROM  ? BOXES_FLAT
-                                         : 0;
+    float boxes = rect.h >= BOXES_FROM ? BOXES : rect.h >= FLAT_FROM ? BOXES_FLAT : 0;
     float bottom = rect_bottom(rect) - (map->is_low ? 8 : LEGEND_HEIGHT + 4);
     steps->boxes = (Rect){rect.x + 24, bottom - boxes, rect.w - 32, boxes};
     steps->taken = fminf(1, film_ms(ui, steps->procedure->begun, model->time) / GLIDE_MS);
@@ -309,23 +303,19 @@ void stage_tick(const Stage *stage, Point at, float radius)
     icon_draw(stage->list, ICON_CHECK, at, radius * 1.3f, stage->theme->ink);
 }
 
-void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place, bool has_badge)
+void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place)
 {
     const ProcedureModel *procedure = stage->map.steps.procedure;
     if (!procedure || host >= HOSTS_MAX) return;
-    bool is_large =
-        stage->map.form == FORM_RING || migration_layout_is_lifted(&stage->map.seats, host);
-    float part = is_large ? 0.7f : 0.9f;
     if (stage_look(stage, host).restarts) {
-        float reach = is_large ? place->radius * 1.2f : place->radius + 5;
-        draw_disc(stage->list, place->at, reach, COLOR_NONE, stroke_solid(stage->theme->text, 2));
-    } else if (bitset_has(procedure->restarted, host) && !has_badge) {
+        draw_rect(stage->list, rect_inset(place->body, -5, -5), place->radius + 5, COLOR_NONE,
+                  stroke_solid(stage->theme->text, 2));
+    } else if (bitset_has(procedure->restarted, host)) {
         float least = stage->map.form == FORM_TILES ? TICK_LEAST : TICK_SMALL;
         float radius = fminf(TICK_MOST, fmaxf(least, TICK_PART * place->radius));
-        float away = part * place->radius; /* above the name, however small the node is */
-        if (is_large) away = fmaxf(away, radius + TICK_NAME);
-        Point at = {place->at.x + away, place->at.y - away};
-        draw_disc(stage->list, at, radius + 1.5f, stage_ground(stage, host), STROKE_NONE);
+        Point at = {rect_right(place->body) - 0.1f * place->radius,
+                    place->body.y + 0.1f * place->radius};
+        draw_disc(stage->list, at, radius + 1.5f, stage->theme->stage, STROKE_NONE);
         if (radius >= 6) stage_tick(stage, at, radius);
         else draw_disc(stage->list, at, radius, stage->theme->invert, STROKE_NONE);
     }

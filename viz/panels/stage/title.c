@@ -20,7 +20,6 @@
 #define LINE          22.0f
 #define METER_GAP     14.0f
 #define BANNER_HEIGHT 48.0f
-#define NODE_GAP      14.0f
 
 /* "Six", at the beginning of a sentence. */
 static void append_count(Text *text, uint32_t count)
@@ -49,6 +48,7 @@ static void title_election(const Stage *stage, Title *title)
     } else {
         text_append(&title->under, "%s requests votes", name);
     }
+    if (stage->map.form == FORM_FIGURE && stage->map.figure.kind == FIGURE_ELECTION) return;
     title->count = stage_votes(stage, title->voters);
     stage_sort_voters(title->voters, title->count);
     if (title->count > 0) title->meter = "Votes";
@@ -102,7 +102,7 @@ static void title_cut(const Stage *stage, Title *title)
         text_append(&title->under, "for %s s; ", seconds);
     }
     tell_majority(stage, title);
-    if (stage->map.form == FORM_RING) return;
+    if (stage->map.form == FORM_FIGURE) return;
     /* Bands have no room for a meter: that of the island with most voters stands here. */
     const Island *best = &stage->model->islands.items[best_island(stage->model)];
     title->count = stage_voters(stage, best->observer, title->voters);
@@ -429,23 +429,8 @@ static void title_belief(const Stage *stage, Title *title)
 
 /* ---- drawing ---- */
 
-/* How wide the lines may be before they touch a node below `bottom`. */
-static float room_for_title(const Stage *stage, float bottom)
-{
-    float right = stage->rect.x + stage->rect.w - 16;
-    if (stage->map.form != FORM_RING || stage->map.has_zones) return right - stage->rect.x - LEFT;
-    for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        const HostPlace *place = &stage->plan->places.items[i];
-        float reach = place->radius * NODE_REACH + NODE_GAP;
-        /* Below the lines it may come nearer: cut words cost more than a gap. */
-        float top = place->at.y - place->radius * NODE_REACH;
-        if (top < bottom && place->at.x - reach < right) right = place->at.x - reach;
-    }
-    return fmaxf(120, right - stage->rect.x - LEFT);
-}
-
-/* The meter with its label and words; in the second line of a wide title, under it otherwise. */
-static float draw_meter(const Stage *stage, const Title *title, Point at, float room)
+/* The meter with its label and words, as far as there is room beside the title. */
+static void draw_meter(const Stage *stage, const Title *title, Point at, float room)
 {
     const Theme *theme = stage->theme;
     bool has_names = title->count <= 8;
@@ -453,43 +438,25 @@ static float draw_meter(const Stage *stage, const Title *title, Point at, float 
     Rect line = {at.x, at.y, room, height};
     float x = at.x + label_width(&stage->ui, TYPE_BODY, title->meter) + METER_GAP;
     float width = (float)title->count * (has_names ? 52 : 16);
-    if (x + width > at.x + room) return 0; /* the words under the title must do */
+    if (x + width > at.x + room) return; /* the words under the title must do */
     label_draw(&stage->ui, (Point){at.x, label_middle(&stage->ui, line, TYPE_BODY)}, ALIGN_LEFT,
                TYPE_BODY, theme->text2, title->meter);
     Rect used =
         meter_quorum(&stage->ui, (Point){x, at.y}, title->voters, title->count, title->needed);
     x += used.w + METER_GAP + 2;
     float words = label_width(&stage->ui, TYPE_BODY_STRONG, title->words);
-    if (x + words <= at.x + room) {
+    if (x + words <= at.x + room)
         label_draw(&stage->ui, (Point){x, label_middle(&stage->ui, line, TYPE_BODY_STRONG)},
                    ALIGN_LEFT, TYPE_BODY_STRONG, theme->text, title->words);
-        return x + words - at.x;
-    }
-    return x - at.x;
 }
 
-/* Lines over a hull need ground under them. */
-static void draw_ground(const Stage *stage, const Title *title, float x, float y)
-{
-    bool has_hulls = stage->map.form == FORM_RING && !stage->map.has_zones && stage_is_cut(stage);
-    if (!has_hulls) return;
-    float head = label_width(&stage->ui, TYPE_STAGE_TITLE, text_chars(&title->head));
-    float under = label_width(&stage->ui, TYPE_BODY, text_chars(&title->under));
-    Rect plate = {x - 8, y - 24, fmaxf(head, under) + 20, 24 + LINE + 12};
-    draw_rect(stage->list, plate, 8, color_alpha(stage->theme->stage, 0.9f), STROKE_NONE);
-}
-
-static void draw_title(Stage *stage, const Title *title)
+static void draw_title(const Stage *stage, const Title *title)
 {
     const Theme *theme = stage->theme;
     bool has_field = title->meter != NULL && title->count > 60;
     bool has_meter = title->meter != NULL && !has_field;
     Point at = {stage->rect.x + LEFT, stage->rect.y + TITLE_BASE};
-    bool beside = has_meter && (stage->map.form != FORM_RING || stage->map.has_zones);
-    float words_bottom = at.y + LINE + 8, bottom = words_bottom + (has_meter && !beside ? 36 : 0);
-    float room = room_for_title(stage, words_bottom);
-    float x = at.x, wide = 0;
-    draw_ground(stage, title, at.x, at.y);
+    float room = stage->rect.w - 16 - LEFT, x = at.x, wide = 0;
     if (title->has_eye) {
         icon_draw(stage->list, ICON_EYE, (Point){x + 10, at.y - 5}, 20, theme->text);
         x += 30;
@@ -505,20 +472,10 @@ static void draw_title(Stage *stage, const Title *title)
     float under = label_facts(&stage->ui, (Point){at.x, at.y + LINE}, ALIGN_LEFT, left, TYPE_BODY,
                               theme->text3, text_chars(&title->under));
     if (under > wide) wide = under;
-    if (beside) {
-        float start = fmaxf(wide + 40, 0);
-        draw_meter(stage, title, (Point){at.x + start, at.y - 8}, room - start);
-        wide = room;
-    } else if (has_meter) {
-        float meter = draw_meter(stage, title, (Point){at.x, at.y + LINE + 18},
-                                 room_for_title(stage, bottom));
-        if (meter > wide) wide = meter;
-    } else if (has_field) {
+    if (has_meter) draw_meter(stage, title, (Point){at.x + wide + 40, at.y - 8}, room - wide - 40);
+    if (has_field)
         label_draw(&stage->ui, (Point){at.x + room, at.y}, ALIGN_RIGHT, TYPE_BODY_STRONG,
                    theme->text, title->words);
-        wide = room;
-    }
-    stage->title = (Rect){at.x, stage->rect.y + 8, wide, bottom - stage->rect.y - 8};
 }
 
 /* The longest way to say it that has room. */
@@ -541,7 +498,7 @@ static void banner_words(const Stage *stage, float room, char *words, size_t siz
     }
 }
 
-static void draw_banner(Stage *stage)
+static void draw_banner(const Stage *stage)
 {
     const Theme *theme = stage->theme;
     const Contest *contest = &stage->model->contest;
@@ -565,10 +522,9 @@ static void draw_banner(Stage *stage)
     label_cut(&stage->ui, (Point){x, y}, room, TYPE_NARRATION, theme->danger_ink, words);
     label_draw(&stage->ui, (Point){right, label_middle(&stage->ui, banner, TYPE_CLOCK)},
                ALIGN_RIGHT, TYPE_CLOCK, theme->danger_ink, age);
-    stage->title = banner;
 }
 
-void stage_title(Stage *stage)
+void stage_title(const Stage *stage)
 {
     if (stage->map.is_low) return;
     if (stage->model->contest.count > 0 && stage->observer == HOST_NONE) {

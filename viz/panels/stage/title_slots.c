@@ -3,7 +3,6 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/duration.h"
-#include "viz/panels/stage/atomic.h"
 #include "viz/scene/many.h"
 
 /* One slot, and somebody goes on with it: a mark that is missing will come, or is no longer needed. */
@@ -27,8 +26,7 @@ static void title_one_move(const Stage *stage, Title *title)
         text_append(&title->under, "%u key%s left at %s", moving->source_keys,
                     moving->source_keys == 1 ? "" : "s", source);
         /* Who owns it may be what a class is asked. */
-        if (!stage->state->question_open)
-            text_append(&title->under, ", which owns the slot until step 4");
+        if (!stage->state->question_open) text_append(&title->under, ", which still owns the slot");
     }
 }
 
@@ -67,13 +65,14 @@ static void title_atomic(const Stage *stage, Title *title, const AtomicModel *at
     const char *target = stage_host_name(stage, atomic->target);
     bool is_taken = atomic->taken != SIM_TIME_NEVER,
          has_failed = atomic->takes == ATOMIC_FAILED || atomic->gives == ATOMIC_FAILED;
+    bool is_paused = atomic->gives == ATOMIC_PAUSES || atomic->gives == ATOMIC_GRANTS;
     text_append(&title->head, " atomically");
-    if (is_taken && atomic_waits(atomic))
+    if (is_taken && is_paused)
         text_append(&title->under, "%s has not been notified: its writes are still paused", source);
     else if (is_taken) text_append(&title->under, "%u keys migrated", atomic->came);
     else if (has_failed)
         text_append(&title->under, "the migration failed: %s keeps the slots", source);
-    else if (atomic_waits(atomic))
+    else if (is_paused)
         text_append(&title->under, "%s pauses all writes until %s owns the slots", source, target);
     else text_append(&title->under, "%s copies the keys and still serves them", source);
 }

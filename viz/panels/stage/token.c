@@ -163,7 +163,6 @@ void stage_legend(const Stage *stage)
         x += legend_message(stage, x, y, (MsgKind)kind);
         any = true;
     }
-    if (!any && (stage->map.form != FORM_RING || stage->map.steps.procedure))
-        x = legend_shapes(stage, x, y);
+    if (!any && stage->map.form != FORM_FIGURE) x = legend_shapes(stage, x, y);
     legend_counts(stage, x, stage->rect.x + stage->rect.w - 8, y);
 }

@@ -11,6 +11,7 @@
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -196,7 +197,8 @@ static void draw_head(const BranchScreen *futures, const Ui *ui, const BranchScr
     draw_number(
         ui, (Rect){panel.x + margin, panel.y + margin - (layout->is_full ? 0 : 2), size, size}, i);
     float x = panel.x + margin + size + 12;
-    float right = layout->is_full ? draw_votes(ui, &side->model, head) : rect_right(panel) - margin;
+    bool has_votes = layout->is_full && layout->bars[i].h > 0; /* else a figure shows them */
+    float right = has_votes ? draw_votes(ui, &side->model, head) : rect_right(panel) - margin;
     label_cut(ui, (Point){x, panel.y + (layout->is_full ? 32 : 20)}, right - x - 8, TYPE_TITLE,
               ui->theme->text, side->title);
     label_cut(ui, (Point){x, panel.y + (layout->is_full ? 51 : 36)}, right - x - 8, TYPE_BODY,
@@ -237,7 +239,6 @@ static void part_words(const Model *model, uint16_t shard, const Part *part, cha
     if (part->host != HOST_NONE)
         snprintf(out, size, part->served < part->slots ? "%s, partly" : "%s",
                  panel_host(model, part->host));
-    else if (part->slots == 0) snprintf(out, size, "no slots");
     else if (refuses) snprintf(out, size, "%s rejects", panel_host(model, owner));
     else snprintf(out, size, "no owner");
 }
@@ -294,8 +295,11 @@ static void draw_bar(const BranchScreen *futures, const Ui *ui, Rect rect, const
     read_parts(model, parts, count);
     bool has_letters = rect.w / (float)count > label_width(ui, TYPE_BODY_STRONG, "99") + 22;
     float gap = rect.w / (float)count > 16 ? 3 : rect.w / (float)count > 4 ? 1 : 0;
+    Rect rest = rect;
     for (uint32_t i = 0; i < count; i++) {
-        Rect part = rect_column(rect, i, count, gap);
+        Rect part = rect_take_left(&rest, rect.w * (float)parts[i].slots / SLOT_COUNT);
+        if (parts[i].slots == 0) continue;
+        part.w = fmaxf(part.w - gap, 1);
         char letter[SHARD_NAME_SIZE], words[48];
         Color fill, ink;
         bool is_bad = is_unserved(&parts[i]);
@@ -325,9 +329,11 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchS
         if (state.selected >= side->model.state.hosts.count) state.selected = HOST_NONE;
         model_look_at(&side->model, state.selected);
         state.paused = false; /* tenths of a second are enough */
+        if (!state.beside)
+            stage_plan(&side->plan, &side->model, &state, layout->stages[i], ui->metrics);
         scene_stage(ui->list, &side->model, &state, &side->plan, layout->stages[i], ui->metrics);
         draw_head(futures, ui, layout, i);
-        draw_bar(futures, ui, layout->bars[i], &side->model);
+        if (layout->bars[i].h > 0) draw_bar(futures, ui, layout->bars[i], &side->model);
         Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
         draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));
         ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i});

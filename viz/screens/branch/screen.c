@@ -173,10 +173,22 @@ static BranchScreenLayout layout_small(float w, float h)
     return layout;
 }
 
+static bool has_figures(const BranchScreen *futures)
+{
+    return panel_has_few_nodes(&futures->sides[0].model) &&
+           panel_has_few_nodes(&futures->sides[1].model);
+}
+
 BranchScreenLayout branch_screen_layout(const BranchScreen *futures)
 {
     const UiState *ui = &futures->ui;
-    return ui->projector ? layout_small(ui->width, ui->height) : layout_full(ui->width, ui->height);
+    BranchScreenLayout layout =
+        ui->projector ? layout_small(ui->width, ui->height) : layout_full(ui->width, ui->height);
+    for (uint32_t i = 0; i < 2 && has_figures(futures); i++) { /* a figure has its own slot bar */
+        layout.stages[i].h += layout.bars[i].h;
+        layout.bars[i].h = 0;
+    }
+    return layout;
 }
 
 Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *metrics)
@@ -187,13 +199,16 @@ Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *me
     return ui;
 }
 
-/* Nobody moves on one side only: the run with more hosts gives the places of both. */
-static void place_nodes(BranchScreen *futures, const BranchScreenLayout *layout)
+/* Among many nodes, the branch with more hosts gives the places of both. */
+static void place_nodes(BranchScreen *futures, const BranchScreenLayout *layout,
+                        const TextMetrics *metrics)
 {
     Branch *sides = futures->sides;
+    futures->ui.beside = NULL;
+    if (has_figures(futures)) return;
     uint32_t more = sides[1].model.state.hosts.count > sides[0].model.state.hosts.count;
     futures->ui.beside = &sides[more].model;
-    stage_plan(&sides[more].plan, &sides[more].model, &futures->ui, layout->stages[more]);
+    stage_plan(&sides[more].plan, &sides[more].model, &futures->ui, layout->stages[more], metrics);
     const StagePlan *plan = &sides[more].plan;
     StagePlan *other = &sides[!more].plan;
     uint32_t count = sides[!more].model.state.hosts.count;
@@ -203,6 +218,7 @@ static void place_nodes(BranchScreen *futures, const BranchScreenLayout *layout)
     for (uint32_t i = 0; i < count; i++) {
         HostPlace place = plan->places.items[i];
         place.at.x += shift;
+        place.body.x += shift;
         array_push(NULL, &other->places, place);
     }
     other->form = plan->form;
@@ -234,7 +250,7 @@ void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetric
     BranchScreenLayout layout = branch_screen_layout(futures);
     hit_clear(&futures->hits);
     Ui ui = branch_screen_ui(futures, list, metrics);
-    place_nodes(futures, &layout);
+    place_nodes(futures, &layout, metrics);
     draw_rect(list, (Rect){0, 0, futures->ui.width, futures->ui.height}, 0, ui.theme->stage,
               STROKE_NONE);
     branch_screen_draw_sides(futures, &ui, &layout);

@@ -63,7 +63,7 @@ void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePla
                  Lanes *lanes, const TextMetrics *metrics)
 {
     Layout layout = scene_layout(ui, SCENE_LANES);
-    stage_plan(plan, model, ui, layout.stage);
+    stage_plan(plan, model, ui, layout.stage, metrics);
     bool hides_nodes = picture_hides_nodes(model, ui);
     if (hides_nodes) plan->places.count = 0; /* there is nothing to point at */
     build_lanes(lanes, model, ui, &layout);
@@ -77,7 +77,6 @@ void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePla
     scene_card(list, model, ui, &layout, metrics);
     scene_header(list, model, ui, &layout, metrics);
     scene_timeline(list, model, lanes, ui, &layout, metrics);
-    scene_flying_slot(list, model, ui, plan, &layout, metrics);
     scene_overlay(list, model, ui, &layout, metrics);
     if (ui->projector) strengthen_lines(list, theme_get(ui->theme));
 }

@@ -168,13 +168,14 @@ static void draw_hints(const Strip *strip, float x, float right)
 {
     static const char *const next_theme[THEME_COUNT] = {"light", "contrast", "dark"};
     const struct {
-        HeaderKey key;
+        uint32_t key; /* a character or a HeaderKey */
         const char *name, *what;
-    } hints[] = {{HEADER_KEY_HELP, "F1", "keys"},
+    } hints[] = {{'v', "V", "lesson"},
+                 {HEADER_KEY_HELP, "F1", "keys"},
                  {HEADER_KEY_THEME, "F10", next_theme[strip->state->theme]},
                  {HEADER_KEY_SIZE, "F9", "size"}};
     const Ui *ui = &strip->ui;
-    for (uint32_t i = 0; i < ARRAY_LENGTH(hints); i++) {
+    for (uint32_t i = strip->state->has_beats ? 0 : 1; i < ARRAY_LENGTH(hints); i++) {
         float name = label_width(ui, TYPE_LABEL, hints[i].name) + HINT_SPACE;
         float width = name + label_width(ui, TYPE_LABEL, hints[i].what);
         if (x + width > right) return;

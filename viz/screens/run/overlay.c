@@ -387,7 +387,7 @@ static const KeyRow right_keys[] = {
     {"1 .. 5 A", "answer a question; A counts hands"},
     {"Tab", "next node (Shift: previous)"},
     {"Up Down", "move through the slots; Esc ends"},
-    {"F", "what if? compare with a branch"},
+    {"F V", "what if? compare a branch; lesson mode"},
     {"H T", "slot layout (rows, Hilbert); heat map"},
     {"I B W", "Inspector, Agreement, Why?"},
     {"4 .. 9 0", "select a tab (Shift: enlarged)"},

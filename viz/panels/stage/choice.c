@@ -1,0 +1,144 @@
+/* choice.c -- which figure the stage shows (docs/internals/view.md §6).
+ *
+ * The choice depends on the trace up to the moment. A figure stays for FIGURE_HOLD after its last event, so
+ * that short events do not make the stage flicker. */
+#include "viz/panels/stage/stage.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/film.h"
+#include "viz/scene/panel.h"
+
+#include <math.h>
+
+#define ABANDONED     ((SimSpan)60 * SIM_SEC) /* an open slot without events is no longer news */
+#define RECORDS_MAX   64u                     /* of one type, searched for a recent event */
+#define DRAG_DISTANCE 8.0f                    /* px from which a click is a drag */
+
+static Records records_until_now(const Model *model, const UiState *ui, TraceType type)
+{
+    return records_between(&ui->index->records, (int)type, 0, model->state.seq);
+}
+
+/* The time of the last record of a type; 0 if there is none. */
+static SimTime last_time(const Model *model, const UiState *ui, TraceType type)
+{
+    TraceRecord record;
+    Records records = records_until_now(model, ui, type);
+    return records_take_last(&records, &record) ? record.time : 0;
+}
+
+/* --- failure detection and elections --- */
+
+static bool has_running_replica(const Model *model, HostId primary)
+{
+    NodeId node = model->state.hosts.items[primary].node;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        if (model->hosts.items[i].primary == node && state_runs_node(&model->state.hosts.items[i]))
+            return true;
+    }
+    return false;
+}
+
+/* A primary with slots is down or suspected, and detection or an election is still to come. */
+static bool awaits_failover(const Model *model, HostId host)
+{
+    const HostModel *facts = &model->hosts.items[host];
+    if (facts->slot_count == 0 || facts->shard >= model->shards.count) return false;
+    if (model->shards.items[facts->shard].owner != host) return false;
+    if (state_runs_node(&model->state.hosts.items[host])) return facts->worst_flag != 0;
+    return facts->failed_by == 0 || has_running_replica(model, host);
+}
+
+/* Adds the shards in which a replica has won an election lately, or a primary was suspected. */
+static void add_recent_shards(const Model *model, const UiState *ui, TraceType type,
+                              uint64_t *shards)
+{
+    TraceRecord record;
+    Records records = records_until_now(model, ui, type);
+    for (uint32_t n = 0; n < RECORDS_MAX && records_take_last(&records, &record); n++) {
+        if (record.time + FIGURE_HOLD <= model->time) return;
+        HostId host = type == TRACE_SUSPECTED ? panel_node_host(model, record.u.SUSPECTED.peer)
+                      : type == TRACE_FAILED  ? panel_node_host(model, record.u.FAILED.peer)
+                                              : record.host;
+        if (model_shard_of(model, host) < HOSTS_MAX && model->hosts.items[host].slot_count > 0)
+            bitset_add(shards, model_shard_of(model, host));
+    }
+}
+
+/* The election figure follows one shard. The cluster figure shows what hits several, and the loss of
+ * a zone. */
+static bool is_one_failover(const Model *model, const UiState *ui)
+{
+    uint64_t shards[BITSET_WORDS_HOSTS] = {0};
+    uint32_t down_in_zones = 0;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        const HostState *process = &model->state.hosts.items[i];
+        down_in_zones += process->status == PROCESS_DEAD && process->zone[0] != '\0';
+        bool is_candidate = model->election.active && model->election.candidate == i;
+        if ((is_candidate || awaits_failover(model, (HostId)i)) &&
+            model_shard_of(model, i) < HOSTS_MAX)
+            bitset_add(shards, model_shard_of(model, i));
+    }
+    add_recent_shards(model, ui, TRACE_SUSPECTED, shards);
+    add_recent_shards(model, ui, TRACE_FAILED, shards);
+    add_recent_shards(model, ui, TRACE_ELECTION_WON, shards);
+    return down_in_zones < 2 && bitset_count(shards, BITSET_WORDS_HOSTS) == 1;
+}
+
+/* --- moving slots --- */
+
+/* The figure of a finished migration leaves with its step of the script. */
+static bool is_migration_recent(const Model *model, const UiState *ui)
+{
+    static const TraceType events[] = {TRACE_SLOT_OPENED,   TRACE_SLOT_KEYS, TRACE_SLOT_CLOSED,
+                                       TRACE_CALL_SENT,     TRACE_STEP,      TRACE_SAY,
+                                       TRACE_PROCESS_EXITED};
+    SimTime ended = model->migration.ended;
+    if (ended != SIM_TIME_NEVER)
+        return model->time < ended + FIGURE_HOLD && last_time(model, ui, TRACE_STEP) <= ended;
+    if (model->open_slots.count == 0) return true;
+    for (size_t i = 0; i < ARRAY_LENGTH(events); i++) {
+        if (model->time < last_time(model, ui, events[i]) + ABANDONED) return true;
+    }
+    return false;
+}
+
+static StageFigure choose_migration(const Model *model, const UiState *ui)
+{
+    const OperationModel *operation = &model->operation, *many = many_slots(model, ui);
+    MovingSlot moving;
+    if (many && many->atomic.is_there) return (StageFigure){true, FIGURE_MIGRATION};
+    if (model->migration.nodes.count == 0 || !is_migration_recent(model, ui))
+        return (StageFigure){0};
+    /* The plan tells from the start that many slots will move. */
+    bool begins = operation->seq > 0 && operation->ended == 0 && operation->planned > MANY_SLOTS &&
+                  operation->moved < 2 && !ui->looks_closer;
+    if (many || begins || model->open_slots.count > MANY_SLOTS)
+        return (StageFigure){true, FIGURE_SLOTS};
+    if (moving_slot_find(model, ui, &moving)) return (StageFigure){true, FIGURE_MIGRATION};
+    return (StageFigure){0};
+}
+
+/* --- the choice --- */
+
+/* To drop slots on a node or to draw a partition, the user needs all nodes. */
+static bool needs_all_nodes(const UiState *ui)
+{
+    float dragged = hypotf(ui->mouse.x - ui->drag_from.x, ui->mouse.y - ui->drag_from.y);
+    return ui->has_choice || (ui->dragging_wall && dragged > DRAG_DISTANCE);
+}
+
+StageFigure stage_choose_figure(const Model *model, const UiState *ui)
+{
+    StageFigure cluster = {panel_has_few_nodes(model) && !ui->beside, FIGURE_CLUSTER};
+    if (!ui->index || ui->beside || !panel_is_truth(model, ui) || needs_all_nodes(ui))
+        return cluster;
+    if (stage_islands_count(model) > 1) return cluster;
+    StageFigure migration = choose_migration(model, ui);
+    /* What happens to the keys of a crashed source or target matters more than its failover. */
+    bool is_open = migration.is_shown &&
+                   (model->migration.ended == SIM_TIME_NEVER || model->operation.atomic.is_there);
+    if (!is_open && cluster.is_shown && !procedure_now(model) && is_one_failover(model, ui))
+        return (StageFigure){true, FIGURE_ELECTION};
+    return migration.is_shown ? migration : cluster;
+}

@@ -1,0 +1,171 @@
+/* figure.c -- the figure on the stage: its input, the places of its hosts, and the selection. */
+#include "viz/panels/stage/stage.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/diagram/transition.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/scene/panel.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define HIGHLIGHT_SPAN SIM_SEC                /* a change is highlighted for so long */
+#define MESSAGE_SPAN   ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
+#define END_REACH      14.0f                  /* px between the end of an arrow and its node */
+#define RING_GAP       5.0f
+#define ARROW_REACH    10.0f /* of the dots on an arrow, in the figure's px */
+#define RING_CORNER    20.0f /* in the figure's px */
+
+static Moment moment_before(const Model *model, SimSpan span)
+{
+    SimTime time = model->time > span ? model->time - span : 0;
+    uint64_t seq = model->trace ? trace_last_at(model->trace, time) : 0;
+    return (Moment){seq < model->state.seq ? seq : model->state.seq, time};
+}
+
+static void draw_still(Diagram *still, const StageMap *map, const Model *model, const UiState *ui,
+                       Rect area, const TextMetrics *metrics)
+{
+    static const RunIndex empty_index;
+    HostId observer = stage_observer(model, ui);
+    Model *seen = observer == HOST_NONE ? NULL : model_seen_create(model, observer);
+    FigureInput input = {.model = seen ? seen : model,
+                         .index = ui->index ? ui->index : &empty_index,
+                         .kind = map->figure.kind,
+                         .area = area,
+                         .begin = moment_before(model, HIGHLIGHT_SPAN),
+                         .end = {model->state.seq, model->time},
+                         .messages = moment_before(model, MESSAGE_SPAN).seq,
+                         .is_question = ui->question_open};
+    if (input.messages < model->state.step_seq) input.messages = model->state.step_seq;
+    figure_input_prepare(&input);
+    for (uint32_t host = 0; seen && host < seen->hosts.count; host++) {
+        if (seen->hosts.items[host].cluster == CLUSTER_NONE) bitset_remove(input.actors, host);
+    }
+    ShardPalette palette = shard_palette(model, ui); /* the hues of the slot map */
+    figure_draw_with(still, &input, metrics, &palette);
+    model_seen_destroy(seen);
+}
+
+FigureFit stage_fit(const StageMap *map, const UiState *ui)
+{
+    Rect room = {map->field.x - 24, map->field.y, map->field.w + 32, map->field.h};
+    return figure_fit(room, panel_ui(NULL, ui, NULL).projector);
+}
+
+void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
+                           const TextMetrics *metrics)
+{
+    Moment now = {model->state.seq, model->time};
+    uint32_t span = ui->film.count;
+    while (span > 0 && ui->film.slow[span - 1].from > now.time) span--;
+    /* A picture that stands still shows the moment itself. */
+    bool plays = !ui->paused && !ui->question_open && !ui->is_reading;
+    plan->is_changing = plays && span > 0 && now.time < ui->film.slow[span - 1].to &&
+                        ui->film.slow[span - 1].from > 0 && panel_has_few_nodes(model);
+    if (!plan->is_changing) return;
+    SimTime from = ui->film.slow[span - 1].from, to = ui->film.slow[span - 1].to;
+    StageMap map;
+    plan->part = (float)(now.time - from) / (float)(to - from);
+    model_seek(model, from - 1);
+    stage_map(&map, model, ui, stage);
+    draw_still(&plan->before, &map, model, ui, stage_fit(&map, ui).area, metrics);
+    model_seek_moment(model, now.seq, now.time);
+}
+
+void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model, const UiState *ui,
+                       const TextMetrics *metrics)
+{
+    plan->fit = stage_fit(map, ui);
+    draw_still(&plan->still, map, model, ui, plan->fit.area, metrics);
+    for (uint32_t host = 0; host < plan->places.count; host++) {
+        ObjectKind kind = stage_is_in_row(map, host) ? OBJECT_CLIENT : OBJECT_NODE;
+        const DiagramObject *object = diagram_find(&plan->still, kind, (HostId)host, NULL);
+        if (!object) continue;
+        Rect body = transform_rect(plan->fit.transform, object->bounds);
+        plan->places.items[host] = (HostPlace){rect_center(body), fminf(body.w, body.h) / 2, body};
+    }
+}
+
+static void draw_selection(const Stage *stage, HostId host, const HostPlace *place)
+{
+    bool is_selected = stage->state->selected == host || stage->observer == host;
+    if (!is_selected && stage->state->hovered != host) return;
+    Stroke stroke = is_selected ? stroke_solid(stage->theme->text, 1.75f)
+                                : stroke_solid(stage->theme->text3, 1);
+    draw_rect(stage->list, rect_inset(place->body, -RING_GAP, -RING_GAP),
+              RING_CORNER * stage->plan->fit.transform.scale, COLOR_NONE, stroke);
+}
+
+void stage_figure(const Stage *stage)
+{
+    const StagePlan *plan = stage->plan;
+    if (plan->is_changing) {
+        DrawList frame = {0};
+        transition_draw(&frame, &plan->before, &plan->still, plan->part);
+        draw_copy(stage->list, &frame, 0, frame.items.count, plan->fit.transform, 1);
+        draw_deinit(&frame);
+        return;
+    }
+    figure_fit_draw(stage->list, &plan->still, plan->fit);
+    for (uint32_t host = 0; host < stage->plan->places.count; host++) {
+        if (!stage_has_place(stage, host)) continue;
+        draw_selection(stage, (HostId)host, &stage->plan->places.items[host]);
+        stage_step_mark(stage, (HostId)host, &stage->plan->places.items[host]);
+    }
+}
+
+static bool is_solid(ObjectKind kind)
+{
+    return kind != OBJECT_SHAPE && kind != OBJECT_FUNNEL && kind != OBJECT_LINK &&
+           kind != OBJECT_ARROW;
+}
+
+bool stage_covers_figure(const Stage *stage, Rect rect)
+{
+    const Diagram *still = &stage->plan->still;
+    Transform transform = stage->plan->fit.transform;
+    if (stage->map.form != FORM_FIGURE) return false;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (!rect_meets(rect, transform_rect(transform, object->bounds))) continue;
+        if (is_solid(object->kind)) return true;
+        for (uint32_t k = 1; k < object->path_count; k++) {
+            const Point *ends = still->paths.items + object->path_first + k - 1;
+            Rect line = {fminf(ends[0].x, ends[1].x), fminf(ends[0].y, ends[1].y),
+                         fabsf(ends[1].x - ends[0].x), fabsf(ends[1].y - ends[0].y)};
+            line = rect_inset(line, -ARROW_REACH, -ARROW_REACH);
+            if (rect_meets(rect, transform_rect(transform, line))) return true;
+        }
+        for (uint32_t k = 0; k < object->count; k++) {
+            const DrawItem *item = &still->list.items.items[object->first + k];
+            if (item->kind != DRAW_TEXT) continue;
+            Rect text = diagram_item_bounds(&still->list, item, stage->metrics);
+            if (rect_meets(rect, transform_rect(transform, text))) return true;
+        }
+    }
+    return false;
+}
+
+static bool ends_at(const Stage *stage, Point end, HostId host)
+{
+    Rect near = rect_inset(stage->plan->places.items[host].body, -END_REACH, -END_REACH);
+    return rect_contains(near, transform_point(stage->plan->fit.transform, end));
+}
+
+bool stage_arrow_middle(const Stage *stage, HostId from, HostId to, Point *middle)
+{
+    const Diagram *still = &stage->plan->still;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        uint32_t count = object->path_count;
+        if (object->kind != OBJECT_ARROW || count < 2) continue;
+        const Point *path = still->paths.items + object->path_first;
+        if (!ends_at(stage, path[0], from) || !ends_at(stage, path[count - 1], to)) continue;
+        Point a = path[(count - 1) / 2], b = path[count / 2];
+        *middle =
+            transform_point(stage->plan->fit.transform, (Point){(a.x + b.x) / 2, (a.y + b.y) / 2});
+        return true;
+    }
+    return false;
+}
