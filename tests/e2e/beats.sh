@@ -16,6 +16,7 @@ for lesson in "$root"/scenarios/lessons/*.lua; do
     if grep -q '^beat[ (]' "$lesson"; then passes "$lesson" --seeds 5; fi
 done
 passes "$root/scenarios/examples/library.lua"
+for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done
 for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
 
 # The checks themselves can fail.

@@ -135,7 +135,12 @@ bool cluster_place_sides(Cluster *self, float margin)
     for (uint32_t i = 0; i < count; i++)
         widths[i] =
             fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + 2 * padding + labels;
-    bool fits = share(widths, count, self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1));
+    float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
+    for (uint32_t i = 0; i < count; i++) needed += widths[i];
+    /* An overview needs its room between the nodes, for arrows. */
+    for (uint32_t i = 0; self->is_overview && needed < room && i < count; i++)
+        widths[i] = floorf(widths[i] * room / needed);
+    bool fits = share(widths, count, room);
     float x = self->area.x - FIGURE_BLEED;
     for (uint32_t i = 0; i < count; i++) {
         Side *side = &self->sides[i];

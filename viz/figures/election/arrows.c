@@ -7,9 +7,9 @@
 #include <math.h>
 #include <stdio.h>
 
-#define CLEARANCE      7.0f  /* between an arrow and its nodes */
-#define LANE_DISTANCE  36.0f /* from a row of nodes to the first arrow that passes it */
-#define LANE_STEP      12.0f
+#define CLEARANCE      7.0f /* between an arrow and its nodes */
+#define LANE_COUNT     3u
+#define STRAIGHT_MIN   90.0f /* neighbours that are closer leave no room for a label */
 #define DIAMOND_RADIUS 21.0f
 #define PATH_POINTS    4u
 
@@ -87,12 +87,20 @@ static bool is_obstacle(const DiagramObject *object)
            object->kind == OBJECT_LABEL;
 }
 
+/* Labels and links have no bounds before the diagram is finished; their first item serves. */
+static Rect bounds_of(const Diagram *diagram, const DiagramObject *object)
+{
+    if (object->bounds.w > 0 || object->first >= diagram->list.items.count) return object->bounds;
+    return diagram_item_bounds(&diagram->list, &diagram->list.items.items[object->first],
+                               diagram->metrics);
+}
+
 bool arrows_have_room(const Diagram *diagram, Rect rect)
 {
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *object = &diagram->objects.items[i];
-        if ((is_obstacle(object) || object->kind == OBJECT_PARTITION) && object->bounds.w > 0 &&
-            rect_meets(rect, object->bounds))
+        if ((is_obstacle(object) || object->kind == OBJECT_PARTITION) &&
+            rect_meets(rect, bounds_of(diagram, object)))
             return false;
     }
     return true;
@@ -104,8 +112,7 @@ static bool is_clear(const Diagram *diagram, const Path *path)
 {
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *object = &diagram->objects.items[i];
-        if (is_obstacle(object) && object->bounds.w > 0 &&
-            path_meets(path, rect_inset(object->bounds, -3, -3)))
+        if (is_obstacle(object) && path_meets(path, rect_inset(bounds_of(diagram, object), -3, -3)))
             return false;
     }
     return true;
@@ -126,18 +133,17 @@ static Path straight(Rect from, Rect to, float drop)
     return (Path){.points = {start, end}, .count = 2};
 }
 
-/* Through the space between the rows of primaries and replicas. */
+/* Along a lane of the space between the rows of primaries and replicas. */
 static Path detour(Rect from, Rect to, Rect room, uint32_t lane)
 {
-    float side = to.x > from.x ? 1 : -1, offset = LANE_STEP * (float)(lane % 3);
+    static const float distances[LANE_COUNT] = {40, 26, 54}, insets[LANE_COUNT] = {0.2f, 0.4f, 0};
+    float side = to.x > from.x ? 1 : -1;
     Rect upper = from.y <= to.y ? from : to;
-    bool is_last_row =
-        fabsf(from.y - to.y) < 1 && rect_bottom(upper) + 2 * LANE_DISTANCE > rect_bottom(room);
-    float y = is_last_row ? upper.y - LANE_DISTANCE + 10 - offset
-                          : rect_bottom(upper) + LANE_DISTANCE + offset;
+    bool is_last_row = fabsf(from.y - to.y) < 1 && rect_bottom(upper) + upper.h > rect_bottom(room);
+    float y = is_last_row ? upper.y - distances[lane] : rect_bottom(upper) + distances[lane];
     Point a = {rect_center(from).x + side * from.w * 0.3f,
                y > from.y ? rect_bottom(from) + CLEARANCE : from.y - CLEARANCE};
-    Point b = {rect_center(to).x - side * (to.w * 0.36f - offset * 0.6f),
+    Point b = {rect_center(to).x - side * to.w * insets[lane],
                y > to.y ? rect_bottom(to) + CLEARANCE : to.y - CLEARANCE};
     return (Path){.points = {a, {a.x, y}, {b.x, y}, b}, .count = 4};
 }
@@ -157,16 +163,26 @@ static void stop_at_partition(const Diagram *diagram, Path *path)
     }
 }
 
-static Path route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lanes)
+/* Returns false if every way is blocked. `lanes` has a bit for each lane that is taken. */
+static bool route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lanes, Path *path)
 {
     Rect from = diagram_find(diagram, OBJECT_NODE, arrow.from, NULL)->bounds;
     Rect to = diagram_find(diagram, OBJECT_NODE, arrow.to, NULL)->bounds;
-    Path path = straight(from, to, fabsf(from.y - to.y) < 1 ? from.h * 0.2f : 0);
-    if (!is_clear(diagram, &path)) path = straight(from, to, from.h * 0.2f);
-    if (!is_clear(diagram, &path)) path = detour(from, to, room, (*lanes)++);
+    bool is_level = fabsf(from.y - to.y) < 1;
+    float least = arrow.kind == ARROW_VOTE || arrow.kind == ARROW_VOTE_SENT ? 3 * DIAMOND_RADIUS
+                                                                            : STRAIGHT_MIN;
+    *path = straight(from, to, is_level ? from.h * 0.2f : 0);
+    if (!is_clear(diagram, path)) *path = straight(from, to, from.h * 0.2f);
+    bool is_found = is_clear(diagram, path) &&
+                    (!is_level || distance(path->points[0], path->points[1]) >= least);
+    for (uint32_t lane = 0; !is_found && lane < LANE_COUNT; lane++) {
+        *path = detour(from, to, room, lane);
+        is_found = !(*lanes & 1u << lane) && is_clear(diagram, path);
+        if (is_found) *lanes |= 1u << lane;
+    }
     if (arrow.kind == ARROW_UNANSWERED || arrow.kind == ARROW_REQUEST)
-        stop_at_partition(diagram, &path);
-    return path;
+        stop_at_partition(diagram, path);
+    return is_found;
 }
 
 /* --- drawing --- */
@@ -190,10 +206,8 @@ static bool covers_link(const Diagram *diagram, Rect rect)
 {
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *link = &diagram->objects.items[i];
-        if (link->kind != OBJECT_LINK || link->first >= diagram->list.items.count) continue;
-        const DrawItem *line = &diagram->list.items.items[link->first];
-        if (rect_meets(rect, rect_inset(diagram_item_bounds(&diagram->list, line, diagram->metrics),
-                                        -6, 0)))
+        if (link->kind == OBJECT_LINK &&
+            rect_meets(rect, rect_inset(bounds_of(diagram, link), -6, 0)))
             return true;
     }
     return false;
@@ -268,18 +282,23 @@ static bool draw_label(Diagram *diagram, const Arrows *arrows, const Path *paths
     return true;
 }
 
-void arrows_draw(Diagram *diagram, const Arrows *arrows, Rect room)
+void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
 {
     Path paths[ARROWS_MAX];
-    uint32_t lanes = 0;
-    for (uint32_t i = 0; i < arrows->count; i++)
-        paths[i] = route(diagram, arrows->items[i], room, &lanes);
+    uint32_t lanes = 0, kept = 0;
+    for (uint32_t i = 0; i < arrows->count; i++) {
+        if (route(diagram, arrows->items[i], room, &lanes, &paths[kept]))
+            arrows->items[kept++] = arrows->items[i];
+    }
+    arrows->count = kept;
     for (uint32_t i = 0; i < arrows->count; i++) draw_shaft(diagram, arrows->items[i], &paths[i]);
     HostId labelled = HOST_NONE; /* one label is enough for a broadcast */
     for (uint32_t i = arrows->count; i-- > 0;) {
         Arrow arrow = arrows->items[i];
         bool is_broadcast = arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REQUEST;
-        if (is_broadcast && arrow.from == labelled) continue;
+        bool is_short =
+            paths[i].count == 2 && distance(paths[i].points[0], paths[i].points[1]) < 100;
+        if (is_broadcast && (arrow.from == labelled || is_short)) continue;
         if (draw_label(diagram, arrows, paths, i) && is_broadcast) labelled = arrow.from;
     }
 }

@@ -31,7 +31,8 @@ typedef struct Arrows {
 
 /* Adds the arrow if the diagram has both of its nodes. */
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow);
-void arrows_draw(Diagram *diagram, const Arrows *arrows, Rect room);
+/* Removes the arrows that would cross a node or a text, and draws the others. */
+void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room);
 
 /* Whether the rectangle meets no node, text or partition of the diagram. */
 bool arrows_have_room(const Diagram *diagram, Rect rect);

@@ -93,6 +93,21 @@ static HostId last_suspected(const FigureInput *input, uint64_t after)
     return HOST_NONE;
 }
 
+/* The node that has last crashed or frozen after a record, and is still silent. */
+static HostId last_stopped(const FigureInput *input, uint64_t after)
+{
+    const FaultList *faults = &input->index->faults;
+    uint64_t now = input->model->state.seq;
+    for (uint32_t i = array_until(&faults->all, now);
+         i-- > 0 && faults->all.items[i].seq > after;) {
+        const Fault *fault = &faults->all.items[i];
+        if (failover_is_stop(fault) && fault_is_active(fault, now) &&
+            figure_has_actor(input, fault->host))
+            return fault->host;
+    }
+    return HOST_NONE;
+}
+
 static HostId find_subject(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -109,6 +124,7 @@ static HostId find_subject(const FigureInput *input)
         worst = trouble;
         subject = (HostId)host;
     }
+    if (subject == HOST_NONE) subject = last_stopped(input, seq);
     if (subject == HOST_NONE) subject = last_suspected(input, seq);
     return subject != HOST_NONE ? subject : contested;
 }
@@ -135,8 +151,7 @@ static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t 
     for (uint32_t i = array_until(&faults->all, seq); i-- > 0;) {
         const Fault *fault = &faults->all.items[i];
         if (!fault_is_active(fault, seq)) continue;
-        if (fault->host == subject && (fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE))
-            return fault;
+        if (fault->host == subject && failover_is_stop(fault)) return fault;
         if (separates_from_voter(input->model, fault, subject)) cut = fault;
     }
     return cut;

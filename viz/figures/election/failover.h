@@ -26,6 +26,12 @@ typedef struct Failover {
 
 Failover failover_find(const FigureInput *input);
 
+/* Whether the fault stops a process. */
+static inline bool failover_is_stop(const Fault *fault)
+{
+    return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
+}
+
 /* FLAG_FAIL, FLAG_PFAIL or 0: what one host believes of another. */
 uint16_t failover_flag(const Model *model, HostId observer, HostId host);
 /* The primary that a host last replicated, up to a record; HOST_NONE if there was none. */

@@ -13,7 +13,9 @@
 #define METERS_WIDTH 420.0f
 #define COLUMN_GAP   90.0f /* at most */
 #define NODES_WIDTH  690.0f
-#define NODES_HEIGHT 292.0f
+#define NODES_HEIGHT 330.0f
+#define NODES_SNUG   290.0f /* a greater height leaves room for notes below the replicas */
+#define NOTE_ROOM    28.0f
 #define TOP_MARGIN   12.0f
 #define ROW_GAP      14.0f /* above the outage bar */
 
@@ -53,7 +55,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
     if (has_meters)
         rect_take_right(&nodes,
                         is_crowded ? 40 : fminf(fmaxf(nodes.w - NODES_WIDTH, 30), COLUMN_GAP));
-    nodes.h = fminf(nodes.h, NODES_HEIGHT + spare / 3);
+    nodes.h = fminf(nodes.h - (nodes.h > NODES_SNUG ? NOTE_ROOM : 0), NODES_HEIGHT + spare / 3);
     FigureInput focused = *input;
     add_focus(&focused, &failover);
     cluster_overview_draw(diagram, &focused, nodes);
@@ -67,8 +69,9 @@ Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_SUSPECTED:
         return figure_is_voter(input->model, record->host) ? CUE_CONCURRENT : CUE_NONE;
+    case TRACE_MSG_RECEIVED:
+        return record->u.MSG_RECEIVED.kind == MSG_FAIL ? CUE_CONCURRENT : CUE_NONE;
     case TRACE_FAILED:
-    case TRACE_FAIL_HEARD:
     case TRACE_VOTE_GRANTED:
     case TRACE_VOTE_COUNTED:
     case TRACE_CLEARED: return CUE_CONCURRENT;

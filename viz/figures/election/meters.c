@@ -36,7 +36,8 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
     object->state = voter.state;
     object->bounds = box;
     bool is_counted = voter.state == VOTER_COUNTED, is_narrow = box.w < MARK_WIDTH;
-    Stroke edge = is_counted                     ? stroke_solid(colors->text, 2)
+    Stroke edge = is_counted                                  ? stroke_solid(colors->text, 2)
+                  : voter.state == VOTER_PENDING && is_narrow ? stroke_solid(colors->text3, 1.5f)
                   : voter.state == VOTER_PENDING ? stroke_dashed(colors->text2, 2, 6, 5)
                   : voter.state == VOTER_REFUSED || is_narrow ? stroke_solid(colors->danger_text, 2)
                                                               : stroke_solid(colors->ghost, 2);
@@ -95,14 +96,18 @@ static void draw_placeholder(Diagram *diagram, const Voters *meter, Rect row)
 static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter, Rect rect)
 {
     if (!input->is_question || meter.counted > 0) {
+        bool is_narrow = rect.w < 400;
         Rect row = {rect.x, rect.y + 44, rect.w, rect.h - TEXT_HEIGHT};
         diagram_label(diagram, (Point){rect.x, rect.y + 16},
-                      (TextStyle){.size = 24, .weight = WEIGHT_BOLD, .width = rect.w}, "%s",
-                      meter.question);
+                      (TextStyle){.size = is_narrow ? TEXT_SIZE_SMALL : 24,
+                                  .weight = WEIGHT_BOLD,
+                                  .width = rect.w},
+                      "%s", meter.question);
         if (meter.placeholder) draw_placeholder(diagram, &meter, row);
         else draw_boxes(diagram, input->model, &meter, row);
         diagram_label(diagram, (Point){rect.x, rect_bottom(rect) - 11},
-                      (TextStyle){.color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
+                      (TextStyle){.size = is_narrow ? TEXT_SIZE_SMALL : 0,
+                                  .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
                                   .width = rect.w},
                       "%s", meter.answer);
     }
@@ -133,13 +138,19 @@ void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
         return;
     }
     const HostModel *subject = &model->hosts.items[failover->subject];
-    bool needs_heir = !failover->recovered.seq && figure_is_voter(model, failover->subject) &&
+    bool needs_heir = !failover->recovered.seq &&
+                      (figure_is_voter(model, failover->subject) || model->running == 0) &&
                       (failover->failed.seq || failover->candidate == HOST_NONE);
     bool has_votes = !figure_lists(input, "hide", "votes") &&
                      (failover->asked.seq || failover->promoted.seq || needs_heir);
     bool is_cut_off = state_runs_node(&model->state.hosts.items[failover->subject]) &&
                       subject->island < model->islands.count &&
                       !model->islands.items[subject->island].has_majority;
+    if (rect.h < 2 * height) { /* there is room only for the meter of the present stage */
+        has_quorum = has_quorum && !has_votes;
+        is_cut_off = false;
+        lower = upper;
+    }
     diagram_focus(diagram, !has_votes || !failover->failed.seq);
     if (has_quorum) draw_meter(diagram, input, voters_of_suspicions(input, failover), upper);
     diagram_focus(diagram, true);

@@ -6,7 +6,6 @@
 
 #include <math.h>
 #include <stdio.h>
-#include <string.h>
 
 #define TICKS_HEIGHT   30.0f
 #define BAR_HEIGHT     42.0f
@@ -20,7 +19,7 @@
 #define DOTS_AFTER     3u
 #define DOTS_MAX       64u
 #define PHASE_MIN      4.0f /* px */
-#define PHASES_MAX     4u
+#define PHASES_MAX     5u
 #define TIMEOUT_USUAL  ((SimSpan)15 * SIM_SEC)
 
 typedef struct TimeAxis {
@@ -104,6 +103,18 @@ static Moment write_stop(const FigureInput *input, const Failover *failover)
     return (Moment){0};
 }
 
+/* When the candidate's election has timed out. */
+static Moment expiry(const FigureInput *input, const Failover *failover)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_ELECTION_EXPIRED, failover->asked.seq);
+    while (failover->asked.seq && !failover->promoted.seq &&
+           records_take_first(&records, &record)) {
+        if (record.host == failover->candidate) return (Moment){record.seq, record.time};
+    }
+    return (Moment){0};
+}
+
 static Phases phases_of(const FigureInput *input, const Failover *failover)
 {
     Phases phases = {0};
@@ -111,7 +122,7 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         add_phase(&phases, failover->begin, "Still accepts writes", "Accepts", 0);
         add_phase(&phases, write_stop(input, failover), "Refuses writes", "Refuses", -1);
     } else if (figure_lists(input, "hide", "phases")) {
-        add_phase(&phases, failover->begin, "Outage", "", -1);
+        add_phase(&phases, failover->begin, "Outage", "Outage", -1);
     } else {
         bool marks = figure_lists(input, "show", "timeout");
         bool has_heir = failover->candidate != HOST_NONE && !failover->recovered.seq;
@@ -120,7 +131,8 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         add_phase(&phases, failover->suspected, "Suspicion: PFAIL", "PFAIL", marks ? 0 : 1);
         add_phase(&phases, failover->failed, has_heir ? "FAIL: delay before the election" : "FAIL",
                   "FAIL", 0);
-        add_phase(&phases, failover->asked, "Vote", "", marks ? 1 : 2);
+        add_phase(&phases, failover->asked, "Vote", "Vote", marks ? 1 : 2);
+        add_phase(&phases, expiry(input, failover), "Waiting to retry", "Retry", 0);
     }
     return phases;
 }
@@ -138,10 +150,11 @@ static SpanText span_text(SimSpan span, bool is_tick)
     return text;
 }
 
-static void draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
+/* Returns whether its name fits. */
+static bool draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
 {
     const Theme *colors = &diagram->colors;
-    Color fills[] = {colors->danger, colors->line2, colors->ghost, colors->text};
+    Color fills[] = {colors->danger, colors->line, colors->ghost, colors->text};
     TextStyle style = {.align = ALIGN_CENTER, .on = fills[phase.weight + 1]};
     style.color = phase.weight < 0    ? colors->danger_ink
                   : phase.weight == 2 ? colors->ink
@@ -152,8 +165,9 @@ static void draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
     const char *name = phase.name;
     if (diagram_text_width(diagram, style, name) > rect.w - 12) name = phase.short_name;
     if (diagram_text_width(diagram, style, name) > rect.w - 12) style.size = TEXT_SIZE_SMALL;
-    if (diagram_text_width(diagram, style, name) <= rect.w - 4)
-        diagram_label(diagram, rect_center(rect), style, "%s", name);
+    if (diagram_text_width(diagram, style, name) > rect.w - 4) return false;
+    diagram_label(diagram, rect_center(rect), style, "%s", name);
+    return true;
 }
 
 static const char *cause_of(const Failover *failover)
@@ -196,20 +210,24 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
 {
     Phases phases = phases_of(input, failover);
     float y = rect.y + TICKS_HEIGHT, left = axis->x;
-    SimSpan last = 0;
+    bool is_named = false;
     for (uint32_t i = 0; i < phases.count; i++) {
         SimTime to = i + 1 < phases.count ? phases.items[i + 1].from : axis->end;
         float width = fmaxf(x_of(axis, to) - left - 2, PHASE_MIN);
-        draw_phase(diagram, phases.items[i], i, (Rect){left, y, width, BAR_HEIGHT});
+        is_named = draw_phase(diagram, phases.items[i], i, (Rect){left, y, width, BAR_HEIGHT});
         left += width + 2;
-        last = to - phases.items[i].from;
     }
-    bool is_vote = strcmp(phases.items[phases.count - 1].name, "Vote") == 0;
-    if (is_vote && x_of(axis, axis->begin + last) - axis->x < 60) /* too short for a name in it */
-        diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2},
-                      (TextStyle){.weight = WEIGHT_BOLD}, "Vote%s%s",
-                      failover->promoted.seq ? ": " : "",
-                      failover->promoted.seq ? span_text(last, false).chars : "");
+    Phase last = phases.items[phases.count - 1];
+    bool has_ended =
+        failover->promoted.seq && failover->asked.seq && last.from == failover->asked.time;
+    TextStyle style = {.weight = WEIGHT_BOLD,
+                       .color = last.weight < 0 ? diagram->colors.danger_text : COLOR_NONE};
+    char text[64];
+    snprintf(text, sizeof(text), "%s%s%s", last.name, has_ended ? ": " : "",
+             has_ended ? span_text(axis->end - last.from, false).chars : "");
+    if (left + 8 + diagram_text_width(diagram, style, text) > rect_right(rect))
+        snprintf(text, sizeof(text), "%s", last.short_name);
+    if (!is_named) diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2}, style, "%s", text);
     draw_ticks(diagram, input, failover, axis, &phases, rect.y + 11);
 }
 
@@ -286,6 +304,8 @@ void outage_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
         float width = diagram_client_width(diagram, look) - 12;
         diagram_client(diagram, look, (Rect){row.x + 12, rect_bottom(row) - 56, width, 44});
         rect_take_left(&lane, width + 38);
+    } else {
+        rect_take_left(&lane, 36); /* for the name of the fault */
     }
     float left = lane.x - row.x + DOTS_BEFORE * DOT_STEP;
     rect_take_left(&lane, fmaxf(CAUSE_WIDTH - left, 0));

@@ -8,8 +8,9 @@
 
 #include <math.h>
 
-#define TIMER_RADIUS  17.0f
-#define SILENT_ARROWS 3u /* more suspicions are shown only by the timers */
+#define TIMER_RADIUS     17.0f
+#define SILENT_ARROWS    3u /* more suspicions are shown only by the timers */
+#define BROADCAST_ARROWS 4u /* of more, only those to the voters and the candidate are drawn */
 
 /* --- marks on nodes --- */
 
@@ -57,7 +58,8 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
     if (!arrows_have_room(diagram, beside) || rect_right(beside) > rect_right(room) + 24)
-        at = (Point){rect_right(node) + 12 - width, node.y - 8};
+        at = (Point){rect_right(node) + 12 - width,
+                     node.y < rect_center(room).y ? node.y - 8 : rect_bottom(node) + 6};
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
 }
 
@@ -120,15 +122,13 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
                         const Failover *failover)
 {
     const Model *model = input->model;
-    uint32_t others = 0;
-    for (uint32_t i = 0; i < model->hosts.count && others < SILENT_ARROWS; i++) {
-        const HostModel *facts = &model->hosts.items[i];
+    for (uint32_t i = 0; i < model->hosts.count && arrows->count < SILENT_ARROWS; i++) {
         Arrow arrow = {ARROW_SUSPICION, (HostId)i, failover->subject, 0, 0};
         if (failover->is_inside)
             arrow = (Arrow){ARROW_SUSPICION, failover->observer, (HostId)i, 0, 0};
         if (!figure_is_voter(model, (HostId)i)) continue;
         if (!failover_flag(model, arrow.from, arrow.to)) {
-            facts = &model->hosts.items[arrow.from];
+            const HostModel *facts = &model->hosts.items[arrow.from];
             if (!waits_for_reply(facts) || figure_lists(input, "hide", "timers")) continue;
             if (!failover->is_inside) arrow.to = figure_host_of(model, facts->deadline_peer);
             bool is_silent = failover->is_inside ? !model_reachable(model, arrow.from, arrow.to)
@@ -138,20 +138,28 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
         }
         arrow.message = hash_u64(hash_u64(arrow.kind, arrow.from), arrow.to) | 1;
         arrows_add(arrows, diagram, arrow);
-        others = arrows->count;
     }
 }
 
+/* The decider's FAIL messages, also those to nodes that have counted a quorum themselves meanwhile. */
 static void add_broadcast(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                           const Failover *failover)
 {
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    bool is_crowded = input->model->running > BROADCAST_ARROWS + 1;
     TraceRecord record;
-    Records records = figure_records(input, TRACE_FAIL_HEARD, input->messages);
-    while (records_take_first(&records, &record)) {
-        if (figure_host_of(input->model, record.u.FAIL_HEARD.peer) == failover->subject)
+    Records records = figure_records(input, TRACE_MSG_RECEIVED, failover->failed.seq);
+    while (failover->failed.seq && records_take_first(&records, &record)) {
+        if (record.u.MSG_RECEIVED.kind != MSG_FAIL ||
+            record.u.MSG_RECEIVED.from != failover->decider || record.host >= HOSTS_MAX ||
+            bitset_has(seen, record.host))
+            continue;
+        bitset_add(seen, record.host);
+        bool matters =
+            figure_is_voter(input->model, record.host) || record.host == failover->candidate;
+        if (record.seq > input->messages && (matters || !is_crowded))
             arrows_add(arrows, diagram,
-                       (Arrow){ARROW_FAIL, figure_host_of(input->model, record.u.FAIL_HEARD.from),
-                               record.host, record.seq, 0});
+                       (Arrow){ARROW_FAIL, failover->decider, record.host, record.seq, 0});
     }
 }
 
@@ -183,8 +191,9 @@ static Arrow ballot_of(const FigureInput *input, const TraceRecord *election, Ho
     return arrow;
 }
 
+/* Of a rival of the figure's candidate, only the votes are drawn. */
 static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
-                         const TraceRecord *election)
+                         const Failover *failover, const TraceRecord *election)
 {
     const Model *model = input->model;
     bool is_open = model->hosts.items[election->host].deadline == DEADLINE_VOTES;
@@ -196,6 +205,8 @@ static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInp
         Arrow arrow = ballot_of(input, election, host);
         bool may_answer = is_open && figure_is_voter(model, host) &&
                           failover_flag(model, election->host, host) != FLAG_FAIL;
+        bool is_vote = arrow.kind == ARROW_VOTE || arrow.kind == ARROW_VOTE_SENT;
+        if (!is_vote && election->host != failover->candidate) continue;
         if (arrow.kind != ARROW_REQUEST || may_answer) arrows_add(arrows, diagram, arrow);
     }
 }
@@ -214,7 +225,7 @@ static void add_elections(Arrows *arrows, const Diagram *diagram, const FigureIn
         bool has_won =
             record.seq == failover->asked.seq && failover->promoted.seq > input->messages;
         if (has_won || model->hosts.items[record.host].deadline == DEADLINE_VOTES)
-            add_election(arrows, diagram, input, &record);
+            add_election(arrows, diagram, input, failover, &record);
     }
 }
 

@@ -32,8 +32,7 @@ static bool is_silent(const FigureInput *input, HostId host, HostId listener, ui
     for (uint32_t i = array_until(&faults->all, seq); i-- > 0;) {
         const Fault *fault = &faults->all.items[i];
         if (!fault_is_active(fault, seq)) continue;
-        if (fault->host == host && (fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE))
-            return true;
+        if (fault->host == host && failover_is_stop(fault)) return true;
         if (host != listener && listener < HOSTS_MAX && fault_is_cut(fault) &&
             fault->rule->port == PORT_ANY &&
             ((bitset_has(fault->rule->from, host) && bitset_has(fault->rule->to, listener)) ||
@@ -63,6 +62,7 @@ static void add_voters(Voters *meter, const FigureInput *input, HostId listener,
         Voter *voter = &meter->boxes.items[i];
         voter->state = is_silent(input, voter->host, listener, seq) ? VOTER_SILENT : VOTER_PENDING;
     }
+    meter->size = meter->boxes.count;
 }
 
 static void count_voter(Voters *meter, HostId host, uint64_t order)
@@ -89,6 +89,22 @@ static void sort_voters(Voters *meter)
 
 /* --- failure reports --- */
 
+/* Redis 7.0 also counts the report of a primary without slots, which gets a further box. */
+static void count_report(Voters *meter, HostId host, uint64_t order)
+{
+    if (!voter_of(meter, host)) array_push(NULL, &meter->boxes, ((Voter){host, VOTER_PENDING, 0}));
+    count_voter(meter, host, order);
+}
+
+static bool can_reach_quorum(const Voters *meter, HostId subject)
+{
+    uint32_t left = 0;
+    for (uint32_t i = 0; i < meter->boxes.count; i++)
+        left +=
+            meter->boxes.items[i].state != VOTER_SILENT && meter->boxes.items[i].host != subject;
+    return left >= voters_quorum(meter);
+}
+
 /* The reports that the decider had when it counted a quorum. Since then it may have received
  * others, or lost these. */
 static void count_deciding_reports(Voters *meter, const FigureInput *input,
@@ -103,7 +119,7 @@ static void count_deciding_reports(Voters *meter, const FigureInput *input,
         TraceRecord record;
         bool is_removal = removed.count > 0 && added.count > 0 &&
                           removed.seqs[removed.count - 1] > added.seqs[added.count - 1];
-        if (!records_take_last(is_removal ? &removed : &added, &record)) return;
+        if (!records_take_last(is_removal ? &removed : &added, &record)) break;
         Report report =
             is_removal ? (Report){record.u.REPORT_REMOVED.peer, record.u.REPORT_REMOVED.reporter}
                        : (Report){record.u.REPORT_ADDED.peer, record.u.REPORT_ADDED.reporter};
@@ -113,8 +129,9 @@ static void count_deciding_reports(Voters *meter, const FigureInput *input,
             figure_host_of(input->model, report.peer) != failover->subject)
             continue;
         bitset_add(seen, reporter);
-        if (!is_removal) count_voter(meter, reporter, record.seq);
+        if (!is_removal) count_report(meter, reporter, record.seq);
     }
+    if (meter->counted < failover->reports) count_report(meter, failover->decider, 0);
 }
 
 static void count_present_reports(Voters *meter, const FigureInput *input, const Failover *failover)
@@ -135,6 +152,7 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
     const char *observer = name_of(input, failover->observer);
     SET_TEXT(meter.question, "Who suspects %s?", subject);
     if (!failover->begin.seq && (failover->asked.seq || failover->promoted.seq)) {
+        SET_TEXT(meter.question, "Why is %s replaced?", subject);
         meter.placeholder = "manual failover";
         SET_TEXT(meter.answer, "It needs no failure reports.");
         return meter;
@@ -142,11 +160,13 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
     bool is_decided = failover->failed.seq && failover->observer == failover->decider;
     add_voters(&meter, input, failover->observer,
                is_decided ? failover->failed.seq : input->model->state.seq);
+    if (meter.size == 0)
+        array_push(NULL, &meter.boxes, ((Voter){failover->subject, VOTER_SILENT, 0}));
     if (is_decided) count_deciding_reports(&meter, input, failover);
     else count_present_reports(&meter, input, failover);
     sort_voters(&meter);
 
-    uint32_t size = meter.boxes.count;
+    uint32_t size = meter.size;
     if (failover->observer == HOST_NONE) SET_TEXT(meter.answer, "No other primary is running.");
     else if (is_decided)
         SET_TEXT(meter.answer, "%s counts %u of %u, so %s %s FAIL.", observer, meter.counted, size,
@@ -154,6 +174,9 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
                  input->model->hosts.items[failover->subject].worst_flag == FLAG_FAIL ? "is"
                                                                                       : "was");
     else if (failover->recovered.seq) SET_TEXT(meter.answer, "%s answers again.", subject);
+    else if (!can_reach_quorum(&meter, failover->subject) && !input->is_question)
+        SET_TEXT(meter.answer, "%s counts %u of %u. No quorum is left.", observer, meter.counted,
+                 size);
     else
         SET_TEXT(meter.answer, "%s counts %u of %u. A quorum is %u.", observer, meter.counted, size,
                  voters_quorum(&meter));
@@ -294,6 +317,7 @@ Voters voters_of_reach(const FigureInput *input, HostId observer)
             count_voter(&meter, host, host == observer ? 0 : node + 1);
     }
     sort_voters(&meter);
+    meter.size = meter.boxes.count;
     SET_TEXT(meter.question, "Which primaries can %s reach?", name);
     meter.is_harm = meter.counted < voters_quorum(&meter);
     if (meter.boxes.count == 0) meter.placeholder = "no primary with slots";

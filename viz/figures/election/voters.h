@@ -20,13 +20,14 @@ typedef struct Voters {
     char question[VOTERS_TEXT_SIZE], answer[VOTERS_TEXT_SIZE];
     const char *placeholder; /* replaces the voters; else NULL */
     ARRAY_OF(Voter) boxes;
+    uint32_t size; /* primaries with slots */
     uint32_t counted;
     bool is_harm; /* the answer is bad news */
 } Voters;
 
 static inline uint32_t voters_quorum(const Voters *meter)
 {
-    return meter->boxes.count / 2 + 1;
+    return meter->size / 2 + 1;
 }
 
 /* The caller releases each result with voters_deinit. */

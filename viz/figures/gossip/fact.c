@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 
 #define RECORDS_EXAMINED 20000u /* the latest of one type */
+#define CAUSES_MAX       8u
 
 static const TraceType news_types[] = {[FACT_NODE] = TRACE_PEER_ADDED,
                                        [FACT_SLOTS] = TRACE_PEER_SLOTS,
@@ -53,7 +54,7 @@ static HostId subject_of(const Model *model, const TraceRecord *record)
                                                                                      : HOST_NONE;
     HostId peer = figure_host_of(model, peer_of(record));
     bool lasts = peer != HOST_NONE && model->hosts.items[peer].worst_flag != 0;
-    return lasts && figure_is_voter(model, record->host) ? peer : HOST_NONE;
+    return lasts && model->hosts.items[record->host].is_primary ? peer : HOST_NONE;
 }
 
 /* The latest fact among those that the options `fact` and `subject` allow. */
@@ -110,32 +111,45 @@ static Knowledge knowledge_of(const Fact *fact, const Model *model, HostId host)
         result.is_origin = host == fact->subject;
         break;
     case FACT_SUSPICION:
-        result.is_origin = figure_is_voter(model, host) && belief->flags & (FLAG_PFAIL | FLAG_FAIL);
+        result.is_origin =
+            model->hosts.items[host].is_primary && belief->flags & (FLAG_PFAIL | FLAG_FAIL);
         result.knows = result.is_origin || holds_report(model, host, fact->subject);
         break;
     }
     return result;
 }
 
-/* The sender of the message that has caused a record; HOST_NONE if a message has not. */
-static HostId sender_of(const Model *model, const TraceRecord *record)
+/* The arrival of the message that has caused a record, through the decisions in between. */
+static bool find_arrival(const Trace *trace, const TraceRecord *record, TraceRecord *arrival)
 {
-    TraceRecord cause;
-    if (record->cause == 0 || record->cause >= record->seq) return HOST_NONE;
-    trace_get(model->trace, record->cause, &cause);
-    HostId from = cause.type == TRACE_MSG_RECEIVED ? cause.u.MSG_RECEIVED.from
-                  : cause.type == TRACE_HEARTBEAT  ? cause.u.HEARTBEAT.from
-                                                   : HOST_NONE;
+    *arrival = *record;
+    for (uint32_t i = 0; i < CAUSES_MAX && arrival->cause > 0 && arrival->cause < arrival->seq;
+         i++) {
+        trace_get(trace, arrival->cause, arrival);
+        if (arrival->host != record->host) return false;
+        if (arrival->type == TRACE_MSG_RECEIVED || arrival->type == TRACE_HEARTBEAT) return true;
+    }
+    return false;
+}
+
+/* The sender of that message; HOST_NONE if there is none. */
+static HostId sender_of(const Model *model, const TraceRecord *news)
+{
+    TraceRecord arrival;
+    if (!find_arrival(model->trace, news, &arrival)) return HOST_NONE;
+    HostId from =
+        arrival.type == TRACE_HEARTBEAT ? arrival.u.HEARTBEAT.from : arrival.u.MSG_RECEIVED.from;
     return from < model->hosts.count ? from : HOST_NONE;
 }
 
-/* The HEARTBEAT record of the message that has caused a record; 0 if it has none. */
+/* The HEARTBEAT record of that message; 0 if it has none. */
 static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *news)
 {
-    TraceRecord record;
+    TraceRecord arrival, record;
     Records records = records_between(&input->index->records, TRACE_HEARTBEAT, 0, news->seq);
-    if (news->cause == 0 || !records_take_last(&records, &record)) return 0;
-    return record.seq == news->cause || record.cause == news->cause ? record.seq : 0;
+    if (!find_arrival(input->model->trace, news, &arrival) || !records_take_last(&records, &record))
+        return 0;
+    return record.seq == arrival.seq || record.cause == arrival.seq ? record.seq : 0;
 }
 
 static bool is_about(const Fact *fact, const Model *model, const TraceRecord *record)

@@ -107,10 +107,13 @@ static void draw_sender(Diagram *diagram, const FigureInput *input, const TraceH
         snprintf(epoch, sizeof(epoch), ", epoch %" PRIu64, message->epoch);
     diagram_label(diagram, (Point){rect.x, rect.y + 28}, heading, "About the sender");
     float x = draw_glyph(diagram, input->model, message->from, (Point){rect.x, rect.y + 76}, 0);
-    diagram_label(
-        diagram, (Point){x, rect.y + 76},
-        (TextStyle){.color = diagram->colors.text2, .width = rect_right(rect) - x}, "%s%s",
-        message->flags & FLAG_REPLICA ? "replica, with its primary's slots" : "primary", epoch);
+    diagram_label(diagram, (Point){x, rect.y + 76},
+                  (TextStyle){.color = diagram->colors.text2, .width = rect_right(rect) - x},
+                  "%s%s",
+                  !(message->flags & FLAG_REPLICA) ? "primary"
+                  : epoch[0]                       ? "replica"
+                                                   : "replica, with its primary's slots",
+                  epoch);
     draw_slots(diagram, input->model, message, (Rect){rect.x, rect.y + 112, rect.w, RANGE_HEIGHT});
     draw_rule(diagram, rect);
 }

@@ -11,7 +11,7 @@
 #define LARGE_MAX    8u /* so many nodes have the full size, and all have notes */
 #define NOTE_WIDTH   96.0f
 #define CURVE_POINTS 13u
-#define CENTER_CLEAR 0.66f /* of the radius: arrows keep so far from the count in the middle */
+#define CENTER_CLEAR 0.62f /* of the radius: arrows keep so far from the count in the middle */
 #define BADGE_RADIUS 14.0f
 #define PI           3.14159265f
 
@@ -24,7 +24,6 @@ typedef struct Ring {
     HostId hosts[PLACES_MAX];
     uint32_t count, places; /* one more place than nodes if some are left out */
     uint32_t others, others_down;
-    Point opened; /* the pill of the opened heartbeat */
 } Ring;
 
 /* --- layout --- */
@@ -108,7 +107,8 @@ static Point on_curve(Point a, Point control, Point b, float t)
 }
 
 /* The chord between two nodes, bent around the middle of the ring if it would pass through it. */
-static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from, HostId to)
+static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from, HostId to,
+                           bool has_pill)
 {
     Curve curve = {0};
     uint32_t first = place_of(ring, from), second = place_of(ring, to);
@@ -120,11 +120,11 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     float away = hypotf(way.x, way.y), chord = hypotf(b.x - a.x, b.y - a.y);
     way = away > 1 ? (Point){way.x / away, way.y / away}
                    : (Point){(b.y - a.y) / chord, (a.x - b.x) / chord};
-    if (away <= 1 && way.x * (ring->opened.x - half.x) + way.y * (ring->opened.y - half.y) > 0)
-        way = (Point){-way.x, -way.y};
-    bool is_short = chord < 130; /* its pill needs a detour */
-    curve.middle =
-        point_at(ring, way, is_short ? away - 62 : fmaxf(away, CENTER_CLEAR * ring->radius));
+    uint32_t apart = (first + ring->places - second) % ring->places;
+    bool is_straight = (apart == 1 || apart == ring->places - 1) && ring->places > 2;
+    if (!is_straight) away = CENTER_CLEAR * ring->radius;
+    else if (chord < 130 && has_pill) away -= 62; /* there is no room for it between the two */
+    curve.middle = point_at(ring, way, away);
     Point control = {2 * curve.middle.x - half.x, 2 * curve.middle.y - half.y};
     float low = 0, high = 1;
     while (low < 0.45f && rect_contains(start, on_curve(a, control, b, low))) low += 0.01f;
@@ -133,6 +133,26 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
         curve.points[curve.count] =
             on_curve(a, control, b, low + (high - low) * (float)curve.count / (CURVE_POINTS - 1));
     return curve;
+}
+
+/* Moves the middle of the curve along it, to where a pill is furthest from the nodes and the count. */
+static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
+{
+    float best = -INFINITY;
+    for (uint32_t i = 3; i + 3 < curve->count; i++) {
+        Point at = curve->points[i];
+        float room = fmaxf(fabsf(at.x - ring->center.x) - 118, fabsf(at.y - ring->center.y) - 78);
+        for (uint32_t place = 0; place < ring->count; place++) {
+            Rect node = bounds_at(diagram, ring, place);
+            Point center = rect_center(node);
+            room = fminf(room, fmaxf(fabsf(at.x - center.x) - node.w / 2 - 42,
+                                     fabsf(at.y - center.y) - node.h / 2 - PILL_HEIGHT / 2));
+        }
+        room = fminf(room, 24) - 0.1f * fabsf((float)i - (float)(curve->count - 1) / 2);
+        if (room <= best) continue;
+        best = room;
+        curve->middle = at;
+    }
 }
 
 static void draw_beam(Diagram *diagram, Rect card, Point to)
@@ -157,7 +177,7 @@ static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *
         if (heartbeat && ((host == heartbeat->host && knowledge->from == from) ||
                           (host == from && knowledge->from == heartbeat->host)))
             continue;
-        Curve curve = curve_between(diagram, ring, knowledge->from, host);
+        Curve curve = curve_between(diagram, ring, knowledge->from, host, false);
         if (curve.count == 0) continue;
         DiagramObject *arrow =
             diagram_arrow(diagram, knowledge->since.seq, curve.points, curve.count,
@@ -353,11 +373,10 @@ void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "ring");
     draw_disc(&diagram->list, ring.center, ring.radius, diagram->colors.panel, STROKE_NONE);
     Curve opened = {0};
-    ring.opened = (Point){rect_right(rect), ring.center.y};
     if (heartbeat)
-        opened = curve_between(diagram, &ring, heartbeat->u.HEARTBEAT.from, heartbeat->host);
+        opened = curve_between(diagram, &ring, heartbeat->u.HEARTBEAT.from, heartbeat->host, true);
+    place_pill(diagram, &ring, &opened);
     if (opened.count > 0) draw_beam(diagram, card, opened.middle);
-    ring.opened = opened.middle;
     diagram->background = diagram->colors.raised; /* text is readable on the beam too */
     draw_sources(diagram, &ring, heartbeat);
     draw_count(diagram, &ring);

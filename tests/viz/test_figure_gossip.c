@@ -1,0 +1,94 @@
+/* test_figure_gossip.c -- the gossip figure shows who knows a fact, and the heartbeat that told it. */
+#include "tests/viz/figure_bench.h"
+
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdlib.h>
+
+void test_figure_gossip_suite(void);
+
+enum { N1, N2, N7 = 6 };
+
+static void open_scenario(Bench *bench)
+{
+    size_t size = 0;
+    char *source = script_read_file("tests/viz/scenarios/gossip.lua", &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(source);
+    bench_open(bench, source);
+    free(source);
+}
+
+static bool knows(const Diagram *still, HostId host)
+{
+    const DiagramObject *badge = diagram_find(still, OBJECT_SHAPE, host, "knows");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(badge);
+    return badge && badge->state != 0;
+}
+
+static void the_news_of_a_node_spreads(void)
+{
+    static Bench bench;
+    open_scenario(&bench);
+    const TraceState *state = &bench.app.model.state;
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_TRUE(still_has_text(still, "0 of 6") && still_has_text(still, "About the sender"));
+
+    still = still_of_beat(&bench, 2);
+    for (HostId host = 0; host < (HostId)N7; host++)
+        CU_ASSERT_EQUAL(knows(still, host),
+                        state_belief(state, host, state->hosts.items[N7].node)->known);
+    CU_ASSERT_TRUE(still_has_text(still, "3 of 6") && still_has_text(still, "new to n"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 3);
+
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 3), "6 of 6"));
+    bench_close(&bench);
+}
+
+static void slots_and_suspicions_are_facts_too(void)
+{
+    static Bench bench;
+    open_scenario(&bench);
+    const TraceState *state = &bench.app.model.state;
+
+    const Diagram *still = still_of_beat(&bench, 4);
+    for (HostId host = 0; host <= (HostId)N7; host++) {
+        SlotsId slots = state_belief(state, host, state->hosts.items[N2].node)->slots;
+        CU_ASSERT_EQUAL(knows(still, host), bitset_has(bitpool_words(state->slots, slots), 0));
+    }
+    CU_ASSERT_TRUE(still_has_text(still, "from n2 to") && still_has_text(still, "believes"));
+
+    still = still_of_beat(&bench, 5);
+    CU_ASSERT_TRUE(still_has_text(still, "know that n1"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_FLAG, N1, NULL));
+    bench_close(&bench);
+}
+
+static void any_number_of_nodes_fits(void)
+{
+    static const struct {
+        const char *nodes, *text;
+    } rows[] = {{"", "No other node"},
+                {"node {}", "No other node"},
+                {"cluster { primaries = 6, replicas = 1, formed = true }", "Gossip about 3 nodes"},
+                {"cluster { primaries = 30, replicas = 1, formed = true }", "49 more nodes"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        static Bench bench;
+        char source[200];
+        snprintf(source, sizeof(source), "%s figure { 'gossip' } beat 'Gossip.' wait '2s'",
+                 rows[i].nodes);
+        bench_open(&bench, source);
+        CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 1), rows[i].text));
+        bench_close(&bench);
+    }
+}
+
+void test_figure_gossip_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
+    CU_ADD_TEST(suite, the_news_of_a_node_spreads);
+    CU_ADD_TEST(suite, slots_and_suspicions_are_facts_too);
+    CU_ADD_TEST(suite, any_number_of_nodes_fits);
+}
