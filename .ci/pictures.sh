@@ -61,7 +61,7 @@ END
 
     for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
-    "$slotscope" render 9 --at "$asked" --select n5 -o "$folder/failover.png"
+    "$slotscope" render 9 --at "$asked" --select n4 -o "$folder/failover.png"
     "$slotscope" render upgrade --at 30.5 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
@@ -76,6 +76,8 @@ END
     publish lesson-13 1280
     "$slotscope" render 14 --beat 11 --size 1280x720 -o "$folder/lesson-14.png"
     publish lesson-14 1280
+    "$slotscope" render 9 --beat 10 --size 1280x720 -o "$folder/lesson-09.png"
+    publish lesson-09 1280
     for name in failover exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
     "$slotscope" render 11 --beat 8 --size 1280x720 -o "$folder/lesson-11.png"
@@ -96,7 +98,7 @@ fi
 shot birth $lessons/05-birth-of-a-cluster.lua 1,4.2,9,14,end --select n1
 shot rumour $lessons/06-the-mesh-and-the-rumour.lua 1.2,60,80,105,end --tab agreement
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
-shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n5
+shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n4
 shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4
 shot split $lessons/11-split-brain.lua 12,17,19,30,end --tab agreement
 shot tags $lessons/20-hash-tags-and-limits.lua 6.2,21.15,33.4,40.5,end --select n2

@@ -1,51 +1,50 @@
 -- What lesson 9 says.
-local deaths, suspicions, failures = all "process_exited", all "suspected", all "failed"
-local delays, requests, votes, wins = all "election_delayed", all "election_started", all "vote_granted", all "election_won"
+local crashes, suspicions, failures = all "process_exited", all "suspected", all "failed"
+local delays, elections, votes, wins = all "election_delayed", all "election_started", all "vote_granted", all "election_won"
 
-claim("%s after the death a first node marked *%s* as PFAIL", function(time, node)
-  return node == deaths[1].node and node == suspicions[1].peer and about(time, suspicions[1].time - deaths[1].time)
+local function is_rounded(seconds, span) return math.abs(seconds - span:seconds()) <= 0.051 end
+
+-- Whether it comes true within the motion of the beat.
+local function soon(holds) return wait_until(holds, "200s") ~= nil end
+
+claim("also holds Mia's cart, and *%s* keeps a copy.", function(replica)
+  return replica:primary() == the_cluster:owner(slot_of "cart:mia") and replica:replication() == "connected"
+    and slot_of "order:16858" == slot_of "cart:mia"
 end)
-claim("Two of three primaries suspect *%s* now. That is a majority, so *%s* is marked as FAIL", function(node, marked)
-  local suspecting = 0
-  for _, primary in ipairs { find "n2", find "n3" } do
-    local belief = primary:sees(node)
-    if belief and (belief.pfail or belief.fail) then suspecting = suspecting + 1 end
+claim("The others only notice silence", function() return #crashes == 1 and #suspicions == 0 end)
+claim("When a heartbeat has gone unanswered for the node timeout, its sender **suspects** *%s*:", function(node)
+  return soon(function() return suspicions[1] end) and suspicions[1].peer == node and suspicions[1].silence >= setting("T", "5s")
+end)
+claim("The fault might be in *%s*'s own link", function(node)
+  for _, suspicion in ipairs(suspicions) do
+    if suspicion.node:role() == "primary" then return suspicion.node == node and #failures == 0 end
   end
-  return suspecting == 2 and marked == failures[1].peer
 end)
-claim("*%s* wants to take over, because it has the copy. It waits %s first", function(node, time)
-  return node == delays[1].node and node:primary() == deaths[1].node and about(time, delays[1].delay)
+claim("*%s* counts a quorum of reports. It marks *%s* as **FAIL**", function(node, failed)
+  return node == failures[1].node and failed == failures[1].peer and failures[1].reports == 2 and failures[1].quorum == 2
 end)
-claim("*%s* and *%s* voted for *%s*. Now *%s* is a primary and owns the slots, with epoch %s. The higher", function(a, b, candidate, owner, epoch)
-  return a == votes[1].node and b == votes[2].node and #votes == 2 and candidate == votes[1].candidate and owner:role() == "primary"
-    and owner == the_cluster:owner(0) and owner:epoch() == epoch
+claim("*%s* waits briefly for that news to spread, then calls an **election**.", function(node)
+  return soon(function() return elections[1] end) and node == elections[1].node and delays[1].delay >= "500ms" and delays[1].delay <= "1s"
 end)
-claim("It took %s until a node suspected *%s*, %s more until a majority did, and %s more until *%s* was elected.",
-  function(silence, dead, spread, election, heir)
-    return about(silence, suspicions[1].time - deaths[1].time) and dead == suspicions[1].peer and heir == wins[1].node
-      and about(spread, failures[1].time - suspicions[1].time) and about(election, wins[1].time - failures[1].time)
-  end)
-claim("*%s* learned that *%s* owns the slots with a higher epoch. %* it became a replica of *%s*.", function(old, owner, primary)
-  return old == deaths[1].node and old:primary() == owner and primary == owner and owner:epoch() > 3
+claim("Each primary may **vote** only once per epoch", function()
+  return soon(function() return votes[2] end) and votes[1].node ~= votes[2].node and votes[1].epoch == votes[2].epoch
+    and votes[1].node:role() == "primary" and votes[2].node:role() == "primary"
 end)
-claim("*%s* had the better copy, so it asked for votes first.", function(node)
-  return node == requests[#requests].node and delays[#delays].rank + delays[#delays - 1].rank == 1
+claim("The second vote gives *%s* its quorum. It becomes a primary and claims *%s*'s slots, with epoch %s.", function(node, old, epoch)
+  return soon(function() return wins[1] end) and node == wins[1].node and old == crashes[1].node and #votes == 2
+    and epoch == wins[1].epoch and node:epoch() == epoch and node:owner(0) == node
 end)
-claim("*%s* asked for votes at once, and won %s after the FAIL. The first time this took %s.", function(node, time, before)
-  local failure = failures[#failures]
-  for i = #failures, 1, -1 do
-    if failures[i].peer == deaths[#deaths].node then failure = failures[i] end
-  end
-  return node == wins[#wins].node and delays[#delays].delay == duration "0s" and about(time, wins[#wins].time - failure.time)
-    and about(before, wins[1].time - failures[1].time)
+claim("That was a **failover**, and it took %s seconds.", function(seconds) return is_rounded(seconds, wins[1].time - crashes[1].time) end)
+claim("Detecting the crash took %s of those seconds. The vote itself took only milliseconds.", function(seconds)
+  return is_rounded(seconds, failures[1].time - crashes[1].time) and wins[1].time - elections[1].time < "200ms"
+end)
+claim("The higher epoch wins, so *%s* steps down and becomes a replica of *%s*.", function(old, new)
+  return soon(function() return crashes[1].node:role() == "replica" end) and old == crashes[1].node and old:primary() == new
 end)
 
-answer("Which part of the failover is always shorter in Valkey 9?", function()
-  return delays[#delays].delay < delays[1].delay and "the time from FAIL"
+answer("how long is the cart offline?", function()
+  return soon(function() return wins[1] end) and wins[1].time - crashes[1].time > duration(setting("T", "5s")) + "500ms" and "Longer"
 end)
-answer("How long will the slots of shard A have no owner?", function() return wins[1].time - deaths[1].time > "5s" and "T and" end)
-answer("will ask all nodes for their votes. Who will vote?", function()
-  return #votes == 2 and votes[1].node:role() == "primary" and votes[2].node:role() == "primary" and "the two living primaries"
+answer("Who gets them?", function()
+  return soon(function() return crashes[1].node:role() == "replica" end) and crashes[1].node:owner(0).name .. " keeps"
 end)
-answer("still believes that it owns the slots of shard A. Who will own them?", function() return the_cluster:owner(0).name end)
-answer("lacks the last 4096 bytes. Who will take over?", function() return the_cluster:owner(0).name end)

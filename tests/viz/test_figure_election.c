@@ -1,0 +1,141 @@
+/* test_figure_election.c -- the meters, marks and phases of the election figure equal the run. */
+#include "tests/viz/figure_bench.h"
+
+#include "tests/support/script_run.h"
+#include "viz/figures/election/voters.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+void test_figure_election_suite(void);
+
+enum { N1, N2, N3, N4 };
+
+static void open_file(Bench *bench, const char *path)
+{
+    size_t size = 0;
+    char *source = script_read_file(path, &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(source);
+    bench_open(bench, source);
+    free(source);
+}
+
+/* The boxes of a meter from the left, a letter each: counted, pending, refused or silent. */
+static void expect_meter(const Diagram *still, const char *name, const char *wanted)
+{
+    char letters[64] = "";
+    for (uint32_t i = 0, count = 0; i < still->objects.count && count + 1 < sizeof(letters); i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (object->kind == OBJECT_VOTER && strcmp(object->name, name) == 0)
+            letters[count++] = "cprs"[object->state];
+    }
+    if (strcmp(letters, wanted) != 0) printf("\n  %s: got %s, want %s\n", name, letters, wanted);
+    CU_ASSERT_STRING_EQUAL(letters, wanted);
+}
+
+static void parts_appear_as_the_lesson_introduces_them(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/09-anatomy-of-a-failover.lua");
+
+    const Diagram *still = still_of_beat(&bench, 4);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, N2, "timer"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_VOTER), 0);
+    CU_ASSERT_FALSE(still_has_text(still, "FAIL"));
+    still = still_of_beat(&bench, 6);
+    expect_meter(still, "suspects", "cps");
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_FLAG, N1, "PFAIL"));
+    still = still_of_beat(&bench, 8);
+    expect_meter(still, "suspects", "ccs");
+    expect_meter(still, "votes", "");
+    expect_meter(still_of_beat(&bench, 9), "votes", "pps");
+    still = still_of_beat(&bench, 12);
+    expect_meter(still, "votes", "ccs");
+    CU_ASSERT_FALSE(still_has_text(still, "Silence"));
+
+    /* n1 has returned as a replica, but the meters keep what was counted. */
+    still = still_of_beat(&bench, 17);
+    CU_ASSERT_TRUE(still_has_text(still, "Silence"));
+    expect_meter(still, "suspects", "ccs");
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_VOTER, N1, "votes"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_VOTER, N4, "votes"));
+    bench_close(&bench);
+}
+
+static void each_kind_of_failure_is_explained(void)
+{
+    static const struct {
+        const char *meter, *boxes, *text;
+    } beats[] = {{"reaches", "ccc", "a quorum"},    {"reaches", "css", "Refuses writes"},
+                 {"votes", "ccs", "n1 is cut off"}, {"votes", "ccp", "manual failover"},
+                 {"votes", "", "without votes"},    {"suspects", "css", "No quorum is left"},
+                 {"suspects", "ccs", "no replica"}, {"suspects", "ppp", "n2 answers again"}};
+    static Bench bench;
+    open_file(&bench, "tests/viz/scenarios/elections.lua");
+    for (uint32_t i = 0; i < ARRAY_LENGTH(beats); i++) {
+        const Diagram *still = still_of_beat(&bench, i + 1);
+        expect_meter(still, beats[i].meter, beats[i].boxes);
+        if (!still_has_text(still, beats[i].text)) printf("\n  no \"%s\"\n", beats[i].text);
+        CU_ASSERT_TRUE(still_has_text(still, beats[i].text));
+    }
+    bench_close(&bench);
+}
+
+/* Both replicas ask at once, and each is nearer to one of the two voters. */
+static void a_split_vote_shows_the_refusal(void)
+{
+    static Bench bench;
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 2, formed = true, node_timeout = '2s',\n"
+        "                    link = { latency = '120ms', jitter = '0ms' } }\n"
+        "profile { name = 'redis-7.0', rules = { ['rank-delay'] = false, ['election-jitter'] = "
+        "false } }\n"
+        "local a, b = table.unpack(c:replicas_of(c.n1))\n"
+        "link(a, c.n3, { latency = '500ms' }) link(b, c.n2, { latency = '500ms' })\n"
+        "local refusals = 0\n"
+        "on('vote_refused', function(e) if e.node:role() == 'primary' then refusals = refusals + 1 "
+        "end end)\n"
+        "wait '5s' figure { 'election' } beat 'n1 crashes.' c.n1:kill()\n"
+        "wait_until(function() return refusals == 2 end, '20s') wait '600ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    expect_meter(still, "votes", "crs");
+    CU_ASSERT_TRUE(still_has_text(still, "refuses: it has voted for n"));
+    bench_close(&bench);
+}
+
+static void counts_cover_the_whole_cluster(void)
+{
+    static const struct {
+        const char *cluster;
+        uint32_t voters;
+    } rows[] = {
+        {"node {}:addslotsrange(0, 16383)", 1},
+        {"cluster { primaries = 6, replicas = 1, formed = true, node_timeout = '1s' }", 6},
+        {"cluster { primaries = 30, replicas = 1, formed = true, node_timeout = '1s' }", 30}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        static Bench bench;
+        char source[200];
+        snprintf(source, sizeof(source), "wait '1s' %s wait '1s' find('n1'):kill() wait '5s'",
+                 rows[i].cluster);
+        bench_open(&bench, source);
+        CU_ASSERT_EQUAL(still_count(still_at(&bench, FIGURE_ELECTION, SIM_MS), OBJECT_VOTER), 0);
+        const Diagram *still = still_at(&bench, FIGURE_ELECTION, 7 * SIM_SEC);
+        CU_ASSERT_EQUAL(still_count(still, OBJECT_VOTER), rows[i].voters * (i == 0 ? 1 : 2));
+        CU_ASSERT_TRUE(still_has_text(still, i == 0 ? "no replica" : "wins"));
+        const DiagramObject *crashed = diagram_find(still, OBJECT_VOTER, N1, "suspects");
+        CU_ASSERT_TRUE(crashed && crashed->state == VOTER_SILENT);
+        bench_close(&bench);
+    }
+}
+
+void test_figure_election_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
+    CU_ADD_TEST(suite, parts_appear_as_the_lesson_introduces_them);
+    CU_ADD_TEST(suite, each_kind_of_failure_is_explained);
+    CU_ADD_TEST(suite, a_split_vote_shows_the_refusal);
+    CU_ADD_TEST(suite, counts_cover_the_whole_cluster);
+}
