@@ -174,6 +174,10 @@ function lesson.figure(options)
   local kind, number = kind_of(options)
   local hosts, nodes = actors_of(kind, options)
   local rows, cells = tables.map(hosts, function(host) return "actor\t" .. host end), {}
+  for i = 2, kind.actors and 1 or entry_count(options) do
+    local members = registry.members[options[i]]
+    if members then rows[#rows + 1] = "cluster\t" .. registry.node_hosts[members.nodes[1]] end
+  end
   for _, name in ipairs(tables.names_of(options)) do
     cells[name] = cells_of(kind, name, options[name])
     for _, text in ipairs(cells[name]) do rows[#rows + 1] = (name == "keys" and "key" or name) .. "\t" .. text end

@@ -50,9 +50,11 @@ static void append_figure(ScriptWriter *writer, const Command *command)
     PictureRow row;
     text_append(&writer->text, "figure { \"%s\"", figure_word((FigureKind)command->u.note.number));
     for (uint32_t i = 0; picture_row(rows, i, &row);) {
-        bool is_actor = slice_is(cell_of(&row, 0), "actor");
-        text_append(&writer->text, ", ");
+        bool is_cluster = slice_is(cell_of(&row, 0), "cluster");
+        bool is_actor = is_cluster || slice_is(cell_of(&row, 0), "actor");
+        text_append(&writer->text, is_cluster ? ", cluster { nodes = { " : ", ");
         if (is_actor) append_actor(writer, &row);
+        if (is_cluster) text_append(&writer->text, " } }");
         i += is_actor ? 1 : append_option(rows, i, cell_of(&row, 0), &writer->text);
     }
     text_append(&writer->text, " }");

@@ -37,6 +37,8 @@ wants 0 render "$root/scenarios/examples/library.lua" --beat all --size 640x360 
 holds "--beat all does not number its pictures" test -s all-1.png -a -s all-6.png -a ! -e all-7.png
 wants 0 render "$root/scenarios/examples/library.lua" --beat 6 --size 640x360 -o one.png
 holds "--beat 6 differs from the sixth of --beat all" cmp one.png all-6.png
+wants 0 render "$root/scenarios/examples/library.lua" --beat end --size 640x360 -o end.png
+holds "--beat end does not draw the end card" grep -q 'end card' out
 wants 2 render "$root/scenarios/examples/library.lua" --beat 7 -o no.png
 holds "the number of beats is not named" grep -q 'has 6 beats' err
 wants 2 render crash --beat 1 -o no.png

@@ -96,8 +96,9 @@ static void records_hold_what_the_script_gave(void)
     CU_ASSERT(script_is_well(&run));
     CU_ASSERT_FATAL(script_find_record(&run, TRACE_FIGURE, 1, &record));
     CU_ASSERT_EQUAL(record.u.FIGURE.kind, FIGURE_SLOTS);
-    CU_ASSERT(text_is(record.u.FIGURE.rows, "actor\t1\nactor\t3\nactor\t0\nactor\t2\nkey\ta\n"
-                                            "key\torder:{1..9}\nslot\t7\ntitle\tT"));
+    CU_ASSERT(text_is(record.u.FIGURE.rows,
+                      "actor\t1\nactor\t3\nactor\t0\nactor\t2\ncluster\t0\nkey\ta\n"
+                      "key\torder:{1..9}\nslot\t7\ntitle\tT"));
     CU_ASSERT_FATAL(script_find_record(&run, TRACE_TAKEAWAY, 1, &record));
     CU_ASSERT(
         text_is(record.u.TAKEAWAY.rows, "title\tOne.\ntext\tTwo.\nactor\t1\nobject\ta\nactor\t3"));

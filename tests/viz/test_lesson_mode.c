@@ -266,6 +266,21 @@ static void an_endless_task_does_not_keep_a_lesson_from_ending(void)
     bench_close(&bench);
 }
 
+static void a_cluster_in_a_figure_includes_nodes_that_join_later(void)
+{
+    Bench bench;
+    const LessonScreen *screen =
+        open_at_beat(&bench,
+                     CLUSTER "local new, other = node { name = 'n7' }, node { name = 'n8' }\n"
+                             "figure { 'cluster', c }\n"
+                             "beat 'One joins.'\nc:add_node(new)\nwait '2s'\n",
+                     0);
+
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(&screen->motion.to, OBJECT_NODE, HOST_NONE, "n7"));
+    CU_ASSERT_PTR_NULL(diagram_find(&screen->motion.to, OBJECT_NODE, HOST_NONE, "n8"));
+    bench_close(&bench);
+}
+
 static void a_long_sentence_takes_room_from_the_figure(void)
 {
     Bench bench;
@@ -305,6 +320,7 @@ void test_lesson_mode_suite(void)
     CU_ADD_TEST(suite, a_trace_plays_like_its_script);
     CU_ADD_TEST(suite, errors_and_failed_checks_are_shown);
     CU_ADD_TEST(suite, an_endless_task_does_not_keep_a_lesson_from_ending);
+    CU_ADD_TEST(suite, a_cluster_in_a_figure_includes_nodes_that_join_later);
     CU_ADD_TEST(suite, a_long_sentence_takes_room_from_the_figure);
     CU_ADD_TEST(suite, a_script_without_beats_stays_in_the_dashboard);
 }

@@ -74,7 +74,7 @@ static bool show_beat(App *app, const Options *options, Error *err)
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
         return error_set(err, "--beat: %s has no beats; use %s with a virtual time instead",
                          options->file, options->render ? "--at" : "--from");
-    if (screen->beat < screen->beats.count) return true;
+    if (screen->beat < screen->beats.count || options->beat == CLI_END_CARD) return true;
     if (screen->failure) return error_set(err, "%s", screen->failure);
     return error_set(err, "--beat %u: %s has %u beat%s", options->beat, options->file,
                      screen->beats.count, screen->beats.count == 1 ? "" : "s");

@@ -29,7 +29,7 @@ typedef struct Options {
     SimTime from;
     bool has_from;
     bool has_beat;
-    uint32_t beat;                  /* from 1; 0: all of them */
+    uint32_t beat;                  /* from 1; 0: all of them; or CLI_END_CARD */
     bool wants_dashboard;           /* an option is given that only the dashboard has */
     uint16_t port;                  /* of the first node, for real clients; 0: there are none */
     const char *address;            /* where they come from */

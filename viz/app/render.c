@@ -137,9 +137,12 @@ int render_beats(App *app, const Options *options)
         painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
         options_picture_name(options->pictures.output, i, count, &name);
         ok = painter_save_png(painter, text_chars(&name), &err);
-        if (ok) report_print(stdout, "%s  beat %u\n", text_chars(&name), screen->beat + 1);
+        if (ok && options->beat == CLI_END_CARD)
+            report_print(stdout, "%s  end card\n", text_chars(&name));
+        else if (ok) report_print(stdout, "%s  beat %u\n", text_chars(&name), screen->beat + 1);
     }
-    if (ok && screen->failure && options->beat == 0) ok = error_set(&err, "%s", screen->failure);
+    if (ok && screen->failure && (options->beat == 0 || options->beat == CLI_END_CARD))
+        ok = error_set(&err, "%s", screen->failure);
     text_deinit(&name);
     painter_destroy(painter);
     return ok ? 0 : fail(&err);

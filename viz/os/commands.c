@@ -31,7 +31,7 @@
 #define DO      OPTION(DO, TEXT, "--do", "LUA", "run this code in the second branch: 'c.n1:kill()'")
 #define BIND    OPTION(BIND, TEXT, "--bind", "IP", "the address to listen on", .fallback = "127.0.0.1")
 #define BEAT    OPTION(BEAT, TEXT, "--beat", "N", "start at this beat of a lesson")
-#define BEATS   OPTION(BEAT, TEXT, "--beat", "N|all", "the beat of a lesson to draw, or all beats")
+#define BEATS   OPTION(BEAT, TEXT, "--beat", "N", "the beat of a lesson to draw; all; or end, for the end card")
 #define TIMES   OPTION(AT, TEXT, "--at", "T[,T...]", "the virtual times to draw, such as 12.5,800ms,end")
 #define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the PNG image to write", MORE)
 #define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))
@@ -133,10 +133,11 @@ bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *e
     const char *text = line->values[OPTION_BEAT].text;
     *beat = 0;
     if (!line->values[OPTION_BEAT].given || (allows_all && strcmp(text, "all") == 0)) return true;
+    if (allows_all && strcmp(text, "end") == 0) *beat = CLI_END_CARD;
     size_t digits = strspn(text, "0123456789");
     if (digits <= 6 && text[digits] == '\0') *beat = (uint32_t)strtoul(text, NULL, 10);
     return *beat > 0 || error_set(err, "--beat %s: expected the number of a beat, from 1%s", text,
-                                  allows_all ? ", or all" : "");
+                                  allows_all ? ", all, or end" : "");
 }
 
 const char *cli_served_scenario(const CommandLine *line)

@@ -22,6 +22,7 @@ const char *cli_served_scenario(const CommandLine *line);
 /* For `fork`: the line of Lua that changes the second branch, and the seed of both branches. */
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
 /* The value of --beat, from 1. It is 0 without the option, and for "all". */
+#define CLI_END_CARD UINT32_MAX /* for "end", which is accepted together with "all" */
 bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
 
 #endif

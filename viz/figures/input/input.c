@@ -126,6 +126,22 @@ bool figure_has_actor(const FigureInput *input, HostId host)
     return host < input->model->state.hosts.count && bitset_has(input->actors, host);
 }
 
+/* A cluster stands for its nodes, also for those that join later. */
+static void add_members(FigureInput *input)
+{
+    const Model *model = input->model;
+    TraceText rows = input->rows;
+    PictureRow row;
+    while (take_option(&rows, "cluster", &row)) {
+        uint64_t member = picture_number(&row, 1, HOSTS_MAX - 1);
+        uint16_t cluster =
+            member < model->hosts.count ? model->hosts.items[member].cluster : CLUSTER_NONE;
+        for (uint32_t host = 0; cluster != CLUSTER_NONE && host < model->hosts.count; host++) {
+            if (model->hosts.items[host].cluster == cluster) bitset_add(input->actors, host);
+        }
+    }
+}
+
 static void find_actors(FigureInput *input)
 {
     const TraceState *state = &input->model->state;
@@ -226,6 +242,7 @@ void figure_input_prepare(FigureInput *input)
     memset(input->active, 0, sizeof(input->active));
     input->names_node = false;
     find_actors(input);
+    add_members(input);
     find_named(input);
     if (input->names_node) find_active(input);
 }

@@ -12,7 +12,7 @@
 
 #define CARDS       ((Rect){MARGIN, 210, CONTENT_WIDTH, 376})
 #define CARDS_MAX   3u
-#define CARD_INSET  28.0f
+#define CARD_INSET  24.0f
 #define OBJECTS_MAX 6u
 #define OBJECT_GAP  18.0f
 #define BUTTONS_TOP 630.0f
@@ -116,7 +116,7 @@ static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect 
             add_part(&parts, &still, screen->source.model, &row);
             continue;
         }
-        Prose prose = {is_title ? 26 : 22, is_title ? 36 : 32, card.w - 2 * CARD_INSET,
+        Prose prose = {is_title ? 24 : 22, is_title ? 34 : 31, card.w - 2 * CARD_INSET,
                        is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
                        is_title ? page->colors.text : page->colors.text2};
         prose_draw(screen, prose, at, row.cells[1]);
