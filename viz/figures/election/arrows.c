@@ -136,7 +136,7 @@ static Path straight(Rect from, Rect to, float drop)
 /* Along a lane of the space between the rows of primaries and replicas. */
 static Path detour(Rect from, Rect to, Rect room, uint32_t lane)
 {
-    static const float distances[LANE_COUNT] = {40, 26, 54}, insets[LANE_COUNT] = {0.2f, 0.4f, 0};
+    static const float distances[LANE_COUNT] = {32, 58, 45}, insets[LANE_COUNT] = {0.34f, 0, 0.17f};
     float side = to.x > from.x ? 1 : -1;
     Rect upper = from.y <= to.y ? from : to;
     bool is_last_row = fabsf(from.y - to.y) < 1 && rect_bottom(upper) + upper.h > rect_bottom(room);
@@ -169,12 +169,11 @@ static bool route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lane
     Rect from = diagram_find(diagram, OBJECT_NODE, arrow.from, NULL)->bounds;
     Rect to = diagram_find(diagram, OBJECT_NODE, arrow.to, NULL)->bounds;
     bool is_level = fabsf(from.y - to.y) < 1;
-    float least = arrow.kind == ARROW_VOTE || arrow.kind == ARROW_VOTE_SENT ? 3 * DIAMOND_RADIUS
-                                                                            : STRAIGHT_MIN;
+
     *path = straight(from, to, is_level ? from.h * 0.2f : 0);
     if (!is_clear(diagram, path)) *path = straight(from, to, from.h * 0.2f);
     bool is_found = is_clear(diagram, path) &&
-                    (!is_level || distance(path->points[0], path->points[1]) >= least);
+                    (!is_level || distance(path->points[0], path->points[1]) >= STRAIGHT_MIN);
     for (uint32_t lane = 0; !is_found && lane < LANE_COUNT; lane++) {
         *path = detour(from, to, room, lane);
         is_found = !(*lanes & 1u << lane) && is_clear(diagram, path);
@@ -282,6 +281,11 @@ static bool draw_label(Diagram *diagram, const Arrows *arrows, const Path *paths
     return true;
 }
 
+static bool is_broadcast(Arrow arrow)
+{
+    return arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REQUEST;
+}
+
 void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
 {
     Path paths[ARROWS_MAX];
@@ -292,13 +296,16 @@ void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
     }
     arrows->count = kept;
     for (uint32_t i = 0; i < arrows->count; i++) draw_shaft(diagram, arrows->items[i], &paths[i]);
+    for (uint32_t i = 0; i < arrows->count; i++) {
+        if (!is_broadcast(arrows->items[i])) draw_label(diagram, arrows, paths, i);
+    }
     HostId labelled = HOST_NONE; /* one label is enough for a broadcast */
     for (uint32_t i = arrows->count; i-- > 0;) {
         Arrow arrow = arrows->items[i];
-        bool is_broadcast = arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REQUEST;
         bool is_short =
             paths[i].count == 2 && distance(paths[i].points[0], paths[i].points[1]) < 100;
-        if (is_broadcast && (arrow.from == labelled || is_short)) continue;
-        if (draw_label(diagram, arrows, paths, i) && is_broadcast) labelled = arrow.from;
+        if (is_broadcast(arrow) && arrow.from != labelled && !is_short &&
+            draw_label(diagram, arrows, paths, i))
+            labelled = arrow.from;
     }
 }

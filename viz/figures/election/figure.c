@@ -67,8 +67,11 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     switch ((int)record->type) {
-    case TRACE_SUSPECTED:
-        return figure_is_voter(input->model, record->host) ? CUE_CONCURRENT : CUE_NONE;
+    case TRACE_PEER_FLAGS: /* it precedes SUSPECTED */
+        return record->u.PEER_FLAGS.flags & FLAG_PFAIL &&
+                       figure_is_voter(input->model, record->host)
+                   ? CUE_CONCURRENT
+                   : CUE_NONE;
     case TRACE_MSG_RECEIVED:
         return record->u.MSG_RECEIVED.kind == MSG_FAIL ? CUE_CONCURRENT : CUE_NONE;
     case TRACE_FAILED:

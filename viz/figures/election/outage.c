@@ -77,7 +77,8 @@ static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect
 typedef struct Phase {
     const char *name, *short_name;
     SimTime from;
-    int weight; /* 0 to 2: how much it stands out; -1: harm */
+    bool is_named; /* in the bar */
+    int weight;    /* 0 to 2: how much it stands out; -1: harm */
 } Phase;
 
 typedef struct Phases {
@@ -88,7 +89,8 @@ typedef struct Phases {
 static void add_phase(Phases *phases, Moment from, const char *name, const char *short_name,
                       int weight)
 {
-    if (from.seq) phases->items[phases->count++] = (Phase){name, short_name, from.time, weight};
+    if (from.seq)
+        phases->items[phases->count++] = (Phase){name, short_name, from.time, false, weight};
 }
 
 /* When the subject itself has stopped accepting writes. */
@@ -195,12 +197,18 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
     diagram_text(diagram, (Point){limit, y}, bold, total.chars);
     style = (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
     for (uint32_t i = phases->count; i-- > 1;) {
-        SpanText text = span_text(phases->items[i].from - axis->begin, true);
-        float width = diagram_text_width(diagram, style, text.chars);
+        const Phase *phase = &phases->items[i];
+        bool needs_name = !phase->is_named && i + 1 < phases->count;
+        char text[64];
+        snprintf(text, sizeof(text), "%s%s%s", needs_name ? phase->short_name : "",
+                 needs_name ? " at " : "", span_text(phase->from - axis->begin, true).chars);
+        float width = diagram_text_width(diagram, style, text);
         float at = x_of(axis, phases->items[i].from),
               left = fminf(at - width / 2, limit - 12 - width);
-        if (left + width < at - 2 || left < axis->x + 12) continue;
-        diagram_label(diagram, (Point){left, y}, style, "%s", text.chars);
+        /* A phase without a name in the bar needs the room more. */
+        bool is_hidden = i + 1 < phases->count && i > 1 && phase->is_named && !phase[-1].is_named;
+        if (is_hidden || left + width < at - 2 || left < axis->x + 12) continue;
+        diagram_label(diagram, (Point){left, y}, style, "%s", text);
         limit = left;
     }
 }
@@ -210,11 +218,12 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
 {
     Phases phases = phases_of(input, failover);
     float y = rect.y + TICKS_HEIGHT, left = axis->x;
-    bool is_named = false;
+
     for (uint32_t i = 0; i < phases.count; i++) {
         SimTime to = i + 1 < phases.count ? phases.items[i + 1].from : axis->end;
         float width = fmaxf(x_of(axis, to) - left - 2, PHASE_MIN);
-        is_named = draw_phase(diagram, phases.items[i], i, (Rect){left, y, width, BAR_HEIGHT});
+        phases.items[i].is_named =
+            draw_phase(diagram, phases.items[i], i, (Rect){left, y, width, BAR_HEIGHT});
         left += width + 2;
     }
     Phase last = phases.items[phases.count - 1];
@@ -227,7 +236,8 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
              has_ended ? span_text(axis->end - last.from, false).chars : "");
     if (left + 8 + diagram_text_width(diagram, style, text) > rect_right(rect))
         snprintf(text, sizeof(text), "%s", last.short_name);
-    if (!is_named) diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2}, style, "%s", text);
+    if (!last.is_named)
+        diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2}, style, "%s", text);
     draw_ticks(diagram, input, failover, axis, &phases, rect.y + 11);
 }
 

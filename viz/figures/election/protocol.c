@@ -16,12 +16,13 @@
 
 static void draw_timer(Diagram *diagram, HostId host, Rect node, float part)
 {
-    Point center = {rect_right(node) - 2, node.y + 4};
+    float radius = fmaxf(TIMER_RADIUS * node.h / NODE_SIZE, 11);
+    float outward = (NODE_SIZE - node.h) / 6; /* a small node has no room beside its name */
+    Point center = {rect_right(node) - 2 + outward, node.y + 4 - outward * 1.5f};
     diagram_object(diagram, OBJECT_SHAPE, host, "timer")->state = (uint32_t)(100 * part);
-    draw_disc(&diagram->list, center, TIMER_RADIUS + 4, diagram->background, STROKE_NONE);
-    draw_disc(&diagram->list, center, TIMER_RADIUS, COLOR_NONE,
-              stroke_solid(diagram->colors.text, 2.5f));
-    draw_pie(&diagram->list, center, TIMER_RADIUS - 4, 0, 360 * part, diagram->colors.text);
+    draw_disc(&diagram->list, center, radius * 1.22f, diagram->background, STROKE_NONE);
+    draw_disc(&diagram->list, center, radius, COLOR_NONE, stroke_solid(diagram->colors.text, 2.5f));
+    draw_pie(&diagram->list, center, radius * 0.76f, 0, 360 * part, diagram->colors.text);
 }
 
 static bool waits_for_reply(const HostModel *facts)
@@ -57,7 +58,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     float width = diagram_flag_width(diagram, kind, text);
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
-    if (!arrows_have_room(diagram, beside) || rect_right(beside) > rect_right(room) + 24)
+    if (!arrows_have_room(diagram, beside) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
                      node.y < rect_center(room).y ? node.y - 8 : rect_bottom(node) + 6};
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);

@@ -168,6 +168,8 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
 
     uint32_t size = meter.size;
     if (failover->observer == HOST_NONE) SET_TEXT(meter.answer, "No other primary is running.");
+    else if (is_decided && meter.boxes.count > size)
+        SET_TEXT(meter.answer, "%s marked it FAIL with %u reports.", observer, failover->reports);
     else if (is_decided)
         SET_TEXT(meter.answer, "%s counts %u of %u, so %s %s FAIL.", observer, meter.counted, size,
                  subject,
@@ -218,11 +220,22 @@ static void explain_refusal(Voters *meter, const FigureInput *input, const Failo
     meter->is_harm = true;
 }
 
+/* Votes may arrive after the election has been won: they count until the candidate's next one. */
+static uint64_t end_of_votes(const FigureInput *input, const Failover *failover)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_ELECTION_STARTED, failover->asked.seq);
+    while (records_take_first(&records, &record)) {
+        if (record.host == failover->candidate) return record.seq;
+    }
+    return input->model->state.seq;
+}
+
 static void count_votes(Voters *meter, const FigureInput *input, const Failover *failover)
 {
     const Model *model = input->model;
     const RecordLists *lists = &input->index->records;
-    uint64_t until = failover->promoted.seq ? failover->promoted.seq : model->state.seq;
+    uint64_t until = end_of_votes(input, failover);
     TraceRecord record;
     Records records = records_between(lists, TRACE_VOTE_COUNTED, failover->asked.seq, until);
     while (records_take_first(&records, &record)) {
