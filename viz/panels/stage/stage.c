@@ -60,10 +60,11 @@ static Stage stage_of(DrawList *list, const Model *model, const UiState *ui, con
     return stage;
 }
 
-/* The figures of moving slots draw only what concerns those. */
+/* Not while nodes change places, nor in the figures of moving slots. */
 static bool shows_messages(const Stage *stage)
 {
     FigureKind kind = stage->map.figure.kind;
+    if (stage->plan->is_changing) return false;
     return stage->map.form != FORM_FIGURE || (kind != FIGURE_MIGRATION && kind != FIGURE_SLOTS);
 }
 
