@@ -1,4 +1,4 @@
-/* test_one_slot.c -- one slot that moves: its steps, and what the panels say about it. */
+/* test_one_slot.c -- one slot that moves: its keys, and what the panels say about it. */
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
@@ -30,29 +30,26 @@ static void begin(ScriptView *play, const char *more, const char *options)
 }
 
 /* The operator's commands come a second apart, the first one after the second second. */
-static void steps_follow_the_marks_and_the_keys(void)
+static void keys_are_counted_at_both_ends(void)
 {
     static const struct {
         uint64_t ms;
-        MoveStep now;
         uint32_t source, target;
-    } rows[] = {{2500, STEP_IMPORTING, 0, 0}, {3500, STEP_MIGRATING, 3, 0},
-                {5900, STEP_MIGRATE, 2, 1},   {7900, STEP_MIGRATE, 1, 2},
-                {9900, STEP_MIGRATE, 0, 3},   {11900, STEP_NODE, 0, 3}};
+    } rows[] = {{2500, 0, 0}, {3500, 3, 0}, {5900, 2, 1},
+                {7900, 1, 2}, {9900, 0, 3}, {11900, 0, 3}};
     ScriptView play;
     begin(&play, "", "");
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         MovingSlot slot;
         story_view_stage(&play.view, rows[i].ms * SIM_MS);
         CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-        CU_ASSERT_EQUAL(slot.now, rows[i].now);
         CU_ASSERT_EQUAL(slot.source_keys, rows[i].source);
         CU_ASSERT_EQUAL(slot.target_keys, rows[i].target);
     }
     MovingSlot slot;
     story_view_stage(&play.view, trace_end(play.view.trace));
     CU_ASSERT_TRUE(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-    CU_ASSERT_TRUE(slot.is_over && slot.heard == 3 && slot.now == STEP_COUNT);
+    CU_ASSERT_TRUE(slot.is_over);
     script_view_close(&play);
 }
 
@@ -173,7 +170,7 @@ static void answer_of_an_open_question_is_hidden(void)
 void test_one_slot_suite(void)
 {
     CU_pSuite suite = CU_add_suite("one slot: view", NULL, NULL);
-    CU_add_test(suite, "steps", steps_follow_the_marks_and_the_keys);
+    CU_add_test(suite, "keys", keys_are_counted_at_both_ends);
     CU_add_test(suite, "answers", answers_are_those_of_the_nodes);
     CU_add_test(suite, "commands", commands_of_the_operator_are_listed);
     CU_add_test(suite, "an open question", answer_of_an_open_question_is_hidden);

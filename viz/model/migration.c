@@ -1,5 +1,5 @@
-/* migration.c -- who takes part while slots leave one node for another: the seats on the stage follow
- * from it, so it does not change between two slots of one operation. */
+/* migration.c -- who takes part while slots leave one node for another. It does not change between
+ * two slots of one operation. */
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
 #include "viz/model/inside.h"

@@ -188,7 +188,7 @@ typedef struct MigrationNode {
     HostId host;
     bool is_target; /* as it was when it came: a node that gives back later keeps its place */
     SimTime since;
-    uint32_t round; /* a move the other way, after a rest, has seats of its own */
+    uint32_t round; /* a move the other way, after a rest, begins a new round */
 } MigrationNode;
 typedef struct MigrationModel {    /* the last one */
     ARRAY_OF(MigrationNode) nodes; /* in the order in which they came; empty: there was none */

@@ -34,22 +34,6 @@ uint32_t moving_slot_believers(const Model *model, uint16_t slot, HostId owner, 
     return count;
 }
 
-/* Which steps are behind it. A mark that is gone because the target has the slot was there. */
-static void find_steps(const Model *model, MovingSlot *out)
-{
-    bool has_ended = model->migration.ended != SIM_TIME_NEVER;
-    out->done[STEP_IMPORTING] = out->importing || out->is_over;
-    out->done[STEP_MIGRATING] = out->migrating || out->is_over;
-    bool keys_went = out->done[STEP_MIGRATING] && out->source_keys == 0;
-    out->done[STEP_MIGRATE] = out->is_over || (keys_went && out->target_keys > 0);
-    out->done[STEP_NODE] = out->is_over && has_ended;
-    out->done[STEP_GOSSIP] = out->is_over && out->heard == out->nodes;
-    if (out->is_over)
-        out->now = !has_ended ? STEP_NODE : out->done[STEP_GOSSIP] ? STEP_COUNT : STEP_GOSSIP;
-    else if (out->done[STEP_MIGRATE] || out->target_keys > 0) out->now = STEP_MIGRATE;
-    else out->now = out->migrating ? STEP_MIGRATING : STEP_IMPORTING;
-}
-
 bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out)
 {
     const MigrationModel *migration = &model->migration;
@@ -82,11 +66,7 @@ bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out)
     if (!open && many_had(model, ui, out->slot)) return false; /* one of many that nobody saw */
     if (out->is_over && !out->importing) out->target_keys = migration->keys;
     bool is_last = out->slot == migration->slot;
-    out->imported = is_last ? migration->imported : SIM_TIME_NEVER;
-    out->migrated = is_last ? migration->migrated : SIM_TIME_NEVER;
     out->taken = is_last && out->is_over ? migration->closed : SIM_TIME_NEVER;
     out->is_broken = open && model->operation.is_broken;
-    out->heard = moving_slot_believers(model, out->slot, out->target, &out->nodes);
-    find_steps(model, out);
     return true;
 }

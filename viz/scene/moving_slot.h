@@ -5,28 +5,14 @@
 
 #include "viz/scene/scene.h"
 
-typedef enum MoveStep {
-    STEP_IMPORTING, /* the target is told */
-    STEP_MIGRATING, /* the source is told */
-    STEP_MIGRATE,   /* the keys go */
-    STEP_NODE,      /* the target takes the slot */
-    STEP_GOSSIP,    /* the others hear of it */
-    STEP_COUNT
-} MoveStep;
-
 typedef struct MovingSlot {
     uint16_t slot;
     HostId source, target;             /* HOST_NONE: not known */
     bool importing, migrating;         /* the marks that are there now */
     bool is_over;                      /* the target owns it */
     uint32_t source_keys, target_keys; /* in the slot */
-    uint32_t heard, nodes;             /* running nodes that hold the target for its owner; all */
-    /* When the target was told of it, the source was told, the target took it; SIM_TIME_NEVER: not yet,
-     * or nobody knows. */
-    SimTime imported, migrated, taken;
-    bool done[STEP_COUNT];
-    MoveStep now;   /* the step under way; STEP_COUNT: all is done */
-    bool is_broken; /* nobody goes on with it */
+    SimTime taken;                     /* by the target; SIM_TIME_NEVER: not yet, or not known */
+    bool is_broken;                    /* nobody goes on with it */
 } MovingSlot;
 
 /* False: no slot moves, or so many that none has a picture of its own (many.h); or the picture shows
