@@ -100,7 +100,6 @@ static void look_at_words(Player *player)
 {
     const TraceState *state = &player->app.model.state;
     TraceRecord step;
-    if (lesson_is_available(&player->app)) return; /* its backstage has no sentence */
     if (state->step_seq == 0 || state->say_seq > state->step_seq || player->mute == state->step_seq)
         return;
     trace_get(player->app.source.trace, state->step_seq, &step);
