@@ -82,10 +82,10 @@ END
     for name in upgrade plot; do publish $name 1280; done
     "$slotscope" render 11 --beat 8 --size 1280x720 -o "$folder/lesson-11.png"
     publish lesson-11 1280
-    label failover run 270,15 50,130 200,432 720,130 855,334 115,470
+    label failover run 270,15 300,60 200,432 720,130 855,334 115,470
     label drill drill 600,85 290,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
-    label futures branch 380,55 240,255 470,370 800,360 115,490
+    label futures branch 380,55 300,97 470,370 800,360 115,490
     label odds odds 220,120 510,100 380,395 800,400 115,460
     label outages sweep 250,300 430,270 880,55 480,500
     label plot plot 800,80 150,245 880,470
