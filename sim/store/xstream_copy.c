@@ -1,4 +1,4 @@
-/* xstream_copy.c -- streams as bytes in a form of our own, for images (image.h) and copies. */
+/* xstream_copy.c -- streams as bytes in a form of our own, for copies. */
 #include "sim/base/assert.h"
 #include "sim/store/xstream_inside.h"
 

@@ -1,6 +1,6 @@
 /* xstream_inside.h -- the inside of a stream, for the files that write and read it as bytes.
  *
- *   xstream.c      entries, trimming, walking    xstream_copy.c   images (image.h)
+ *   xstream.c      entries, trimming, walking    xstream_copy.c   copies
  *   xgroup.c       groups of consumers */
 #ifndef STORE_XSTREAM_INSIDE_H
 #define STORE_XSTREAM_INSIDE_H
