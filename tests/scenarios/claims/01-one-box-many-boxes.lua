@@ -34,8 +34,8 @@ end)
 claim("from request to reply, rises from %s to %s.", function(short, long) -- Little's law
   return is_near(short, " ms", 50000 / peaks.load50.rate, 0.1) and is_near(long, " ms", 400000 / peaks.load400.rate, 0.6)
 end)
-claim("Together they handle %s requests a second, three times as many as one server.", function(rate)
-  return is_near(rate, "", peaks.load400.rate, 8000) and math.abs(peaks.load400.rate / peaks.load50.rate - 3) < 0.15
+claim("But three machines give us three things", function() -- the beat before has measured "three times as many requests"
+  return math.abs(peaks.load400.rate / peaks.load50.rate - 3) < 0.15
 end)
 claim("and its two keys are gone.", function() return keys_of "n2" == 2 and keys_of "n3" == 2 and exits[1].node == find "n1" end)
 claim("Six machines handle no more writes than three", function()
@@ -44,6 +44,10 @@ end)
 claim("*%s* after about %s, with all keys intact.", function(heir, time)
   return heir == roles[#roles].node and heir:role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
     and is_near(time, " seconds?", (roles[#roles].time - exits[2].time):seconds(), 1)
+end)
+claim("each serve a third of the keys.", function() return keys_of "n2" == 2 and keys_of "n3" == 2 and keys_of "n4" == 2 end)
+claim("are ready to take over, too.", function()
+  return find("n5"):replication() == "connected" and find("n6"):replication() == "connected"
 end)
 
 answer("What is the throughput with 400 clients?", function() return math.abs(peaks.load400.rate / peaks.load50.rate - 1) < 0.03 and "The same" end)
