@@ -17,6 +17,7 @@ for lesson in "$root"/scenarios/lessons/*.lua; do
 done
 passes "$root/scenarios/examples/library.lua"
 for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done
+for script in partition growth; do passes "$root/tests/beats/$script.lua"; done
 for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
 
 # The checks themselves can fail.

@@ -101,8 +101,8 @@ static void each_side_of_a_partition_has_its_own_bar(void)
     float bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds.x;
     CU_ASSERT(node_at(still, N1).x < bricks && bricks < node_at(still, N4).x);
     CU_ASSERT(count_ranges(still, RANGE_OWNED) == 3 && count_ranges(still, RANGE_UNREACHABLE) == 3);
-    CU_ASSERT(still_has_text(still, "Minority: 1 of 3") &&
-              still_has_text(still, "Majority: 2 of 3"));
+    CU_ASSERT(still_has_text(still, "Minority: reaches 1 of 3") &&
+              still_has_text(still, "Majority: reaches 2 of 3"));
     CU_ASSERT(still_has_text(still, "7 writes only on n1") && !still_has_text(still, "two owners"));
     CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "two owners"));
 
@@ -162,8 +162,68 @@ static void clusters_have_their_own_bars_and_a_small_range_is_named(void)
                        "local b = cluster { primaries = 3, formed = true }\n"
                        "a:move_slot(1191, a.n2) wait '2s' beat 'Two.' wait '1ms'\n");
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT(count_ranges(still, RANGE_OWNED) == 8 && still_count(still, OBJECT_FUNNEL) == 8);
+    CU_ASSERT(count_ranges(still, RANGE_OWNED) == 8 && still_count(still, OBJECT_FUNNEL) == 6);
     CU_ASSERT(still_count(still, OBJECT_PARTITION) == 0 && still_has_text(still, "n2: 1191"));
+    bench_close(&bench);
+}
+
+static void an_operation_shows_only_commands_that_change_the_cluster(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "beat 'Add.' c:add_node(node { name = 'n4' })\n"
+                       "beat 'Ask.' c.n1:call 'FUNCTION DUMP'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "CLUSTER MEET n1") && still_count(still, OBJECT_PILL) == 2);
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "FUNCTION DUMP") && still_has_text(still, "(blank)"));
+    bench_close(&bench);
+}
+
+static void a_node_with_scattered_slots_is_named_in_its_ranges(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "c:add_node(node { name = 'n4' }) c:rebalance { use_empty = true }\n"
+                       "beat 'Done.' wait '1ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_count(still, OBJECT_FUNNEL) == 0 && count_ranges(still, RANGE_OWNED) == 6);
+    CU_ASSERT(still_has_text(still, "n2: ") && still_has_text(still, "n3: "));
+    bench_close(&bench);
+}
+
+static void replicas_open_before_primaries_without_keys(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               "local c = cluster { primaries = 5, replicas = 1, formed = true }\n"
+               "local station = c:client { name = 'station', rate = 0 }\n"
+               "local keys = { 'temp:oslo', 'temp:lisbon', 'temp:nairobi', 'temp:reykjavik' }\n"
+               "figure { 'cluster', c, station, keys = keys }\n"
+               "beat 'Write.' for _, key in ipairs(keys) do station:set(key, 5) end wait '10ms'\n"
+               "beat 'Read.' station:get 'temp:oslo'\n"
+               "beat 'Count.' station:call('INCR', 'temp:oslo')\n");
+    CU_ASSERT_EQUAL(still_count(still_of_beat(&bench, 1), OBJECT_KEY), 8);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still_of_beat(&bench, 2), OBJECT_PILL, HOST_NONE, "\"5\""));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 3), "(integer) 6"));
+    bench_close(&bench);
+}
+
+static void a_narrow_side_keeps_its_request_and_its_width(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 5, replicas = 1, formed = true }\n"
+                       "local ward = c:client { name = 'ward', rate = 0 }\n"
+                       "ward:set('bed:icu:7', 'free') isolate { c.n1, ward }\n"
+                       "figure { 'cluster', c, ward, keys = 'bed:icu:7', hide = 'slots' }\n"
+                       "beat 'Short.' ward:set('bed:icu:7', 'Okafor')\n"
+                       "beat 'Long.' ward:set('bed:icu:7', 'Lindqvist')\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    float bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds.x;
+    CU_ASSERT(still_has_text(still, "SET bed:icu:7 Okafor"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds.x == bricks);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_PILL), 2);
     bench_close(&bench);
 }
 
@@ -177,4 +237,8 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, zones_are_rows_and_each_island_is_a_side);
     CU_ADD_TEST(suite, a_large_cluster_has_a_stack_that_counts_the_rest);
     CU_ADD_TEST(suite, clusters_have_their_own_bars_and_a_small_range_is_named);
+    CU_ADD_TEST(suite, an_operation_shows_only_commands_that_change_the_cluster);
+    CU_ADD_TEST(suite, a_node_with_scattered_slots_is_named_in_its_ranges);
+    CU_ADD_TEST(suite, replicas_open_before_primaries_without_keys);
+    CU_ADD_TEST(suite, a_narrow_side_keeps_its_request_and_its_width);
 }

@@ -147,6 +147,14 @@ static TraceText take_line(TraceText *text)
     return line;
 }
 
+static bool is_blank(TraceText text)
+{
+    for (uint32_t i = 0; i < text.size; i++) {
+        if ((unsigned char)text.chars[i] > ' ') return false;
+    }
+    return true;
+}
+
 /* A value after the character that gives its type. */
 static void append_scalar(TraceText value, Text *out)
 {
@@ -155,6 +163,7 @@ static void append_scalar(TraceText value, Text *out)
     if (value.chars[0] == '_') text_append(out, "(nil)");
     else if (value.chars[0] == '-') append(out, request_word(contents, 0));
     else if (contents.size == 0) text_append(out, "\"\"");
+    else if (is_blank(contents)) text_append(out, "(blank)");
     else append(out, contents);
 }
 
@@ -186,6 +195,19 @@ void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *ex
     } else {
         append_scalar(reply, &text);
     }
+    if (text.size == 0) text_append(&text, "(empty)");
+    if (reply.size > 0) exchange->reply_type = reply.chars[0];
+    take_label(&text, exchange->reply);
+}
+
+void exchange_delimit_reply(Exchange *exchange)
+{
+    const char *reply = exchange->reply, first = reply[reply[0] == '-'];
+    Text text = {0};
+    if (first < '0' || first > '9') return;
+    if (exchange->reply_type == ':') text_append(&text, "(integer) %s", reply);
+    else if (exchange->reply_type == '*') text_append(&text, "[%s]", reply);
+    else text_append(&text, "\"%s\"", reply);
     take_label(&text, exchange->reply);
 }
 

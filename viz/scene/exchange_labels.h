@@ -10,7 +10,9 @@ TraceText exchange_key(TraceText command);
 void exchange_label_request(const TraceState *state, Exchange *exchange);
 /* Sets `reply` and `redirect_to` from a reply as the trace stores it. */
 void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *exchange);
-/* The same for a redirect that a client library has followed. */
+/* Keeps a reply that begins with a digit apart from a step number before it: "5" or (integer) 5. */
+void exchange_delimit_reply(Exchange *exchange);
+/* Sets `reply` and `redirect_to` for a redirect that a client library has followed. */
 void exchange_label_redirect(const TraceState *state, const Redirect *redirect, Exchange *exchange);
 
 #endif

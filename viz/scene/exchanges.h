@@ -22,6 +22,7 @@ typedef struct Exchange {
     ClientEnd end;          /* CLIENT_LOST without a reply */
     bool is_ask;            /* the reply is ASK */
     bool is_asking;         /* the request follows ASKING, which is not listed separately */
+    char reply_type;        /* the first character of the reply in RESP, such as ':'; else 0 */
     HostId redirect_to;     /* of MOVED and ASK; else HOST_NONE */
     TraceText command, key; /* as sent, and its first key or empty; borrowed from the trace */
     char request

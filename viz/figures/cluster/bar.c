@@ -2,123 +2,12 @@
  *
  * The bar of a side shows the claims of its own primaries. Slots that only a node on another side
  * claims are unreachable. */
-#include "viz/figures/cluster/cluster.h"
+#include "viz/figures/cluster/runs.h"
 
 #include <math.h>
 #include <stdio.h>
-#include <string.h>
 
-#define RUNS_MAX   32u   /* a bar with more is drawn as a texture */
-#define BAND_WIDTH 48.0f /* of a funnel that runs down through zones */
-#define SMALL      16.0f /* narrower ranges are drawn above their neighbours */
-
-typedef struct SlotRun {
-    uint16_t first, last;
-    HostId owner; /* HOST_NONE: none, or several that are not drawn */
-    RangeState state;
-    bool is_contested;
-} SlotRun;
-
-typedef struct Bar {
-    HostId owners[SLOT_COUNT];
-    SlotRun runs[RUNS_MAX];
-    uint32_t count;
-    bool is_texture; /* it has too many runs */
-} Bar;
-
-/* --- owners --- */
-
-static bool is_on_side(const Cluster *self, const Side *side, HostId host)
-{
-    return cluster_facts(self, host)->island == side->island;
-}
-
-static bool claims_before(const Cluster *self, const Side *side, uint32_t slot, HostId a, HostId b)
-{
-    if (b == HOST_NONE) return true;
-    if (is_on_side(self, side, a) != is_on_side(self, side, b)) return is_on_side(self, side, a);
-    HostId holder = self->model->holder_host[slot];
-    if (a == holder || b == holder) return a == holder;
-    return cluster_facts(self, a)->epoch > cluster_facts(self, b)->epoch;
-}
-
-static void find_owners(const Cluster *self, const Side *side, HostId *owners)
-{
-    memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners)); /* HOST_NONE */
-    for (uint32_t i = 0; i < self->model->hosts.count; i++) {
-        HostId host = (HostId)i;
-        SlotsId claim = cluster_facts(self, host)->slots;
-        if (claim == SLOTS_EMPTY || self->group_of[host] != side->group) continue;
-        const uint64_t *slots = bitpool_words(self->model->state.slots, claim);
-        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;) {
-            uint32_t end = bitset_next_clear(slots, SLOT_COUNT, slot);
-            for (; slot < end; slot++) {
-                if (claims_before(self, side, slot, host, owners[slot])) owners[slot] = host;
-            }
-            slot = bitset_next(slots, SLOT_COUNT, end);
-        }
-    }
-}
-
-static bool is_contested(const Model *model, uint32_t slot, HostId owner)
-{
-    return model->second_host[slot] != HOST_NONE &&
-           (owner == model->owner_host[slot] || owner == model->second_host[slot]);
-}
-
-static SlotRun run_at(const Cluster *self, const Side *side, uint32_t slot, HostId owner)
-{
-    SlotRun run = {(uint16_t)slot, (uint16_t)slot, owner, RANGE_NOT_SERVED, false};
-    if (owner == HOST_NONE) return run;
-    if (!is_on_side(self, side, owner)) run.state = RANGE_UNREACHABLE;
-    else if (!figure_node_look(self->model, owner).is_down) run.state = RANGE_OWNED;
-    run.is_contested = run.state == RANGE_OWNED && is_contested(self->model, slot, owner);
-    if (figure_has_actor(self->input, owner) && !cluster_node(self, owner)) run.owner = HOST_NONE;
-    return run;
-}
-
-static void find_runs(const Cluster *self, const Side *side, Bar *bar)
-{
-    const HostId *second = self->model->second_host;
-    find_owners(self, side, bar->owners);
-    bar->count = 0;
-    bar->is_texture = false;
-    for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot = end) {
-        while (end < SLOT_COUNT && bar->owners[end] == bar->owners[slot] &&
-               second[end] == second[slot])
-            end++;
-        SlotRun run = run_at(self, side, slot, bar->owners[slot]);
-        SlotRun *last = bar->count > 0 ? &bar->runs[bar->count - 1] : NULL;
-        if (!last || last->owner != run.owner || last->state != run.state ||
-            last->is_contested != run.is_contested) {
-            bar->is_texture = bar->count == RUNS_MAX;
-            if (bar->is_texture) return;
-            last = &bar->runs[bar->count++];
-            *last = run;
-        }
-        last->last = (uint16_t)(end - 1);
-    }
-}
-
-bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x)
-{
-    const Side *side = &self->sides[cluster_side_of(self, node)];
-    const HostModel *facts = cluster_facts(self, node->look.host);
-    const uint64_t *slots = bitpool_words(self->model->state.slots, facts->slots);
-    uint32_t most = 0;
-    if (!self->has_bar || (node->row > 0 && self->zone_count == 0)) return false;
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;) {
-        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, slot);
-        if (end - slot > most) {
-            *x = rect_center(range_rect(side->bar, (uint16_t)slot, (uint16_t)(end - 1))).x;
-            most = end - slot;
-        }
-        slot = bitset_next(slots, SLOT_COUNT, end);
-    }
-    return most > 0;
-}
-
-/* --- drawing --- */
+#define SMALL 16.0f /* narrower ranges are drawn above their neighbours */
 
 static bool is_in_focus(const Cluster *self, SlotRun run)
 {
@@ -126,41 +15,18 @@ static bool is_in_focus(const Cluster *self, SlotRun run)
     return cluster_node(self, run.owner) && cluster_in_focus(self, run.owner);
 }
 
-/* The ranges of one owner share the mouth of its funnel, in their order. */
-static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
-{
-    float before = 0, own = 0, total = 0;
-    for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
-        if (other->owner != run->owner || other->state != run->state) continue;
-        float weight = fmaxf((float)(other->last - other->first), SLOT_COUNT / 64.0f);
-        if (other < run) before += weight;
-        if (other == run) own = weight;
-        total += weight;
-    }
-    return (Rect){mouth.x + mouth.w * before / total, mouth.y, mouth.w * own / total, mouth.h};
-}
-
-static void draw_funnel(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
+static void draw_funnel(const Cluster *self, const Side *side, SlotRun run)
 {
     Diagram *diagram = self->diagram;
-    const NodeBox *node = cluster_node(self, run->owner);
-    bool is_stacked = run->owner == HOST_NONE && run->state == RANGE_OWNED && side->hidden > 0;
-    if (run->state == RANGE_UNREACHABLE || (!node && !is_stacked)) return;
-    if (node && node->row > 0 && self->zone_count == 0) return;
-    Rect target = node ? node->rect : side->stack,
-         range = range_rect(side->bar, run->first, run->last);
-    float width = node && node->is_open ? target.w - 24 : target.w * 0.7f;
-    if (self->zone_count > 0) width = fminf(width, BAND_WIDTH);
-    Rect mouth = part_of_mouth(bar, run,
-                               (Rect){target.x + (target.w - width) / 2, self->row_y[0], width, 0});
-    uint16_t shard = model_shard_of(self->model, run->owner);
-    diagram_focus(diagram, run->state == RANGE_OWNED && is_in_focus(self, *run));
-    DiagramObject *funnel = diagram_funnel(diagram, run->owner, shard, range, mouth);
+    Rect range = range_rect(side->bar, run.first, run.last);
+    uint16_t shard = model_shard_of(self->model, run.owner);
+    if (run.mouth.w <= 0) return;
+    diagram_focus(diagram, run.state == RANGE_OWNED && is_in_focus(self, run));
+    DiagramObject *funnel = diagram_funnel(diagram, run.owner, shard, range, run.mouth);
 
     DrawItem *shape = &diagram->list.items.items[funnel->first];
     if (range.w < SMALL) shape->stroke = stroke_solid(diagram_stroke(diagram, shard), 1.5f);
-    mouth.h = target.y - mouth.y;
-    if (mouth.h > 0) draw_rect(&diagram->list, mouth, 0, shape->fill, STROKE_NONE);
+    if (run.mouth.h > 0) draw_rect(&diagram->list, run.mouth, 0, shape->fill, STROKE_NONE);
 }
 
 static bool is_crossed(const Side *side, float left, float right)
@@ -168,8 +34,9 @@ static bool is_crossed(const Side *side, float left, float right)
     for (uint32_t i = 0; i < side->request_count; i++) {
         const Descent *descent = &side->requests[i].descent;
         float margin = LANE_DISTANCE + 6;
-        if (!descent->is_blocked && descent->x > left - margin && descent->x < right + margin)
-            return true;
+        if (descent->is_blocked || descent->is_behind) continue;
+        if (!descent->is_at_slot) margin -= LANE_DISTANCE / 2;
+        if (descent->x > left - margin && descent->x < right + margin) return true;
     }
     return false;
 }
@@ -190,13 +57,6 @@ static bool place_label(const Cluster *self, const Side *side, RangeLook *look, 
     return false;
 }
 
-static bool is_split(const Bar *bar, HostId owner)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < bar->count; i++) count += bar->runs[i].owner == owner;
-    return count > 1;
-}
-
 static void range_label(SlotRun run, const char *name, char label[OBJECT_TEXT_SIZE])
 {
     char last[12] = "";
@@ -204,29 +64,68 @@ static void range_label(SlotRun run, const char *name, char label[OBJECT_TEXT_SI
     snprintf(label, OBJECT_TEXT_SIZE, "%s%s%u%s", name, name[0] ? ": " : "", run.first, last);
 }
 
-/* A served range shows its numbers, and its owner where the funnel does not say it plainly. */
-static void draw_range(const Cluster *self, const Side *side, const Bar *bar, SlotRun run)
+static const char *owner_name(const Cluster *self, SlotRun run)
+{
+    return run.owner == HOST_NONE ? "" : cluster_process(self, run.owner)->name;
+}
+
+/* The numbers of a range, after the name of its owner if no funnel leads there. */
+static void full_label(const Cluster *self, SlotRun run, char label[OBJECT_TEXT_SIZE])
+{
+    range_label(run, run.mouth.w > 0 ? "" : owner_name(self, run), label);
+}
+
+/* A bar has numbers only if there is room for them in the main ranges of all nodes. */
+static bool has_room_for_numbers(const Cluster *self, const Side *side, const Bar *bar)
+{
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
+    for (const SlotRun *run = bar->runs; run < bar->runs + bar->count; run++) {
+        char label[OBJECT_TEXT_SIZE];
+        float width = range_rect(side->bar, run->first, run->last).w;
+        if (!run->is_main || run->state != RANGE_OWNED || width < SMALL) continue;
+        full_label(self, *run, label);
+        if (diagram_text_width(self->diagram, style, label) + 8 > width) return false;
+    }
+    return true;
+}
+
+static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool has_numbers)
 {
     Rect rect = range_rect(side->bar, run.first, run.last);
-    RangeLook look = {run.owner, run.first, run.last, model_shard_of(self->model, run.owner),
-                      .state = run.state};
-    const char *name = run.owner == HOST_NONE ? "" : cluster_process(self, run.owner)->name;
-    const NodeBox *node = cluster_node(self, run.owner);
-    bool needs_name =
-        name[0] && (!node || (node->row > 0 && self->zone_count == 0) || is_split(bar, run.owner));
     char label[OBJECT_TEXT_SIZE];
-    range_label(run, needs_name ? name : "", label);
-    look.is_prose = run.state != RANGE_OWNED;
-    look.label = run.state == RANGE_OWNED        ? label
-                 : run.state == RANGE_NOT_SERVED ? "not served"
-                                                 : "";
-    if (!place_label(self, side, &look, rect)) {
-        look.label = run.state == RANGE_OWNED ? name : "";
+    RangeLook look = {
+        run.owner, run.first, run.last,         model_shard_of(self->model, run.owner),
+        run.state, label,     .is_prose = false};
+    full_label(self, run, label);
+    if (run.state != RANGE_OWNED || !has_numbers || !place_label(self, side, &look, rect)) {
+        bool is_named = run.state == RANGE_OWNED && (!has_numbers || run.mouth.w <= 0);
+        look.label = is_named                        ? owner_name(self, run)
+                     : run.state == RANGE_NOT_SERVED ? "not served"
+                                                     : "";
         look.is_prose = true;
         if (!place_label(self, side, &look, rect)) look.label = "";
     }
     diagram_focus(self->diagram, is_in_focus(self, run));
     diagram_range(self->diagram, look, rect)->id += run.state == RANGE_UNREACHABLE;
+}
+
+/* On its stretch of the bar, or else beside the bar where that is free. */
+static bool place_unreachable(const Cluster *self, const Side *side, const Bar *bar, Rect stretch,
+                              Rect *plate)
+{
+    plate->x = fminf(fmaxf(rect_center(stretch).x - plate->w / 2, side->bar.x - 7),
+                     rect_right(side->bar) + 7 - plate->w);
+    plate->y = stretch.y + 4;
+    if (plate->w > side->bar.w || is_crossed(side, plate->x, rect_right(*plate))) return false;
+    if (stretch.w >= plate->w) return true;
+    plate->h = 22;
+    plate->y = bar->has_funnels ? stretch.y - plate->h - 2 : rect_bottom(stretch) + 1;
+    if (!bar->has_funnels) return true;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        const ClientBox *client = &self->clients[i];
+        if (&self->sides[client->side] == side && client->has_neighbours) return false;
+    }
+    return plate->y >= self->area.y;
 }
 
 /* One label for each stretch of unreachable ranges. */
@@ -236,16 +135,19 @@ static void draw_unreachable_labels(const Cluster *self, const Side *side, const
     diagram_focus(diagram, true);
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
                        .color = diagram->colors.text2};
-    float width = diagram_text_width(diagram, style, "unreachable") + 14;
+    float width = diagram_text_width(diagram, style, "unreachable") + 14, free = -INFINITY;
     for (uint32_t first = 0, end = 0; first < bar->count; first = ++end) {
         while (end < bar->count && bar->runs[end].state == RANGE_UNREACHABLE) end++;
         if (end == first) continue;
-        Rect rect = range_rect(side->bar, bar->runs[first].first, bar->runs[end - 1].last);
-        Rect plate = rect_inset(rect, (rect.w - width) / 2, 4);
-        if (rect.w < width || is_crossed(side, plate.x, rect_right(plate))) continue;
+        Rect stretch = range_rect(side->bar, bar->runs[first].first, bar->runs[end - 1].last);
+        Rect plate = {0, 0, width, RANGE_HEIGHT - 8};
+        if (stretch.w < width / 2 || !place_unreachable(self, side, bar, stretch, &plate) ||
+            plate.x < free)
+            continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unreachable");
         draw_rect(&diagram->list, plate, 4, diagram->background, STROKE_NONE);
-        diagram_text(diagram, rect_center(rect), style, "unreachable");
+        diagram_text(diagram, rect_center(plate), style, "unreachable");
+        free = rect_right(plate);
     }
 }
 
@@ -290,7 +192,7 @@ static void draw_cell(const Cluster *self, const Side *side, const Bar *bar, uin
                       Rect rect)
 {
     Diagram *diagram = self->diagram;
-    SlotRun run = run_at(self, side, slot, bar->owners[slot]);
+    SlotRun run = cluster_run_at(self, side, slot, bar->owners[slot]);
     diagram_focus(diagram, run.state == RANGE_OWNED);
     draw_rect(&diagram->list, rect, 0,
               diagram_fill(diagram, model_shard_of(self->model, run.owner)), STROKE_NONE);
@@ -326,17 +228,18 @@ static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
 void cluster_draw_bar(const Cluster *self, const Side *side)
 {
     Bar bar;
-    find_runs(self, side, &bar);
+    cluster_find_runs(self, side, &bar);
     if (bar.is_texture) {
         draw_texture(self, side, &bar);
         return;
     }
-    for (uint32_t i = 0; i < bar.count; i++) draw_funnel(self, side, &bar, &bar.runs[i]);
+    for (uint32_t i = 0; i < bar.count; i++) draw_funnel(self, side, bar.runs[i]);
+    bool has_numbers = has_room_for_numbers(self, side, &bar);
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < bar.count; i++) {
             SlotRun run = bar.runs[i];
             if ((range_rect(side->bar, run.first, run.last).w < SMALL) == (turn == 1))
-                draw_range(self, side, &bar, run);
+                draw_range(self, side, run, has_numbers || run.owner == HOST_NONE);
         }
     }
     draw_unreachable_labels(self, side, &bar);

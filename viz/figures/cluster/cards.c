@@ -67,6 +67,20 @@ uint64_t cluster_column_keys(const Cluster *self, const Column *column)
     return keys;
 }
 
+bool cluster_has_key_in_play(const Cluster *self, const Column *column)
+{
+    const FigureInput *input = self->input;
+    for (uint32_t key = 0; key < self->key_count; key++) {
+        if (!bitset_has(&column->keys, key)) continue;
+        if (figure_names(input, figure_text(self->keys[key]).chars)) return true;
+        for (uint32_t i = column->first; i < column->first + column->count; i++) {
+            KeyState last = state_at(self, key, self->nodes[i].look.host, input->end.seq);
+            if (last.seq > input->messages && last.change != KEY_INITIAL) return true;
+        }
+    }
+    return false;
+}
+
 /* The least width that shows the name, and the start of a value if there is one. */
 static float key_width(const Cluster *self, uint32_t key, const TraceText *value)
 {
@@ -79,12 +93,14 @@ static float key_width(const Cluster *self, uint32_t key, const TraceText *value
     return diagram_key_width(self->diagram, look) - (value ? 0.0f : 14.0f);
 }
 
-float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row)
+/* Values count as at least `value_size` characters long. */
+static float card_width(const Cluster *self, const Column *column, uint32_t per_row,
+                        uint32_t value_size)
 {
     float cell = self->key_form == KEYS_CUT ? 130 : 0;
     for (uint32_t key = 0; key < self->key_count && self->key_form != KEYS_CUT; key++) {
         if (!bitset_has(&column->keys, key)) continue;
-        TraceText longest = {"", 3};
+        TraceText longest = {"", value_size};
         for (uint32_t i = column->first; i < column->first + column->count; i++) {
             HostId host = self->nodes[i].look.host;
             TraceText now = state_now(self, key, host).value;
@@ -97,6 +113,16 @@ float cluster_card_width(const Cluster *self, const Column *column, uint32_t per
     }
     return fmaxf(CARD_WIDTH_MIN,
                  (float)per_row * (cell + CELL_GAP) - CELL_GAP + 2 * forms[self->key_form].inset);
+}
+
+float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row)
+{
+    return card_width(self, column, per_row, 3);
+}
+
+float cluster_card_reserve(const Cluster *self, const Column *column)
+{
+    return card_width(self, column, 1, sizeof(VALUE_SAMPLE));
 }
 
 static float row_pitch(const Cluster *self)
@@ -194,10 +220,13 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     KeyLook look = {.host = node->look.host,
                     .on = diagram_card_text(self->diagram, node->look).on,
                     .size = forms[self->key_form].text_size};
+    bool is_unused = false;
     if (state.exists) look.state = style_of(self, node, key, state);
-    else if (!style_of_missing(self, node, key, &state, &look.state)) return;
+    else is_unused = !style_of_missing(self, node, key, &state, &look.state);
+    if (is_unused && self->node_count > 1) return; /* a single server shows its empty places */
     FigureText name = figure_text(self->keys[key]), value = figure_text(state.value);
-    look.name = look.label = name.chars;
+    look.name = name.chars;
+    look.label = is_unused ? "" : name.chars;
     bool has_room =
         self->key_form <= KEYS_TWO_LINES || key_width(self, key, &state.value) <= rect.w;
     if (look.state != KEY_ABSENT && has_room) look.value = value.chars;

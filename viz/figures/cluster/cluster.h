@@ -8,11 +8,14 @@
  *   layout.c    which nodes are open, and the heights of the rows
  *   columns.c   the widths of sides and columns, and the places of what is in them
  *   cards.c     the watched keys of open nodes
+ *   runs.c      the owners of a side's slots, and which ranges have funnels
  *   bar.c       slot bars and funnels
  *   nodes.c     nodes, replication links, flags and notes
  *   network.c   islands, zones and cut links
+ *   operator.c  which commands of the operator are drawn
  *   routes.c    the path from a client to a node
  *   requests.c  single requests and their replies, and the places of the clients
+ *   arrows.c    their arrows and pills
  *   traffic.c   bulk traffic
  *   figure.c    the order of all this, and the cues */
 #ifndef CLUSTER_CLUSTER_H
@@ -73,6 +76,9 @@ typedef struct Descent {
     bool is_at_slot;
     bool enters_sideways; /* else through the top edge of the node */
     bool is_blocked;      /* the network stops them */
+    bool is_behind;       /* they pass behind the bar, since the range there is another node's */
+    bool is_bent;         /* below the bar, they cross over to `entry` */
+    float entry;
 } Descent;
 
 typedef struct Request {
@@ -157,6 +163,16 @@ void cluster_find_members(Cluster *self, uint32_t limit);
 const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL: not drawn */
 HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE: it is no replica */
 
+/* --- operator.c --- */
+
+/* Whether record `seq` belongs to an operation of redis-cli, and is not a command that changes
+ * something. `command` is the one that it sends or answers. */
+bool cluster_is_bookkeeping(const FigureInput *input, uint64_t seq, TraceText command);
+/* The same for a CALL_SENT or CALL_REPLIED record. */
+bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *record);
+/* The node of the operator's last command that is drawn; NULL if there is none. */
+const NodeBox *cluster_operator_target(const Cluster *self);
+
 /* --- writes.c --- */
 
 IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host);
@@ -177,15 +193,25 @@ void cluster_place_contents(Cluster *self); /* once the rows have their heights 
 /* --- cards.c --- */
 
 uint64_t cluster_column_keys(const Cluster *self, const Column *column);
+/* Whether the sentence names one of the column's keys, or the beat changes one. */
+bool cluster_has_key_in_play(const Cluster *self, const Column *column);
 /* The least width of a card with the column's keys in `per_row` cells side by side. */
 float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row);
+/* The same with one cell in a row, whatever the values are. */
+float cluster_card_reserve(const Cluster *self, const Column *column);
 float cluster_card_height(const Cluster *self, uint32_t rows);
 void cluster_draw_keys(const Cluster *self, const NodeBox *node);
 
 /* --- bar.c --- */
 
 void cluster_draw_bar(const Cluster *self, const Side *side);
-/* The middle of the node's largest range; false if no funnel leads to it. */
+
+/* --- runs.c, and runs.h --- */
+
+/* The range of a host that contains `slot` (which may be -1), or else its largest one, on the bar
+ * of a side. Its width is 0 if the host has no slots. */
+Rect cluster_range_of(const Cluster *self, const Side *side, HostId host, int slot);
+/* The middle of the node's largest range; false if it has none, or stands below a rival. */
 bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x);
 
 /* --- nodes.c --- */
@@ -216,6 +242,8 @@ float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane
 /* `slot` may be -1. The descent keeps away from the `count` that are taken. */
 Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
                         uint32_t count);
+/* Moves a descent into a card as far left as it can go, which leaves room for pills beside it. */
+Descent cluster_leftmost_descent(const Cluster *self, Descent descent, int slot);
 /* Shortens a descent to what a request reaches when the network blocks it. */
 Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent);
 Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane);
@@ -224,6 +252,11 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
 
 /* Places the clients, and fills in the requests of each side. */
 void cluster_plan_requests(Cluster *self);
+PillLook cluster_pill_look(const Request *request, LaneKind lane);
+
+/* --- arrows.c --- */
+
+void cluster_draw_arrows_behind(const Cluster *self, const Side *side); /* before the bar */
 void cluster_draw_requests(const Cluster *self, const Side *side);
 
 /* --- traffic.c --- */

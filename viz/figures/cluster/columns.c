@@ -3,12 +3,13 @@
 
 #include <math.h>
 
-#define NODE_GAP     14.0f
-#define CARD_WIDTH   320.0f
-#define WRITES_WIDTH 280.0f
-#define WRITES_GAP   44.0f /* for the arrow from their node */
-#define NOTES_WIDTH  190.0f
-#define STACK_WIDTH  176.0f
+#define NODE_GAP      14.0f
+#define CARD_WIDTH    320.0f
+#define WRITES_WIDTH  280.0f
+#define WRITES_GAP    44.0f /* for the arrow from their node */
+#define NOTES_WIDTH   190.0f
+#define STACK_WIDTH   176.0f
+#define REQUEST_WIDTH 410.0f /* of a client with a request beside it */
 
 /* --- widths --- */
 
@@ -55,6 +56,14 @@ static float least_width(const Cluster *self, const Column *column, float margin
         if (is_contested && self->node_size > NODE_SIZE_LEAST) width = fmaxf(width, NOTES_WIDTH);
     }
     return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
+}
+
+/* A side has room for longer values, so that the partition stays where it is when they change. */
+static float reserved_width(const Cluster *self, const Column *column, float margin)
+{
+    if (column->kind != COLUMN_SHARD) return column->width;
+    return fmaxf(column->width,
+                 widest_row(self, column, cluster_card_reserve(self, column)) + margin);
 }
 
 /* Widens the narrowest until the widths add up to `total`. Returns false if they exceed it; they
@@ -127,14 +136,17 @@ bool cluster_place_sides(Cluster *self, float margin)
     for (uint32_t i = 0; i < self->column_count; i++) {
         Column *column = &self->columns[i];
         column->width = least_width(self, column, margin);
-        widths[column->side] += column->width;
+        widths[column->side] += count > 1 ? reserved_width(self, column, margin) : column->width;
     }
     for (uint32_t i = 0; i < self->client_count; i++)
         clients[self->clients[i].side] +=
             diagram_client_width(self->diagram, self->clients[i].look) + 30;
-    for (uint32_t i = 0; i < count; i++)
+    for (uint32_t i = 0; i < count; i++) {
+        if (clients[i] > 0 && count == 2 && self->key_count > 0)
+            clients[i] = fmaxf(clients[i], REQUEST_WIDTH);
         widths[i] =
             fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + 2 * padding + labels;
+    }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
     for (uint32_t i = 0; i < count; i++) needed += widths[i];
     /* An overview needs its room between the nodes, for arrows. */

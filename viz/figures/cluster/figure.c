@@ -16,8 +16,10 @@ static void find_keys(Cluster *self)
 static void draw_nodes_and_slots(const Cluster *self)
 {
     cluster_draw_backgrounds(self);
-    for (uint32_t i = 0; i < self->side_count && self->has_bar; i++)
+    for (uint32_t i = 0; i < self->side_count && self->has_bar; i++) {
+        cluster_draw_arrows_behind(self, &self->sides[i]);
         cluster_draw_bar(self, &self->sides[i]);
+    }
     cluster_draw_nodes(self);
     cluster_draw_cuts(self);
 }
@@ -65,7 +67,9 @@ Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_CALL_SENT:
     case TRACE_CALL_REPLIED:
-        return figure_lists(input, "hide", "operator") ? CUE_NONE : figure_usual_cue(input, record);
+        if (figure_lists(input, "hide", "operator") || cluster_call_is_bookkeeping(input, record))
+            return CUE_NONE;
+        return figure_usual_cue(input, record);
     case TRACE_FAILED: return figure_lists(input, "hide", "flags") ? CUE_NONE : CUE_CONCURRENT;
     case TRACE_SLOTS_MOVED: return is_actor ? CUE_CONCURRENT : CUE_NONE;
     case TRACE_REPL_SYNCED: return is_actor ? CUE_CHANGE : CUE_NONE;

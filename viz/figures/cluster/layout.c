@@ -19,7 +19,15 @@
 #define ZONE_PADDING    28.0f /* at least, between the nodes of two zones */
 #define OVERVIEW_MARGIN 56.0f /* of a column: room for the arrows of the caller */
 
-typedef enum Opening { OPEN_ALL, OPEN_PRIMARIES, OPEN_WITH_KEYS, OPEN_TWO, OPEN_NONE } Opening;
+typedef enum Opening {
+    OPEN_ALL,
+    OPEN_PRIMARIES,
+    OPEN_SHARDS,    /* from here on, nodes without keys stay closed */
+    OPEN_CONCERNED, /* the shards that the sentence or the motion is about */
+    OPEN_WITH_KEYS, /* primaries only */
+    OPEN_TWO,
+    OPEN_NONE
+} Opening;
 
 typedef struct Style {
     Opening opening;
@@ -30,6 +38,9 @@ typedef struct Style {
 
 static const Style styles[] = {
     {OPEN_ALL, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
+    {OPEN_SHARDS, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
+    {OPEN_SHARDS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
+    {OPEN_CONCERNED, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
     {OPEN_PRIMARIES, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
     {OPEN_PRIMARIES, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
     {OPEN_WITH_KEYS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
@@ -72,6 +83,15 @@ static void find_zones(Cluster *self)
     }
 }
 
+static bool is_concerned(const Cluster *self, const Column *column)
+{
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        if (self->input->names_node && figure_in_focus(self->input, self->nodes[i].look.host))
+            return true;
+    }
+    return cluster_has_key_in_play(self, column);
+}
+
 /* Columns with keys are open, and all are if most have keys. Returns false if none is. */
 static bool open_nodes(Cluster *self, Opening opening)
 {
@@ -81,15 +101,19 @@ static bool open_nodes(Cluster *self, Opening opening)
         shards += self->columns[i].kind == COLUMN_SHARD;
         with_keys += self->columns[i].keys != 0;
     }
-    bool opens_empty =
-        self->node_count == 1 || (2 * with_keys > shards && opening < OPEN_WITH_KEYS);
+    bool opens_empty = self->node_count == 1 || (2 * with_keys > shards && opening < OPEN_SHARDS);
+    bool opens_replicas =
+        opening == OPEN_ALL || opening == OPEN_SHARDS || opening == OPEN_CONCERNED;
+    if (opening == OPEN_CONCERNED && (self->row_count == 1 || !self->input->beats)) return false;
     for (uint32_t i = 0; i < self->node_count; i++) self->nodes[i].is_open = false;
     for (uint32_t turn = 0; turn < 2 && opening != OPEN_NONE; turn++) {
         for (uint32_t i = 0; i < self->node_count; i++) {
             NodeBox *node = &self->nodes[i];
             if (figure_in_focus(self->input, node->look.host) != (turn == 0)) continue;
             if (self->columns[node->column].keys == 0 && !opens_empty) continue;
-            if ((opening != OPEN_ALL && node->row > 0) || (opening == OPEN_TWO && opened == 2))
+            if ((!opens_replicas && node->row > 0) || (opening == OPEN_TWO && opened == 2))
+                continue;
+            if (opening == OPEN_CONCERNED && !is_concerned(self, &self->columns[node->column]))
                 continue;
             node->is_open = true;
             opened++;

@@ -285,33 +285,14 @@ static void add_client(Cluster *self, HostId host, const Side *side)
     self->clients[self->client_count++] = client;
 }
 
-/* The record after which the dashboard draws the operator's commands. An operation of redis-cli
- * sends too many to follow. */
-static uint64_t after_operations(const FigureInput *input)
-{
-    TraceRecord last = {0};
-    Records ended = figure_records(input, TRACE_OPERATION_ENDED, 0);
-    if (figure_records(input, TRACE_OPERATION_BEGUN, 0).count > ended.count) return input->end.seq;
-    records_take_last(&ended, &last);
-    return last.seq > input->messages ? last.seq : input->messages;
-}
-
 /* The operator is drawn in the beats in which it sends commands. The dashboard keeps its row. */
 static void find_operator(Cluster *self)
 {
-    const FigureInput *input = self->input;
     if (cluster_hides(self, "operator")) return;
-    if (!input->beats && figure_records(input, TRACE_CALL_SENT, 0).count > 0)
+    if (!self->input->beats && figure_records(self->input, TRACE_CALL_SENT, 0).count > 0)
         self->has_client_row = true;
-    uint64_t after = input->beats ? input->messages : after_operations(input);
-    Records calls = records_between(&input->index->records, TRACE_CALL_SENT, after, input->end.seq);
-    TraceRecord record;
-    for (uint32_t i = 0; i < RECENT_EVENTS && records_take_last(&calls, &record); i++) {
-        const NodeBox *node = cluster_node(self, record.host);
-        if (!node || !figure_shows_record(input, record.seq)) continue;
-        add_client(self, HOST_NONE, &self->sides[cluster_side_of(self, node)]);
-        return;
-    }
+    const NodeBox *node = cluster_operator_target(self);
+    if (node) add_client(self, HOST_NONE, &self->sides[cluster_side_of(self, node)]);
 }
 
 static void find_clients(Cluster *self, uint32_t most_sides)

@@ -17,17 +17,18 @@ static bool has_nodes(const Cluster *self, uint32_t side)
     return false;
 }
 
-/* The longest of three wordings that fits: "Minority: 1 of 3 primaries", "Minority: 1 of 3", "1 of 3". */
+/* The longest wording that fits, from "Minority: reaches 1 of 3 primaries" to "Minority". Each side
+ * counts by its own table, so the numbers of two sides do not add up. */
 static void quorum_text(const Cluster *self, const Side *side, TextStyle style,
                         char text[OBJECT_TEXT_SIZE])
 {
     const Island *island = &self->model->islands.items[side->island];
+    const char *word = island->has_majority ? "Majority" : "Minority";
     for (int form = 0; form < 3; form++) {
-        snprintf(text, OBJECT_TEXT_SIZE, "%s%u of %u%s",
-                 form == 2              ? ""
-                 : island->has_majority ? "Majority: "
-                                        : "Minority: ",
-                 island->voters, island->size, form == 0 ? " primaries" : "");
+        if (form == 2) snprintf(text, OBJECT_TEXT_SIZE, "%s", word);
+        else
+            snprintf(text, OBJECT_TEXT_SIZE, "%s: reaches %u of %u%s", word, island->voters,
+                     island->size, form == 0 ? " primaries" : "");
         if (diagram_text_width(self->diagram, style, text) <= side->bar.w) return;
     }
     text[0] = '\0';

@@ -5,6 +5,7 @@
  * side, and move only as far as the pills of a beat need. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/scene/exchange_labels.h"
 #include "viz/scene/request.h"
 
 #include <math.h>
@@ -16,9 +17,8 @@
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 420.0f
 #define MOVE_COST      0.02f /* for each px that clients move, in px that pills lack */
-#define ASIDE_COST     7.5f  /* of pills that stand beside their arrows */
-#define NUMBERED_MAX   4u
-#define NO_REPLY       "no reply"
+#define ASIDE_COST     7.0f  /* of the last pills of a beat, if they stand beside their arrows */
+#define LACKING_MAX    8.0f  /* of a plan that is good enough */
 
 typedef struct Conversation { /* of one client, until the end of the beat */
     ClientBox *client;
@@ -27,6 +27,12 @@ typedef struct Conversation { /* of one client, until the end of the beat */
     uint32_t sent; /* so many of them by now */
     bool is_numbered;
 } Conversation;
+
+typedef struct Plan {
+    bool is_together; /* else one request at a time */
+    float text_size;
+    bool is_leftmost; /* its descents */
+} Plan;
 
 typedef struct Filter {
     const Cluster *cluster;
@@ -38,6 +44,9 @@ typedef struct Filter {
 static bool is_shown(const Exchange *exchange, const void *context)
 {
     const Filter *filter = context;
+    if (exchange->client == HOST_NONE &&
+        cluster_is_bookkeeping(filter->cluster->input, exchange->sent, exchange->command))
+        return false;
     return exchange->client == filter->client && cluster_node(filter->cluster, exchange->node) &&
            figure_shows_record(filter->cluster->input, exchange->sent);
 }
@@ -110,7 +119,7 @@ static uint32_t find_earlier(Cluster *self, uint32_t side, Conversation *found)
 
 /* --- places --- */
 
-static PillLook pill_of(const Request *request, LaneKind lane)
+PillLook cluster_pill_look(const Request *request, LaneKind lane)
 {
     const Exchange *exchange = &request->exchange;
     PillLook look = {exchange->sent,  PILL_REQUEST, exchange->request,
@@ -127,8 +136,8 @@ static PillLook pill_of(const Request *request, LaneKind lane)
 
 static float pills_width(const Cluster *self, const Request *request)
 {
-    float width = fmaxf(diagram_pill_width(self->diagram, pill_of(request, LANE_REQUEST)),
-                        diagram_pill_width(self->diagram, pill_of(request, LANE_REPLY)));
+    float width = fmaxf(diagram_pill_width(self->diagram, cluster_pill_look(request, LANE_REQUEST)),
+                        diagram_pill_width(self->diagram, cluster_pill_look(request, LANE_REPLY)));
     return fminf(width, PILL_WIDTH_MAX);
 }
 
@@ -138,25 +147,32 @@ static bool is_blocked(const Cluster *self, const Exchange *exchange)
            !state_reachable(&self->model->state, exchange->client, exchange->node);
 }
 
-/* Makes requests of `count` exchanges. Those to one node share a descent. */
+/* Makes requests of `count` exchanges. Those to one node share a descent. They are numbered only if
+ * they are the whole conversation. */
 static void make_requests(const Cluster *self, const Conversation *conversation, uint32_t first,
-                          uint32_t count, float text_size, Request *requests)
+                          uint32_t count, Plan plan, Request *requests)
 {
+    bool is_numbered = conversation->is_numbered && count == conversation->count;
     for (uint32_t i = 0; i < count; i++) {
         const Exchange *exchange = &conversation->exchanges[first + i];
         Request *request = &requests[i];
-        *request =
-            (Request){*exchange, .number = conversation->is_numbered ? 2 * (first + i) + 1 : 0,
-                      .text_size = text_size};
+        int slot = request_key_slot(exchange->key);
+        *request = (Request){*exchange, .number = is_numbered ? 2 * i + 1 : 0,
+                             .text_size = plan.text_size};
+        if (is_numbered) exchange_delimit_reply(&request->exchange);
+        request->width = pills_width(self, request);
         uint32_t same = 0;
         while (same < i && requests[same].exchange.node != exchange->node) same++;
-        request->descent = same < i ? requests[same].descent
-                                    : cluster_descent(self, cluster_node(self, exchange->node),
-                                                      request_key_slot(exchange->key), requests, i);
-        if (same == i && is_blocked(self, exchange))
-            request->descent =
-                cluster_blocked_descent(self, conversation->client, request->descent);
-        request->width = pills_width(self, request);
+        if (same < i) {
+            request->descent = requests[same].descent;
+            continue;
+        }
+        Descent descent =
+            cluster_descent(self, cluster_node(self, exchange->node), slot, requests, i);
+        if (plan.is_leftmost) descent = cluster_leftmost_descent(self, descent, slot);
+        if (is_blocked(self, exchange))
+            descent = cluster_blocked_descent(self, conversation->client, descent);
+        request->descent = descent;
     }
 }
 
@@ -178,7 +194,7 @@ static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t
  * other side of the client. Returns false if there is no room either. */
 static bool place_aside(const Cluster *self, const ClientBox *client, Request *request)
 {
-    Rect side = rect_inset(self->sides[client->side].rect, 12, 0);
+    Rect side = rect_inset(self->sides[client->side].rect, 8, 0);
     Rect used =
         rect_inset(client->screen, client->has_neighbours ? client->screen.w / 2 - 30 : -24, 0);
     float x = request->descent.x, width = request->width;
@@ -213,7 +229,9 @@ static float place_pills(const Cluster *self, const Conversation *conversation, 
             lacking += fmaxf(total - room.w, 0) + 4 * fmaxf(PILL_WIDTH_MIN - room.w, 0);
     }
     if (count == 1 && lacking > 0 && place_aside(self, conversation->client, requests))
-        return ASIDE_COST / (float)conversation->count;
+        return requests->exchange.sent == conversation->exchanges[conversation->count - 1].sent
+                   ? ASIDE_COST
+                   : (LACKING_MAX - ASIDE_COST) / BULK;
     return lacking;
 }
 
@@ -253,11 +271,6 @@ static float home_of(const Cluster *self, uint32_t side)
     return column > middle + 1 || !self->has_bar ? column - LANE_LENGTH : column + LANE_LENGTH;
 }
 
-typedef struct Plan {
-    bool is_together; /* else one request at a time */
-    float text_size;
-} Plan;
-
 /* Moves the clients to the best place for a plan, and returns how many px the pills lack there. */
 static float try_plan(Cluster *self, uint32_t side, const Conversation *conversations,
                       uint32_t count, Plan plan)
@@ -271,7 +284,7 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
             plan.is_together && conversation->count <= CLUSTER_SHOWN_MAX ? conversation->count : 1;
         for (uint32_t first = 0; first < conversation->count; first += size) {
             Request requests[CLUSTER_SHOWN_MAX];
-            make_requests(self, conversation, first, size, plan.text_size, requests);
+            make_requests(self, conversation, first, size, plan, requests);
             for (uint32_t i = 0; i < PLACES; i++) {
                 place_clients(self, side, rect.x + step * (float)i);
                 lacking[i] += place_pills(self, conversation, requests, size);
@@ -287,19 +300,25 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
     return lacking[best];
 }
 
+/* The first plan that is good enough, or else the best. */
 static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversations, uint32_t count)
 {
-    static const Plan plans[] = {{true, TEXT_SIZE_LABEL},
-                                 {true, TEXT_SIZE_SMALL},
-                                 {false, TEXT_SIZE_LABEL},
-                                 {false, TEXT_SIZE_SMALL}};
+    static const Plan plans[] = {{true, TEXT_SIZE_LABEL, false},  {true, TEXT_SIZE_SMALL, false},
+                                 {false, TEXT_SIZE_LABEL, false}, {false, TEXT_SIZE_SMALL, false},
+                                 {false, TEXT_SIZE_LABEL, true},  {false, TEXT_SIZE_SMALL, true}};
     for (uint32_t i = 0; i < count; i++)
-        conversations[i].is_numbered = self->input->beats && self->side_count == 1 && count == 1 &&
-                                       conversations[i].count <= NUMBERED_MAX;
-    size_t i = 0;
-    while (try_plan(self, side, conversations, count, plans[i]) > 8 && i + 1 < ARRAY_LENGTH(plans))
-        i++;
-    return plans[i];
+        conversations[i].is_numbered = self->input->beats && self->side_count == 1 && count == 1;
+    Plan best = plans[0];
+    float least = INFINITY;
+    for (size_t i = 0; i < ARRAY_LENGTH(plans); i++) {
+        float lacking = try_plan(self, side, conversations, count, plans[i]);
+        if (lacking <= LACKING_MAX) return plans[i];
+        if (plans[i].is_together || lacking >= least) continue;
+        best = plans[i];
+        least = lacking;
+    }
+    try_plan(self, side, conversations, count, best);
+    return best;
 }
 
 static void show_requests(const Cluster *self, Side *side, const Conversation *conversation,
@@ -307,8 +326,8 @@ static void show_requests(const Cluster *self, Side *side, const Conversation *c
 {
     bool is_together = plan.is_together && conversation->count <= CLUSTER_SHOWN_MAX;
     uint32_t count = is_together ? conversation->count : 1;
-    make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count,
-                  plan.text_size, side->requests);
+    make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count, plan,
+                  side->requests);
     place_pills(self, conversation, side->requests, count);
     side->request_count = is_together ? conversation->sent : 1;
     Request *request = &side->requests[0];
@@ -348,87 +367,4 @@ void cluster_plan_requests(Cluster *self)
                                 SCREEN_HEIGHT - (client->has_neighbours ? 6.0f : 0.0f)};
     }
     for (uint32_t i = 0; i < self->side_count && self->client_count > 0; i++) plan_side(self, i);
-}
-
-/* --- drawing --- */
-
-static const ClientBox *client_of(const Cluster *self, const Request *request)
-{
-    const ClientBox *client = self->clients;
-    while (client->look.host != request->exchange.client) client++;
-    return client;
-}
-
-static bool has_ended(const Cluster *self, const Exchange *exchange)
-{
-    return exchange->ended > 0 && exchange->ended <= self->model->state.seq;
-}
-
-static void draw_arrows(const Cluster *self, const Request *request)
-{
-    Diagram *diagram = self->diagram;
-    const Exchange *exchange = &request->exchange;
-    const ClientBox *client = client_of(self, request);
-    bool is_failed =
-        request->descent.is_blocked || (has_ended(self, exchange) && !exchange->has_reply);
-    ArrowStyle style = {.background = diagram->background,
-                        .has_no_head = request->descent.is_blocked};
-    Route route = cluster_route(self, client, request->descent, LANE_REQUEST);
-    diagram_arrow(diagram, exchange->sent, route.points, route.count, style);
-    if (is_failed) {
-        diagram_object(diagram, OBJECT_SHAPE, exchange->client, "request failed");
-        symbol_error(diagram, route.points[route.count - 1], 13);
-    }
-    if (is_failed || !has_ended(self, exchange)) return;
-    style.is_dashed = exchange->is_ask;
-    if (exchange->end == CLIENT_ERROR) style.color = diagram->colors.danger_text;
-    route = cluster_route(self, client, request->descent, LANE_REPLY);
-    diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
-}
-
-static void draw_pills(const Cluster *self, const Request *request)
-{
-    Diagram *diagram = self->diagram;
-    for (LaneKind lane = LANE_REQUEST; lane <= LANE_REPLY; lane++) {
-        Point at = {request->x, cluster_lane_y(self, client_of(self, request), lane)};
-        PillLook look = pill_of(request, lane);
-        look.width = request->width;
-        if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
-        if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);
-        else
-            diagram_label(diagram, at,
-                          (TextStyle){.weight = WEIGHT_SEMIBOLD,
-                                      .align = ALIGN_CENTER,
-                                      .color = diagram->colors.danger_text},
-                          NO_REPLY);
-    }
-}
-
-/* The number of the slot, on the outside of the only descent. */
-static void draw_slot_label(const Cluster *self, const Side *side)
-{
-    const Request *request = &side->requests[0];
-    for (uint32_t i = 0; i < side->request_count; i++) {
-        int slot = request_key_slot(side->requests[i].exchange.key);
-        if (side->requests[i].exchange.node != request->exchange.node) return;
-        if (slot >= 0 && slot != request_key_slot(request->exchange.key)) return;
-    }
-    if (!request->descent.is_at_slot || request->is_aside || request->descent.is_blocked ||
-        self->side_count > 1)
-        return;
-    bool is_left = request->descent.x < client_of(self, request)->screen.x;
-    TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true,
-                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
-                       .color = self->diagram->colors.text2};
-    Point at = {request->descent.x + (is_left ? -14.0f : 14.0f), self->bar_y - 20};
-    float room = is_left ? at.x - side->rect.x : rect_right(side->rect) - at.x;
-    if (room >= diagram_text_width(self->diagram, style, "slot 16383"))
-        diagram_label(self->diagram, at, style, "slot %d", request_key_slot(request->exchange.key));
-}
-
-void cluster_draw_requests(const Cluster *self, const Side *side)
-{
-    for (uint32_t i = 0; i < side->request_count; i++) draw_arrows(self, &side->requests[i]);
-    for (uint32_t i = 0; i < side->request_count; i++) draw_pills(self, &side->requests[i]);
-    if (side->request_count > 0) draw_slot_label(self, side);
 }

@@ -8,8 +8,10 @@
 
 #define LANE_PITCH 44.0f
 #define CLEARANCE                                                                                  \
-    (LANE_DISTANCE + 26) /* between a descent and a node that it passes or turns into */
-#define EDGE 44.0f       /* between a descent and the corner of a card that it enters */
+    (LANE_DISTANCE + 26)  /* between a descent and a node that it passes or turns into */
+#define EDGE        44.0f /* between a descent and the corner of a card that it enters */
+#define PAIR_MARGIN (LANE_DISTANCE / 2 + 4) /* between a centred descent and the end of a range */
+#define BEND_HEIGHT 56.0f /* below the bar, for two arrows that cross over to their node */
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane)
 {
@@ -66,25 +68,42 @@ static bool is_covered(const Cluster *self, const NodeBox *node)
     return false;
 }
 
-Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
-                        uint32_t count)
+/* The range through which arrows to a node may pass: its own, or that of its primary. */
+static Rect gate_of(const Cluster *self, const NodeBox *node, int slot)
+{
+    HostId primary = cluster_primary_of(self, node->look.host);
+    const Side *side = &self->sides[cluster_side_of(self, node)];
+    if (!self->has_bar) return side->rect;
+    return cluster_range_of(self, side, primary == HOST_NONE ? node->look.host : primary, slot);
+}
+
+static bool passes_through(Rect gate, float x, float margin)
+{
+    return x >= gate.x + margin && x <= rect_right(gate) - margin;
+}
+
+/* As near to x as the top edge of the node and its range allow. Where the two do not meet, the
+ * arrows bend below the bar if there is room, and else pass behind it. */
+static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect gate, float x)
+{
+    Rect rect = node->rect;
+    float inset = node->is_open ? EDGE : rect.w / 2;
+    float left = rect.x + inset, right = rect_right(rect) - inset;
+    Descent descent = {node, fminf(fmaxf(x, left), right), .is_behind = self->has_bar};
+    if (gate.w < 2 * PAIR_MARGIN) return descent;
+    float through = fminf(fmaxf(descent.x, gate.x + PAIR_MARGIN), rect_right(gate) - PAIR_MARGIN);
+    float slack = inset - fminf(inset, PAIR_MARGIN + 6);
+    if (through >= left - slack && through <= right + slack) return (Descent){node, .x = through};
+    if (self->row_y[0] - self->bar_y - RANGE_HEIGHT < BEND_HEIGHT) return descent;
+    return (Descent){node, through, .is_bent = true, .entry = rect_center(rect).x};
+}
+
+/* Beside the nodes that stand above it. */
+static float gutter_of(const Cluster *self, const NodeBox *node, const Request *taken,
+                       uint32_t count)
 {
     const Column *column = &self->columns[node->column];
-    Rect rect = node->rect;
-    Descent descent = {node, rect_center(rect).x, .enters_sideways = false};
-    bool is_reachable_from_above = !is_covered(self, node);
-    if (serves(self, node, slot)) {
-        float x = roundf(range_slot_x(self->sides[column->side].bar, (uint16_t)slot));
-        bool is_above = is_reachable_from_above && node->is_open && x >= rect.x + EDGE &&
-                        x <= rect_right(rect) - EDGE;
-        if (!is_taken(x, taken, count) && (is_above || is_clear(self, node, x)))
-            return (Descent){node, x, true, !is_above, false};
-        if (node->is_open) descent.x = fminf(fmaxf(x, rect.x + EDGE), rect_right(rect) - EDGE);
-    }
-    if (is_reachable_from_above) return descent;
-
-    /* Otherwise they pass beside the nodes above it. */
-    float left = rect.x, right = rect_right(rect);
+    float left = node->rect.x, right = rect_right(node->rect);
     for (uint32_t i = column->first; i < column->first + column->count; i++) {
         if (self->nodes[i].row >= node->row) continue;
         left = fminf(left, self->nodes[i].rect.x);
@@ -93,11 +112,37 @@ Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, cons
     float gutters[] = {right + CLEARANCE, left - CLEARANCE};
     for (size_t i = 0; i < ARRAY_LENGTH(gutters); i++) {
         if (is_clear(self, node, gutters[i]) && !is_taken(gutters[i], taken, count))
-            return (Descent){node, gutters[i], false, true, false};
+            return gutters[i];
     }
-    bool is_right_half = rect_center(rect).x >= column->x + column->width / 2;
-    return (Descent){node, is_right_half ? column->x + column->width : column->x, false, true,
-                     false};
+    bool is_right_half = rect_center(node->rect).x >= column->x + column->width / 2;
+    return is_right_half ? column->x + column->width : column->x;
+}
+
+Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
+                        uint32_t count)
+{
+    Rect gate = gate_of(self, node, slot);
+    float x = rect_center(node->rect).x;
+    bool is_reachable_from_above = !is_covered(self, node);
+    if (serves(self, node, slot)) {
+        x = roundf(range_slot_x(self->sides[cluster_side_of(self, node)].bar, (uint16_t)slot));
+        bool is_above =
+            is_reachable_from_above && node->is_open && passes_through(node->rect, x, EDGE);
+        if (passes_through(gate, x, LANE_DISTANCE + 4) && !is_taken(x, taken, count) &&
+            (is_above || is_clear(self, node, x)))
+            return (Descent){node, x, .is_at_slot = true, .enters_sideways = !is_above};
+    }
+    if (is_reachable_from_above) return descent_from_above(self, node, gate, x);
+    x = gutter_of(self, node, taken, count);
+    return (Descent){node, x, .enters_sideways = true,
+                     .is_behind = self->has_bar && !passes_through(gate, x, PAIR_MARGIN)};
+}
+
+Descent cluster_leftmost_descent(const Cluster *self, Descent descent, int slot)
+{
+    const NodeBox *node = descent.node;
+    if (!node->is_open || is_covered(self, node)) return descent;
+    return descent_from_above(self, node, gate_of(self, node, slot), node->rect.x);
 }
 
 Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent)
@@ -123,6 +168,13 @@ static void add_descent(const Cluster *self, Route *route, Descent descent, floa
         return;
     }
     Rect rect = descent.node->rect;
+    if (descent.is_bent) {
+        float shift = x - descent.x, way = descent.entry > descent.x ? 1.0f : -1.0f;
+        float y = self->bar_y + RANGE_HEIGHT + 22 - way * shift * 0.6f;
+        add_point(route, x, y);
+        x = descent.entry + shift;
+        add_point(route, x, y);
+    }
     if (!descent.enters_sideways) {
         add_point(route, x, rect.y - 2);
         return;

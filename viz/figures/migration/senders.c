@@ -5,6 +5,8 @@
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
 
+#include "viz/scene/exchange_labels.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -44,7 +46,9 @@ void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const E
         diagram, reply, place->reply, 3,
         (ArrowStyle){.is_dashed = exchange->is_ask,
                      .color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE});
-    draw_pill(diagram, (PillLook){reply, kind, exchange->reply, .number = number ? number + 1 : 0},
+    Exchange shown = *exchange;
+    if (number) exchange_delimit_reply(&shown);
+    draw_pill(diagram, (PillLook){reply, kind, shown.reply, .number = number ? number + 1 : 0},
               place, place->reply_pill, false);
 }
 

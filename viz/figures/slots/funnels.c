@@ -5,8 +5,9 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
-#define FUNNELS_MAX  32u
+#define STRIPES_MAX  32u
 #define LABELLED_MIN 162.0f /* the width of a run with room for two numbers of five digits */
 #define COLUMN_MIN   96.0f
 #define OTHERS       130.0f /* the width of their label */
@@ -72,6 +73,15 @@ static bool is_leaving(const FigureInput *input, uint16_t slot)
            !bitset_has(operation->moved_slots, slot);
 }
 
+static bool is_marked(const Funnels *self, float x, float width)
+{
+    for (uint32_t i = 0; i < self->marked_count; i++) {
+        float mark = slots_x(self->lookup->bar, self->marked[i]);
+        if (mark >= x - 6 && mark <= x + width + 6) return true;
+    }
+    return false;
+}
+
 /* The first slot at the left end and the last at the right, unless something is in the way. */
 static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rect rect)
 {
@@ -88,35 +98,89 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
     for (uint32_t end = 0; end < 2 && rect.w >= LABELLED_MIN; end++) {
         float x = end == 0 ? rect.x + 8 : rect_right(rect) - 8 - widths[1];
         bool is_free = !is_leaving(self->lookup->input, end == 0 ? look.first : look.last);
-        for (uint32_t i = 0; i < self->marked_count; i++) {
-            float mark = slots_x(self->lookup->bar, self->marked[i]);
-            is_free = is_free && (mark < x - 6 || mark > x + widths[end] + 6);
-        }
-        if (is_free) diagram_text(diagram, (Point){x, rect_center(rect).y - 2}, style, texts[end]);
+        if (is_free && !is_marked(self, x, widths[end]))
+            diagram_text(diagram, (Point){x, rect_center(rect).y - 2}, style, texts[end]);
     }
+}
+
+/* Aligns the name in a range so that no mark crosses it; false if it does not fit. */
+static bool place_name(const Diagram *diagram, const Funnels *self, RangeLook *look, Rect rect)
+{
+    static const TextAlign aligns[] = {ALIGN_CENTER, ALIGN_LEFT, ALIGN_RIGHT};
+    TextStyle style = {TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
+    float width = diagram_text_width(diagram, style, look->label), spare = rect.w - width;
+    for (size_t i = 0; i < ARRAY_LENGTH(aligns); i++) {
+        float inset = fminf(10, spare / 2);
+        look->align = aligns[i];
+        if (!is_marked(self, rect.x + (i == 0 ? spare / 2 : i == 1 ? inset : spare - inset), width))
+            return true;
+    }
+    return false;
 }
 
 static void draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
 {
     Rect rect = range_rect(self->lookup->bar, look.first, look.last);
+    if (!place_name(diagram, self, &look, rect)) look.label = "";
     diagram_range(diagram, look, rect);
-    if (look.state == RANGE_OWNED) draw_ends(diagram, self, look, rect);
+    float name = diagram_text_width(diagram, (TextStyle){0}, look.label);
+    bool has_room =
+        !look.label[0] || (look.align == ALIGN_CENTER && rect.w >= LABELLED_MIN + name + 16);
+    if (look.state == RANGE_OWNED && has_room) draw_ends(diagram, self, look, rect);
 }
 
-static void draw_owned(Diagram *diagram, const Funnels *self)
+/* The node of a run that has most of its slots; else NULL. */
+static const Rect *funnel_target(const Funnels *self, SlotRun run)
+{
+    const Rect *node = node_of(self, run.host);
+    return node && 2 * (run.last - run.first + 1) > self->owners.slots[run.host] ? node : NULL;
+}
+
+/* Whether each node with slots has a funnel, and no two of them cross. */
+static bool are_funnels_clear(const Funnels *self, const SlotRuns *runs)
+{
+    uint32_t funnels = 0, owners = 0;
+    for (uint32_t i = 0; i < self->owners.count; i++)
+        owners += self->owners.slots[self->owners.hosts[i]] > 0;
+    for (uint32_t i = 0; i < runs->count; i++) {
+        const Rect *node = funnel_target(self, runs->items[i]);
+        funnels += node != NULL;
+        for (uint32_t k = 0; node && k < i; k++) {
+            const Rect *other = funnel_target(self, runs->items[k]);
+            if (other && (other->x < node->x) != (runs->items[k].first < runs->items[i].first))
+                return false;
+        }
+    }
+    return funnels == owners;
+}
+
+/* When the sentence is about some of the keys, their owners and the nodes that it names stand out. */
+static bool is_in_focus(const Funnels *self, HostId host)
 {
     const FigureInput *input = self->lookup->input;
+    for (uint32_t i = 0; i < self->marked_count; i++) {
+        if (input->model->holder_host[self->marked[i]] == host) return true;
+    }
+    return !self->lookup->has_subject || figure_in_focus(input, host);
+}
+
+/* A range without a funnel has the name of its owner. */
+static void draw_owned(Diagram *diagram, const Funnels *self)
+{
+    const Model *model = self->lookup->input->model;
     SlotRuns runs;
-    slots_runs(&runs, input->model->holder_host);
-    for (uint32_t i = 0, funnels = 0; i < runs.count; i++) {
+    slots_runs(&runs, model->holder_host);
+    bool has_funnels = are_funnels_clear(self, &runs);
+    for (uint32_t i = 0; i < runs.count; i++) {
         SlotRun run = runs.items[i];
-        RangeLook look = slots_range_look(input->model, run);
+        RangeLook look = slots_range_look(model, run);
         const Rect *node = node_of(self, run.host);
-        diagram_focus(diagram, node || run.host == HOST_NONE);
-        if (node && funnels++ < FUNNELS_MAX)
+        diagram_focus(diagram, (node && is_in_focus(self, run.host)) || run.host == HOST_NONE);
+        if (has_funnels && funnel_target(self, run))
             diagram_funnel(diagram, run.host, look.shard,
                            range_rect(self->lookup->bar, run.first, run.last),
                            rect_inset(*node, 10, 0));
+        else if (node) look.label = model->state.hosts.items[run.host].name;
         draw_run(diagram, self, look);
     }
     diagram_focus(diagram, true);
@@ -126,7 +190,7 @@ static void draw_leaving(Diagram *diagram, const Lookup *lookup)
 {
     const OperationModel *operation = slots_operation(lookup->input);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "leaving");
-    for (uint32_t i = 0; operation && i < operation->plan.count && i < FUNNELS_MAX; i++) {
+    for (uint32_t i = 0; operation && i < operation->plan.count && i < STRIPES_MAX; i++) {
         SlotRun run = slots_remaining(operation, operation->plan.items[i]);
         if (run.first <= run.last && is_leaving(lookup->input, run.first))
             symbol_stripes(diagram, range_rect(lookup->bar, run.first, run.last),
@@ -168,25 +232,28 @@ static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
 }
 
-/* Two lines beside a node. */
-static void draw_note(Diagram *diagram, const Funnels *self, uint32_t index, const char *first,
-                      const char *second, bool is_first_bold)
+/* Lines beside a node, of which one is bold. Returns false if they do not fit. */
+static bool draw_note(Diagram *diagram, const Funnels *self, uint32_t index,
+                      const char *const *lines, uint32_t count, uint32_t bold_line)
 {
     Rect node = self->nodes[index];
-    TextStyle bold = {.weight = WEIGHT_BOLD}, plain = {.color = diagram->colors.text2};
-    float x = rect_right(node) + 14, y = rect_center(node).y;
-    float room = index + 1 < self->owners.count ? self->nodes[index + 1].x - 8 - x
-                                                : (self->column - node.w) / 2 - 14;
-    if (fmaxf(diagram_text_width(diagram, bold, first), diagram_text_width(diagram, bold, second)) >
-        room)
-        return;
-    for (uint32_t line = 0; line < 2; line++) {
-        DiagramObject *label =
-            diagram_label(diagram, (Point){x, y - 14 + 28 * (float)line},
-                          is_first_bold == (line == 0) ? bold : plain, "%s", line ? second : first);
+    float size = count > 2 ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, pitch = count > 2 ? 24 : 28;
+    TextStyle bold = {size, .weight = WEIGHT_BOLD}, plain = {size, .color = diagram->colors.text2};
+    float x = rect_right(node) + (count > 2 ? 10.0f : 14.0f);
+    float y = rect_center(node).y - pitch * (float)(count - 1) / 2;
+    float end = index + 1 < self->owners.count
+                    ? self->nodes[index + 1].x - 8
+                    : rect_center(node).x + self->column / 2 + (count > 2 ? FIGURE_BLEED : 0);
+    for (uint32_t line = 0; line < count; line++) {
+        if (x + diagram_text_width(diagram, bold, lines[line]) > end) return false;
+    }
+    for (uint32_t line = 0; line < count; line++) {
+        DiagramObject *label = diagram_label(diagram, (Point){x, y + pitch * (float)line},
+                                             line == bold_line ? bold : plain, "%s", lines[line]);
         label->host = self->owners.hosts[index];
         label->id += label->host;
     }
+    return true;
 }
 
 static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
@@ -206,7 +273,9 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
         return;
     }
     snprintf(text, sizeof(text), "slot %u", slot);
-    draw_note(diagram, self, index, "owns", text, false);
+    if (!draw_note(diagram, self, index, (const char *[]){"owns", text}, 2, 1))
+        draw_note(diagram, self, index, (const char *[]){"owns", "slot", text + strlen("slot ")}, 3,
+                  2);
 }
 
 /* Beside the node, or in its funnel if the nodes stand close together. */
@@ -214,7 +283,9 @@ static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index
 {
     Rect node = self->nodes[index];
     if ((self->column - node.w) / 2 >= 96) {
-        draw_note(diagram, self, index, count_text(keys).chars, keys == 1 ? "key" : "keys", true);
+        CountText count = count_text(keys);
+        draw_note(diagram, self, index, (const char *[]){count.chars, keys == 1 ? "key" : "keys"},
+                  2, 0);
         return;
     }
     diagram_label(diagram, (Point){rect_center(node).x, node.y - 14},
@@ -239,8 +310,10 @@ void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked
     for (uint32_t i = 0; i < count; i++) draw_mark(diagram, &self, i);
     for (uint32_t i = 0; i < self.owners.count; i++) {
         HostId host = self.owners.hosts[i];
+        diagram_focus(diagram, lookup->stage < STAGE_OWNER || is_in_focus(&self, host));
         diagram_node(diagram, figure_node_look(model, host), rect_center(self.nodes[i]),
                      lookup->node_size);
+        diagram_focus(diagram, true);
         if (lookup->stage == STAGE_KEY && lookup->path_count == 1) draw_guess(diagram, &self, i);
         if (lookup->stage < STAGE_OWNER) continue;
         if (keys) draw_key_count(diagram, &self, i, keys[host]);

@@ -175,7 +175,8 @@ static void draw_lane(Diagram *diagram, const LaneLayout *layout, uint32_t lane,
         diagram_node(diagram, figure_node_look(input->model, host), center,
                      fminf(54, layout->pitch - 6));
     TextStyle style = {.size = 26, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT};
-    if (!figure_in_focus(input, host)) style.color = diagram->colors.text2;
+    if (input->names_node && host != HOST_NONE && !bitset_has(input->named, host))
+        style.color = diagram->colors.text2;
     DiagramObject *label = diagram_label(diagram, (Point){rect_right(layout->area), center.y},
                                          style, "%s", count_text(slots).chars);
     label->host = host;

@@ -8,7 +8,8 @@
 #include <string.h>
 
 #define HEIGHT_MAX  560.0f
-#define CHANGES_MAX 256u /* of watched keys that are examined */
+#define LIFT_ROOM   200.0f /* above the pins, for a path and for longer stems */
+#define CHANGES_MAX 256u   /* of watched keys that are examined */
 
 static Stage stage_of(const FigureInput *input)
 {
@@ -88,7 +89,7 @@ static uint32_t latest_pin(const Pins *pins, const FigureInput *input)
 
 /* Up to three keys are all followed; of more, those that the sentence names, or else the latest.
  * Afterwards `pins` has only the keys whose slot may be shown, and the followed ones are
- * highlighted. */
+ * highlighted unless the sentence names others. */
 static void choose_paths(Lookup *lookup, Pins *pins)
 {
     const FigureInput *input = lookup->input;
@@ -101,10 +102,13 @@ static void choose_paths(Lookup *lookup, Pins *pins)
         Pin pin = pins->items[i];
         bool is_followed = follows_all || (names_any ? pin.is_highlighted : i == latest);
         bool is_asked = input->is_question && (names_any ? pin.is_highlighted : is_followed);
-        pin.is_highlighted = is_followed && lookup->path_count < PATHS_MAX;
-        if (pin.is_highlighted)
+        bool is_dimmed = names_any && !pin.is_highlighted && !input->is_question;
+        is_followed = is_followed && lookup->path_count < PATHS_MAX;
+        if (is_followed)
             lookup->paths[lookup->path_count++] =
-                (Path){.key = pin.key, .slot = pin.slot, .is_asked = is_asked};
+                (Path){pin.key, pin.slot, .is_asked = is_asked, .is_dimmed = is_dimmed};
+        pin.is_highlighted = is_followed && !is_dimmed;
+        lookup->has_subject = lookup->has_subject || is_dimmed;
         if (!is_asked && lookup->stage >= STAGE_SLOT) pins->items[kept++] = pin;
     }
     pins->count = kept;
@@ -129,12 +133,18 @@ static void draw_paths(Diagram *diagram, Lookup *lookup, Pins *pins)
     uint32_t count = 0;
     choose_paths(lookup, pins);
     for (uint32_t i = 0; i < lookup->path_count && lookup->stage >= STAGE_SLOT; i++) {
-        if (!lookup->paths[i].is_asked) marked[count++] = lookup->paths[i].slot;
+        if (!lookup->paths[i].is_asked && !lookup->paths[i].is_dimmed)
+            marked[count++] = lookup->paths[i].slot;
     }
     for (uint32_t i = 0; i < count && lookup->stage == STAGE_OWNER; i++)
         shard_pin(&diagram->palette, slots_shard(model, model->holder_host[marked[i]]));
     slots_draw_paths(diagram, lookup);
     pins_place(pins, diagram, lookup->bar, lookup->pin_y, NULL, 0);
+    if (lookup->path_count == 1 && pins_are_displaced(pins, lookup->bar) &&
+        lookup->top.h >= LIFT_ROOM) {
+        lookup->pin_y -= PIN_HEIGHT;
+        for (uint32_t i = 0; i < pins->count; i++) pins->items[i].card.y = lookup->pin_y;
+    }
     for (uint32_t i = 0; i < pins->count; i++) {
         Pin *pin = &pins->items[i];
         if (!pin->is_highlighted) continue;

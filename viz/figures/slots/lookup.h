@@ -15,6 +15,7 @@ typedef struct Path {
     TraceText key;
     uint16_t slot;
     bool is_asked;          /* an open question is about it: its hash and slot are not shown */
+    bool is_dimmed;         /* the sentence names another key */
     Rect key_box, slot_box; /* set by slots_draw_paths */
 } Path;
 
@@ -27,6 +28,7 @@ typedef struct Lookup {
     float pin_y, node_y, node_size;
     Path paths[PATHS_MAX];
     uint32_t path_count;
+    bool has_subject; /* the sentence names some of the keys, but not all */
 } Lookup;
 
 /* --- lookup.c --- */

@@ -125,6 +125,7 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row
     bool has_bits = figure_lists(lookup->input, "show", "bits") && !path->is_asked;
     TextStyle number = {
         .size = row.size, .weight = WEIGHT_SEMIBOLD, .is_mono = true, .align = ALIGN_CENTER};
+    diagram_focus(diagram, !path->is_dimmed);
     draw_key(diagram, path->key, row);
     if (lookup->stage < STAGE_HASH) return;
     draw_step(diagram, row.first_arrow, 1 + 2 * index, "CRC16");
@@ -182,6 +183,7 @@ void slots_draw_paths(Diagram *diagram, Lookup *lookup)
         lookup->paths[i].slot_box = row.slot;
         draw_row(diagram, lookup, i, row);
     }
+    diagram_focus(diagram, true);
     if (figure_lists(lookup->input, "show", "steps")) draw_fixed(diagram, lookup);
 }
 

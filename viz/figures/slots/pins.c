@@ -13,6 +13,7 @@
 #define CLEARANCE  12.0f /* between a card and a gap */
 #define STEM_INSET 14.0f
 #define REACH      64.0f /* how far beside its card the slot of a pin may be */
+#define FEW        8u    /* so many pins may be at any distance, since their stems stay distinct */
 
 void pins_read(Pins *pins, const FigureInput *input)
 {
@@ -89,7 +90,8 @@ static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap
     for (uint32_t i = 0; i < pins->count; i++) {
         Rect card = pins->items[i].card;
         float offset = fabsf(slots_x(bar, pins->items[i].slot) - rect_center(card).x);
-        if (card.w > 0 && (i >= first || offset - card.w / 2 > REACH)) return false;
+        if (card.w > 0 && (i >= first || (pins->count > FEW && offset - card.w / 2 > REACH)))
+            return false;
     }
     return true;
 }
@@ -116,6 +118,15 @@ void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const flo
         }
     }
     spread_between(pins, bar, gaps, gap_count);
+}
+
+bool pins_are_displaced(const Pins *pins, Rect bar)
+{
+    for (const Pin *pin = pins->items; pin < pins->items + pins->count; pin++) {
+        float offset = fabsf(slots_x(bar, pin->slot) - rect_center(pin->card).x);
+        if (pin->card.w > 0 && offset - pin->card.w / 2 > PIN_HEIGHT) return true;
+    }
+    return false;
 }
 
 /* --- drawing --- */

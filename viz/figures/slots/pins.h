@@ -26,6 +26,8 @@ void pins_read(Pins *pins, const FigureInput *input);
  * others allow. No card covers one of the x coordinates in `gaps`, which ascend. */
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count);
+/* Whether a card stands well beside its slot, so that its stem needs more height. */
+bool pins_are_displaced(const Pins *pins, Rect bar);
 void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin);
 /* The cards, and their stems to the nearer edge of the bar. */
 void pins_draw(Diagram *diagram, const FigureInput *input, const Pins *pins, Rect bar);

@@ -1,0 +1,111 @@
+/* arrows.c -- draws the requests that requests.c has placed; see cluster.h. */
+#include "viz/figures/cluster/cluster.h"
+
+#include "viz/scene/request.h"
+
+#define NO_REPLY "no reply"
+
+static const ClientBox *client_of(const Cluster *self, const Request *request)
+{
+    const ClientBox *client = self->clients;
+    while (client->look.host != request->exchange.client) client++;
+    return client;
+}
+
+static bool has_ended(const Cluster *self, const Exchange *exchange)
+{
+    return exchange->ended > 0 && exchange->ended <= self->model->state.seq;
+}
+
+static bool has_failed(const Cluster *self, const Request *request)
+{
+    return request->descent.is_blocked ||
+           (has_ended(self, &request->exchange) && !request->exchange.has_reply);
+}
+
+static void draw_failure(const Cluster *self, const Request *request)
+{
+    if (!has_failed(self, request)) return;
+    Route route = cluster_route(self, client_of(self, request), request->descent, LANE_REQUEST);
+    diagram_object(self->diagram, OBJECT_SHAPE, request->exchange.client, "request failed");
+    symbol_error(self->diagram, route.points[route.count - 1], 13);
+}
+
+static void draw_arrows(const Cluster *self, const Request *request)
+{
+    Diagram *diagram = self->diagram;
+    const Exchange *exchange = &request->exchange;
+    const ClientBox *client = client_of(self, request);
+    ArrowStyle style = {.background = diagram->background,
+                        .has_no_head = request->descent.is_blocked};
+    Route route = cluster_route(self, client, request->descent, LANE_REQUEST);
+    diagram_arrow(diagram, exchange->sent, route.points, route.count, style);
+    if (has_failed(self, request) || !has_ended(self, exchange)) return;
+    style.is_dashed = exchange->is_ask;
+    if (exchange->end == CLIENT_ERROR) style.color = diagram->colors.danger_text;
+    route = cluster_route(self, client, request->descent, LANE_REPLY);
+    diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
+}
+
+static void draw_pills(const Cluster *self, const Request *request)
+{
+    Diagram *diagram = self->diagram;
+    for (LaneKind lane = LANE_REQUEST; lane <= LANE_REPLY; lane++) {
+        Point at = {request->x, cluster_lane_y(self, client_of(self, request), lane)};
+        PillLook look = cluster_pill_look(request, lane);
+        look.width = request->width;
+        if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
+        if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);
+        else
+            diagram_label(diagram, at,
+                          (TextStyle){.weight = WEIGHT_SEMIBOLD,
+                                      .align = ALIGN_CENTER,
+                                      .color = diagram->colors.danger_text},
+                          NO_REPLY);
+    }
+}
+
+/* The number of the slot, on the outside of the only descent. */
+static void draw_slot_label(const Cluster *self, const Side *side)
+{
+    const Request *request = &side->requests[0];
+    for (uint32_t i = 0; i < side->request_count; i++) {
+        int slot = request_key_slot(side->requests[i].exchange.key);
+        if (side->requests[i].exchange.node != request->exchange.node) return;
+        if (slot >= 0 && slot != request_key_slot(request->exchange.key)) return;
+    }
+    if (!request->descent.is_at_slot || request->is_aside || request->descent.is_blocked ||
+        self->side_count > 1)
+        return;
+    bool is_left = request->descent.x < client_of(self, request)->screen.x;
+    TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true,
+                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
+                       .color = self->diagram->colors.text2};
+    Point at = {request->descent.x + (is_left ? -14.0f : 14.0f), self->bar_y - 20};
+    float room = is_left ? at.x - side->rect.x : rect_right(side->rect) - at.x;
+    if (room >= diagram_text_width(self->diagram, style, "slot 16383"))
+        diagram_label(self->diagram, at, style, "slot %d", request_key_slot(request->exchange.key));
+}
+
+static bool is_behind(const Request *request)
+{
+    return request->descent.is_behind && !request->descent.is_blocked;
+}
+
+void cluster_draw_arrows_behind(const Cluster *self, const Side *side)
+{
+    diagram_focus(self->diagram, true);
+    for (uint32_t i = 0; i < side->request_count; i++) {
+        if (is_behind(&side->requests[i])) draw_arrows(self, &side->requests[i]);
+    }
+}
+
+void cluster_draw_requests(const Cluster *self, const Side *side)
+{
+    for (uint32_t i = 0; i < side->request_count; i++) {
+        if (!is_behind(&side->requests[i])) draw_arrows(self, &side->requests[i]);
+        draw_failure(self, &side->requests[i]);
+    }
+    for (uint32_t i = 0; i < side->request_count; i++) draw_pills(self, &side->requests[i]);
+    if (side->request_count > 0) draw_slot_label(self, side);
+}
