@@ -34,7 +34,7 @@ claim("*n1* stopped after %s. The **majority side**", function(time)
   local stop = since_cut(states, function(e) return e.node == find "n1" end)[1]
   return find("n1"):state() == "fail" and time == about(stop.time - cuts[#cuts].time)
 end)
-claim("*web2* sells again, counting down from %s.", function(stock)
+claim("*web2* sells again, counting down from %s. Two nodes now claim one key", function(stock)
   local primary = wins[#wins].node
   wait_until(function() return sales_of(primary)[1] end, "30s")
   return primary == find "n4" and stock_left(sales_of(primary)[1]) == stock - 1 and find("n1"):role() == "primary"
