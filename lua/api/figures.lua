@@ -44,7 +44,7 @@ return {
 
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
-    parts = { "ask", "detours", "plan", "rules", "steps" } },
+    parts = { "ask", "detours", "epochs", "plan", "rules", "steps" } },
 
   { "sequence", actors = { 2, 5 },
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time" },

@@ -23,8 +23,9 @@ end)
 claim("*%s* counts a quorum of reports. It marks *%s* as **FAIL**", function(node, failed)
   return node == failures[1].node and failed == failures[1].peer and failures[1].reports == 2 and failures[1].quorum == 2
 end)
-claim("*%s* waits briefly for that news to spread, then calls an **election**.", function(node)
-  return soon(function() return elections[1] end) and node == elections[1].node and delays[1].delay >= "500ms" and delays[1].delay <= "1s"
+claim("Creating the cluster used 1 to %s, so the next is %s.", function(used, epoch) -- and n4 has waited briefly
+  return soon(function() return elections[1] end) and elections[1].node == find "n4" and epoch == elections[1].epoch and used == epoch - 1
+    and delays[1].delay >= "500ms" and delays[1].delay <= "1s"
 end)
 claim("Each primary may **vote** only once per epoch", function()
   return soon(function() return votes[2] end) and votes[1].node ~= votes[2].node and votes[1].epoch == votes[2].epoch

@@ -36,6 +36,6 @@ end)
 claim("they kept every key reachable.", function() return not last_redirect().ask and find "cart".errors == 0 and find "cart".asked > 0 end)
 
 answer("which has moved. What is the reply?", function() return last_reply() == "-ASK " .. address "n4" and "Try n4" end)
-answer("redirect a request for the cart?", function()
+answer("where is it sent?", function()
   return keys_on "n1" == 0 and select(2, find "n2":call "GET cart:mia") == "MOVED " .. address "n1" and "To n1"
 end)

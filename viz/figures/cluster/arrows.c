@@ -53,6 +53,8 @@ static void draw_pills(const Cluster *self, const Request *request)
     for (LaneKind lane = LANE_REQUEST; lane <= LANE_REPLY; lane++) {
         Point at = {request->x, cluster_lane_y(self, client_of(self, request), lane)};
         PillLook look = cluster_pill_look(request, lane);
+        if (look.kind == PILL_REPLY && cluster_reply_is_stale(self, &request->exchange))
+            look.kind = PILL_ERROR;
         look.width = request->width;
         if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
         if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);

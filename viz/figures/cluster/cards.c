@@ -182,6 +182,17 @@ static KeyStyle style_of(const Cluster *self, const NodeBox *node, uint32_t key,
                                                                              : KEY_SHOWN;
 }
 
+bool cluster_reply_is_stale(const Cluster *self, const Exchange *read)
+{
+    HostId primary = cluster_primary_of(self, read->node);
+    if (primary == HOST_NONE || !read->has_reply || self->input->is_question) return false;
+    const WatchedIndex *watched = &self->input->index->watched;
+    KeyState own = watched_state(watched, read->key, read->node, read->sent);
+    KeyState newest = watched_state(watched, read->key, primary, read->sent);
+    return own.exists && newest.exists && is_same(trace_text(read->reply), own.value) &&
+           !is_same(own.value, newest.value);
+}
+
 /* A key that a node no longer has, or not yet. Returns false if its cell stays blank. */
 static bool style_of_missing(const Cluster *self, const NodeBox *node, uint32_t key,
                              KeyState *state, KeyStyle *style)

@@ -201,6 +201,8 @@ float cluster_card_width(const Cluster *self, const Column *column, uint32_t per
 float cluster_card_reserve(const Cluster *self, const Column *column);
 float cluster_card_height(const Cluster *self, uint32_t rows);
 void cluster_draw_keys(const Cluster *self, const NodeBox *node);
+/* Whether a replica has returned a value that its primary had already replaced. */
+bool cluster_reply_is_stale(const Cluster *self, const Exchange *read);
 
 /* --- bar.c --- */
 

@@ -126,7 +126,7 @@ static void draw_card(const MigrationScene *scene, Side side)
     bool is_new = migration->is_marked[side] && migration->marked[side] > scene->input->begin.seq;
     char note[40] = "", rule[RULE_SIZE];
     if (migration->is_marked[side]) snprintf(note, sizeof(note), "%s", marks[side]);
-    else if (migration->taken > 0 && !look.is_down)
+    else if (migration->taken > 0 && !look.is_down && !figure_lists(scene->input, "hide", "epochs"))
         snprintf(note, sizeof(note), "epoch %s",
                  count_text(model->hosts.items[look.host].epoch).chars);
 

@@ -53,6 +53,9 @@ static void draw_detour(Diagram *diagram, const FigureInput *input, uint16_t slo
     float x = rect_right(panel) - INSET;
     draw_leg(diagram, input->model, first, screen, (Point){x, panel.y + 58}, -1);
     draw_leg(diagram, input->model, second, screen, (Point){x, rect_bottom(panel) - 66}, 1);
+    diagram_label(diagram, (Point){x, rect_bottom(panel) - 126},
+                  (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = colors->text},
+                  "%s", is_ask ? "not the owner yet" : "the owner");
     diagram_label(diagram, (Point){rect_right(screen) + 28, rect_center(screen).y + 16},
                   (TextStyle){.color = colors->text2, .width = x - rect_right(screen) - 28}, "%s",
                   is_ask ? "its map does not change" : "its map is updated");

@@ -136,7 +136,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, node ? node->host : HOST_NONE, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node ? colors->text : colors->ghost);
-    if (node && node->throughput > 0)
+    if (node && node->throughput > 0 && self->load.pill_size == 1) /* it executes one at a time */
         draw_request(diagram, center, size * 0.6f, size * 0.26f, COLOR_NONE);
     if (!node) return;
     TextStyle style = centered(is_large ? 26 : TEXT_SIZE_SMALL, WEIGHT_BOLD, COLOR_NONE);
@@ -244,7 +244,7 @@ static void draw_followed(const Queue *self, const ClientEvent *event, const Poi
         .kind = PILL_REPLY, .text = part < 0.9f ? "request" : "reply", .align = ALIGN_CENTER};
     diagram_pill(self->diagram, look, at);
     diagram_label(self->diagram, (Point){(way[3].x + way[4].x) / 2, way[3].y + 46},
-                  centered(24, WEIGHT_BOLD, COLOR_NONE), "this request: %s",
+                  centered(24, WEIGHT_BOLD, COLOR_NONE), "latency of this request: %s",
                   rounded_span_text(passed < took ? passed : took).chars);
 }
 

@@ -68,6 +68,15 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     if (!label || !sequence_has_passed(self, flight.arrived) || to.x - from.x < 200 ||
         sequence_cut(self, flight.from, flight.to, flight.sent))
         return;
+    bool is_crowded = false; /* by a request that waits between the two lanes */
+    for (uint32_t i = 0; i < self->call_count && !is_dashed && flight.to > flight.from + 1; i++)
+        is_crowded = is_crowded || self->calls[i].is_held;
+    if (is_crowded) {
+        diagram_label(diagram, (Point){x_at(from, to, to.y - 50) - 16, to.y - 38},
+                      (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2}, "%s",
+                      label);
+        return;
+    }
     /* Near the upper lane there is room on the outside of the arrow, below the line. */
     float y = fminf(from.y, to.y) + (is_dashed ? 0.62f * fabsf(to.y - from.y) : 20);
     diagram_label(diagram, (Point){x_at(from, to, y + (is_dashed ? -12.0f : 12.0f)) + 16, y},

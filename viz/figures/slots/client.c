@@ -100,7 +100,8 @@ static const Redirect *last_redirect(const FigureInput *input, HostId client, Si
     for (uint32_t i = end; i-- > first;) {
         const Redirect *redirect = &input->index->redirects.items[i];
         if (redirect->client == client && redirect->seq > input->scene.seq &&
-            redirect->to < input->model->hosts.count && redirect->slot < SLOT_COUNT)
+            redirect->by < input->model->hosts.count && redirect->to < input->model->hosts.count &&
+            redirect->slot < SLOT_COUNT)
             return redirect;
     }
     return NULL;
@@ -109,9 +110,10 @@ static const Redirect *last_redirect(const FigureInput *input, HostId client, Si
 /* Returns the room that it takes. */
 static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redirect *redirect)
 {
-    char text[64];
-    snprintf(text, sizeof(text), "%s %u %s", redirect->ask ? "ASK" : "MOVED", redirect->slot,
-             layout->input->model->state.hosts.items[redirect->to].name);
+    const HostState *hosts = layout->input->model->state.hosts.items;
+    char text[96];
+    snprintf(text, sizeof(text), "%.24s replies %s %u %.24s", hosts[redirect->by].name,
+             redirect->ask ? "ASK" : "MOVED", redirect->slot, hosts[redirect->to].name);
     float x = slots_x(layout->bar, redirect->slot);
     float top = rect_bottom(layout->map) + 5, bottom = layout->bar.y - 2, y = (top + bottom) / 2;
     PillLook look = {.kind = redirect->ask ? PILL_ASK : PILL_REPLY, .text = text};

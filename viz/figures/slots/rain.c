@@ -3,7 +3,9 @@
 
 #include "viz/ui/rect.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 
 #define PILES   128u
 #define DROPS   48u   /* keys that are shown on their way */
@@ -90,7 +92,11 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     draw_drops(diagram, &rain);
     array_deinit(NULL, &rain.hashes);
 
-    KeyLook look = {.host = HOST_NONE, .name = text.chars, .is_stack = true};
+    char label[160]; /* without the braces, which look like a hash tag */
+    FigureText before = figure_text(range.before), after = figure_text(range.after);
+    snprintf(label, sizeof(label), "%.24s%" PRIu64 "%.24s to %.24s%" PRIu64 "%.24s", before.chars,
+             range.low, after.chars, before.chars, range.low + range.count - 1, after.chars);
+    KeyLook look = {.host = HOST_NONE, .name = text.chars, .label = label, .is_stack = true};
     Rect card = {area.x, area.y + 8, fminf(diagram_key_width(diagram, look), area.w / 2),
                  KEY_HEIGHT};
     diagram_key(diagram, look, card);
