@@ -1,6 +1,7 @@
 /* transition.c -- see transition.h. */
 #include "viz/figures/diagram/transition.h"
 
+#include "sim/base/assert.h"
 #include "viz/draw/transform.h"
 #include "viz/figures/diagram/vocabulary.h"
 #include "viz/ui/rect.h"
@@ -49,7 +50,9 @@ static void release(Transition *self)
 static const DiagramObject *earlier(const Transition *self, uint32_t index)
 {
     uint32_t found = self->before.items[index];
-    return found == NO_MATCH ? NULL : &self->from->objects.items[found];
+    if (found == NO_MATCH) return NULL;
+    SIM_ASSERT(self->from->objects.items != NULL);
+    return &self->from->objects.items[found];
 }
 
 static const DrawItem *item_of(const Diagram *diagram, const DiagramObject *object, uint32_t index)
