@@ -1,6 +1,7 @@
 /* test_figure_election.c -- the meters, marks and phases of the election figure equal the run. */
 #include "tests/viz/figure_bench.h"
 
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 #include "viz/figures/election/voters.h"
 
@@ -131,6 +132,39 @@ static void counts_cover_the_whole_cluster(void)
     }
 }
 
+/* Only n1 and n2 have slots, and the hosts have held reports about n1 in an earlier cluster. */
+static void the_deciding_reports_are_those_of_the_trace(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 6, node_timeout = '2s', formed = true }\n"
+                       "c.n1:kill() wait '4s'\n"
+                       "for _, each in ipairs(c.nodes) do each:restart { wipe = true } end\n"
+                       "wait '1s' c.n1:addslotsrange(0, 99) c.n2:addslotsrange(100, 16383)\n"
+                       "for i = 2, 6 do c.nodes[i]:meet(c.n1) end\n"
+                       "wait '5s' c.n6:replicate(c.n1) wait '8s' c.n1:kill() wait '18s'\n");
+
+    const Diagram *still = still_at(&bench, FIGURE_ELECTION, 33 * SIM_SEC);
+
+    TraceRecord failed = {0};
+    uint64_t crash = trace_last_at(bench.app.source.trace, 18 * SIM_SEC);
+    Records records = records_between(&bench.app.index.records, TRACE_FAILED, crash, UINT64_MAX);
+    CU_ASSERT_TRUE(records_take_first(&records, &failed) && failed.host != N2);
+    const DiagramObject *own = diagram_find(still, OBJECT_VOTER, failed.host, "suspects");
+    CU_ASSERT_TRUE(own && own->state == VOTER_COUNTED);
+    CU_ASSERT_TRUE(still_has_text(still, "marked it FAIL with 2 reports."));
+    CU_ASSERT_TRUE(still_has_text(still, "lost elections"));
+    bench_close(&bench);
+}
+
+static void votes_that_never_arrive_are_told(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/incidents/closed-bus-port.lua");
+    const Diagram *still = still_at(&bench, FIGURE_ELECTION, 200 * SIM_SEC);
+    CU_ASSERT_TRUE(still_has_text(still, "Votes sent: 2. Received in time: 0."));
+    bench_close(&bench);
+}
+
 void test_figure_election_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
@@ -138,4 +172,6 @@ void test_figure_election_suite(void)
     CU_ADD_TEST(suite, each_kind_of_failure_is_explained);
     CU_ADD_TEST(suite, a_split_vote_shows_the_refusal);
     CU_ADD_TEST(suite, counts_cover_the_whole_cluster);
+    CU_ADD_TEST(suite, the_deciding_reports_are_those_of_the_trace);
+    CU_ADD_TEST(suite, votes_that_never_arrive_are_told);
 }

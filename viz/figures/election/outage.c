@@ -117,6 +117,18 @@ static Moment expiry(const FigureInput *input, const Failover *failover)
     return (Moment){0};
 }
 
+/* Whether the candidate has lost an election before its latest one. */
+static bool has_lost_election(const FigureInput *input, const Failover *failover)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_ELECTION_EXPIRED,
+                                      failover->failed.seq, failover->asked.seq);
+    while (records_take_last(&records, &record)) {
+        if (record.host == failover->candidate) return true;
+    }
+    return false;
+}
+
 static Phases phases_of(const FigureInput *input, const Failover *failover)
 {
     Phases phases = {0};
@@ -131,8 +143,9 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         add_phase(&phases, failover->begin, "Silence: no primary suspects it yet", "Silence",
                   marks ? 2 : 0);
         add_phase(&phases, failover->suspected, "Suspicion: PFAIL", "PFAIL", marks ? 0 : 1);
-        add_phase(&phases, failover->failed, has_heir ? "FAIL: delay before the election" : "FAIL",
-                  "FAIL", 0);
+        const char *delay = has_lost_election(input, failover) ? "FAIL: delays and lost elections"
+                                                               : "FAIL: delay before the election";
+        add_phase(&phases, failover->failed, has_heir ? delay : "FAIL", "FAIL", 0);
         add_phase(&phases, failover->asked, "Vote", "Vote", marks ? 1 : 2);
         add_phase(&phases, expiry(input, failover), "Waiting to retry", "Retry", 0);
     }

@@ -105,15 +105,26 @@ static bool can_reach_quorum(const Voters *meter, HostId subject)
     return left >= voters_quorum(meter);
 }
 
+static uint64_t last_start(const FigureInput *input, HostId host, uint64_t until)
+{
+    TraceRecord record;
+    Records records = records_between(&input->index->records, TRACE_PROCESS_STARTED, 0, until);
+    while (records_take_last(&records, &record)) {
+        if (record.host == host) return record.seq;
+    }
+    return 0;
+}
+
 /* The reports that the decider had when it counted a quorum. Since then it may have received
- * others, or lost these. */
+ * others, or lost these. Reports do not survive a restart. */
 static void count_deciding_reports(Voters *meter, const FigureInput *input,
                                    const Failover *failover)
 {
     uint64_t seen[BITSET_WORDS_HOSTS] = {0};
     const RecordLists *lists = &input->index->records;
-    Records added = records_between(lists, TRACE_REPORT_ADDED, 0, failover->failed.seq);
-    Records removed = records_between(lists, TRACE_REPORT_REMOVED, 0, failover->failed.seq);
+    uint64_t start = last_start(input, failover->decider, failover->failed.seq);
+    Records added = records_between(lists, TRACE_REPORT_ADDED, start, failover->failed.seq);
+    Records removed = records_between(lists, TRACE_REPORT_REMOVED, start, failover->failed.seq);
     count_voter(meter, failover->decider, 0);
     for (uint32_t i = 0; i < REPORTS_EXAMINED && meter->counted < failover->reports; i++) {
         TraceRecord record;
@@ -168,8 +179,9 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
 
     uint32_t size = meter.size;
     if (failover->observer == HOST_NONE) SET_TEXT(meter.answer, "No other primary is running.");
-    else if (is_decided && meter.boxes.count > size)
-        SET_TEXT(meter.answer, "%s marked it FAIL with %u reports.", observer, failover->reports);
+    else if (is_decided && (meter.boxes.count > size || meter.counted != failover->reports))
+        SET_TEXT(meter.answer, "%s marked it FAIL with %u report%s.", observer, failover->reports,
+                 failover->reports == 1 ? "" : "s");
     else if (is_decided)
         SET_TEXT(meter.answer, "%s counts %u of %u, so %s %s FAIL.", observer, meter.counted, size,
                  subject,
@@ -231,6 +243,20 @@ static uint64_t end_of_votes(const FigureInput *input, const Failover *failover)
     return input->model->state.seq;
 }
 
+/* The votes that primaries have sent, whether or not they have arrived. */
+static uint32_t count_granted(const FigureInput *input, const Failover *failover, uint64_t until)
+{
+    TraceRecord record;
+    uint32_t count = 0;
+    Records records =
+        records_between(&input->index->records, TRACE_VOTE_GRANTED, failover->asked.seq, until);
+    while (records_take_first(&records, &record))
+        count +=
+            record.u.VOTE_GRANTED.epoch == failover->epoch &&
+            figure_host_of(input->model, record.u.VOTE_GRANTED.candidate) == failover->candidate;
+    return count;
+}
+
 static void count_votes(Voters *meter, const FigureInput *input, const Failover *failover)
 {
     const Model *model = input->model;
@@ -242,6 +268,7 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
         if (record.host == failover->candidate)
             count_voter(meter, figure_host_of(model, record.u.VOTE_COUNTED.voter), record.seq);
     }
+    uint32_t granted = count_granted(input, failover, until);
     bool has_quorum = meter->counted >= voters_quorum(meter);
     if (has_quorum)
         SET_TEXT(meter->answer, "%u of %u is a quorum, so %s wins.", meter->counted,
@@ -249,6 +276,8 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
     else if (model->hosts.items[failover->candidate].deadline == DEADLINE_VOTES)
         SET_TEXT(meter->answer, "%u of %u so far. A quorum is %u.", meter->counted,
                  meter->boxes.count, voters_quorum(meter));
+    else if (granted > meter->counted)
+        SET_TEXT(meter->answer, "Votes sent: %u. Received in time: %u.", granted, meter->counted);
     else
         SET_TEXT(meter->answer, "%u of %u: the election has failed.", meter->counted,
                  meter->boxes.count);
