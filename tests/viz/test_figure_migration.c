@@ -93,6 +93,35 @@ static void keys_with_a_replica_are_only_at_risk(void)
     bench_close(&bench);
 }
 
+static void a_source_that_is_replaced_has_lost_no_keys(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true }\n"
+        "c.n1:call('SET', '{cart58}:1', 'x') c.n2:setslot(1179, 'importing', c.n1)\n"
+        "c.n1:setslot(1179, 'migrating', c.n2) wait '1s' c.n5:call 'CLUSTER FAILOVER' wait '4s'",
+        4000);
+    CU_ASSERT_EQUAL(count_keys(still, N1, KEY_AT_RISK), 1);
+    CU_ASSERT_FALSE(still_has_text(still, "lost"));
+    bench_close(&bench);
+}
+
+static void flushed_keys_do_not_name_later_ones(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        "local c = cluster { primaries = 3, formed = true }\n"
+        "c.n1:call('SET', '{cart58}:old', 'x') c.n1:call 'FLUSHALL'\n"
+        "c.n1:call('MSET', '{cart58}:a', 'x', '{cart58}:b', 'x')\n"
+        "c.n2:setslot(1179, 'importing', c.n1) c.n1:setslot(1179, 'migrating', c.n2) wait '2s'",
+        1000);
+    CU_ASSERT_EQUAL(count_keys(still, N1, KEY_SHOWN), 2);
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_KEY, N1, "{cart58}:old"));
+    bench_close(&bench);
+}
+
 static void keys_are_counted_without_a_mark(void)
 {
     Bench bench;
@@ -180,6 +209,8 @@ void test_figure_migration_suite(void)
     CU_ADD_TEST(suite, keys_deleted_with_the_slot_are_lost);
     CU_ADD_TEST(suite, a_crashed_target_loses_its_keys_and_does_not_reply);
     CU_ADD_TEST(suite, keys_with_a_replica_are_only_at_risk);
+    CU_ADD_TEST(suite, a_source_that_is_replaced_has_lost_no_keys);
+    CU_ADD_TEST(suite, flushed_keys_do_not_name_later_ones);
     CU_ADD_TEST(suite, keys_are_counted_without_a_mark);
     CU_ADD_TEST(suite, the_total_never_changes);
     CU_ADD_TEST(suite, an_atomic_migration_copies_and_then_switches);

@@ -127,6 +127,17 @@ static void add_crashed(const Model *model, HostId host, Side side, uint32_t key
     else counts->lost[side] = keys;
 }
 
+/* Whether a replica of the source has taken over the slot, and with it a copy of the keys. */
+static bool has_failed_over(const FigureInput *input, const Migration *migration)
+{
+    const Model *model = input->model;
+    HostId holder = model->holder_host[migration->slot];
+    if (holder == HOST_NONE || migration_side(migration, holder) != SIDE_COUNT) return false;
+    const IndexEntry *heir = run_index_last(&input->index->heirs, model->state.seq, holder);
+    return heir && heir->seq > migration->began &&
+           model_shard_of(model, holder) == model_shard_of(model, migration->hosts[SIDE_SOURCE]);
+}
+
 /* --- the two kinds of migration --- */
 
 static void count_side(const FigureInput *input, const Migration *migration, Side side,
@@ -142,9 +153,10 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
         if (marked < crash) counts->stored[side] = 0;
         add_crashed(input->model, migration->hosts[side], side, had - least(had, loaded), counts);
     } else if (drop > 0) {
-        counts->lost[side] = counts_at(input, migration, side, drop);
-        if (!migration->is_marked[side] || counts->stored[side] == counts->lost[side])
-            counts->stored[side] = 0;
+        uint32_t had = counts_at(input, migration, side, drop);
+        if (has_failed_over(input, migration)) counts->at_risk[side] = had;
+        else counts->lost[side] = had;
+        if (!migration->is_marked[side] || counts->stored[side] == had) counts->stored[side] = 0;
     }
 }
 

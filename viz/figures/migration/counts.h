@@ -8,7 +8,7 @@ typedef struct KeyCounts {
     bool is_known; /* false until the source has counted its keys */
     uint32_t stored[SIDE_COUNT];
     uint32_t lost[SIDE_COUNT];    /* deleted with the slot, or gone with a crash */
-    uint32_t at_risk[SIDE_COUNT]; /* the node has crashed, and a replica may have them */
+    uint32_t at_risk[SIDE_COUNT]; /* the node has failed, and a replica may have them */
     uint32_t copies;              /* stored at both sides */
 } KeyCounts;
 

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#define CALLS_MAX 256u /* that are examined */
+
 static MigrationKey *add_key(MigrationKeys *keys, TraceText name)
 {
     if (keys->count == MIGRATION_KEYS_MAX) return NULL;
@@ -80,12 +82,27 @@ static void find_watched(const FigureInput *input, const Migration *migration, M
 
 /* --- keys that are not watched --- */
 
+/* The operator's last FLUSHALL or FLUSHDB at a host, up to a record; 0: there was none lately. */
+static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until)
+{
+    TraceRecord record;
+    Records calls = records_between(&input->index->records, TRACE_CALL_SENT, 0, until);
+    for (uint32_t i = 0; i < CALLS_MAX && records_take_last(&calls, &record); i++) {
+        TraceText word = request_word(record.u.CALL_SENT.command, 0);
+        if (record.host == host &&
+            (request_is_word(word, "flushall") || request_is_word(word, "flushdb")))
+            return record.seq;
+    }
+    return 0;
+}
+
 /* The keys that were written before the source counted them, if they make up that count. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
     uint64_t marked = migration->marked[SIDE_SOURCE];
     uint32_t end = array_until(&input->index->keys, marked);
-    for (uint32_t i = 0; i < end; i++) {
+    uint64_t flush = last_flush(input, migration->hosts[SIDE_SOURCE], marked);
+    for (uint32_t i = array_until(&input->index->keys, flush); i < end; i++) {
         const SlotTouch *write = &input->index->keys.items[i];
         TraceRecord record;
         if (write->slot != migration->slot) continue;
