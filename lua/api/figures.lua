@@ -52,7 +52,7 @@ return {
 
   { "gossip", watch = "heartbeats",
     options = { show = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
-    parts = { "epochs" } },
+    parts = { "epochs", "mesh" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node" },

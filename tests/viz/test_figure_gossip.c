@@ -2,6 +2,7 @@
 #include "tests/viz/figure_bench.h"
 
 #include "tests/support/script_run.h"
+#include "viz/figures/gossip/mesh.h"
 
 #include <CUnit/CUnit.h>
 
@@ -9,7 +10,7 @@
 
 void test_figure_gossip_suite(void);
 
-enum { N1, N2, N7 = 6 };
+enum { N1, N2, N3, N4, N7 = 6 };
 
 static void open_scenario(Bench *bench)
 {
@@ -85,10 +86,62 @@ static void any_number_of_nodes_fits(void)
     }
 }
 
+static uint32_t pair_state(const Diagram *still, const char *pair)
+{
+    const DiagramObject *line = diagram_find(still, OBJECT_ARROW, HOST_NONE, pair);
+    return line ? line->state : PAIR_NONE;
+}
+
+static void the_mesh_shows_connections_cuts_and_suspicions(void)
+{
+    static Bench bench;
+    bench_open(&bench,
+               "local c = cluster { primaries = 4, node_timeout = '2s' } wait '1s'\n"
+               "figure { 'gossip', show = 'mesh' }\n"
+               "beat 'One pair.' c.n1:meet(c.n2) wait '1s'\n"
+               "beat 'All.' c.n2:meet(c.n3) c.n3:meet(c.n4) wait '10s' assert(c:links() == 12)\n"
+               "beat 'Slots.' c.n1:addslots(1) c.n2:addslots(2) c.n4:addslots(4) wait '5s'\n"
+               "beat 'Cuts.' cut(c.n1, c.n4) cut(c.n2, c.n4) wait '8s'\n");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 1);
+    CU_ASSERT_TRUE(still_has_text(still, "1 connected pair") &&
+                   still_has_text(still, "2 connections"));
+
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT_EQUAL(pair_state(still, "n1 n2"), PAIR_CONNECTED);
+    CU_ASSERT_EQUAL(pair_state(still, "n1 n4"), PAIR_NEW);
+    CU_ASSERT_TRUE(still_has_text(still, "6 connected pairs") &&
+                   still_has_text(still, "12 connections"));
+
+    /* n3 has only been told that n4 is FAIL. */
+    still = still_of_beat(&bench, 4);
+    CU_ASSERT_EQUAL(pair_state(still, "n1 n4"), PAIR_CUT);
+    CU_ASSERT_TRUE(still_has_text(still, "8 connections") &&
+                   still_has_text(still, "n4 is suspected by 2"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_FLAG, N4, "FAIL"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "suspects n4"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_LABEL, N3, "suspects n4"));
+    bench_close(&bench);
+}
+
+static void the_mesh_counts_nodes_that_it_does_not_draw(void)
+{
+    static Bench bench;
+    bench_open(&bench, "cluster { primaries = 30, formed = true }\n"
+                       "figure { 'gossip', show = 'mesh' } beat 'See *n30*.' wait '1s'");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_TRUE(still_has_text(still, "870 connections") && still_has_text(still, "12 of 30"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_NODE, HOST_NONE, "n30"));
+    bench_close(&bench);
+}
+
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
     CU_ADD_TEST(suite, the_news_of_a_node_spreads);
     CU_ADD_TEST(suite, slots_and_suspicions_are_facts_too);
     CU_ADD_TEST(suite, any_number_of_nodes_fits);
+    CU_ADD_TEST(suite, the_mesh_shows_connections_cuts_and_suspicions);
+    CU_ADD_TEST(suite, the_mesh_counts_nodes_that_it_does_not_draw);
 }

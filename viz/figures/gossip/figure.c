@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/heartbeat.h"
+#include "viz/figures/gossip/mesh.h"
 #include "viz/figures/gossip/ring.h"
 #include "viz/ui/rect.h"
 
@@ -11,6 +12,10 @@
 
 void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 {
+    if (figure_lists(input, "show", "mesh")) {
+        mesh_draw(diagram, input);
+        return;
+    }
     Fact fact = fact_find(input);
     TraceRecord record;
     if (fact.heartbeat) trace_get(input->model->trace, fact.heartbeat, &record);
@@ -24,9 +29,18 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
     fact_deinit(&fact);
 }
 
+static Cue mesh_cue(const FigureInput *input, const TraceRecord *record)
+{
+    if (record->type == TRACE_PEER_UP || record->type == TRACE_SUSPECTED ||
+        record->type == TRACE_FAILED)
+        return figure_has_actor(input, record->host) ? CUE_CONCURRENT : CUE_NONE;
+    return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
+}
+
 /* The first heartbeat of a beat is a cue as well, since it is opened if there is no news. */
 Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
+    if (figure_lists(input, "show", "mesh")) return mesh_cue(input, record);
     if (record->type == TRACE_HEARTBEAT)
         return records_between(&input->index->records, TRACE_HEARTBEAT, input->begin.seq,
                                record->seq)

@@ -1,0 +1,387 @@
+/* mesh.c -- see mesh.h. */
+#include "viz/figures/gossip/mesh.h"
+
+#include "sim/base/hash.h"
+#include "sim/trace/record.h"
+#include "viz/draw/contrast.h"
+#include "viz/ui/rect.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define PLACES_MAX   12u
+#define LARGE_MAX    8u    /* so many nodes have the full size, and two notes each */
+#define RECORDS_MAX  1024u /* of one type; only the latest are examined */
+#define COUNTS_WIDTH 250.0f
+#define NOTE_WIDTH   184.0f
+#define LINE_HEIGHT  26.0f
+#define PI           3.14159265f
+
+typedef struct Mesh {
+    Diagram *diagram;
+    const FigureInput *input;
+    const Model *model;
+    Rect rect;
+    float size;               /* of a node */
+    HostId hosts[PLACES_MAX]; /* the rest is by place */
+    Rect bodies[PLACES_MAX];
+    uint32_t count, total; /* nodes with a place; all */
+    bool is_new[PLACES_MAX][PLACES_MAX], suspects[PLACES_MAX][PLACES_MAX];
+} Mesh;
+
+/* --- facts --- */
+
+static const HostState *process_of(const Mesh *self, HostId host)
+{
+    return &self->model->state.hosts.items[host];
+}
+
+static bool is_node(const Mesh *self, uint32_t host)
+{
+    return figure_has_actor(self->input, (HostId)host) &&
+           !figure_is_client(self->input, (HostId)host);
+}
+
+static bool is_alive(const Mesh *self, HostId host)
+{
+    ProcessStatus status = process_of(self, host)->status;
+    return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+}
+
+static Belief belief_of(const Mesh *self, HostId host, HostId peer)
+{
+    const TraceState *state = &self->model->state;
+    NodeId node = process_of(self, peer)->node;
+    return node < state->nodes.count ? *state_belief(state, host, node) : belief_blank();
+}
+
+static bool is_cut(const Mesh *self, HostId a, HostId b)
+{
+    return is_alive(self, a) && is_alive(self, b) && !model_reachable(self->model, a, b);
+}
+
+/* Each node of a pair opens one. A cut link has none, even before its nodes notice. */
+static uint32_t connections(const Mesh *self, HostId a, HostId b)
+{
+    if (!is_alive(self, a) || !is_alive(self, b) || is_cut(self, a, b)) return 0;
+    return (uint32_t)belief_of(self, a, b).up + (uint32_t)belief_of(self, b, a).up;
+}
+
+static uint32_t place_of(const Mesh *self, HostId host)
+{
+    uint32_t place = 0;
+    while (place < self->count && self->hosts[place] != host) place++;
+    return place;
+}
+
+/* The places of a record's host and of a node; false if one of them has none. */
+static bool find_places(const Mesh *self, HostId host, NodeId peer, uint32_t *a, uint32_t *b)
+{
+    *a = place_of(self, host);
+    *b = place_of(self, figure_host_of(self->model, peer));
+    return *a < self->count && *b < self->count && process_of(self, self->hosts[*b])->node == peer;
+}
+
+static void find_new_pairs(Mesh *self)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_PEER_UP, self->input->begin.seq);
+    for (uint32_t i = 0, a, b; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (record.u.PEER_UP.up && find_places(self, record.host, record.u.PEER_UP.peer, &a, &b))
+            self->is_new[a][b] = self->is_new[b][a] = true;
+    }
+}
+
+/* FAIL replaces PFAIL, and also reaches nodes that have no suspicion. The records tell them apart. */
+static void find_suspicions(Mesh *self)
+{
+    uint64_t cleared[PLACES_MAX][PLACES_MAX] = {{0}};
+    TraceRecord record;
+    uint32_t a, b;
+    Records records = figure_records(self->input, TRACE_CLEARED, 0);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (find_places(self, record.host, record.u.CLEARED.peer, &a, &b) && !cleared[a][b])
+            cleared[a][b] = record.seq;
+    }
+    records = figure_records(self->input, TRACE_SUSPECTED, 0);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (find_places(self, record.host, record.u.SUSPECTED.peer, &a, &b) &&
+            record.seq > cleared[a][b] &&
+            belief_of(self, self->hosts[a], self->hosts[b]).flags & (FLAG_PFAIL | FLAG_FAIL))
+            self->suspects[a][b] = true;
+    }
+}
+
+static uint32_t suspected_by(const Mesh *self, uint32_t place)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->count; i++) count += self->suspects[i][place];
+    return count;
+}
+
+static uint32_t most_suspected(const Mesh *self)
+{
+    uint32_t most = 0;
+    for (uint32_t i = 1; i < self->count; i++) {
+        if (suspected_by(self, i) > suspected_by(self, most)) most = i;
+    }
+    return most;
+}
+
+static bool all_refuse(const Mesh *self)
+{
+    return self->model->covered > 0 && self->model->states_ok == 0;
+}
+
+/* --- layout --- */
+
+/* With more nodes than places, those that the sentence names come first. */
+static void choose_nodes(Mesh *self)
+{
+    uint32_t hosts = self->model->hosts.count, named = 0;
+    for (uint32_t host = 0; host < hosts; host++) {
+        self->total += is_node(self, host);
+        named += is_node(self, host) && bitset_has(self->input->named, host);
+    }
+    for (uint32_t host = 0; host < hosts && self->count < PLACES_MAX; host++) {
+        if (!is_node(self, host)) continue;
+        if (bitset_has(self->input->named, host)) named--;
+        else if (self->count + named >= PLACES_MAX) continue;
+        self->hosts[self->count++] = (HostId)host;
+    }
+}
+
+/* Clockwise; the first two places are at either side of the top. */
+static Point direction_of(const Mesh *self, uint32_t place)
+{
+    float angle = 2 * PI * ((float)place - 0.5f) / (float)self->count;
+    return (Point){sinf(angle), -cosf(angle)};
+}
+
+static void place_nodes(Mesh *self)
+{
+    self->size = self->count <= LARGE_MAX ? fminf(72, floorf(self->rect.h / 5.5f)) : 48;
+    float height = self->rect.h / 2 - self->size / 2 - 14;
+    float width = fminf(self->rect.w / 2 - self->size / 2 - NOTE_WIDTH, 1.35f * height);
+    width = fmaxf(width, fminf(0.8f * height, self->rect.w / 2 - self->size));
+    Point center = rect_center(self->rect);
+    for (uint32_t i = 0; i < self->count; i++) {
+        Point way = direction_of(self, i);
+        NodeLook look = figure_node_look(self->model, self->hosts[i]);
+        float body = diagram_node_width(self->diagram, look, self->size);
+        self->bodies[i] = (Rect){center.x + way.x * width - body / 2,
+                                 center.y + way.y * height - self->size / 2, body, self->size};
+    }
+}
+
+/* --- lines --- */
+
+static PairState state_of(const Mesh *self, uint32_t a, uint32_t b)
+{
+    if (is_cut(self, self->hosts[a], self->hosts[b])) return PAIR_CUT;
+    if (connections(self, self->hosts[a], self->hosts[b]) == 0) return PAIR_NONE;
+    return self->is_new[a][b] ? PAIR_NEW : PAIR_CONNECTED;
+}
+
+static ArrowStyle style_of(const Diagram *diagram, PairState state)
+{
+    const Theme *colors = &diagram->colors;
+    ArrowStyle style = {.width = 2.5f, .is_dashed = state == PAIR_CUT, .has_no_head = true};
+    style.color = color_readable(state == PAIR_CUT ? colors->danger_text : colors->text3,
+                                 diagram->background, CONTRAST_SHAPE);
+    if (state == PAIR_NEW) style = (ArrowStyle){colors->text, .width = 5, .has_no_head = true};
+    return style;
+}
+
+/* Where the line from the middle of a node to a point leaves the node. */
+static Point edge_towards(Rect body, Point to)
+{
+    Point from = rect_center(body);
+    float dx = to.x - from.x, dy = to.y - from.y;
+    float part = 1 / fmaxf(fmaxf(fabsf(dx) / (body.w / 2 + 4), fabsf(dy) / (body.h / 2 + 4)), 2);
+    return (Point){from.x + dx * part, from.y + dy * part};
+}
+
+static void draw_cross(Diagram *diagram, Point at)
+{
+    draw_disc(&diagram->list, at, 12, diagram->background, STROKE_NONE);
+    symbol_cross(diagram, at, 7, diagram->colors.danger_text, 3.5f);
+}
+
+static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
+{
+    Diagram *diagram = self->diagram;
+    Point ends[] = {edge_towards(self->bodies[a], rect_center(self->bodies[b])),
+                    edge_towards(self->bodies[b], rect_center(self->bodies[a]))};
+    uint64_t pair = hash_u64(hash_u64(state == PAIR_CUT, self->hosts[a]), self->hosts[b]) | 1;
+    DiagramObject *line = diagram_arrow(diagram, pair, ends, 2, style_of(diagram, state));
+    line->state = state;
+    snprintf(line->name, sizeof(line->name), "%s %s", process_of(self, self->hosts[a])->name,
+             process_of(self, self->hosts[b])->name);
+    if (state != PAIR_CUT) return;
+    /* Off the middle, where other lines cross. */
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cut");
+    draw_cross(diagram, (Point){ends[0].x + (ends[1].x - ends[0].x) * 0.42f,
+                                ends[0].y + (ends[1].y - ends[0].y) * 0.42f});
+}
+
+/* Returns whether there is a pair in this state. */
+static bool draw_pairs(const Mesh *self, PairState state)
+{
+    bool has_any = false;
+    for (uint32_t a = 0; a < self->count; a++) {
+        for (uint32_t b = a + 1; b < self->count; b++) {
+            if (state_of(self, a, b) != state) continue;
+            draw_pair(self, a, b, state);
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+/* --- nodes --- */
+
+typedef struct Notes {
+    char lines[4][40];
+    uint32_t count;
+} Notes;
+
+#define ADD_NOTE(notes, ...)                                                                       \
+    snprintf((notes).lines[(notes).count++], sizeof((notes).lines[0]), __VA_ARGS__)
+
+static Notes notes_of(const Mesh *self, uint32_t place)
+{
+    Notes notes = {0};
+    HostId host = self->hosts[place], suspect = HOST_NONE;
+    const HostState *process = process_of(self, host);
+    uint32_t suspects = 0;
+    if (!state_runs_node(process)) return notes;
+    for (uint32_t i = 0; i < self->count; i++) {
+        suspects += self->suspects[place][i];
+        if (self->suspects[place][i]) suspect = self->hosts[i];
+    }
+    if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
+    else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
+    if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
+        ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);
+    if (process->handshakes.count > 0) ADD_NOTE(notes, "in handshake");
+    if (figure_is_voter(self->model, host) && process->state != STATE_OK && !all_refuse(self) &&
+        !self->input->is_question)
+        ADD_NOTE(notes, "refuses requests");
+    return notes;
+}
+
+/* Outside the ring, where no line passes. */
+static void draw_notes(const Mesh *self, uint32_t place)
+{
+    Notes notes = notes_of(self, place);
+    Rect body = self->bodies[place];
+    Point way = direction_of(self, place);
+    bool is_left = way.x < -0.01f;
+    uint32_t most = self->count <= LARGE_MAX ? 2 : 1;
+    uint32_t count = notes.count < most ? notes.count : most;
+    Point at = {is_left ? body.x - 12 : rect_right(body) + 12,
+                rect_center(body).y - LINE_HEIGHT * ((float)count - 1) / 2};
+    if (fabsf(way.y) > 0.9f) at.y += way.y * 16; /* past the line to the next node */
+    TextStyle style = {.size = TEXT_SIZE_SMALL, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT};
+    style.width = FIGURE_BLEED + (is_left ? at.x - self->rect.x : rect_right(self->rect) - at.x);
+    for (uint32_t i = 0; i < count; i++) {
+        if (diagram_text_width(self->diagram, (TextStyle){.size = style.size}, notes.lines[i]) >
+            style.width)
+            continue;
+        diagram_label(self->diagram, at, style, "%s", notes.lines[i])->host = self->hosts[place];
+        at.y += LINE_HEIGHT;
+    }
+}
+
+/* Both ends of a cut link suspect each other, so only the most suspected nodes get a PFAIL flag. */
+static void draw_flag(const Mesh *self, uint32_t place)
+{
+    HostId host = self->hosts[place];
+    bool has_failed = self->model->hosts.items[host].worst_flag == FLAG_FAIL;
+    uint32_t count = suspected_by(self, place);
+    if (!has_failed && (count == 0 || count < suspected_by(self, most_suspected(self)))) return;
+    Rect body = self->bodies[place];
+    Point at = {rect_center(body).x, body.y - 4};
+    if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + 4;
+    diagram_flag(self->diagram, host, has_failed ? FLAG_HARM : FLAG_NOTICE,
+                 has_failed ? "FAIL" : "PFAIL", at, ALIGN_CENTER);
+}
+
+/* --- counts --- */
+
+static void draw_legend(Diagram *diagram, Point at, PairState state, const char *text)
+{
+    Point ends[] = {at, {at.x + 52, at.y}};
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, text);
+    arrow_draw(&diagram->list, ends, 2, style_of(diagram, state), 1);
+    if (state == PAIR_CUT) draw_cross(diagram, (Point){at.x + 26, at.y});
+    diagram_label(diagram, (Point){at.x + 64, at.y},
+                  (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2}, "%s", text);
+}
+
+/* Of all nodes, also those without a place. Returns the point below them. */
+static Point draw_counts(const Mesh *self, Point at)
+{
+    Diagram *diagram = self->diagram;
+    uint32_t pairs = 0, sum = 0, hosts = self->model->hosts.count;
+    for (uint32_t a = 0; a < hosts; a++) {
+        for (uint32_t b = a + 1; b < hosts && is_node(self, a); b++) {
+            uint32_t count = is_node(self, b) ? connections(self, (HostId)a, (HostId)b) : 0;
+            pairs += count > 0;
+            sum += count;
+        }
+    }
+    TextStyle style = {.size = 26, .weight = WEIGHT_BOLD};
+    diagram_label(diagram, at, style, "%s connected pair%s", count_text(pairs).chars,
+                  pairs == 1 ? "" : "s");
+    diagram_label(diagram, (Point){at.x, at.y + 38}, style, "%s connection%s",
+                  count_text(sum).chars, sum == 1 ? "" : "s");
+    return (Point){at.x, at.y + 88};
+}
+
+static void draw_summary(const Mesh *self, Point at)
+{
+    Diagram *diagram = self->diagram;
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .width = COUNTS_WIDTH};
+    uint32_t worst = most_suspected(self);
+    if (self->total > self->count) {
+        diagram_label(diagram, at, style, "%u of %u nodes shown", self->count, self->total);
+        at.y += LINE_HEIGHT + 6;
+    } else if (suspected_by(self, worst) > 1) {
+        diagram_label(diagram, at, style, "%s is suspected by %u",
+                      process_of(self, self->hosts[worst])->name, suspected_by(self, worst));
+        at.y += LINE_HEIGHT + 6;
+    }
+    style.color = diagram->colors.danger_text;
+    if (!all_refuse(self) || self->input->is_question) return;
+    diagram_label(diagram, at, style, "Every node");
+    diagram_label(diagram, (Point){at.x, at.y + LINE_HEIGHT}, style, "refuses requests");
+}
+
+void mesh_draw(Diagram *diagram, const FigureInput *input)
+{
+    Mesh self = {.diagram = diagram, .input = input, .model = input->model, .rect = input->area};
+    Rect counts = rect_take_left(&self.rect, COUNTS_WIDTH);
+    choose_nodes(&self);
+    if (self.count == 0) return;
+    place_nodes(&self);
+    find_new_pairs(&self);
+    find_suspicions(&self);
+
+    draw_pairs(&self, PAIR_CONNECTED);
+    bool has_new = draw_pairs(&self, PAIR_NEW), has_cut = draw_pairs(&self, PAIR_CUT);
+    for (uint32_t i = 0; i < self.count; i++) {
+        diagram_node(diagram, figure_node_look(self.model, self.hosts[i]),
+                     rect_center(self.bodies[i]), self.size);
+        draw_notes(&self, i);
+    }
+    for (uint32_t i = 0; i < self.count; i++) draw_flag(&self, i);
+
+    Point at = {counts.x, fmaxf(rect_center(counts).y - 110, counts.y + 20)};
+    at = draw_counts(&self, at);
+    if (has_cut) draw_legend(diagram, at, PAIR_CUT, "cut link");
+    else if (has_new) draw_legend(diagram, at, PAIR_NEW, "new");
+    draw_summary(&self, (Point){at.x, at.y + 40});
+}

@@ -1,0 +1,12 @@
+/* mesh.h -- the nodes on a ring, with a line for each pair that the cluster bus connects. */
+#ifndef GOSSIP_MESH_H
+#define GOSSIP_MESH_H
+
+#include "viz/figures/input/input.h"
+
+/* The `state` of the OBJECT_ARROW of a pair, whose `name` is "n1 n2". */
+typedef enum PairState { PAIR_NONE, PAIR_CONNECTED, PAIR_NEW, PAIR_CUT } PairState;
+
+void mesh_draw(Diagram *diagram, const FigureInput *input);
+
+#endif
