@@ -194,6 +194,12 @@ static uint32_t primaries_refuse(Reading *r, const Claim *c)
     return count;
 }
 
+static uint32_t all_refuse(Reading *r, const Claim *c)
+{
+    (void)c;
+    return claim_if(fact_states(&r->facts, STATE_OK) == 0);
+}
+
 static uint32_t slots_with_owner(Reading *r, const Claim *c)
 {
     uint32_t count = 0;
@@ -652,7 +658,9 @@ const ClaimRow claim_rows[] = {
     {"the most common is shared by $ of # nodes", largest_opinion, false},
     {"no two nodes agree", no_two_agree, true},
     {"refuses requests", primaries_refuse, false},
+    {"Every node refuses requests", all_refuse, false},
     {"two owners", two_owners, false},
+    {"two owners, epoch #", two_owners, true},
     {"not detected yet", nobody_noticed, false},
     {"# nodes are down", are_down, false},
     {"# nodes mark it as FAIL", hold_for_failed, false},

@@ -20,6 +20,11 @@ const Diagram *still_of_beat(Bench *bench, uint32_t beat)
 
 const Diagram *still_at(Bench *bench, FigureKind kind, SimTime time)
 {
+    return still_in(bench, kind, time, FIGURE_AREA);
+}
+
+const Diagram *still_in(Bench *bench, FigureKind kind, SimTime time, Rect area)
+{
     App *app = &bench->app;
     Diagram *still = &app->lesson.screen.motion.to; /* app_close releases it */
     go(bench, time);
@@ -29,7 +34,7 @@ const Diagram *still_at(Bench *bench, FigureKind kind, SimTime time)
     FigureInput input = {.model = &app->model,
                          .index = &app->index,
                          .kind = kind,
-                         .area = FIGURE_AREA,
+                         .area = area,
                          .begin = begin,
                          .end = {app->model.state.seq, time},
                          .messages = begin.seq};

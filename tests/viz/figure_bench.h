@@ -9,6 +9,7 @@
 const Diagram *still_of_beat(Bench *bench, uint32_t beat);
 /* A figure of all hosts outside a lesson, at a time; what has happened in the last second is new. */
 const Diagram *still_at(Bench *bench, FigureKind kind, SimTime time);
+const Diagram *still_in(Bench *bench, FigureKind kind, SimTime time, Rect area);
 
 uint32_t still_count(const Diagram *still, ObjectKind kind);
 bool still_has_text(const Diagram *still, const char *part);

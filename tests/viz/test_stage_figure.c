@@ -1,6 +1,7 @@
 /* test_stage_figure.c -- which figure the stage shows, and that the mouse and the lenses work on it. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "tests/viz/figure_bench.h"
 #include "viz/app/actions.h"
 #include "viz/figures/diagram/vocabulary.h"
 
@@ -37,6 +38,11 @@ static void figure_follows_what_happens(void)
         {"profile 'valkey-9.1'\n" SIX,
          "c:reshard { slots = 50, from = c.n1, to = c.n2, atomic = true }",
          "cluster migration cluster"},
+        {SIX, "local path = cut(c.n1, c.n2) wait '8s' path:heal()", "cluster gossip cluster"},
+        {SIX, "cut(c.n1, c.n2) wait '5s' c.n3:kill()", "cluster gossip cluster gossip"},
+        {SIX, "cut(c.n1, c.n5)", "cluster election"}, /* a replication link */
+        {SIX, "node {}:meet(c.n1)", "cluster gossip cluster"},
+        {"local c = cluster { primaries = 3 }\n", "c.n1:addslots(0)", "gossip cluster"},
         {SIX, "c:rolling_restart()", "cluster"},
         {THIRTY, "c.n1:kill()", "nodes"},
         {THIRTY, "c:move_slot(5, c.n2, { pace = '200ms' })", "nodes migration nodes"},
@@ -130,6 +136,104 @@ static void client_lens_draws_its_slot_map(void)
     bench_close(&bench);
 }
 
+static void nodes_of_the_mesh_are_selectable(void)
+{
+    Bench bench;
+    bench_open_at(&bench, SIX "cut(c.n1, c.n2) wait '2s'\n", SIM_SEC);
+    CU_ASSERT_STRING_EQUAL(figure_now(&bench), "gossip");
+    CU_ASSERT_TRUE(still_has_text(&bench.app.plan.still, "14 connected pairs"));
+    for (HostId host = 0; host < 6; host++) {
+        click(&bench, place(&bench, host), BUTTON_LEFT);
+        CU_ASSERT_EQUAL(bench.app.ui.selected, host);
+    }
+    bench_close(&bench);
+}
+
+static void crashed_nodes_that_no_node_knows_are_left_out(void)
+{
+    static const struct {
+        const char *script;
+        uint32_t nodes;
+    } rows[] = {{SIX "local old = node {} wait '1s' old:kill() c.n4:kill()", 6},
+                {SIX "wait '1s' for _, each in ipairs(c.nodes) do each:kill() end", 6},
+                {SIX "local old = node { conf = 'cluster-enabled no' } wait '1s' old:kill()", 7}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Bench bench;
+        char script[300];
+        snprintf(script, sizeof(script), "%s wait '2s'", rows[i].script);
+        bench_open_at(&bench, script, 2 * SIM_SEC);
+        CU_ASSERT_EQUAL(still_count(&bench.app.plan.still, OBJECT_NODE), rows[i].nodes);
+        bench_close(&bench);
+    }
+}
+
+static void epochs_appear_while_the_card_mentions_them(void)
+{
+    static const char script[] = SIX "say 'Each has an epoch.' wait '2s' say 'Done.' wait '2s'";
+    for (SimTime time = SIM_SEC; time <= 3 * SIM_SEC; time += 2 * SIM_SEC) {
+        Bench bench;
+        bench_open_at(&bench, script, time);
+        CU_ASSERT_EQUAL(still_has_text(&bench.app.plan.still, "epoch 2"), time == SIM_SEC);
+        bench_close(&bench);
+    }
+}
+
+/* The field of isolated writes leaves room for one line below n1. */
+static void both_owners_show_their_epochs(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  SIX "local shop = c:client { name = 'shop', rate = 10, keys = 'hello' }\n"
+                      "wait '1s' isolate { c.n1, c.n2, c.n3, shop }\n"
+                      "c.n5:call 'CLUSTER FAILOVER TAKEOVER' wait '1s'\n",
+                  1500 * SIM_MS);
+    for (int height = 340; height <= 460; height += 20) {
+        const Diagram *still =
+            still_in(&bench, FIGURE_CLUSTER, 1500 * SIM_MS, (Rect){0, 0, 1200, (float)height});
+        CU_ASSERT_TRUE(still_has_text(still, "epoch 1") && still_has_text(still, "epoch 7"));
+    }
+    bench_close(&bench);
+}
+
+static void a_refusal_by_all_nodes_is_said_once(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  "cluster { primaries = 6 }:create() wait '3s'\n"
+                  "for i = 1, 6 do find('n' .. i):call 'CLUSTER DELSLOTS 0' end wait '30s'\n",
+                  25 * SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "refuses"), 1);
+    CU_ASSERT_TRUE(still_has_text(&bench.app.plan.still, "Every node refuses requests"));
+    bench_close(&bench);
+}
+
+static void a_forgotten_replica_has_a_note(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  SIX
+                  "wait '2s' for i = 1, 5 do c.nodes[i]:call('CLUSTER', 'FORGET', c.n6:id()) end\n"
+                  "wait '9s'",
+                  SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "no node lists it"), 0);
+    go(&bench, 9 * SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "no node lists it"), 1);
+    bench_close(&bench);
+}
+
+static void a_note_covers_the_border_of_two_zones(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 3, zones = { 'a', 'b', 'c' }, formed = true,\n"
+                  "  node_timeout = '2s' } c.n2:kill() c.n3:kill() wait '9s'",
+                  8 * SIM_SEC);
+    const Diagram *still = &bench.app.plan.still;
+    const DiagramObject *note = diagram_find(still, OBJECT_LABEL, 0, "refuses requests");
+    CU_ASSERT_TRUE(note && still->list.items.items[note->first].kind == DRAW_RECT);
+    bench_close(&bench);
+}
+
 static void header_offers_lesson_mode_if_there_are_beats(void)
 {
     Bench bench;
@@ -154,5 +258,12 @@ void test_stage_figure_suite(void)
     CU_ADD_TEST(suite, selected_slots_bring_all_nodes_back);
     CU_ADD_TEST(suite, node_lens_draws_beliefs);
     CU_ADD_TEST(suite, client_lens_draws_its_slot_map);
+    CU_ADD_TEST(suite, nodes_of_the_mesh_are_selectable);
+    CU_ADD_TEST(suite, crashed_nodes_that_no_node_knows_are_left_out);
+    CU_ADD_TEST(suite, epochs_appear_while_the_card_mentions_them);
+    CU_ADD_TEST(suite, both_owners_show_their_epochs);
+    CU_ADD_TEST(suite, a_refusal_by_all_nodes_is_said_once);
+    CU_ADD_TEST(suite, a_forgotten_replica_has_a_note);
+    CU_ADD_TEST(suite, a_note_covers_the_border_of_two_zones);
     CU_ADD_TEST(suite, header_offers_lesson_mode_if_there_are_beats);
 }

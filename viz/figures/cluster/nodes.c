@@ -130,16 +130,30 @@ static bool add_note(const Cluster *self, Notes *notes, Rect room, Note note)
     return true;
 }
 
-static Notes notes_of(const Cluster *self, const NodeBox *node)
+/* The epochs decide between two owners, so the warning must not displace them. */
+static void add_two_owners(const Cluster *self, Notes *notes, Rect room, Note *epoch)
+{
+    Rect rest = room;
+    if (epoch->text[0]) rest.h -= NOTE_HEIGHT;
+    if (add_note(self, notes, rest, (Note){NOTE_WARNING, "two owners"}) ||
+        add_note(self, notes, rest, (Note){NOTE_HARM, "two owners"}) || !epoch->text[0])
+        return;
+    Note both = {NOTE_WARNING, ""};
+    int size = snprintf(both.text, sizeof(both.text), "two owners, %s", epoch->text);
+    if ((size_t)size < sizeof(both.text) && add_note(self, notes, room, both))
+        epoch->text[0] = '\0';
+}
+
+static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_refusal)
 {
     Notes notes = {0};
     Rect room = note_room(self, node);
     if (self->is_overview) return notes;
-    if (is_one_of_two_owners(self->model, node->look.host) &&
-        !add_note(self, &notes, room, (Note){NOTE_WARNING, "two owners"}))
-        add_note(self, &notes, room, (Note){NOTE_HARM, "two owners"});
-    if (!node->is_open) add_note(self, &notes, room, epoch_note(self, node));
-    if (refuses_requests(self, node) &&
+    Note epoch = node->is_open ? (Note){NOTE_PLAIN, ""} : epoch_note(self, node);
+    if (is_one_of_two_owners(self->model, node->look.host))
+        add_two_owners(self, &notes, room, &epoch);
+    add_note(self, &notes, room, epoch);
+    if (has_refusal && refuses_requests(self, node) &&
         !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
         add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
     if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question) {
@@ -158,6 +172,42 @@ static Notes notes_of(const Cluster *self, const NodeBox *node)
     return notes;
 }
 
+/* If all nodes refuse requests, one line below them says so. Returns false if they do not, or if
+ * there is no room. */
+static bool place_common_refusal(const Cluster *self, Point *at)
+{
+    uint32_t refusing = 0;
+    float bottom = 0;
+    if (self->model->states_ok > 0 || self->side_count > 1 || self->is_overview) return false;
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        const NodeBox *node = &self->nodes[i];
+        refusing += refuses_requests(self, node);
+        bottom = fmaxf(bottom, rect_bottom(node->rect) + collect_notes(self, node, false).height);
+        bottom = fmaxf(bottom, rect_bottom(node->writes.rect));
+    }
+    if (self->zone_count > 0 || self->sides[0].hidden > 0) bottom += NOTE_HEIGHT;
+    *at = (Point){rect_center(self->sides[0].bar).x, bottom + 6 + NOTE_HEIGHT / 2};
+    return refusing > 1 && bottom + NOTE_HEIGHT <= self->bottom;
+}
+
+static Notes notes_of(const Cluster *self, const NodeBox *node)
+{
+    Point unused;
+    return collect_notes(self, node,
+                         refuses_requests(self, node) && !place_common_refusal(self, &unused));
+}
+
+static void draw_common_refusal(const Cluster *self)
+{
+    Point at;
+    if (!place_common_refusal(self, &at)) return;
+    diagram_focus(self->diagram, true);
+    diagram_label(self->diagram, at,
+                  (TextStyle){TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                              .color = self->diagram->colors.danger_text},
+                  "Every node refuses requests");
+}
+
 static void draw_notes(const Cluster *self, const NodeBox *node)
 {
     Diagram *diagram = self->diagram;
@@ -172,6 +222,10 @@ static void draw_notes(const Cluster *self, const NodeBox *node)
             continue;
         }
         diagram_object(diagram, OBJECT_LABEL, node->look.host, note.text);
+        float width = note_width(self, note) + 12;
+        if (self->zone_count > 0) /* it stands on the border of two zones */
+            draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 12, width, 26}, 6,
+                      diagram->background, STROKE_NONE);
         TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
         if (note.kind == NOTE_HARM) style.color = diagram->colors.danger_text;
         diagram_text(diagram, at, style, note.text);
@@ -335,6 +389,7 @@ void cluster_draw_nodes(const Cluster *self)
     for (uint32_t i = 0; i < self->side_count; i++) {
         if (self->sides[i].hidden > 0) draw_stack(self, &self->sides[i]);
     }
+    draw_common_refusal(self);
 }
 
 /* --- flags --- */

@@ -119,6 +119,97 @@ static StageFigure choose_migration(const Model *model, const UiState *ui)
     return (StageFigure){0};
 }
 
+/* --- the mesh --- */
+
+/* Several nodes run, and none of them has a slot. */
+static bool has_no_slots_yet(const Model *model)
+{
+    uint32_t nodes = 0;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        if (model->hosts.items[i].slot_count > 0) return false;
+        nodes += state_runs_node(&model->state.hosts.items[i]);
+    }
+    return nodes > 1;
+}
+
+/* The mesh stays after a MEET while nodes learn of each other, unless something else happens. */
+static bool is_meeting(const Model *model, const UiState *ui)
+{
+    static const TraceType ends[] = {TRACE_STEP,           TRACE_ROLE_CHANGED,
+                                     TRACE_PROCESS_EXITED, TRACE_PROCESS_FROZEN,
+                                     TRACE_NET_RULE_ADDED, TRACE_SLOT_OPENED};
+    TraceRecord met;
+    Records handshakes = records_until_now(model, ui, TRACE_HANDSHAKE_ADDED);
+    if (!records_take_last(&handshakes, &met) || met.host >= model->hosts.count) return false;
+    for (size_t i = 0; i < ARRAY_LENGTH(ends); i++) {
+        if (records_between(&ui->index->records, (int)ends[i], met.seq, model->state.seq).count > 0)
+            return false;
+    }
+    return model->state.hosts.items[met.host].handshakes.count > 0 ||
+           model->time < last_time(model, ui, TRACE_PEER_ADDED) + FIGURE_HOLD;
+}
+
+/* The cluster figure shows a cut within a shard better: on the replication link. */
+static bool is_between_shards(const Model *model, uint32_t a, uint32_t b)
+{
+    const HostState *hosts = model->state.hosts.items;
+    uint16_t shard = model_shard_of(model, a);
+    return a < model->hosts.count && b < model->hosts.count && state_runs_node(&hosts[a]) &&
+           state_runs_node(&hosts[b]) && (shard == SHARD_NONE || shard != model_shard_of(model, b));
+}
+
+static bool has_cut_links(const Model *model)
+{
+    for (uint32_t a = 0; a < model->hosts.count && model->state.rules.count > 0; a++) {
+        for (uint32_t b = 0; b < a; b++) {
+            if (is_between_shards(model, a, b) && !model_reachable(model, (HostId)a, (HostId)b))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* The suspicions at its two ends are cleared one after the other. */
+static bool has_healed_link(const Model *model, const UiState *ui)
+{
+    const FaultList *faults = &ui->index->faults;
+    uint32_t end = array_until(&faults->all, model->state.seq);
+    for (uint32_t i = end; i-- > 0 && end - i <= RECORDS_MAX;) {
+        const Fault *fault = &faults->all.items[i];
+        if (!fault_is_cut(fault) || fault->end_seq > model->state.seq ||
+            fault->to + FIGURE_HOLD <= model->time)
+            continue;
+        const uint64_t *from = fault->rule->from, *to = fault->rule->to;
+        if (bitset_count(from, BITSET_WORDS_HOSTS) == 1 &&
+            bitset_count(to, BITSET_WORDS_HOSTS) == 1 &&
+            is_between_shards(model, bitset_next(from, HOSTS_MAX, 0),
+                              bitset_next(to, HOSTS_MAX, 0)))
+            return true;
+    }
+    return false;
+}
+
+/* More than the suspicions that cut links cause: a primary is down, or a replica replaces one. */
+static bool is_replacing(const Model *model, const UiState *ui)
+{
+    SimTime won = last_time(model, ui, TRACE_ELECTION_WON);
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        DeadlineKind deadline = model->hosts.items[i].deadline;
+        if (deadline == DEADLINE_ELECTION || deadline == DEADLINE_VOTES) return true;
+        if (!state_runs_node(&model->state.hosts.items[i]) && awaits_failover(model, (HostId)i))
+            return true;
+    }
+    return model->contest.total > 0 || (won > 0 && model->time < won + FIGURE_HOLD);
+}
+
+static bool shows_mesh(const Model *model, const UiState *ui)
+{
+    if (!panel_has_few_nodes(model) || procedure_now(model)) return false;
+    if (has_no_slots_yet(model)) return true;
+    return (has_cut_links(model) || has_healed_link(model, ui) || is_meeting(model, ui)) &&
+           !is_replacing(model, ui);
+}
+
 /* --- the choice --- */
 
 /* To drop slots on a node or to draw a partition, the user needs all nodes. */
@@ -131,10 +222,11 @@ static bool needs_all_nodes(const UiState *ui)
 StageFigure stage_choose_figure(const Model *model, const UiState *ui)
 {
     StageFigure cluster = {panel_has_few_nodes(model) && !ui->beside, FIGURE_CLUSTER};
-    if (!ui->index || ui->beside || !panel_is_truth(model, ui) || needs_all_nodes(ui))
-        return cluster;
+    if (!ui->index || ui->beside || !panel_is_truth(model, ui)) return cluster;
     if (stage_islands_count(model) > 1) return cluster;
     StageFigure migration = choose_migration(model, ui);
+    if (!migration.is_shown && shows_mesh(model, ui)) return (StageFigure){true, FIGURE_GOSSIP};
+    if (needs_all_nodes(ui)) return cluster;
     /* What happens to the keys of a crashed source or target matters more than its failover. */
     bool is_open = migration.is_shown &&
                    (model->migration.ended == SIM_TIME_NEVER || model->operation.atomic.is_there);

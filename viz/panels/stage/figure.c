@@ -8,6 +8,7 @@
 #include "viz/ui/rect.h"
 
 #include <math.h>
+#include <string.h>
 
 #define HIGHLIGHT_SPAN SIM_SEC                /* a change is highlighted for so long */
 #define MESSAGE_SPAN   ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
@@ -23,6 +24,43 @@ static Moment moment_before(const Model *model, SimSpan span)
     return (Moment){seq < model->state.seq ? seq : model->state.seq, time};
 }
 
+/* Whether the sentence on the card contains a word. */
+static bool card_says(const Model *model, const char *word)
+{
+    TraceRecord record;
+    size_t size = strlen(word);
+    if (!model->trace || model->state.say_seq <= model->state.step_seq) return false;
+    trace_get(model->trace, model->state.say_seq, &record);
+    TraceText text = record.type == TRACE_SAY ? record.u.SAY.text : (TraceText){0};
+    for (size_t i = 0; i + size <= text.size; i++) {
+        if (memcmp(text.chars + i, word, size) == 0) return true;
+    }
+    return false;
+}
+
+static TraceText options_of(const Model *model, FigureKind kind)
+{
+    bool has_epochs = card_says(model, "epoch") || card_says(model, "Epoch");
+    if (kind == FIGURE_GOSSIP)
+        return trace_text(has_epochs ? "show\tmesh\nshow\tepochs\n" : "show\tmesh\n");
+    return trace_text(has_epochs && kind == FIGURE_CLUSTER ? "show\tepochs\n" : "");
+}
+
+/* A crashed node that no running node knows belongs to no cluster any more. */
+static void remove_forgotten(FigureInput *input, const UiState *ui)
+{
+    const Model *model = input->model;
+    const HostState *hosts = model->state.hosts.items;
+    bool any_runs = false;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        any_runs = any_runs || state_runs_node(&hosts[host]);
+    for (uint32_t host = 0; any_runs && host < model->hosts.count; host++) {
+        if (hosts[host].status == PROCESS_DEAD && state_in_cluster(&hosts[host]) &&
+            host != ui->selected && !stage_is_known(model, (HostId)host))
+            bitset_remove(input->actors, host);
+    }
+}
+
 static void draw_still(Diagram *still, const StageMap *map, const Model *model, const UiState *ui,
                        Rect area, const TextMetrics *metrics)
 {
@@ -32,6 +70,7 @@ static void draw_still(Diagram *still, const StageMap *map, const Model *model, 
     FigureInput input = {.model = seen ? seen : model,
                          .index = ui->index ? ui->index : &empty_index,
                          .kind = map->figure.kind,
+                         .rows = options_of(model, map->figure.kind),
                          .area = area,
                          .begin = moment_before(model, HIGHLIGHT_SPAN),
                          .end = {model->state.seq, model->time},
@@ -39,6 +78,7 @@ static void draw_still(Diagram *still, const StageMap *map, const Model *model, 
                          .is_question = ui->question_open};
     if (input.messages < model->state.step_seq) input.messages = model->state.step_seq;
     figure_input_prepare(&input);
+    if (!seen) remove_forgotten(&input, ui);
     for (uint32_t host = 0; seen && host < seen->hosts.count; host++) {
         if (seen->hosts.items[host].cluster == CLUSTER_NONE) bitset_remove(input.actors, host);
     }

@@ -36,13 +36,12 @@ bool stage_is_running(const Stage *stage, HostId host)
            stage->model->state.hosts.items[host].status == PROCESS_RUNNING;
 }
 
-bool stage_is_known(const Stage *stage, HostId host)
+bool stage_is_known(const Model *model, HostId host)
 {
-    const Model *model = stage->model;
     NodeId node = model->state.hosts.items[host].node;
     if (!model->cache) return true; /* a model made by hand has no opinions */
     for (uint32_t i = 0; i < model->hosts.count && node != NODE_NONE; i++) {
-        if (i == host || !stage_is_running(stage, (HostId)i)) continue;
+        if (i == host || model->state.hosts.items[i].status != PROCESS_RUNNING) continue;
         if (bitset_has(model_opinion(model, (HostId)i).known, node)) return true;
     }
     return false;

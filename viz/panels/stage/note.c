@@ -84,13 +84,15 @@ static void note_lag(const Stage *stage, HostId replica, Note *note)
 static void note_acquaintances(const Stage *stage, HostId host, Note *note)
 {
     const TraceState *state = &stage->model->state;
-    uint32_t known = 0;
+    uint32_t known = 0, nodes = 0;
     if (host >= state->host_stride || !state_in_cluster(&state->hosts.items[host])) return;
     for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
         const Belief *belief = state_belief(state, host, (NodeId)i);
         known += belief->known && !(belief->flags & FLAG_HANDSHAKE);
     }
-    if (known < stage->map.nodes) say(note, "knows %u of %u", known, stage->map.nodes);
+    for (uint32_t i = 0; i < stage->map.hosts; i++)
+        nodes += stage_has_place(stage, i) && !stage_is_in_row(&stage->map, i);
+    if (known < nodes) say(note, "knows %u of %u", known, nodes);
 }
 
 /* A real client's single request, as from redis-cli, and the reply. */
@@ -121,6 +123,14 @@ static void note_open_slots(const Stage *stage, HostId host, Note *note)
             open->items[0].slot);
 }
 
+/* A node that the others have forgotten still takes itself for a member. */
+static bool is_forgotten(const Model *model, HostId host)
+{
+    const HostModel *facts = &model->hosts.items[host];
+    return state_in_cluster(&model->state.hosts.items[host]) && !facts->is_primary &&
+           model->running > 1 && !stage_is_known(model, host);
+}
+
 static void note_node(const Stage *stage, HostId host, Note *note)
 {
     const Model *model = stage->model;
@@ -129,6 +139,7 @@ static void note_node(const Stage *stage, HostId host, Note *note)
     if (model_refuses_copy(model, host)) say(note, "cannot load the RDB");
     note_machine(&model->state.hosts.items[host], note);
     note->is_harm = note->count > 0;
+    if (is_forgotten(model, host)) say(note, "no node lists it");
     note_real_request(stage, host, note);
     note_open_slots(stage, host, note);
     if (model_is_mixed(model))

@@ -41,9 +41,10 @@ StagePath stage_path(const Stage *stage, HostId a, HostId b)
     StagePath path = {.a = places[a].at, .b = places[b].at};
     float chord = hypotf(path.b.x - path.a.x, path.b.y - path.a.y), length = chord * 1.1f + 1;
     path.control = between(path.a, path.b, 0.5f);
-    if (stage->map.form == FORM_FIGURE) /* below the nodes, away from the slot bar */
+    if (stage->map.form != FORM_FIGURE)
+        path.control.y = fmaxf(path.control.y - ARC * chord, stage->rect.y + 8);
+    else if (stage->map.figure.kind != FIGURE_GOSSIP) /* below the nodes, away from the slot bar */
         path.control.y += ARC * fabsf(path.b.x - path.a.x);
-    else path.control.y = fmaxf(path.control.y - ARC * chord, stage->rect.y + 8);
     path.from = fminf((places[a].radius + 3) / length, 0.45f);
     path.to = 1 - fminf((places[b].radius + 3) / length, 0.45f);
     return path;

@@ -190,7 +190,7 @@ HostId stage_host_of(const Stage *stage, NodeId node);
 bool stage_is_running(const Stage *stage, HostId host); /* neither dead nor frozen */
 /* Does any running process but its own know the node of that host? A machine whose node was forgotten,
  * or left with its disk, is no part of the cluster. */
-bool stage_is_known(const Stage *stage, HostId host);
+bool stage_is_known(const Model *model, HostId host);
 /* by_client.c: is the observer a client? What it has in its map, how a node looks by that, and the
  * sentence that says whose view it is. */
 bool stage_is_by_client(const Stage *stage);

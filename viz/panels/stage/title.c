@@ -171,7 +171,7 @@ static HostId newest_down(const Stage *stage, uint32_t *count)
     HostId newest = HOST_NONE;
     *count = 0;
     for (uint32_t i = 0; i < stage->map.hosts && i < stage->model->hosts.count; i++) {
-        if (!is_down(stage, i) || !stage_is_known(stage, (HostId)i)) continue;
+        if (!is_down(stage, i) || !stage_is_known(stage->model, (HostId)i)) continue;
         (*count)++;
         const HostState *state = &stage->model->state.hosts.items[i];
         if (newest == HOST_NONE || state->since >= stage->model->state.hosts.items[newest].since)
@@ -368,7 +368,7 @@ static void title_procedure(const Stage *stage, Title *title)
     uint32_t count = 0;
     HostId down = HOST_NONE;
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        if (!is_down(stage, i) || !stage_is_known(stage, (HostId)i)) continue;
+        if (!is_down(stage, i) || !stage_is_known(stage->model, (HostId)i)) continue;
         if (stage_look(stage, (HostId)i).restarts) continue;
         down = (HostId)i;
         count++;
