@@ -58,7 +58,9 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     float width = diagram_flag_width(diagram, kind, text);
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
-    if (!arrows_have_room(diagram, beside) || rect_right(beside) > rect_right(room) + 4)
+    Rect needed = beside; /* the flag of a small neighbour overhangs it */
+    needed.w += fmaxf(width - node.w - 6, 0);
+    if (!arrows_have_room(diagram, needed) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
                      node.y < rect_center(room).y ? node.y - 8 : rect_bottom(node) + 6};
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);

@@ -215,7 +215,9 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     Point ends[] = {edge_towards(self->bodies[a], rect_center(self->bodies[b])),
                     edge_towards(self->bodies[b], rect_center(self->bodies[a]))};
     uint64_t pair = hash_u64(hash_u64(state == PAIR_CUT, self->hosts[a]), self->hosts[b]) | 1;
-    DiagramObject *line = diagram_arrow(diagram, pair, ends, 2, style_of(diagram, state));
+    ArrowStyle style = style_of(diagram, state);
+    if (state == PAIR_CONNECTED && self->count > LARGE_MAX) style.width = 1.5f;
+    DiagramObject *line = diagram_arrow(diagram, pair, ends, 2, style);
     line->state = state;
     snprintf(line->name, sizeof(line->name), "%s %s", process_of(self, self->hosts[a])->name,
              process_of(self, self->hosts[b])->name);
@@ -303,8 +305,9 @@ static void draw_flag(const Mesh *self, uint32_t place)
     uint32_t count = suspected_by(self, place);
     if (!has_failed && (count == 0 || count < suspected_by(self, most_suspected(self)))) return;
     Rect body = self->bodies[place];
-    Point at = {rect_center(body).x, body.y - 4};
-    if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + 4;
+    float outward = self->count > LARGE_MAX ? 10 : 4; /* past the name */
+    Point at = {rect_center(body).x, body.y - outward};
+    if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + outward;
     diagram_flag(self->diagram, host, has_failed ? FLAG_HARM : FLAG_NOTICE,
                  has_failed ? "FAIL" : "PFAIL", at, ALIGN_CENTER);
 }
