@@ -106,6 +106,22 @@ static void fill_opaque(Canvas *canvas, Box box, uint32_t rgb)
     }
 }
 
+#define RUN 8 /* px that are treated at once: most runs of a mask are empty or full */
+
+/* blend() for RUN pixels, byte by byte, in a form that compilers vectorise. */
+static inline void blend_run(uint32_t *pixels, uint32_t rgb, uint32_t weight)
+{
+    uint32_t source[RUN];
+    uint8_t over[sizeof(source)], under[sizeof(source)];
+    uint16_t part = (uint16_t)weight, rest = (uint16_t)(256 - weight);
+    for (int i = 0; i < RUN; i++) source[i] = rgb;
+    memcpy(over, source, sizeof(over));
+    memcpy(under, pixels, sizeof(under));
+    for (size_t i = 0; i < sizeof(under); i++)
+        under[i] = (uint8_t)((uint16_t)(over[i] * part + under[i] * rest + 0x80) >> 8);
+    memcpy(pixels, under, sizeof(under));
+}
+
 void canvas_fill_box(Canvas *canvas, Box box, Color color)
 {
     Box inside = box_intersect(box, canvas->clip);
@@ -118,7 +134,9 @@ void canvas_fill_box(Canvas *canvas, Box box, Color color)
     }
     for (int y = inside.top; y < inside.bottom; y++) {
         uint32_t *row = canvas->pixels + (ptrdiff_t)y * canvas->stride;
-        for (int x = inside.left; x < inside.right; x++) row[x] = blend(row[x], rgb, weight);
+        int x = inside.left;
+        for (; x + RUN <= inside.right; x += RUN) blend_run(row + x, rgb, weight);
+        for (; x < inside.right; x++) row[x] = blend(row[x], rgb, weight);
     }
 }
 
@@ -150,8 +168,6 @@ static void paint_colors(Canvas *canvas, const Mask *mask, int left, int top, Bo
     }
 }
 
-#define RUN 8 /* px of a mask that are tested at once: most runs are empty or full */
-
 static void blend_row(uint32_t *pixels, const uint8_t *coverage, int count, uint32_t rgb,
                       uint32_t alpha)
 {
@@ -160,8 +176,9 @@ static void blend_row(uint32_t *pixels, const uint8_t *coverage, int count, uint
         uint64_t run = 1;
         if (end == x + RUN) memcpy(&run, coverage + x, sizeof(run));
         if (run == 0) continue;
-        if (run == UINT64_MAX && alpha == 256) {
-            for (int i = x; i < end; i++) pixels[i] = rgb;
+        if (run == UINT64_MAX) {
+            if (alpha < 256) blend_run(pixels + x, rgb, alpha);
+            for (int i = 0; alpha == 256 && i < RUN; i++) pixels[x + i] = rgb;
             continue;
         }
         for (int i = x; i < end; i++)
