@@ -146,6 +146,7 @@ int loop_serve(Loop *loop, App *app, const Options *options)
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
     uint64_t drawing = 0; /* ms of the last frame: clients get three times as much */
+    show(&run);           /* input needs the layout */
     while (!app->quit) {
         uint32_t frame = 3 * drawing > FRAME_MS ? (uint32_t)(3 * drawing) : FRAME_MS;
         if (!serve_frame(app, gateway, frame, &err)) {
