@@ -66,22 +66,12 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
-    "$slotscope" render 1 --beat 8 --size 1280x720 -o "$folder/lesson-01.png"
-    publish lesson-01 1280
-    "$slotscope" render 8 --beat 8 --size 1280x720 -o "$folder/lesson-08.png"
-    publish lesson-08 1280
-    "$slotscope" render 4 --beat 5 --size 1280x720 -o "$folder/lesson-04.png"
-    publish lesson-04 1280
-    "$slotscope" render 13 --beat 9 --size 1280x720 -o "$folder/lesson-13.png"
-    publish lesson-13 1280
-    "$slotscope" render 14 --beat 11 --size 1280x720 -o "$folder/lesson-14.png"
-    publish lesson-14 1280
-    "$slotscope" render 9 --beat 10 --size 1280x720 -o "$folder/lesson-09.png"
-    publish lesson-09 1280
-    for name in failover exam outages drill futures odds; do publish $name 1920; done
+    for each in 01:8 04:5 08:8 09:10 11:8 13:9 14:11; do # lesson:beat
+        "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
+        publish "lesson-${each%:*}" 1280
+    done
+    for name in exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
-    "$slotscope" render 11 --beat 8 --size 1280x720 -o "$folder/lesson-11.png"
-    publish lesson-11 1280
     label failover run 270,15 300,60 200,432 720,130 855,334 115,470
     label drill drill 600,85 290,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
