@@ -121,12 +121,13 @@ static StageFigure choose_migration(const Model *model, const UiState *ui)
 
 /* --- the mesh --- */
 
-/* Several nodes run, and none of them has a slot. */
+/* Several nodes run, none of them has a slot, and there is no client, which the mesh would hide. */
 static bool has_no_slots_yet(const Model *model)
 {
     uint32_t nodes = 0;
     for (uint32_t i = 0; i < model->hosts.count; i++) {
         if (model->hosts.items[i].slot_count > 0) return false;
+        if (model->state.hosts.items[i].status == PROCESS_NEVER) return false;
         nodes += state_runs_node(&model->state.hosts.items[i]);
     }
     return nodes > 1;
