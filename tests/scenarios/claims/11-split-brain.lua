@@ -30,7 +30,7 @@ end)
 claim("From the other side, *%s* looks as if it had crashed.", function(primary)
   return primary == owner() and primary:state() == "ok" and #heals == 0
 end)
-claim("*n1* stopped after %s. Unknown to *n1*", function(time)
+claim("Its sales stopped after %s. Unknown to *n1*", function(time)
   local stop = since_cut(states, function(e) return e.node == find "n1" end)[1]
   return find("n1"):state() == "fail" and time == about(stop.time - cuts[#cuts].time)
 end)
