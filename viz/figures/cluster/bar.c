@@ -118,6 +118,7 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
     plate->y = stretch.y + 4;
     if (plate->w > side->bar.w || is_crossed(side, plate->x, rect_right(*plate))) return false;
     if (stretch.w >= plate->w) return true;
+    if (self->is_overview) return false; /* its nodes stand too close to the bar */
     plate->h = 22;
     plate->y = bar->has_funnels ? stretch.y - plate->h - 2 : rect_bottom(stretch) + 1;
     if (!bar->has_funnels) return true;

@@ -154,6 +154,8 @@ static CallPath path_of(const Sequence *self, const Call *call)
     return path;
 }
 
+#define WAIT_LABEL_MIN 160.0f /* a shorter bar has no room for its duration */
+
 /* The client waits: a bar on its lane. */
 static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
 {
@@ -164,7 +166,7 @@ static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
     diagram_object(diagram, OBJECT_SHAPE, self->tracks[call->client].host, "waiting");
     draw_rect(&diagram->list, (Rect){path.sent.x, y - 4, right - path.sent.x, 8}, 4,
               diagram->colors.text2, STROKE_NONE);
-    if (!has_ended) return;
+    if (!has_ended || right - path.sent.x < WAIT_LABEL_MIN) return;
     Point at = {(path.sent.x + right) / 2, y + (call->node > call->client ? -24.0f : 24.0f)};
     diagram_label(diagram, at, (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER},
                   "waits %s", rounded_span_text(until.time - call->sent.time).chars);
