@@ -94,6 +94,7 @@ local function one_of(value, words, what)
 end
 
 -- For each type of figures.lua, the function that validates one value and returns its cell.
+---@type table<string, fun(value: any, what: string, kind: table): any>
 local CELLS = { keys = cell, texts = cell, text = cell }
 local PLURAL = { keys = true, texts = true, parts = true }
 function CELLS.parts(value, what, kind) return one_of(value, kind.parts, what) end

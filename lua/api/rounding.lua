@@ -48,6 +48,7 @@ function rounding.about(value)
   if type(value) ~= "number" or value ~= value or math.abs(value) >= 1e15 then
     errors.fail("about expects a duration or a number below 10^15, not %s", errors.shown(value))
   end
+  ---@cast value number
   local size = rounded(math.abs(value), 6)
   local sign = value < 0 and size > 0 and "-" or ""
   if size >= 1e9 then return sign .. digits_of(size / 1e9) .. " billion" end
