@@ -42,7 +42,8 @@ void lesson_frame(App *app);
 void lesson_pass_time(App *app, uint64_t wall_ms);
 /* Whether frames or simulation are still due without any input. */
 bool lesson_is_busy(App *app);
-void lesson_go_to(App *app, uint32_t beat); /* for lesson_input.c */
+/* Starts a beat of the lesson that is shown, or its end card. */
+void lesson_go_to(App *app, uint32_t beat);
 
 /* lesson_input.c */
 void lesson_input(App *app, const Input *input);
