@@ -158,7 +158,7 @@ static void draw_buttons(const Ui *draw, const Model *model, const UiState *ui,
     Rect rest = button_rect(layout, card, 1);
     rest.w = rect_right(card) - PADDING - rest.x;
     label_in(draw, rest, ALIGN_LEFT, 8, TYPE_BODY, draw->theme->text2,
-             "checks the cluster and runs the remaining steps");
+             "checks, and runs the remaining steps");
 }
 
 /* ---- the row of boxes ---- */

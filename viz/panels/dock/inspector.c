@@ -9,6 +9,7 @@
 #include "viz/ui/label.h"
 #include "viz/ui/table.h"
 
+#include <math.h>
 #include <stdio.h>
 
 #define PADDING    24.0f
@@ -93,7 +94,8 @@ static float pair_number(const Scene *scene, float x, float y, const char *label
     return pair(scene, x, y, label, TYPE_VALUE_MONO, scene->draw.theme->text, chars);
 }
 
-static float election_pairs(const Scene *scene, const HostState *state, float x, float y)
+static float election_pairs(const Scene *scene, const HostState *state, float x, float y,
+                            float right)
 {
     const Theme *theme = scene->draw.theme;
     char votes[24];
@@ -102,7 +104,10 @@ static float election_pairs(const Scene *scene, const HostState *state, float x,
     snprintf(votes, sizeof(votes), "%u, needs %u", state->votes, state->size / 2u + 1);
     x = pair(scene, x, y, "votes received", TYPE_VALUE_MONO, theme->text, votes);
     asked_text(scene, state, &asked);
-    x = pair(scene, x, y, "requested", TYPE_VALUE_MONO, theme->text, text_chars(&asked));
+    float width = fmaxf(label_width(&scene->draw, TYPE_VALUE_MONO, text_chars(&asked)),
+                        label_width(&scene->draw, TYPE_LABEL, "requested"));
+    if (x + width <= right)
+        x = pair(scene, x, y, "requested", TYPE_VALUE_MONO, theme->text, text_chars(&asked));
     text_deinit(&asked);
     return x;
 }
@@ -151,7 +156,7 @@ static void draw_pairs(const Scene *scene, Rect rect, HostId host)
     x = pair_number(scene, x, y, "currentEpoch", state->current_epoch);
     x = pair_number(scene, x, y, "lastVoteEpoch", state->last_vote_epoch);
     x = open_pairs(scene, host, x, y);
-    if (is_candidate(scene, state)) x = election_pairs(scene, state, x, y);
+    if (is_candidate(scene, state)) x = election_pairs(scene, state, x, y, rect_right(rect));
     if (x < rect_right(rect) - 90 && trace_header(scene->model->trace)->level >= 2)
         pair_number(scene, x, y, "offset", state->repl_offset);
 }

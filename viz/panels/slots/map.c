@@ -8,6 +8,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define HUE_MIX          0.30f /* of a cell towards the panel (view tokens §2) */
 #define NEUTRAL_MIX      0.22f
@@ -378,9 +379,9 @@ static void name_small_owner(const SlotView *view, SlotWords *words, HostId owne
 
 void slots_draw_labels(const SlotView *view, SlotWords *words)
 {
-    uint64_t named[BITSET_WORDS_HOSTS] = {0};
     Rect *taken = words->rects;
     uint32_t count = 0;
+    memset(words->named, 0, sizeof(words->named));
     for (uint32_t i = 0; i < view->runs.count && count < SLOTS_WORDS_MAX; i++) {
         const SlotRun *run = &view->runs.items[i];
         if (!is_labelled(view, run)) continue;
@@ -392,13 +393,17 @@ void slots_draw_labels(const SlotView *view, SlotWords *words)
                 continue;
         }
         draw_label(view, (Point){taken[count].x, taken[count].y}, &label);
-        if (run->owner != HOST_NONE) bitset_add(named, run->owner);
+        if (run->owner != HOST_NONE) bitset_add(words->named, run->owner);
         count++;
     }
     words->count = count;
+}
+
+void slots_name_small_owners(const SlotView *view, SlotWords *words)
+{
     for (uint32_t i = 0; i < view->owners.count && !view->is_hilbert; i++) {
         HostId owner = view->owners.items[i].host;
-        if (!bitset_has(named, owner)) name_small_owner(view, words, owner);
+        if (!bitset_has(words->named, owner)) name_small_owner(view, words, owner);
     }
 }
 

@@ -68,6 +68,7 @@ static void draw_layers(const SlotView *view, SlotWords *labels)
     slots_draw_holes(view);
     slots_draw_hottest(view, labels);
     slots_draw_keys(view, labels);
+    slots_name_small_owners(view, labels);
     slots_draw_open_frames(view);
     slots_draw_old(view);
 }

@@ -47,6 +47,7 @@ typedef struct SlotOwner {
 typedef struct SlotWords {
     uint32_t count;
     Rect rects[SLOTS_WORDS_MAX];
+    uint64_t named[BITSET_WORDS_HOSTS]; /* owners that have a label */
 } SlotWords;
 
 typedef struct SlotView {
@@ -116,6 +117,8 @@ void slots_draw_map(const SlotView *view);
 Color slots_cell_color(const SlotView *view, uint32_t slot);
 void slots_draw_marks(const SlotView *view);
 void slots_draw_labels(const SlotView *view, SlotWords *words);
+/* After all other labels, whose lines would cross these. */
+void slots_name_small_owners(const SlotView *view, SlotWords *words);
 void slots_draw_hovered(const SlotView *view);
 void slots_draw_list(const SlotView *view, Rect rect);
 /* client.c: the owners by the map of a client; frames round what is old and too small to be seen; the
