@@ -5,7 +5,7 @@ local SERVICE_TIME = 17.55e-6 -- of a small request, in seconds (docs/reference/
 -- The highest throughput of each group of clients, over 50 ms.
 local peaks = {}
 local function sample()
-  for _, name in ipairs { "load5", "load50", "load400" } do
+  for _, name in ipairs { "x5", "x50", "x400" } do
     local exists, crowd = pcall(find, name)
     if exists then
       local before = peaks[name] or { acked = crowd.acked, rate = 0 }
@@ -27,19 +27,19 @@ end
 
 local function keys_of(name) return find(name):call "DBSIZE" end
 
-claim("With 50 clients it never rests", function() return math.abs(peaks.load5.rate * SERVICE_TIME - 0.5) < 0.08 end) -- and with 5, half the time
+claim("With 50 clients it never rests", function() return math.abs(peaks.x5.rate * SERVICE_TIME - 0.5) < 0.08 end) -- and with 5, half the time
 claim("The server now executes %s requests a second.", function(rate)
-  return is_near(rate, "", peaks.load50.rate, 1500) and peaks.load50.rate * SERVICE_TIME > 0.98
+  return is_near(rate, "", peaks.x50.rate, 1500) and peaks.x50.rate * SERVICE_TIME > 0.98
 end)
 claim("from request to reply, rises from %s to %s.", function(short, long) -- Little's law
-  return is_near(short, " ms", 50000 / peaks.load50.rate, 0.1) and is_near(long, " ms", 400000 / peaks.load400.rate, 0.6)
+  return is_near(short, " ms", 50000 / peaks.x50.rate, 0.1) and is_near(long, " ms", 400000 / peaks.x400.rate, 0.6)
 end)
 claim("But three machines give us three things", function() -- the beat before has measured "three times as many requests"
-  return math.abs(peaks.load400.rate / peaks.load50.rate - 3) < 0.15
+  return math.abs(peaks.x400.rate / peaks.x50.rate - 3) < 0.15
 end)
 claim("and its two keys are gone.", function() return keys_of "n2" == 2 and keys_of "n3" == 2 and exits[1].node == find "n1" end)
 claim("Six machines handle no more writes than three", function()
-  return peaks.load400.rate < 3.1 * peaks.load50.rate and #the_cluster:replicas() == 3
+  return peaks.x400.rate < 3.1 * peaks.x50.rate and #the_cluster:replicas() == 3
 end)
 claim("*%s* after about %s, with all keys intact.", function(heir, time)
   return heir == roles[#roles].node and heir:role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
@@ -50,7 +50,7 @@ claim("are ready to take over, too.", function()
   return find("n5"):replication() == "connected" and find("n6"):replication() == "connected"
 end)
 
-answer("What is the throughput with 400 clients?", function() return math.abs(peaks.load400.rate / peaks.load50.rate - 1) < 0.03 and "The same" end)
+answer("What is the throughput with 400 clients?", function() return math.abs(peaks.x400.rate / peaks.x50.rate - 1) < 0.03 and "The same" end)
 answer("What does it get?", function()
   for _, e in ipairs(replies) do
     if e.reply:find "^%-CLUSTERDOWN" then return "An error" end
