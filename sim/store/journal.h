@@ -1,6 +1,6 @@
 /* journal.h -- changes of watched keys, collected for the trace (sim/world/watch.h).
  *
- * The keyspace opens an entry when a watched key changes. Whoever knows the cause commits the open
+ * The keyspace opens an entry when a watched key changes. The code that knows the cause commits the open
  * entries, which fixes their values. So a command yields one entry for each key, however often it
  * touches it. */
 #ifndef STORE_JOURNAL_H
