@@ -220,6 +220,11 @@ static int l_operation(lua_State *L)
     command.u.operation.keys = (uint32_t)luaL_optinteger(L, 7, 0);
     command.u.operation.done = lua_toboolean(L, 8) != 0;
     lua_pushinteger(L, host_submit(L, &command));
+    Script *script = host_of(L);
+    if (L == script->L) return 1; /* a line given by hand, which is no task */
+    Task *task = &script->tasks.items[script->current];
+    if (command.u.operation.news == OPERATION_BEGINS) task->operations++;
+    if (command.u.operation.news == OPERATION_ENDS) task->operations--;
     return 1;
 }
 

@@ -6,6 +6,7 @@
  *   api.c             loads the modules of lua/api, which are written on the table `core`
  *   command_to_lua.c  the Lua line of a command
  *   user_action.c     a Lua line that the user enters during a run
+ *   change.c          the script after a change by hand
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
  *   grade.c           exercises, for a whole class
@@ -70,9 +71,10 @@ typedef struct Task {
     uint32_t call;
     uint64_t second; /* the last one in which it waited, and how often in it */
     uint32_t waits;
-    int arguments; /* values on its stack for the first resume */
-    int line;      /* of the script, where it was made: the place of errors that have none */
-    bool by_hand;  /* a line given by hand made it: it outlives the script */
+    int arguments;       /* values on its stack for the first resume */
+    int line;            /* of the script, where it was made: the place of errors that have none */
+    bool by_hand;        /* a line given by hand made it: it outlives the script */
+    uint32_t operations; /* of redis-cli or another operator, that it is in the middle of */
 } Task;
 
 /* What lua/api does when a script is over, by the setting that asks for it. */
@@ -90,6 +92,13 @@ typedef struct Exercise { /* exercise { ... }, as the run has met it */
     Text name, question;
     uint32_t points;
 } Exercise;
+
+typedef struct ScriptChange { /* change.c */
+    bool has_happened, is_branch;
+    bool is_silent, is_paused;
+    bool has_stopped, has_failed_by_hand;
+    SimTime stopped_at;
+} ScriptChange;
 
 struct Script {
     lua_State *L;
@@ -118,6 +127,7 @@ struct Script {
     bool is_spared,
         is_mended; /* skip_fault.c: the fault has not happened; the script has mended it */
     uint32_t spared_rule;
+    ScriptChange change;
     bool
         has_given_text; /* guest_script.c: its author must not see the contents of tables in messages */
     int table_text;     /* reference: the API's function that shows a table */
@@ -174,6 +184,15 @@ uint32_t host_submit(lua_State *L, const Command *command);
 
 /* skip_fault.c: is this the fault that shall not happen, or what mends it? */
 bool host_skips_fault(Script *script, const Command *command);
+
+/* change.c */
+void host_note_change(Script *script);
+void host_check_pause(Script *script); /* pauses the lesson if its moment has come */
+bool host_is_paused(const Script *script, const Task *task);
+/* True for narration that may be false. Raises an error in a task that is paused. */
+bool host_omits_command(lua_State *L, const Command *command);
+/* Whether the failure of this task is the result of a change, and so no error. */
+bool host_excuses_failure(Script *script, const Task *task);
 
 /* tasks.c: a new task; the function and its arguments lie on top of `from` and go away. False
  * when there are too many. */

@@ -99,8 +99,10 @@ Slice host_text(lua_State *L, int arg)
 bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err)
 {
     host_charge(L, COMMAND_STEPS + command->text.size);
-    if (host_skips_fault(host_of(L), command)) return true;
-    return sim_submit(host_of(L)->sim, command, number, err);
+    Script *script = host_of(L);
+    if (script->by_hand) return script_submit(script, command, number, err);
+    if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
+    return sim_submit(script->sim, command, number, err);
 }
 
 uint32_t host_submit(lua_State *L, const Command *command)

@@ -23,6 +23,13 @@ typedef struct ScriptSkippedFault {
     SimTime time;
 } ScriptSkippedFault;
 
+/* The moment at which a lesson is paused: after this record, and at this time (change.c). */
+typedef struct ScriptPause {
+    bool is_on;
+    uint64_t seq;
+    SimTime time;
+} ScriptPause;
+
 typedef struct ScriptOptions {
     uint64_t seed;
     bool has_level; /* else: 2 up to 24 hosts, 1 above */
@@ -37,6 +44,7 @@ typedef struct ScriptOptions {
     uint16_t real_port;
     uint64_t unix_ms; /* at virtual time 0; 0: the usual one */
     ScriptSkippedFault spared;
+    ScriptPause pause;
 } ScriptOptions;
 
 typedef struct Script Script; /* opaque; lua/host/script.c */
@@ -67,6 +75,16 @@ void script_command_lua(const Script *script, const Command *command, Text *out)
  * the script's first cluster by the script's own word. What it spawns goes on with script_run, also
  * when the script has ended or failed. False and *err when it is refused. */
 bool script_do(Script *script, const char *line, Error *err);
+/* The same for one command; *number as in sim_submit. */
+bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err);
+/* Starts the change that makes this run a branch of another. The lines may wait. */
+bool script_diverge(Script *script, const char *lines, Error *err);
+/* Whether a command can make the statements of a script false; a read cannot. After such a command
+ * by hand, a lesson has no further narration, and a script that fails counts as finished. */
+bool script_is_change(const Command *command);
+bool script_is_changed(const Script *script);         /* by hand, or paused */
+SimTime script_stopped_at(const Script *script);      /* by such a failure; or SIM_TIME_NEVER */
+bool script_has_failed_by_hand(const Script *script); /* the mistake is in the user's own lines */
 /* Slots that a person gives to a node. */
 typedef struct ScriptMove {
     uint16_t first, last;

@@ -37,10 +37,11 @@ static bool mends_nothing(Script *script, const Command *command)
 
 bool host_skips_fault(Script *script, const Command *command)
 {
-    if (!script->options.spared.is_on || script->by_hand) return false;
+    if (!script->options.spared.is_on) return false;
     if (mends_nothing(script, command)) return true;
     if (!is_the_fault(script, command)) return false;
-    script->is_spared = true;
+    script->is_spared = script->change.is_branch = true;
+    host_note_change(script);
     if (command->kind == CMD_RULE_ADD) script->spared_rule = command->u.rule.id;
     return true;
 }

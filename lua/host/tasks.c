@@ -164,6 +164,31 @@ static void fail(Script *script, const Task *task, int status)
     host_fail(script, line, "%s", text[0] ? text : "error was called with an empty string");
 }
 
+static void end_handlers(Script *script)
+{
+    for (uint32_t i = 0; i < script->handlers.count; i++)
+        luaL_unref(script->L, LUA_REGISTRYINDEX, script->handlers.items[i].function);
+    script->handlers.count = 0;
+}
+
+/* What the script has left for its end is dropped too. */
+static void abandon_script(Script *script)
+{
+    host_end_script(script);
+    luaL_unref(script->L, LUA_REGISTRYINDEX, script->at_end ? script->at_end : LUA_NOREF);
+    script->at_end = 0;
+}
+
+static void end_paused_tasks(Script *script)
+{
+    host_check_pause(script);
+    if (!script->change.is_paused) return;
+    end_handlers(script);
+    for (uint32_t i = script->tasks.count; i-- > 0;) {
+        if (host_is_paused(script, &script->tasks.items[i])) end_task(script, i);
+    }
+}
+
 static void resume(Script *script, uint32_t index)
 {
     Task *task = &script->tasks.items[index];
@@ -181,8 +206,12 @@ static void resume(Script *script, uint32_t index)
         lua_pop(thread, results);
     } else if (status == LUA_OK) {
         end_task(script, index);
+    } else if (host_excuses_failure(script, &script->tasks.items[index])) {
+        end_task(script, index);
+        if (!script->change.is_paused) abandon_script(script);
     } else {
         fail(script, &script->tasks.items[index], status);
+        script->change.has_failed_by_hand = script->tasks.items[index].by_hand;
         /* The script may go on after a line by hand that has failed; this task cannot. */
         if (script->tasks.items[index].by_hand) end_task(script, index);
     }
@@ -243,6 +272,7 @@ static void run_due(Script *script, bool noticed)
     uint64_t before = script->orders, steps = 0;
     call_handlers(script);
     for (uint32_t turns = 0; !script->failed; turns++) {
+        end_paused_tasks(script);
         uint32_t index = next_due(script, noticed, before);
         if (index == UINT32_MAX) {
             noticed = false;
@@ -277,9 +307,7 @@ static void end_tasks(Script *script)
 void host_end_script(Script *script)
 {
     end_tasks(script);
-    for (uint32_t i = 0; i < script->handlers.count; i++)
-        luaL_unref(script->L, LUA_REGISTRYINDEX, script->handlers.items[i].function);
-    script->handlers.count = 0;
+    end_handlers(script);
 }
 
 /* Only tasks of `every` are left: nobody waits for them, nor for what was done by hand. */
@@ -324,6 +352,8 @@ static SimTime next_time(const Script *script, SimTime until, bool *notices)
         if (task->time < until) until = task->time;
     }
     SimTime now = sim_now(script->sim);
+    const ScriptPause *pause = &script->options.pause;
+    if (pause->is_on && pause->time > now && pause->time < until) until = pause->time;
     return until > now ? until : now;
 }
 
@@ -335,10 +365,11 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
         bool notices;
         run_due(script, noticed);
         if (script->failed) break;
-        bool is_over = is_finished(script);
-        if (is_over) end_tasks(script);
-        if (is_over && begin_end(script)) continue;
-        if (is_over) host_end_script(script);
+        bool is_ending = !script->change.is_paused && is_finished(script);
+        if (is_ending) end_tasks(script);
+        if (is_ending && begin_end(script)) continue;
+        if (is_ending) host_end_script(script);
+        bool is_over = is_ending || script->change.is_paused;
         if (script->tasks.count == 0) return SCRIPT_FINISHED;
         if (!noticed && sim_now(script->sim) >= until)
             return is_over ? SCRIPT_FINISHED : SCRIPT_RUNNING;

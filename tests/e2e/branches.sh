@@ -68,6 +68,10 @@ wants 2 fork shop.lua --at 9min --do 'c.n2:kill()'
 holds "no end of the run" grep -q 'this run ends at' err
 wants 2 fork shop.lua --at 5s --do 'c.n22:kill()'
 holds "no hint" grep -q '^slotscope: --do: the cluster has no "n22"; did you mean "n2"?$' err
+wants 2 fork shop.lua --at 5s --do 'wait "1s" c.n22:kill()'
+holds "a late mistake is not told" grep -q '^slotscope: --do: the cluster has no "n22"' err
+wants 0 fork 9 --at 9s --do 'c.n2:kill()'
+holds "the stop is not explained" grep -q '^In branch 2 the scenario stops at .* it does not expect the change' out
 wants 2 fork shop.lua --at 5s --rule rank-dela=off
 holds "no hint for a rule" grep -q 'rank-delay' err
 wants 2 fork shop.lua --at 5s --rule rank-delay=maybe

@@ -156,16 +156,11 @@ void branch_try(App *app, const FutureChange *change)
 static bool give_change(App *app, BranchRun *run)
 {
     const FutureChange *change = &app->branches->change;
-    Text line = {0};
     Error err = {{0}};
     app->branches->is_changed = true;
     if (change->lua[0] == '\0') return true;
-    text_append(&line, "spawn(function() %s\nend)", change->lua);
-    bool done = source_do(&run->source, text_chars(&line), &err) &&
-                (run->source.status == SCRIPT_FAILED ||
-                 script_run(run->source.script, change->at, &err) != SCRIPT_FAILED);
+    bool done = source_diverge(&run->source, change->lua, &err);
     run->done = run->source.by_hand.count;
-    text_deinit(&line);
     if (done) return true;
     FutureChange again = *change;
     branch_close(app);
@@ -205,7 +200,8 @@ static void tell_stop(Branches *branches, uint32_t side)
     Branch *future = &branches->picture.sides[side];
     char time[40];
     size_t used = strlen(future->under);
-    run->stopped = end_of(run);
+    run->stopped =
+        run->source.status == SCRIPT_FAILED ? end_of(run) : script_stopped_at(run->source.script);
     panel_time(run->stopped, 3, time, sizeof(time));
     snprintf(future->under + used, sizeof(future->under) - used, "; script stops at %s s", time);
 }
@@ -225,7 +221,9 @@ static bool play_on(App *app, uint32_t side, SimTime goal)
         return give_change(app, run);
     }
     source_follow(&run->source, to, &run->done);
-    if (run->source.status == SCRIPT_FAILED && run->stopped == 0) tell_stop(branches, side);
+    bool has_stopped = run->source.status == SCRIPT_FAILED ||
+                       script_stopped_at(run->source.script) != SIM_TIME_NEVER;
+    if (has_stopped && run->stopped == 0) tell_stop(branches, side);
     return true;
 }
 

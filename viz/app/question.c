@@ -6,9 +6,6 @@
 #include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
 
-#include <string.h>
-#include <strings.h>
-
 #define HANDS_MAX   999
 #define PASSED_OVER (-1) /* as the choice of an answer */
 
@@ -22,37 +19,9 @@ int question_answered(const App *app, uint64_t seq)
 
 /* --- faults by hand --- */
 
-/* Commands of a prompt that change the cluster, and not only read. */
-static bool changes_cluster(const char *line)
-{
-    static const char *const lines[] = {"cluster failover",
-                                        "cluster reset",
-                                        "cluster forget",
-                                        "cluster meet",
-                                        "cluster repl",
-                                        "cluster add",
-                                        "cluster del",
-                                        "cluster setslot",
-                                        "cluster flush",
-                                        "cluster bump",
-                                        "cluster set-config",
-                                        "shutdown",
-                                        "debug"};
-    for (size_t i = 0; line && i < ARRAY_LENGTH(lines); i++) {
-        if (strncasecmp(line, lines[i], strlen(lines[i])) == 0) return true;
-    }
-    return false;
-}
-
 static bool is_fault(const HandCommand *hand)
 {
-    static const CommandKind faults[] = {CMD_START,     CMD_KILL,  CMD_WIPE,     CMD_FREEZE,
-                                         CMD_THAW,      CMD_SLOW,  CMD_RULE_ADD, CMD_RULE_REMOVE,
-                                         CMD_DISK_FULL, CMD_CLOCK, CMD_TERMINATE};
-    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
-        if (hand->command.kind == faults[i]) return true;
-    }
-    return hand->is_line || changes_cluster(hand->text);
+    return hand->is_line || script_is_change(&hand->command);
 }
 
 /* The script knew the answer before the run did, and a fault by hand came between question and

@@ -61,6 +61,7 @@ static bool start_script(Source *source, Error *err)
                              .real_port = source->options.real_port,
                              .unix_ms = source->options.unix_ms,
                              .spared = source->options.spared,
+                             .pause = source->options.pause,
                              .reproduce = source->name};
     Script *script = script_create(source->name, source->text, source->text_size, &options, err);
     if (!script) return false;
@@ -191,31 +192,42 @@ static bool keep_text(HandCommand *hand, Error *err)
     return true;
 }
 
-bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err)
+static bool give_hand(const Source *source, HandCommand *hand, Error *err)
 {
-    Sim *sim = script_sim(source->script);
-    HandCommand hand = {.time = sim_now(sim), .command = *command};
-    if (!keep_text(&hand, err)) return false;
-    if (!sim_submit(sim, &hand.command, &hand.number, err)) {
-        free(hand.text);
+    if (hand->is_branch) return script_diverge(source->script, hand->text, err);
+    if (hand->is_line) return script_do(source->script, hand->text, err);
+    return script_submit(source->script, &hand->command, &hand->number, err);
+}
+
+static bool add_hand(Source *source, HandCommand *hand, Error *err)
+{
+    hand->time = source_end(source);
+    if (!keep_text(hand, err)) return false;
+    if (!give_hand(source, hand, err)) {
+        free(hand->text);
         return false;
     }
+    array_push(NULL, &source->by_hand, *hand);
+    return true;
+}
+
+bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err)
+{
+    HandCommand hand = {.command = *command};
+    if (!add_hand(source, &hand, err)) return false;
     if (number) *number = hand.number;
-    array_push(NULL, &source->by_hand, hand);
     return true;
 }
 
 bool source_do(Source *source, const char *line, Error *err)
 {
-    HandCommand hand = {.time = source_end(source), .is_line = true};
-    hand.command.text = slice_of(line);
-    if (!keep_text(&hand, err)) return false;
-    if (!script_do(source->script, hand.text, err)) {
-        free(hand.text);
-        return false;
-    }
-    array_push(NULL, &source->by_hand, hand);
-    return true;
+    return add_hand(source, &(HandCommand){.is_line = true, .command.text = slice_of(line)}, err);
+}
+
+bool source_diverge(Source *source, const char *lines, Error *err)
+{
+    HandCommand hand = {.is_line = true, .is_branch = true, .command.text = slice_of(lines)};
+    return add_hand(source, &hand, err);
 }
 
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err)
@@ -273,18 +285,12 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err)
     return true;
 }
 
-static void give_hand(const Source *source, const HandCommand *hand)
-{
-    Error ignored = {{0}}; /* it was accepted once, and the run up to it is the same */
-    if (hand->is_line) script_do(source->script, hand->text, &ignored);
-    else sim_submit(script_sim(source->script), &hand->command, NULL, &ignored);
-}
-
 void source_follow(Source *source, SimTime time, uint32_t *done)
 {
+    Error ignored = {{0}}; /* each was accepted once, and the run up to it is the same */
     while (*done < source->by_hand.count && source->by_hand.items[*done].time <= time) {
         source_run(source, source->by_hand.items[*done].time);
-        give_hand(source, &source->by_hand.items[(*done)++]);
+        give_hand(source, &source->by_hand.items[(*done)++], &ignored);
     }
     if (source->status == SCRIPT_RUNNING) source_run_script(source, time);
     else source_run(source, time);

@@ -14,12 +14,14 @@ typedef struct SourceOptions {
     uint16_t real_port;
     uint64_t unix_ms;
     ScriptSkippedFault spared; /* a fault that this future does not have */
+    ScriptPause pause;
 } SourceOptions;
 
 /* A command given by hand, kept so that the run can be done again without the last one. */
 typedef struct HandCommand {
     SimTime time;
     bool is_line;    /* `text` is a line for the script; else it belongs to `command` */
+    bool is_branch;  /* the line is the change of a branch */
     Command command; /* its text is `text` */
     uint32_t number; /* of the connection or call it gave */
     char *text;
@@ -62,6 +64,8 @@ SimTime source_end(const Source *source); /* how far it can be shown now */
 bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err);
 /* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */
 bool source_do(Source *source, const char *line, Error *err);
+/* The same for the change of a branch, which may wait. */
+bool source_diverge(Source *source, const char *lines, Error *err);
 /* Runs the script again from the start up to `time`, with the first `kept` commands by hand. */
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 

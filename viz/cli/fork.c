@@ -21,8 +21,7 @@ typedef struct Fork {
     Text change;        /* Lua */
     Script *futures[2]; /* as it was; changed */
     Rules rules[2];     /* just after the fork: a script may change them later */
-    SimTime stopped
-        [2]; /* when the script of each met something that it had not reckoned with; 0: it did not */
+    SimTime stopped[2]; /* when the script of each stopped early; or SIM_TIME_NEVER */
     Error why[2];
 } Fork;
 
@@ -51,26 +50,18 @@ static bool refuse_change(const Fork *fork, const Error *why, Error *err)
     return error_set(err, "--do: %s", end ? end + 2 : text);
 }
 
-/* As a process of its own: the line may wait. */
-static bool change(const Fork *fork, Script *script, Error *err)
-{
-    Text line = {0};
-    Error why;
-    text_append(&line, "spawn(function() %s\nend)", text_chars(&fork->change));
-    bool done = script_do(script, text_chars(&line), &why) &&
-                script_run(script, fork->at, &why) != SCRIPT_FAILED;
-    text_deinit(&line);
-    return done || refuse_change(fork, &why, err);
-}
-
 static bool play(Fork *fork, int future, Error *err)
 {
     Script *script = fork->futures[future] = origin_begin(&fork->origin, 2, err);
     if (!script || !reach(fork, script, err)) return false;
-    if (future == 1 && !change(fork, script, err)) return false;
+    Error *why = &fork->why[future];
+    if (future == 1 && !script_diverge(script, text_chars(&fork->change), why))
+        return refuse_change(fork, why, err);
     fork->rules[future] = sim_rules(script_sim(script));
-    if (origin_end(&fork->origin, script, &fork->why[future])) return true;
-    fork->stopped[future] = sim_now(script_sim(script));
+    bool has_ended = origin_end(&fork->origin, script, why);
+    if (script_has_failed_by_hand(script)) return refuse_change(fork, why, err);
+    fork->stopped[future] = has_ended ? script_stopped_at(script) : sim_now(script_sim(script));
+    if (has_ended) error_set(why, "it does not expect the change. Nodes and clients keep running.");
     return true;
 }
 
@@ -115,7 +106,7 @@ static void tell_stops(const Fork *fork, Printer *printer)
 {
     for (int i = 0; i < 2; i++) {
         Text text = {0};
-        if (fork->stopped[i] == 0) continue;
+        if (fork->stopped[i] == SIM_TIME_NEVER) continue;
         text_append(&text, "In branch %d the scenario stops at ", i + 1);
         text_append_time(&text, fork->stopped[i]);
         text_append(&text, " s: ");

@@ -1,0 +1,153 @@
+/* change.c -- what a script does once the user has changed its cluster (docs/howto/branches.md).
+ *
+ * A script describes its own run. After a change, a script that fails simply stops. A lesson also
+ * loses its narration at once: on a branch it goes on silently, so that its reports can be compared,
+ * and otherwise it is paused. Pausing leaves what is part of the simulated system: tasks of `every`,
+ * and operations that are in progress. */
+#include "lua/host/host.h"
+
+#include "sim/commands/command.h"
+#include "sim/trace/record.h"
+
+#include <ctype.h>
+#include <string.h>
+
+/* --- what counts as a change --- */
+
+static bool begins_with(Slice line, const char *words)
+{
+    size_t size = strlen(words);
+    for (size_t i = 0; i < size; i++) {
+        if (i == line.size || tolower((unsigned char)line.chars[i]) != words[i]) return false;
+    }
+    return true;
+}
+
+static bool is_changing_request(Slice line)
+{
+    static const char *const administration[] = {
+        "cluster failover", "cluster reset", "cluster forget", "cluster meet",  "cluster replicate",
+        "cluster add",      "cluster del",   "cluster set",    "cluster flush", "cluster bump",
+        "cluster migrat",   "config set",    "client pause",   "client kill",   "replicaof",
+        "slaveof",          "acl setuser",   "acl deluser",    "shutdown",      "debug"};
+    for (size_t i = 0; i < ARRAY_LENGTH(administration); i++) {
+        if (begins_with(line, administration[i])) return true;
+    }
+    Slice name = {line.chars, 0};
+    while (name.size < line.size && line.chars[name.size] != ' ') name.size++;
+    const CommandRow *row = command_find(name);
+    return row && (row->flags & (CF_WRITE | CF_MAY_REPLICATE)) != 0;
+}
+
+bool script_is_change(const Command *command)
+{
+    static const CommandKind neutral[] = {CMD_NOTE,       CMD_WATCH,       CMD_RESEED,
+                                          CMD_RULES,      CMD_CONNECT,     CMD_CLIENT_CONNECT,
+                                          CMD_DISCONNECT, CMD_CALL_CANCEL, CMD_CLIENT_ADD};
+    CommandKind kind = command->kind;
+    if (kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL)
+        return is_changing_request(command->text);
+    for (size_t i = 0; i < ARRAY_LENGTH(neutral); i++) {
+        if (kind == neutral[i]) return false;
+    }
+    return true;
+}
+
+/* --- the end of the narration --- */
+
+static void end_narration(Script *script, const char *sentence)
+{
+    Command command = {.kind = CMD_NOTE, .host = HOST_NONE, .text = slice_of(sentence)};
+    command.u.note.type = TRACE_SAY;
+    if (!script->change.is_silent) sim_submit(script->sim, &command, NULL, NULL);
+    script->change.is_silent = true;
+}
+
+static void pause_lesson(Script *script, const char *sentence)
+{
+    end_narration(script, sentence);
+    script->change.is_paused = true;
+}
+
+void host_note_change(Script *script)
+{
+    script->change.has_happened = true;
+    if (!script_has_beats(script)) return;
+    if (script->change.is_branch)
+        end_narration(script, "This branch differs from the lesson, so the narration stops here.");
+    else pause_lesson(script, "The cluster was changed by hand, so the lesson stops here.");
+}
+
+void host_check_pause(Script *script)
+{
+    const ScriptPause *pause = &script->options.pause;
+    SimTime now = sim_now(script->sim);
+    if (!pause->is_on || script->change.is_paused || now < pause->time) return;
+    if (now > pause->time || trace_count(sim_trace(script->sim)) >= pause->seq)
+        pause_lesson(script, "The lesson is paused, and the cluster runs on.");
+}
+
+bool host_is_paused(const Script *script, const Task *task)
+{
+    return script->change.is_paused && !task->by_hand && task->kind != TASK_BACKGROUND &&
+           task->operations == 0;
+}
+
+bool host_omits_command(lua_State *L, const Command *command)
+{
+    Script *script = host_of(L);
+    host_check_pause(script);
+    if (script->change.is_paused && L != script->L &&
+        host_is_paused(script, &script->tasks.items[script->current]))
+        host_error(L, "the lesson is paused"); /* ends the task; see host_excuses_failure */
+    if (command->kind != CMD_NOTE || !script->change.is_silent) return false;
+    bool is_result = command->u.note.type == TRACE_EXPECT || command->u.note.type == TRACE_REPORT;
+    return script->change.is_paused || !is_result;
+}
+
+bool host_excuses_failure(Script *script, const Task *task)
+{
+    if (task->by_hand) return false;
+    if (script->change.is_paused) return true;
+    if (!script->change.has_happened) return false;
+    script->change.has_stopped = true;
+    script->change.stopped_at = sim_now(script->sim);
+    end_narration(script, "The script does not expect this change, so its narration stops here.");
+    return true;
+}
+
+/* --- changes --- */
+
+bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err)
+{
+    if (!sim_submit(script->sim, command, number, err)) return false;
+    if (script_is_change(command)) host_note_change(script);
+    return true;
+}
+
+bool script_diverge(Script *script, const char *lines, Error *err)
+{
+    Text task = {0};
+    text_append(&task, "spawn(function() %s\nend)", lines);
+    script->change.is_branch = true;
+    bool ok = script_do(script, text_chars(&task), err);
+    text_deinit(&task);
+    if (!ok || !script_has_failed_by_hand(script)) return ok;
+    *err = script->error;
+    return false;
+}
+
+bool script_has_failed_by_hand(const Script *script)
+{
+    return script->failed && script->change.has_failed_by_hand;
+}
+
+bool script_is_changed(const Script *script)
+{
+    return script->change.has_happened || script->change.is_paused;
+}
+
+SimTime script_stopped_at(const Script *script)
+{
+    return script->change.has_stopped ? script->change.stopped_at : SIM_TIME_NEVER;
+}
