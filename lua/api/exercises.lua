@@ -2,7 +2,7 @@
 local core = require "core"
 local check, duration = require "base.check", require "base.duration"
 local errors, tables = require "base.errors", require "base.tables"
-local narration = require "narration"
+local narration, turns = require "narration", require "turns"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local exercises = {}
@@ -207,7 +207,8 @@ local function grade(asked, given)
   return (type(asked.answer) == "string" and judge_text or judge_range)(asked, given)
 end
 
-local exercise_options = { [1] = "string", question = "string", answer = "any", low = "any", high = "any", why = "any" }
+local exercise_options = { [1] = "string", question = "string", answer = "any", low = "any", high = "any", why = "any",
+  cards = "table", choices = "table", play = "function" }
 
 local function check_exercise(options)
   check.options(options, exercise_options, "exercise")
@@ -224,7 +225,7 @@ local function check_exercise(options)
   return answer, low, high
 end
 
-local all, is_grading = {}, false
+local all = {}
 
 ---@param options ExerciseOptions
 ---@return boolean? correct
@@ -238,13 +239,13 @@ function exercises.exercise(options)
   local given = core.setting(asked.name)
   if given == nil then
     if narration.is_lesson() then
-      core.note("exercise", 0, asked.name, narration.format("exercise", options.question))
+      turns.exercise(options, #all, asked.low == nil and answer or nil)
     else
       narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
     end
     return nil
   end
-  if is_grading then
+  if turns.is_grading then
     local ok, points, most = pcall(grade, asked, given)
     return ok and points == most
   end
@@ -256,7 +257,22 @@ end
 
 local grader = {}
 
-function grader.begin() is_grading = true end
+function grader.begin() turns.is_grading = true end
+
+---@param number integer
+---@return string? name
+---@return string? goal
+function grader.challenge(number)
+  local challenge = turns.challenges[number]
+  if challenge then return challenge.name, challenge.goal end
+end
+
+---@param number integer
+---@param given string
+function grader.judge_challenge(number, given)
+  local has_won, sentence, letters = turns.judge(turns.challenges[number], given)
+  return has_won and 1 or 0, has_won and "it reaches the goal" or "it does not reach the goal", has_won and "" or sentence, letters
+end
 
 ---@param number integer
 ---@param given string

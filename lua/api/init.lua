@@ -17,7 +17,7 @@ local MODULES = {
   { "base.scheduler", "wait", "wait_until", "spawn", "at", "every" },
   { "narration", "title", "step", "say", "print", "predict", "expect", "report", "pace" },
   { "lesson", "beat", "backstage", "figure", "takeaway" }, { "rounding", "about" },
-  { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
+  { "turns", "knob", "challenge" }, { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
   { "settings", "setting", "reseed" }, { "keyslot", "slot_of", "hash_of" },
   { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" }, { "nemesis", "nemesis" },
   { "hosts.nodes", "node", "find", "profile" }, { "hosts.twin", "cluster" }, { "hosts.clients", "client" },
@@ -27,7 +27,7 @@ local MODULES = {
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
-  beat = true, backstage = true, figure = true, takeaway = true, about = true }
+  beat = true, backstage = true, figure = true, takeaway = true, about = true, knob = true, challenge = true }
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",

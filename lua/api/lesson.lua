@@ -15,6 +15,7 @@ function lesson.beat(text, ...)
   text = narration.sentence("beat", text, ...)
   if not text:find "%S" then fail "beat expects a sentence, not an empty string" end
   narration.check_on_stage "beat"
+  if state.caption then return narration.begin_scene(text) end
   if not narration.is_lesson() then core.note("backstage", 0, "") end -- the scan of the source has missed this call
   state.has_begun = true
   narration.end_motion()
@@ -22,7 +23,10 @@ function lesson.beat(text, ...)
   core.note("say", 0, text)
 end
 
-local leave_backstage = setmetatable({}, { __close = function() state.backstage_depth = state.backstage_depth - 1 end })
+local leave_backstage = setmetatable({}, { __close = function()
+  state.backstage_depth = state.backstage_depth - 1
+  narration.continue_scene()
+end })
 
 ---@param fn function
 ---@return any ...
@@ -37,15 +41,7 @@ end
 
 -- Rows and their cells (sim/trace/picture.h).
 
----@param value any
----@param what string
----@return string
-local function cell(value, what)
-  if type(value) ~= "string" and type(value) ~= "number" then fail("%s must be a string, not %s", what, shown(value)) end
-  local text = tostring(value)
-  if text == "" or text:find "%c" then fail("%s must be one non-empty line without tabs, not %s", what, shown(text)) end
-  return narration.format(what, text)
-end
+local cell = narration.cell
 
 ---@param value any
 ---@return boolean
@@ -191,6 +187,7 @@ function lesson.figure(options)
   narration.end_motion()
   core.note("figure", number, table.concat(rows, "\n"))
   watch(kind, nodes, cells)
+  narration.continue_scene()
 end
 
 local takeaway_count = 0
@@ -199,6 +196,7 @@ local takeaway_count = 0
 function lesson.takeaway(statement)
   local example = "takeaway { \"Keys move first.\", \"The slot changes its owner last.\", c.n1, \"cart:mia\", c.n4 }"
   check.table(statement, "takeaway", example)
+  narration.check_outside_try "takeaway"
   if type(statement[1]) ~= "string" or type(statement[2]) ~= "string" then fail("takeaway expects a title and a sentence, as in %s", example) end
   local allowed = {}
   for i = 1, entry_count(statement) do allowed[i] = "any" end

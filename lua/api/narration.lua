@@ -108,8 +108,37 @@ local function judge_all()
   for _, question in ipairs(due) do judge(question) end
 end
 
--- Set by lesson.lua: whether beat has been called, and the number of calls of backstage that are in progress.
+-- Set by lesson.lua: whether beat has been called, and the number of calls of backstage that are in progress. While a try is played
+-- (turns.lua), `caption` is that of its present scene.
 narration.lesson = { has_begun = false, backstage_depth = 0 }
+
+---@param caption string
+function narration.begin_scene(caption)
+  narration.lesson.caption = caption
+  core.note("scene", 0, caption)
+end
+
+---In a try, shows what follows with the present caption.
+function narration.continue_scene()
+  local lesson = narration.lesson
+  if lesson.caption and lesson.backstage_depth == 0 then core.note("scene", 1, lesson.caption) end
+end
+
+---@param what string
+function narration.check_outside_try(what)
+  if narration.lesson.caption then fail("%s cannot be called inside a knob, a challenge or an exercise; move it before or after that call", what) end
+end
+
+---A cell of a record with rows (sim/trace/picture.h).
+---@param value any
+---@param what string
+---@return string
+function narration.cell(value, what)
+  if type(value) ~= "string" and type(value) ~= "number" then fail("%s must be a string, not %s", what, shown(value)) end
+  local text = tostring(value)
+  if text == "" or text:find "%c" then fail("%s must be one non-empty line without tabs, not %s", what, shown(text)) end
+  return narration.format(what, text)
+end
 
 ---@return boolean
 function narration.is_lesson() return narration.lesson.has_begun or core.has_beats() end
@@ -177,6 +206,7 @@ function narration.predict(question)
   if not judged then answer = check.integer(answer, 1, #choices, "predict: answer") end
   local lines, reasons = narration.format("predict", table.concat(choices, "\n")), question.why and reasons_of(question.why, #choices)
   narration.check_on_stage "predict"
+  narration.check_outside_try "predict"
   narration.end_motion()
   local number = core.note("predict", judged and 0 or answer, question[1], lines)
   if reasons then core.note("reasons", 0, reasons) end

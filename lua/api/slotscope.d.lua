@@ -122,8 +122,11 @@ function Question:reveal() end
 ---@field low? number|Duration With `high`, the range of correct answers.
 ---@field high? number|Duration
 ---@field why? string|string[] Shown after an incorrect answer.
+---@field cards? string[] In a lesson: one case for each letter of the answer.
+---@field choices? string[][] The letter and the label of each answer to a card.
+---@field play? fun(card: integer): string Plays a card, and says what happened.
 
----Asks a question that is answered with --set.
+---Asks a question that is answered with --set, or in the window of a lesson.
 ---@param options ExerciseOptions
 ---@return boolean? correct
 function exercise(options) end
@@ -163,6 +166,36 @@ function figure(options) end
 ---Adds one of at most three statements to the end card of a lesson.
 ---@param statement TakeawaySpec
 function takeaway(statement) end
+
+---@class KnobOptions
+---@field [1] string The name of the setting that gives the first value.
+---@field [2] string The goal.
+---@field label? string Beside the control; by default the name.
+---@field start any The value of the first run.
+---@field from? number|DurationLike With `to`, the range of a slider.
+---@field to? number|DurationLike
+---@field step? number|DurationLike
+---@field unit? string Follows a number.
+---@field choices? (string|number|any[])[] The values of a menu, each alone or with a label.
+---@field solution any A value that wins.
+---@field run fun(value: any): string, boolean? Plays a scene; returns a sentence, and true for a win.
+
+---Lets the learner choose a value with a slider, a menu or a text field.
+---@param options KnobOptions
+function knob(options) end
+
+---@class ChallengeOptions
+---@field [1] string The name of the setting that gives the moves.
+---@field [2] string The goal.
+---@field moves any[][] The label and the function of each move.
+---@field limit? integer The most moves in one try.
+---@field hint? string
+---@field solution string The letters of moves that win.
+---@field judge fun(letters: string): string, boolean? Returns a sentence, and true for a win.
+
+---Lets the learner choose moves, and judges the result.
+---@param options ChallengeOptions
+function challenge(options) end
 
 ---Rounds a number or a duration for a sentence, as in "57,000" or "7 seconds".
 ---@param value number|DurationLike

@@ -1,4 +1,4 @@
-/* lesson.c -- the calls of a lesson: beat, backstage, figure, takeaway and exercise. */
+/* lesson.c -- the calls of a lesson: beat, backstage, figure, takeaway, and the learner's turns. */
 #include "lua/codegen/writer.h"
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
@@ -73,12 +73,26 @@ static void append_takeaway(ScriptWriter *writer, const Command *command)
     text_append(&writer->text, " }");
 }
 
-static void append_exercise(const Command *command, Text *out)
+/* A trace stores no functions, so knobs, challenges and their tries become plain beats. */
+static void append_sentence(Slice sentence, Text *out)
 {
+    text_append(out, sentence.size > 0 ? "beat " : "-- a scene without a caption");
+    if (sentence.size > 0) quote_lua(out, sentence);
+}
+
+static void append_turn(const Command *command, Text *out)
+{
+    TraceText rows = {command->text2.chars, command->text2.size};
+    PictureRow kind, name;
+    if (!picture_row(rows, 0, &kind) || !picture_row(rows, 1, &name) ||
+        !slice_is(cell_of(&kind, 1), "exercise")) {
+        append_sentence(command->text, out);
+        return;
+    }
     text_append(out, "exercise { ");
-    quote_lua(out, command->text);
+    quote_lua(out, cell_of(&name, 1));
     text_append(out, ", question = ");
-    quote_lua(out, command->text2);
+    quote_lua(out, command->text);
     text_append(out, ", answer = \"?\" } -- a trace does not store the answer");
 }
 
@@ -86,10 +100,8 @@ static void append_beat(ScriptWriter *writer, uint32_t index)
 {
     Text texts = {0};
     Command sentence;
-    if (narration_take_next(writer, index, TRACE_SAY, &sentence, &texts)) {
-        text_append(&writer->text, "beat ");
-        quote_lua(&writer->text, sentence.text);
-    }
+    if (narration_take_next(writer, index, TRACE_SAY, &sentence, &texts))
+        append_sentence(sentence.text, &writer->text);
     text_deinit(&texts);
 }
 
@@ -100,5 +112,7 @@ void line_lesson(ScriptWriter *writer, uint32_t index, const Command *command)
     else if (type == TRACE_BACKSTAGE) text_append(&writer->text, "backstage(function() end)");
     else if (type == TRACE_FIGURE) append_figure(writer, command);
     else if (type == TRACE_TAKEAWAY) append_takeaway(writer, command);
-    else if (type == TRACE_EXERCISE) append_exercise(command, &writer->text);
+    else if (type == TRACE_TURN) append_turn(command, &writer->text);
+    else if (type == TRACE_VERDICT) append_sentence(command->text2, &writer->text);
+    else append_sentence(command->text, &writer->text);
 }

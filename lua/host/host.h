@@ -10,6 +10,7 @@
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
  *   grade.c           exercises, for a whole class
+ *   try.c             a learner's try, on a branch
  *   warnings.c        problems that do not end the script
  *
  * The table `core`:
@@ -136,6 +137,7 @@ struct Script {
     int at_end;             /* reference: a function to call when every task has ended; 0 none */
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
+    uint64_t verdict; /* try.h: the record with which this branch has ended */
     ARRAY_OF(Exercise) exercises;
     int grader;   /* reference: the API's function that judges an answer */
     Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
@@ -225,7 +227,8 @@ void sandbox_meter_core(lua_State *L); /* of the complete table `core` on top of
 extern const luaL_Reg core_functions[], core_node_functions[], core_event_functions[],
     core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
-    core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[], reply_functions[];
+    core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
+    core_try_functions[], reply_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */

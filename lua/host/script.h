@@ -30,6 +30,12 @@ typedef struct ScriptPause {
     SimTime time;
 } ScriptPause;
 
+/* What a branch plays when it reaches a knob, a challenge or an exercise (try.h). */
+typedef struct ScriptTry {
+    uint32_t turn;   /* the number of its TURN record among those of the run, from 1; 0: none */
+    char value[208]; /* as --set takes it; of an exercise, the number of a card */
+} ScriptTry;
+
 typedef struct ScriptOptions {
     uint64_t seed;
     bool has_level; /* else: 2 up to 24 hosts, 1 above */
@@ -45,6 +51,7 @@ typedef struct ScriptOptions {
     uint64_t unix_ms; /* at virtual time 0; 0: the usual one */
     ScriptSkippedFault spared;
     ScriptPause pause;
+    ScriptTry attempt;
 } ScriptOptions;
 
 typedef struct Script Script; /* opaque; lua/host/script.c */

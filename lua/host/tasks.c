@@ -365,6 +365,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
         bool notices;
         run_due(script, noticed);
         if (script->failed) break;
+        if (script->verdict > 0) return SCRIPT_FINISHED;
         bool is_ending = !script->change.is_paused && is_finished(script);
         if (is_ending) end_tasks(script);
         if (is_ending && begin_end(script)) continue;

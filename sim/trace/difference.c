@@ -14,7 +14,8 @@ bool trace_is_told(const TraceRecord *record)
         TRACE_OUTCOME,        TRACE_EXPECT,       TRACE_REPORT,   TRACE_PREDICTED,
         TRACE_PICTURE,        TRACE_PACE,         TRACE_RESEEDED, TRACE_RULES_SET,
         TRACE_REPLICA_BEHIND, TRACE_REAL_CLIENTS, TRACE_BEAT,     TRACE_BACKSTAGE,
-        TRACE_FIGURE,         TRACE_REASONS,      TRACE_EXERCISE, TRACE_TAKEAWAY};
+        TRACE_FIGURE,         TRACE_REASONS,      TRACE_TURN,     TRACE_TAKEAWAY,
+        TRACE_SCENE,          TRACE_VERDICT};
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
         if (record->type == types[i]) return true;
     return trace_type_is_watched(record->type);

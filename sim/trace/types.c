@@ -30,6 +30,11 @@ const char *trace_type_name(TraceType type)
     return (size_t)type < ARRAY_LENGTH(rows) ? rows[type].name : "?";
 }
 
+bool trace_text_equal(TraceText a, TraceText b)
+{
+    return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
+}
+
 TraceText trace_text(const char *chars)
 {
     size_t size = strlen(chars);

@@ -83,10 +83,10 @@ typedef struct Command {
         NetRule rule;
         struct {
             /* TRACE_TITLE, STEP, SAY, PREDICT, PREDICTED, EXPECT, REPORT, OUTCOME, PICTURE,
-             * PACE, or a record of a lesson: BEAT to TAKEAWAY. */
+             * PACE, or a record of a lesson: BEAT to TAKEAWAY, SCENE or VERDICT. */
             uint32_t type;
             /* EXPECT: held; PREDICT, OUTCOME: answer (1..); PREDICTED: choice; PICTURE, FIGURE: kind;
-             * PACE: factor */
+             * PACE: factor; SCENE: continues; VERDICT: won */
             uint8_t number;
             bool known; /* OUTCOME only, as the record has them */
             uint32_t question;

@@ -19,7 +19,8 @@ bool allow_note(Sim *sim, const Command *command, Error *err)
     if (type == TRACE_PICTURE && command->u.note.number < PICTURE_COUNT) return true;
     if (type == TRACE_OUTCOME) return check_outcome(sim, command->u.note.question, err);
     if (type == TRACE_BEAT || type == TRACE_BACKSTAGE) return true;
-    if (type == TRACE_EXERCISE || type == TRACE_TAKEAWAY) return true;
+    if (type == TRACE_TURN || type == TRACE_SCENE || type == TRACE_VERDICT) return true;
+    if (type == TRACE_TAKEAWAY) return true;
     if (type == TRACE_FIGURE && command->u.note.number < FIGURE_COUNT) return true;
     if (type == TRACE_REASONS) return check_outcome(sim, (uint32_t)trace_count(sim->trace), err);
     return error_set(err, "record type %d is not one that a script can write", (int)type);
@@ -39,6 +40,8 @@ static void remember(Story *story, const TraceRecord *record, uint64_t seq)
 static void fill_lesson_record(const Sim *sim, const Command *command, TraceRecord *record)
 {
     TraceText text = {command->text.chars, command->text.size};
+    TraceText text2 = {command->text2.chars, command->text2.size};
+    bool flag = command->u.note.number != 0;
     if (record->type == TRACE_TAKEAWAY) record->u.TAKEAWAY.rows = text;
     if (record->type == TRACE_FIGURE) {
         record->u.FIGURE.kind = (FigureKind)command->u.note.number;
@@ -48,10 +51,11 @@ static void fill_lesson_record(const Sim *sim, const Command *command, TraceReco
         record->u.REASONS.question = (uint32_t)sim->story.predict;
         record->u.REASONS.reasons = text;
     }
-    if (record->type == TRACE_EXERCISE) {
-        record->u.EXERCISE.name = text;
-        record->u.EXERCISE.question = (TraceText){command->text2.chars, command->text2.size};
-    }
+    if (record->type == TRACE_TURN) record->u.TURN = (TraceTURN){.goal = text, .rows = text2};
+    if (record->type == TRACE_SCENE)
+        record->u.SCENE = (TraceSCENE){.caption = text, .continues = flag};
+    if (record->type == TRACE_VERDICT)
+        record->u.VERDICT = (TraceVERDICT){.value = text, .won = flag, .text = text2};
 }
 
 /* Gives the number of the record. */

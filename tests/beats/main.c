@@ -143,8 +143,6 @@ static void check_lesson(Checker *checker)
             check_beat(checker, beat, theme == 0);
         lesson_go_to(app, screen->beats.count);
         check_frame(checker, " (the end card)");
-        screen->shows_exercises = true;
-        check_frame(checker, " (the exercise)");
     }
     checker->state = "";
     if (app->model.state.expect_failed > 0)

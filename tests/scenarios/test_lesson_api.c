@@ -106,9 +106,9 @@ static void records_hold_what_the_script_gave(void)
     CU_ASSERT_FATAL(script_find_record(&run, TRACE_REASONS, 1, &record));
     CU_ASSERT(record.seq == question.seq + 1 && record.u.REASONS.question == question.seq);
     CU_ASSERT(text_is(record.u.REASONS.reasons, "no\nyes"));
-    CU_ASSERT_FATAL(script_find_record(&run, TRACE_EXERCISE, 1, &record));
-    CU_ASSERT(text_is(record.u.EXERCISE.name, "n") &&
-              text_is(record.u.EXERCISE.question, "How many?"));
+    CU_ASSERT_FATAL(script_find_record(&run, TRACE_TURN, 1, &record));
+    CU_ASSERT(text_is(record.u.TURN.rows, "kind\texercise\nname\tn\nnumber\t1") &&
+              text_is(record.u.TURN.goal, "How many?"));
     script_run_close(&run);
 }
 

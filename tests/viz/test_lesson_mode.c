@@ -25,8 +25,7 @@ static const char script[] =
             "  why = { 'It has a replica.', 'The replica is elected.' } }\n"
             "  wait '10s'\n"
             "beat 'Last.'\n"
-            "takeaway { 'Replicas help.', 'One takes over.', c.n1 }\n"
-            "exercise { 'votes', question = 'How many votes?', answer = 2 }\n";
+            "takeaway { 'Replicas help.', 'One takes over.', c.n1 }\n";
 
 static bool shows(const Bench *bench, const char *part)
 {
@@ -171,10 +170,6 @@ static void the_mouse_answers_and_goes_on(void)
     CU_ASSERT(shows(&bench, "Correct."));
     click(&bench, rect_center(hit_find(&screen->hits, LESSON_NEXT, 0)->rect), BUTTON_LEFT);
     CU_ASSERT_EQUAL(screen->beat, 3);
-    press(&bench, KEY_END);
-    click(&bench, rect_center(hit_find(&screen->hits, LESSON_EXERCISES, 0)->rect), BUTTON_LEFT);
-
-    CU_ASSERT(shows(&bench, "How many votes?") && shows(&bench, "--set votes="));
     bench_close(&bench);
 }
 

@@ -111,7 +111,6 @@ void lesson_go_to(App *app, uint32_t beat)
     screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
     screen->elapsed = player->is_still ? MOTION_MS_MAX : 0;
     screen->hands_at = 0;
-    screen->shows_exercises = false;
     player->is_slow = false;
     if (screen->beat == screen->beats.count && !screen->failure) player->has_reached_end = true;
     app->dirty = true;

@@ -93,7 +93,6 @@ static void replay(App *app, bool is_slow)
 
 static void act(App *app, LessonAction action, int64_t argument)
 {
-    LessonScreen *screen = &app->lesson.screen;
     switch (action) {
     case LESSON_NEXT: go_forward(app); break;
     case LESSON_BACK: go_back(app); break;
@@ -101,7 +100,6 @@ static void act(App *app, LessonAction action, int64_t argument)
     case LESSON_CHOOSE: lesson_answer(app, (int)argument); break;
     case LESSON_DASHBOARD: lesson_toggle_dashboard(app); break;
     case LESSON_ALL_LESSONS: app->lesson.request = REQUEST_ALL_LESSONS; break;
-    case LESSON_EXERCISES: screen->shows_exercises = !screen->shows_exercises; break;
     }
 }
 
@@ -147,12 +145,10 @@ static void press(App *app, uint32_t key)
     if (key == 'v') lesson_toggle_dashboard(app);
     if (key == 'b' || key == '.') screen->is_blank = true;
     if (key == 'm') player->is_still = !player->is_still;
-    if (key == 'e' && screen->beat == screen->beats.count) act(app, LESSON_EXERCISES, 0);
     if (key == 'l' && screen->course.has_list) act(app, LESSON_ALL_LESSONS, 0);
     if (key == 'q') app->quit = true;
     if (key == KEY_F1 || key == '?') screen->shows_keys = true;
     if (key == KEY_F10) app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT);
-    if (key == KEY_ESCAPE) screen->shows_exercises = false;
 }
 
 static void click(App *app, Point at)

@@ -48,7 +48,6 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->votes);
     array_deinit(NULL, &narrator->lesson.choices);
     array_deinit(NULL, &narrator->lesson.takeaways);
-    array_deinit(NULL, &narrator->lesson.exercises);
     state_deinit(&narrator->state);
     mem_free(NULL, narrator, sizeof(*narrator));
 }

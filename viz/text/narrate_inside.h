@@ -28,7 +28,7 @@ typedef struct LessonNarration {
     NarratorAsk *ask;    /* NULL: nobody answers */
     void *context;
     ARRAY_OF(ReaderChoice) choices;
-    ARRAY_OF(uint64_t) takeaways, exercises; /* records, for the end */
+    ARRAY_OF(uint64_t) takeaways; /* records, for the end */
 } LessonNarration;
 
 struct Narrator {
@@ -93,7 +93,7 @@ TraceText narrator_reason(const Narrator *narrator, uint64_t question, uint32_t 
 
 /* narrate_lesson.c: true when the record needs no further narration. */
 bool narrator_lesson(Narrator *narrator, const TraceRecord *record);
-/* The takeaways and the exercises. */
+/* The takeaways. */
 void narrator_end_lesson(Narrator *narrator);
 
 /* Begins a block: an empty line if the one before was of another kind. */

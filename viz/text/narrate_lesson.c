@@ -1,4 +1,4 @@
-/* narrate_lesson.c -- a lesson as prose: questions with their reasons, takeaways and exercises.
+/* narrate_lesson.c -- a lesson as prose: questions with their reasons, the learner's turns, and takeaways.
  *
  * The title, the steps and the sentences of beats are printed as in any scenario (narrate_script.c). */
 #include "viz/text/narrate_inside.h"
@@ -6,6 +6,7 @@
 #include "sim/base/resp.h"
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
+#include "sim/trace/turn.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -89,6 +90,75 @@ static void print_outcome(Narrator *narrator, const TraceOUTCOME *outcome)
     if (question.type == TRACE_PREDICT) print_verdict(narrator, outcome, &question.u.PREDICT);
 }
 
+/* --- turns --- */
+
+static void print_usage(Narrator *narrator, const Turn *turn)
+{
+    Text text = {0};
+    const TurnChoice *choices = turn->choices.items;
+    uint32_t count = turn->choices.count;
+    text_append(&text, "To %s, run the lesson again with --set %.*s=",
+                turn->kind < TURN_EXERCISE ? "try" : "answer", (int)turn->name.size,
+                turn->name.chars);
+    if (turn->kind == TURN_CHALLENGE)
+        text_append(&text, "LETTERS, in the order of your moves (at most %u).", turn->limit);
+    else if (turn->kind == TURN_CARDS) text_append(&text, "LETTERS, one for each case.");
+    else if (turn->kind == TURN_SLIDER && count > 0)
+        text_append(&text, "VALUE, from %.*s to %.*s.", (int)choices[0].value.size,
+                    choices[0].value.chars, (int)choices[count - 1].value.size,
+                    choices[count - 1].value.chars);
+    else text_append(&text, turn->kind == TURN_EXERCISE ? "ANSWER." : "VALUE.");
+    printer_wrap(narrator->printer, "", STYLE_PLAIN, text_chars(&text), STYLE_FAINT);
+    text_deinit(&text);
+}
+
+static void print_turn(Narrator *narrator, uint64_t seq)
+{
+    Turn turn = {0};
+    char first[64];
+    turn_read(&turn, narrator->trace, seq);
+    narrator_begin(narrator, BLOCK_ASK);
+    print(narrator, turn.kind < TURN_EXERCISE ? "Your turn: " : "Exercise: ", STYLE_VOTE, turn.goal,
+          STYLE_HEADING);
+    for (uint32_t i = 0; i < turn.cards.count; i++) {
+        snprintf(first, sizeof(first), "    %u. ", i + 1);
+        print(narrator, first, STYLE_PLAIN, turn.cards.items[i].text, STYLE_PLAIN);
+    }
+    for (uint32_t i = 0; i < turn.choices.count && turn.kind != TURN_SLIDER; i++) {
+        TurnChoice choice = turn.choices.items[i];
+        bool is_bare = trace_text_equal(choice.value, choice.label);
+        snprintf(first, sizeof(first),
+                 is_bare ? "    %.*s" : "    %.*s: ", is_bare ? 0 : (int)choice.value.size,
+                 choice.value.chars);
+        print(narrator, first, STYLE_VOTE, choice.label, STYLE_PLAIN);
+    }
+    print_usage(narrator, &turn);
+    turn_deinit(&turn);
+}
+
+static void print_try(Narrator *narrator, const TraceVERDICT *verdict)
+{
+    Text value = {0};
+    text_append(&value, "%.*s", (int)verdict->value.size, verdict->value.chars);
+    narrator_begin(narrator, BLOCK_ASK);
+    printer_wrap(narrator->printer, verdict->won ? "Goal reached with " : "Not yet with ",
+                 verdict->won ? STYLE_GOOD : STYLE_DOUBT, text_chars(&value), STYLE_PLAIN);
+    print(narrator, "", STYLE_PLAIN, verdict->text, STYLE_PLAIN);
+    text_deinit(&value);
+}
+
+static void print_turn_record(Narrator *narrator, const TraceRecord *record)
+{
+    if (record->type == TRACE_TURN) {
+        print_turn(narrator, record->seq);
+    } else if (record->type == TRACE_VERDICT) {
+        print_try(narrator, &record->u.VERDICT);
+    } else if (!record->u.SCENE.continues && record->u.SCENE.caption.size > 0) {
+        narrator_begin(narrator, BLOCK_SAY);
+        print(narrator, "", STYLE_PLAIN, record->u.SCENE.caption, STYLE_PLAIN);
+    }
+}
+
 /* --- records --- */
 
 /* A check that passed is silent, except for the answer to an exercise (lua/api/exercises.lua). */
@@ -123,7 +193,13 @@ bool narrator_lesson(Narrator *narrator, const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_BACKSTAGE: lesson->is_backstage = true; return true;
     case TRACE_BEAT: lesson->is_backstage = false; return true;
-    case TRACE_EXERCISE: array_push(NULL, &lesson->exercises, record->seq); return true;
+    case TRACE_TURN:
+    case TRACE_SCENE:
+    case TRACE_VERDICT:
+        narrator_flush(narrator);
+        lesson->last_shown = record->seq;
+        print_turn_record(narrator, record);
+        return true;
     case TRACE_REPORT: return narrator->is_story_only;
     case TRACE_SAY: lesson->last_shown = record->seq; return is_hidden(narrator, &record->u.SAY);
     case TRACE_EXPECT:
@@ -162,17 +238,6 @@ static void print_takeaway(Narrator *narrator, uint32_t number, TraceText rows)
               i == 0 ? STYLE_HEADING : STYLE_PLAIN);
 }
 
-static void print_exercise(Narrator *narrator, const TraceEXERCISE *exercise)
-{
-    Text hint = {0};
-    text_append(&hint, "To answer, run the lesson again with --set %.*s=...",
-                (int)exercise->name.size, exercise->name.chars);
-    narrator_begin(narrator, BLOCK_SAY);
-    print(narrator, "", STYLE_PLAIN, exercise->question, STYLE_PLAIN);
-    printer_wrap(narrator->printer, "", STYLE_PLAIN, text_chars(&hint), STYLE_FAINT);
-    text_deinit(&hint);
-}
-
 void narrator_end_lesson(Narrator *narrator)
 {
     LessonNarration *lesson = &narrator->lesson;
@@ -182,12 +247,5 @@ void narrator_end_lesson(Narrator *narrator)
         trace_get(narrator->trace, lesson->takeaways.items[i], &record);
         print_takeaway(narrator, i + 1, record.u.TAKEAWAY.rows);
     }
-    if (lesson->exercises.count > 0)
-        print_heading(narrator, lesson->exercises.count > 1 ? "Exercises" : "Exercise");
-    for (uint32_t i = 0; i < lesson->exercises.count; i++) {
-        trace_get(narrator->trace, lesson->exercises.items[i], &record);
-        print_exercise(narrator, &record.u.EXERCISE);
-    }
     array_clear(&lesson->takeaways);
-    array_clear(&lesson->exercises);
 }

@@ -106,6 +106,7 @@ local options = {
   ProfileOptions = { with(profile) }, PublishOptions = { with(publish, c) }, RebalanceOptions = { with(c.rebalance, c) },
   ReceiptsPictureOptions = { with(picture.receipts) }, ReshardOptions = { with(c.reshard, c) }, ResizeOptions = { with(c.resize, c, c.n1) },
   RestartAllOptions = { with(c.restart_all, c) }, RestartOptions = { with(c.n1.restart, c.n1) }, RollingRestartOptions = { with(c.rolling_restart, c) },
+  KnobOptions = { with(knob) }, ChallengeOptions = { with(challenge) },
   ScaleOptions = { with(c.scale, c) }, WorkloadOptions = { with(c.client, c) },
 }
 for name in pairs(classes) do

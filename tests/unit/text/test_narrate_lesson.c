@@ -64,14 +64,13 @@ static void a_lesson_reads_as_prose(void)
                 "Tea\n===\n\n"
                 "--- One ----------------------------------------------------\n\n"
                 "n1 has cart:*. It is the owner, and 2 ** 3 is 8.\n\n"
+                "Exercise: How many?\nTo answer, run the lesson again with --set n=ANSWER.\n\n"
                 "Predict: Who?\n    1. n1\n    2. n2\n\n"
                 "FAILED: wrong\n\n"
                 "Answer: 2. n2\n        It is alive.\n\n"
                 "The end.\n\n"
                 "--- Remember -----------------------------------------------\n\n"
-                "1. Keys stay.\n   Ask n1.\n\n"
-                "--- Exercise -----------------------------------------------\n\n"
-                "How many?\nTo answer, run the lesson again with --set n=...\n");
+                "1. Keys stay.\n   Ask n1.\n");
 }
 
 static void the_verdict_gives_the_reason_for_the_choice(void)

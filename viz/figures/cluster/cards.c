@@ -153,11 +153,6 @@ static uint32_t cell_of(const Column *column, uint32_t key)
 
 /* --- drawing --- */
 
-static bool is_same(TraceText a, TraceText b)
-{
-    return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
-}
-
 /* Whether the node's primary, or else the owner of the slot, has another value. */
 static bool differs(const Cluster *self, uint32_t key, HostId host, TraceText value)
 {
@@ -166,7 +161,7 @@ static bool differs(const Cluster *self, uint32_t key, HostId host, TraceText va
         source = self->model->holder_host[keyslot_of(self->keys[key].chars, self->keys[key].size)];
     if (source == HOST_NONE || source == host) return false;
     KeyState original = state_now(self, key, source);
-    return original.exists && !is_same(original.value, value);
+    return original.exists && !trace_text_equal(original.value, value);
 }
 
 static KeyStyle style_of(const Cluster *self, const NodeBox *node, uint32_t key, KeyState state)
@@ -189,8 +184,8 @@ bool cluster_reply_is_stale(const Cluster *self, const Exchange *read)
     const WatchedIndex *watched = &self->input->index->watched;
     KeyState own = watched_state(watched, read->key, read->node, read->sent);
     KeyState newest = watched_state(watched, read->key, primary, read->sent);
-    return own.exists && newest.exists && is_same(trace_text(read->reply), own.value) &&
-           !is_same(own.value, newest.value);
+    return own.exists && newest.exists && trace_text_equal(trace_text(read->reply), own.value) &&
+           !trace_text_equal(own.value, newest.value);
 }
 
 /* A key that a node no longer has, or not yet. Returns false if its cell stays blank. */

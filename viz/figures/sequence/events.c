@@ -23,11 +23,6 @@ bool sequence_shows(const Sequence *self, uint64_t seq)
     return !self->hides_backstage || figure_shows_record(self->input, seq);
 }
 
-static bool is_same(TraceText a, TraceText b)
-{
-    return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
-}
-
 /* --- the network --- */
 
 static bool applies(const Sequence *self, const Fault *fault, uint32_t from, uint32_t to)
@@ -164,7 +159,7 @@ static void receive_copy(Sequence *self, Transfer arrival, KeyChange change, uin
     for (uint32_t i = *next; i < self->copies.count; i++) {
         Transfer *copy = &self->copies.items[i];
         if (copy->from != arrival.from || copy->to != arrival.to ||
-            !is_same(copy->value, arrival.value))
+            !trace_text_equal(copy->value, arrival.value))
             continue;
         copy->arrived = arrival.arrived;
         *next = i + 1;
@@ -191,7 +186,7 @@ static void read_values(Sequence *self)
     while (records_take_first(&records, &record)) {
         const TraceKEY_CHANGED *key = &record.u.KEY_CHANGED;
         uint32_t at = sequence_track(self, record.host), from = sequence_track(self, key->from);
-        if (at == TRACK_NONE || !is_same(key->key, self->tracks[at].key)) continue;
+        if (at == TRACK_NONE || !trace_text_equal(key->key, self->tracks[at].key)) continue;
         ValueChange value = {instant_of(record.seq, record.time), key->value, key->exists,
                              key->change};
         array_push(NULL, &self->tracks[at].values, value);
@@ -231,7 +226,8 @@ static void place_flights(const Sequence *self, Call *call)
     call->replied = (Instant){call->ended.time - flight + (flight > 0), call->ended.order - 1};
     if (sequence_cut(self, call->client, call->node, call->sent))
         call->arrived = (Instant){call->replied.time, call->replied.order - 1};
-    for (uint32_t i = 1; i < node->values.count && is_same(exchange->key, node->key); i++) {
+    for (uint32_t i = 1; i < node->values.count && trace_text_equal(exchange->key, node->key);
+         i++) {
         Instant at = node->values.items[i].at;
         if (node->values.items[i].change != KEY_STORED || instant_is_before(at, call->sent) ||
             instant_is_before(call->ended, at))
@@ -289,8 +285,8 @@ static bool is_stale(const Sequence *self, const Call *call)
     KeyState own = watched_state(watched, read->key, read->node, read->sent);
     KeyState newest = watched_state(watched, read->key, primary, read->sent);
     bool is_old = watched_state(watched, read->key, read->node, read->ended).seq == own.seq ||
-                  is_same(trace_text(read->reply), own.value);
-    return is_old && newest.change == KEY_STORED && !is_same(own.value, newest.value) &&
+                  trace_text_equal(trace_text(read->reply), own.value);
+    return is_old && newest.change == KEY_STORED && !trace_text_equal(own.value, newest.value) &&
            is_acknowledged(self, newest, read->sent);
 }
 
@@ -307,7 +303,7 @@ static void read_calls(Sequence *self)
         *call = (Call){.exchange = found[i],
                        .client = sequence_track(self, found[i].client),
                        .node = sequence_track(self, found[i].node)};
-        is_read = is_read && is_same(found[i].key, self->tracks[call->node].key);
+        is_read = is_read && trace_text_equal(found[i].key, self->tracks[call->node].key);
         place_flights(self, call);
         find_confirmation(self, call);
         call->is_compact =

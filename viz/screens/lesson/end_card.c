@@ -181,20 +181,12 @@ static void draw_paragraphs(LessonScreen *screen, const Text *text)
 
 static void draw_body(LessonScreen *screen)
 {
-    Records exercises = all_of(screen, TRACE_EXERCISE), takeaways = all_of(screen, TRACE_TAKEAWAY);
+    Records takeaways = all_of(screen, TRACE_TAKEAWAY);
     TraceRecord record;
     Text text = {0};
     if (screen->failure) {
         for (const char *at = screen->failure; *at; at++)
             text_append(&text, strchr("*`\\", *at) ? "\\%c" : "%c", *at);
-    } else if (screen->shows_exercises) {
-        while (records_take_first(&exercises, &record)) {
-            const TraceEXERCISE *exercise = &record.u.EXERCISE;
-            text_append(
-                &text, "%.*s\n\nTo check your answer, run the lesson with `--set %.*s=ANSWER`.\n\n",
-                (int)exercise->question.size, exercise->question.chars, (int)exercise->name.size,
-                exercise->name.chars);
-        }
     } else if (screen->beats.count > 0) {
         for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
             draw_takeaway(screen, &record, rect_column(CARDS, i, CARDS_MAX, 24));
@@ -219,8 +211,6 @@ static void draw_buttons(LessonScreen *screen)
                 "", LESSON_BACK);
     if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
     add_button(screen, &x, "Play with this cluster", LESSON_DASHBOARD);
-    if (all_of(screen, TRACE_EXERCISE).count > 0)
-        add_button(screen, &x, screen->shows_exercises ? "Summary" : "Exercise", LESSON_EXERCISES);
     if (course->next_title[0] == '\0') return;
     char label[sizeof(course->next_title) + 16];
     snprintf(label, sizeof(label), "Next lesson: %s", course->next_title);

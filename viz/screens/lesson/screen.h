@@ -26,8 +26,7 @@ typedef enum LessonAction {
     LESSON_GO_TO,  /* argument: the index of a beat */
     LESSON_CHOOSE, /* argument: the choice */
     LESSON_DASHBOARD,
-    LESSON_ALL_LESSONS,
-    LESSON_EXERCISES
+    LESSON_ALL_LESSONS
 } LessonAction;
 
 /* Where a lesson stands in the course. All zero for a user's own scenario. */
@@ -50,7 +49,7 @@ typedef struct LessonScreen {
     uint32_t elapsed; /* ms of its motion */
     ARRAY_OF(Prediction) predictions;
     uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
-    bool is_blank, shows_exercises, shows_keys;
+    bool is_blank, shows_keys;
 
     /* Results of the last frame, in px of the grid unless noted. */
     Motion motion;

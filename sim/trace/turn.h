@@ -1,0 +1,44 @@
+/* turn.h -- the rows of a TURN record: a knob, a challenge or an exercise of a lesson
+ * (docs/reference/trace.md). lua/api/turns.lua writes them. */
+#ifndef TRACE_TURN_H
+#define TRACE_TURN_H
+
+#include "sim/base/array.h"
+#include "sim/trace/trace.h"
+
+typedef enum TurnKind {
+    TURN_SLIDER,
+    TURN_MENU,
+    TURN_TEXT, /* these three are knobs */
+    TURN_CHALLENGE,
+    TURN_EXERCISE, /* with a text field */
+    TURN_CARDS     /* an exercise with one card for each letter */
+} TurnKind;
+
+typedef struct TurnChoice { /* a value of a knob, a move, or an answer to a card */
+    TraceText value, label;
+} TurnChoice;
+
+typedef struct TurnCard {
+    TraceText text, answer, reason;
+} TurnCard;
+
+/* Its texts belong to the trace. Those that the record lacks are empty. */
+typedef struct Turn {
+    TurnKind kind;
+    TraceText name, goal, label, hint, solution;
+    uint32_t limit;    /* of the moves in one try */
+    uint32_t exercise; /* its number in the run, from 1 */
+    bool can_play;     /* a card */
+    ARRAY_OF(TurnChoice) choices;
+    ARRAY_OF(TurnCard) cards;
+} Turn;
+
+/* Replaces *turn, which is zeroed or holds an earlier result. */
+void turn_read(Turn *turn, const Trace *trace, uint64_t seq);
+void turn_deinit(Turn *turn);
+bool turn_is_knob(const Turn *turn);
+/* The index of the choice with this value; UINT32_MAX if there is none. */
+uint32_t turn_find_choice(const Turn *turn, TraceText value);
+
+#endif

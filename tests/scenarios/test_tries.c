@@ -1,0 +1,151 @@
+/* test_tries.c -- the knobs, challenges and cards of the course can be won, lost and played.
+ *
+ * Each solution must win, and random tries must reach a verdict. tests/scenarios/tries has a file for
+ * each lesson, whose lines are: name, value, "won" or "lost", and a phrase of the verdict, with tabs
+ * between them. TRIES_SEEDS=20 tries more seeds, and TRIES_ONLY=10 only lesson 10. */
+#include "tests/support/script_run.h"
+
+#include "lua/host/try.h"
+#include "sim/base/rng.h"
+#include "sim/trace/picture.h"
+#include "sim/trace/turn.h"
+#include "tests/support/depth.h"
+#include "tests/support/files.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+
+void test_tries_suite(void);
+
+typedef struct Lesson {
+    const char *name;
+    uint32_t seed;
+    const Script *script;
+    TraceText listed; /* its file of tries */
+    uint32_t listed_played, losses;
+    uint32_t number; /* of the present turn */
+    Turn turn;
+} Lesson;
+
+static uint32_t number_from(const char *variable, uint32_t usual)
+{
+    const char *value = getenv(variable);
+    return value ? (uint32_t)strtoul(value, NULL, 10) : usual;
+}
+
+/* `want` is "won", "lost", or "" for either. */
+static void play(const Lesson *lesson, TraceText value, TraceText want, TraceText phrase)
+{
+    Text given = {0}, sentence = {0}, part = {0};
+    Error err = {{0}};
+    bool has_won = false;
+    text_append_bytes(&given, value.chars, value.size);
+    text_append_bytes(&part, phrase.chars, phrase.size);
+    bool ok = script_try(lesson->script, script_try_of(lesson->number, text_chars(&given)),
+                         &has_won, &sentence, &err);
+    ok = ok && (want.size == 0 || trace_text_equal(want, trace_text(has_won ? "won" : "lost"))) &&
+         strstr(text_chars(&sentence), text_chars(&part));
+    if (!ok)
+        fprintf(stderr, "  %s, seed %u, %.*s=%s: %s: %s%s\n", lesson->name, lesson->seed,
+                (int)lesson->turn.name.size, lesson->turn.name.chars, text_chars(&given),
+                has_won ? "won" : "lost", text_chars(&sentence), err.text);
+    CU_ASSERT_TRUE(ok);
+    text_deinit(&given);
+    text_deinit(&sentence);
+    text_deinit(&part);
+}
+
+static void play_listed(Lesson *lesson)
+{
+    PictureRow row;
+    for (uint32_t i = 0; picture_row(lesson->listed, i, &row); i++) {
+        if (row.count != 4 || !trace_text_equal(row.cells[0], lesson->turn.name)) continue;
+        play(lesson, row.cells[1], row.cells[2], row.cells[3]);
+        lesson->listed_played++;
+        lesson->losses += trace_text_equal(row.cells[2], trace_text("lost"));
+    }
+}
+
+static void random_value(const Turn *turn, Rng *rng, Text *value)
+{
+    static const char *const texts[] = {"x", "{}", "{a}{b}", "*n1* `%s` \\", "ID FIELD", "Zoë 茶"};
+    uint32_t count = turn->choices.count;
+    if (turn->kind == TURN_TEXT) {
+        text_append(value, "%s", texts[rng_below(rng, ARRAY_LENGTH(texts))]);
+    } else if (turn->kind == TURN_CARDS) {
+        text_append(value, "%u", 1 + rng_below(rng, turn->cards.count));
+    } else {
+        uint32_t length = turn->kind == TURN_CHALLENGE ? 1 + rng_below(rng, turn->limit) : 1;
+        while (value->size < length) {
+            TraceText choice = turn->choices.items[rng_below(rng, count)].value;
+            if (!strchr(text_chars(value), choice.chars[0]))
+                text_append_bytes(value, choice.chars, choice.size);
+        }
+    }
+}
+
+static void play_turn(Lesson *lesson)
+{
+    const Turn *turn = &lesson->turn;
+    TraceText any = trace_text("");
+    Rng rng = rng_derive(lesson->seed, "tries", lesson->number);
+    if (turn->kind == TURN_EXERCISE || (turn->kind == TURN_CARDS && !turn->can_play)) return;
+    if (turn->kind != TURN_CARDS) play(lesson, turn->solution, trace_text("won"), any);
+    play_listed(lesson);
+    for (uint32_t i = 0; i < test_depth(1, 4); i++) {
+        Text value = {0};
+        random_value(turn, &rng, &value);
+        play(lesson, (TraceText){value.chars, value.size}, any, any);
+        text_deinit(&value);
+    }
+}
+
+static uint32_t count_lines(TraceText text)
+{
+    PictureRow row;
+    uint32_t count = 0;
+    for (uint32_t i = 0; picture_row(text, i, &row); i++) count += row.cells[0].size > 0;
+    return count;
+}
+
+static void play_lesson(const char *path, void *state)
+{
+    (void)state;
+    const char *name = text_file_name(path);
+    uint32_t only = number_from("TRIES_ONLY", 0);
+    if (only > 0 ? only != strtoul(name, NULL, 10)
+                 : !getenv("TRIES_SEEDS") && test_skips_scenario(name))
+        return;
+    char script[256];
+    size_t size = 0;
+    snprintf(script, sizeof(script), "scenarios/lessons/%.*s.lua", (int)strlen(name) - 4, name);
+    char *listed = script_read_file(path, &size);
+    for (uint32_t seed = 1; seed <= number_from("TRIES_SEEDS", test_depth(1, 2)); seed++) {
+        ScriptRun run = script_run_file(script, seed, NULL, 0);
+        Lesson lesson = {name, seed, run.script, {listed, (uint32_t)size}, .number = 0};
+        TraceRecord record;
+        CU_ASSERT_EQUAL_FATAL(run.status, SCRIPT_FINISHED);
+        while (script_find_record(&run, TRACE_TURN, ++lesson.number, &record)) {
+            turn_read(&lesson.turn, sim_trace(script_sim(run.script)), record.seq);
+            play_turn(&lesson);
+        }
+        bool is_complete = lesson.losses > 0 && lesson.listed_played == count_lines(lesson.listed);
+        if (!is_complete) fprintf(stderr, "  %s: a line names no turn, or no try loses\n", path);
+        CU_ASSERT_TRUE(is_complete);
+        turn_deinit(&lesson.turn);
+        script_run_close(&run);
+    }
+    free(listed);
+}
+
+static void solutions_win_and_wrong_tries_lose(void)
+{
+    CU_ASSERT_TRUE(files_each("tests/scenarios/tries", ".txt", play_lesson, NULL) > 0);
+}
+
+void test_tries_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("tries", NULL, NULL);
+    CU_add_test(suite, "solutions win, and wrong tries lose", solutions_win_and_wrong_tries_lose);
+}
