@@ -216,7 +216,7 @@ bool allow_workload(Sim *sim, const Command *command, Error *err)
     const uint64_t *known = command->u.workload.known;
     const Host *host = world_host(sim, command->host);
     if (!host->is_client) return error_set(err, "%s is not a client", host->name);
-    for (uint32_t i = 1; i < sim->workloads.count; i++) {
+    for (uint32_t i = 1; i < sim->workloads.count && !sim->is_branch; i++) {
         if (sim->workloads.items[i].host == command->host)
             return error_set(err, "%s already has a workload; add a client for each workload",
                              host->name);

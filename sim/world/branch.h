@@ -1,0 +1,25 @@
+/* branch.h -- a branch of a run: the simulator runs on for a trial, and sim_load discards the result. */
+#ifndef WORLD_BRANCH_H
+#define WORLD_BRANCH_H
+
+#include "sim/world/sim.h"
+
+/* Like sim_save. Until that image is loaded, the trace gets no keyframes, which could displace older
+ * ones, and a client machine may have several workloads. */
+SimImage *sim_begin_branch(Sim *sim);
+
+/* A key without its name and value, to compare what two branches hold. */
+typedef struct KeyMark {
+    uint64_t hash;     /* of the name */
+    uint32_t expire_s; /* Unix time; UINT32_MAX: never */
+    uint16_t slot;
+} KeyMark;
+typedef ARRAY_OF(KeyMark) KeyMarks;
+
+/* Appends the keys of a node's process, or those that its last process held when it ended. */
+void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
+
+/* The machine of a workload. */
+HostId sim_workload_host(const Sim *sim, uint32_t workload);
+
+#endif
