@@ -8,6 +8,7 @@ local fail, shown = errors.fail, errors.shown
 local faults = {}
 local Fault = object.class("fault")
 local fault_methods = Fault.methods
+local INTERACTIVE = 1000000 -- the number of the first fault that the user makes in the window (LINE_INTERACTIVE_FAULTS)
 local made = {}     -- in the order of creation
 local is_healed = {}  -- fault -> true
 local rule_of = {}    -- fault -> number
@@ -201,6 +202,11 @@ end
 ---@param number integer
 ---@return Fault
 function faults.fault(number)
+  if math.type(number or false) == "integer" and number >= INTERACTIVE and number < 1 << 32 then
+    local fault = object.new(Fault)
+    rule_of[fault] = number
+    return fault
+  end
   if #made == 0 then fail("fault: the scenario has not created any fault") end
   return made[check.integer(number, 1, #made, "fault: the number")]
 end

@@ -463,6 +463,25 @@ function Node:setslot(slot, state, other) end
 ---@return string? error
 function Node:migrate(to, ...) end
 
+---Moves all keys of an open slot with MIGRATE ... REPLACE.
+---@param to Node
+---@param slot integer
+---@return string? reply
+---@return string? error
+function Node:migrate_keys(to, slot) end
+
+---Sends a command as an administrator, who needs no password. An error reply is also a warning.
+---@param ... string|number
+---@return any reply
+---@return string? error
+function Node:admin(...) end
+
+---Sets masteruser and masterauth to the credentials of the primary.
+---@param primary Node
+---@return string? reply
+---@return string? error
+function Node:set_masterauth(primary) end
+
 ---@class KillOptions
 ---@field power? boolean The same as power_off().
 

@@ -1,7 +1,7 @@
 -- CLUSTER subcommands and MIGRATE as methods of a node.
 local core = require "core"
 local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
-local credentials, registry = require "hosts.credentials", require "hosts.registry"
+local credentials, registry, tables = require "hosts.credentials", require "hosts.registry", require "base.tables"
 local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
 
 -- Sends a command as an administrator. An error reply ends the scenario.
@@ -104,6 +104,28 @@ local function send_or_warn(node, method, line, advice)
 end
 
 ---@param self Node
+---@param ... string|number
+---@return any reply
+---@return string? error
+function node_methods.admin(self, ...)
+  registry.self_host(self, "admin")
+  return send_or_warn(self, "admin", resp.command_line("admin", ...))
+end
+
+---@param self Node
+---@param primary Node
+---@return string? reply
+---@return string? error
+function node_methods.set_masterauth(self, primary)
+  registry.self_host(self, "set_masterauth")
+  registry.host_of(primary, "set_masterauth: the primary")
+  local login = credentials.of(primary, "admin")
+  if login == false then fail("set_masterauth: no password of %s is known; use CONFIG SET masterauth", primary) end
+  local user, password = login and login.user or "", login and login.password or ""
+  return send_or_warn(self, "set_masterauth", format("CONFIG SET masteruser %s masterauth %s", resp.quoted(user), resp.quoted(password)))
+end
+
+---@param self Node
 ---@param options FailoverOptions?
 ---@return string? reply
 ---@return string? error
@@ -151,4 +173,23 @@ function node_methods.migrate(self, to, ...)
   end
   if #keys == 0 then fail("migrate expects keys, as in c.n1:migrate(c.n2, \"user:1\")") end
   return send_or_warn(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
+end
+
+---@param self Node
+---@param to Node
+---@param slot integer
+---@return string? reply
+---@return string? error
+function node_methods.migrate_keys(self, to, slot)
+  registry.self_host(self, "migrate_keys")
+  registry.host_of(to, "migrate_keys: the target")
+  slot = check.integer(slot, 0, 16383, "migrate_keys: the slot")
+  while true do
+    local keys, err = send_or_warn(self, "migrate_keys", format("CLUSTER GETKEYSINSLOT %d 100", slot))
+    if not keys then return nil, err end
+    if #keys == 0 then return "OK" end
+    local line = credentials.migrate_line(to, tables.map(keys, resp.quoted), nil, true)
+    err = select(2, send_or_warn(self, "migrate_keys", line, credentials.migrate_advice(to)))
+    if err then return nil, err end
+  end
 end
