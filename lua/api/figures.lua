@@ -51,8 +51,8 @@ return {
     parts = { "lag", "stale", "writes" } },
 
   { "gossip", watch = "heartbeats",
-    options = { show = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
-    parts = { "epochs", "mesh" } },
+    options = { show = "parts", hide = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
+    parts = { "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "slots", "timers" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node" },

@@ -36,6 +36,10 @@ figure { "gossip", c }
 beat "Heartbeats travel."
   wait "1500ms"
 
+figure { "gossip", c, show = "lists" }
+beat "Each node has a list."
+  owner:call "PING"
+
 figure { "migration", owner, other or node { name = "spare" }, shop, slot = slot }
 beat "The slot moves, if there is another primary."
   if other then c:move_slot(slot, other) end

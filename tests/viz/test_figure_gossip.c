@@ -2,6 +2,7 @@
 #include "tests/viz/figure_bench.h"
 
 #include "tests/support/script_run.h"
+#include "viz/figures/gossip/lists.h"
 #include "viz/figures/gossip/mesh.h"
 
 #include <CUnit/CUnit.h>
@@ -101,7 +102,8 @@ static void the_mesh_shows_connections_cuts_and_suspicions(void)
                "beat 'One pair.' c.n1:meet(c.n2) wait '1s'\n"
                "beat 'All.' c.n2:meet(c.n3) c.n3:meet(c.n4) wait '10s' assert(c:links() == 12)\n"
                "beat 'Slots.' c.n1:addslots(1) c.n2:addslots(2) c.n4:addslots(4) wait '5s'\n"
-               "beat 'Cuts.' cut(c.n1, c.n4) cut(c.n2, c.n4) wait '8s'\n");
+               "beat 'Cuts.' cut(c.n1, c.n4) cut(c.n2, c.n4) wait '8s'\n"
+               "figure { 'gossip', show = 'mesh', hide = 'flags' } beat 'No flags.'\n");
 
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 1);
@@ -109,7 +111,7 @@ static void the_mesh_shows_connections_cuts_and_suspicions(void)
                    still_has_text(still, "2 connections"));
 
     still = still_of_beat(&bench, 2);
-    CU_ASSERT_EQUAL(pair_state(still, "n1 n2"), PAIR_CONNECTED);
+    CU_ASSERT_EQUAL(pair_state(still, "n1 n2"), PAIR_MET);
     CU_ASSERT_EQUAL(pair_state(still, "n1 n4"), PAIR_NEW);
     CU_ASSERT_TRUE(still_has_text(still, "6 connected pairs") &&
                    still_has_text(still, "12 connections"));
@@ -117,11 +119,15 @@ static void the_mesh_shows_connections_cuts_and_suspicions(void)
     /* n3 has only been told that n4 is FAIL. */
     still = still_of_beat(&bench, 4);
     CU_ASSERT_EQUAL(pair_state(still, "n1 n4"), PAIR_CUT);
+    CU_ASSERT_EQUAL(pair_state(still, "n1 n3"), PAIR_CONNECTED);
     CU_ASSERT_TRUE(still_has_text(still, "8 connections") &&
                    still_has_text(still, "n4 is suspected by 2"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_FLAG, N4, "FAIL"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "suspects n4"));
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_LABEL, N3, "suspects n4"));
+
+    still = still_of_beat(&bench, 5);
+    CU_ASSERT_FALSE(still_has_text(still, "suspect") || still_has_text(still, "FAIL"));
     bench_close(&bench);
 }
 
@@ -136,6 +142,58 @@ static void the_mesh_counts_nodes_that_it_does_not_draw(void)
     bench_close(&bench);
 }
 
+static uint32_t entry_state(const Diagram *still, HostId host, const char *listed)
+{
+    const DiagramObject *entry = diagram_find(still, OBJECT_SHAPE, host, listed);
+    return entry ? entry->state : ENTRY_ABSENT;
+}
+
+static void the_lists_follow_meet_and_forget(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, node_timeout = '2s' } wait '1s'\n"
+                       "figure { 'gossip', show = { 'lists', 'ids', 'timers' }, subject = c.n3 }\n"
+                       "beat 'One pair.' c.n1:meet(c.n2) wait '1s'\n"
+                       "beat 'All.' c.n1:meet(c.n3) wait '10s'\n"
+                       "beat 'Forgotten.' c.n2:forget(c.n3) wait '20s'\n"
+                       "beat 'Back.' wait '50s'\n"
+                       "beat 'Both.' c.n1:forget(c.n3) c.n2:forget(c.n3) wait '70s'\n");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    char id[8];
+    snprintf(id, sizeof(id), "%.6s", bench.app.model.state.nodes.items[N1].id);
+    CU_ASSERT_EQUAL(entry_state(still, N1, "n1"), ENTRY_LISTED);
+    CU_ASSERT_EQUAL(entry_state(still, N2, "n1"), ENTRY_NEW);
+    CU_ASSERT_EQUAL(entry_state(still, N3, "n1"), ENTRY_ABSENT);
+    CU_ASSERT_TRUE(still_has_text(still, "n1> CLUSTER MEET n2") && still_has_text(still, id));
+
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT_EQUAL(entry_state(still, N1, "n3"), ENTRY_LISTED);
+    CU_ASSERT_EQUAL(entry_state(still, N2, "n3"), ENTRY_FORGOTTEN);
+    CU_ASSERT_TRUE(still_has_text(still, "40 s"));
+
+    still = still_of_beat(&bench, 4);
+    CU_ASSERT_EQUAL(entry_state(still, N2, "n3"), ENTRY_NEW);
+    CU_ASSERT_TRUE(still_has_text(still, "from n1"));
+
+    still = still_of_beat(&bench, 5);
+    CU_ASSERT_EQUAL(entry_state(still, N2, "n3"), ENTRY_ABSENT);
+    CU_ASSERT_TRUE(still_has_text(still, "n1 n2> CLUSTER FORGET n3"));
+    bench_close(&bench);
+}
+
+static void an_operation_is_one_line_above_the_lists(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 9 } wait '1s'\n"
+                       "figure { 'gossip', show = 'lists' } beat 'See *n9*.' c:create()");
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_TRUE(still_has_text(still, "--cluster create") && still_has_text(still, "7 of 9"));
+    CU_ASSERT_FALSE(still_has_text(still, "CLUSTER"));
+    CU_ASSERT_EQUAL(entry_state(still, N1, "n9"), ENTRY_NEW);
+    bench_close(&bench);
+}
+
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
@@ -144,4 +202,6 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, any_number_of_nodes_fits);
     CU_ADD_TEST(suite, the_mesh_shows_connections_cuts_and_suspicions);
     CU_ADD_TEST(suite, the_mesh_counts_nodes_that_it_does_not_draw);
+    CU_ADD_TEST(suite, the_lists_follow_meet_and_forget);
+    CU_ADD_TEST(suite, an_operation_is_one_line_above_the_lists);
 }

@@ -167,11 +167,16 @@ static void append_scalar(TraceText value, Text *out)
     else append(out, contents);
 }
 
-static void append_array(TraceText reply, Text *out)
+static void append_array(TraceText command, TraceText reply, Text *out)
 {
     TraceText head = take_line(&reply);
     int64_t count = 0;
     slice_integer((Slice){head.chars + 1, head.size - 1}, &count);
+    if (request_is_word(request_word(command, 0), "cluster") &&
+        request_is_word(request_word(command, 1), "slots")) {
+        text_append(out, "%lld slot range%s", (long long)count, count == 1 ? "" : "s");
+        return;
+    }
     if (count < 1 || count > ELEMENTS_MAX || memchr(reply.chars, '*', reply.size)) {
         text_append(out, "%lld value%s", (long long)count, count == 1 ? "" : "s");
         return;
@@ -191,7 +196,7 @@ void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *ex
         append(&text, (TraceText){reply.chars + 1, (uint32_t)(endpoint.chars - reply.chars) - 1});
         append_name(state, exchange->redirect_to, endpoint, &text);
     } else if (reply.size > 0 && reply.chars[0] == '*') {
-        append_array(reply, &text);
+        append_array(exchange->command, reply, &text);
     } else {
         append_scalar(reply, &text);
     }

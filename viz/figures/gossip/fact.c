@@ -132,8 +132,7 @@ static bool find_arrival(const Trace *trace, const TraceRecord *record, TraceRec
     return false;
 }
 
-/* The sender of that message; HOST_NONE if there is none. */
-static HostId sender_of(const Model *model, const TraceRecord *news)
+HostId fact_sender(const Model *model, const TraceRecord *news)
 {
     TraceRecord arrival;
     if (!find_arrival(model->trace, news, &arrival)) return HOST_NONE;
@@ -142,7 +141,7 @@ static HostId sender_of(const Model *model, const TraceRecord *news)
     return from < model->hosts.count ? from : HOST_NONE;
 }
 
-/* The HEARTBEAT record of that message; 0 if it has none. */
+/* The HEARTBEAT record of the message that has caused a record; 0 if it has none. */
 static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *news)
 {
     TraceRecord arrival, record;
@@ -170,8 +169,9 @@ static void read_news(Fact *fact, const FigureInput *input)
         Knowledge *knowledge = &fact->hosts.items[record.host];
         first = record.time;
         if (!knowledge->knows || (knowledge->since.seq && fact->kind != FACT_SUSPICION)) continue;
+        if (!figure_shows_record(input, record.seq)) continue;
         knowledge->since = (Moment){record.seq, record.time};
-        knowledge->from = sender_of(model, &record);
+        knowledge->from = fact_sender(model, &record);
         if (!fact->heartbeat && record.seq > input->scene.seq)
             fact->heartbeat = heartbeat_of(input, &record);
     }
@@ -210,8 +210,8 @@ static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 Fact fact_find(const FigureInput *input)
 {
     const Model *model = input->model;
-    Fact fact = {0};
-    choose(&fact, input);
+    Fact fact = {.subject = HOST_NONE};
+    if (!figure_lists(input, "hide", "fact")) choose(&fact, input);
     for (uint32_t host = 0; host < model->hosts.count; host++)
         array_push(NULL, &fact.hosts, knowledge_of(&fact, model, (HostId)host));
     if (fact.subject != HOST_NONE) {

@@ -33,6 +33,8 @@ void fact_deinit(Fact *fact);
 
 /* Whether the record is of a type by which nodes learn facts, and comes from a message. */
 bool fact_is_news(const TraceRecord *record);
+/* The sender of the message that has caused a record; HOST_NONE if there is none. */
+HostId fact_sender(const Model *model, const TraceRecord *news);
 /* FACT_SLOTS: to whom a host assigns the subject's slots instead; HOST_NONE: to no node. */
 HostId fact_rival(const Fact *fact, const Model *model, HostId host);
 

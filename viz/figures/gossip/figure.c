@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/heartbeat.h"
+#include "viz/figures/gossip/lists.h"
 #include "viz/figures/gossip/mesh.h"
 #include "viz/figures/gossip/ring.h"
 #include "viz/ui/rect.h"
@@ -14,6 +15,10 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     if (figure_lists(input, "show", "mesh")) {
         mesh_draw(diagram, input);
+        return;
+    }
+    if (figure_lists(input, "show", "lists")) {
+        lists_draw(diagram, input);
         return;
     }
     Fact fact = fact_find(input);
@@ -32,7 +37,7 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 static Cue mesh_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (record->type == TRACE_PEER_UP || record->type == TRACE_SUSPECTED ||
-        record->type == TRACE_FAILED)
+        record->type == TRACE_FAILED || record->type == TRACE_CALL_SENT)
         return figure_has_actor(input, record->host) ? CUE_CONCURRENT : CUE_NONE;
     return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
 }
@@ -41,6 +46,7 @@ static Cue mesh_cue(const FigureInput *input, const TraceRecord *record)
 Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (figure_lists(input, "show", "mesh")) return mesh_cue(input, record);
+    if (figure_lists(input, "show", "lists")) return lists_cue(input, record);
     if (record->type == TRACE_HEARTBEAT)
         return records_between(&input->index->records, TRACE_HEARTBEAT, input->begin.seq,
                                record->seq)

@@ -227,6 +227,7 @@ void heartbeat_draw(Diagram *diagram, const FigureInput *input, const Fact *fact
     Rect rest = rect_inset(card, PADDING, 0);
     draw_header(diagram, input->model, record, rect_take_top(&rest, HEADER_HEIGHT));
     draw_sender(diagram, input, &record->u.HEARTBEAT, rect_take_top(&rest, SENDER_HEIGHT));
-    draw_gossip(diagram, input->model, fact, record, rest);
+    if (!figure_lists(input, "hide", "entries"))
+        draw_gossip(diagram, input->model, fact, record, rest);
     diagram->background = colors->stage;
 }

@@ -28,6 +28,7 @@ typedef struct Mesh {
     Rect bodies[PLACES_MAX];
     uint32_t count, total; /* nodes with a place; all */
     bool is_new[PLACES_MAX][PLACES_MAX], suspects[PLACES_MAX][PLACES_MAX];
+    bool meets[PLACES_MAX][PLACES_MAX]; /* the operator has told the first to meet the second */
 } Mesh;
 
 /* --- facts --- */
@@ -93,6 +94,22 @@ static void find_new_pairs(Mesh *self)
     }
 }
 
+/* A MEET is the operator's command to its node, which then starts a handshake with an address. */
+static void find_meetings(Mesh *self)
+{
+    TraceRecord record, call;
+    Records records = figure_records(self->input, TRACE_HANDSHAKE_ADDED, self->input->scene.seq);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_first(&records, &record); i++) {
+        uint32_t a = place_of(self, record.host);
+        if (a == self->count || record.cause == 0 || !figure_shows_record(self->input, record.seq))
+            continue;
+        trace_get(self->model->trace, record.cause, &call);
+        for (uint32_t b = 0; b < self->count && call.type == TRACE_CALL_SENT; b++)
+            self->meets[a][b] |=
+                process_of(self, self->hosts[b])->addr == record.u.HANDSHAKE_ADDED.addr;
+    }
+}
+
 /* FAIL replaces PFAIL, and also reaches nodes that have no suspicion. The records tell them apart. */
 static void find_suspicions(Mesh *self)
 {
@@ -127,6 +144,11 @@ static uint32_t most_suspected(const Mesh *self)
         if (suspected_by(self, i) > suspected_by(self, most)) most = i;
     }
     return most;
+}
+
+static bool hides_flags(const Mesh *self)
+{
+    return figure_lists(self->input, "hide", "flags");
 }
 
 static bool all_refuse(const Mesh *self)
@@ -180,6 +202,7 @@ static void place_nodes(Mesh *self)
 static PairState state_of(const Mesh *self, uint32_t a, uint32_t b)
 {
     if (is_cut(self, self->hosts[a], self->hosts[b])) return PAIR_CUT;
+    if (self->meets[a][b] || self->meets[b][a]) return PAIR_MET;
     if (connections(self, self->hosts[a], self->hosts[b]) == 0) return PAIR_NONE;
     return self->is_new[a][b] ? PAIR_NEW : PAIR_CONNECTED;
 }
@@ -191,6 +214,7 @@ static ArrowStyle style_of(const Diagram *diagram, PairState state)
     style.color = color_readable(state == PAIR_CUT ? colors->danger_text : colors->text3,
                                  diagram->background, CONTRAST_SHAPE);
     if (state == PAIR_NEW) style = (ArrowStyle){colors->text, .width = 5, .has_no_head = true};
+    if (state == PAIR_MET) style = (ArrowStyle){colors->text2, .width = 3};
     return style;
 }
 
@@ -235,7 +259,8 @@ static bool draw_pairs(const Mesh *self, PairState state)
     for (uint32_t a = 0; a < self->count; a++) {
         for (uint32_t b = a + 1; b < self->count; b++) {
             if (state_of(self, a, b) != state) continue;
-            draw_pair(self, a, b, state);
+            if (self->meets[b][a]) draw_pair(self, b, a, state);
+            else draw_pair(self, a, b, state);
             has_any = true;
         }
     }
@@ -267,6 +292,7 @@ static Notes notes_of(const Mesh *self, uint32_t place)
     else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
     if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
         ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);
+    if (hides_flags(self)) return notes;
     if (process->handshakes.count > 0) ADD_NOTE(notes, "in handshake");
     if (figure_is_voter(self->model, host) && process->state != STATE_OK && !all_refuse(self) &&
         !self->input->is_question)
@@ -358,7 +384,7 @@ static void draw_summary(const Mesh *self, Point at)
         at.y += LINE_HEIGHT + 6;
     }
     style.color = diagram->colors.danger_text;
-    if (!all_refuse(self) || self->input->is_question) return;
+    if (!all_refuse(self) || hides_flags(self) || self->input->is_question) return;
     diagram_label(diagram, at, style, "Every node");
     diagram_label(diagram, (Point){at.x, at.y + LINE_HEIGHT}, style, "refuses requests");
 }
@@ -371,19 +397,25 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
     if (self.count == 0) return;
     place_nodes(&self);
     find_new_pairs(&self);
-    find_suspicions(&self);
+    find_meetings(&self);
+    if (!hides_flags(&self)) find_suspicions(&self);
 
     draw_pairs(&self, PAIR_CONNECTED);
+    bool has_met = draw_pairs(&self, PAIR_MET);
     bool has_new = draw_pairs(&self, PAIR_NEW), has_cut = draw_pairs(&self, PAIR_CUT);
     for (uint32_t i = 0; i < self.count; i++) {
         diagram_node(diagram, figure_node_look(self.model, self.hosts[i]),
                      rect_center(self.bodies[i]), self.size);
         draw_notes(&self, i);
     }
-    for (uint32_t i = 0; i < self.count; i++) draw_flag(&self, i);
+    for (uint32_t i = 0; i < self.count && !hides_flags(&self); i++) draw_flag(&self, i);
 
     Point at = {counts.x, fmaxf(rect_center(counts).y - 110, counts.y + 20)};
     at = draw_counts(&self, at);
+    if (has_met) {
+        draw_legend(diagram, at, PAIR_MET, "MEET");
+        at.y += 34;
+    }
     if (has_cut) draw_legend(diagram, at, PAIR_CUT, "cut link");
     else if (has_new) draw_legend(diagram, at, PAIR_NEW, "new");
     draw_summary(&self, (Point){at.x, at.y + 40});

@@ -5,7 +5,7 @@
 #include "viz/figures/input/input.h"
 
 /* The `state` of the OBJECT_ARROW of a pair, whose `name` is "n1 n2". */
-typedef enum PairState { PAIR_NONE, PAIR_CONNECTED, PAIR_NEW, PAIR_CUT } PairState;
+typedef enum PairState { PAIR_NONE, PAIR_CONNECTED, PAIR_NEW, PAIR_CUT, PAIR_MET } PairState;
 
 void mesh_draw(Diagram *diagram, const FigureInput *input);
 

@@ -1,0 +1,299 @@
+/* lists.c -- see lists.h. A node has the same row in every list, so that a gap shows whom a list lacks. */
+#include "viz/figures/gossip/lists.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/gossip/console.h"
+#include "viz/figures/gossip/fact.h"
+#include "viz/scene/request.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define LISTS_MAX      7u
+#define RECORDS_MAX    1024u /* of one type; only the latest are examined */
+#define LIST_WIDTH_MAX 384.0f
+#define PITCH_MAX      56.0f
+#define PADDING        5.0f
+#define ID_DIGITS      6
+/* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
+#define FORGET_SPAN ((SimSpan)60 * SIM_SEC)
+
+typedef struct Entry {
+    EntryState state;
+    HostId from;  /* ENTRY_NEW: the sender of the message that has added it; HOST_NONE */
+    SimSpan left; /* ENTRY_FORGOTTEN: until its node accepts gossip about it again; may be 0 */
+} Entry;
+
+typedef struct Lists {
+    Diagram *diagram;
+    const FigureInput *input;
+    const TraceState *state;
+    HostId hosts[LISTS_MAX], subject;
+    uint32_t count, total;               /* nodes with a list; all */
+    Entry entries[LISTS_MAX][LISTS_MAX]; /* by list and row */
+} Lists;
+
+/* --- facts --- */
+
+static NodeId node_at(const Lists *self, uint32_t place)
+{
+    return self->state->hosts.items[self->hosts[place]].node;
+}
+
+static Belief belief_at(const Lists *self, uint32_t list, uint32_t row)
+{
+    NodeId node = node_at(self, row);
+    return node < self->state->nodes.count ? *state_belief(self->state, self->hosts[list], node)
+                                           : belief_blank();
+}
+
+/* The subject and the nodes that the sentence names always get a list. */
+static void choose_nodes(Lists *self)
+{
+    const FigureInput *input = self->input;
+    uint32_t hosts = input->model->hosts.count, reserved = 0;
+    for (int pass = 0; pass < 2; pass++) {
+        for (HostId host = 0; host < hosts; host++) {
+            if (!figure_has_actor(input, host) ||
+                !state_in_cluster(&self->state->hosts.items[host]))
+                continue;
+            bool is_wanted = host == self->subject || bitset_has(input->named, host);
+            if (pass == 0) {
+                self->total++;
+                reserved += is_wanted;
+            } else if (self->count + (is_wanted ? 0 : reserved) < LISTS_MAX) {
+                self->hosts[self->count++] = host;
+                reserved -= is_wanted;
+            }
+        }
+    }
+}
+
+/* NULL unless both the host and the node are drawn. */
+static Entry *entry_of(Lists *self, HostId host, NodeId node)
+{
+    uint32_t list = 0, row = 0;
+    while (list < self->count && self->hosts[list] != host) list++;
+    while (row < self->count && node_at(self, row) != node) row++;
+    return list < self->count && row < self->count ? &self->entries[list][row] : NULL;
+}
+
+static void find_additions(Lists *self)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_PEER_ADDED, self->input->messages);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        Entry *entry = entry_of(self, record.host, record.u.PEER_ADDED.peer);
+        if (entry && entry->state == ENTRY_LISTED)
+            *entry = (Entry){ENTRY_NEW, .from = fact_sender(self->input->model, &record)};
+    }
+}
+
+/* What is left of the timer of the last FORGET before a removal. Newer versions pass the timer on,
+ * so the command may have gone to another node. */
+static SimSpan time_left(const Lists *self, const TraceRecord *removal)
+{
+    const char *id = self->state->nodes.items[removal->u.PEER_REMOVED.peer].id;
+    SimTime now = self->input->model->time;
+    TraceRecord call;
+    Records calls = records_between(&self->input->index->records, TRACE_CALL_SENT, 0, removal->seq);
+    for (uint32_t i = 0;
+         i < RECORDS_MAX && records_take_last(&calls, &call) && now < call.time + FORGET_SPAN;
+         i++) {
+        TraceText forgotten = request_word(call.u.CALL_SENT.command, 2);
+        if (request_is_word(request_word(call.u.CALL_SENT.command, 1), "forget") &&
+            forgotten.size == NODE_ID_SIZE && memcmp(forgotten.chars, id, NODE_ID_SIZE) == 0)
+            return call.time + FORGET_SPAN - now;
+    }
+    return 0;
+}
+
+/* A removed entry stays, struck out, while its timer runs; without timers, during the beat. */
+static void find_removals(Lists *self)
+{
+    bool has_timers = figure_lists(self->input, "show", "timers");
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_PEER_REMOVED, 0);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        Entry *entry = entry_of(self, record.host, record.u.PEER_REMOVED.peer);
+        if (!entry || entry->state != ENTRY_ABSENT) continue;
+        entry->left = has_timers ? time_left(self, &record) : 0;
+        if (has_timers ? entry->left > 0 : record.seq > self->input->messages)
+            entry->state = ENTRY_FORGOTTEN;
+    }
+}
+
+static void find_entries(Lists *self)
+{
+    for (uint32_t list = 0; list < self->count; list++) {
+        for (uint32_t row = 0; row < self->count; row++) {
+            if (belief_at(self, list, row).known) self->entries[list][row].state = ENTRY_LISTED;
+        }
+    }
+    find_additions(self);
+    find_removals(self);
+}
+
+/* --- entries --- */
+
+/* "0-5460" for one range, else the number of slots. */
+static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size)
+{
+    const uint64_t *words = bitpool_words(self->state->slots, slots);
+    uint32_t count = bitpool_members(self->state->slots, slots);
+    uint32_t first = bitset_next(words, SLOT_COUNT, 0);
+    if (count > 1 && bitset_next_clear(words, SLOT_COUNT, first) == first + count)
+        snprintf(out, size, "%u\xE2\x80\x93%u", first, first + count - 1);
+    else if (count == 0) snprintf(out, size, "no slots");
+    else snprintf(out, size, "%s slot%s", count_text(count).chars, count == 1 ? "" : "s");
+}
+
+/* What stands at the right of an entry; may be "". */
+static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
+{
+    const Entry *entry = &self->entries[list][row];
+    Belief belief = belief_at(self, list, row);
+    FigureText note = {{0}};
+    size_t size = sizeof(note.chars);
+    if (entry->state == ENTRY_FORGOTTEN) {
+        if (entry->left > 0)
+            snprintf(note.chars, size, "%u s", (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
+    } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
+               entry->from != HOST_NONE && entry->from != self->subject) {
+        snprintf(note.chars, size, "from %s", self->state->hosts.items[entry->from].name);
+    } else if (belief.flags & (FLAG_FAIL | FLAG_PFAIL) &&
+               !figure_lists(self->input, "hide", "flags")) {
+        snprintf(note.chars, size, "%s", belief.flags & FLAG_FAIL ? "FAIL" : "PFAIL");
+    } else if (figure_lists(self->input, "show", "slots")) {
+        if (belief.flags & FLAG_REPLICA) snprintf(note.chars, size, "replica");
+        else write_slots(self, belief.slots, note.chars, size);
+    } else if (list == row) {
+        snprintf(note.chars, size, "myself");
+    }
+    return note;
+}
+
+/* A new entry has a frame. A timer is a bar that shrinks. */
+static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
+{
+    const Theme *colors = &diagram->colors;
+    if (entry->state == ENTRY_NEW)
+        draw_rect(&diagram->list, rect, 7, colors->raised, stroke_solid(colors->text, 2));
+    if (entry->left == 0) return;
+    float part = (float)entry->left / (float)FORGET_SPAN;
+    Rect bar = {rect.x + 6, rect_bottom(rect) - 3, rect.w - 12, 5};
+    draw_rect(&diagram->list, bar, 2, colors->line2, STROKE_NONE);
+    bar.w *= part;
+    draw_rect(&diagram->list, bar, 2, colors->text, STROKE_NONE);
+}
+
+static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect)
+{
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    const Entry *entry = &self->entries[list][row];
+    const char *name = self->state->hosts.items[self->hosts[row]].name;
+    bool is_minor = self->subject != HOST_NONE && self->hosts[row] != self->subject;
+    diagram_object(diagram, OBJECT_SHAPE, self->hosts[list], name)->state = entry->state;
+    draw_entry_back(diagram, entry, rect);
+
+    Point at = {rect.x + 6, rect_center(rect).y};
+    float right = rect_right(rect) - 6;
+    TextStyle style = {.weight = is_minor ? WEIGHT_MEDIUM : WEIGHT_BOLD,
+                       .color = is_minor ? colors->text3 : colors->text,
+                       .on = entry->state == ENTRY_NEW ? colors->raised : colors->panel,
+                       .width = right - at.x};
+    float width = diagram_text_width(diagram, style, name);
+    diagram_text(diagram, at, style, name);
+    if (entry->state == ENTRY_FORGOTTEN)
+        draw_line(
+            &diagram->list, (Point){at.x - 3, at.y}, (Point){at.x + width + 3, at.y},
+            stroke_solid(diagram->list.items.items[diagram->list.items.count - 1].fill, 2.5f));
+    at.x += width + 6;
+    if (figure_lists(self->input, "show", "ids")) {
+        char id[ID_DIGITS + 4];
+        snprintf(id, sizeof(id), "%.*s...", ID_DIGITS,
+                 self->state->nodes.items[node_at(self, row)].id);
+        TextStyle mono = {.is_mono = true, .color = style.color, .on = style.on};
+        at.x = fmaxf(at.x, rect.x + 56);
+        width = diagram_text_width(diagram, mono, id);
+        if (at.x + width <= right) diagram_text(diagram, at, mono, id);
+        at.x += width + 8;
+    }
+    FigureText note = note_of(self, list, row);
+    bool is_harm = strcmp(note.chars, "FAIL") == 0;
+    style.size = TEXT_SIZE_SMALL;
+    style.align = ALIGN_RIGHT;
+    style.weight = is_harm || entry->left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+    if (is_harm) style.color = colors->danger_text;
+    if (note.chars[0] && at.x + diagram_text_width(diagram, style, note.chars) <= right)
+        diagram_text(diagram, (Point){right, at.y}, style, note.chars);
+}
+
+/* --- lists --- */
+
+static void draw_list(const Lists *self, uint32_t list, Rect column)
+{
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    NodeLook look = figure_node_look(self->input->model, self->hosts[list]);
+    float size = self->count <= 4 ? NODE_SIZE : 56;
+    float pitch =
+        fminf(floorf((column.h - size - 8 - 2 * PADDING) / (float)self->count), PITCH_MAX);
+    Rect head = rect_take_top(&column, size + 8);
+    column.h = pitch * (float)self->count + 2 * PADDING;
+    diagram_node(diagram, look, (Point){rect_center(head).x, head.y + size / 2}, size);
+    if (figure_lists(self->input, "hide", "entries")) return;
+    Point at = {rect_center(head).x + diagram_node_width(diagram, look, size) / 2 + 6,
+                rect_bottom(head) - 20};
+    TextStyle style = {TEXT_SIZE_SMALL, .color = colors->text2};
+    if (!look.is_down && at.x + diagram_text_width(diagram, style, "lists") <= rect_right(head))
+        diagram_label(diagram, at, style, "lists");
+    diagram_object(diagram, OBJECT_SHAPE, look.host, "list");
+    if (look.is_down) {
+        draw_rect(&diagram->list, column, 10, colors->stage, stroke_dashed(colors->ghost, 2, 8, 7));
+        return;
+    }
+    draw_rect(&diagram->list, column, 10, colors->panel, stroke_solid(colors->line2, 1.5f));
+    Rect rest = rect_inset(column, PADDING, PADDING);
+    for (uint32_t row = 0; row < self->count; row++) {
+        Rect rect = rect_inset(rect_take_top(&rest, pitch), 0, 2);
+        if (self->entries[list][row].state != ENTRY_ABSENT) draw_entry(self, list, row, rect);
+    }
+}
+
+void lists_draw(Diagram *diagram, const FigureInput *input)
+{
+    Lists self = {diagram, input, &input->model->state,
+                  .subject = figure_node_option(input, "subject")};
+    choose_nodes(&self);
+    if (self.count == 0) return;
+    find_entries(&self);
+
+    Rect rest = input->area;
+    console_draw(diagram, input, rect_take_top(&rest, CONSOLE_HEIGHT));
+    rect_take_top(&rest, self.count <= 4 ? 40 : 14);
+    if (self.total > self.count)
+        diagram_label(diagram, (Point){rest.x, rect_center(rect_take_bottom(&rest, 30)).y},
+                      (TextStyle){TEXT_SIZE_SMALL, .color = diagram->colors.text2},
+                      "%u of %u nodes shown", self.count, self.total);
+    float gap = self.count <= 4 ? 24 : 10;
+    float width = fminf(rest.w, (LIST_WIDTH_MAX + gap) * (float)self.count - gap);
+    rest = rect_inset(rest, (rest.w - width) / 2, 0);
+    for (uint32_t list = 0; list < self.count; list++)
+        draw_list(&self, list, rect_column(rest, list, self.count, gap));
+}
+
+Cue lists_cue(const FigureInput *input, const TraceRecord *record)
+{
+    switch ((int)record->type) {
+    case TRACE_PEER_ADDED:
+    case TRACE_PEER_REMOVED:
+    case TRACE_FAILED: return figure_has_actor(input, record->host) ? CUE_CONCURRENT : CUE_NONE;
+    case TRACE_OPERATION_BEGUN:
+    case TRACE_OPERATION_ENDED: return CUE_CHANGE;
+    default: return figure_usual_cue(input, record) == CUE_NONE ? CUE_NONE : CUE_CHANGE;
+    }
+}
