@@ -165,13 +165,21 @@ local function read_numbers(asked, given)
   return found
 end
 
+---@param asked Exercise
+---@return string
+local function key_text(asked)
+  local low, high = asked.low, asked.high
+  if low == nil then return asked.answer end
+  local exact = duration.is(low) and function(time) return core.span_text(time.ns) end or tostring
+  return exact(low) .. (low == high and "" or " to " .. exact(high))
+end
+
 -- An answer with two readings is right if one of them is: they are a factor of 1000 apart.
 ---@param asked Exercise
 ---@param given string
 local function judge_range(asked, given)
   local low, high = asked.low, asked.high
-  local exact = duration.is(low) and function(time) return core.span_text(time.ns) end or tostring
-  local sentence = format("the correct answer is %s%s", exact(low), low == high and "" or " to " .. exact(high))
+  local sentence = "the correct answer is " .. key_text(asked)
   local readings = (duration.is(low) and read_durations or read_numbers)(asked, given)
   for _, reading in ipairs(readings) do
     if low <= reading.value and reading.value <= high then return 1, 1, sentence, asked.why, reading.text end
@@ -239,7 +247,7 @@ function exercises.exercise(options)
   local given = core.setting(asked.name)
   if given == nil then
     if narration.is_lesson() then
-      turns.exercise(options, #all, asked.low == nil and answer or nil)
+      turns.exercise(options, #all, asked.low == nil and answer or nil, key_text(asked))
     else
       narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
     end

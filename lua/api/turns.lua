@@ -214,13 +214,16 @@ end
 ---@param options ExerciseOptions
 ---@param number integer among the exercises of the run
 ---@param letters string? the answer, if it consists of letters
-function turns.exercise(options, number, letters)
+---@param key string the answer, as it is shown
+function turns.exercise(options, number, letters, key)
   if names[options[1]] == "challenge" then
     turns.challenges = tables.filter(turns.challenges, function(challenge) return challenge.name ~= options[1] end)
     return
   end
   local rows = begin_rows("exercise", options[1], options.question)
   add_row(rows, "number", number)
+  add_row(rows, "solution", key ~= "" and key:gsub("%c", " ") or nil)
+  add_row(rows, "hint", type(options.why) == "string" and options.why ~= "" and options.why:gsub("%c", " ") or nil)
   if options.cards or options.choices or options.play then add_cards(options, letters, rows) end
   local tried = announce("exercise", options.question, rows)
   if not tried then return end

@@ -14,6 +14,11 @@ Script *script_branch(const Script *script, ScriptTry attempt, Error *err)
                          err);
 }
 
+void script_set_try(Script *branch, ScriptTry attempt)
+{
+    branch->options.attempt = attempt;
+}
+
 uint64_t script_verdict(const Script *branch)
 {
     return branch->verdict;

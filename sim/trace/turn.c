@@ -44,8 +44,14 @@ void turn_read(Turn *turn, const Trace *trace, uint64_t seq)
     TraceText none = trace_text("");
     trace_get(trace, seq, &record);
     turn_deinit(turn);
-    *turn = (Turn){TURN_EXERCISE, none, record.u.TURN.goal, none, none, none, .limit = 0};
-    for (TraceText rest = record.u.TURN.rows; rest.size > 0 && picture_row(rest, 0, &row);) {
+    TraceText goal = record.u.TURN.goal, rest = record.u.TURN.rows;
+    *turn =
+        (Turn){.kind = TURN_EXERCISE, .name = none, .label = none, .hint = none, .solution = none};
+    text_append_bytes(&turn->copy, goal.chars, goal.size);
+    text_append_bytes(&turn->copy, rest.chars, rest.size);
+    turn->goal = (TraceText){text_chars(&turn->copy), goal.size};
+    rest.chars = turn->goal.chars + goal.size;
+    while (rest.size > 0 && picture_row(rest, 0, &row)) {
         const char *end = memchr(rest.chars, '\n', rest.size);
         uint32_t used = end ? (uint32_t)(end - rest.chars) + 1 : rest.size;
         read_row(turn, &row);
@@ -55,13 +61,9 @@ void turn_read(Turn *turn, const Trace *trace, uint64_t seq)
 
 void turn_deinit(Turn *turn)
 {
+    text_deinit(&turn->copy);
     array_deinit(NULL, &turn->choices);
     array_deinit(NULL, &turn->cards);
-}
-
-bool turn_is_knob(const Turn *turn)
-{
-    return turn->kind <= TURN_TEXT;
 }
 
 uint32_t turn_find_choice(const Turn *turn, TraceText value)

@@ -4,6 +4,7 @@
 #define TRACE_TURN_H
 
 #include "sim/base/array.h"
+#include "sim/base/text.h"
 #include "sim/trace/trace.h"
 
 typedef enum TurnKind {
@@ -23,8 +24,9 @@ typedef struct TurnCard {
     TraceText text, answer, reason;
 } TurnCard;
 
-/* Its texts belong to the trace. Those that the record lacks are empty. */
+/* Texts that the record lacks are empty. */
 typedef struct Turn {
+    Text copy; /* of the record's texts, since a live trace moves them */
     TurnKind kind;
     TraceText name, goal, label, hint, solution;
     uint32_t limit;    /* of the moves in one try */
@@ -37,7 +39,6 @@ typedef struct Turn {
 /* Replaces *turn, which is zeroed or holds an earlier result. */
 void turn_read(Turn *turn, const Trace *trace, uint64_t seq);
 void turn_deinit(Turn *turn);
-bool turn_is_knob(const Turn *turn);
 /* The index of the choice with this value; UINT32_MAX if there is none. */
 uint32_t turn_find_choice(const Turn *turn, TraceText value);
 

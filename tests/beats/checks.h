@@ -7,6 +7,8 @@
 
 typedef struct Checker {
     App *app;
+    const Model *model; /* of the run that the figure shows: the lesson's, or a branch */
+    const RunIndex *index;
     const TextMetrics *metrics;
     const char *file;
     uint64_t seed;
@@ -16,6 +18,13 @@ typedef struct Checker {
 } Checker;
 
 void report(Checker *checker, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* main.c. The present frame in all sizes; the stills of the motion that was drawn last. */
+void check_frame(Checker *checker, const char *state);
+void check_figure(Checker *checker, bool with_motion);
+
+/* turns.c: the present beat with its solution, with other tries, and with each answer. */
+void check_turn(Checker *checker, bool is_first_theme);
 
 /* legibility.c. Texts lie inside `room`, are at least `least` px high, and can be read. */
 void check_texts(Checker *checker, const DrawList *list, Rect room, float least);

@@ -178,7 +178,7 @@ static bool has_text(const Diagram *still, const DiagramObject *object, const ch
 
 static bool is_joined(const Checker *checker, const Diagram *still, HostId owner)
 {
-    const char *name = checker->app->model.state.hosts.items[owner].name;
+    const char *name = checker->model->state.hosts.items[owner].name;
     const DiagramObject *node = diagram_find(still, OBJECT_NODE, owner, NULL);
     if (diagram_find(still, OBJECT_FUNNEL, owner, NULL)) return true;
     for (uint32_t i = 0; i < still->objects.count; i++) {

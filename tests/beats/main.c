@@ -2,7 +2,8 @@
  *
  *   build/beats FILE [--seeds N] [--set NAME=VALUE]...
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
- *                                           after its open question. Beat 0 is the end card.
+ *                                           after its open question; of a turn, the scenes of its solution.
+ *                                           Beat 0 is the end card.
  *
  * Exit status: 0 if all checks pass, 1 if one fails, 2 for a wrong call. */
 #include "tests/beats/checks.h"
@@ -43,8 +44,7 @@ void report(Checker *checker, const char *format, ...)
            beat, checker->state, text);
 }
 
-/* Draws the present frame in all sizes. */
-static void check_frame(Checker *checker, const char *state)
+void check_frame(Checker *checker, const char *state)
 {
     App *app = checker->app;
     checker->state = state;
@@ -60,34 +60,43 @@ static void check_frame(Checker *checker, const char *state)
         report(checker, "the text is too long; shorten it or split the beat");
 }
 
-static FigureKind kind_of(const App *app, const Beat *beat)
+static void check_still(Checker *checker, const MotionSource *source, const Diagram *still)
 {
-    TraceRecord record = {0};
-    if (beat->figure > 0) trace_get(app->source.trace, beat->figure, &record);
-    return beat->figure > 0 ? record.u.FIGURE.kind : FIGURE_CLUSTER;
-}
-
-static void check_still(Checker *checker, const Diagram *still, const Beat *beat)
-{
-    check_texts(checker, &still->list, rect_inset(FIGURE_AREA, -FIGURE_BLEED, -2), TEXT_SIZE_SMALL);
+    TraceRecord record = {.u.FIGURE.kind = FIGURE_CLUSTER};
+    uint64_t figure = source->beats->items[checker->app->lesson.screen.motion.shot.beat].figure;
+    if (figure > 0) trace_get(source->model->trace, figure, &record);
+    check_texts(checker, &still->list, rect_inset(source->area, -FIGURE_BLEED, -2),
+                TEXT_SIZE_SMALL);
     check_shapes(checker, still);
-    check_facts(checker, still, kind_of(checker->app, beat));
+    check_facts(checker, still, record.u.FIGURE.kind);
 }
 
 /* The stills between which the motion passes. */
-static void check_motion(Checker *checker, const Beat *beat)
+static void check_motion(Checker *checker, const MotionSource *source)
 {
-    LessonScreen *screen = &checker->app->lesson.screen;
-    const Motion *motion = &screen->motion;
+    const Motion *motion = &checker->app->lesson.screen.motion;
     Diagram still = {0};
     checker->state = ", in motion";
     if (motion->ms > MOTION_MS_MAX || (motion->steps.count > 1 && motion->ms < 1000))
         report(checker, "it lasts %u ms", motion->ms);
     for (uint32_t i = 0; i < motion->steps.count; i++) {
-        motion_still(&still, &screen->source, motion->shot, motion->steps.items[i].to);
-        check_still(checker, &still, beat);
+        motion_still(&still, source, motion->shot, motion->steps.items[i].to);
+        check_still(checker, source, &still);
     }
     diagram_deinit(&still);
+}
+
+void check_figure(Checker *checker, bool with_motion)
+{
+    const LessonScreen *screen = &checker->app->lesson.screen;
+    const MotionSource *source = lesson_screen_source(screen);
+    const Beat *beat = &source->beats->items[screen->motion.shot.beat];
+    checker->model = source->model;
+    checker->index = source->index;
+    check_still(checker, source, &screen->motion.to);
+    if (!beat->question || screen->motion.shot.is_open)
+        check_marks(checker, &screen->motion.to, beat_text(source->model->trace, beat));
+    if (with_motion) check_motion(checker, source);
 }
 
 static void check_prediction(Checker *checker, uint32_t index, bool is_first_theme)
@@ -98,8 +107,7 @@ static void check_prediction(Checker *checker, uint32_t index, bool is_first_the
     LessonQuestion question = lesson_question(screen, beat->question);
     if (beat->kind == BEAT_QUESTION) {
         check_frame(checker, ", open");
-        check_still(checker, &screen->motion.to, beat);
-        check_marks(checker, &screen->motion.to, question.text);
+        check_figure(checker, false);
         if (is_first_theme && checker->seed == 1) check_question(checker, index);
     }
     if (question.answer == 0) report(checker, "no choice is correct");
@@ -117,18 +125,16 @@ static void check_beat(Checker *checker, uint32_t index, bool is_first_theme)
 {
     App *app = checker->app;
     LessonScreen *screen = &app->lesson.screen;
-    Beat beat = screen->beats.items[index];
-    TraceRecord record;
     array_clear(&screen->predictions);
     lesson_go_to(app, index);
-    if (beat.question) check_prediction(checker, index, is_first_theme);
+    if (lesson_screen_has_turn(screen)) {
+        check_turn(checker, is_first_theme);
+        return;
+    }
+    if (screen->beats.items[index].question) check_prediction(checker, index, is_first_theme);
     check_frame(checker, "");
-    check_still(checker, &screen->motion.to, &beat);
-    trace_get(app->source.trace, beat.begin.seq, &record);
-    if (!beat.question) check_marks(checker, &screen->motion.to, record.u.SAY.text);
-    if (!is_first_theme) return;
-    if (checker->seed == 1) check_playback(checker, index);
-    check_motion(checker, &beat);
+    if (is_first_theme && checker->seed == 1) check_playback(checker, index);
+    check_figure(checker, is_first_theme);
 }
 
 static void check_lesson(Checker *checker)
@@ -150,6 +156,20 @@ static void check_lesson(Checker *checker)
     check_remote(checker);
 }
 
+/* Frame 1 is the turn as it begins. The others are the scenes of its solution or of its first case. */
+static void show_turn_state(App *app, uint32_t frame)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    bool has_cases = screen->turn.turn.kind == TURN_CARDS;
+    turn_complete(app);
+    if (frame == 1) lesson_screen_finish(screen);
+    if (frame == 2) turn_act(app, has_cases ? TURN_PICK : TURN_SOLVE, 0);
+    if (frame == 3 && has_cases) turn_act(app, TURN_REPLAY, 0);
+    else if (frame > 2) lesson_screen_pass_time(screen, MOTION_MS_MAX);
+    turn_complete(app);
+    if (frame == STRIP_FRAMES) lesson_screen_finish(screen);
+}
+
 static bool write_strip(Checker *checker, Painter *painter, uint32_t beat, const char *prefix)
 {
     App *app = checker->app;
@@ -159,10 +179,12 @@ static bool write_strip(Checker *checker, Painter *painter, uint32_t beat, const
     for (uint32_t i = 1; i <= (beat > 0 ? STRIP_FRAMES : 1); i++) {
         char name[512];
         if (i == 2) lesson_answer(app, 1);
+        if (beat > 0 && lesson_screen_has_turn(screen)) show_turn_state(app, i);
         app_frame(app, checker->metrics);
         bool is_open = beat > 0 && lesson_screen_shot(screen).is_open;
-        screen->elapsed =
-            is_open ? MOTION_MS_MAX : lesson_screen_duration(screen) * i / STRIP_FRAMES;
+        screen->elapsed = is_open || lesson_screen_has_turn(screen)
+                              ? MOTION_MS_MAX
+                              : lesson_screen_duration(screen) * i / STRIP_FRAMES;
         app_frame(app, checker->metrics);
         painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
         snprintf(name, sizeof(name), "%s-%u.png", prefix, i);

@@ -33,7 +33,9 @@ static const DiagramObject *find_in_focus(const Diagram *still, HostId host, con
 
 static void check_mark(Checker *checker, const Diagram *still, char mark, const char *word)
 {
-    HostId host = mark == '*' ? app_find_host(checker->app, word) : HOST_NONE;
+    HostId host = mark == '*'
+                      ? figure_host_named(&(FigureInput){.model = checker->model}, trace_text(word))
+                      : HOST_NONE;
     if (mark == '*' ? host == HOST_NONE : !strchr(word, ':')) return; /* neither a host nor a key */
     const DiagramObject *object = find_in_focus(still, host, mark == '*' ? NULL : word);
     if (!object) report(checker, "the text marks %s, which is not drawn", word);
@@ -99,30 +101,30 @@ static void check_range(Checker *checker, const TraceState *state, const Diagram
 /* --- votes --- */
 
 /* The epoch of the last election so far; 0 if there was none. */
-static uint64_t last_election(const App *app)
+static uint64_t last_election(const Checker *checker)
 {
     TraceRecord record;
-    Records started =
-        records_between(&app->index.records, TRACE_ELECTION_STARTED, 0, app->model.state.seq);
+    Records started = records_between(&checker->index->records, TRACE_ELECTION_STARTED, 0,
+                                      checker->model->state.seq);
     return records_take_last(&started, &record) ? record.u.ELECTION_STARTED.epoch : 0;
 }
 
 /* A vote is drawn as counted once it has been granted, and at the latest when the candidate counts it. */
 static void check_vote(Checker *checker, const DiagramObject *voter)
 {
-    const App *app = checker->app;
-    const TraceState *state = &app->model.state;
+    const TraceState *state = &checker->model->state;
     const char *name = state->hosts.items[voter->host].name;
-    Records grants = records_between(&app->index.records, TRACE_VOTE_GRANTED, 0, state->seq);
+    Records grants = records_between(&checker->index->records, TRACE_VOTE_GRANTED, 0, state->seq);
     TraceRecord record;
     uint64_t granted = 0;
     while (records_take_first(&grants, &record)) {
-        if (record.host == voter->host && record.u.VOTE_GRANTED.epoch == last_election(app))
+        if (record.host == voter->host && record.u.VOTE_GRANTED.epoch == last_election(checker))
             granted = record.seq;
     }
     if (voter->state == VOTER_COUNTED && !granted)
         report(checker, "%s is drawn with a vote that it has not given", name);
-    Records counts = records_between(&app->index.records, TRACE_VOTE_COUNTED, granted, state->seq);
+    Records counts =
+        records_between(&checker->index->records, TRACE_VOTE_COUNTED, granted, state->seq);
     while (granted && voter->state != VOTER_COUNTED && records_take_first(&counts, &record)) {
         if (record.u.VOTE_COUNTED.voter == state->hosts.items[voter->host].node)
             report(checker, "the vote of %s has been counted, but is not drawn", name);
@@ -131,16 +133,16 @@ static void check_vote(Checker *checker, const DiagramObject *voter)
 
 static void check_suspicion(Checker *checker, const DiagramObject *voter)
 {
-    const App *app = checker->app;
     Records suspicions =
-        records_between(&app->index.records, TRACE_SUSPECTED, 0, app->model.state.seq);
-    Records heard = records_between(&app->index.records, TRACE_FAIL_HEARD, 0, app->model.state.seq);
+        records_between(&checker->index->records, TRACE_SUSPECTED, 0, checker->model->state.seq);
+    Records heard =
+        records_between(&checker->index->records, TRACE_FAIL_HEARD, 0, checker->model->state.seq);
     TraceRecord record;
     while (records_take_first(&suspicions, &record) || records_take_first(&heard, &record)) {
         if (record.host == voter->host) return;
     }
     report(checker, "%s is drawn with a suspicion that it has never had",
-           app->model.state.hosts.items[voter->host].name);
+           checker->model->state.hosts.items[voter->host].name);
 }
 
 /* --- keys --- */
@@ -152,8 +154,8 @@ typedef struct KeyFacts {
 
 static Records key_changes(const Checker *checker)
 {
-    const App *app = checker->app;
-    return records_between(&app->index.records, TRACE_KEY_CHANGED, 0, app->model.state.seq);
+    return records_between(&checker->index->records, TRACE_KEY_CHANGED, 0,
+                           checker->model->state.seq);
 }
 
 static bool is_text(TraceText text, const char *chars)
@@ -190,7 +192,7 @@ static void check_key(Checker *checker, const DiagramObject *key, FigureKind kin
     bool is_past = kind == FIGURE_SEQUENCE || key->state == KEY_LOST;
     KeyFacts facts = key_facts(checker, key, !is_past);
     bool is_drawn = key->state != KEY_ABSENT && key->state != KEY_MISSED && key->state != KEY_LOST;
-    const char *name = checker->app->model.state.hosts.items[key->host].name;
+    const char *name = checker->model->state.hosts.items[key->host].name;
     if (!facts.is_watched) return;
     if (kind != FIGURE_SEQUENCE && is_drawn != facts.exists &&
         !(key->state == KEY_LOST && key->value[0]))
@@ -234,7 +236,7 @@ static void check_conservation(Checker *checker, const Diagram *still)
 
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind)
 {
-    const TraceState *state = &checker->app->model.state;
+    const TraceState *state = &checker->model->state;
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         if (object->host >= state->hosts.count) continue;

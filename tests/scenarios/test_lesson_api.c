@@ -107,7 +107,7 @@ static void records_hold_what_the_script_gave(void)
     CU_ASSERT(record.seq == question.seq + 1 && record.u.REASONS.question == question.seq);
     CU_ASSERT(text_is(record.u.REASONS.reasons, "no\nyes"));
     CU_ASSERT_FATAL(script_find_record(&run, TRACE_TURN, 1, &record));
-    CU_ASSERT(text_is(record.u.TURN.rows, "kind\texercise\nname\tn\nnumber\t1") &&
+    CU_ASSERT(text_is(record.u.TURN.rows, "kind\texercise\nname\tn\nnumber\t1\nsolution\t3") &&
               text_is(record.u.TURN.goal, "How many?"));
     script_run_close(&run);
 }

@@ -119,6 +119,7 @@ bool app_open(App *app, const char *path, const AppOptions *options, Error *err)
 void app_close(App *app)
 {
     if (app->branches) branch_close(app);
+    try_branches_close(&app->lesson.turn.branches);
     lesson_screen_deinit(&app->lesson.screen);
     model_deinit(&app->model);
     run_index_deinit(&app->index);

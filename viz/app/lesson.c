@@ -95,8 +95,8 @@ static void attach(App *app)
         screen->is_complete = false;
     }
     player->is_stale = false;
-    screen->source =
-        (MotionSource){&app->model, &app->index, &screen->beats, &app->metrics, app->ui.theme};
+    screen->source = (MotionSource){&app->model,   &app->index,   &screen->beats,
+                                    &app->metrics, app->ui.theme, FIGURE_AREA};
     screen->file_name = text_file_name(source->name);
     screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
     screen->is_planned = false;
@@ -109,7 +109,9 @@ void lesson_go_to(App *app, uint32_t beat)
     LessonScreen *screen = &player->screen;
     need_beat(app, beat);
     screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
-    screen->elapsed = player->is_still ? MOTION_MS_MAX : 0;
+    turn_open(app);
+    screen->elapsed = 0;
+    if (player->is_still) lesson_screen_finish(screen);
     screen->hands_at = 0;
     player->is_slow = false;
     if (screen->beat == screen->beats.count && !screen->failure) player->has_reached_end = true;
@@ -137,7 +139,8 @@ void lesson_finish_beat(App *app)
     LessonScreen *screen = &app->lesson.screen;
     if (screen->beat < screen->beats.count && lesson_screen_shot(screen).is_open)
         lesson_answer(app, CHOICE_SKIPPED);
-    screen->elapsed = MOTION_MS_MAX;
+    turn_complete(app);
+    lesson_screen_finish(screen);
 }
 
 /* --- the dashboard --- */
@@ -177,6 +180,7 @@ void lesson_toggle_dashboard(App *app)
         app_message(app, "This scenario has no beats, so it has no lesson mode.");
     } else if (was_opened) {
         screen->elapsed = elapsed;
+        if (lesson_screen_has_turn(screen)) lesson_finish_beat(app);
     } else {
         while (!screen->is_complete &&
                screen->beats.items[screen->beats.count - 1].end.time < now.time)
@@ -199,18 +203,22 @@ void lesson_frame(App *app)
 static bool is_moving(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    return !screen->is_blank && !screen->shows_keys &&
-           screen->elapsed < lesson_screen_duration(screen);
+    return !screen->is_blank && !screen->shows_keys && !lesson_screen_has_ended(screen);
 }
 
 bool lesson_is_busy(App *app)
 {
-    return is_moving(app) || !app->lesson.screen.is_complete || !model_is_prepared(&app->model);
+    return is_moving(app) || turn_is_busy(app) || !app->lesson.screen.is_complete ||
+           !model_is_prepared(&app->model);
 }
 
 void lesson_pass_time(App *app, uint64_t wall_ms)
 {
     LessonPlayer *player = &app->lesson;
+    if (player->screen.turn.is_working || (!is_moving(app) && turn_is_busy(app))) {
+        turn_work(app);
+        return;
+    }
     if (!is_moving(app)) {
         run_ahead(app);
         return;
@@ -221,6 +229,6 @@ void lesson_pass_time(App *app, uint64_t wall_ms)
         ms = player->slow_ms / SLOW_FACTOR;
         player->slow_ms %= SLOW_FACTOR;
     }
-    player->screen.elapsed += ms;
+    lesson_screen_pass_time(&player->screen, ms);
     if (ms > 0) app->dirty = true;
 }

@@ -2,10 +2,8 @@
 #ifndef APP_LESSON_H
 #define APP_LESSON_H
 
+#include "viz/app/turn.h"
 #include "viz/screens/lesson/screen.h"
-#include "viz/sdl/input.h"
-
-typedef struct App App; /* viz/app/app.h */
 
 /* What the reader has asked for that lies outside the lesson. Whoever acts on it resets it. */
 typedef enum LessonRequest {
@@ -16,6 +14,7 @@ typedef enum LessonRequest {
 
 typedef struct LessonPlayer {
     LessonScreen screen;
+    TurnPlayer turn;
     bool is_shown; /* false: the dashboard is */
     bool is_stale; /* the run has been replaced since the beats were read */
     bool is_slow;  /* the present motion plays at quarter speed */

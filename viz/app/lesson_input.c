@@ -64,8 +64,8 @@ static void go_forward(App *app)
     if (screen->beat == screen->beats.count) {
         if (screen->course.next_title[0]) app->lesson.request = REQUEST_NEXT_LESSON;
         else if (screen->course.has_list) app->lesson.request = REQUEST_ALL_LESSONS;
-    } else if (screen->elapsed < lesson_screen_duration(screen)) {
-        screen->elapsed = MOTION_MS_MAX;
+    } else if (!lesson_screen_has_ended(screen)) {
+        lesson_screen_finish(screen);
     } else if (has_open_question(screen)) {
         lesson_answer(app, CHOICE_SKIPPED);
     } else {
@@ -82,12 +82,12 @@ static void go_back(App *app)
     if (beat && beat->kind == BEAT_QUESTION && present_prediction(screen)->choice == CHOICE_SKIPPED)
         present_prediction(screen)->choice = 0;
     else if (screen->beat > 0) lesson_go_to(app, screen->beat - 1);
-    screen->elapsed = MOTION_MS_MAX;
+    lesson_screen_finish(screen);
 }
 
 static void replay(App *app, bool is_slow)
 {
-    app->lesson.screen.elapsed = 0;
+    lesson_screen_replay(&app->lesson.screen);
     app->lesson.is_slow = is_slow;
 }
 
@@ -100,6 +100,9 @@ static void act(App *app, LessonAction action, int64_t argument)
     case LESSON_CHOOSE: lesson_answer(app, (int)argument); break;
     case LESSON_DASHBOARD: lesson_toggle_dashboard(app); break;
     case LESSON_ALL_LESSONS: app->lesson.request = REQUEST_ALL_LESSONS; break;
+    case LESSON_TURN:
+        turn_act(app, (TurnCommand)(argument & 0xFF), (uint32_t)(argument >> 8));
+        break;
     }
 }
 
@@ -161,6 +164,7 @@ static void click(App *app, Point at)
 
 void lesson_input(App *app, const Input *input)
 {
+    if (turn_input(app, input)) return;
     if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
     app->dirty = true;
     bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;

@@ -20,16 +20,18 @@ void app_paste(App *app, const char *text)
 {
     Ask *ask = &app->what_if.ask;
     Text plain = {0};
-    EditLine *line = app->what_if.is_open ? (ask->is_typing ? &ask->line : NULL)
-                     : app->branches      ? NULL
-                     : app->ui.remark     ? &app->remark
-                                          : console_line(app);
+    EditLine *line = app->lesson.is_shown   ? turn_field(app)
+                     : app->what_if.is_open ? (ask->is_typing ? &ask->line : NULL)
+                     : app->branches        ? NULL
+                     : app->ui.remark       ? &app->remark
+                                            : console_line(app);
     if (!line) return;
     pasted_normalize(text, &plain);
     const char *why = refusal(line, &plain);
     if (!why) edit_insert(line, text_chars(&plain));
     else if (app->what_if.is_open) snprintf(ask->wrong, sizeof(ask->wrong), "%s", why);
     else app_message(app, "%s", why);
+    if (!why && app->lesson.is_shown) turn_take_text(app);
     app->dirty = true;
     text_deinit(&plain);
 }

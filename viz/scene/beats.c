@@ -5,7 +5,8 @@
 
 /* The records at which a motion ends. */
 static const TraceType boundaries[] = {TRACE_BEAT,   TRACE_SAY,       TRACE_PREDICT,
-                                       TRACE_FIGURE, TRACE_BACKSTAGE, TRACE_OUTCOME};
+                                       TRACE_FIGURE, TRACE_BACKSTAGE, TRACE_OUTCOME,
+                                       TRACE_TURN,   TRACE_SCENE,     TRACE_VERDICT};
 
 static bool next_boundary(const RecordLists *lists, uint64_t after, uint64_t until,
                           TraceRecord *record)
@@ -51,34 +52,109 @@ static bool is_question(const RecordLists *lists, uint64_t seq)
     return seq > 0 && records_between(lists, TRACE_PREDICT, seq - 1, seq).count > 0;
 }
 
-void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
+typedef struct Reader {
+    Beats *beats;
+    const RecordLists *lists;
+    Beat open;       /* begin.seq is 0 backstage */
+    uint64_t figure; /* the last FIGURE record */
+    bool is_in_try;
+} Reader;
+
+static Moment just_before(const TraceRecord *record)
+{
+    return (Moment){record->seq - 1, record->time};
+}
+
+static void close_beat(Reader *reader, Moment end)
+{
+    Beat beat = reader->open;
+    if (beat.begin.seq > 0)
+        finish(reader->beats, reader->lists, beat, beat.kind == BEAT_TURN ? beat.begin : end);
+    reader->open = (Beat){0};
+}
+
+/* The scenes of a try are passed over. */
+static void read_boundary(Reader *reader, const TraceRecord *record)
+{
+    Beat next = {.begin = {record->seq, record->time}, .figure = reader->figure};
+    if (record->type == TRACE_FIGURE) reader->figure = record->seq;
+    if (record->type == TRACE_SCENE || record->type == TRACE_VERDICT) {
+        reader->is_in_try = record->type == TRACE_SCENE;
+        if (!reader->is_in_try && reader->open.kind == BEAT_TURN)
+            reader->open.outcome = record->seq;
+        return;
+    }
+    if (reader->is_in_try) return;
+    if (record->type == TRACE_OUTCOME) {
+        next.question = record->u.OUTCOME.question;
+        if (!record->u.OUTCOME.known || !is_question(reader->lists, next.question)) return;
+        if (reader->open.begin.seq == next.question) {
+            reader->open.outcome = record->seq;
+            return;
+        }
+        next.kind = BEAT_VERDICT;
+        next.outcome = record->seq;
+    } else if (record->type == TRACE_PREDICT) {
+        next.kind = BEAT_QUESTION;
+        next.question = record->seq;
+    } else if (record->type == TRACE_TURN) {
+        next.kind = BEAT_TURN;
+    } else if (record->type != TRACE_SAY) {
+        next.begin.seq = 0;
+    }
+    close_beat(reader, just_before(record));
+    reader->open = next;
+}
+
+static Reader read_until(Beats *beats, const RecordLists *lists, uint64_t until)
 {
     TraceRecord record = {0};
-    Beat open = {0}; /* begin.seq is 0 backstage */
-    uint64_t figure = 0;
+    Reader reader = {.beats = beats, .lists = lists};
     array_clear(beats);
-    while (next_boundary(records, record.seq, last ? last->seq : UINT64_MAX, &record)) {
-        Beat next = {.begin = {record.seq, record.time}, .figure = figure};
-        if (record.type == TRACE_OUTCOME) {
-            next.question = record.u.OUTCOME.question;
-            if (!record.u.OUTCOME.known || !is_question(records, next.question)) continue;
-            if (open.begin.seq == next.question) {
-                open.outcome = record.seq;
-                continue;
-            }
-            next.kind = BEAT_VERDICT;
-            next.outcome = record.seq;
-        } else if (record.type == TRACE_PREDICT) {
-            next.kind = BEAT_QUESTION;
-            next.question = record.seq;
-        } else if (record.type != TRACE_SAY) {
-            next.begin.seq = 0;
-            if (record.type == TRACE_FIGURE) figure = record.seq;
-        }
-        if (open.begin.seq > 0) finish(beats, records, open, (Moment){record.seq - 1, record.time});
-        open = next;
+    while (next_boundary(lists, record.seq, until, &record)) read_boundary(&reader, &record);
+    return reader;
+}
+
+void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
+{
+    Reader reader = read_until(beats, records, last ? last->seq : UINT64_MAX);
+    if (last) close_beat(&reader, *last);
+}
+
+/* A scene that only continues another is left out if it takes no time, unless it is the last. */
+uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
+{
+    TraceRecord record = {.seq = turn};
+    Reader reader = read_until(beats, records, turn);
+    bool continues = false;
+    SIM_ASSERT(reader.open.kind == BEAT_TURN);
+    close_beat(&reader, reader.open.begin);
+    uint32_t index = beats->count - 1;
+    while (next_boundary(records, record.seq, UINT64_MAX, &record)) {
+        bool is_last = record.type == TRACE_VERDICT;
+        if (!reader.is_in_try && record.type != TRACE_SCENE) break;
+        if (record.type == TRACE_SAY) continue;
+        reader.is_in_try = true;
+        if (is_last || !continues || record.time > reader.open.begin.time)
+            close_beat(&reader, just_before(&record));
+        if (is_last) break;
+        if (record.type == TRACE_FIGURE) reader.figure = record.seq;
+        reader.open = (Beat){.kind = BEAT_SCENE, .figure = reader.figure};
+        if (record.type != TRACE_SCENE) continue;
+        reader.open.begin = (Moment){record.seq, record.time};
+        continues = record.u.SCENE.continues || record.u.SCENE.caption.size == 0;
     }
-    if (last && open.begin.seq > 0) finish(beats, records, open, *last);
+    return index;
+}
+
+TraceText beat_text(const Trace *trace, const Beat *beat)
+{
+    TraceRecord record;
+    trace_get(trace, beat->question ? beat->question : beat->begin.seq, &record);
+    return beat->question             ? record.u.PREDICT.question
+           : beat->kind == BEAT_TURN  ? trace_text("")
+           : beat->kind == BEAT_SCENE ? record.u.SCENE.caption
+                                      : record.u.SAY.text;
 }
 
 bool beats_change_after(const RecordLists *records, uint64_t seq)

@@ -66,3 +66,8 @@ void markup_plain(TraceText text, Text *out)
         if (*at != '*' && *at != '`') text_append_bytes(out, at, 1);
     }
 }
+
+void markup_escape(const char *plain, Text *out)
+{
+    for (; *plain; plain++) text_append(out, strchr("*`\\", *plain) ? "\\%c" : "%c", *plain);
+}

@@ -8,5 +8,7 @@
 void markup_narration(const Model *model, TraceText text, Text *out);
 /* Appends `text` as one line without its marks. */
 void markup_plain(TraceText text, Text *out);
+/* Appends plain text so that none of it is markup. */
+void markup_escape(const char *plain, Text *out);
 
 #endif

@@ -27,7 +27,7 @@ static FigureInput input_of(const MotionSource *source, Shot shot)
                          .index = source->index,
                          .beats = source->beats,
                          .kind = FIGURE_CLUSTER,
-                         .area = FIGURE_AREA,
+                         .area = source->area,
                          .scene = source->beats->items[0].begin,
                          .begin = beat->begin,
                          .end = shot.is_open ? beat->begin : beat->end,
@@ -39,8 +39,7 @@ static FigureInput input_of(const MotionSource *source, Shot shot)
         input.rows = record.u.FIGURE.rows;
         input.scene = (Moment){record.seq, record.time};
     }
-    trace_get(trace, beat->question ? beat->question : beat->begin.seq, &record);
-    input.sentence = beat->question ? record.u.PREDICT.question : record.u.SAY.text;
+    input.sentence = beat_text(trace, beat);
     return input;
 }
 
@@ -63,7 +62,9 @@ static void previous_still(Diagram *diagram, const MotionSource *source, Shot sh
     if (follows_own_question(source, shot)) {
         motion_still(diagram, source, (Shot){shot.beat, true}, beats[shot.beat].begin);
     } else if (shot.beat > 0) {
-        motion_still(diagram, source, (Shot){shot.beat - 1, false}, beats[shot.beat - 1].end);
+        MotionSource before = *source;
+        if (beats[shot.beat].kind == BEAT_TURN) before.area = FIGURE_AREA;
+        motion_still(diagram, &before, (Shot){shot.beat - 1, false}, beats[shot.beat - 1].end);
     } else {
         diagram_begin(diagram, source->metrics, &(ShardPalette){.theme = theme_get(source->theme)});
         diagram_finish(diagram);

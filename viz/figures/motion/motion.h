@@ -17,6 +17,7 @@ typedef struct MotionSource {
     const Beats *beats;
     const TextMetrics *metrics;
     ThemeName theme;
+    Rect area; /* of the figure */
 } MotionSource;
 
 /* A beat as it is shown: a question is open first, and then plays its motion. */

@@ -57,3 +57,28 @@ void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on)
               stroke_solid(style.color, 1.5f));
     diagram_text(page, center, style, key);
 }
+
+void navigation_buttons_draw(LessonScreen *screen, bool is_done)
+{
+    if (screen->beat > 0)
+        button_draw(screen, (Rect){1048, 630, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED, "",
+                    LESSON_BACK);
+    button_draw(screen, (Rect){1112, 630, 128, BUTTON_HEIGHT},
+                is_done ? BUTTON_FILLED : BUTTON_OUTLINED, "Next", LESSON_NEXT);
+}
+
+void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, bool is_chosen)
+{
+    Diagram *page = &screen->page;
+    const Theme *colors = &page->colors;
+    Prose prose = {size, size + 2, rect.w - 20, FONT_SANS_MEDIUM,
+                   is_chosen ? colors->ink : colors->text};
+    Point center = rect_center(rect);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "option");
+    draw_rect(&page->list, rect, 12, is_chosen ? colors->text : colors->raised,
+              stroke_solid(is_chosen ? colors->text : colors->ghost, 2));
+    prose_draw(screen, prose,
+               (Point){center.x - prose_width(screen, prose, label) / 2,
+                       center.y - (float)prose_lines(screen, prose, label) * prose.line / 2},
+               label);
+}

@@ -26,6 +26,23 @@ static void describe_question(LessonScreen *screen, const Beat *beat, Text *out)
     text_deinit(&verdict);
 }
 
+static void describe_turn(LessonScreen *screen, Text *out)
+{
+    const TurnScreen *turn = &screen->turn;
+    TurnKind kind = turn->turn.kind;
+    Text result = {0};
+    add_line(kind < TURN_EXERCISE ? "Your turn" : "Exercise", turn->turn.goal, out);
+    if (kind == TURN_CARDS) add_line("Case", turn->turn.cards.items[turn->card].text, out);
+    for (uint32_t i = 0; i < turn->turn.choices.count; i++) {
+        if (kind != TURN_SLIDER || i == turn->choice)
+            add_line(kind == TURN_SLIDER ? "Value" : count_text(i + 1).chars,
+                     turn->turn.choices.items[i].label, out);
+    }
+    controls_result(screen, &result);
+    if (result.size > 0) add_line("Result", trace_text(result.chars), out);
+    text_deinit(&result);
+}
+
 static void describe_end(const LessonScreen *screen, Text *out)
 {
     TraceRecord record;
@@ -54,6 +71,10 @@ void lesson_screen_describe(LessonScreen *screen, Text *out)
         return;
     }
     const Beat *beat = &screen->beats.items[screen->beat];
+    if (beat->kind == BEAT_TURN) {
+        describe_turn(screen, out);
+        return;
+    }
     if (beat->question) {
         describe_question(screen, beat, out);
         return;

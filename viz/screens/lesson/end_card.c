@@ -4,6 +4,7 @@
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
+#include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -185,8 +186,7 @@ static void draw_body(LessonScreen *screen)
     TraceRecord record;
     Text text = {0};
     if (screen->failure) {
-        for (const char *at = screen->failure; *at; at++)
-            text_append(&text, strchr("*`\\", *at) ? "\\%c" : "%c", *at);
+        markup_escape(screen->failure, &text);
     } else if (screen->beats.count > 0) {
         for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
             draw_takeaway(screen, &record, rect_column(CARDS, i, CARDS_MAX, 24));

@@ -50,17 +50,18 @@ static bool has_clock(const LessonScreen *screen, const Beat *beat)
 {
     TraceRecord record;
     if (beat->figure == 0) return true;
-    trace_get(screen->source.model->trace, beat->figure, &record);
+    trace_get(lesson_screen_source(screen)->model->trace, beat->figure, &record);
     return !figure_lists(&(FigureInput){.rows = record.u.FIGURE.rows}, "clock", "false");
 }
 
 /* A long beat shows how much time has passed in it; a short one how much it is slowed down. */
 static void describe_time(const LessonScreen *screen, char *text, size_t size)
 {
-    const Beat *beat = &screen->beats.items[screen->beat];
+    const MotionSource *source = lesson_screen_source(screen);
     const Motion *motion = &screen->motion;
+    const Beat *beat = &source->beats->items[motion->shot.beat];
     SimSpan span = beat->end.time - beat->begin.time;
-    SimSpan passed = screen->source.model->time - beat->begin.time;
+    SimSpan passed = source->model->time - beat->begin.time;
     SimSpan shown = (SimSpan)(motion->ms - motion->steps.items[0].ms) * SIM_MS;
     if (motion->shot.is_open || span == 0 || shown == 0 || !has_clock(screen, beat)) return;
     if (span >= 2 * SIM_SEC && passed >= 60 * SIM_SEC)
@@ -105,7 +106,12 @@ void header_draw(LessonScreen *screen)
         diagram_text(page, at, bold, text);
         at.x += diagram_text_width(page, bold, text) + 12;
     }
-    diagram_text(page, at, style, header_title(screen).chars);
+    char title[OBJECT_TEXT_SIZE + 16];
+    snprintf(title, sizeof(title), "%s%s", header_title(screen).chars,
+             !has_beat || !lesson_screen_has_turn(screen) ? ""
+             : screen->turn.turn.kind < TURN_EXERCISE     ? " \xc2\xb7 Your turn"
+                                                          : " \xc2\xb7 Exercise");
+    diagram_text(page, at, style, title);
 
     text[0] = '\0';
     if (has_beat) describe_time(screen, text, sizeof(text));

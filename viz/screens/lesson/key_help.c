@@ -8,11 +8,12 @@ static const struct {
     {"Left, Up, Page Up", "Previous beat"},
     {"Home; End", "First beat; end card"},
     {"Return; S", "Replay; replay at quarter speed"},
-    {"1 to 5", "Answer a question"},
+    {"1 to 9; + and -", "Answer, or pick a move; move a slider"},
+    {"W", "In your turn, show a solution"},
     {"A", "Count hands: a number and Return for each choice"},
     {"V", "The dashboard at this moment, and back"},
     {"B, full stop", "Blank screen"},
-    {"L; E", "All lessons; on the end card, the exercise"},
+    {"L", "All lessons"},
     {"M", "Motion on or off"},
     {"F5, F11; F10", "Full screen; theme"},
     {"F1, Esc", "Close this list"},
@@ -22,7 +23,7 @@ void key_help_draw(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        float y = 116 + 48 * (float)i;
+        float y = 104 + 44 * (float)i;
         diagram_label(page, (Point){500, y},
                       (TextStyle){.size = 24, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s",
                       rows[i].keys);

@@ -8,6 +8,8 @@
 #define CONTENT_WIDTH 1200.0f
 #define BUTTON_HEIGHT 52.0f
 
+#define FIGURE_BESIDE_CARD ((Rect){40, 64, 736, 508})
+
 /* text.c */
 typedef struct Prose {
     float size, line; /* of the type, and from one line to the next */
@@ -20,6 +22,8 @@ typedef struct Prose {
 uint32_t prose_lines(LessonScreen *screen, Prose prose, TraceText text);
 float prose_width(LessonScreen *screen, Prose prose, TraceText text); /* of its widest line */
 void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text);
+/* The main text of a beat. Returns its top: a third line takes room from the figure. */
+float sentence_draw(LessonScreen *screen, TraceText text);
 
 /* buttons.c */
 typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED } ButtonKind;
@@ -29,6 +33,10 @@ float button_width(const LessonScreen *screen, const char *label, LessonAction a
 void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
                  LessonAction action);
 void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on);
+/* Back and Next; the latter is filled once the beat is done. */
+void navigation_buttons_draw(LessonScreen *screen, bool is_done);
+/* One of several answers, with a centred label. */
+void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, bool is_chosen);
 
 /* header.c */
 void header_draw(LessonScreen *screen);
@@ -38,6 +46,30 @@ FigureText header_title(const LessonScreen *screen);
 float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended);
 /* Appends the verdict, with markup, if it is shown now. */
 void prediction_verdict(LessonScreen *screen, const Beat *beat, bool has_motion_ended, Text *text);
+
+/* turn.c */
+typedef struct TryVerdict {
+    TraceText text;
+    bool has_won;
+} TryVerdict;
+
+Rect turn_figure_area(LessonScreen *screen);
+float turn_draw(LessonScreen *screen); /* returns the top of the text below the figure */
+bool turn_is_playing(LessonScreen *screen);
+TraceText turn_caption(LessonScreen *screen); /* empty unless a scene with one is playing */
+/* False unless a try has been played to its end. */
+bool turn_verdict(LessonScreen *screen, TryVerdict *verdict);
+void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
+                 int64_t argument);
+
+/* turn_controls.c, turn_card.c. A result is appended with markup, and may be empty. */
+bool controls_fit_cases(LessonScreen *screen); /* each in one row with its choices */
+Rect controls_figure_area(LessonScreen *screen);
+float controls_draw(LessonScreen *screen);
+void controls_result(LessonScreen *screen, Text *out);
+void challenge_card_draw(LessonScreen *screen);
+void exercise_card_draw(LessonScreen *screen);
+void exercise_card_result(LessonScreen *screen, Text *out);
 
 /* end_card.c, key_help.c */
 void end_card_draw(LessonScreen *screen);

@@ -8,7 +8,7 @@
 #include <math.h>
 
 #define TEXT_FADE_MS 150.0f
-#define TEXT_BOTTOM  686.0f
+#define READING_MS   50u /* for each character */
 
 Shot lesson_screen_shot(const LessonScreen *screen)
 {
@@ -17,32 +17,73 @@ Shot lesson_screen_shot(const LessonScreen *screen)
                                     lesson_prediction(screen, beat->question).choice == 0};
 }
 
+const MotionSource *lesson_screen_source(const LessonScreen *screen)
+{
+    return lesson_screen_has_turn(screen) ? &screen->turn.source : &screen->source;
+}
+
+/* --- time --- */
+
+static void plan(LessonScreen *screen)
+{
+    TurnScreen *turn = &screen->turn;
+    bool is_turn = lesson_screen_has_turn(screen);
+    Shot shot = is_turn ? (Shot){turn->scene, turn->is_held} : lesson_screen_shot(screen);
+    Shot planned = screen->motion.shot;
+    if (screen->is_planned && shot.beat == planned.beat && shot.is_open == planned.is_open) return;
+    if (is_turn) {
+        screen->page.metrics = screen->source.metrics;
+        turn->source.theme = screen->source.theme;
+        turn->source.area = turn_figure_area(screen);
+    }
+    motion_plan(&screen->motion, lesson_screen_source(screen), shot);
+    screen->is_planned = true;
+}
+
+static bool has_next_scene(const LessonScreen *screen)
+{
+    return !screen->turn.is_held && screen->turn.scene + 1 < screen->turn.beats.count;
+}
+
+/* A scene does not wait for a key, so it stays for as long as its caption takes to read. */
 uint32_t lesson_screen_duration(LessonScreen *screen)
 {
     if (screen->beat >= screen->beats.count) return 0;
-    Shot shot = lesson_screen_shot(screen), planned = screen->motion.shot;
-    if (!screen->is_planned || shot.beat != planned.beat || shot.is_open != planned.is_open)
-        motion_plan(&screen->motion, &screen->source, shot);
-    screen->is_planned = true;
-    return screen->motion.ms;
+    plan(screen);
+    const MotionSource *source = lesson_screen_source(screen);
+    const Beat *beat = &source->beats->items[screen->motion.shot.beat];
+    if (beat->kind != BEAT_SCENE || screen->turn.is_held) return screen->motion.ms;
+    uint32_t reading = beat_text(source->model->trace, beat).size * READING_MS;
+    if (reading > MOTION_MS_MAX) reading = MOTION_MS_MAX;
+    return reading > screen->motion.ms ? reading : screen->motion.ms;
 }
 
-/* Returns the top of the text. A third line takes room from the figure: text never shrinks. */
-static float draw_sentence(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
+bool lesson_screen_has_ended(LessonScreen *screen)
 {
-    TraceRecord record;
-    trace_get(screen->source.model->trace, beat->begin.seq, &record);
-    Prose prose = {32, 48, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
-    float lines = fmaxf((float)prose_lines(screen, prose, record.u.SAY.text), 2);
-    float top = fmaxf(TEXT_BOTTOM - lines * prose.line, FIGURE_AREA.y);
-    prose_draw(screen, prose, (Point){MARGIN, top}, record.u.SAY.text);
-    if (screen->beat > 0)
-        button_draw(screen, (Rect){1048, 630, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED, "",
-                    LESSON_BACK);
-    button_draw(screen, (Rect){1112, 630, 128, BUTTON_HEIGHT},
-                has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED, "Next", LESSON_NEXT);
-    return top;
+    return screen->elapsed >= lesson_screen_duration(screen) && !has_next_scene(screen);
 }
+
+void lesson_screen_pass_time(LessonScreen *screen, uint32_t ms)
+{
+    screen->elapsed += ms;
+    if (!has_next_scene(screen) || screen->elapsed < lesson_screen_duration(screen)) return;
+    screen->turn.scene++;
+    screen->elapsed = 0;
+}
+
+void lesson_screen_finish(LessonScreen *screen)
+{
+    while (has_next_scene(screen)) screen->turn.scene++;
+    screen->elapsed = MOTION_MS_MAX;
+}
+
+void lesson_screen_replay(LessonScreen *screen)
+{
+    screen->turn.scene = screen->turn.first + (screen->turn.verdict > 0);
+    screen->elapsed = 0;
+}
+
+/* --- drawing --- */
 
 static void begin_page(LessonScreen *screen)
 {
@@ -58,14 +99,24 @@ static void begin_page(LessonScreen *screen)
 static Transform draw_beat(LessonScreen *screen)
 {
     const Beat *beat = &screen->beats.items[screen->beat];
-    bool has_ended = screen->elapsed >= lesson_screen_duration(screen);
-    motion_draw(&screen->figure, &screen->motion, &screen->source, screen->elapsed);
+    const MotionSource *source = lesson_screen_source(screen);
+    bool has_ended = lesson_screen_has_ended(screen);
+    if (source->model != screen->source.model) /* for the dashboard, and the header */
+        model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
+    motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
     begin_page(screen);
-    float top = beat->question ? prediction_draw(screen, beat, has_ended)
-                               : draw_sentence(screen, beat, has_ended);
-    Rect room = FIGURE_AREA;
+    float top;
+    if (beat->kind == BEAT_TURN) {
+        top = turn_draw(screen);
+    } else if (beat->question) {
+        top = prediction_draw(screen, beat, has_ended);
+    } else {
+        top = sentence_draw(screen, beat_text(source->model->trace, beat));
+        navigation_buttons_draw(screen, has_ended);
+    }
+    Rect area = source->area, room = area;
     room.h = fmaxf(fminf(room.h, top - room.y), 0);
-    return transform_fit(FIGURE_AREA, room);
+    return transform_fit(area, room);
 }
 
 static Transform then(Transform first, Transform second)
@@ -77,8 +128,8 @@ static Transform then(Transform first, Transform second)
 static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window)
 {
     const Diagram *page = &screen->page;
-    bool is_sentence =
-        screen->beat < screen->beats.count && !screen->beats.items[screen->beat].question;
+    bool is_sentence = screen->beat < screen->beats.count &&
+                       screen->beats.items[screen->beat].kind == BEAT_SENTENCE;
     float alpha = is_sentence ? fminf((float)screen->elapsed / TEXT_FADE_MS, 1) : 1;
     for (uint32_t i = 0; i < page->objects.count; i++) {
         const DiagramObject *object = &page->objects.items[i];
@@ -123,6 +174,7 @@ void lesson_screen_deinit(LessonScreen *screen)
 {
     array_deinit(NULL, &screen->beats);
     array_deinit(NULL, &screen->predictions);
+    lesson_screen_drop_turn(screen);
     motion_deinit(&screen->motion);
     diagram_deinit(&screen->page);
     draw_deinit(&screen->figure);

@@ -5,7 +5,7 @@
 #ifndef LESSON_SCREEN_H
 #define LESSON_SCREEN_H
 
-#include "viz/figures/motion/motion.h"
+#include "viz/screens/lesson/turn.h"
 #include "viz/ui/hit.h"
 
 #define LESSON_GRID    ((Rect){0, 0, 1280, 720})
@@ -26,7 +26,8 @@ typedef enum LessonAction {
     LESSON_GO_TO,  /* argument: the index of a beat */
     LESSON_CHOOSE, /* argument: the choice */
     LESSON_DASHBOARD,
-    LESSON_ALL_LESSONS
+    LESSON_ALL_LESSONS,
+    LESSON_TURN /* argument: TURN_ARGUMENT */
 } LessonAction;
 
 /* Where a lesson stands in the course. All zero for a user's own scenario. */
@@ -49,6 +50,7 @@ typedef struct LessonScreen {
     uint32_t elapsed; /* ms of its motion */
     ARRAY_OF(Prediction) predictions;
     uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
+    TurnScreen turn;   /* all zero unless the beat is a turn */
     bool is_blank, shows_keys;
 
     /* Results of the last frame, in px of the grid unless noted. */
@@ -65,8 +67,18 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
 void lesson_screen_deinit(LessonScreen *screen);
 
 Shot lesson_screen_shot(const LessonScreen *screen); /* not at the end card */
-/* How long the present motion is; 0 at the end card. */
+/* What the figure is drawn from: in a turn, that may be a branch. Not at the end card. */
+const MotionSource *lesson_screen_source(const LessonScreen *screen);
+/* How long the present motion is; 0 at the end card. A try has one motion for each scene. */
 uint32_t lesson_screen_duration(LessonScreen *screen);
+bool lesson_screen_has_ended(LessonScreen *screen);
+void lesson_screen_pass_time(LessonScreen *screen, uint32_t ms);
+void lesson_screen_finish(LessonScreen *screen);
+void lesson_screen_replay(LessonScreen *screen);
+
+/* turn.c */
+bool lesson_screen_has_turn(const LessonScreen *screen);
+void lesson_screen_drop_turn(LessonScreen *screen);
 
 /* describe.c: appends what the screen says, as lines of a name, a tab and plain text. */
 void lesson_screen_describe(LessonScreen *screen, Text *out);

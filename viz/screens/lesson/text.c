@@ -9,10 +9,11 @@
 #define GLYPH_TEXT_MIN 28.0f /* in smaller text a name stays a word */
 #define GLYPH_SIZE     1.3f  /* of the text's size */
 #define GLYPH_GAP      2.0f
+#define TEXT_BOTTOM    686.0f
 
 static bool find_node(const LessonScreen *screen, const char *chars, uint32_t count, NodeLook *look)
 {
-    const Model *model = screen->source.model;
+    const Model *model = lesson_screen_source(screen)->model;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         const HostState *state = &model->state.hosts.items[host];
         if (state->status == PROCESS_NEVER || strlen(state->name) != count ||
@@ -119,4 +120,13 @@ void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText tex
     diagram_object(&screen->page, OBJECT_LABEL, HOST_NONE, "");
     rich_draw(&ui, (Rect){top_left.x, top_left.y, prose.width, 0}, &style, text_chars(&copy));
     text_deinit(&copy);
+}
+
+float sentence_draw(LessonScreen *screen, TraceText text)
+{
+    Prose prose = {32, 48, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
+    float lines = fmaxf((float)prose_lines(screen, prose, text), 2);
+    float top = fmaxf(TEXT_BOTTOM - lines * prose.line, FIGURE_AREA.y);
+    prose_draw(screen, prose, (Point){MARGIN, top}, text);
+    return top;
 }

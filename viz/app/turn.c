@@ -1,0 +1,276 @@
+/* turn.c -- see turn.h. */
+#include "viz/app/app.h"
+
+#include "lua/host/grade.h"
+#include "sim/trace/record.h"
+#include "viz/scene/markup.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* --- tries --- */
+
+static void set_message(TurnScreen *turn, const char *lead, const char *plain)
+{
+    text_clear(&turn->message);
+    text_append(&turn->message, "%s", lead);
+    markup_escape(plain, &turn->message);
+}
+
+/* Shows the turn in the run of this model, with its try if `verdict` is the end of one. */
+static void show(App *app, Model *model, const RunIndex *index, uint64_t seq, uint64_t verdict)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    TurnScreen *turn = &screen->turn;
+    turn->source.model = model;
+    turn->source.index = index;
+    turn->first = turn->scene = beats_read_try(&turn->beats, &index->records, seq);
+    if (verdict == 0) turn->beats.count = turn->first + 1;
+    turn->verdict = turn->first + 1 < turn->beats.count ? verdict : 0;
+    turn->is_held = false;
+    screen->is_planned = false;
+    app->dirty = true;
+}
+
+static void show_no_try(App *app)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    show(app, &app->model, &app->index, screen->beats.items[screen->beat].begin.seq, 0);
+    lesson_screen_finish(&app->lesson.screen);
+}
+
+static void show_branch(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    TryBranches *branches = &app->lesson.turn.branches;
+    TryEntrance entrance = app->lesson.turn.entrance;
+    Records turns = records_between(&branches->index.records, TRACE_TURN, 0, UINT64_MAX);
+    show(app, &branches->model, &branches->index, turns.seqs[turns.count - 1],
+         script_verdict(branches->shown));
+    lesson_screen_replay(screen);
+    screen->turn.is_held = entrance == TRY_HELD;
+    if (entrance != TRY_PLAYS || app->lesson.is_still) lesson_screen_finish(screen);
+}
+
+static void request(App *app, const char *value, TryEntrance entrance)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    TryBranches *branches = &app->lesson.turn.branches;
+    text_clear(&turn->message);
+    if (!branches->lesson)
+        set_message(turn, "", "This is a recording. To make a try, open the lesson's script.");
+    try_branches_request(branches, value);
+    app->lesson.turn.entrance = entrance;
+    turn_work(app); /* a quick try appears in the next frame */
+}
+
+bool turn_is_busy(const App *app)
+{
+    return try_branches_is_busy(&app->lesson.turn.branches);
+}
+
+void turn_work(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    TryBranches *branches = &app->lesson.turn.branches;
+    Error err = {{0}};
+    TryProgress progress = try_branches_work(branches, &err);
+    if (progress == TRY_ENDED) show_branch(app);
+    if (progress == TRY_FAILED) {
+        show_no_try(app);
+        set_message(turn, "**The script failed in this try:** ", err.text);
+    }
+    app->dirty |= turn->is_working != try_branches_has_request(branches);
+    turn->is_working = try_branches_has_request(branches);
+}
+
+void turn_complete(App *app)
+{
+    while (app->lesson.screen.turn.is_working) turn_work(app);
+}
+
+/* --- the controls --- */
+
+static void set_controls(TurnScreen *turn, TraceText value)
+{
+    char text[EDIT_SIZE];
+    snprintf(text, sizeof(text), "%.*s", (int)value.size, value.chars);
+    turn->choice = turn_find_choice(&turn->turn, value);
+    edit_set(&turn->field, text);
+    if (turn->turn.kind == TURN_CHALLENGE)
+        snprintf(turn->moves, sizeof(turn->moves), "%.*s", (int)TURN_MOVES_MAX, text);
+}
+
+static void try_value(App *app, TraceText value, TryEntrance entrance)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    set_controls(turn, value);
+    request(app, turn->field.chars, entrance);
+}
+
+static void go_to_card(App *app, uint32_t card)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    if (card >= turn->turn.cards.count) return;
+    turn->card = card;
+    text_clear(&turn->message);
+    if (turn->turn.can_play) request(app, count_text(card + 1).chars, TRY_HELD);
+}
+
+/* With --set, the run has a verdict on a challenge, but not the scenes of its try. */
+static void take_given_try(App *app, const Beat *beat)
+{
+    TraceRecord record;
+    if (beat->outcome == 0) return;
+    trace_get(app->source.trace, beat->outcome, &record);
+    set_controls(&app->lesson.screen.turn, record.u.VERDICT.value);
+    if (app->lesson.screen.turn.verdict == 0) turn_act(app, TURN_SUBMIT, 0);
+}
+
+void turn_open(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    TurnScreen *turn = &screen->turn;
+    try_branches_close(&app->lesson.turn.branches);
+    screen->is_planned &= turn->source.model == NULL;
+    lesson_screen_drop_turn(screen);
+    if (!lesson_screen_has_turn(screen)) return;
+    const Beat *beat = &screen->beats.items[screen->beat];
+    turn_read(&turn->turn, app->source.trace, beat->begin.seq);
+    if (turn->turn.cards.count > TURN_CARDS_MAX) turn->turn.cards.count = TURN_CARDS_MAX;
+    TurnKind kind = turn->turn.kind;
+    turn->focus = kind == TURN_TEXT || kind == TURN_EXERCISE ? FIELD_READY : FIELD_UNFOCUSED;
+    turn->source = screen->source;
+    turn->source.beats = &turn->beats;
+    show(app, &app->model, &app->index, beat->begin.seq, beat->outcome);
+    if (kind < TURN_EXERCISE || turn->turn.can_play)
+        try_branches_open(
+            &app->lesson.turn.branches, app->source.script,
+            records_between(&app->index.records, TRACE_TURN, 0, beat->begin.seq).count,
+            beat->begin.time);
+    take_given_try(app, beat);
+    go_to_card(app, 0);
+}
+
+/* A move that has been picked is taken back. */
+static void pick_move(TurnScreen *turn, uint32_t index)
+{
+    char *picked = strchr(turn->moves, 'a' + (int)index);
+    size_t count = strlen(turn->moves);
+    if (turn->verdict > 0 || turn->is_working || index >= TURN_MOVES_MAX) return;
+    if (picked) {
+        memmove(picked, picked + 1, strlen(picked));
+        return;
+    }
+    if (turn->turn.limit == 1) count = 0;
+    if (count >= turn->turn.limit || count == TURN_MOVES_MAX) return;
+    turn->moves[count] = (char)('a' + index);
+    turn->moves[count + 1] = '\0';
+}
+
+static void pick(App *app, uint32_t index)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    TurnKind kind = turn->turn.kind;
+    if (index >= turn->turn.choices.count) return;
+    if (kind == TURN_CHALLENGE) pick_move(turn, index);
+    if (kind == TURN_CARDS && turn->answers[turn->card] == 0)
+        turn->answers[turn->card] = (uint8_t)(index + 1);
+    if (kind == TURN_MENU || (kind == TURN_SLIDER && index != turn->choice))
+        try_value(app, turn->turn.choices.items[index].value,
+                  kind == TURN_MENU ? TRY_PLAYS : TRY_AT_END);
+}
+
+/* --- exercises --- */
+
+static void check_answer(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    Script *script = app->source.script;
+    uint32_t number = turn->turn.exercise - 1;
+    AnswerGrade grade = {0};
+    Error err = {{0}};
+    if (!script || number >= script_exercise_count(script)) {
+        set_message(turn, "", "This is a recording. To check an answer, open the lesson's script.");
+    } else if (!script_grade(script, number, turn->field.chars, &grade, &err)) {
+        const char *reason = strstr(err.text, ": ");
+        set_message(turn, "**That cannot be checked:** ", reason ? reason + 2 : err.text);
+    } else {
+        uint32_t most = script_exercise(script, number).points;
+        TraceText why = turn->turn.hint;
+        if (why.size == 0)
+            why = (TraceText){text_chars(&grade.why),
+                              (uint32_t)strcspn(text_chars(&grade.why), "\n")};
+        set_message(turn, grade.points == most ? "**Correct.** " : "**Not quite.** ", "");
+        if (most > 1 && grade.points < most)
+            text_append(&turn->message, "%s. ", text_chars(&grade.sentence));
+        text_append_bytes(&turn->message, why.chars, why.size);
+    }
+    answer_grade_deinit(&grade);
+}
+
+static void solve(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    TraceText solution = turn->turn.solution, why = turn->turn.hint;
+    if (turn->turn.kind == TURN_EXERCISE) {
+        set_message(turn, "**The answer is ", figure_text(solution).chars);
+        text_append(&turn->message, ".** %.*s", (int)why.size, why.chars);
+    } else if (turn->turn.kind != TURN_CARDS) {
+        show_no_try(app);
+        turn->is_solution = true;
+        try_value(app, solution, TRY_PLAYS);
+    }
+}
+
+static void submit(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    if (turn->turn.kind == TURN_EXERCISE && turn->field.size > 0) check_answer(app);
+    if (turn->turn.kind != TURN_CHALLENGE || turn->moves[0] == '\0' || turn->is_working) return;
+    turn->tries++;
+    request(app, turn->moves, TRY_PLAYS);
+}
+
+static void retry(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    show_no_try(app);
+    text_clear(&turn->message);
+    turn->moves[0] = '\0';
+    turn->is_solution = false;
+}
+
+static void replay(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    app->lesson.turn.entrance = TRY_PLAYS;
+    if (screen->turn.is_working) return;
+    screen->turn.is_held = false;
+    lesson_screen_replay(screen);
+    if (app->lesson.is_still) lesson_screen_finish(screen);
+}
+
+void turn_take_text(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    turn->focus = FIELD_EDITING;
+    text_clear(&turn->message);
+    if (turn->turn.kind != TURN_TEXT || turn->field.size == 0) return;
+    if (turn->field.size > TRY_TEXT_MAX) set_message(turn, "", "This text is too long.");
+    else request(app, turn->field.chars, TRY_AT_END);
+}
+
+void turn_act(App *app, TurnCommand command, uint32_t index)
+{
+    switch (command) {
+    case TURN_PICK: pick(app, index); break;
+    case TURN_SLIDE: break; /* turn_input.c follows the mouse */
+    case TURN_FOCUS: app->lesson.screen.turn.focus = FIELD_EDITING; break;
+    case TURN_SUBMIT: submit(app); break;
+    case TURN_SOLVE: solve(app); break;
+    case TURN_RETRY: retry(app); break;
+    case TURN_REPLAY: replay(app); break;
+    case TURN_GO_TO_CARD: go_to_card(app, index); break;
+    }
+}

@@ -1,0 +1,39 @@
+/* turn.h -- the learner's turn in lesson mode: what its controls do (viz/screens/lesson/turn.h). */
+#ifndef APP_TURN_H
+#define APP_TURN_H
+
+#include "viz/app/try_branch.h"
+#include "viz/screens/lesson/turn.h"
+#include "viz/sdl/input.h"
+
+typedef struct App App; /* viz/app/app.h */
+
+/* How a try appears when it has been computed. */
+typedef enum TryEntrance {
+    TRY_PLAYS,
+    TRY_AT_END, /* while a slider is dragged or a text is typed */
+    TRY_HELD
+} TryEntrance;
+
+typedef struct TurnPlayer {
+    TryBranches branches;
+    TryEntrance entrance;
+} TurnPlayer;
+
+/* Discards the tries, and prepares the present beat if it is a turn. */
+void turn_open(App *app);
+bool turn_is_busy(const App *app);
+void turn_work(App *app);
+/* Computes the try that has been requested, if there is one. */
+void turn_complete(App *app);
+
+void turn_act(App *app, TurnCommand command, uint32_t index);
+/* The text of the field has changed. */
+void turn_take_text(App *app);
+
+/* turn_input.c: returns whether the input was meant for the turn. */
+bool turn_input(App *app, const Input *input);
+/* The field, if it has the focus; else NULL. */
+EditLine *turn_field(App *app);
+
+#endif

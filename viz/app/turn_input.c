@@ -1,0 +1,98 @@
+/* turn_input.c -- the keys of a turn, its text field, and the drag of a slider (docs/reference/keys.md). */
+#include "viz/app/app.h"
+
+#include "viz/app/keys.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <string.h>
+
+EditLine *turn_field(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    bool has_focus = app->lesson.is_shown && screen->turn.focus != FIELD_UNFOCUSED;
+    return has_focus ? &screen->turn.field : NULL;
+}
+
+static bool drag_slider(App *app, const Input *input)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    const Hit *hit = hit_find(&screen->hits, LESSON_TURN, TURN_SLIDE);
+    bool is_held = (input->buttons & BUTTON_LEFT) != 0;
+    Point from = input->kind == INPUT_MOUSE_DOWN ? input->at : input->from;
+    if (!hit || !(is_held || input->kind == INPUT_MOUSE_UP) || !rect_contains(hit->rect, from))
+        return false;
+    Rect track = rect_inset(hit->rect, hit->rect.w * TURN_TRACK_MARGIN, 0);
+    float part = fminf(fmaxf((input->at.x - track.x) / track.w, 0), 1);
+    turn_act(app, TURN_PICK,
+             (uint32_t)lroundf(part * (float)(screen->turn.turn.choices.count - 1)));
+    return true;
+}
+
+/* Page Down, Page Up, Up and Down are never taken. */
+static bool edit_field(App *app, const Input *input)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    bool is_editing = turn->focus == FIELD_EDITING, is_key = input->kind == INPUT_KEY;
+    uint32_t size = turn->field.size;
+    EditOp op;
+    if (is_key && input->key == KEY_ESCAPE) {
+        turn->focus = FIELD_UNFOCUSED;
+        return true;
+    }
+    if (input->kind == INPUT_TEXT && (is_editing || strcmp(input->text, " ") != 0))
+        edit_insert(&turn->field, input->text);
+    else if (is_key && console_edit_op(input, &op) && (is_editing || op >= EDIT_CUT_BEFORE))
+        edit_do(&turn->field, op);
+    else return false;
+    if (turn->field.size != size) turn_take_text(app);
+    return true;
+}
+
+/* Return does what the filled button does. */
+static bool press_return(App *app)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    const TurnScreen *turn = &screen->turn;
+    if (hit_find(&screen->hits, LESSON_TURN, TURN_SUBMIT)) turn_act(app, TURN_SUBMIT, 0);
+    else if (hit_find(&screen->hits, LESSON_TURN, TURN_RETRY)) turn_act(app, TURN_RETRY, 0);
+    else if (turn->turn.kind == TURN_CARDS && turn->answers[turn->card] > 0)
+        turn_act(app, TURN_GO_TO_CARD, turn->card + 1);
+    else return false;
+    return true;
+}
+
+static bool press(App *app, uint32_t key)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    TurnKind kind = turn->turn.kind;
+    const char *digits = "1234567890-=",
+               *digit = key > 0 && key < 128 ? strchr(digits, (int)key) : NULL;
+    if (key == KEY_RETURN) return press_return(app);
+    if (kind == TURN_SLIDER && (key == '+' || key == '=' || key == '-'))
+        turn_act(app, TURN_PICK, key == '-' ? turn->choice - 1 : turn->choice + 1);
+    else if (kind != TURN_SLIDER && digit) turn_act(app, TURN_PICK, (uint32_t)(digit - digits));
+    else if (key == 'w') turn_act(app, TURN_SOLVE, 0);
+    else if (key == 'p' && kind == TURN_CARDS && turn->answers[turn->card] > 0)
+        turn_act(app, TURN_REPLAY, 0);
+    else if (key == 't' && (kind == TURN_TEXT || kind == TURN_EXERCISE))
+        turn_act(app, TURN_FOCUS, 0);
+    else return false;
+    return true;
+}
+
+bool turn_input(App *app, const Input *input)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    bool is_taken = false;
+    if (!lesson_screen_has_turn(screen) || screen->is_blank || screen->shows_keys) return false;
+    if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT) {
+        is_taken = turn_field(app) && edit_field(app, input);
+        if (!is_taken && !(input->modifiers & MODIFIER_CTRL))
+            is_taken = press(app, input->kind == INPUT_TEXT ? keys_typed(input).key : input->key);
+    } else if (input->kind >= INPUT_MOUSE_MOVE && input->kind <= INPUT_MOUSE_UP) {
+        is_taken = drag_slider(app, input);
+    }
+    app->dirty |= is_taken;
+    return is_taken;
+}

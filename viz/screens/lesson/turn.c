@@ -1,0 +1,75 @@
+/* turn.c -- what all kinds of turn share: the state of the try, buttons, and the description. */
+#include "viz/screens/lesson/parts.h"
+
+#include "sim/trace/record.h"
+
+bool lesson_screen_has_turn(const LessonScreen *screen)
+{
+    return screen->beat < screen->beats.count &&
+           screen->beats.items[screen->beat].kind == BEAT_TURN;
+}
+
+/* Short cases stand below the figure, which then keeps its width. */
+static bool has_card(LessonScreen *screen)
+{
+    TurnKind kind = screen->turn.turn.kind;
+    return kind == TURN_CHALLENGE || (kind == TURN_CARDS && !controls_fit_cases(screen));
+}
+
+Rect turn_figure_area(LessonScreen *screen)
+{
+    return has_card(screen) ? FIGURE_BESIDE_CARD : controls_figure_area(screen);
+}
+
+bool turn_is_playing(LessonScreen *screen)
+{
+    return screen->turn.verdict > 0 && !screen->turn.is_held && !lesson_screen_has_ended(screen);
+}
+
+bool turn_verdict(LessonScreen *screen, TryVerdict *verdict)
+{
+    const TurnScreen *turn = &screen->turn;
+    TraceRecord record;
+    if (turn->verdict == 0 || turn->is_held || turn_is_playing(screen)) return false;
+    trace_get(turn->source.model->trace, turn->verdict, &record);
+    *verdict = (TryVerdict){record.u.VERDICT.text, record.u.VERDICT.won};
+    return true;
+}
+
+TraceText turn_caption(LessonScreen *screen)
+{
+    const TurnScreen *turn = &screen->turn;
+    if (!turn_is_playing(screen) || turn->scene == turn->first) return trace_text("");
+    return beat_text(turn->source.model->trace, &turn->beats.items[turn->scene]);
+}
+
+void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
+                 int64_t argument)
+{
+    button_draw(screen, rect, kind, label, LESSON_TURN);
+    screen->hits.items.items[screen->hits.items.count - 1].argument = argument;
+}
+
+float turn_draw(LessonScreen *screen)
+{
+    TryVerdict verdict;
+    const TurnScreen *turn = &screen->turn;
+    bool is_done = turn_verdict(screen, &verdict) && verdict.has_won;
+    if (turn->turn.kind == TURN_EXERCISE) is_done = turn->message.size > 0;
+    if (turn->turn.kind == TURN_CARDS)
+        is_done = turn->card + 1 >= turn->turn.cards.count && turn->answers[turn->card] > 0;
+    navigation_buttons_draw(screen, is_done);
+    if (!has_card(screen)) return controls_draw(screen);
+    if (turn->turn.kind == TURN_CHALLENGE) challenge_card_draw(screen);
+    else exercise_card_draw(screen);
+    TraceText caption = turn_caption(screen);
+    return sentence_draw(screen, caption.size > 0 ? caption : turn->turn.goal);
+}
+
+void lesson_screen_drop_turn(LessonScreen *screen)
+{
+    turn_deinit(&screen->turn.turn);
+    array_deinit(NULL, &screen->turn.beats);
+    text_deinit(&screen->turn.message);
+    screen->turn = (TurnScreen){.verdict = 0};
+}

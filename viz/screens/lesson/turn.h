@@ -1,0 +1,57 @@
+/* turn.h -- the learner's turn on the lesson screen: a knob, a challenge or an exercise, and the try
+ * that is shown (docs/reference/lua.md#your-turn). viz/app/turn.c handles the input. */
+#ifndef LESSON_TURN_H
+#define LESSON_TURN_H
+
+#include "sim/trace/turn.h"
+#include "viz/figures/motion/motion.h"
+#include "viz/ui/edit.h"
+
+#define TURN_MOVES_MAX 12u
+#define TURN_CARDS_MAX 32u
+
+/* With an index, the argument of the action LESSON_TURN. */
+typedef enum TurnCommand {
+    TURN_PICK, /* a choice of a menu, a move, or an answer to a card */
+    TURN_SLIDE, /* the rectangle of its hit is the slider's track, with TURN_TRACK_MARGIN at each end */
+    TURN_FOCUS,
+    TURN_SUBMIT,
+    TURN_SOLVE,
+    TURN_RETRY,
+    TURN_REPLAY,
+    TURN_GO_TO_CARD
+} TurnCommand;
+
+#define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
+#define TURN_TRACK_MARGIN             0.03f /* of the width of its hit */
+
+typedef enum FieldFocus {
+    FIELD_UNFOCUSED,
+    FIELD_READY,  /* it takes letters; the arrow keys and Space still change the beat */
+    FIELD_EDITING /* it takes those too */
+} FieldFocus;
+
+typedef struct TurnScreen {
+    Turn turn;
+
+    /* What the figure shows: the lesson's own run, or a branch. */
+    MotionSource source;
+    Beats beats;      /* those of the lesson up to this turn, and then the scenes of the try */
+    uint32_t first;   /* the index of the turn itself */
+    uint32_t scene;   /* the index that is shown */
+    uint64_t verdict; /* its record; 0: there is no try */
+    bool is_held;     /* at the beginning of the try, which must not give its result away */
+    bool is_working;  /* on the next try */
+    bool is_solution;
+    uint32_t tries;
+
+    uint32_t choice; /* of a slider or a menu; UINT32_MAX: the value is none of them */
+    EditLine field;
+    FieldFocus focus;
+    char moves[TURN_MOVES_MAX + 1];
+    uint32_t card;
+    uint8_t answers[TURN_CARDS_MAX]; /* for each card, the index of the choice plus one, or 0 */
+    Text message; /* with markup: the result of an exercise, or why a try was not possible */
+} TurnScreen;
+
+#endif

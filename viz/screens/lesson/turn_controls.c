@@ -1,0 +1,233 @@
+/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field or a short case. From
+ * the top: the goal, the control, and the verdict. */
+#include "viz/screens/lesson/parts.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <string.h>
+
+#define ROW_HEIGHT     48.0f
+#define GAP            14.0f
+#define VERDICT_TOP    616.0f
+#define VALUE_WIDTH    150.0f
+#define OPTION_PADDING 48.0f
+#define FIELD_PADDING  16.0f
+
+static Prose goal_prose(const LessonScreen *screen)
+{
+    return (Prose){26, 36, CONTENT_WIDTH, FONT_SANS_BOLD, screen->page.colors.text};
+}
+
+static float goal_height(LessonScreen *screen)
+{
+    Prose prose = goal_prose(screen);
+    return (float)prose_lines(screen, prose, screen->turn.turn.goal) * prose.line;
+}
+
+Rect controls_figure_area(LessonScreen *screen)
+{
+    Rect area = FIGURE_AREA;
+    float goal = fminf(goal_height(screen), 2 * goal_prose(screen).line);
+    area.h = VERDICT_TOP - ROW_HEIGHT - 3 * GAP - goal - area.y;
+    return area;
+}
+
+/* --- the controls --- */
+
+static void draw_label(LessonScreen *screen, Rect *row)
+{
+    TextStyle style = {.size = 24, .weight = WEIGHT_SEMIBOLD, .width = 300};
+    FigureText label = figure_text(screen->turn.turn.label);
+    if (label.chars[0] == '\0') return;
+    style.color = screen->page.colors.text2;
+    diagram_label(&screen->page, (Point){row->x, rect_center(*row).y}, style, "%s", label.chars);
+    rect_take_left(row, fminf(diagram_text_width(&screen->page, style, label.chars), 300) + GAP);
+}
+
+static void draw_slider(LessonScreen *screen, Rect row)
+{
+    Diagram *page = &screen->page;
+    const TurnScreen *turn = &screen->turn;
+    uint32_t count = turn->turn.choices.count;
+    if (count < 2 || turn->choice >= count) return;
+    Rect value = rect_take_right(&row, VALUE_WIDTH);
+    Rect track = rect_inset(row, row.w * TURN_TRACK_MARGIN, (row.h - 6) / 2);
+    Point thumb = {track.x + track.w * (float)turn->choice / (float)(count - 1),
+                   rect_center(row).y};
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "slider");
+    draw_rect(&page->list, track, 3, page->colors.text3, STROKE_NONE);
+    track.w = thumb.x - track.x;
+    draw_rect(&page->list, track, 3, page->colors.text, STROKE_NONE);
+    draw_disc(&page->list, thumb, 14, page->colors.text, stroke_solid(page->colors.stage, 3));
+    diagram_label(page, (Point){value.x + 8, thumb.y},
+                  (TextStyle){.size = 26, .weight = WEIGHT_BOLD, .width = VALUE_WIDTH - 8}, "%s",
+                  figure_text(turn->turn.choices.items[turn->choice].label).chars);
+    hit_add(&screen->hits, row, LESSON_TURN, TURN_SLIDE);
+}
+
+static void draw_menu(LessonScreen *screen, Rect row)
+{
+    const TurnScreen *turn = &screen->turn;
+    Prose prose = {22, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
+    uint32_t count = turn->turn.choices.count;
+    float text = 0, room = row.w - 8 * ((float)count - 1) - 24 * (float)count;
+    for (uint32_t i = 0; i < count; i++)
+        text += prose_width(screen, prose, turn->turn.choices.items[i].label);
+    for (uint32_t i = 0; i < count; i++) {
+        TraceText label = turn->turn.choices.items[i].label;
+        float share = prose_width(screen, prose, label) / fmaxf(text, 1);
+        Rect rect = rect_take_left(&row, 24 + room * share);
+        rect_take_left(&row, 8);
+        option_draw(screen, rect, label, text <= room ? 22 : TEXT_SIZE_SMALL,
+                    turn->turn.kind == TURN_MENU && i == turn->choice);
+        hit_add(&screen->hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, i));
+    }
+}
+
+/* A long text is shown from where its cursor is still in the field. */
+static void draw_field(LessonScreen *screen, Rect rect)
+{
+    Diagram *page = &screen->page;
+    const TurnScreen *turn = &screen->turn;
+    bool has_focus = turn->focus != FIELD_UNFOCUSED;
+    float room = rect.w - 2 * FIELD_PADDING;
+    TextStyle style = {.size = 24, .is_mono = true, .on = page->colors.well};
+    char before[EDIT_SIZE] = "";
+    uint32_t skipped = 0;
+    memcpy(before, turn->field.chars, turn->field.cursor);
+    while (diagram_text_width(page, style, before + skipped) > room - 32) {
+        do skipped++;
+        while ((before[skipped] & 0xC0) == 0x80);
+    }
+    Point at = {rect.x + FIELD_PADDING, rect_center(rect).y};
+    float cursor = at.x + diagram_text_width(page, style, before + skipped);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "field");
+    draw_rect(&page->list, rect, 10, style.on,
+              stroke_solid(has_focus ? page->colors.text : page->colors.text3, 2));
+    style.width = room;
+    diagram_text(page, at, style, turn->field.chars + skipped);
+    if (has_focus)
+        draw_rect(&page->list, (Rect){cursor, at.y - 14, 2, 28}, 0, page->colors.text, STROKE_NONE);
+    if (turn->field.size == 0)
+        diagram_text(page, (Point){at.x + 8, at.y},
+                     (TextStyle){.color = page->colors.text3, .on = style.on},
+                     turn->turn.kind == TURN_EXERCISE ? "Type your answer" : "Type here");
+    hit_add(&screen->hits, rect, LESSON_TURN, TURN_FOCUS);
+}
+
+static void take_button(LessonScreen *screen, Rect *row, ButtonKind kind, const char *label,
+                        TurnCommand command)
+{
+    turn_button(screen, rect_take_right(row, button_width(screen, label, LESSON_TURN)), kind, label,
+                command);
+    rect_take_right(row, GAP);
+}
+
+static Prose case_prose(const LessonScreen *screen)
+{
+    return (Prose){24, 30, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
+}
+
+static float choices_width(LessonScreen *screen)
+{
+    const Turn *turn = &screen->turn.turn;
+    float width = 0;
+    for (uint32_t i = 0; i < turn->choices.count; i++)
+        width +=
+            prose_width(screen, case_prose(screen), turn->choices.items[i].label) + OPTION_PADDING;
+    return width;
+}
+
+static void write_case(const Turn *turn, uint32_t card, Text *out)
+{
+    TraceText text = turn->cards.items[card].text;
+    text_clear(out);
+    text_append(out, "**%u of %u:** %.*s", card + 1, turn->cards.count, (int)text.size, text.chars);
+}
+
+bool controls_fit_cases(LessonScreen *screen)
+{
+    const Turn *turn = &screen->turn.turn;
+    float room = CONTENT_WIDTH - GAP - choices_width(screen);
+    bool fit = !turn->can_play;
+    Text text = {0};
+    for (uint32_t i = 0; fit && i < turn->cards.count; i++) {
+        write_case(turn, i, &text);
+        fit = prose_lines(screen, case_prose(screen), trace_text(text.chars)) == 1 &&
+              prose_width(screen, case_prose(screen), trace_text(text.chars)) <= room &&
+              room > CONTENT_WIDTH / 4;
+    }
+    text_deinit(&text);
+    return fit;
+}
+
+static void draw_case(LessonScreen *screen, Rect row)
+{
+    const TurnScreen *turn = &screen->turn;
+    Prose prose = case_prose(screen);
+    Text text = {0};
+    write_case(&turn->turn, turn->card, &text);
+    prose_draw(screen, prose, (Point){row.x, rect_center(row).y - prose.line / 2},
+               trace_text(text.chars));
+    text_deinit(&text);
+    if (turn->answers[turn->card] == 0)
+        draw_menu(screen, rect_take_right(&row, choices_width(screen)));
+    else if (turn->card + 1 < turn->turn.cards.count)
+        turn_button(screen, rect_take_right(&row, fminf(choices_width(screen), 190)), BUTTON_FILLED,
+                    "Next case", TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
+}
+
+static void draw_row(LessonScreen *screen, Rect row)
+{
+    TurnKind kind = screen->turn.turn.kind;
+    if (kind == TURN_CARDS) {
+        draw_case(screen, row);
+        return;
+    }
+    take_button(screen, &row, BUTTON_OUTLINED,
+                kind == TURN_EXERCISE ? "Show the answer" : "Show me", TURN_SOLVE);
+    if (kind == TURN_EXERCISE) take_button(screen, &row, BUTTON_FILLED, "Check", TURN_SUBMIT);
+    if (kind != TURN_MENU) draw_label(screen, &row);
+    if (kind == TURN_SLIDER) draw_slider(screen, row);
+    else if (kind == TURN_MENU) draw_menu(screen, row);
+    else draw_field(screen, row);
+}
+
+/* --- the verdict --- */
+
+void controls_result(LessonScreen *screen, Text *out)
+{
+    const TurnScreen *turn = &screen->turn;
+    TraceText text = turn_caption(screen);
+    TryVerdict verdict;
+    if (turn->turn.kind == TURN_CARDS) {
+        exercise_card_result(screen, out);
+        return;
+    }
+    if (turn->is_working) {
+        text = trace_text("Simulating\xe2\x80\xa6");
+    } else if (turn->message.size > 0) {
+        text = trace_text(turn->message.chars);
+    } else if (turn_verdict(screen, &verdict)) {
+        text_append(out, verdict.has_won ? "**Goal reached.** " : "**Not yet.** ");
+        text = verdict.text;
+    }
+    text_append_bytes(out, text.chars, text.size);
+}
+
+float controls_draw(LessonScreen *screen)
+{
+    Text result = {0};
+    Prose prose = {24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
+    controls_result(screen, &result);
+    TraceText text = trace_text(text_chars(&result));
+    float extra = fmaxf((float)prose_lines(screen, prose, text) - 3, 0) * prose.line;
+    Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
+    float top = row.y - GAP / 2 - goal_height(screen);
+    prose_draw(screen, goal_prose(screen), (Point){MARGIN, top}, screen->turn.turn.goal);
+    draw_row(screen, row);
+    prose_draw(screen, prose, (Point){MARGIN, VERDICT_TOP - extra}, text);
+    text_deinit(&result);
+    return top;
+}
