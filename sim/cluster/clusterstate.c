@@ -9,16 +9,20 @@
 
 #define REJOIN_DELAY_MIN_MS 500
 #define REJOIN_DELAY_MAX_MS 5000
-#define WRITABLE_DELAY_MS   2000
+
+uint16_t clusterstate_quorum_of(uint32_t size)
+{
+    return (uint16_t)(size / 2 + 1);
+}
 
 uint16_t clusterstate_quorum(const Node *self)
 {
-    return (uint16_t)(self->size / 2 + 1);
+    return clusterstate_quorum_of(self->size);
 }
 
-static uint32_t rejoin_delay_ms(const Node *self)
+uint32_t clusterstate_rejoin_delay_ms(const NodeConfig *config)
 {
-    uint32_t delay = self->cfg.node_timeout_ms;
+    uint32_t delay = config->node_timeout_ms;
     if (delay > REJOIN_DELAY_MAX_MS) delay = REJOIN_DELAY_MAX_MS;
     if (delay < REJOIN_DELAY_MIN_MS) delay = REJOIN_DELAY_MIN_MS;
     return delay;
@@ -29,7 +33,7 @@ static uint32_t rejoin_delay_ms(const Node *self)
 static bool may_be_ok(const Node *self, const NodeEnv *env)
 {
     if (!node_is_primary(self) || !rule_on(env->rules, RULE_REJOIN_DELAY)) return true;
-    return clock_since(env->now_ms, self->minority_ms) >= rejoin_delay_ms(self);
+    return clock_since(env->now_ms, self->minority_ms) >= clusterstate_rejoin_delay_ms(&self->cfg);
 }
 
 void clusterstate_update(Node *self, NodeEnv *env)
@@ -50,7 +54,7 @@ void clusterstate_update(Node *self, NodeEnv *env)
     if (self->cfg.require_full_coverage && !is_covered) state = STATE_FAIL;
 
     /* 5. Without a majority of the primaries it must not serve: the others may replace it. */
-    if (census.reachable < census.size / 2 + 1) {
+    if (census.reachable < clusterstate_quorum_of(census.size)) {
         state = STATE_FAIL;
         self->minority_ms = env->now_ms;
     }

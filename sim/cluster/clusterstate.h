@@ -7,5 +7,10 @@
 void clusterstate_update(Node *self, NodeEnv *env); /* clusterUpdateState */
 /* More than half of the primaries that own slots. A dead one counts until another node has its slots (§5.9). */
 uint16_t clusterstate_quorum(const Node *self);
+uint16_t clusterstate_quorum_of(uint32_t size);
+
+/* How long a primary waits before it serves: after its start, and after it was in a minority (§5.7). */
+#define WRITABLE_DELAY_MS 2000
+uint32_t clusterstate_rejoin_delay_ms(const NodeConfig *config);
 
 #endif

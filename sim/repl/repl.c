@@ -375,6 +375,11 @@ uint64_t repl_offset(const Repl *repl)
     return repl->cached ? repl->cached_offset : 0;
 }
 
+AddrId repl_primary_addr(const Repl *repl)
+{
+    return repl->primary_addr;
+}
+
 void repl_facts(const Repl *repl, NodeFacts *facts)
 {
     *facts = (NodeFacts){

@@ -206,6 +206,7 @@ void repl_facts(const Repl *repl, NodeFacts *facts);
 bool repl_is_in_handshake(const Repl *repl); /* the primary has accepted the connection */
 ReplState repl_state(const Repl *repl);      /* what SELF_REPL says; REPL_NONE for a primary */
 NodeId repl_primary(const Repl *repl);       /* NODE_NONE for a primary */
+AddrId repl_primary_addr(const Repl *repl);  /* where it connects to */
 uint64_t repl_offset(const Repl *repl);      /* what SELF_OFFSET says */
 uint64_t repl_data_size(const Repl *repl);
 uint64_t repl_backlog_used(const Repl *repl); /* bytes in it */

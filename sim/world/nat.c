@@ -7,50 +7,18 @@
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
-static const Published *published(const Sim *sim, HostId host)
-{
-    for (uint32_t i = 0; i < sim->published.count; i++) {
-        if (sim->published.items[i].host == host) return &sim->published.items[i];
-    }
-    return NULL;
-}
-
-static bool shares_network(const Sim *sim, HostId a, HostId b)
-{
-    const Published *one = published(sim, a), *other = published(sim, b);
-    if (one == NULL || other == NULL) return one == other;
-    return one->addr.ip == other->addr.ip;
-}
-
-/* To the machine of a network, which hands on what comes for published ports. */
-static bool route_inwards(const Sim *sim, HostId from, uint32_t ip, uint16_t port, LinkUse use,
-                          Route *route)
-{
-    bool found = false;
-    for (uint32_t i = 0; i < sim->published.count && !route->listens; i++) {
-        const Published *at = &sim->published.items[i];
-        if (at->addr.ip != ip) continue;
-        found = true;
-        bool is_it = port > 0 && port == (use == LINK_BUS ? at->addr.bus_port : at->addr.port);
-        *route = (Route){.to = at->host,
-                         .listens = is_it,
-                         .is_lost = !at->hairpin && shares_network(sim, from, at->host)};
-    }
-    return found;
-}
-
 Route nat_route(const Sim *sim, HostId from, uint32_t ip, uint16_t port, LinkUse use)
 {
     Route route = {.to = HOST_NONE};
-    if (route_inwards(sim, from, ip, port, use, &route)) return route;
+    ServerPort kind = use == LINK_BUS ? PORT_BUS : PORT_CLIENTS;
+    if (published_route(&sim->published, from, ip, port, kind, &route)) return route;
     for (uint32_t i = sim->hosts.count; i-- > 0 && !route.listens;) {
         const Host *host = &sim->hosts.items[i];
         if (host->ip != ip) continue;
         route.to = (HostId)i;
         route.listens = !host->is_client && port == (use == LINK_BUS ? host->bus_port : host->port);
     }
-    if (route.to != HOST_NONE && published(sim, route.to))
-        route.is_lost = !shares_network(sim, from, route.to);
+    route.is_lost = route.to != HOST_NONE && published_apart(&sim->published, from, route.to);
     return route;
 }
 
@@ -58,8 +26,8 @@ AddrState nat_address(const Sim *sim, HostId from, HostId to)
 {
     const Host *host = &sim->hosts.items[to];
     AddrState own = {.ip = host->ip, .port = host->port, .bus_port = host->bus_port};
-    const Published *at = published(sim, to);
-    return at && !shares_network(sim, from, to) ? at->addr : own;
+    const Published *at = published_apart(&sim->published, from, to);
+    return at ? at->addr : own;
 }
 
 /* --- the command --- */

@@ -4,13 +4,6 @@
 
 #include "sim/world/world.h"
 
-/* Where a packet to an address goes. */
-typedef struct Route {
-    HostId to;    /* whose address it is; HOST_NONE: nobody's */
-    bool listens; /* somebody listens at that port; else the machine refuses */
-    bool is_lost; /* the sender has no way there: nobody answers */
-} Route;
-
 /* `use`: the port is that of the bus, or that for clients. */
 Route nat_route(const Sim *sim, HostId from, uint32_t ip, uint16_t port, LinkUse use);
 /* A connection just opened has met this outcome (effects.c). */

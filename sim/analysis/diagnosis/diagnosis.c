@@ -1,0 +1,116 @@
+/* diagnosis.c -- from the facts to a diagnosis (diagnosis.h): facts.h reads the state, survey.h
+ * applies the rules of the protocol to it, and findings.h puts the result into words. */
+#include "sim/analysis/diagnosis/diagnosis.h"
+
+#include "sim/analysis/diagnosis/findings.h"
+
+static const struct {
+    const char *id, *rule;
+} kinds[CAUSE_KIND_COUNT] = {
+#define CAUSE(NAME, id, rule) {id, rule},
+#include "sim/analysis/diagnosis/causes.def"
+#undef CAUSE
+};
+
+const char *cause_id(CauseKind kind)
+{
+    SIM_ASSERT(kind < CAUSE_KIND_COUNT);
+    return kinds[kind].id;
+}
+
+const char *cause_rule(CauseKind kind)
+{
+    SIM_ASSERT(kind < CAUSE_KIND_COUNT);
+    return kinds[kind].rule;
+}
+
+bool diagnosis_is_healthy(const Diagnosis *diagnosis)
+{
+    return diagnosis->outlook == OUTLOOK_HEALTHY;
+}
+
+static void repair_deinit(Repair *repair)
+{
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        text_deinit(&repair->steps.items[i].command);
+        text_deinit(&repair->steps.items[i].lua);
+    }
+    array_deinit(NULL, &repair->steps);
+    text_deinit(&repair->title);
+    text_deinit(&repair->loss);
+}
+
+void diagnosis_deinit(Diagnosis *diagnosis)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        array_deinit(NULL, &diagnosis->causes.items[i].hosts);
+        text_deinit(&diagnosis->causes.items[i].text);
+    }
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        repair_deinit(&diagnosis->repairs.items[i]);
+    array_deinit(NULL, &diagnosis->causes);
+    array_deinit(NULL, &diagnosis->repairs);
+    array_deinit(NULL, &diagnosis->quorum.able);
+    array_deinit(NULL, &diagnosis->quorum.unable);
+    text_deinit(&diagnosis->clients);
+    text_deinit(&diagnosis->forecast);
+    *diagnosis = (Diagnosis){0};
+}
+
+static void diagnose_without_beliefs(Findings *findings)
+{
+    Diagnosis *out = findings->out;
+    findings_add(
+        findings, CAUSE_UNKNOWN, DECISIVE, NULL,
+        "The cause is not known: a trace of level 0 does not record what the nodes believe.");
+    out->impact = IMPACT_DEGRADED;
+    out->outlook = OUTLOOK_UNKNOWN;
+    text_append(&out->clients, "The trace does not tell whether requests succeed.");
+    text_append(&out->forecast, "The trace does not tell whether this cluster is healthy.");
+}
+
+void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
+{
+    Findings findings = {.survey = survey, .out = out};
+    diagnosis_deinit(out);
+    out->time = survey->facts->now;
+    if (survey->members.count == 0) {
+        diagnose_standalone(&findings, hosts);
+    } else if (!survey->facts->has_beliefs) {
+        diagnose_without_beliefs(&findings);
+    } else {
+        /* The first two find out which nodes are involved in an outage. */
+        find_failover_causes(&findings);
+        find_slot_causes(&findings);
+        find_network_causes(&findings);
+        find_node_causes(&findings);
+        find_standalone(&findings, hosts);
+        find_delays(&findings);
+        summarize(&findings);
+    }
+    findings_sort(&findings);
+}
+
+static void diagnose_facts(Diagnosis *out, Facts *facts, const uint64_t *hosts)
+{
+    Survey survey;
+    survey_init(&survey, facts, hosts);
+    diagnose_survey(out, &survey, hosts);
+    survey_deinit(&survey);
+    facts_deinit(facts);
+}
+
+void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
+{
+    Facts facts;
+    facts_of_sim(&facts, sim);
+    diagnose_facts(out, &facts, hosts);
+}
+
+void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
+                    const uint64_t *hosts)
+{
+    Facts facts;
+    facts_of_trace(&facts, trace, seq, time);
+    diagnose_facts(out, &facts, hosts);
+}

@@ -1,0 +1,102 @@
+/* diagnosis.h -- explains the state of a cluster: what clients experience, why, whether it will
+ * recover by itself, and what would help (docs/howto/explain.md).
+ *
+ * Sentences use the markup of narration: *n1* is a node, and `x` is a key or a command. */
+#ifndef DIAGNOSIS_DIAGNOSIS_H
+#define DIAGNOSIS_DIAGNOSIS_H
+
+#include "sim/base/array.h"
+#include "sim/base/text.h"
+#include "sim/world/sim.h"
+
+typedef enum CauseKind {
+#define CAUSE(NAME, id, rule) CAUSE_##NAME,
+#include "sim/analysis/diagnosis/causes.def" /* id: "too-few-voters"; rule: "§5.9" of the protocol */
+#undef CAUSE
+    CAUSE_KIND_COUNT
+} CauseKind;
+
+typedef ARRAY_OF(HostId) Hosts;
+
+typedef struct Cause {
+    CauseKind kind;
+    Hosts hosts;      /* the nodes that it is about, the subject first (causes.def) */
+    Text text;        /* one or two short sentences */
+    bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
+    uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
+} Cause;
+
+typedef enum Impact {
+    IMPACT_NONE,     /* every request succeeds, although there may be causes */
+    IMPACT_DEGRADED, /* some slots, some clients, or writes only */
+    IMPACT_DOWN      /* every request fails */
+} Impact;
+
+/* What happens without intervention: faults stay in force, and crashed processes stay down.
+ *
+ * A slot is *served* if a running primary accepts reads and writes for it, every client machine of
+ * the run reaches that primary at the address that it announces, and no migration has left its keys
+ * on two nodes or redirects to a node that refuses them. A run without client machines is judged
+ * from the majority side. So a cluster can recover during a partition, unless a client is on the
+ * minority side. */
+typedef enum Outlook {
+    OUTLOOK_HEALTHY,  /* there is no cause */
+    OUTLOOK_RECOVERS, /* every slot will be served; recovers_in is 0 if that is so already */
+    OUTLOOK_STAYS,    /* some slot will not be served, even if it still is */
+    OUTLOOK_UNKNOWN
+} Outlook;
+
+/* The primaries with slots, when their number matters to a cause. */
+typedef struct Quorum {
+    Hosts able, unable;
+    uint32_t needed; /* 0: it does not matter */
+} Quorum;
+
+typedef struct RepairStep {
+    HostId host;  /* HOST_NONE: the network */
+    Text command; /* as an operator types it: "redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER" */
+    Text lua;     /* the line that does the same in a scenario, valid for script_do */
+} RepairStep;
+
+typedef struct Repair {
+    Text title; /* for a button: "Restart *n1*" */
+    ARRAY_OF(RepairStep) steps;
+    bool is_tested; /* it has worked on a branch of the run */
+    SimSpan takes;  /* on that branch */
+    Text loss;      /* a sentence about what it would lose; empty: nothing */
+} Repair;
+
+typedef struct Diagnosis {
+    SimTime time;
+    Impact impact;
+    Text clients;           /* "Every request fails, even at *n3*." */
+    ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
+    Quorum quorum;
+    Outlook outlook;
+    SimSpan recovers_in;      /* OUTLOOK_RECOVERS: an estimate */
+    bool needs_repair;        /* a cause will remain, whether or not clients notice it */
+    Text forecast;            /* "This cluster will not recover by itself." */
+    ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
+} Diagnosis;
+
+/* `hosts` has a bit for each node of one cluster among several; NULL: all nodes, of which the
+ * cluster with the most slots is diagnosed. These two read the state and simulate nothing. They
+ * replace *out, which must be zeroed or hold an earlier result, and leave `repairs` empty.
+ * diagnose_trace takes the state after record `seq`, at a `time` before the next record. */
+void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts);
+void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
+                    const uint64_t *hosts);
+
+/* repairs.c: tries repairs on branches of the run, and adds those that work. The simulator and its
+ * trace end as they were. */
+void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts);
+/* Where no branch is possible: adds the likely repairs, marked as untested. */
+void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
+                               const uint64_t *hosts);
+
+bool diagnosis_is_healthy(const Diagnosis *diagnosis);
+const char *cause_id(CauseKind kind);
+const char *cause_rule(CauseKind kind);
+void diagnosis_deinit(Diagnosis *diagnosis);
+
+#endif

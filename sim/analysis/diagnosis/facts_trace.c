@@ -1,0 +1,205 @@
+/* facts_trace.c -- the facts of a trace: its state at one record, and the details that earlier
+ * records imply (facts.h). */
+#include "sim/analysis/diagnosis/facts.h"
+
+#include "sim/base/bitset.h"
+#include "sim/trace/record.h"
+
+#include <string.h>
+
+typedef struct HostScan {
+    int32_t clock_ms;
+    bool is_state_ok, is_linked;
+    uint32_t down_since_s; /* as NodeFacts */
+    SimTime refused_at;    /* its last write was refused in cluster_state:ok; 0: it was not */
+    bool said_oom;
+    SimTime paused_at; /* an atomic migration pauses its writes; 0: none */
+    SimTime started_at;
+} HostScan;
+
+typedef struct Scan {
+    Facts *facts;
+    HostScan *hosts;
+} Scan;
+
+static bool begins_with(TraceText text, const char *start)
+{
+    size_t size = strlen(start);
+    return text.size >= size && memcmp(text.chars, start, size) == 0;
+}
+
+static void take_rule(const Scan *scan, const TraceRecord *record)
+{
+    NetRuleState rule;
+    Error err;
+    if (!rule_read(record, &rule, &err)) return;
+    for (uint32_t i = 0; i < scan->facts->state.hosts.count; i++) {
+        if (bitset_has(rule.from, i) || bitset_has(rule.to, i))
+            scan->facts->history[i].cut_at = record->time;
+    }
+}
+
+static void take_write(const Scan *scan, HostId to, WriteEnd end, SimTime time)
+{
+    if (to >= scan->facts->state.hosts.count || end == WRITE_UNKNOWN) return;
+    HostScan *host = &scan->hosts[to];
+    host->refused_at = end == WRITE_REFUSED && host->is_state_ok ? time : 0;
+    if (end != WRITE_REFUSED) host->said_oom = false;
+}
+
+static void take_reply(const Scan *scan, HostId from, TraceText reply)
+{
+    if (from >= scan->facts->state.hosts.count) return;
+    if (begins_with(reply, "-OOM ")) scan->hosts[from].said_oom = true;
+    if (begins_with(reply, "+OK")) scan->hosts[from].said_oom = false;
+}
+
+static void take_link(HostScan *host, const TraceRecord *record)
+{
+    ReplState link = record->u.SELF_REPL.link;
+    NodeMs now_ms = NODE_CLOCK_BASE_MS + (NodeMs)(record->time / SIM_MS) + (NodeMs)host->clock_ms;
+    if (link == REPL_CONNECTED || link == REPL_NONE) host->down_since_s = 0;
+    else if (host->is_linked) host->down_since_s = now_ms / 1000;
+    host->is_linked = link == REPL_CONNECTED;
+}
+
+static void take_log(HostDetails *details, TraceText line)
+{
+    if (begins_with(line, "Error writing to the AOF file")) details->server.has_disk_error = true;
+    if (begins_with(line, "AOF write error looks solved")) details->server.has_disk_error = false;
+    if (begins_with(line, "Write error saving DB on disk") && details->config.save.count > 0)
+        details->server.has_disk_error = true;
+}
+
+static void take_own_record(const Scan *scan, const TraceRecord *record)
+{
+    HostScan *host = &scan->hosts[record->host];
+    HostHistory *history = &scan->facts->history[record->host];
+    HostDetails *details = &scan->facts->details[record->host];
+    switch (record->type) {
+    case TRACE_PROCESS_STARTED:
+        *host = (HostScan){.clock_ms = host->clock_ms, .started_at = record->time};
+        details->ended_badly = details->server.has_disk_error = false;
+        break;
+    case TRACE_PROCESS_EXITED:
+        details->ended_badly = record->u.PROCESS_EXITED.reason == EXIT_FAILED ||
+                               record->u.PROCESS_EXITED.reason == EXIT_REFUSED;
+        break;
+    case TRACE_CLOCK_SET:
+        history->clock_set_at = record->time;
+        history->old_clock_ms = host->clock_ms;
+        host->clock_ms = (int32_t)(record->u.CLOCK_SET.by / SIM_MS % INT32_MAX);
+        if (record->u.CLOCK_SET.behind) host->clock_ms = -host->clock_ms;
+        break;
+    case TRACE_SELF_STATE: host->is_state_ok = record->u.SELF_STATE.state == STATE_OK; break;
+    case TRACE_SELF_REPL: take_link(host, record); break;
+    case TRACE_CLEARED:
+        if (!host->is_state_ok && record->u.CLEARED.reason == CLEAR_PFAIL)
+            history->cleared_at = record->time;
+        break;
+    case TRACE_FAILED: {
+        HostId failed = scan->facts->state.nodes.items[record->u.FAILED.peer].host;
+        scan->facts->history[failed].failed_at = record->time;
+        break;
+    }
+    case TRACE_ATOMIC_MIGRATION: {
+        AtomicStep step = record->u.ATOMIC_MIGRATION.step;
+        if (record->u.ATOMIC_MIGRATION.importing || step == ATOMIC_GRANTS) break;
+        host->paused_at = step == ATOMIC_PAUSES ? record->time : 0;
+        break;
+    }
+    case TRACE_LOGGED: take_log(details, record->u.LOGGED.text); break;
+    case TRACE_DISK_FULL: details->server.has_disk_error &= record->u.DISK_FULL.full; break;
+    case TRACE_CALL_REPLIED: take_reply(scan, record->host, record->u.CALL_REPLIED.reply); break;
+    case TRACE_REQUEST_ENDED:
+        take_reply(scan, record->u.REQUEST_ENDED.to, record->u.REQUEST_ENDED.reply);
+        break;
+    case TRACE_WRITE_ENDED:
+        take_write(scan, record->u.WRITE_ENDED.to, record->u.WRITE_ENDED.end, record->time);
+        break;
+    default: break;
+    }
+}
+
+/* A replica hears from its primary at least once in each ping period, until one of them is cut off. */
+static uint32_t last_io_s(const Facts *facts, HostId replica)
+{
+    NodeId primary = facts_host(facts, replica)->repl_primary;
+    if (primary >= facts->state.nodes.count) return 0;
+    HostId host = facts->state.nodes.items[primary].host;
+    bool is_silent = facts_host(facts, host)->status != PROCESS_RUNNING ||
+                     !state_reachable(&facts->state, host, replica) ||
+                     !state_reachable(&facts->state, replica, host);
+    NodeMs last_ms = is_silent ? facts_peer_times(facts, replica, primary).data_ms
+                               : facts_clock(facts, replica, 0);
+    return last_ms / 1000;
+}
+
+/* A trace does not record the memory in use, so this goes by the replies to writes. */
+static bool seems_out_of_memory(const HostDetails *details, const HostScan *host)
+{
+    const NodeConfig *config = &details->config;
+    if (config->maxmemory == 0) return false;
+    if (host->said_oom || maxmemory_is_below_startup(config->maxmemory)) return true;
+    return host->refused_at > 0 && config->maxmemory_policy == POLICY_NOEVICTION &&
+           config->min_replicas_to_write == 0 && !details->server.has_disk_error;
+}
+
+static void finish_host(const Scan *scan, HostId number)
+{
+    const Facts *facts = scan->facts;
+    const HostScan *host = &scan->hosts[number];
+    HostDetails *details = &facts->details[number];
+    if (details->ended_badly && host->started_at == facts_host(facts, number)->since)
+        details->is_starting = false; /* that start was refused */
+    if (details->is_starting) details->ended_badly = false;
+    if (!facts_has_process(facts, number)) {
+        details->server = (ServerCondition){0};
+        return;
+    }
+    details->replication = (NodeFacts){.repl_link_up = host->is_linked,
+                                       .repl_last_io_s = last_io_s(facts, number),
+                                       .repl_down_since_s = host->down_since_s};
+    details->server.is_out_of_memory = seems_out_of_memory(details, host);
+    SimTime cleared_at = facts->history[number].cleared_at;
+    if (cleared_at > 0)
+        details->minority_ms =
+            facts_clock(facts, number, 0) - (NodeMs)((facts->now - cleared_at) / SIM_MS);
+    SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
+    if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
+        details->server.pause = PAUSE_WRITES;
+        details->server.pause_ends_in = clock_since(pause_end, facts->now);
+    }
+}
+
+static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
+{
+    uint32_t count = facts->state.hosts.count;
+    Scan scan = {.facts = facts, .hosts = mem_alloc(NULL, count * sizeof(HostScan))};
+    for (uint64_t i = 1; i <= seq; i++) {
+        TraceRecord record;
+        trace_get(trace, i, &record);
+        if (rule_begins(&record)) take_rule(&scan, &record);
+        else if (record.host < count) take_own_record(&scan, &record);
+    }
+    for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
+    mem_free(NULL, scan.hosts, count * sizeof(HostScan));
+}
+
+void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time)
+{
+    *facts = (Facts){.has_beliefs = trace_header(trace)->level > 0};
+    state_init(&facts->state, NULL);
+    trace_state_at(trace, seq, &facts->state);
+    facts->now = time > facts->state.time ? time : facts->state.time;
+    facts->slots = facts->state.slots;
+    facts->details = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->details));
+    facts->history = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->history));
+
+    /* Commands have times, not record numbers. Those of this instant count once its records do. */
+    bool is_mid_instant = seq < trace_last_at(trace, facts->now) && facts->now > 0;
+    SimTime until = is_mid_instant ? facts->now - 1 : facts->now;
+    facts_read_commands(facts, trace, until);
+    facts_read_config(facts, trace, until);
+    read_records(facts, trace, seq);
+}

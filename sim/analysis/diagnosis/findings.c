@@ -1,0 +1,171 @@
+/* findings.c -- the list of causes, and the names and numbers in their sentences (findings.h). */
+#include "sim/analysis/diagnosis/findings.h"
+
+#include "sim/base/duration.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define SAME_KIND_MAX 3
+#define NAMES_MAX     3
+#define SENTENCE_SIZE 512
+
+static Cause *last_if_full(const Findings *findings, CauseKind kind, bool is_decisive)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        Cause *cause = &findings->out->causes.items[i];
+        if (cause->kind == kind && cause->is_decisive == is_decisive && ++count == SAME_KIND_MAX)
+            return cause;
+    }
+    return NULL;
+}
+
+Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
+                    const char *format, ...)
+{
+    Diagnosis *out = findings->out;
+    const Member *members = findings->survey->nodes;
+    bool is_decisive = (weight & DECISIVE) != 0;
+    out->needs_repair |= (weight & LASTS) != 0;
+    Cause *cause = last_if_full(findings, kind, is_decisive);
+    if (cause) {
+        cause->more++;
+        if (nodes && nodes->count > 0)
+            array_push(NULL, &cause->hosts, members[nodes->items[0]].host);
+        return cause;
+    }
+    array_push(NULL, &out->causes, (Cause){.kind = kind, .is_decisive = is_decisive});
+    cause = &out->causes.items[out->causes.count - 1];
+    for (uint32_t i = 0; nodes && i < nodes->count; i++)
+        array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
+
+    char sentence[SENTENCE_SIZE];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(sentence, sizeof(sentence), format, args);
+    va_end(args);
+    text_append(&cause->text, "%s", sentence);
+    return cause;
+}
+
+bool findings_have(const Findings *findings, CauseKind kind)
+{
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        if (findings->out->causes.items[i].kind == kind) return true;
+    }
+    return false;
+}
+
+unsigned findings_weight(const Findings *findings, const Nodes *nodes)
+{
+    for (EACH_NODE(node, nodes)) {
+        if (bitset_has(findings->involved, node)) return DECISIVE;
+    }
+    return 0;
+}
+
+static bool comes_before(const Cause *a, const Cause *b)
+{
+    return a->is_decisive != b->is_decisive ? a->is_decisive : a->kind < b->kind;
+}
+
+void findings_sort(Findings *findings)
+{
+    Cause *causes = findings->out->causes.items;
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        Cause cause = causes[i];
+        if (cause.more > 0) text_append(&cause.text, " (And %u more.)", cause.more);
+        uint32_t at = i;
+        for (; at > 0 && comes_before(&cause, &causes[at - 1]); at--) causes[at] = causes[at - 1];
+        causes[at] = cause;
+    }
+}
+
+/* --- parts of sentences --- */
+
+static void append(Words *words, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void append(Words *words, const char *format, ...)
+{
+    size_t size = strlen(words->chars);
+    va_list args;
+    va_start(args, format);
+    vsnprintf(words->chars + size, sizeof(words->chars) - size, format, args);
+    va_end(args);
+}
+
+Words words_host(const Survey *survey, HostId host)
+{
+    Words words = {{0}};
+    const HostState *state = facts_host(survey->facts, host);
+    append(&words, "*%.*s*", (int)sizeof(state->name), state->name);
+    return words;
+}
+
+static Words join_names(const Survey *survey, const HostId *first, uint32_t count)
+{
+    Words words = {{0}};
+    uint32_t named = count <= NAMES_MAX ? count : NAMES_MAX - 1;
+    for (uint32_t i = 0; i < named; i++) {
+        const char *separator = i + 1 == count ? " and " : ", ";
+        append(&words, "%s%s", i == 0 ? "" : separator, words_host(survey, first[i]).chars);
+    }
+    if (named < count) append(&words, " and %u more", count - named);
+    return words;
+}
+
+Words words_hosts(const Survey *survey, const Hosts *hosts)
+{
+    return join_names(survey, hosts->items, hosts->count);
+}
+
+Words words_nodes(const Survey *survey, const Nodes *nodes)
+{
+    HostId first[NAMES_MAX] = {0};
+    for (uint32_t i = 0; i < nodes->count && i < NAMES_MAX; i++)
+        first[i] = survey->nodes[nodes->items[i]].host;
+    return join_names(survey, first, nodes->count);
+}
+
+Words words_number(uint32_t number)
+{
+    static const char *const small[] = {"none", "one", "two",   "three", "four",
+                                        "five", "six", "seven", "eight", "nine"};
+    Words words = {{0}};
+    if (number < ARRAY_LENGTH(small)) append(&words, "%s", small[number]);
+    else append(&words, "%u", number);
+    return words;
+}
+
+Words words_capital(Words words)
+{
+    if (words.chars[0] >= 'a' && words.chars[0] <= 'z') words.chars[0] -= 'a' - 'A';
+    return words;
+}
+
+Words words_slots(const uint64_t *slots)
+{
+    Words words = {{0}};
+    uint32_t count = bitset_count(slots, SLOT_WORDS), first = bitset_next(slots, SLOT_COUNT, 0);
+    if (count == 1) append(&words, "slot %u", first);
+    else if (count > 0 && bitset_next_clear(slots, SLOT_COUNT, first) == first + count)
+        append(&words, "slots %u-%u", first, first + count - 1);
+    else append(&words, "%u slots", count);
+    return words;
+}
+
+Words words_address(const AddrState *addr)
+{
+    Words words = {{0}};
+    append(&words, "%u.%u.%u.%u:%u", addr->ip >> 24, addr->ip >> 16 & 255, addr->ip >> 8 & 255,
+           addr->ip & 255, addr->port);
+    return words;
+}
+
+Words words_about(SimSpan span)
+{
+    Words words = {{0}};
+    append(&words, "%s", duration_text(span, DURATION_ESTIMATE).chars);
+    return words;
+}

@@ -1,0 +1,75 @@
+/* findings.h -- turns a survey into the causes and sentences of a diagnosis.
+ *
+ *   findings.c         adding a cause; names and numbers in sentences
+ *   why_failover.c     why no replica takes over, or not yet
+ *   why_slots.c        owners, open slots, refused writes
+ *   why_network.c      partitions, firewalls, addresses
+ *   why_nodes.c        processes, replication, membership
+ *   standalone.c       servers without cluster mode
+ *   summary.c          impact and outlook */
+#ifndef DIAGNOSIS_FINDINGS_H
+#define DIAGNOSIS_FINDINGS_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/diagnosis/survey.h"
+
+typedef struct Findings {
+    const Survey *survey;
+    Diagnosis *out;
+    /* Nodes whose faults prevent a failover or a write: causes about them are decisive. */
+    uint64_t involved[BITSET_WORDS(NODES_MAX)];
+    bool is_uncertain; /* a fault makes the outcome a matter of chance */
+} Findings;
+
+enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */
+
+/* The nodes of a cause, in place: NODES(replica, primary). */
+#define NODES(...)                                                                                 \
+    (&(Nodes){.items = (NodeId[]){__VA_ARGS__},                                                    \
+              .count = sizeof((NodeId[]){__VA_ARGS__}) / sizeof(NodeId)})
+
+/* `nodes` may be NULL. From the fourth cause of a kind on, only the subject is added to the third. */
+Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
+                    const char *format, ...) __attribute__((format(printf, 5, 6)));
+bool findings_have(const Findings *findings, CauseKind kind);
+/* DECISIVE if one of the nodes is involved. */
+unsigned findings_weight(const Findings *findings, const Nodes *nodes);
+void findings_sort(Findings *findings);
+
+void find_failover_causes(Findings *findings);
+void find_slot_causes(Findings *findings);
+void find_network_causes(Findings *findings);
+void find_node_causes(Findings *findings);
+/* Hosts that do not run. `needed` has those whose absence clients notice. */
+void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
+void find_standalone(Findings *findings, const uint64_t *hosts);
+/* Last, because it depends on what else was found. */
+void find_delays(Findings *findings);
+void summarize(Findings *findings);
+/* A run whose chosen hosts have no cluster node. */
+void diagnose_standalone(Findings *findings, const uint64_t *hosts);
+
+/* The whole diagnosis but for its repairs. */
+void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
+
+/* --- parts of sentences; a result can be an argument of findings_add --- */
+
+typedef struct Words {
+    char chars[128];
+} Words;
+
+Words words_host(const Survey *survey, HostId host);         /* "*n1*" */
+Words words_hosts(const Survey *survey, const Hosts *hosts); /* "*n1*, *n2* and 5 more" */
+Words words_nodes(const Survey *survey, const Nodes *nodes);
+Words words_number(uint32_t number);      /* "two", "13" */
+Words words_capital(Words words);         /* "Two" */
+Words words_slots(const uint64_t *slots); /* "slot 5", "slots 0-999", "1200 slots" */
+Words words_address(const AddrState *addr);
+Words words_about(SimSpan span); /* "6 s" */
+
+#define NAME(survey, node) (words_host((survey), (survey)->nodes[node].host).chars)
+#define LIST(survey, list) (words_nodes((survey), (list)).chars)
+/* The form of a verb for a list. */
+#define VERB(list, one, many) ((list)->count == 1 ? (one) : (many))
+
+#endif

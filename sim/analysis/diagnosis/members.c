@@ -1,0 +1,195 @@
+/* members.c -- which nodes form the cluster, what each of them is, and who owns each slot (survey.h). */
+#include "sim/analysis/diagnosis/survey.h"
+
+#include "sim/cluster/clusterstate.h"
+
+static bool is_chosen(const uint64_t *hosts, HostId host)
+{
+    return !hosts || bitset_has(hosts, host);
+}
+
+static void take_role(Member *member, const Belief *belief)
+{
+    member->is_primary = (belief->flags & FLAG_PRIMARY) != 0;
+    member->primary = member->is_primary ? NODE_NONE : belief->primary;
+    member->slots = member->is_primary ? belief->slots : SLOTS_EMPTY;
+    member->epoch = belief->epoch;
+}
+
+static void init_nodes(Survey *survey)
+{
+    const Facts *facts = survey->facts;
+    for (uint32_t i = 0; i < survey->node_count; i++) {
+        HostId host = facts->state.nodes.items[i].host;
+        survey->nodes[i] = (Member){.host = host,
+                                    .is_replaced = facts_host(facts, host)->node != NODE_NONE,
+                                    .primary = NODE_NONE,
+                                    .first_replica = NODE_NONE,
+                                    .sibling = NODE_NONE,
+                                    .side = NODE_NONE,
+                                    .failed_in = SPAN_NEVER,
+                                    .successor = NODE_NONE,
+                                    .blocked_slot = SLOT_COUNT};
+    }
+    for (uint32_t i = 0; i < facts->state.hosts.count; i++) {
+        const HostState *state = facts_host(facts, (HostId)i);
+        const HostDetails *details = &facts->details[i];
+        if (state->node >= survey->node_count || !state_in_cluster(state)) continue;
+        Member *member = &survey->nodes[state->node];
+        member->host = (HostId)i;
+        member->is_replaced = false;
+        member->has_process = facts_has_process(facts, (HostId)i);
+        member->runs = state->status == PROCESS_RUNNING ||
+                       (details->is_starting && !member->has_process && details->starts_in == 0);
+        if (member->has_process) take_role(member, survey_belief(survey, state->node, state->node));
+    }
+}
+
+/* --- groups of nodes that know each other --- */
+
+static NodeId find_group(NodeId *parent, NodeId node)
+{
+    while (parent[node] != node) node = parent[node] = parent[parent[node]];
+    return node;
+}
+
+static void join(NodeId *parent, NodeId a, NodeId b)
+{
+    a = find_group(parent, a);
+    b = find_group(parent, b);
+    if (a < b) parent[b] = a;
+    else parent[a] = b;
+}
+
+static void join_acquainted(const Survey *survey, NodeId *parent, NodeId node)
+{
+    const HostState *state = survey_state(survey, node);
+    for (uint32_t other = 0; other < survey->node_count; other++) {
+        if (survey_belief(survey, node, (NodeId)other)->known) join(parent, node, (NodeId)other);
+    }
+    for (uint32_t i = 0; i < state->handshakes.count; i++) {
+        NodeId other = survey_handshake_partner(survey, node, &state->handshakes.items[i]);
+        if (other != NODE_NONE) join(parent, node, other);
+    }
+}
+
+/* The group of a chosen process whose table has the most slots, and then the most nodes. */
+static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t *hosts)
+{
+    NodeId best = NODE_NONE;
+    uint64_t best_score = 0;
+    for (uint32_t i = 0; i < survey->node_count; i++) {
+        const Member *member = &survey->nodes[i];
+        if (!member->has_process || !is_chosen(hosts, member->host)) continue;
+        uint64_t score = 1;
+        for (uint32_t other = 0; other < survey->node_count; other++) {
+            const Belief *belief = survey_belief(survey, (NodeId)i, (NodeId)other);
+            score += belief->known;
+            if (belief->slots != SLOTS_EMPTY)
+                score += (uint64_t)bitpool_members(survey->facts->slots, belief->slots) * NODES_MAX;
+        }
+        if (score <= best_score) continue;
+        best = find_group(parent, (NodeId)i);
+        best_score = score;
+    }
+    return best;
+}
+
+static bool has_slots(const Survey *survey, NodeId *parent, NodeId group)
+{
+    for (uint32_t i = 0; group != NODE_NONE && i < survey->node_count; i++) {
+        if (find_group(parent, (NodeId)i) != group) continue;
+        for (uint32_t other = 0; survey->nodes[i].has_process && other < survey->node_count;
+             other++) {
+            if (survey_belief(survey, (NodeId)i, (NodeId)other)->slots != SLOTS_EMPTY) return true;
+        }
+    }
+    return false;
+}
+
+/* A node that is down belongs to the cluster as long as a member lists it. If no process has a
+ * table of slots, nothing tells which ones did, and all of them count. */
+void survey_find_members(Survey *survey, const uint64_t *hosts)
+{
+    NodeId *parent = mem_alloc(NULL, survey->node_count * sizeof(*parent));
+    init_nodes(survey);
+    for (uint32_t i = 0; i < survey->node_count; i++) parent[i] = (NodeId)i;
+    for (uint32_t i = 0; i < survey->node_count; i++) {
+        if (survey->nodes[i].has_process) join_acquainted(survey, parent, (NodeId)i);
+    }
+    NodeId group = choose_group(survey, parent, hosts);
+    bool is_blank = !has_slots(survey, parent, group);
+    for (uint32_t i = 0; i < survey->node_count; i++) {
+        Member *member = &survey->nodes[i];
+        bool is_candidate = is_chosen(hosts, member->host) && !member->is_replaced &&
+                            state_in_cluster(survey_state(survey, (NodeId)i));
+        member->is_member = find_group(parent, (NodeId)i) == group ||
+                            (is_blank && is_candidate && !member->has_process);
+        if (member->is_member) array_push(NULL, &survey->members, (NodeId)i);
+        else if (is_candidate && member->has_process)
+            array_push(NULL, &survey->outsiders, (NodeId)i);
+    }
+    mem_free(NULL, parent, survey->node_count * sizeof(*parent));
+}
+
+/* --- roles and slots --- */
+
+/* What the others believe of a node without a process: the newest belief, of the best connected
+ * observer among equals. */
+static void recall_role(Survey *survey, NodeId node, const uint32_t *degree)
+{
+    const Belief *best = NULL;
+    uint32_t best_degree = 0;
+    for (EACH_NODE(observer, &survey->members)) {
+        if (!survey->nodes[observer].has_process) continue;
+        const Belief *belief = survey_belief(survey, observer, node);
+        if (!belief->known || (best && belief->epoch < best->epoch)) continue;
+        if (best && belief->epoch == best->epoch && degree[observer] <= best_degree) continue;
+        best = belief;
+        best_degree = degree[observer];
+    }
+    if (best) take_role(&survey->nodes[node], best);
+}
+
+static void claim_slots(Survey *survey, NodeId node)
+{
+    const Member *member = &survey->nodes[node];
+    const uint64_t *slots = facts_slots(survey->facts, member->slots);
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        const Member *rival =
+            survey->owner[slot] == NODE_NONE ? NULL : &survey->nodes[survey->owner[slot]];
+        if (!rival || rival->epoch < member->epoch ||
+            (rival->epoch == member->epoch && !rival->runs))
+            survey->owner[slot] = node;
+    }
+}
+
+void survey_find_owners(Survey *survey)
+{
+    uint32_t *degree = mem_alloc(NULL, survey->node_count * sizeof(*degree));
+    for (EACH_NODE(node, &survey->members))
+        degree[node] = bitset_count(matrix_row(&survey->hears, node), survey->hears.words);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) survey->owner[slot] = NODE_NONE;
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].has_process) recall_role(survey, node, degree);
+        if (survey->nodes[node].slots != SLOTS_EMPTY) claim_slots(survey, node);
+    }
+    mem_free(NULL, degree, survey->node_count * sizeof(*degree));
+
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (survey->owner[slot] == NODE_NONE) continue;
+        survey->nodes[survey->owner[slot]].owned++;
+        survey->assigned++;
+    }
+    for (uint32_t i = survey->members.count; i-- > 0;) {
+        NodeId node = survey->members.items[i], primary = survey->nodes[node].primary;
+        if (primary == NODE_NONE || primary == node) continue;
+        survey->nodes[node].sibling = survey->nodes[primary].first_replica;
+        survey->nodes[primary].first_replica = node;
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        if (survey->nodes[node].owned > 0) array_push(NULL, &survey->voters, node);
+    }
+    survey->quorum = clusterstate_quorum_of(survey->voters.count);
+}

@@ -1,0 +1,122 @@
+/* serving.c -- which slots the clients can use now, and which they will (survey.h). */
+#include "sim/analysis/diagnosis/survey.h"
+
+#include <string.h>
+
+/* --- open slots --- */
+
+const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,
+                                      bool importing)
+{
+    const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
+    uint32_t at;
+    array_search(at, 0, open->count, open->items[at].slot < slot);
+    for (; survey->nodes[node].has_process && at < open->count && open->items[at].slot == slot;
+         at++) {
+        if (open->items[at].importing == importing) return &open->items[at];
+    }
+    return NULL;
+}
+
+bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
+{
+    const Member *target = &survey->nodes[open->peer];
+    if (open->importing || survey->owner[open->slot] != source) return false;
+    const OpenSlotState *other = survey_open_slot(survey, open->peer, open->slot, true);
+    if (!other || !target->will_serve)
+        return !other || target->slots != SLOTS_EMPTY || !target->runs;
+    return open->keys > 0 && other->keys > 0;
+}
+
+static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slots)
+{
+    const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
+    for (uint32_t i = 0; survey->facts->operations == 0 && i < open->count; i++) {
+        if (survey_is_slot_split(survey, node, &open->items[i]))
+            bitset_remove(slots, open->items[i].slot);
+    }
+}
+
+/* --- what clients get --- */
+
+bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
+{
+    HostId host = survey->nodes[node].host;
+    if (client == HOST_NONE) {
+        if (!survey_is_on_main_side(survey, node)) return false;
+        client = survey->nodes[survey->witness].host;
+        return survey_finds_announced(survey, client, host, PORT_CLIENTS) &&
+               !bitset_has(survey->closed_to_all, host);
+    }
+    return survey_finds_announced(survey, client, host, PORT_CLIENTS) &&
+           survey_stays_connected(survey, client, host, PORT_CLIENTS);
+}
+
+static void add_present(const Survey *survey, NodeId node, SlotService *service)
+{
+    const Member *member = &survey->nodes[node];
+    const HostDetails *details = survey_details(survey, node);
+    bool is_ok = survey_state(survey, node)->state == STATE_OK;
+    if (member->slots == SLOTS_EMPTY || !member->has_process || details->is_starting ||
+        survey_is_busy(survey, node) || details->server.pause == PAUSE_ALL)
+        return;
+    const uint64_t *slots = facts_slots(survey->facts, member->slots);
+    if (is_ok || details->config.allow_reads_when_down) slots_add(service->readable, slots);
+    if (!is_ok || member->refuses != 0 || details->server.pause != PAUSE_OFF) return;
+    slots_add(service->writable, slots);
+    remove_split_slots(survey, node, service->writable);
+}
+
+static void add_future(const Survey *survey, NodeId node, SlotService *service)
+{
+    const Member *member = &survey->nodes[node];
+    if (!member->will_serve) return;
+    const uint64_t *slots = facts_slots(
+        survey->facts, survey->nodes[member->is_primary ? node : member->primary].slots);
+    slots_add(service->readable, slots);
+    if (member->will_refuse != 0) return;
+    slots_add(service->writable, slots);
+    remove_split_slots(survey, node, service->writable);
+}
+
+static void intersect(SlotService *all, const SlotService *one)
+{
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) {
+        all->readable[i] &= one->readable[i];
+        all->writable[i] &= one->writable[i];
+        all->by_any[i] |= one->readable[i];
+    }
+}
+
+static void serve_client(const Survey *survey, HostId client, SlotService *present,
+                         SlotService *future)
+{
+    *present = *future = (SlotService){.readable = {0}};
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].runs || !survey_client_reaches(survey, client, node)) continue;
+        add_present(survey, node, present);
+        add_future(survey, node, future);
+    }
+}
+
+void survey_serve_clients(Survey *survey)
+{
+    const TraceState *state = &survey->facts->state;
+    SlotService present, future;
+    bool has_client = false;
+    memset(survey->present.readable, 0xFF, sizeof(survey->present.readable));
+    memset(survey->present.writable, 0xFF, sizeof(survey->present.writable));
+    survey->future = survey->present;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (state->hosts.items[host].status != PROCESS_NEVER) continue;
+        serve_client(survey, (HostId)host, &present, &future);
+        intersect(&survey->present, &present);
+        intersect(&survey->future, &future);
+        has_client = true;
+    }
+    serve_client(survey, HOST_NONE, &present, &future);
+    survey->majority_serves = bitset_count(future.writable, SLOT_WORDS) == SLOT_COUNT;
+    if (has_client) return;
+    intersect(&survey->present, &present);
+    intersect(&survey->future, &future);
+}

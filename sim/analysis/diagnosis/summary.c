@@ -1,0 +1,180 @@
+/* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
+#include "sim/analysis/diagnosis/findings.h"
+
+static bool is_complete(const uint64_t *slots)
+{
+    return bitset_count(slots, SLOT_WORDS) == SLOT_COUNT;
+}
+
+static const Cause *find_decisive(const Diagnosis *diagnosis, CauseKind kind)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        if (cause->kind == kind && cause->is_decisive) return cause;
+    }
+    return NULL;
+}
+
+/* "the slots of *n1*" if all of its slots are missing from `served`, and else their numbers. */
+static void append_missing(const Survey *survey, const uint64_t *served, Text *out)
+{
+    uint64_t missing[SLOT_WORDS], seen[BITSET_WORDS(NODES_MAX)] = {0};
+    uint32_t owned = 0;
+    Nodes owners = {0};
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) missing[i] = ~served[i];
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        NodeId owner = survey->owner[slot];
+        if (bitset_has(served, slot) || owner == NODE_NONE || bitset_has(seen, owner)) continue;
+        bitset_add(seen, owner);
+        array_push(NULL, &owners, owner);
+        owned += survey->nodes[owner].owned;
+    }
+    if (owned == bitset_count(missing, SLOT_WORDS))
+        text_append(out, "the slots of %s", LIST(survey, &owners));
+    else text_append(out, "%s", words_slots(missing).chars);
+    array_deinit(NULL, &owners);
+}
+
+static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
+{
+    Nodes refusing = {0};
+    for (EACH_NODE(node, &survey->voters)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->is_lost && member->has_process &&
+            survey_state(survey, node)->state != STATE_OK)
+            array_push(NULL, &refusing, node);
+    }
+    if (cut && refusing.count == 0)
+        text_append(out, "Every request of a client that is cut off fails.");
+    else if (refusing.count == 0 || refusing.count == survey->voters.count)
+        text_append(out, "Every request fails.");
+    else text_append(out, "Every request fails, even at %s.", LIST(survey, &refusing));
+    array_deinit(NULL, &refusing);
+}
+
+static void describe_clients(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const SlotService *present = &survey->present;
+    Diagnosis *out = findings->out;
+    const Cause *cut = find_decisive(out, CAUSE_CLIENT_CUT_OFF),
+                *owners = find_decisive(out, CAUSE_TWO_OWNERS);
+    out->impact = IMPACT_DEGRADED;
+    if (bitset_count(present->by_any, SLOT_WORDS) == 0) {
+        out->impact = IMPACT_DOWN;
+        describe_outage(survey, cut, &out->clients);
+    } else if (bitset_count(present->readable, SLOT_WORDS) == 0) {
+        text_append(&out->clients,
+                    "Whether a request succeeds depends on which nodes its client reaches.");
+    } else if (!is_complete(present->readable)) {
+        text_append(&out->clients, "Requests for ");
+        append_missing(survey, present->readable, &out->clients);
+        bool is_for_some =
+            bitset_count(present->by_any, SLOT_WORDS) > bitset_count(present->readable, SLOT_WORDS);
+        text_append(&out->clients, " fail%s. The other slots are served.",
+                    is_for_some ? " for some clients" : "");
+    } else if (!is_complete(present->writable)) {
+        bool is_open = find_decisive(out, CAUSE_OPEN_SLOT) &&
+                       bitset_count(present->writable, SLOT_WORDS) > SLOT_COUNT - 64;
+        bool waits = find_decisive(out, CAUSE_WRITES_PAUSED) != NULL;
+        text_append(&out->clients, is_open ? "Some requests for " : "Writes to ");
+        append_missing(survey, present->writable, &out->clients);
+        text_append(&out->clients, " %s. %s", waits && !is_open ? "wait" : "fail",
+                    is_open ? "The other slots are served." : "Reads succeed.");
+    } else if (owners) {
+        text_append(&out->clients, "Requests succeed, but writes that %s acknowledges can be lost.",
+                    words_host(survey, owners->hosts.items[1]).chars);
+    } else if (cut) {
+        text_append(&out->clients, "Some reads fail: those that go to %s.",
+                    words_host(survey, cut->hosts.items[0]).chars);
+    } else {
+        out->impact = IMPACT_NONE;
+        text_append(&out->clients, "Every request succeeds.");
+    }
+}
+
+static void add_unknown(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Nodes refusing = {0};
+    for (EACH_NODE(node, &survey->voters)) {
+        const Member *member = &survey->nodes[node];
+        if (member->runs && (!member->will_serve || survey_state(survey, node)->state != STATE_OK))
+            array_push(NULL, &refusing, node);
+    }
+    findings_add(findings, CAUSE_UNKNOWN, DECISIVE, &refusing,
+                 "The cause is not known: no rule explains this state.");
+    findings->is_uncertain = true;
+    array_deinit(NULL, &refusing);
+}
+
+static bool expects_failover(const Survey *survey)
+{
+    for (EACH_NODE(node, &survey->voters)) {
+        if (survey->nodes[node].successor != NODE_NONE) return true;
+    }
+    return false;
+}
+
+static void forecast_recovery(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    out->outlook = OUTLOOK_RECOVERS;
+    if (!is_complete(survey->present.writable) || expects_failover(survey)) {
+        out->recovers_in = survey->served_in;
+        text_append(&out->forecast, "This cluster will recover by itself in about %s.",
+                    words_about(out->recovers_in).chars);
+    } else if (!out->needs_repair) {
+        text_append(&out->forecast, "This will pass by itself.");
+    } else {
+        text_append(&out->forecast,
+                    "Every slot is served, but the fault remains until it is repaired.");
+    }
+}
+
+static void forecast_outage(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    out->outlook = OUTLOOK_STAYS;
+    out->needs_repair = true;
+    if (survey->majority_serves && find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
+        text_append(
+            &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
+            expects_failover(survey) ? "majority side will recover" : "cluster itself works");
+    } else if (out->impact == IMPACT_NONE) {
+        text_append(&out->forecast,
+                    "Requests will soon fail, and this cluster will not recover by itself.");
+    } else {
+        text_append(&out->forecast, "This cluster will not recover by itself.");
+    }
+}
+
+void summarize(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    bool will_serve = is_complete(survey->future.writable), is_explained = false;
+    for (uint32_t i = 0; i < out->causes.count; i++)
+        is_explained |= out->causes.items[i].is_decisive;
+    describe_clients(findings);
+    if (!is_explained && (out->impact != IMPACT_NONE || !will_serve)) add_unknown(findings);
+    /* A replica from which a client reads stays out of its reach. */
+    if (find_decisive(out, CAUSE_CLIENT_CUT_OFF) && !expects_failover(survey)) will_serve = false;
+    /* Nodes that are starting have no tables yet. */
+    if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
+        findings->is_uncertain = true;
+
+    if (out->causes.count == 0) {
+        text_append(&out->forecast, "The cluster is healthy.");
+    } else if (findings->is_uncertain) {
+        out->outlook = OUTLOOK_UNKNOWN;
+        text_append(&out->forecast, "The state does not tell whether this cluster will %s.",
+                    out->impact == IMPACT_NONE ? "keep serving" : "recover by itself");
+    } else if (will_serve) {
+        forecast_recovery(findings);
+    } else {
+        forecast_outage(findings);
+    }
+}

@@ -1,0 +1,202 @@
+/* why_slots.c -- slots without an owner, with two owners or half migrated, and primaries that refuse
+ * writes (findings.h). */
+#include "sim/analysis/diagnosis/findings.h"
+
+static void find_uncovered(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    if (survey->assigned == SLOT_COUNT || survey->witness == NODE_NONE) return;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
+    }
+    Nodes former = {0};
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
+    for (EACH_NODE(node, &survey->members)) {
+        bool is_listed = false;
+        for (EACH_NODE(observer, &survey->members)) {
+            SlotsId listed = survey_belief(survey, observer, node)->slots;
+            is_listed |=
+                listed != SLOTS_EMPTY && bitset_has(facts_slots(survey->facts, listed), first);
+        }
+        if (is_listed) array_push(NULL, &former, node);
+    }
+    bool needs_all = survey_details(survey, survey->witness)->config.require_full_coverage;
+    if (survey->assigned == 0) {
+        findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
+                     "No slot has an owner. A cluster serves only when all 16384 are assigned.");
+    } else {
+        findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
+                     "No node owns %s.%s", words_slots(slots).chars,
+                     needs_all ? " A node that sees such a gap refuses all requests." : "");
+    }
+    array_deinit(NULL, &former);
+}
+
+/* A running primary claims slots for which another node has a newer claim. */
+static void find_two_owners(Findings *findings, NodeId loser)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[loser];
+    const uint64_t *claimed = facts_slots(survey->facts, member->slots);
+    uint64_t slots[SLOT_WORDS] = {0};
+    NodeId winner = NODE_NONE;
+    for (uint32_t slot = bitset_next(claimed, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(claimed, SLOT_COUNT, slot + 1)) {
+        if (winner == NODE_NONE && survey->owner[slot] != loser) winner = survey->owner[slot];
+        if (survey->owner[slot] == winner) bitset_add(slots, slot);
+    }
+    if (winner == NODE_NONE) return;
+    bool is_passing = survey_learns_of(survey, loser, winner, true);
+    bool accepts = survey_state(survey, loser)->state == STATE_OK;
+    if (is_passing && (!accepts || survey->facts->operations > 0)) return;
+    if (!accepts) {
+        findings_add(findings, CAUSE_TWO_OWNERS, LASTS, NODES(winner, loser),
+                     "%s has taken over %s. %s has not learned that, but it refuses requests.",
+                     NAME(survey, winner), words_slots(slots).chars, NAME(survey, loser));
+        return;
+    }
+    findings_add(
+        findings, CAUSE_TWO_OWNERS, DECISIVE | (is_passing ? PASSES : LASTS), NODES(winner, loser),
+        "%s and %s both claim %s. %s has the higher epoch, so what %s accepts there will be lost.",
+        NAME(survey, winner), NAME(survey, loser), words_slots(slots).chars, NAME(survey, winner),
+        NAME(survey, loser));
+}
+
+static void find_blocked_import(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    uint16_t slot = (uint16_t)survey->nodes[node].blocked_slot;
+    NodeId source = survey_open_slot(survey, node, slot, true)->peer;
+    NodeId owner = survey_heir(survey, survey->owner[slot], SLOTS_EMPTY);
+    bool is_felt = !survey->nodes[node].will_serve;
+    findings_add(findings, CAUSE_IMPORT_BLOCKED, LASTS | (is_felt ? DECISIVE : 0),
+                 NODES(node, source, owner),
+                 "%s still imports slot %u from %s, so it does not accept %s as the owner%s.",
+                 NAME(survey, node), slot, NAME(survey, source), NAME(survey, owner),
+                 is_felt ? " and refuses all requests" : "");
+}
+
+static void find_migrating(Findings *findings, NodeId source, const OpenSlotState *open,
+                           unsigned lasts)
+{
+    const Survey *survey = findings->survey;
+    const OpenSlotState *other = survey_open_slot(survey, open->peer, open->slot, true);
+    bool is_split = survey_is_slot_split(survey, source, open);
+    const char *result = "The migration has not been finished.";
+    if (!lasts) result = "The migration is in progress.";
+    else if (is_split && other && survey->nodes[open->peer].will_serve)
+        result = "Its keys are on both nodes, so multi-key requests can fail.";
+    else if (is_split) result = "Requests that it redirects there fail.";
+    findings_add(findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
+                 NODES(source, open->peer), "Slot %u is open: %s migrates it to %s. %s", open->slot,
+                 NAME(survey, source), NAME(survey, open->peer), result);
+}
+
+static void find_open_slots(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const OpenSlotStates *all = &survey_state(survey, node)->open_slots;
+    unsigned lasts = survey->facts->operations > 0 ? PASSES : LASTS;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const OpenSlotState *open = &all->items[i];
+        if (open->peer >= survey->node_count) continue;
+        if (!open->importing) {
+            find_migrating(findings, node, open, lasts);
+        } else if (!survey_open_slot(survey, open->peer, open->slot, false)) {
+            findings_add(findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, node),
+                         "Slot %u is open: %s imports it from %s, which is not migrating it.",
+                         open->slot, NAME(survey, node), NAME(survey, open->peer));
+        }
+    }
+}
+
+/* --- refused writes --- */
+
+static void find_few_replicas(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[node];
+    uint32_t needed = survey_details(survey, node)->config.min_replicas_to_write;
+    if (!(member->will_refuse & REFUSES_REPLICAS)) {
+        findings_add(
+            findings, CAUSE_MIN_REPLICAS, DECISIVE, NODES(node),
+            "%s refuses writes until enough replicas are in sync (`min-replicas-to-write %u`).",
+            NAME(survey, node), needed);
+        return;
+    }
+    bitset_add(findings->involved, node);
+    for (EACH_REPLICA(replica, survey, node)) bitset_add(findings->involved, replica);
+    findings_add(findings, CAUSE_MIN_REPLICAS, LASTS | DECISIVE, NODES(node),
+                 "%s %s writes: it has %s%s working %s, and `min-replicas-to-write` is %u.",
+                 NAME(survey, node), member->is_primary ? "refuses" : "will refuse",
+                 member->good_replicas > 0 ? "only " : "",
+                 member->good_replicas > 0 ? words_number(member->good_replicas).chars : "no",
+                 member->good_replicas > 1 ? "replicas" : "replica", needed);
+}
+
+static void find_full_disk(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[node];
+    const NodeConfig *config = &survey_details(survey, node)->config;
+    bool refuses = (member->refuses & REFUSES_DISK) != 0;
+    bool exits = config->appendonly && (config->appendfsync == FSYNC_ALWAYS || !member->is_primary);
+    const char *result = "It cannot save its data.";
+    if (exits && member->runs) result = "It exits when it cannot write its append-only file.";
+    else if (refuses) result = "It cannot persist writes, so it refuses them.";
+    else if (!member->is_primary) result = "It cannot store a copy of the data of its primary.";
+    /* Whether it exits depends on the writes that clients send. */
+    bool is_needed = config->min_replicas_to_write > 0 || refuses;
+    findings->is_uncertain |= exits && member->runs && is_needed;
+    findings_add(findings, CAUSE_DISK_FULL,
+                 LASTS | (refuses ? DECISIVE : findings_weight(findings, NODES(node))), NODES(node),
+                 "The disk of %s is full. %s", NAME(survey, node), result);
+}
+
+static void find_refusals(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[node];
+    const HostDetails *details = survey_details(survey, node);
+    bool has_slots = member->slots != SLOTS_EMPTY;
+    if (member->will_serve && (member->refuses | member->will_refuse) & REFUSES_REPLICAS)
+        find_few_replicas(findings, node);
+    if (member->refuses & REFUSES_MEMORY) {
+        findings_add(findings, CAUSE_MEMORY_FULL, LASTS | DECISIVE, NODES(node),
+                     "%s has reached `maxmemory` and can evict no key, so it %s writes.",
+                     NAME(survey, node), has_slots ? "refuses" : "will refuse");
+    }
+    if (member->runs && has_slots && details->server.pause != PAUSE_OFF) {
+        findings_add(findings, CAUSE_WRITES_PAUSED, DECISIVE, NODES(node),
+                     "%s has paused %s, as it does during a handover. The pause ends within %s.",
+                     NAME(survey, node),
+                     details->server.pause == PAUSE_ALL ? "all requests" : "all writes",
+                     words_about(details->server.pause_ends_in).chars);
+    }
+    if (member->runs && survey_is_busy(survey, node)) {
+        findings->is_uncertain |= has_slots && details->server.is_in_script;
+        findings_add(findings, CAUSE_BUSY, has_slots ? DECISIVE : PASSES, NODES(node),
+                     "%s is busy with one long %s, and serves no other request meanwhile.",
+                     NAME(survey, node), details->server.is_in_script ? "script" : "command");
+    }
+}
+
+void find_slot_causes(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    find_uncovered(findings);
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->has_process) continue;
+        bool has_lost = member->owned < bitpool_members(survey->facts->slots, member->slots);
+        if (member->runs && has_lost) find_two_owners(findings, node);
+        if (member->blocked_slot < SLOT_COUNT) find_blocked_import(findings, node);
+        if (member->is_primary) find_open_slots(findings, node);
+        find_refusals(findings, node);
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].is_replaced && survey_state(survey, node)->disk_full)
+            find_full_disk(findings, node);
+    }
+}

@@ -1,0 +1,48 @@
+/* condition.c -- see condition.h. */
+#include "sim/server/condition.h"
+
+#include "sim/base/crc64.h"
+#include "sim/server/server_inside.h"
+
+#define PAUSE_ASSUMED_MS                                                                           \
+    10000 /* of a pause without an end: cluster-slot-migration-write-pause-timeout */
+
+uint64_t password_hash(Slice password)
+{
+    return password.size == 0 ? 0 : crc64_of(password.chars, password.size) | 1;
+}
+
+bool maxmemory_is_below_startup(uint64_t maxmemory)
+{
+    return maxmemory > 0 && maxmemory < MEMORY_STARTUP;
+}
+
+static bool is_out_of_memory(const Server *server)
+{
+    const NodeConfig *cfg = &server->parts.node->cfg;
+    if (cfg->maxmemory == 0 || memory_used(server) <= cfg->maxmemory) return false;
+    if (cfg->maxmemory_policy == POLICY_NOEVICTION) return true;
+    bool only_volatile = cfg->maxmemory_policy >= POLICY_VOLATILE_LRU;
+    if (only_volatile && keyspace_expires_count(server->parts.keys) == 0) return true;
+    return memory_used(server) - memory_data(server) > cfg->maxmemory;
+}
+
+ServerCondition server_condition(const Server *server, SimTime now)
+{
+    uint64_t now_ms = server_unix_ms(server->parts.unix_base_ms, now), left_ms = 0;
+    for (uint32_t i = 0; i < PAUSE_PURPOSE_COUNT; i++) {
+        const Pause *pause = &server->pauses[i];
+        uint64_t left = pause->kind == PAUSE_OFF ? 0 : clock_since(pause->until_ms, now_ms);
+        if (left > 0 && pause->until_ms == UINT64_MAX) left = PAUSE_ASSUMED_MS;
+        if (left > left_ms) left_ms = left;
+    }
+    return (ServerCondition){
+        .is_out_of_memory = is_out_of_memory(server),
+        .has_disk_error = diskerror_misconf(server) != NULL,
+        .is_in_script = server_is_busy(server),
+        .pause = pause_now(server, now_ms),
+        .pause_ends_in = left_ms * SIM_MS,
+        .password = password_hash(blob_slice(auth_replica_user(server)->secret)),
+        .masterauth = password_hash(configure_kept(server, "masterauth")),
+    };
+}

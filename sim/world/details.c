@@ -1,0 +1,50 @@
+/* details.c -- see details.h. */
+#include "sim/world/details.h"
+
+#include "sim/cluster/peers.h"
+#include "sim/world/world.h"
+
+const BitPool *sim_slot_sets(const Sim *sim)
+{
+    return sim->slots;
+}
+
+static void read_process(const Sim *sim, const Host *host, HostDetails *details)
+{
+    details->config = host->node->cfg;
+    details->announced = sim->addrs.items[host->node->addr];
+    details->server = server_condition(host->server, sim->now);
+    details->busy_for = clock_since(host->busy_until, sim->now);
+    repl_facts(host->repl, &details->replication);
+    details->replication.slot_keys = NULL;
+    details->primary_addr = repl_primary_addr(host->repl);
+    details->minority_ms = host->node->minority_ms;
+}
+
+void sim_host_details(const Sim *sim, HostDetails *details)
+{
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i];
+        details[i] = (HostDetails){
+            .config = host->config,
+            .rules = host->rules,
+            .announced = sim->addrs.items[host->addr],
+            .is_starting = host->booting || host->loading,
+            .starts_in = host->booting && !host->powered ? host->machine.boot_time : 0,
+            .has_no_power = !host->powered && !host->booting,
+            .ended_badly = host->ended_badly,
+        };
+        if (host->node) read_process(sim, host, &details[i]);
+    }
+}
+
+PeerTimes sim_peer_times(const Sim *sim, HostId observer, NodeId node)
+{
+    const Node *self = sim->hosts.items[observer].node;
+    if (!self || !peer_known(self, node)) return (PeerTimes){0};
+    const Peer *peer = &self->peers[node];
+    return (PeerTimes){.ping_ms = peer->ping_sent_ms,
+                       .pong_ms = peer_pong_ms(self, node),
+                       .data_ms = peer->data_ms,
+                       .fail_ms = peer->fail_ms};
+}
