@@ -66,7 +66,7 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
-    for each in 01:8 04:5 08:8 09:10 11:8 13:9 14:11; do # lesson:beat
+    for each in 01:8 04:5 05:6 06:13 07:4 08:8 09:10 11:8 13:9 14:11 15:9; do # lesson:beat
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
@@ -85,8 +85,8 @@ if [ "${3:-}" = manual ]; then
     exit
 fi
 
-shot birth $lessons/05-birth-of-a-cluster.lua 1,4.2,9,14,end --select n1
-shot rumour $lessons/06-the-mesh-and-the-rumour.lua 1.2,60,80,105,end --tab agreement
+shot birth $lessons/05-birth-of-a-cluster.lua 0.4,3,18,30,45 --select n1
+shot rumour $lessons/06-the-mesh-and-the-rumour.lua 3.2,4.5,45,60,end --tab agreement
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n4
 shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4

@@ -1,37 +1,31 @@
 -- What lesson 7 says.
-local redirects = all "redirected"
-local ended = all "request_ended"
+local replies, redirects, reads = all "request_ended", all "redirected", all "read_ended"
 
--- How many MOVED a machine got in its last hundred GETs and what followed them.
-local function moved_of(name)
-  local count, gets = 0, 0
-  for i = #ended, 1, -1 do
-    local e = ended[i]
-    if e.node == find(name) then
-      if e.reply:find "^%-MOVED" then count = count + 1 else gets = gets + 1 end
-      if gets > 100 then return e.reply:find "^%-MOVED" and count - 1 or count end
-    end
-  end
-  return count
-end
-local function redirected(name)
-  local count = 0
-  for _, e in ipairs(redirects) do
-    if e.node == find(name) then count = count + 1 end
+---@param back integer skips so many
+---@return string
+local function reply(back) return replies[#replies - back].reply end
+
+---@return integer count the slots for which the shop's map is wrong
+local function wrong_slots()
+  local shop, count = find "shop", 0
+  for slot = 0, 16383 do
+    if shop:owner(slot) ~= the_cluster:owner(slot) then count = count + 1 end
   end
   return count
 end
 
-claim("The key `hello` is on *%s*. A client sends `GET hello` to *%s*.", function(owner, asked)
-  return owner == the_cluster:owner(866) and asked == find "n2"
+claim("`cart:mia` is on *%s*. But", function(owner) return the_cluster:owner(slot_of "cart:mia") == owner end)
+claim("gives the key's slot, %s, and the address", function(slot)
+  return reply(0) == ("-MOVED %d %s:6379"):format(slot, the_cluster:owner(slot_of "cart:mia").ip)
 end)
-claim("It got %s MOVED in each round.", function(count) return count == moved_of "one" end)
-claim("In the first round it got %s MOVED, too.", function(count) return count == moved_of "two" end)
-claim("*%s* is the primary now. The maps of both clients are old.", function(heir) return heir:role() == "primary" and heir ~= find "n1" and heir:slots() > 0 end)
-claim("In 30 seconds *whole* got %s MOVED, and *single* got %s.", function(whole, single)
-  return whole == redirected "whole" and single <= redirected "single" and single > redirected "single" - 3
+claim("Asking *%s* works for a third", function(node) return node:slots() == 5462 and reply(0):find "tea" end)
+claim("There is a better way.", function() -- the previous beat: a value at once, and one after a redirect
+  return reply(2):find "mug" and reply(1):find "^%-MOVED" and reply(0):find "Mia"
 end)
+claim("It has sent %s requests without a single redirect.", function(count) return tostring(count) == about(#reads) and #redirects == 0 end)
+claim("Its map is now wrong for a quarter", function() return wrong_slots() == 4096 and the_cluster:converged() end)
+claim("so the shop has reloaded its whole map.", function() return wrong_slots() == 0 and #redirects == 1 and reply(0):find "tea" end)
+claim("Three more web servers were idle", function() return #redirects == 1 and find "web2":owner(0) ~= the_cluster:owner(0) end)
 
-answer("What does *n2* do?", function() return ended[#ended].reply:find "MOVED" and "it names the owner" end)
-answer("How many MOVED does client *two* get in the second round?", function() return moved_of "two" == 0 and "none" end)
-answer("How often will the client *whole* be redirected?", function() return redirected "whole" * 10 < redirected "single" and "a few times" end)
+answer("What happens?", function() return reply(0):find "^%-MOVED" and "n2 names the owner" end)
+answer("Who tells the shop?", function() return wrong_slots() == 4096 and "No one" end)

@@ -55,8 +55,8 @@ static void choose_nodes(Lists *self)
     const FigureInput *input = self->input;
     uint32_t hosts = input->model->hosts.count, reserved = 0;
     for (int pass = 0; pass < 2; pass++) {
-        for (HostId host = 0; host < hosts; host++) {
-            if (!figure_has_actor(input, host) ||
+        for (uint32_t host = 0; host < hosts; host++) {
+            if (!figure_has_actor(input, (HostId)host) ||
                 !state_in_cluster(&self->state->hosts.items[host]))
                 continue;
             bool is_wanted = host == self->subject || bitset_has(input->named, host);
@@ -64,7 +64,7 @@ static void choose_nodes(Lists *self)
                 self->total++;
                 reserved += is_wanted;
             } else if (self->count + (is_wanted ? 0 : reserved) < LISTS_MAX) {
-                self->hosts[self->count++] = host;
+                self->hosts[self->count++] = (HostId)host;
                 reserved -= is_wanted;
             }
         }
