@@ -465,7 +465,7 @@ bool fact_voted_twice(const Facts *facts, uint64_t epoch)
     return false;
 }
 
-void facts_deinit(Facts *facts)
+void facts_free(Facts *facts)
 {
     array_deinit(NULL, &facts->ballots);
     *facts = (Facts){0};

@@ -38,9 +38,9 @@ typedef struct Facts {
 } Facts;
 
 /* A moment of the trace. The next one of the same trace is a later one; for another trace begin with
- * empty facts (facts_deinit). */
+ * empty facts (facts_free). */
 void facts_read(Facts *facts, const Trace *trace, const TraceState *state);
-void facts_deinit(Facts *facts);
+void facts_free(Facts *facts);
 
 bool fact_is_node(const Facts *facts, HostId host); /* no machine of clients */
 bool fact_runs(const Facts *facts, HostId host);

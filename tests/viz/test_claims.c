@@ -249,7 +249,7 @@ static uint64_t look_at_run(Claims *claims, const Run *run, uint64_t seed)
          i += stride, claims->looks++)
         look(claims, claims->moments.items[i]);
     uint64_t records = trace_count(source->trace);
-    facts_deinit(&claims->reading.facts);
+    facts_free(&claims->reading.facts);
     app_close(&claims->app);
     return records;
 }
@@ -460,7 +460,7 @@ static bool is_told_truly(App *app, const char *line)
         HostId host = fact_host(&facts, claim.word[1]);
         uint32_t count = 0;
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) count += facts.holder[slot] == host;
-        facts_deinit(&facts);
+        facts_free(&facts);
         return i < 4 ? claim.number[0] <= count : claim.number[0] == count;
     }
     return strstr(words, " learn") == NULL || strstr(words, " slot") == NULL;
