@@ -20,6 +20,7 @@ local MODULES = {
   { "turns", "knob", "challenge" }, { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
   { "settings", "setting", "reseed" }, { "keyslot", "slot_of", "hash_of" },
   { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" }, { "nemesis", "nemesis" },
+  { "message_faults", "drop_message", "delay_message" },
   { "hosts.nodes", "node", "find", "profile" }, { "hosts.twin", "cluster" }, { "hosts.clients", "client" },
   { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
   { "admin.cli" }, { "admin.fix" }, { "admin.membership" }, { "admin.reconcile" }, { "admin.replace" }, { "admin.reshard" }, { "admin.restart" },
@@ -27,7 +28,8 @@ local MODULES = {
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
-  beat = true, backstage = true, figure = true, takeaway = true, about = true, knob = true, challenge = true }
+  beat = true, backstage = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
+  drop_message = true, delay_message = true }
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",

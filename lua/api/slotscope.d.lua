@@ -1220,6 +1220,24 @@ function zone_link(a, b, quality) end
 ---@return Fault
 function firewall(nodes, options) end
 
+---@class DropMessageOptions
+---@field from Node
+---@field to Node
+---@field kind "PING"|"PONG"|"MEET"|"FAIL"|"PUBLISH"|"AUTH_REQUEST"|"AUTH_ACK"|"UPDATE"|"MFSTART"|"PUBLISHSHARD"|"REPL"
+---@field after? DurationLike Only messages sent at this virtual time or later count.
+---@field skip? integer So many matching messages pass first.
+
+---@class DelayMessageOptions: DropMessageOptions
+---@field by DurationLike
+
+---Drops the next matching message, and resets its connection.
+---@param options DropMessageOptions
+function drop_message(options) end
+
+---Delays the next matching message, and those behind it on its connection.
+---@param options DelayMessageOptions
+function delay_message(options) end
+
 ---@class PublishOptions
 ---@field ip string
 ---@field port? integer Of the first node. Default: 7001.

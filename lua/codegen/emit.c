@@ -216,6 +216,7 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_RESEED:
     case CMD_RULES:
     case CMD_TERMINATE:
+    case CMD_MESSAGE_FAULT:
     case CMD_IMPORT: tell_by_row(writer, &command); break;
     case CMD_KIND_COUNT: SIM_ASSERT(false);
     }

@@ -145,6 +145,26 @@ static void append_fault(const LineNames *names, const NetRule *rule, Text *out)
     text_append(out, ")");
 }
 
+static void append_message_fault(const LineNames *names, const Command *command, Text *out)
+{
+    const MessageFault *fault = &command->u.message;
+    text_append(out, "%s_message { from = ", fault->delay > 0 ? "delay" : "drop");
+    line_host(names, command->host, out);
+    text_append(out, ", to = ");
+    line_host(names, fault->to, out);
+    text_append(out, ", kind = \"%s\"", msg_word(fault->kind));
+    if (fault->after > 0) {
+        text_append(out, ", after = ");
+        line_span(fault->after, out);
+    }
+    if (fault->skip > 0) text_append(out, ", skip = %u", fault->skip);
+    if (fault->delay > 0) {
+        text_append(out, ", by = ");
+        line_span(fault->delay, out);
+    }
+    text_append(out, " }");
+}
+
 void line_profile(const NetProfile *profile, Text *out)
 {
     text_append(out, "{ latency = ");
@@ -248,6 +268,7 @@ static void append_part(const LineNames *names, const Command *command, Slice na
     else if (slice_is(name, "factor")) append_parts(command->u.permille, 1000, out);
     else if (slice_is(name, "rule")) append_fault(names, &command->u.rule, out);
     else if (slice_is(name, "fault")) append_fault_name(command->u.rule.id, out);
+    else if (slice_is(name, "message")) append_message_fault(names, command, out);
     else if (slice_is(name, "rules")) line_rules(names, command->host, command->text, out);
     else if (slice_is(name, "text")) quote_lua(out, command->text);
     else if (slice_is(name, "file")) quote_lua_lines(out, command->text);

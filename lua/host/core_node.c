@@ -217,6 +217,20 @@ static int l_set_clock(lua_State *L)
     return submit_or_say(L, &command);
 }
 
+/* core.message_fault(from, to, kind, after, skip, delay) -> nil, or why not */
+static int l_message_fault(lua_State *L)
+{
+    Command command = {.kind = CMD_MESSAGE_FAULT, .host = host_check_host(L, 1)};
+    MessageFault *fault = &command.u.message;
+    const char *kind = luaL_checkstring(L, 3);
+    while (fault->kind < MSG_COUNT && strcmp(msg_word(fault->kind), kind) != 0) fault->kind++;
+    fault->to = host_check_host(L, 2);
+    fault->after = (SimTime)luaL_checkinteger(L, 4);
+    fault->skip = (uint32_t)luaL_checkinteger(L, 5);
+    fault->delay = (SimSpan)luaL_checkinteger(L, 6);
+    return submit_or_say(L, &command);
+}
+
 /* core.set_machine(host, core_permille, cores, memory, bytes_per_s, boot_time, price,
  * fork_time) -> nil, or why not */
 static int l_set_machine(lua_State *L)
@@ -568,6 +582,7 @@ const luaL_Reg core_node_functions[] = {
     {"form", l_form},
     {"slow", l_slow},
     {"set_clock", l_set_clock},
+    {"message_fault", l_message_fault},
     {"fill_disk", l_fill_disk},
     {"set_machine", l_set_machine},
     {"machine", l_machine},

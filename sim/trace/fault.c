@@ -18,6 +18,7 @@ static FaultKind kind_of(const TraceRecord *record)
     case TRACE_NET_RULE_ADDED:
     case TRACE_FIREWALL_ADDED:
     case TRACE_NET_RULE_REMOVED: return FAULT_NETWORK;
+    case TRACE_MSG_FAULT: return FAULT_MESSAGE;
     default: return FAULT_NONE;
     }
 }
@@ -79,7 +80,12 @@ void faults_read(FaultList *faults, const TraceRecord *record)
         fault.rule = mem_alloc(NULL, sizeof(*fault.rule));
         rule_read(record, fault.rule, NULL); /* trace_read() has refused malformed rules */
     }
-    array_push(NULL, &faults->active, faults->all.count);
+    if (fault.kind == FAULT_MESSAGE) {
+        fault.end_seq = record->seq;
+        fault.to = record->time + record->u.MSG_FAULT.delay;
+    } else {
+        array_push(NULL, &faults->active, faults->all.count);
+    }
     array_push(NULL, &faults->all, fault);
 }
 
@@ -120,6 +126,7 @@ static Impact impact_of(const Fault *fault, const TraceRecord *suspicion, FaultN
     /* Only the jump matters: it makes a pending ping look old. */
     case FAULT_CLOCK: return at_observer && fault->from >= since ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_NETWORK: return impact_of_rule(fault->rule, suspicion->host, peer.host, silence);
+    case FAULT_MESSAGE: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_DISK_FULL:
     case FAULT_NONE: break;
     }

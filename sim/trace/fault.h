@@ -1,7 +1,7 @@
 /* fault.h -- what a fault is: which records start and end one, and how users read them.
  *
- * A fault is a process that has exited, is frozen or is slowed, a full disk, a wrong clock, or a rule of the network:
- * a cut, a degraded link or a firewall. fault.c has the list, and fault_text.c the texts. */
+ * A fault is a process that has exited, is frozen or is slowed, a full disk, a wrong clock, a dropped or delayed
+ * message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and fault_text.c the texts. */
 #ifndef TRACE_FAULT_H
 #define TRACE_FAULT_H
 
@@ -15,7 +15,8 @@ typedef enum FaultKind {
     FAULT_SLOW,
     FAULT_DISK_FULL,
     FAULT_CLOCK,
-    FAULT_NETWORK
+    FAULT_NETWORK,
+    FAULT_MESSAGE /* of the sender; it is never active, and `to` is the end of its delay */
 } FaultKind;
 
 /* The kind of fault that this record starts, or FAULT_NONE. slow(1), free_disk() and a corrected clock end faults, so
@@ -73,8 +74,8 @@ void fault_label(const TraceRecord *record, const TraceState *state, Text *out);
 /* The sentence of a record that starts or ends a fault of `host_count` hosts, without its subject: "is killed
  * (kill -9)", "have free disk space again". Returns false for all other records, and for PROCESS_STARTED. */
 bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *out);
-/* The sentence of a record that adds or removes a rule of the network. Returns false for all other records, and for
- * the removal of a rule that `state` does not have. */
+/* The sentence of a record that adds or removes a rule of the network, or drops or delays a message. Returns false for
+ * all other records, and for the removal of a rule that `state` does not have. */
 bool fault_network_sentence(const TraceRecord *record, const TraceState *state, Text *out);
 
 #endif

@@ -91,9 +91,27 @@ static RulePatterns patterns_of(const NetRuleState *rule)
                           "the link from F to T is restored in both directions"};
 }
 
+static const char *name_of(const TraceState *state, HostId host)
+{
+    return host < state->hosts.count ? state->hosts.items[host].name : "?";
+}
+
+static void append_message_sentence(const TraceRecord *record, const TraceState *state, Text *out)
+{
+    const TraceMSG_FAULT *fault = &record->u.MSG_FAULT;
+    text_append(out, "the network %s one %s from %s to %s", fault->delay > 0 ? "delays" : "drops",
+                msg_word(fault->kind), name_of(state, record->host), name_of(state, fault->to));
+    if (fault->delay == 0) text_append(out, " and resets its connection");
+    else text_append(out, " by %s", duration_text(fault->delay, DURATION_EXACT).chars);
+}
+
 bool fault_network_sentence(const TraceRecord *record, const TraceState *state, Text *out)
 {
     NetRuleState added;
+    if (record->type == TRACE_MSG_FAULT) {
+        append_message_sentence(record, state, out);
+        return true;
+    }
     if (rule_begins(record) && rule_read(record, &added, NULL)) {
         append_rule(patterns_of(&added).added, &added, state, NAMES_SENTENCE, out);
         if (added.only_new) text_append(out, "; established connections stay open");
@@ -141,8 +159,7 @@ bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *o
 void fault_label(const TraceRecord *record, const TraceState *state, Text *out)
 {
     NetRuleState rule;
-    const char *host =
-        record->host < state->hosts.count ? state->hosts.items[record->host].name : "?";
+    const char *host = name_of(state, record->host);
     switch (fault_started_by(record)) {
     case FAULT_NONE: break;
     case FAULT_EXIT:
@@ -157,6 +174,11 @@ void fault_label(const TraceRecord *record, const TraceState *state, Text *out)
     case FAULT_CLOCK:
         text_append(out, "%s clock %c%s", host, record->u.CLOCK_SET.behind ? '-' : '+',
                     duration_text(record->u.CLOCK_SET.by, DURATION_EXACT).chars);
+        break;
+    case FAULT_MESSAGE:
+        text_append(out, "%s %s: %s → %s", msg_word(record->u.MSG_FAULT.kind),
+                    record->u.MSG_FAULT.delay > 0 ? "delayed" : "dropped", host,
+                    name_of(state, record->u.MSG_FAULT.to));
         break;
     case FAULT_NETWORK:
         if (rule_read(record, &rule, NULL))

@@ -420,7 +420,7 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     } else if (record->type == TRACE_HOST_ADDED && is_new) {
         append_text(out, record->u.HOST_ADDED.name); /* the state before it has no name yet */
         text_append(out, " ");
-    } else if (record->host != HOST_NONE) {
+    } else if (record->host != HOST_NONE && record->type != TRACE_MSG_FAULT) {
         append_host(out, state, record->host);
         text_append(out, " ");
     }

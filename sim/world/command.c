@@ -26,7 +26,8 @@ typedef enum Fields {
     FIELDS_PUBLISHED,
     FIELDS_CLOCK,
     FIELDS_REAL,
-    FIELDS_WATCH
+    FIELDS_WATCH,
+    FIELDS_MESSAGE
 } Fields;
 
 static const Fields fields_of[CMD_KIND_COUNT] = {
@@ -237,6 +238,15 @@ static void put_real(ByteWriter *out, const Command *command)
     bytes_put_varint(out, command->u.real.waits);
 }
 
+static void put_message_fault(ByteWriter *out, const MessageFault *fault)
+{
+    bytes_put_varint(out, fault->to);
+    bytes_put_u8(out, (uint8_t)fault->kind);
+    bytes_put_varint(out, fault->after);
+    bytes_put_varint(out, fault->skip);
+    bytes_put_varint(out, fault->delay);
+}
+
 static void put_watch(ByteWriter *out, const WatchRequest *watch)
 {
     bytes_put_u8(out, (uint8_t)(watch->heartbeats | watch->load << 1 | watch->has_slot << 2));
@@ -278,6 +288,7 @@ void command_encode(const Command *command, ByteWriter *out)
         break;
     case FIELDS_REAL: put_real(out, command); break;
     case FIELDS_WATCH: put_watch(out, &command->u.watch); break;
+    case FIELDS_MESSAGE: put_message_fault(out, &command->u.message); break;
     }
 }
 
@@ -499,6 +510,18 @@ static bool get_real(ByteReader *in, Command *command)
     return command->u.real.waits <= SIM_TIME_MAX;
 }
 
+static bool get_message_fault(ByteReader *in, MessageFault *fault)
+{
+    fault->to = (HostId)bytes_get_varint(in);
+    uint8_t kind = bytes_get_u8(in);
+    if (kind >= MSG_COUNT) return false;
+    fault->kind = (MsgKind)kind;
+    fault->after = bytes_get_varint(in);
+    fault->skip = (uint32_t)bytes_get_varint(in);
+    fault->delay = bytes_get_varint(in);
+    return true;
+}
+
 static bool get_watch(ByteReader *in, WatchRequest *watch)
 {
     uint8_t bits = bytes_get_u8(in);
@@ -539,6 +562,7 @@ static bool get_fields(ByteReader *in, Command *command)
         return true;
     case FIELDS_REAL: return get_real(in, command);
     case FIELDS_WATCH: return get_watch(in, &command->u.watch);
+    case FIELDS_MESSAGE: return get_message_fault(in, &command->u.message);
     }
     return false;
 }

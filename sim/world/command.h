@@ -61,6 +61,15 @@ typedef struct WatchRequest {
     uint64_t hosts[BITSET_WORDS_HOSTS]; /* of heartbeats and load; empty: all nodes */
 } WatchRequest;
 
+/* Drops or delays one message that the host of the command will send. */
+typedef struct MessageFault {
+    HostId to;
+    MsgKind kind;
+    SimTime after; /* only messages sent at this time or later count */
+    uint32_t skip; /* so many of them pass first */
+    SimSpan delay; /* 0: it is dropped */
+} MessageFault;
+
 typedef struct Command {
     CommandKind kind;
     SimTime time;         /* filled in by sim_submit */
@@ -116,6 +125,7 @@ typedef struct Command {
             SimSpan by;
         } clock;
         WatchRequest watch;
+        MessageFault message;
         RealClients real; /* text: the program; text2: from, question, reply, a line each */
     } u;
     Slice text;  /* CALL: line; NOTE: text (PREDICT: question; REPORT: name). Borrowed. */

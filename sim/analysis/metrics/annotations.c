@@ -12,7 +12,7 @@
 static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind kind, uint64_t of,
                   const char *text)
 {
-    bool lasts = kind != ANNOTATION_FAILOVER;
+    bool lasts = kind != ANNOTATION_FAILOVER && record->type != TRACE_MSG_FAULT;
     Annotation mark = {.from = record->time,
                        .to = lasts ? SIM_TIME_NEVER : record->time,
                        .kind = kind,

@@ -40,6 +40,9 @@ static const struct {
      "firewall(c.n1, { port = 'bus' }) firewall(c.n2, { port = 'client', from = c.n1, new_only = "
      "true })\n"
      "wait '2s' heal() wait '1500ms' isolate(c.n3) wait '5s' heal() wait '3s'"},
+    {"messages", CLUSTER
+     "drop_message { from = c.n1, to = c.n2, kind = 'PING', skip = 1 } wait '1s'\n"
+     "delay_message { from = c.n2, to = c.n1, kind = 'PONG', after = '2s', by = '1s' } wait '8s'"},
     {"processes", CLUSTER
      "c.n1:kill() c.n2:freeze() wait '300ms' c.n2:thaw() c.n1:restart() wait '1s'\n"
      "c.n1:restart { wipe = true } c.n3:power_off() c.n3:restart { ip = '10.0.9.1' }\n"
