@@ -59,7 +59,7 @@ static void press_key(Monkey *monkey)
 
 static void press_character(Monkey *monkey)
 {
-    static const char keys[] = "abcdefghijklmnopqrstuvwxyz01234567890123456789  .,[]+-=";
+    static const char keys[] = "abcdefghijklmnopqrstuvwxyz01234567890123456789  .,[]+-=/";
     char text[2] = {keys[rng_below(&monkey->rng, sizeof(keys) - 1)]};
     if (one_in(monkey, 12)) add_key(monkey, (uint32_t) "zzzaeukwlcd"[text[0] % 11], MODIFIER_CTRL);
     else add_text(monkey, text, one_in(monkey, 8) ? MODIFIER_SHIFT : 0);
@@ -68,7 +68,7 @@ static void press_character(Monkey *monkey)
 /* Opens a place for text, types a line there, and mostly sends it. */
 static void type_line(Monkey *monkey)
 {
-    static const char *const openers[] = {"9", "9", "y", "f"};
+    static const char *const openers[] = {"9", "9", "y", "f", "/"};
     static const char *const lines[] = {"CLUSTER NODES",
                                         "cluster reset hard",
                                         "CLUSTER FAILOVER TAKEOVER",
@@ -90,7 +90,7 @@ static void type_line(Monkey *monkey)
     const char *line = PICK(monkey, lines), *opener = PICK(monkey, openers);
     add_text(monkey, opener, 0);
     if (opener[0] == 'f') add_key(monkey, KEY_UP, 0); /* the last answer takes a line of Lua */
-    if (opener[0] != 'y') add_key(monkey, KEY_RETURN, 0);
+    if (opener[0] != 'y' && opener[0] != '/') add_key(monkey, KEY_RETURN, 0);
     for (uint32_t i = one_in(monkey, 20) ? 60 : 1; i > 0; i--) add_text(monkey, line, 0);
     if (one_in(monkey, 4)) add_key(monkey, KEY_PASTE, 0);
     if (!one_in(monkey, 5)) add_key(monkey, KEY_RETURN, 0);

@@ -164,7 +164,7 @@ static void keys_are_letters_while_the_prompt_has_the_focus(void)
     press(&bench, KEY_TAB); /* leaves; the next one chooses */
     CU_ASSERT_FALSE(console_has_focus(&bench.app));
     CU_ASSERT_EQUAL(bench.app.ui.selected, 0);
-    type(&bench, "x");
+    type(&bench, ";");
     CU_ASSERT_STRING_EQUAL(line_now(&bench), "k");
     press(&bench, 'k');
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);

@@ -111,7 +111,11 @@ static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
         const HitList *hits = app->lesson.is_shown ? &app->lesson.screen.hits
                               : app->branches      ? &app->branches->picture.hits
                                                    : NULL;
-        Input input = monkey_next(monkey, hits);
+        HitList dock = {0};
+        if (!hits && monkey->queue.count == 0 && rng_below(&monkey->rng, 2) == 0)
+            tabs_hits(app, &dock);
+        Input input = monkey_next(monkey, hits ? hits : &dock);
+        hit_deinit(&dock);
         if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
         else app_input(app, &input);
         app->quit = false;

@@ -82,7 +82,7 @@ static void choices_match_the_enumerations(void)
 {
     Parsed parsed = {0};
 
-    CU_ASSERT_TRUE(parse(&parsed, "view a.lua --theme contrast --lens client --tab commands"));
+    CU_ASSERT_TRUE(parse(&parsed, "view a.lua --theme contrast --lens client --tab events"));
 
     CU_ASSERT_EQUAL(parsed.options.app.theme, THEME_CONTRAST);
     CU_ASSERT_EQUAL(parsed.options.app.lens, LENS_CLIENT);

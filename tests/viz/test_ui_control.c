@@ -91,7 +91,7 @@ static void tabs_underline_the_chosen_one(void)
     bench_init(&bench);
     float width = label_width(&bench.ui, TYPE_BODY_STRONG, "Inspector");
 
-    control_tabs(&bench.ui, (Rect){1056, 640, 856, 40}, titles, 2, 0, ACTION_PRESS);
+    control_tabs(&bench.ui, (Rect){1056, 640, 856, 40}, 0, titles, 2, 0, ACTION_PRESS);
 
     const DrawItem *line = &bench.list.items.items[2]; /* divider, title, line */
     CU_ASSERT_EQUAL(line->kind, DRAW_RECT);

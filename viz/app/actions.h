@@ -8,6 +8,8 @@
 typedef struct App App; /* viz/app/app.h */
 
 /* hand.c */
+/* Whether the run can be changed at this time; a message says why not. */
+bool hand_can_change(App *app, SimTime time);
 /* Makes the shown moment the end of the run: in the past another future begins there. False (and a
  * message) when that cannot be. */
 bool hand_stand_here(App *app);
@@ -25,6 +27,7 @@ void fault_slow(App *app, HostId host);
 void fault_disk(App *app, HostId host); /* full, or with room again */
 void fault_isolate(App *app, HostId host);
 void fault_wall(App *app, Point from, Point to, bool oneway);
+void fault_message(App *app, SimSpan delay); /* of the chosen message; 0 drops it */
 void fault_heal(App *app);
 void fault_add_node(App *app); /* a fresh one, which no cluster knows yet */
 

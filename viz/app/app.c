@@ -129,6 +129,7 @@ void app_close(App *app)
     array_deinit(NULL, &app->answers);
     array_deinit(NULL, &app->tallies);
     console_close(app);
+    tabs_forget_run(app);
     source_close(&app->source);
 }
 
@@ -188,6 +189,7 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->has_beats = lesson_is_available(app);
     ui->source_line = line_now(app);
     console_frame(app);
+    tabs_frame(app);
     /* Not every step that a script names is taken: at the end the run itself knows better. */
     bool goes_on = app->source.script && app->source.status == SCRIPT_RUNNING;
     ui->steps_total = goes_on ? app->source_steps : app->index.steps.count;

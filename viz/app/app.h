@@ -11,6 +11,7 @@
 #include "viz/app/lesson.h"
 #include "viz/app/question.h"
 #include "viz/app/source.h"
+#include "viz/app/tabs.h"
 #include "viz/panels/stage/plan.h"
 
 #include <stdio.h>
@@ -42,6 +43,7 @@ typedef struct App {
     const char *want_select; /* nodes named on the command line, until they exist */
     const char *want_as;
     Console console;
+    Tabs tabs;
     TextMetrics metrics; /* of the last frame, for the mouse */
     DrawList list;
     Lanes lanes;

@@ -2,7 +2,9 @@
 #include "viz/app/app.h"
 
 #include "sim/base/bitset.h"
+#include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/scene/message.h"
 
 #define LIMP 50000u /* permille: everything takes 50 times as long */
 
@@ -79,6 +81,50 @@ void fault_wall(App *app, Point from, Point to, bool oneway)
     if (!hand_stand_here(app)) return;
     command.u.rule.oneway = oneway;
     add_rule(app, &command);
+}
+
+/* How many messages like this one were sent before it at the same time. */
+static uint32_t count_earlier(const Trace *trace, const MessageView *message)
+{
+    uint32_t count = 0;
+    for (uint64_t seq = trace_last_at(trace, message->sent - 1) + 1; seq < message->seq; seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        count += record.type == TRACE_MSG_SENT && record.host == message->from &&
+                 record.u.MSG_SENT.to == message->to && record.u.MSG_SENT.kind == message->kind;
+    }
+    return count;
+}
+
+/* The new branch begins just before the message, and would lack an action of the same moment. */
+static bool follows_action(const Source *source, SimTime sent)
+{
+    for (uint32_t i = 0; i < source->by_hand.count; i++) {
+        if (source->by_hand.items[i].time == sent) return true;
+    }
+    return sent == 0;
+}
+
+void fault_message(App *app, SimSpan delay)
+{
+    MessageView message;
+    if (!message_view(&app->model, app->ui.chosen_message, &message)) {
+        app_message(app, "Select a message first: on the stage, or in the Sequence or Events tab.");
+        return;
+    }
+    if (!hand_can_change(app, message.sent - (message.sent > 0))) return;
+    if (follows_action(&app->source, message.sent)) {
+        app_message(app, "This message was sent at time 0 or at the moment of an action by hand; "
+                         "select a later one.");
+        return;
+    }
+    Command command = {.kind = CMD_MESSAGE_FAULT, .host = message.from};
+    command.u.message = (MessageFault){message.to, message.kind, message.sent,
+                                       count_earlier(app->source.trace, &message), delay};
+    play_jump(app, message.sent - 1);
+    if (!hand_stand_here(app) || !hand_act(app, &command, NULL)) return;
+    source_run(&app->source, message.sent);
+    play_jump(app, message.sent);
 }
 
 void fault_add_node(App *app)

@@ -49,6 +49,7 @@ void hand_take_run(App *app, SimTime time)
     app->lesson.is_stale = true;
     app->move_seq = 0;
     console_new_run(app);
+    tabs_forget_run(app);
     app->seen_to = 0;
     app->ui.live = app->source.script != NULL;
     app->ui.source_text = app->source.text;
@@ -62,25 +63,25 @@ static void take_new_run(App *app)
     hand_take_run(app, source_end(&app->source));
 }
 
+bool hand_can_change(App *app, SimTime time)
+{
+    if (!app->source.script)
+        app_message(app, "A trace file cannot be changed; open the scenario instead.");
+    else if (app->ui.question_open) app_message(app, "Answer the question first: press a number.");
+    else if (app->ui.is_served && time < source_end(&app->source))
+        app_message(app, "The past cannot be changed while real clients are served. End returns to "
+                         "the present.");
+    else return true;
+    return false;
+}
+
 bool hand_stand_here(App *app)
 {
     Error err = {{0}};
-    if (!app->source.script) {
-        app_message(app, "A trace file cannot be changed; open the scenario instead.");
-        return false;
-    }
-    if (app->ui.question_open) {
-        app_message(app, "Answer the question first: press a number.");
-        return false;
-    }
+    if (!hand_can_change(app, app->time)) return false;
     if (app->time >= source_end(&app->source)) {
         source_run(&app->source, app->time); /* at time 0 the script comes first, as in a replay */
         return true;
-    }
-    if (app->ui.is_served) {
-        app_message(app, "The past cannot be changed while real clients are served. End returns to "
-                         "the present.");
-        return false;
     }
     uint32_t kept = 0;
     while (kept < app->source.by_hand.count && app->source.by_hand.items[kept].time <= app->time)

@@ -225,6 +225,13 @@ static bool view_key(App *app, const Input *input)
     case 'i': keys_show_tab(app, DOCK_INSPECTOR, false); return true;
     case 'b': keys_show_tab(app, DOCK_AGREEMENT, false); return true;
     case 'w': keys_show_tab(app, DOCK_WHY, false); return true;
+    case 'x':
+        keys_show_tab(app, DOCK_SEQUENCE, (input->modifiers & MODIFIER_SHIFT) != 0);
+        return true;
+    case '/':
+        if (!tabs_is_shown(app, DOCK_EVENTS)) keys_show_tab(app, DOCK_EVENTS, false);
+        app->tabs.ui.events.has_focus = true;
+        return true;
     case KEY_F1: app->ui.show_keys = !app->ui.show_keys; return true;
     case KEY_F9: app->wants_size = true; return true;
     case KEY_F10: app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT); return true;
@@ -288,11 +295,16 @@ void keys_click(App *app, uint32_t key)
     else keys_press(app, &(Input){.kind = INPUT_KEY, .key = key});
 }
 
+bool keys_are_typing(const App *app)
+{
+    return console_has_focus(app) || tab_events_has_focus(app);
+}
+
 void keys_press(App *app, const Input *input)
 {
     app->ui.message[0] = '\0';
     app->dirty = true;
-    if (remark_key(app, input) || console_key(app, input)) return;
+    if (remark_key(app, input) || console_key(app, input) || tab_events_key(app, input)) return;
     if (app->ui.menu_open && menu_key(app, input->key)) return;
     if (input->modifiers & MODIFIER_CTRL) {
         if (input->key == 'z') hand_undo(app);
@@ -302,7 +314,9 @@ void keys_press(App *app, const Input *input)
     if (question_key(app, input->key) || digit_key(app, input) || arrow_key(app, input) ||
         time_key(app, input) || view_key(app, input))
         return;
-    fault_key(app, input->key, app->ui.selected);
+    if (input->key == KEY_DELETE)
+        fault_message(app, input->modifiers & MODIFIER_SHIFT ? SIM_SEC : 0);
+    else fault_key(app, input->key, app->ui.selected);
 }
 
 static bool is_digit(uint32_t key)
@@ -331,7 +345,9 @@ Input keys_typed(const Input *input)
 
 void keys_type(App *app, const Input *input)
 {
-    if (remark_text(app, input->text) || console_text(app, input->text)) return;
+    if (remark_text(app, input->text) || console_text(app, input->text) ||
+        tab_events_text(app, input->text))
+        return;
     Input press = keys_typed(input);
     if (press.key != KEY_NONE) keys_press(app, &press);
 }

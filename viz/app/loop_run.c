@@ -81,7 +81,7 @@ static void set_title(RunLoop *run)
 static int timeout_ms(const RunLoop *run)
 {
     App *app = run->app;
-    if (app->dirty) return 0;
+    if (app->dirty || tabs_are_busy(app)) return 0;
     if (app->lesson.is_shown) {
         if (!lesson_is_busy(app)) return -1;
         uint64_t spent = window_milliseconds(run->loop->window) - run->frame_at;

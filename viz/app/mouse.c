@@ -101,6 +101,7 @@ static void dock_click(App *app, const Input *input, const Layout *layout)
     DockTab shown = scene_dock_tab(&app->model, ui);
     int tab = scene_dock_tab_at(ui, layout, &app->metrics, input->at);
     if (tab >= 0 && tab != (int)shown) ui->dock_first = 0;
+    if (tab < 0) tabs_click(app, input->at);
     ui->dock = tab >= 0 ? (DockTab)tab : shown;
     ui->dock_follows = false;
     if (tab == DOCK_CONSOLE) console_take_focus(app);
@@ -113,6 +114,11 @@ static void stage_click(App *app, const Input *input, const Layout *layout)
     UiState *ui = &app->ui;
     HostId host = stage_host_at(&app->plan, input->at);
     ui->chosen_message = 0;
+    if (host != HOST_NONE && (input->modifiers & MODIFIER_SHIFT)) {
+        tab_sequence_toggle(app, host);
+        return;
+    }
+    if (host != HOST_NONE) app->tabs.ui.sequence.selected.count = 0;
     if (host == HOST_NONE)
         ui->chosen_message =
             scene_message_at(&app->model, ui, &app->plan, layout->stage, &app->metrics, input->at);
@@ -137,6 +143,8 @@ static void left_down(App *app, const Input *input, const Layout *layout)
         dock_click(app, input, layout);
     } else if (ui->dock_over) {
         ui->dock_over = false;
+    } else if (inside(scene_dock_opener(ui, layout), input->at)) {
+        ui->dock_over = true;
     } else if (key != 0) {
         keys_click(app, key);
     } else if (choice > 0) {
@@ -160,7 +168,7 @@ static void left_down(App *app, const Input *input, const Layout *layout)
 static void on_down(App *app, const Input *input, const Layout *layout)
 {
     app->ui.message[0] = '\0';
-    app->console.focus = false; /* a click into it takes it back */
+    app->console.focus = app->tabs.ui.events.has_focus = false; /* a click takes it back */
     if (app->ui.show_keys) app->ui.show_keys = false;
     else if (app->ui.menu_open) menu_click(app, input);
     else if (input->button == BUTTON_LEFT) left_down(app, input, layout);
@@ -190,7 +198,8 @@ static void on_move(App *app, const Input *input, const Layout *layout)
     HostId hovered = HOST_NONE;
     uint64_t message = 0;
     int slot = -1;
-    bool covered = ui->dock_over || ui->show_keys || ui->menu_open;
+    bool covered = ui->dock_over || ui->show_keys || ui->menu_open ||
+                   inside(scene_dock_rect(ui, layout), input->at);
     if (ui->choosing)
         move_choose(app, ui->choice_from, scene_slot_near(layout, ui, &app->model, input->at));
     if (!covered && inside(layout->stage, input->at)) {
@@ -237,13 +246,14 @@ static void on_wheel(App *app, const Input *input, const Layout *layout)
     if (inside(scene_dock_rect(ui, layout), input->at)) {
         ui->dock = scene_dock_tab(&app->model, ui); /* who reads it keeps it */
         ui->dock_follows = false;
+        app->dirty = true;
+        if (input->by.y == 0 || tabs_wheel(app, input->by.y < 0 ? 1 : -1)) return;
         if (ui->dock == DOCK_SOURCE && ui->dock_first == 0 && ui->source_line > 0)
             ui->dock_first = ui->source_line;
         bool is_down = ui->dock == DOCK_COMMANDS ? input->by.y > 0 : input->by.y < 0;
         if (ui->dock == DOCK_CONSOLE) console_scroll(app, input->by.y > 0 ? 3 : -3);
         else if (is_down) ui->dock_first += 3; /* of commands the newest stand below */
         else ui->dock_first = ui->dock_first > 3 ? ui->dock_first - 3 : 0;
-        app->dirty = true;
     } else if (inside(layout->timeline, input->at)) {
         SimTime middle = time_at(app, layout, input->at);
         SimSpan span = ui->view_to - ui->view_from;

@@ -73,7 +73,7 @@ void navigation_frame(Navigation *navigation, const TextMetrics *metrics)
 static Exit exit_by_key(const Navigation *navigation, const Input *input)
 {
     const App *app = navigation->app;
-    if (!is_at_dashboard_end(navigation) || has_overlay(app) || console_has_focus(app))
+    if (!is_at_dashboard_end(navigation) || has_overlay(app) || keys_are_typing(app))
         return EXIT_NOT_TAKEN;
     uint32_t key = input->kind == INPUT_TEXT ? keys_typed(input).key : input->key;
     if (key != KEY_PAGE_DOWN && key != 'n') return EXIT_NOT_TAKEN;
@@ -85,7 +85,7 @@ static bool skip_question(App *app, const Input *input)
 {
     bool is_skipped = input->kind == INPUT_KEY && input->key == KEY_PAGE_DOWN &&
                       !app->lesson.is_shown && app->ui.question_open && !has_overlay(app) &&
-                      !console_has_focus(app);
+                      !keys_are_typing(app);
     if (is_skipped) app_input(app, &(Input){.kind = INPUT_KEY, .key = ' '});
     return is_skipped;
 }

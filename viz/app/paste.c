@@ -1,4 +1,4 @@
-/* paste.c -- text from the clipboard, for the console, a remark or a what-if line.
+/* paste.c -- text from the clipboard, for the console, a remark, the event filter or a what-if line.
  * Pasting never sends anything, and never acts as keys. */
 #include "viz/app/app.h"
 
@@ -24,6 +24,7 @@ void app_paste(App *app, const char *text)
                      : app->what_if.is_open ? (ask->is_typing ? &ask->line : NULL)
                      : app->branches        ? NULL
                      : app->ui.remark       ? &app->remark
+                     : tab_events_line(app) ? tab_events_line(app)
                                             : console_line(app);
     if (!line) return;
     pasted_normalize(text, &plain);

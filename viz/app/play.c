@@ -314,6 +314,7 @@ void play_turn(App *app, Wall *wall)
         wall->stood = true;
         return;
     }
+    if (tabs_are_busy(app)) app->dirty = true;
     play_passed(app, passed, wall->stood);
     if (!wall->stood) play_took(app, wall->milliseconds(wall->state) - now);
     wall->stood = stands(app);
@@ -336,7 +337,7 @@ void play_pause(App *app)
 
 /* --- stepping --- */
 
-static void go_to_record(App *app, uint64_t seq)
+void play_go_to_record(App *app, uint64_t seq)
 {
     TraceRecord record;
     trace_get(app->source.trace, seq, &record);
@@ -361,8 +362,8 @@ void play_step(App *app, int direction)
     uint64_t seq = app->model.state.seq;
     app->ui.paused = app->ui.looks_closer = true;
     if (direction > 0) need_record(app, seq + 1);
-    if (direction > 0 && seq < trace_count(app->source.trace)) go_to_record(app, seq + 1);
-    else if (direction < 0 && seq > 1) go_to_record(app, seq - 1);
+    if (direction > 0 && seq < trace_count(app->source.trace)) play_go_to_record(app, seq + 1);
+    else if (direction < 0 && seq > 1) play_go_to_record(app, seq - 1);
     else app_message(app, direction > 0 ? "This is the last event." : "This is the first event.");
 }
 
@@ -376,7 +377,7 @@ void play_interesting(App *app, int direction)
         source_run(&app->source, source_end(&app->source) + AHEAD_STRIDE);
         seq = model_interesting(&app->model, from, direction);
     }
-    if (seq) go_to_record(app, seq);
+    if (seq) play_go_to_record(app, seq);
     else
         app_message(app, direction > 0 ? "There is no later event yet."
                                        : "This is the start of the run.");
@@ -424,7 +425,7 @@ void play_next_step(App *app)
         source_run(&app->source, source_end(&app->source) + AHEAD_STRIDE);
         found = next_chapter(app, before > seen ? before : seen);
     }
-    if (found) go_to_record(app, last_word(app, found));
+    if (found) play_go_to_record(app, last_word(app, found));
     else app_message(app, "The lesson has no further step.");
 }
 
@@ -435,7 +436,7 @@ void play_last_step(App *app)
     uint64_t now = app->model.state.step_seq;
     for (uint32_t i = steps->count; i-- > 0;) {
         if (steps->items[i].seq >= now) continue;
-        go_to_record(app, last_word(app, steps->items[i].seq));
+        play_go_to_record(app, last_word(app, steps->items[i].seq));
         return;
     }
     play_jump(app, 0);

@@ -35,7 +35,8 @@ static bool paint(App *app, Painter *painter, SimTime time, const char *name, Er
     }
     play_jump(app, time);
     TextMetrics metrics = painter_metrics(painter);
-    app_frame(app, &metrics);
+    do app_frame(app, &metrics);
+    while (tabs_are_busy(app));
     if (!know_names(app, err)) return false;
     painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
     if (!painter_save_png(painter, name, err)) return false;

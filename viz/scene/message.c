@@ -57,6 +57,16 @@ bool message_view(const Model *model, uint64_t seq, MessageView *view)
     return true;
 }
 
+bool message_fault(const Trace *trace, uint64_t seq, SimSpan *delay)
+{
+    TraceRecord record;
+    if (seq >= trace_count(trace)) return false;
+    trace_get(trace, seq + 1, &record);
+    if (record.type != TRACE_MSG_FAULT || record.cause != seq) return false;
+    *delay = record.u.MSG_FAULT.delay;
+    return true;
+}
+
 void message_title(const Model *model, const MessageView *view, Text *out)
 {
     text_append(out, "%s  %s → %s", msg_word(view->kind), panel_host(model, view->from),

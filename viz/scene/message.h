@@ -27,6 +27,8 @@ typedef struct MessageView {
 
 /* False when the record is none of a message. */
 bool message_view(const Model *model, uint64_t seq, MessageView *view);
+/* Whether that message was delayed, or with a *delay of 0 dropped. */
+bool message_fault(const Trace *trace, uint64_t seq, SimSpan *delay);
 /* "AUTH_REQUEST  n5 → n2" */
 void message_title(const Model *model, const MessageView *view, Text *out);
 /* One or two sentences, with names in *stars*. */

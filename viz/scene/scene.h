@@ -19,6 +19,8 @@ typedef enum DockTab {
     DOCK_CONSOLE,
     DOCK_SOURCE,
     DOCK_COMMANDS,
+    DOCK_SEQUENCE,
+    DOCK_EVENTS,
     DOCK_COUNT
 } DockTab;
 typedef enum SlotLayout { SLOTS_AUTO, SLOTS_TAPE, SLOTS_HILBERT } SlotLayout;
@@ -36,6 +38,7 @@ typedef struct Film {
 } Film;
 
 typedef struct ConsoleUi ConsoleUi; /* viz/panels/dock/console.h */
+typedef struct TabsUi TabsUi;       /* viz/panels/dock/tabs.h */
 
 /* What the person at the screen has chosen; everything else comes from the trace. */
 typedef struct UiState {
@@ -92,6 +95,7 @@ typedef struct UiState {
     uint32_t mark_count;
     /* The prompt of the Console tab; NULL: it only shows what was asked. */
     const ConsoleUi *console;
+    const TabsUi *tabs;     /* the state of Why?, Sequence and Events; NULL: they are empty */
     bool question_void;     /* a fault by hand has made the answer of the question worthless */
     bool at_end;            /* the script or trace has ended here */
     const uint16_t *hands;  /* how many hands went up for each choice; NULL: nobody has counted */

@@ -1,7 +1,7 @@
 /* ask.c -- see ask.h. */
 #include "viz/ui/ask.h"
 
-#include "sim/base/utf8.h"
+#include "viz/ui/field.h"
 #include "viz/ui/label.h"
 
 #include <stdarg.h>
@@ -84,29 +84,6 @@ static void draw_row(const Ui *ui, const Ask *ask, Rect rect, uint32_t index)
                    is_chosen ? theme->ink : theme->text2, row->about);
 }
 
-/* The end of a long line is shown, with its cursor. */
-static void draw_line_typed(const Ui *ui, const Ask *ask, Rect rect)
-{
-    const EditLine *line = &ask->line;
-    const char *from = line->chars;
-    char before[EDIT_SIZE];
-    Rect well = rect_inset(rect, MARGIN / 2, 2);
-    draw_rect(ui->list, well, 5, ui->theme->well, stroke_solid(ui->theme->line2, 1));
-    float room = well.w - 24;
-    while (label_width(ui, TYPE_TABLE, from) > room && from < line->chars + line->cursor) {
-        from += utf8_size_at(slice_of(from), 0);
-    }
-    snprintf(before, sizeof(before), "%.*s", (int)(line->chars + line->cursor - from), from);
-    Point at = {well.x + 12, label_middle(ui, well, TYPE_TABLE)};
-    draw_clip(ui->list, well);
-    label_draw(ui, at, ALIGN_LEFT, TYPE_TABLE, ui->theme->text, from);
-    float x = at.x + label_width(ui, TYPE_TABLE, before) + 1;
-    ui->list->caret = (Rect){x, well.y, 1, well.h};
-    draw_line(ui->list, (Point){x, well.y + 7}, (Point){x, rect_bottom(well) - 7},
-              stroke_solid(ui->theme->text, 1.5f));
-    draw_unclip(ui->list);
-}
-
 void ask_draw(const Ui *ui, const Ask *ask, float width, float height)
 {
     const Theme *theme = ui->theme;
@@ -118,7 +95,8 @@ void ask_draw(const Ui *ui, const Ask *ask, float width, float height)
               theme->text, ask->title);
     float y = panel.y + TITLE;
     if (ask->is_typing) {
-        draw_line_typed(ui, ask, (Rect){panel.x + MARGIN / 2, y, panel.w - MARGIN, LINE});
+        field_draw(ui, rect_inset((Rect){panel.x, y, panel.w, LINE}, MARGIN, 2), &ask->line, true,
+                   "");
         y += LINE;
     } else {
         for (uint32_t i = 0; i < ask->count; i++)

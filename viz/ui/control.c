@@ -3,6 +3,7 @@
 
 #include "viz/ui/label.h"
 
+#include <math.h>
 #include <stdio.h>
 
 #define BUTTON_RADIUS   7
@@ -10,6 +11,7 @@
 #define SEGMENT_PADDING 14
 #define TAB_PADDING     24
 #define TAB_GAP         28
+#define TAB_GAP_MIN     12
 #define FILTER_HEIGHT   28
 #define HOVER_MIX       0.07f /* how far a fill moves towards the text when the mouse is over it */
 
@@ -100,16 +102,23 @@ float control_segments(const Ui *ui, Point top_left, const char *const *titles, 
 
 /* ---- tabs ---- */
 
-void control_tabs(const Ui *ui, Rect rect, const char *const *titles, uint32_t count,
-                  uint32_t chosen, uint32_t action)
+static float tab_gap(const Ui *ui, float room, const char *const *titles, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) room -= label_width(ui, TYPE_BODY_STRONG, titles[i]);
+    return fminf(fmaxf(floorf(room / (float)count), TAB_GAP_MIN), TAB_GAP);
+}
+
+float control_tabs(const Ui *ui, Rect rect, float spare, const char *const *titles, uint32_t count,
+                   uint32_t chosen, uint32_t action)
 {
     const Theme *theme = ui->theme;
+    float gap = tab_gap(ui, rect.w - TAB_PADDING - spare, titles, count);
     float bottom = rect_bottom(rect);
     ui_divider_h(ui, rect.x, bottom - 1, rect.w);
     float x = rect.x + TAB_PADDING;
     for (uint32_t i = 0; i < count; i++) {
         float width = label_width(ui, TYPE_BODY_STRONG, titles[i]);
-        Rect tab = {x - TAB_GAP / 2.0f, rect.y, width + TAB_GAP, rect.h};
+        Rect tab = {x - gap / 2, rect.y, width + gap, rect.h};
         Action act = {.id = action, .argument = i};
         bool is_hovered = action != HIT_NONE && ui_is_hovered(ui, tab);
         bool is_bright = i == chosen || is_hovered;
@@ -120,8 +129,9 @@ void control_tabs(const Ui *ui, Rect rect, const char *const *titles, uint32_t c
             draw_rect(ui->list, (Rect){x, bottom - 2, width, 2}, 0, theme->text, STROKE_NONE);
         }
         ui_hit(ui, tab, act);
-        x += width + TAB_GAP;
+        x += width + gap;
     }
+    return x;
 }
 
 /* ---- filters ---- */

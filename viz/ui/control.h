@@ -30,9 +30,10 @@ float control_segments(const Ui *ui, Point top_left, const char *const *titles, 
 float control_segments_width(const Ui *ui, const char *const *titles, uint32_t count);
 
 /* A tab bar that fills `rect` (40 high): titles from 24 px on, the chosen one in text with a 2 px
- * line under it, a divider below all. Each tab's action has its index as argument. */
-void control_tabs(const Ui *ui, Rect rect, const char *const *titles, uint32_t count,
-                  uint32_t chosen, uint32_t action);
+ * line under it, a divider below all. Each tab's action has its index as argument. The tabs move closer
+ * together to keep `spare` px free at the right; returns the x at which the free room begins. */
+float control_tabs(const Ui *ui, Rect rect, float spare, const char *const *titles, uint32_t count,
+                   uint32_t chosen, uint32_t action);
 
 /* A square of a shard's hue that stands before its name: `size` 20 in lists, 12 in pills; radius 3
  * to 5. */

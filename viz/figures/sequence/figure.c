@@ -130,6 +130,17 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
     release(&self);
 }
 
+void sequence_figure_draw_traffic(Diagram *diagram, const FigureInput *input,
+                                  const SequenceTraffic *traffic)
+{
+    Sequence self = {
+        .diagram = diagram, .input = input, .end = input->end, .detail = DETAIL_TRAFFIC};
+    place_tracks(&self, input->area);
+    sequence_read_roles(&self);
+    sequence_draw_traffic(&self, traffic);
+    release(&self);
+}
+
 /* The operator has no lane. */
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record)
 {

@@ -14,6 +14,7 @@
 #define VALUE_WIDTH 200.0f /* at most */
 #define NAME_WIDTH  220.0f
 #define RUN_WIDTH   70.0f /* in bulk traffic, narrower values are joined */
+#define THIN_BAND   9.0f
 #define TICK_WIDTH  130.0f
 
 static const TextStyle name_style = {.is_mono = true, .width = NAME_WIDTH};
@@ -129,6 +130,12 @@ static void draw_role(const Sequence *self, const Track *track, RoleChange role,
     TextStyle style = diagram_card_text(diagram, look);
     Color edge = role.is_down ? diagram->colors.ghost : diagram_stroke(diagram, look.shard);
     diagram_object(diagram, OBJECT_SHAPE, track->host, word);
+    if (self->detail == DETAIL_TRAFFIC) { /* the labels of messages stand on the lane */
+        rect = rect_inset(rect, 0, (BAND_HEIGHT - THIN_BAND) / 2);
+        draw_rect(&diagram->list, rect, 2, style.on,
+                  role.is_down ? stroke_dashed(edge, 2, 6, 6) : stroke_solid(edge, 2));
+        return;
+    }
     draw_rect(&diagram->list, rect, fminf(role.is_replica ? BAND_HEIGHT / 2 : 6, rect.w / 2),
               style.on, stroke_solid(edge, 2.5f));
     if (diagram_text_width(diagram, style, word) + 2 * PADDING <= rect.w)
@@ -284,10 +291,21 @@ static void draw_break(Ticks *ticks, float x, SimSpan span)
     draw_tick(ticks, x, text, false);
 }
 
+void sequence_draw_time_arrow(const Sequence *self)
+{
+    Diagram *diagram = self->diagram;
+    float y = rect_bottom(self->plot);
+    Point line[] = {{self->plot.x, y}, {rect_right(self->plot), y}};
+    diagram_arrow(diagram, 0, line, 2, (ArrowStyle){.color = diagram->colors.text3, .width = 2});
+    diagram_label(
+        diagram, (Point){self->plot.x - 24, y + 19},
+        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3},
+        "time");
+}
+
 /* Bulk traffic has round times, and single messages have their own. Each break begins a new count. */
 void sequence_draw_axis(const Sequence *self)
 {
-    Diagram *diagram = self->diagram;
     const Anchor *anchors = self->anchors.items;
     SimSpan whole = 0;
     for (uint32_t i = 1; i < self->anchors.count; i++)
@@ -297,13 +315,7 @@ void sequence_draw_axis(const Sequence *self)
     Ticks ticks = {self, self->plot.x, is_bulk ? step : axis_time_step(whole / 60), {{0}}};
     if (!is_bulk && ticks.unit < 100 * SIM_US) ticks.unit = 100 * SIM_US;
 
-    float y = rect_bottom(self->plot);
-    Point line[] = {{self->plot.x, y}, {rect_right(self->plot), y}};
-    diagram_arrow(diagram, 0, line, 2, (ArrowStyle){.color = diagram->colors.text3, .width = 2});
-    diagram_label(
-        diagram, (Point){self->plot.x - 24, y + 19},
-        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3},
-        "time");
+    sequence_draw_time_arrow(self);
     SimTime zero = SIM_TIME_NEVER;
     for (uint32_t i = 0; i < self->anchors.count && sequence_has_passed(self, anchors[i].at); i++) {
         const Anchor *anchor = &anchors[i];

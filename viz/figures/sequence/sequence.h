@@ -5,13 +5,14 @@
  *   lanes.c     actors, their values or roles, and the time axis
  *   messages.c  single requests, replies and copies
  *   bulk.c      many of them, and the periods in which nodes acknowledge writes
+ *   traffic.c   the dashboard's form, with all messages of the cluster bus
  *
  * Events are collected up to the end of the beat, so that the scale is the same in all its stills.
  * Only those up to `now` are drawn. */
 #ifndef SEQUENCE_SEQUENCE_H
 #define SEQUENCE_SEQUENCE_H
 
-#include "viz/figures/input/input.h"
+#include "viz/figures/sequence/figure.h"
 #include "viz/scene/exchanges.h"
 
 #define TRACKS_MAX  5u
@@ -95,7 +96,7 @@ typedef struct Anchor { /* an instant that has a place of its own */
     float x;
 } Anchor;
 
-typedef enum Detail { DETAIL_FULL, DETAIL_COMPACT, DETAIL_BULK } Detail;
+typedef enum Detail { DETAIL_FULL, DETAIL_COMPACT, DETAIL_BULK, DETAIL_TRAFFIC } Detail;
 
 typedef struct Sequence {
     Diagram *diagram;
@@ -142,6 +143,7 @@ float sequence_x(const Sequence *self, Instant instant);
 
 void sequence_draw_lanes(const Sequence *self);
 void sequence_draw_axis(const Sequence *self);
+void sequence_draw_time_arrow(const Sequence *self); /* the axis without its ticks */
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
 /* Where a message leaves or meets a lane, on the side of another one. */
 Point sequence_port(const Sequence *self, uint32_t track, uint32_t other, Instant instant);
@@ -167,5 +169,9 @@ bool sequence_has_workload(const Sequence *self);
 void sequence_draw_bulk(const Sequence *self);
 void sequence_draw_handover(const Sequence *self); /* behind the lanes */
 void sequence_draw_writes(const Sequence *self, const Track *track);
+
+/* --- traffic.c --- */
+
+void sequence_draw_traffic(Sequence *self, const SequenceTraffic *traffic);
 
 #endif

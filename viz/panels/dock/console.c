@@ -17,8 +17,6 @@
 #define BUTTON_HEIGHT 28.0f
 #define PROMPT_ROWS   8u
 #define TIME_WIDTH    76.0f
-#define ACTION_BRANCH 11u
-#define ACTION_END    12u
 
 typedef struct Terminal {
     const Scene *scene;
@@ -245,9 +243,10 @@ static void draw_foot(const Terminal *terminal, float y)
     float top = y + 4 + type_style(TYPE_BODY, draw->projector).line + 4;
     Rect button = {box.x, top, BUTTON_WIDTH, BUTTON_HEIGHT};
     control_button(draw, button, "Enter: branch here", CONTROL_NORMAL,
-                   (Action){.id = ACTION_BRANCH});
+                   (Action){.id = DOCK_ACTION_BRANCH});
     button.x += BUTTON_WIDTH + 8;
-    control_button(draw, button, "End: to the present", CONTROL_NORMAL, (Action){.id = ACTION_END});
+    control_button(draw, button, "End: to the present", CONTROL_NORMAL,
+                   (Action){.id = DOCK_ACTION_END});
 }
 
 void dock_console(const Scene *scene, Rect rect)
@@ -277,10 +276,10 @@ ConsoleHit scene_console_at(const Model *model, const UiState *ui, const Layout 
     if (!rect_contains(rect, at)) return CONSOLE_HIT_NONE;
     dock_console(&scene, rect);
     const Hit *hit = hit_at(&hits, at);
-    ConsoleHit found = !hit                           ? CONSOLE_HIT_PROMPT
-                       : hit->action == ACTION_BRANCH ? CONSOLE_HIT_BRANCH
-                       : hit->action == ACTION_END    ? CONSOLE_HIT_END
-                                                      : CONSOLE_HIT_PROMPT;
+    ConsoleHit found = !hit                                ? CONSOLE_HIT_PROMPT
+                       : hit->action == DOCK_ACTION_BRANCH ? CONSOLE_HIT_BRANCH
+                       : hit->action == DOCK_ACTION_END    ? CONSOLE_HIT_END
+                                                           : CONSOLE_HIT_PROMPT;
     draw_deinit(&list);
     hit_deinit(&hits);
     return found;

@@ -12,12 +12,14 @@
 
 #include <string.h>
 
-#define OVER_MARGIN 24.0f
+#define OVER_MARGIN       24.0f
+#define OVER_MARGIN_SMALL 4.0f /* above and below, in the small form */
+#define CAPTION_WIDTH     190.0f
 
 static const char *const titles[DOCK_COUNT] = {
-    [DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",        [DOCK_AGREEMENT] = "Agreement",
-    [DOCK_METRICS] = "Metrics",     [DOCK_CONSOLE] = "Console", [DOCK_SOURCE] = "Source",
-    [DOCK_COMMANDS] = "Commands"};
+    [DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",          [DOCK_AGREEMENT] = "Agreement",
+    [DOCK_METRICS] = "Metrics",     [DOCK_CONSOLE] = "Console",   [DOCK_SOURCE] = "Source",
+    [DOCK_COMMANDS] = "Commands",   [DOCK_SEQUENCE] = "Sequence", [DOCK_EVENTS] = "Events"};
 
 const char *dock_faction_letter(uint32_t faction)
 {
@@ -79,26 +81,31 @@ void dock_caption(const Scene *scene, Text *out)
         if (dock_has_service(scene)) dock_service_caption(scene, out);
         break;
     case DOCK_COMMANDS:
+    case DOCK_SEQUENCE:
+    case DOCK_EVENTS:
     case DOCK_COUNT: break;
     }
 }
 
-static void draw_caption(const Scene *scene, Rect bar)
+static float draw_tabs(const Ui *draw, Rect bar, DockTab chosen)
+{
+    return control_tabs(draw, bar, CAPTION_WIDTH, titles, DOCK_COUNT, chosen, DOCK_ACTION_TAB);
+}
+
+static void draw_caption(const Scene *scene, Rect bar, float left)
 {
     Text caption = {0};
     dock_caption(scene, &caption);
-    float left = bar.x + 24;
-    for (int i = 0; i < DOCK_COUNT; i++)
-        left += label_width(&scene->draw, TYPE_BODY_STRONG, titles[i]) + 28;
     Rect room = {left, bar.y, rect_right(bar) - 24 - left, bar.h};
-    bool fits = label_width(&scene->draw, TYPE_TABLE, text_chars(&caption)) <= room.w;
-    /* Better the node's name alone than half of its address. */
+    /* Better the node's name alone than half of its address, or of the reason for it. */
+    const char *shown = text_chars(&caption);
     char *gap = caption.size > 0 ? strstr(caption.chars, "  ") : NULL;
-    if (!fits && gap) *gap = '\0';
-    if (room.w > 20) {
-        label_in(&scene->draw, room, ALIGN_RIGHT, 0, TYPE_TABLE, scene->draw.theme->text2,
-                 text_chars(&caption));
-    }
+    if (gap && label_width(&scene->draw, TYPE_TABLE, shown) > room.w) *gap = '\0';
+    if (scene->reason && strlen(shown) > strlen(scene->reason) &&
+        label_width(&scene->draw, TYPE_TABLE, shown) > room.w)
+        shown += strlen(scene->reason) + 1;
+    if (room.w > 14)
+        label_in(&scene->draw, room, ALIGN_RIGHT, 0, TYPE_TABLE, scene->draw.theme->text2, shown);
     text_deinit(&caption);
 }
 
@@ -107,8 +114,7 @@ void dock_draw(const Scene *scene, Rect rect)
     ui_panel(&scene->draw, rect);
     Rect rest = rect;
     Rect bar = rect_take_top(&rest, DOCK_TAB_BAR);
-    control_tabs(&scene->draw, bar, titles, DOCK_COUNT, (uint32_t)scene->ui->dock, ACTION_DOCK_TAB);
-    draw_caption(scene, bar);
+    draw_caption(scene, bar, draw_tabs(&scene->draw, bar, scene->ui->dock));
     draw_clip(scene->draw.list, rest);
     switch (scene->ui->dock) {
     case DOCK_INSPECTOR: dock_inspector(scene, rest); break;
@@ -118,30 +124,65 @@ void dock_draw(const Scene *scene, Rect rect)
     case DOCK_CONSOLE: dock_console(scene, rest); break;
     case DOCK_SOURCE: dock_source(scene, rest); break;
     case DOCK_COMMANDS: dock_commands(scene, rest); break;
+    case DOCK_SEQUENCE:
+        if (scene->ui->tabs) dock_sequence(scene, rest);
+        break;
+    case DOCK_EVENTS:
+        if (scene->ui->tabs) dock_events(scene, rest);
+        break;
     case DOCK_COUNT: break;
     }
     draw_unclip(scene->draw.list);
 }
 
+bool scene_dock_is_tall(const UiState *ui)
+{
+    return !ui->dock_follows && (ui->dock == DOCK_SEQUENCE || ui->dock == DOCK_EVENTS);
+}
+
 Rect scene_dock_rect(const UiState *ui, const Layout *layout)
 {
-    if (ui->dock_over) {
-        float top = layout->header.h + OVER_MARGIN;
-        float bottom = layout->timeline.y - OVER_MARGIN;
+    Rect dock = layout->dock;
+    if (ui->dock_over) { /* the tabs of the small form stay in place */
+        float margin = layout->full ? OVER_MARGIN : OVER_MARGIN_SMALL;
+        float top = layout->header.h + margin, bottom = layout->timeline.y - margin;
         return (Rect){OVER_MARGIN, top, ui->width - 2 * OVER_MARGIN, bottom - top};
     }
-    return layout->full ? layout->dock : (Rect){0};
+    if (!layout->full) return (Rect){0};
+    if (!scene_dock_is_tall(ui)) return dock;
+    return (Rect){dock.x, layout->slots.y, dock.w, rect_bottom(dock) - layout->slots.y};
+}
+
+Rect scene_dock_opener(const UiState *ui, const Layout *layout)
+{
+    if (layout->full || ui->dock_over || ui->is_bare) return (Rect){0};
+    return (Rect){layout->card.x - 8, layout->timeline.y + 3, 66, 20};
+}
+
+static void draw_followed(const Ui *draw, const Model *model, const UiState *ui, Rect rect)
+{
+    UiState shown = *ui;
+    Scene scene = {.draw = *draw, .model = model, .ui = &shown};
+    scene.reason = dock_follow(model, &shown);
+    dock_draw(&scene, rect);
 }
 
 void scene_dock(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                 const TextMetrics *metrics)
 {
     if (!layout->full || ui->dock_over) return; /* hidden, or drawn by the overlay */
-    UiState shown = *ui;
-    Scene scene = {
-        .draw = panel_ui_with_hits(list, NULL, ui, metrics), .model = model, .ui = &shown};
-    scene.reason = dock_follow(model, &shown);
-    dock_draw(&scene, layout->dock);
+    Ui draw = panel_ui_with_hits(list, NULL, ui, metrics);
+    draw_followed(&draw, model, ui, scene_dock_rect(ui, layout));
+}
+
+void scene_dock_hits(const Model *model, const UiState *ui, const Layout *layout,
+                     const TextMetrics *metrics, HitList *hits)
+{
+    DrawList list = {0};
+    Ui draw = panel_ui_with_hits(&list, hits, ui, metrics);
+    Rect rect = scene_dock_rect(ui, layout);
+    if (rect.w > 0) draw_followed(&draw, model, ui, rect);
+    draw_deinit(&list);
 }
 
 int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics *metrics, Point at)
@@ -151,7 +192,7 @@ int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics
     HitList hits = {0};
     Ui draw = panel_ui_with_hits(&list, &hits, ui, metrics);
     if (rect.w <= 0 || !rect_contains(rect, at)) return -1;
-    control_tabs(&draw, rect_take_top(&rect, DOCK_TAB_BAR), titles, DOCK_COUNT, 0, ACTION_DOCK_TAB);
+    draw_tabs(&draw, rect_take_top(&rect, DOCK_TAB_BAR), ui->dock);
     const Hit *hit = hit_at(&hits, at);
     int tab = hit ? (int)hit->argument : -1;
     draw_deinit(&list);

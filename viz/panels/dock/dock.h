@@ -4,7 +4,9 @@
 #ifndef PANELS_DOCK_DOCK_H
 #define PANELS_DOCK_DOCK_H
 
+#include "viz/panels/dock/tabs.h"
 #include "viz/scene/panel.h"
+#include "viz/ui/control.h"
 #include "viz/ui/table.h"
 
 /* follow.c: fills in what nobody has chosen, tab and node; returns the reason for the node. */
@@ -12,8 +14,7 @@ const char *dock_follow(const Model *model, UiState *ui);
 
 /* The whole dock with its tab bar into `rect` (which scene_dock_rect gives). */
 void dock_draw(const Scene *scene, Rect rect);
-#define DOCK_TAB_BAR    40.0f
-#define ACTION_DOCK_TAB 1u
+#define DOCK_TAB_BAR 40.0f
 
 void dock_inspector(const Scene *scene, Rect rect);               /* inspector.c */
 void dock_message(const Scene *scene, Rect rect, uint64_t seq);   /* message.c: in its place */
@@ -32,6 +33,18 @@ void dock_measures(const Scene *scene, Rect rect); /* each client, node and slot
 void dock_console(const Scene *scene, Rect rect);  /* console.c */
 void dock_source(const Scene *scene, Rect rect);   /* source.c */
 void dock_commands(const Scene *scene, Rect rect); /* commands.c */
+void dock_sequence(const Scene *scene, Rect rect); /* sequence.c */
+void dock_events(const Scene *scene, Rect rect);   /* events.c */
+
+/* bars.c */
+Rect dock_take_toolbar(Rect *rect);
+/* A button at the right end of a bar, which keeps the rest. */
+void dock_button(const Scene *scene, Rect *bar, const char *title, ControlState state,
+                 Action action);
+void dock_routine_button(const Scene *scene, Rect *bar);
+/* Takes the bottom of a tab for the chosen message and its buttons. Without one it shows the progress
+ * of the search, which may be NULL, or else the hint. */
+void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint);
 
 /* A sentence in the middle of a tab that has nothing to show. */
 void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
@@ -54,5 +67,12 @@ int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics
 DockTab scene_dock_tab(const Model *model, const UiState *ui);
 /* Where the dock stands now: empty when it is hidden. */
 Rect scene_dock_rect(const UiState *ui, const Layout *layout);
+/* A tab that needs much room also takes that of the slot map. */
+bool scene_dock_is_tall(const UiState *ui);
+/* The button that opens the hidden dock; empty if there is none. */
+Rect scene_dock_opener(const UiState *ui, const Layout *layout);
+/* Adds what can be clicked in the dock (DockAction). */
+void scene_dock_hits(const Model *model, const UiState *ui, const Layout *layout,
+                     const TextMetrics *metrics, HitList *hits);
 
 #endif

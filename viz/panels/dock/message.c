@@ -41,6 +41,7 @@ void dock_message(const Scene *scene, Rect rect, uint64_t seq)
     const Model *model = scene->model;
     const Theme *theme = scene->draw.theme;
     if (!message_view(model, seq, &view)) return;
+    dock_message_bar(scene, &rect, NULL, "");
     Rect inside = rect_inset(rect, 24, 0);
     float x = inside.x, y = rect.y + 23;
     char value[32];

@@ -390,10 +390,12 @@ static const KeyRow right_keys[] = {
     {"F V", "what if? compare a branch; lesson mode"},
     {"H T", "slot layout (rows, Hilbert); heat map"},
     {"I B W", "Inspector, Agreement, Why?"},
+    {"X /", "Sequence; Events, with its filter"},
     {"4 .. 9 0", "select a tab (Shift: enlarged)"},
     {"F9 F10 F11", "text size; theme; full screen"},
     {"F1 Esc", "this help; close"},
     {"Q", "quit"},
+    {"Delete", "drop the message (Shift: delay it)"},
     {NULL, "Console, at the selected node"},
     {"9 Enter", "focus the prompt; Esc or Tab leaves"},
     {"Up Down", "command history"},
@@ -446,7 +448,10 @@ void scene_overlay(DrawList *list, const Model *model, const UiState *ui, const 
 {
     Ui draw = panel_ui_with_hits(list, NULL, ui, metrics);
     Rect over = scene_dock_rect(ui, layout);
+    Rect opener = scene_dock_opener(ui, layout);
     draw_marks(&draw, ui, layout);
+    if (opener.w > 0 && !ui->show_keys)
+        control_button(&draw, opener, "Details", CONTROL_NORMAL, ACTION_NONE);
     if (ui->dock_over) {
         UiState shown = *ui;
         Scene scene = {.draw = draw, .model = model, .ui = &shown};

@@ -1,0 +1,108 @@
+/* tabs.c -- see tabs.h. */
+#include "viz/app/app.h"
+
+#include "viz/app/actions.h"
+#include "viz/panels/dock/dock.h"
+
+#define WHEEL_ROWS 3
+
+bool tabs_is_shown(const App *app, DockTab tab)
+{
+    Layout layout = app_layout(app);
+    return !app->lesson.is_shown && !app->branches && scene_dock_rect(&app->ui, &layout).w > 0 &&
+           scene_dock_tab(&app->model, &app->ui) == tab;
+}
+
+uint64_t tabs_last_record(const App *app)
+{
+    uint64_t now = app->model.state.seq;
+    if (app->ui.question_open) return now;
+    for (uint32_t i = 0; i < app->index.questions.count; i++) {
+        const IndexQuestion *question = &app->index.questions.items[i];
+        if (question->seq > now && question_answered(app, question->seq) == 0) return question->seq;
+    }
+    return trace_count(app->source.trace);
+}
+
+void tabs_frame(App *app)
+{
+    app->ui.tabs = &app->tabs.ui;
+    if (tabs_is_shown(app, DOCK_SEQUENCE)) tab_sequence_frame(app);
+    if (tabs_is_shown(app, DOCK_EVENTS)) tab_events_frame(app);
+    else app->tabs.ui.events.has_focus = false;
+}
+
+bool tabs_are_busy(const App *app)
+{
+    const TabsUi *ui = &app->tabs.ui;
+    return (ui->sequence.search.is_pending && tabs_is_shown(app, DOCK_SEQUENCE)) ||
+           (ui->events.search.is_pending && tabs_is_shown(app, DOCK_EVENTS));
+}
+
+static void forget_searches(Tabs *tabs)
+{
+    record_search_clear(&tabs->ui.sequence.search);
+    record_search_clear(&tabs->ui.events.search);
+}
+
+void tabs_forget_run(App *app)
+{
+    Tabs *tabs = &app->tabs;
+    forget_searches(tabs);
+    tabs->ui.events.top = tabs->clicked = 0;
+    if (tabs->names) state_deinit(tabs->names);
+    mem_free(NULL, tabs->names, sizeof(*tabs->names));
+    tabs->names = NULL;
+    tabs->ui.events.names = &app->model.state;
+}
+
+static void act(App *app, Hit hit)
+{
+    TabsUi *ui = &app->tabs.ui;
+    switch ((DockAction)hit.action) {
+    case DOCK_ACTION_TAB:
+    case DOCK_ACTION_BRANCH:
+    case DOCK_ACTION_END: break; /* mouse.c and console.c handle these */
+    case DOCK_ACTION_ROUTINE:
+        ui->hides_routine = !ui->hides_routine;
+        forget_searches(&app->tabs);
+        break;
+    case DOCK_ACTION_HOST: tab_sequence_toggle(app, (HostId)hit.argument); break;
+    case DOCK_ACTION_MESSAGE:
+        app->ui.paused = true;
+        app->ui.chosen_message = (uint64_t)hit.argument;
+        break;
+    case DOCK_ACTION_STEP: tab_sequence_step(app, (int)hit.argument); break;
+    case DOCK_ACTION_FILTER: ui->events.has_focus = true; break;
+    case DOCK_ACTION_EVENT: tab_events_choose(app, (uint64_t)hit.argument); break;
+    case DOCK_ACTION_FOLLOW: tab_events_follow(app); break;
+    case DOCK_ACTION_FAULT: fault_message(app, (SimSpan)hit.argument); break;
+    }
+}
+
+void tabs_click(App *app, Point at)
+{
+    HitList hits = {0};
+    tabs_hits(app, &hits);
+    const Hit *hit = hit_at(&hits, at);
+    if (hit) act(app, *hit);
+    hit_deinit(&hits);
+}
+
+/* Input may follow other input without a frame between them. */
+void tabs_hits(App *app, HitList *hits)
+{
+    Layout layout = app_layout(app);
+    run_index_update(&app->index, app->source.trace);
+    app->ui.index = &app->index;
+    tabs_frame(app);
+    scene_dock_hits(&app->model, &app->ui, &layout, &app->metrics, hits);
+}
+
+bool tabs_wheel(App *app, int direction)
+{
+    if (app->ui.dock == DOCK_SEQUENCE) tab_sequence_step(app, direction);
+    else if (app->ui.dock == DOCK_EVENTS) tab_events_scroll(app, WHEEL_ROWS * direction);
+    else return false;
+    return true;
+}

@@ -1,0 +1,44 @@
+/* tabs.h -- the tabs Sequence, Events and Why?: their searches and their input. */
+#ifndef APP_TABS_H
+#define APP_TABS_H
+
+#include "viz/panels/dock/tabs.h"
+#include "viz/sdl/input.h"
+
+typedef struct App App; /* viz/app/app.h */
+
+typedef struct Tabs {
+    TabsUi ui;
+    HostList searched; /* the hosts of ui.sequence.search */
+    EditLine filtered; /* the filter of ui.events.search */
+    uint64_t clicked;  /* the list stands still while the cursor is at this record; 0: none */
+    TraceState *names; /* of a later moment than the cursor; NULL until that is needed */
+} Tabs;
+
+/* tabs.c */
+void tabs_frame(App *app);          /* does a frame's share of the work of the tab that is shown */
+bool tabs_are_busy(const App *app); /* more frames are needed, even in a pause */
+void tabs_forget_run(App *app);
+bool tabs_is_shown(const App *app, DockTab tab);
+/* The last record that the tabs may show: none after a question that is still to come. */
+uint64_t tabs_last_record(const App *app);
+void tabs_hits(App *app, HitList *hits); /* adds what can be clicked in the dock */
+void tabs_click(App *app, Point at);
+bool tabs_wheel(App *app, int direction); /* 1: later. False: the tab scrolls as others do. */
+
+/* tab_sequence.c */
+void tab_sequence_frame(App *app);
+void tab_sequence_toggle(App *app, HostId host); /* adds it to the selection, or removes it */
+void tab_sequence_step(App *app, int direction);
+
+/* tab_events.c */
+void tab_events_frame(App *app);
+void tab_events_choose(App *app, uint64_t seq);
+void tab_events_scroll(App *app, int rows);
+void tab_events_follow(App *app); /* turns following on or off */
+bool tab_events_has_focus(const App *app);
+EditLine *tab_events_line(App *app);               /* the filter while it has the focus, or NULL */
+bool tab_events_key(App *app, const Input *input); /* false: it has no focus */
+bool tab_events_text(App *app, const char *chars);
+
+#endif
