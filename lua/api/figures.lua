@@ -39,8 +39,9 @@ return {
     parts = { "epochs", "flags", "operator", "quorum", "roles", "slots", "writes", "zones" } },
 
   { "slots",
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" } },
-    parts = { "lanes", "client", "bits", "bitmap", "steps" } },
+    options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
+                filled = "integer" },
+    parts = { "lanes", "client", "bits", "bitmap", "steps", "crc16", "remainders" } },
 
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
@@ -48,7 +49,7 @@ return {
 
   { "sequence", actors = { 2, 5 },
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time" },
-    parts = { "lag", "stale", "writes" } },
+    parts = { "keys", "lag", "stale", "writes" } },
 
   { "gossip", watch = "heartbeats",
     options = { show = "parts", hide = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
@@ -60,7 +61,7 @@ return {
 
   { "queue", watch = "load",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = { "throughput", "latency", "request" } },
+    parts = { "throughput", "latency", "request", "utilisation" } },
 
   { "chart", problem = chart_problem,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts" },

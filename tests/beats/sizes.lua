@@ -32,6 +32,9 @@ figure { "queue", c, load }
 beat "Requests arrive."
   wait "500ms"
 
+figure { "queue", c, show = "utilisation" }
+beat "The nodes are hardly busy."
+
 figure { "gossip", c }
 beat "Heartbeats travel."
   wait "1500ms"

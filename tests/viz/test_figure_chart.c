@@ -43,9 +43,27 @@ static void measures_follow_the_workload(void)
     bench_close(&bench);
 }
 
+static void bars_keep_their_units(void)
+{
+    Bench bench;
+    bench_open(&bench, "report('a', '$4.80') report('b', '75%') report('c', duration '9ms')\n"
+                       "for _, name in ipairs { 'a', 'b', 'c' } do\n"
+                       "  figure { 'chart', show = name } beat 'a' end");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *bar = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "a");
+    CU_ASSERT(still_has_text(still, "$4.80") && bar && bar->bounds.w > 600);
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "75%") && still_has_text(still, "60%"));
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT(still_has_text(still, "9 ms") && still_has_text(still, "4 ms"));
+    bench_close(&bench);
+}
+
 void test_figure_chart_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
     CU_ADD_TEST(suite, bars_show_the_reported_results);
     CU_ADD_TEST(suite, measures_follow_the_workload);
+    CU_ADD_TEST(suite, bars_keep_their_units);
 }

@@ -39,9 +39,50 @@ static void the_busiest_of_many_nodes_get_a_row(void)
     bench_close(&bench);
 }
 
+static void two_clusters_stand_side_by_side(void)
+{
+    Bench bench;
+    bench_open(&bench, "local a, b = cluster { name = 'a', formed = true },\n"
+                       "  cluster { name = 'b', formed = true }\n"
+                       "a:client { loops = 400, weight = 50 }\n"
+                       "b:client { loops = 400, weight = 50, keys = 'cart:mia' }\n"
+                       "figure { 'queue', a, b } beat 'a' wait '250ms'\n"
+                       "figure { 'queue', b, keys = 'cart:mia' } beat 'b' wait '90ms'\n"
+                       "local lone = cluster { nodes = { node {} } }\n"
+                       "figure { 'queue', lone, b } beat 'c' lone[1]:kill() wait '90ms'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "Together: 170,000") &&
+              still_has_text(still, "Together: 57,000"));
+    still = still_of_beat(&bench, 2);
+    const DiagramObject *key = diagram_find(still, OBJECT_KEY, HOST_NONE, "cart:mia");
+    const DiagramObject *next = diagram_find(still, OBJECT_NODE, HOST_NONE, "b2");
+    CU_ASSERT(key && next && key->bounds.y < next->bounds.y); /* in the row of b1 */
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT(still_has_text(still, "1 node") && still_has_text(still, "down"));
+    bench_close(&bench);
+}
+
+static void every_node_has_a_column_of_utilisation(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 10, formed = true }\n"
+                       "c:client { loops = 400, weight = 50, keys = 'cart:mia' }\n"
+                       "figure { 'queue', c, show = 'utilisation' } beat 'a' wait '250ms'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *busy = diagram_find(still, OBJECT_SHAPE, 0, "utilisation");
+    const DiagramObject *idle = diagram_find(still, OBJECT_SHAPE, 9, "utilisation");
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 10 && still_has_text(still, "10 nodes, 10% busy"));
+    CU_ASSERT(busy && idle && busy->bounds.h > 50 * idle->bounds.h);
+    bench_close(&bench);
+}
+
 void test_figure_queue_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_queue", NULL, NULL);
     CU_ADD_TEST(suite, the_queue_grows_with_the_clients);
     CU_ADD_TEST(suite, the_busiest_of_many_nodes_get_a_row);
+    CU_ADD_TEST(suite, two_clusters_stand_side_by_side);
+    CU_ADD_TEST(suite, every_node_has_a_column_of_utilisation);
 }

@@ -134,6 +134,27 @@ static void a_large_cluster_keeps_both_ends_of_a_move(void)
     bench_close(&bench);
 }
 
+static void a_new_divisor_leaves_a_key_on_the_wrong_server(void)
+{
+    Bench bench;
+    bench_open(&bench, "local s = {}\n"
+                       "for i = 1, 4 do s[i] = node { conf = 'cluster-enabled no' } end\n"
+                       "figure { 'slots', s, keys = 'cart:mia', show = 'remainders' }\n"
+                       "beat '`cart:mia`' s[2]:call 'SET cart:mia tea'\n"
+                       "beat '`cart:mia`' s[2]:migrate(s[4], 'cart:mia')");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *stored = diagram_find(still, OBJECT_KEY, 1, "cart:mia");
+    const DiagramObject *wanted = diagram_find(still, OBJECT_KEY, 3, "cart:mia");
+    CU_ASSERT(still_has_text(still, "17575") && still_has_text(still, "mod 4"));
+    CU_ASSERT(stored && stored->state == KEY_AT_RISK && wanted && wanted->state == KEY_MISSED);
+    still = still_of_beat(&bench, 2);
+    wanted = diagram_find(still, OBJECT_KEY, 3, "cart:mia");
+    CU_ASSERT(wanted && wanted->state == KEY_HIGHLIGHTED);
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_KEY, 1, "cart:mia"));
+    bench_close(&bench);
+}
+
 void test_figure_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("slots figure", NULL, NULL);
@@ -141,4 +162,5 @@ void test_figure_slots_suite(void)
     CU_ADD_TEST(suite, an_open_question_hides_the_slot_of_its_key);
     CU_ADD_TEST(suite, lanes_show_the_plan_and_its_progress);
     CU_ADD_TEST(suite, a_large_cluster_keeps_both_ends_of_a_move);
+    CU_ADD_TEST(suite, a_new_divisor_leaves_a_key_on_the_wrong_server);
 }

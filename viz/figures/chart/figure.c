@@ -15,8 +15,8 @@
 
 typedef struct Result {
     Bar bar;
-    uint64_t seq; /* 0: it has not been reported */
-    bool is_duration;
+    uint64_t seq;     /* 0: it has not been reported */
+    const char *unit; /* of bar.value, for the axis */
 } Result;
 
 static Result parse_result(const TraceRecord *record)
@@ -32,9 +32,15 @@ static Result parse_result(const TraceRecord *record)
         else if (number >= 1000)
             snprintf(text, OBJECT_TEXT_SIZE, "%s", count_text((uint64_t)llround(number)).chars);
         else snprintf(text, OBJECT_TEXT_SIZE, "%.3g", number);
+    } else if (end != text && strcmp(end, "%") == 0 && isfinite(number)) {
+        result.bar.value = fmax(number, 0);
+        result.unit = "%";
+    } else if (text[0] == '$') {
+        number = strtod(text + 1, &end);
+        result.bar.value = *end == 0 && isfinite(number) ? fmax(number, 0) : 0;
     } else if (text_parse_span(text, &span, &error)) {
         result.bar.value = (double)span / (double)SIM_SEC;
-        result.is_duration = true;
+        result.unit = "s";
         snprintf(text, OBJECT_TEXT_SIZE, "%s", rounded_span_text(span).chars);
     }
     return result;
@@ -52,6 +58,15 @@ static Result result_of(const FigureInput *input, TraceText name, uint64_t until
             return parse_result(&record);
     }
     return (Result){0};
+}
+
+static void use_milliseconds(Bars *bars)
+{
+    bars->unit = "ms";
+    bars->most *= 1000;
+    for (uint32_t row = 0; row < bars->row_count; row++) {
+        for (uint32_t i = 0; i < BAR_SERIES_MAX; i++) bars->rows[row].bars[i].value *= 1000;
+    }
 }
 
 /* `show` lists the results row by row. */
@@ -78,8 +93,9 @@ static void read_bars(Bars *bars, const FigureInput *input)
                           figure_lists(input, "harm", bars->series[i % width].chars);
         row->bars[i % width] = now.bar;
         bars->most = fmax(bars->most, last.bar.value);
-        if (last.is_duration) bars->unit = "s";
+        if (last.unit) bars->unit = last.unit;
     }
+    if (bars->unit && strcmp(bars->unit, "s") == 0 && bars->most < 1) use_milliseconds(bars);
 }
 
 void chart_figure_draw(Diagram *diagram, const FigureInput *input)

@@ -170,7 +170,7 @@ static void draw_owners(const Chart *self, const Axis *axis)
         Point at = {rect_right(axis->area) + 46,
                     rect_bottom(axis->area) - ((float)i + 0.5f) * pitch};
         HostId owner = shard == SHARD_NONE ? HOST_NONE : model->shards.items[shard].owner;
-        if (shard == SHARD_NONE)
+        if (shard == SHARD_NONE && count > 1)
             diagram_label(self->diagram, at,
                           (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "others");
         if (owner == HOST_NONE) continue;

@@ -15,7 +15,7 @@
 #define LANE_LENGTH    420.0f
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
-#define PILL_WIDTH_MAX 420.0f
+#define PILL_WIDTH_MAX 520.0f
 #define MOVE_COST      0.02f /* for each px that clients move, in px that pills lack */
 #define ASIDE_COST     7.0f  /* of the last pills of a beat, if they stand beside their arrows */
 #define LACKING_MAX    8.0f  /* of a plan that is good enough */

@@ -57,6 +57,7 @@ static NodeLoad mean_of(const FigureInput *input, const Sum *sum, HostId host)
 static void add_row(Load *load, NodeLoad node, uint32_t most, NodeLoad *others)
 {
     load->throughput += node.throughput;
+    load->busy += node.busy / load->nodes;
     load->rows[load->row_count++] = node;
     if (load->row_count <= most) return;
     uint32_t least = 0;
@@ -102,21 +103,21 @@ static uint32_t pill_size(const FigureInput *input, const Load *load)
     return most <= 10 ? 1 : (uint32_t)fmax(axis_step(most / (QUEUE_PILLS + 2)), 10);
 }
 
-Load queue_load(const FigureInput *input)
+Load queue_load(const FigureInput *input, uint32_t rows)
 {
     Load load = {.client = HOST_NONE};
     NodeLoad others = {.host = HOST_NONE};
     Sums sums = {0};
-    uint32_t hosts = input->model->state.hosts.count, nodes = 0;
+    uint32_t hosts = input->model->state.hosts.count;
     for (uint32_t host = 0; host < hosts; host++) {
         array_push(NULL, &sums, ((Sum){0}));
-        nodes += is_drawn_node(input, (HostId)host);
+        load.nodes += is_drawn_node(input, (HostId)host);
     }
     read_samples(input, &sums, &load);
     for (uint32_t host = 0; host < sums.count; host++) {
         if (is_drawn_node(input, (HostId)host))
             add_row(&load, mean_of(input, &sums.items[host], (HostId)host),
-                    nodes > LOAD_ROWS_MAX ? LOAD_ROWS_MAX - 1 : LOAD_ROWS_MAX, &others);
+                    load.nodes > rows ? rows - 1 : rows, &others);
     }
     array_deinit(NULL, &sums);
     if (load.others > 0) load.rows[load.row_count++] = others;

@@ -4,7 +4,7 @@
 
 #include "viz/figures/input/input.h"
 
-#define LOAD_ROWS_MAX 6u
+#define LOAD_NODES_MAX 64u
 
 typedef struct NodeLoad {
     HostId host; /* HOST_NONE: the sum of the nodes that have no row */
@@ -13,8 +13,9 @@ typedef struct NodeLoad {
 } NodeLoad;
 
 typedef struct Load {
-    NodeLoad rows[LOAD_ROWS_MAX];
-    uint32_t row_count, others;
+    NodeLoad rows[LOAD_NODES_MAX];
+    uint32_t row_count, nodes, others;
+    double busy;        /* the mean of all nodes */
     double throughput;  /* of all nodes */
     uint32_t clients;   /* the loops of all workloads; 0: they send at fixed rates */
     HostId client;      /* the machine that stands for them; HOST_NONE: there is none */
@@ -24,7 +25,8 @@ typedef struct Load {
 
 #define QUEUE_PILLS 40u
 
-Load queue_load(const FigureInput *input);
+/* With more than `rows` nodes, the last row is the sum of the least busy ones. */
+Load queue_load(const FigureInput *input, uint32_t rows);
 /* The first request of a workload that begins and ends within the beat, or NULL. */
 const ClientEvent *queue_followed_request(const FigureInput *input);
 

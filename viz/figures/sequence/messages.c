@@ -113,13 +113,15 @@ static PillLook request_pill(const Call *call)
 }
 
 /* `text` has room for COMPACT_SIZE bytes. */
-static PillLook reply_pill(const Call *call, char *text)
+static PillLook reply_pill(const Sequence *self, const Call *call, char *text)
 {
     const Exchange *exchange = &call->exchange;
     TraceText command = request_word(exchange->command, 0);
     const char *reply = exchange->has_reply ? exchange->reply : "no reply";
+    bool has_key = exchange->key.size > 0 && figure_lists(self->input, "show", "keys");
     if (call->is_compact)
-        snprintf(text, COMPACT_SIZE, "%.20s \xE2\x86\x92 %s", figure_text(command).chars, reply);
+        snprintf(text, COMPACT_SIZE, "%.20s%s%.20s \xE2\x86\x92 %s", figure_text(command).chars,
+                 has_key ? " " : "", has_key ? figure_text(exchange->key).chars : "", reply);
     else snprintf(text, COMPACT_SIZE, "%s", reply);
     bool has_failed = exchange->end == CLIENT_ERROR || exchange->end == CLIENT_LOST;
     return (PillLook){.message = call->ended.order,
@@ -127,14 +129,14 @@ static PillLook reply_pill(const Call *call, char *text)
                               : has_failed     ? PILL_ERROR
                                                : PILL_REPLY,
                       .text = text,
-                      .width = PILL_WIDTH_MAX};
+                      .width = has_key ? 1.5f * PILL_WIDTH_MAX : PILL_WIDTH_MAX};
 }
 
 CallWidths sequence_call_widths(const Sequence *self, const Call *call)
 {
     char text[COMPACT_SIZE];
     return (CallWidths){diagram_pill_width(self->diagram, request_pill(call)),
-                        diagram_pill_width(self->diagram, reply_pill(call, text))};
+                        diagram_pill_width(self->diagram, reply_pill(self, call, text))};
 }
 
 typedef struct CallPath {
@@ -217,7 +219,7 @@ static void draw_call_labels(const Sequence *self, const Call *call)
 {
     char text[COMPACT_SIZE];
     CallPath path = path_of(self, call);
-    PillLook request = request_pill(call), reply = reply_pill(call, text);
+    PillLook request = request_pill(call), reply = reply_pill(self, call, text);
     bool has_ended = sequence_has_passed(self, call->ended);
     if (shows_stale(self, call)) {
         reply.kind = PILL_ERROR;

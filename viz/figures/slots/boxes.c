@@ -87,9 +87,8 @@ static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tal
                       count_text(tally->missed[server]).chars);
 }
 
-/* Returns the room for its keys. */
-static Rect draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
-                        uint32_t server, Rect card)
+Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
+                       uint32_t server, Rect card)
 {
     FigureText name = figure_text(boxes->names.cells[server]);
     HostId host = boxes->hosts[server];
@@ -100,7 +99,8 @@ static Rect draw_server(Diagram *diagram, const FigureInput *input, const Boxes 
                      .is_down = host != HOST_NONE && figure_node_look(input->model, host).is_down};
     char remainder[24];
     snprintf(remainder, sizeof(remainder), "remainder %u", server);
-    diagram_card(diagram, look, card, card.w >= CARD_WIDE ? remainder : "", "");
+    diagram_card(diagram, look, card,
+                 card.w >= CARD_WIDE && !boxes->hides_remainders ? remainder : "", "");
     rect_take_top(&card, CARD_HEADER - 10);
     return rect_inset(card, PADDING, 10);
 }
@@ -114,6 +114,15 @@ static void draw_single(Diagram *diagram, const Boxes *boxes, Rect inside, Point
     Point points[] = {from, {from.x, from.y + 14}, {x, from.y + 14}, {x, top}};
     diagram_arrow(diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
     diagram_key(diagram, look, (Rect){x - width / 2, inside.y + 12, width, KEY_HEIGHT});
+}
+
+void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading)
+{
+    TextStyle style = {
+        .size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = heading.w};
+    Point at = rect_center(heading);
+    diagram_label(diagram, (Point){at.x, at.y - 4}, style, "server = hash of the key mod %u",
+                  servers);
 }
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress)
@@ -130,11 +139,12 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
         rect_take_top(&area, 44);
         area.h = fminf(area.h, 200);
     } else {
-        diagram_label(diagram, at, style, "server = hash of the key mod %u", servers);
+        boxes_draw_rule(diagram, servers, heading);
         tally = tally_of(boxes, progress);
     }
     for (uint32_t i = 0; i < servers; i++) {
-        Rect inside = draw_server(diagram, input, boxes, i, rect_column(area, i, servers, GAP));
+        Rect inside =
+            boxes_draw_server(diagram, input, boxes, i, rect_column(area, i, servers, GAP));
         if (!boxes->is_single) draw_contents(diagram, boxes, &tally, i, inside);
         else if (i == hash % boxes->filled)
             draw_single(diagram, boxes, inside, (Point){at.x, at.y + 24});

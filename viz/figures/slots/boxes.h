@@ -9,6 +9,7 @@
 typedef struct Boxes {
     KeyRange keys;
     bool is_single; /* the only key is keys.before */
+    bool hides_remainders;
     BoxRule rule;
     PictureRow names;                /* of the servers */
     HostId hosts[PICTURE_CELLS_MAX]; /* HOST_NONE: the run has no host of that name */
@@ -16,5 +17,9 @@ typedef struct Boxes {
 } Boxes;
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress);
+void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading);
+/* The card of one server, without its keys. Returns the room for them. */
+Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
+                       uint32_t server, Rect card);
 
 #endif

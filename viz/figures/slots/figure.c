@@ -23,7 +23,9 @@ static bool has_lanes(const FigureInput *input)
 void slots_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     Rect area = figure_title(diagram, input, NULL);
-    if (has_lanes(input)) slots_draw_lanes(diagram, input, area);
+    if (figure_lists(input, "show", "remainders"))
+        slots_draw_remainders(diagram, input, area, slots_beat_progress(input));
+    else if (has_lanes(input)) slots_draw_lanes(diagram, input, area);
     else slots_draw_lookup(diagram, input, area, slots_beat_progress(input));
 }
 
@@ -31,6 +33,7 @@ Cue slots_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     switch ((int)record->type) {
     case TRACE_KEY_CHANGED:
+        if (figure_lists(input, "show", "remainders")) return CUE_CONCURRENT;
         return record->u.KEY_CHANGED.change == KEY_STORED && !has_lanes(input) ? CUE_MESSAGE
                                                                                : CUE_NONE;
     case TRACE_OPERATION_PLAN: return CUE_CHANGE;

@@ -11,7 +11,7 @@
 #define LIFT_ROOM   200.0f /* above the pins, for a path and for longer stems */
 #define CHANGES_MAX 256u   /* of watched keys that are examined */
 
-static Stage stage_of(const FigureInput *input)
+Stage slots_stage(const FigureInput *input)
 {
     static const char *const words[] = {"key", "hash", "slot"};
     for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
@@ -24,7 +24,7 @@ static Lookup lay_out(const FigureInput *input, Rect area)
 {
     area = rect_inset(area, 0, fmaxf(area.h - HEIGHT_MAX, 0) / 2);
     float scale = fminf(area.h / FIGURE_AREA.h, 1);
-    Lookup lookup = {.input = input, .stage = stage_of(input), .area = area};
+    Lookup lookup = {.input = input, .stage = slots_stage(input), .area = area};
     lookup.node_size = roundf(fmaxf(NODE_SIZE * scale, 50));
     lookup.node_y = rect_bottom(area) - lookup.node_size / 2;
     rect_take_bottom(&area, lookup.node_size + roundf(60 * scale * scale));
@@ -158,7 +158,7 @@ static void draw_paths(Diagram *diagram, Lookup *lookup, Pins *pins)
     pins_draw(diagram, lookup->input, pins, lookup->bar);
 }
 
-static bool find_range(const FigureInput *input, TraceText *name)
+bool slots_find_range(const FigureInput *input, TraceText *name)
 {
     KeyRange range;
     for (uint32_t i = 0; figure_option(input, "key", i, name); i++) {
@@ -177,7 +177,7 @@ void slots_draw_lookup(Diagram *diagram, const FigureInput *input, Rect area, fl
     if (figure_number(input, "slot", SLOT_COUNT - 1, &slot)) {
         slots_draw_zoom(diagram, &lookup, &pins, (uint16_t)slot);
         funnels_draw(diagram, &lookup, &(uint16_t){(uint16_t)slot}, 1, NULL);
-    } else if (find_range(input, &range)) {
+    } else if (slots_find_range(input, &range)) {
         uint32_t keys[HOSTS_MAX] = {0};
         rain_draw(diagram, &lookup, range, fallen, keys);
         funnels_draw(diagram, &lookup, NULL, 0, keys);

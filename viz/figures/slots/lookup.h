@@ -22,6 +22,7 @@ typedef struct Path {
 typedef struct Lookup {
     const FigureInput *input;
     Stage stage;
+    uint32_t servers; /* not 0: a path ends in the remainder by this number, not in a slot */
     Rect area;
     Rect top; /* above the pins */
     Rect bar;
@@ -35,6 +36,9 @@ typedef struct Lookup {
 
 /* `fallen` is the part of a range of keys that has reached the bar, from 0 to 1. */
 void slots_draw_lookup(Diagram *diagram, const FigureInput *input, Rect area, float fallen);
+Stage slots_stage(const FigureInput *input);
+/* The first range of keys in the option `keys`; false if there is none. */
+bool slots_find_range(const FigureInput *input, TraceText *name);
 /* How much of the first beat of the scene has passed, from 0 to 1. */
 float slots_beat_progress(const FigureInput *input);
 
@@ -44,6 +48,11 @@ float slots_beat_progress(const FigureInput *input);
 void slots_draw_paths(Diagram *diagram, Lookup *lookup);
 /* A slot and its neighbours, magnified, with the keys in them. */
 void slots_draw_zoom(Diagram *diagram, const Lookup *lookup, const Pins *pins, uint16_t slot);
+
+/* --- remainders.c --- */
+
+/* Servers without slots: the remainder of a key's hash selects one of the figure's nodes. */
+void slots_draw_remainders(Diagram *diagram, const FigureInput *input, Rect area, float progress);
 
 /* --- rain.c --- */
 

@@ -128,13 +128,21 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row
     diagram_focus(diagram, !path->is_dimmed);
     draw_key(diagram, path->key, row);
     if (lookup->stage < STAGE_HASH) return;
-    draw_step(diagram, row.first_arrow, 1 + 2 * index, "CRC16");
+    draw_step(diagram, row.first_arrow, 1 + 2 * index,
+              figure_lists(lookup->input, "hide", "crc16") ? "hash" : "CRC16");
     if (path->is_asked) diagram_label(diagram, rect_center(row.hash), number, "?");
     else diagram_label(diagram, rect_center(row.hash), number, "%u", key_hash(path->key));
     if (has_bits) draw_bits(diagram, lookup, row.second_arrow, key_hash(path->key));
     if (lookup->stage < STAGE_SLOT) return;
+    char division[16];
+    snprintf(division, sizeof(division), "mod %u", lookup->servers ? lookup->servers : SLOT_COUNT);
     draw_step(diagram, row.second_arrow, 2 + 2 * index,
-              has_bits && row.key.h < ROW_MAX - 12 ? "" : "mod 16384");
+              has_bits && row.key.h < ROW_MAX - 12 ? "" : division);
+    if (lookup->servers && !path->is_asked) {
+        diagram_label(diagram, rect_center(row.slot), number, "%u",
+                      key_hash(path->key) % lookup->servers);
+        return;
+    }
     if (!path->is_asked) {
         draw_slot(diagram, lookup, path->slot, row.slot, row.size);
         return;
@@ -155,7 +163,8 @@ static void draw_headings(Diagram *diagram, const Lookup *lookup)
     if (lookup->stage >= STAGE_HASH)
         diagram_label(diagram, (Point){rect_center(row.hash).x, y}, style, "Hash");
     if (lookup->stage >= STAGE_SLOT)
-        diagram_label(diagram, (Point){rect_center(row.slot).x, y}, style, "Slot");
+        diagram_label(diagram, (Point){rect_center(row.slot).x, y}, style, "%s",
+                      lookup->servers ? "Remainder" : "Slot");
     if (lookup->stage >= STAGE_HASH && figure_lists(lookup->input, "show", "bits"))
         diagram_label(diagram, (Point){rect_center(row.second_arrow).x, y}, style, "Last 14 bits");
 }

@@ -1,0 +1,85 @@
+/* sides.c -- two clusters side by side, with queues of the same scale; see queue.h. */
+#include "viz/figures/queue/queue.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#define GAP            64.0f
+#define SIDE_CARD      300.0f
+#define MACHINE_HEIGHT 350.0f
+
+/* The first node of a cluster among the actors; HOST_NONE if there are fewer. */
+static HostId first_node(const FigureInput *input, uint32_t index)
+{
+    TraceText text;
+    if (!figure_option(input, "cluster", index, &text)) return HOST_NONE;
+    unsigned long host = strtoul(figure_text(text).chars, NULL, 10);
+    return host < input->model->hosts.count ? (HostId)host : HOST_NONE;
+}
+
+/* Copies the input for each side, with only the nodes of one cluster as its actors. The order of the
+ * actors decides, since the model cannot tell the cluster of a crashed node that no other node knows.
+ * A node that has joined later comes last. */
+static bool split(const FigureInput *input, FigureInput sides[2])
+{
+    const HostModel *hosts = input->model->hosts.items;
+    HostId left = first_node(input, 0), right = first_node(input, 1), actors[HOSTS_MAX];
+    if (left == HOST_NONE || right == HOST_NONE || first_node(input, 2) != HOST_NONE) return false;
+    uint32_t count = figure_actors(input, actors, HOSTS_MAX);
+    bool has_passed = false;
+    sides[0] = sides[1] = *input;
+    for (uint32_t i = 0; i < count; i++) {
+        uint16_t cluster = hosts[actors[i]].cluster;
+        has_passed = has_passed || actors[i] == right;
+        bool is_left =
+            !has_passed || (cluster == hosts[left].cluster && cluster != hosts[right].cluster);
+        bitset_remove(sides[is_left ? 1 : 0].actors, actors[i]);
+    }
+    return left != right;
+}
+
+static void draw_side(const Queue *self)
+{
+    Diagram *diagram = self->diagram;
+    const Load *load = &self->load;
+    Rect area = self->area, header = rect_take_top(&area, QUEUE_HEADER);
+    if (load->row_count == 0) return;
+    float pitch = fminf(area.h / (float)load->row_count, load->nodes > 1 ? 150 : MACHINE_HEIGHT);
+    diagram_label(diagram, (Point){header.x, header.y + 26},
+                  (TextStyle){.size = 24, .color = diagram->colors.text2}, "%u node%s", load->nodes,
+                  load->nodes == 1 ? "" : "s");
+    queue_draw_total(self, header);
+    for (uint32_t i = 0; i < load->row_count; i++) {
+        const NodeLoad *node = &load->rows[i];
+        float y = rect_center(area).y + ((float)i + 0.5f - (float)load->row_count / 2) * pitch;
+        float height = fminf(pitch - 18, 90);
+        Rect card = {rect_right(area) - SIDE_CARD, y - (pitch - 14) / 2, SIDE_CARD, pitch - 14};
+        Rect queue = {area.x, y - height / 2, area.w - SIDE_CARD - 40, height};
+        queue_draw_pills(self, node, queue);
+        diagram_arrow(diagram, 0, (Point[]){{rect_right(queue) + 6, y}, {card.x - 3, y}}, 2,
+                      (ArrowStyle){0});
+        if (load->nodes == 1) queue_draw_machine(self, node, card);
+        else queue_draw_row_card(self, node, card);
+    }
+}
+
+bool queue_draw_sides(Diagram *diagram, const FigureInput *input, Rect area)
+{
+    FigureInput inputs[2];
+    Queue sides[2];
+    if (!split(input, inputs)) return false;
+    for (uint32_t i = 0; i < 2; i++)
+        sides[i] = (Queue){diagram, &inputs[i], queue_load(&inputs[i], QUEUE_ROWS_MAX),
+                           rect_column(area, i, 2, GAP)};
+    if (sides[0].load.pill_size < sides[1].load.pill_size)
+        sides[0].load.pill_size = sides[1].load.pill_size;
+    sides[1].load.pill_size = sides[0].load.pill_size;
+    float middle = rect_center(area).x;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "divider");
+    draw_line(&diagram->list, (Point){middle, area.y + 8}, (Point){middle, rect_bottom(area)},
+              stroke_solid(diagram->colors.line2, 2));
+    for (uint32_t i = 0; i < 2; i++) draw_side(&sides[i]);
+    return true;
+}

@@ -1,0 +1,145 @@
+/* remainders.c -- servers without slots, each with the keys that it stores; see lookup.h.
+ *
+ * A key has the same row on every server, so an arrow from the server that stores it to the one that
+ * its remainder selects crosses no other key. */
+#include "viz/figures/slots/lookup.h"
+
+#include "viz/figures/slots/boxes.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define SERVERS_MAX 6u
+#define KEYS_MAX    6u
+#define PATH_HEIGHT 124.0f
+#define DROP_HEIGHT 36.0f
+#define GAP         48.0f
+#define ROW_PITCH   44.0f
+
+typedef struct Remainders {
+    Diagram *diagram;
+    const FigureInput *input;
+    Boxes boxes;
+    Rect insides[SERVERS_MAX];
+    float pitch;
+} Remainders;
+
+static Boxes read_servers(const FigureInput *input)
+{
+    Boxes boxes = {.rule = BOX_MISSES, .hides_remainders = slots_stage(input) < STAGE_SLOT};
+    HostId actors[HOSTS_MAX];
+    uint32_t count = figure_actors(input, actors, HOSTS_MAX);
+    for (uint32_t i = 0; i < count && boxes.names.count < SERVERS_MAX; i++) {
+        if (figure_is_client(input, actors[i])) continue;
+        boxes.hosts[boxes.names.count] = actors[i];
+        boxes.names.cells[boxes.names.count++] =
+            trace_text(input->model->state.hosts.items[actors[i]].name);
+    }
+    if (!figure_number(input, "filled", boxes.names.count, &boxes.filled) || boxes.filled == 0)
+        boxes.filled = boxes.names.count;
+    return boxes;
+}
+
+static Rect cell_of(const Remainders *self, uint32_t server, uint32_t row)
+{
+    Rect inside = self->insides[server];
+    return (Rect){inside.x, inside.y + self->pitch * (float)row, inside.w, self->pitch - 6};
+}
+
+static KeyState state_on(const Remainders *self, TraceText key, uint32_t server)
+{
+    return watched_state(&self->input->index->watched, key, self->boxes.hosts[server],
+                         self->input->model->state.seq);
+}
+
+/* From the key to the empty place where clients look for it. */
+static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
+{
+    float y = rect_center(from).y;
+    bool goes_right = from.x < to.x;
+    Point points[] = {{goes_right ? rect_right(from) + 4 : from.x - 4, y},
+                      {goes_right ? to.x - 4 : rect_right(to) + 4, y}};
+    ArrowStyle style = {.color = self->diagram->colors.danger_text};
+    diagram_arrow(self->diagram, 1 + row, points, 2, style);
+}
+
+/* A key on the wrong server is marked if the sentence names it, or names no key. */
+static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool is_subject)
+{
+    Diagram *diagram = self->diagram;
+    FigureText name = figure_text(pin->key);
+    uint32_t count = self->boxes.names.count, right = key_hash(pin->key) % count;
+    KeyLook look = {.name = name.chars, .on = diagram->colors.panel};
+    bool is_missed =
+        is_subject && !self->input->is_question && !state_on(self, pin->key, right).exists;
+    for (uint32_t server = 0; server < count; server++) {
+        KeyState state = state_on(self, pin->key, server);
+        if (!state.exists) continue;
+        look.host = self->boxes.hosts[server];
+        look.state = is_missed ? KEY_AT_RISK : pin->is_highlighted ? KEY_HIGHLIGHTED : KEY_SHOWN;
+        DiagramObject *object = diagram_key(diagram, look, cell_of(self, server, row));
+        for (uint32_t from = 0; from < count; from++) {
+            if (self->boxes.hosts[from] != state.from) continue;
+            object->entrance = ENTRANCE_FLY;
+            object->origin = rect_center(cell_of(self, from, row));
+        }
+        if (!is_missed) continue;
+        look.host = self->boxes.hosts[right];
+        look.state = KEY_MISSED;
+        diagram_key(diagram, look, cell_of(self, right, row));
+        draw_move(self, row, cell_of(self, server, row), cell_of(self, right, row));
+        is_missed = false;
+    }
+}
+
+/* The arithmetic for one key, and an arrow to the server that it selects. */
+static void draw_path(const Remainders *self, TraceText key, Rect top, Rect cards)
+{
+    uint32_t count = self->boxes.names.count;
+    Lookup lookup = {.input = self->input, .servers = count, .top = top, .bar = cards};
+    lookup.stage = self->boxes.hides_remainders ? slots_stage(self->input) : STAGE_SLOT;
+    lookup.paths[lookup.path_count++] = (Path){.key = key, .is_asked = self->input->is_question};
+    slots_draw_paths(self->diagram, &lookup);
+    if (self->input->is_question || self->boxes.hides_remainders) return;
+    Rect box = lookup.paths[0].slot_box;
+    float from = rect_center(box).x, y = cards.y - DROP_HEIGHT + 8;
+    float to = rect_center(self->insides[key_hash(key) % count]).x;
+    Point points[] = {{from, rect_bottom(box) - 8}, {from, y}, {to, y}, {to, cards.y - 3}};
+    diagram_arrow(self->diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
+}
+
+static void draw_keys(Remainders *self, Rect area)
+{
+    Pins pins;
+    pins_read(&pins, self->input);
+    if (pins.count > KEYS_MAX) pins.count = KEYS_MAX;
+    const Pin *named = NULL;
+    for (uint32_t i = 0; i < pins.count && !named; i++) {
+        if (pins.items[i].is_highlighted) named = &pins.items[i];
+    }
+    Rect top = rect_take_top(&area, PATH_HEIGHT);
+    rect_take_top(&area, DROP_HEIGHT);
+    uint32_t count = self->boxes.names.count;
+    for (uint32_t i = 0; i < count; i++)
+        self->insides[i] = boxes_draw_server(self->diagram, self->input, &self->boxes, i,
+                                             rect_column(area, i, count, GAP));
+    self->pitch = fminf(ROW_PITCH, (self->insides[0].h + 2) / fmaxf((float)pins.count, 1));
+    for (uint32_t i = 0; i < pins.count; i++)
+        draw_key(self, &pins.items[i], i, !named || pins.items[i].is_highlighted);
+    if (named) draw_path(self, named->key, top, area);
+    else if (!self->boxes.hides_remainders) boxes_draw_rule(self->diagram, count, top);
+}
+
+void slots_draw_remainders(Diagram *diagram, const FigureInput *input, Rect area, float progress)
+{
+    Remainders self = {diagram, input, .boxes = read_servers(input)};
+    TraceText range;
+    if (self.boxes.names.count == 0) return;
+    if (!slots_find_range(input, &range) || !key_range_read(&self.boxes.keys, range)) {
+        draw_keys(&self, area);
+        return;
+    }
+    FigureInput own = *input;
+    own.area = area;
+    boxes_draw(diagram, &own, &self.boxes, progress);
+}
