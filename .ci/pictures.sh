@@ -66,7 +66,7 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
-    for each in 01:8 04:5 05:6 06:13 07:4 08:8 09:10 11:8 13:9 14:11 15:9; do # lesson:beat
+    for each in 01:8 02:7 03:8 04:5 05:6 06:13 07:4 08:8 09:10 11:8 13:9 14:11 15:9 19:8 20:9; do # lesson:beat
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
@@ -91,7 +91,6 @@ voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n4
 shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4
 shot split $lessons/11-split-brain.lua 12,17,19,30,end --tab agreement
-shot tags $lessons/20-hash-tags-and-limits.lua 6.2,21.15,33.4,40.5,end --select n2
 shot healing $lessons/12-healing-epochs-factions.lua 20,35,85,160,end --tab agreement
 incidents=scenarios/incidents
 shot new-addresses $incidents/new-addresses.lua 14,622,650

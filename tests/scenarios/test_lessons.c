@@ -50,6 +50,9 @@ static void lessons_hold_with_other_settings(void)
     } rows[] = {
         {"01-one-box-many-boxes", 2, {{"T", "1s"}, {"lost", "33"}}, 0},
         {"01-one-box-many-boxes", 3, {{"T", "15s"}, {"refused", "33"}}, 1},
+        {"02-up-or-out", 2, {{"speed", "1"}, {"nodes", "8"}}, 0},
+        {"03-sharding", 2, {{"keys", "150"}, {"slots", "50"}}, 1},
+        {"19-millions-and-the-bill", 2, {{"T", "15s"}, {"nodes", "294"}}, 0},
         {"06-the-mesh-and-the-rumour", 2, {{"N", "7"}}, 0},
         {"06-the-mesh-and-the-rumour", 3, {{"N", "30"}, {"loss", "2%"}}, 0},
         {"06-the-mesh-and-the-rumour", 4, {{"T", "1s"}, {"guess", "20ms"}}, 1},

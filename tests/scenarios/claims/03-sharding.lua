@@ -1,28 +1,44 @@
 -- What lesson 3 says.
+local SIX = { "cart:mia", "stock:mug", "user:zoe", "cart:zoe", "stock:tea", "user:mia" }
+
 local function size(name) return find(name):call "DBSIZE" end
+local function has_a_third(name) return math.abs(size(name) - 10000 / 3) < 100 end
 
-claim("The hash of `ann` is %s. We divide it by three. The remainder is 1, and it names *%s*.", function(hash, server)
-  return hash == 2326 and hash % 3 == 1 and server:call("GET", "ann") == "hello"
+local function count_keys(keys, matches)
+  local count = 0
+  for _, key in ipairs(keys) do count = count + (matches(key, hash_of(key)) and 1 or 0) end
+  return count
+end
+
+local function changes_server(_, hash) return hash % 3 ~= hash % 4 end
+
+local function misplaced_orders()
+  local orders = {}
+  for i = 1, 10000 do orders[i] = "order:" .. i end
+  return count_keys(orders, changes_server)
+end
+
+claim("always gives the same number: %s.", function(hash) return hash == 17575 end)
+claim("So `cart:mia` goes to *%s*.", function(server) return server == find("s" .. 17575 % 3 + 1) end)
+claim("Now it looks for `cart:mia` on *%s*, but the key is still on *%s*.", function(asked, holder)
+  return asked == find("s" .. 17575 % 4 + 1) and holder:call "GET cart:mia" == "tea"
 end)
-claim("Now we write %s keys. *s1* has %s of them, *s2* %s and *s3* %s. No key is on two servers.", function(all, first, second, third)
-  return size "s1" == first and size "s2" == second + 1 and size "s3" == third and first + second + third == all -- and ann
+claim("We add *s4*", function() return has_a_third "s1" and has_a_third "s2" and has_a_third "s3" end) -- as the beat before says
+claim("Five of our six keys are on the wrong server, too. Only two of them belong on the new one.", function()
+  return count_keys(SIX, changes_server) == 5 and count_keys(SIX, function(_, hash) return hash % 4 == 3 end) == 2
 end)
-claim("Clients ask for all %s keys. For %s of them they ask the wrong server, and it answers nil.", function(keys, lost)
-  local moved = 0
-  for i = 1, keys do
-    local hash = hash_of("user:" .. i)
-    if hash % 3 ~= hash % 4 then moved = moved + 1 end
-  end
-  return keys == 10000 and lost == moved
+claim("*%s* owns the first third of the slots, so it has Mia's cart.", function(owner)
+  return owner == the_cluster:owner(0) and owner:slots() == 5461 and owner:call "GET cart:mia" == "tea"
 end)
-claim("*n4* got a quarter of the slots, with %s of %s keys. All other keys stayed where they were.", function(keys, total)
-  return size "n4" == keys and keys > 0 and size "n1" + size "n2" + size "n3" + size "n4" == total and find "n4":slots() == 4096
+claim("A fourth node, *n4*, joins.", function() return find("n4"):slots() == 0 and find("writer").acked == 10000 end)
+claim("only `cart:mia` and `stock:tea` have moved, both to *n4*.", function()
+  local function owner_of(key) return find("n1"):owner(slot_of(key)).name end
+  return count_keys(SIX, function(key) return owner_of(key) == "n4" end) == 2 and owner_of "cart:mia" == "n4" and owner_of "stock:tea" == "n4"
+    and owner_of "stock:mug" == "n1" and owner_of "user:zoe" == "n2" and owner_of "cart:zoe" == "n2" and owner_of "user:mia" == "n3"
 end)
-claim("With remainders, %s %% of the keys move from 10 to 11 servers. With slots, %s %% move.", function(remainders, slots)
-  return math.abs(remainders - 100 * 10 / 11) < 0.8 and math.abs(slots - 100 / 11) < 0.8
+claim("Remainders moved %s%% of the orders, and slots moved %s%%", function(remainders, slots)
+  return remainders == (misplaced_orders() + 50) // 100 and slots == 25
 end)
 
-answer("How many of the keys have to move to another server now?", function()
-  return not find "s3":call("GET", "ann") and "three quarters"
-end)
-answer("How many of the keys have to move this time?", function() return size "n4" * 4 > 9000 and size "n4" * 4 < 11000 and "a quarter" end)
+answer("is now on the wrong server?", function() return math.abs(misplaced_orders() - 7500) < 100 and "About three quarters" end)
+answer("moves this time?", function() return math.abs(size "n4" - 2500) < 100 and "About a quarter" end)

@@ -1,37 +1,29 @@
 -- What lesson 20 says.
-local replies = all "call_replied"
+local replies = all "request_ended"
 
-claim("The key `user:1001` is in slot %s, and `user:1002` is in slot %s. *%s* owns both slots.", function(first, second, owner)
-  return first == slot_of "user:1001" and second == slot_of "user:1002" and owner == the_cluster:owner(first) and owner == the_cluster:owner(second)
-end)
-claim("They are in different slots, so none of the commands ran.", function()
-  return replies[#replies].reply:find "CROSSSLOT" and slot_of "user:1001" ~= slot_of "user:1002"
-end)
-claim("%s of %s commands were refused, because the keys of a trip were in different slots.", function(refused, trips)
-  local count = 0
-  for i = #replies - 199, #replies do
-    if replies[i].reply:find "CROSSSLOT" then count = count + 1 end
-  end
-  return refused == count and trips == 200
-end)
-claim("All keys are in slot %s now, so *%s* did all the work", function(slot, node)
-  return slot == slot_of "{app}" and node == the_cluster:owner(slot)
-end)
-claim("An operator moves slot %s from *%s* to *%s*.", function(slot, from, to)
-  return slot == slot_of "{trip:42}" and from == the_cluster:owner(slot) and to == find "n3"
-end)
-claim("Now *%s* has both keys and owns the slot, so it answers the command.", function(node)
-  return node == the_cluster:owner(slot_of "{trip:42}") and replies[#replies].node == node and not replies[#replies].reply:find "^%-"
-end)
+local function last_reply() return replies[#replies].reply end
+local function owner_of(key) return the_cluster:owner(slot_of(key)) end
+local function value_of(key) return owner_of(key):call("GET", key) end
 
--- What happened is the last reply of the quiz.
-answer("What happens", function()
-  local reply = replies[#replies].reply
-  return reply:match "^%-(%u+)" or "it is done"
+claim("together, and *%s* owns both slots.", function(owner)
+  return owner == owner_of "user:zoe" and owner == owner_of "cart:zoe" and slot_of "user:zoe" ~= slot_of "cart:zoe"
 end)
-answer("Which part of the key `foo{bar}{zap}` decides", function() return select(2, slot_of "foo{bar}{zap}") end)
-answer("Which part of the key `foo{}{bar}` decides", function()
-  return select(2, slot_of "foo{}{bar}") == "foo{}{bar}" and "all of it"
+claim("So *%s*, which owns neither slot,", function(asked) return asked == find "n1" and asked ~= owner_of "user:zoe" end)
+claim("so both are in slot %s.", function(slot) return slot == slot_of "{zoe}:user" and slot == slot_of "{zoe}:cart" end)
+claim("The owner, *%s*, writes both keys", function(owner) return owner == owner_of "zoe" end)
+claim("The one-slot rule covers the whole transaction.", function() return value_of "{zoe}:cart" == "tea" end) -- the one before has run
+claim("The rule for naming keys", function() -- neither of the two refused transactions has written anything
+  return not value_of "user:zoe" and not value_of "cart:zoe" and not value_of "cart:mia"
 end)
-answer("Which part of the key `foo{{bar}}zap` decides", function() return select(2, slot_of "foo{{bar}}zap") end)
-answer("A client asks *n2* for both. What does it get?", function() return replies[#replies].reply:match "^%-(%u+)" end)
+claim("Every key is in slot %s, so no other node can ever help *%s*.", function(slot, owner)
+  return slot == slot_of "{shop}:cart:1" and owner == the_cluster:owner(slot)
+end)
+claim("Not all keys can share a tag.", function() return owner_of "{zoe}:cart" ~= owner_of "stock:mug" end)
+claim("One `MSET` writes a customer's three keys.", function() return value_of "{zoe}:cart" == "jam" end)
+
+answer("What is the reply?", function() return last_reply():find "^%-CROSSSLOT" and "An error" end)
+answer("What happens?", function()
+  local busy = 0
+  for _, each in ipairs(the_cluster:measures { last = "100ms" }.nodes) do busy = busy + (each.operations > 0 and 1 or 0) end
+  return busy == 1 and find("tagged").errors == 0 and "One node"
+end)
