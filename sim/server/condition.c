@@ -37,6 +37,7 @@ ServerCondition server_condition(const Server *server, SimTime now)
         if (left > left_ms) left_ms = left;
     }
     return (ServerCondition){
+        .used_memory = memory_used(server),
         .is_out_of_memory = is_out_of_memory(server),
         .has_disk_error = diskerror_misconf(server) != NULL,
         .is_in_script = server_is_busy(server),

@@ -7,6 +7,7 @@
 #include "sim/server/pause.h"
 
 typedef struct ServerCondition {
+    uint64_t used_memory;
     bool is_out_of_memory; /* as a primary it answers writes with OOM */
     bool has_disk_error;   /* it answers writes with MISCONF */
     bool is_in_script;     /* for longer than busy-reply-threshold */

@@ -3,11 +3,9 @@
 
 #include "sim/world/world.h"
 
-SimImage *sim_begin_branch(Sim *sim)
+void sim_mark_branch(Sim *sim)
 {
-    SimImage *image = sim_save(sim);
     sim->is_branch = true;
-    return image;
 }
 
 void sim_mark_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)

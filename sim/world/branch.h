@@ -4,9 +4,9 @@
 
 #include "sim/world/sim.h"
 
-/* Like sim_save. Until that image is loaded, the trace gets no keyframes, which could displace older
- * ones, and a client machine may have several workloads. */
-SimImage *sim_begin_branch(Sim *sim);
+/* Until an earlier image is loaded, the trace gets no keyframes, which could displace older ones, and a
+ * client machine may have several workloads. */
+void sim_mark_branch(Sim *sim);
 
 /* A key without its name and value, to compare what two branches hold. */
 typedef struct KeyMark {

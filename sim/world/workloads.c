@@ -138,6 +138,7 @@ void workloads_list_map(const Sim *sim, HostId client, Mem *mem, ClientMap *map)
         if (on->host != client) continue;
         for (uint32_t part = 0; part < on->told.count; part++)
             clientmap_add(mem, map, on->told.items[part].first, on->told.items[part].host);
+        return; /* on a branch it may have more */
     }
 }
 

@@ -52,10 +52,13 @@ typedef struct Quorum {
     uint32_t needed; /* 0: it does not matter */
 } Quorum;
 
+/* A caller gives the lines of all steps to script_do at one moment, in order. The line of a later step
+ * waits for its time by itself. No step contains a password. */
 typedef struct RepairStep {
-    HostId host;  /* HOST_NONE: the network */
-    Text command; /* as an operator types it: "redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER" */
-    Text lua;     /* the line that does the same in a scenario, valid for script_do */
+    SimSpan after; /* since the start of the repair */
+    HostId host;   /* HOST_NONE: the network */
+    Text command;  /* as an operator types it: "redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER" */
+    Text lua;      /* the line that does the same in a scenario, valid for script_do */
 } RepairStep;
 
 typedef struct Repair {

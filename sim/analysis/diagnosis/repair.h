@@ -1,0 +1,113 @@
+/* repair.h -- the inside of repairs, shared by the files repair*.c only.
+ *
+ *   repairs.c          searches for combinations of remedies that work, and orders them
+ *   repair_remedies.c  what may help against each cause; repair_topology.c for slots and node tables
+ *   repair_steps.c     an action as a command, as Lua, and on a branch
+ *   repair_trial.c     runs a branch within a budget, and sends requests to it
+ *   repair_loss.c      the keys and acknowledged writes that a branch has lost */
+#ifndef DIAGNOSIS_REPAIR_H
+#define DIAGNOSIS_REPAIR_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/diagnosis/survey.h"
+#include "sim/world/branch.h"
+
+#define STEP_GAP (100 * SIM_MS) /* steps lie at multiples of it */
+
+typedef enum ActionKind {
+    ACTION_START,
+    ACTION_POWER_OFF,
+    ACTION_THAW,
+    ACTION_FREE_DISK,
+    ACTION_SET_CLOCK,
+    ACTION_FULL_SPEED,
+    ACTION_WAIT,          /* number: ms; it is no step, and only delays the next ones */
+    ACTION_HEAL,          /* number: the network fault */
+    ACTION_CALL,          /* line */
+    ACTION_MIGRATE_KEYS,  /* number: the slot; other: the target */
+    ACTION_SET_MASTERAUTH /* other: the primary */
+} ActionKind;
+
+typedef struct Action {
+    ActionKind kind;
+    HostId host, other;
+    uint32_t number;
+    char line[128];
+    SimSpan after; /* since the start of the repair */
+} Action;
+
+/* In ascending order of risk. */
+typedef enum Harm {
+    HARM_NONE,        /* restores what has failed */
+    HARM_SETTING,     /* changes a setting or a node table */
+    HARM_FORCE,       /* promotes a replica that may be behind */
+    HARM_TAKEOVER,    /* the same without a majority */
+    HARM_ABANDON_DATA /* gives slots to a node that does not have their keys */
+} Harm;
+
+/* What is done against one cause. */
+typedef struct Remedy {
+    char title[160]; /* "restart *n1*" */
+    Harm harm;
+    uint32_t cause; /* its index in the diagnosis */
+    ARRAY_OF(Action) actions;
+} Remedy;
+typedef ARRAY_OF(Remedy) Remedies;
+
+/* repair_remedies.c: appends the remedies for the causes, in their order. In these files,
+ * `hosts` is never NULL: it has the nodes of the cluster, and those that have yet to meet it. */
+void remedies_list(Remedies *out, const Diagnosis *diagnosis, const Facts *facts,
+                   const uint64_t *hosts);
+bool remedies_have(const Remedies *remedies, const Remedy *remedy); /* each of its actions */
+void remedies_push_copy(Remedies *remedies, const Remedy *remedy);
+void remedies_deinit(Remedies *remedies);
+
+/* repair_trial.c */
+typedef enum TrialClients { CLIENTS_STOP, CLIENTS_GO_ON } TrialClients;
+
+typedef struct Trial {
+    Sim *sim;
+    const uint64_t *hosts;
+    SimImage *image; /* of the run */
+    SimTime start;
+    SimSpan node_timeout; /* the longest */
+    uint32_t workloads;   /* of the run; later ones are probes */
+    uint64_t budget;      /* events that all trials together may still take */
+    uint64_t stop_event;  /* the clients of the run stop at this event; 0: they have stopped */
+    bool is_used;
+} Trial;
+
+/* False, and nothing is opened, if the run is too large to be copied and simulated quickly. */
+bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts);
+void trial_close(Trial *trial); /* the run is as it was */
+void trial_begin(Trial *trial, TrialClients clients);
+bool trial_has_client(const Trial *trial, uint32_t workload); /* it uses this cluster */
+void trial_submit(Trial *trial, const Command *command, uint32_t *number);
+bool trial_run_until(Trial *trial, SimTime time); /* false: the budget is spent */
+/* The reply as RESP; empty if none came in time. */
+Slice trial_await(Trial *trial, uint32_t call, SimSpan limit);
+/* Runs until the voters have opened those links to the replica that they can. After a firewall or a
+ * partition that takes until their next SYN, and a vote without a link is lost (§6.6). */
+void trial_await_voters(Trial *trial, HostId replica);
+/* Do writes to every owner of slots succeed, from each client machine? */
+bool trial_serves(Trial *trial);
+
+/* repair_steps.c */
+bool action_perform(Trial *trial, const Action *action); /* false: it has failed */
+RepairStep action_step(const Action *action, const TraceState *state);
+
+/* repair_loss.c */
+typedef struct Holdings {
+    KeyMarks keys; /* that the owners of slots hold, or held when they crashed; sorted */
+    uint64_t stale[BITSET_WORDS_HOSTS]; /* primaries whose claim has lost to another one */
+} Holdings;
+
+typedef struct Loss {
+    uint32_t keys, writes;
+} Loss;
+
+void holdings_read(Holdings *holdings, const Survey *survey);
+Loss loss_measure(const Trial *trial, const Holdings *before);
+void loss_text(Loss loss, Text *out);
+
+#endif

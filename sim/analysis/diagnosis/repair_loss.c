@@ -1,0 +1,113 @@
+/* repair_loss.c -- what a repair loses: keys that an owner of slots had before and none has after, and
+ * acknowledged writes by the ledger (protocol.md §10.5). Earlier losses do not count. */
+#include "sim/analysis/diagnosis/repair.h"
+
+#include "sim/analysis/branch/losses.h"
+#include "sim/base/bitset.h"
+#include "sim/world/service.h"
+
+#include <stdlib.h>
+
+#define LEDGER_RECORDS_MOST 500000 /* the ledger reads the whole trace */
+
+static int by_hash(const void *a, const void *b)
+{
+    uint64_t first = ((const KeyMark *)a)->hash, second = ((const KeyMark *)b)->hash;
+    return (first > second) - (first < second);
+}
+
+static void sort_keys(KeyMarks *keys)
+{
+    if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_hash);
+}
+
+/* A primary that has crashed counts until its slots have another owner. */
+void holdings_read(Holdings *holdings, const Survey *survey)
+{
+    *holdings = (Holdings){0};
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        bool is_unheard_of = survey->witness == NODE_NONE && !member->has_process;
+        bool holds_data = member->has_process ? member->is_primary : member->owned > 0;
+        if (member->is_replaced || !(holds_data || is_unheard_of)) continue;
+        sim_mark_keys(survey->facts->sim, member->host, NULL, &holdings->keys);
+        if (member->owned < bitpool_members(survey->facts->slots, member->slots))
+            bitset_add(holdings->stale, member->host);
+    }
+    sort_keys(&holdings->keys);
+}
+
+/* The keys that clients find: at the owner of their slot, or by ASK. */
+static void read_served(const Trial *trial, KeyMarks *served)
+{
+    KeyMarks keys = {0};
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
+    for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
+        array_clear(&keys);
+        sim_mark_keys(trial->sim, (HostId)i, NULL, &keys);
+        for (uint32_t k = 0; k < keys.count; k++) {
+            uint16_t slot = keys.items[k].slot;
+            if (service->owner[slot] == i || service->target[slot] == i)
+                array_push(NULL, served, keys.items[k]);
+        }
+    }
+    sort_keys(served);
+    mem_free(NULL, service, sizeof(*service));
+    array_deinit(NULL, &keys);
+}
+
+static uint32_t count_keys(const Trial *trial, const KeyMarks *before)
+{
+    KeyMarks after = {0};
+    uint32_t lost = 0, at = 0;
+    uint64_t base_ms = trace_header(sim_trace(trial->sim))->unix_base_ms;
+    uint64_t now_s = (base_ms + sim_now(trial->sim) / SIM_MS) / 1000;
+    read_served(trial, &after);
+    for (uint32_t i = 0; i < before->count; i++) {
+        const KeyMark *key = &before->items[i];
+        if (key->expire_s <= now_s || (i > 0 && key->hash == before->items[i - 1].hash)) continue;
+        while (at < after.count && after.items[at].hash < key->hash) at++;
+        lost += at == after.count || after.items[at].hash != key->hash;
+    }
+    array_deinit(NULL, &after);
+    return lost;
+}
+
+static uint32_t count_writes(const Trial *trial, const Holdings *before)
+{
+    uint64_t clients[BITSET_WORDS_HOSTS] = {0};
+    uint32_t lost = 0;
+    if (trace_count(sim_trace(trial->sim)) > LEDGER_RECORDS_MOST) return 0;
+    for (uint32_t i = 1; i <= trial->workloads; i++) {
+        if (sim_workload_weight(trial->sim, i) == 1 && trial_has_client(trial, i))
+            bitset_add(clients, sim_workload_host(trial->sim, i));
+    }
+    if (bitset_count(clients, BITSET_WORDS_HOSTS) == 0) return 0;
+    Ledger *ledger = ledger_create(NULL, LOSSES_MARGIN);
+    ledger_limit(ledger, clients);
+    losses_judge(ledger, trial->sim, trial->hosts);
+    for (uint32_t i = 0; i < ledger_lost_count(ledger); i++) {
+        const LostWrite *write = ledger_lost(ledger, i);
+        bool was_held = write->by != HOST_NONE && bitset_has(before->stale, write->by);
+        lost += write->step >= trial->start || was_held;
+    }
+    ledger_destroy(ledger);
+    return lost;
+}
+
+Loss loss_measure(const Trial *trial, const Holdings *before)
+{
+    return (Loss){count_keys(trial, &before->keys), count_writes(trial, before)};
+}
+
+void loss_text(Loss loss, Text *out)
+{
+    if (loss.keys + loss.writes == 0) return;
+    text_append(out, "This loses ");
+    if (loss.keys > 0) text_append(out, "%u key%s", loss.keys, loss.keys == 1 ? "" : "s");
+    if (loss.keys > 0 && loss.writes > 0) text_append(out, " and ");
+    if (loss.writes > 0)
+        text_append(out, "%u acknowledged write%s", loss.writes, loss.writes == 1 ? "" : "s");
+    text_append(out, ".");
+}

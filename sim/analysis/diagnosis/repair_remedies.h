@@ -1,0 +1,72 @@
+/* repair_remedies.h -- writing remedies; shared by repair_remedies.c and repair_topology.c only. */
+#ifndef DIAGNOSIS_REPAIR_REMEDIES_H
+#define DIAGNOSIS_REPAIR_REMEDIES_H
+
+#include "sim/analysis/diagnosis/repair.h"
+#include "sim/base/bitset.h"
+
+typedef struct Planner {
+    Remedies *out;
+    const Facts *facts;
+    const TraceState *state;
+    const uint64_t *hosts;
+    Hosts members;
+    uint32_t cause; /* whose remedies are written */
+} Planner;
+
+/* A remedy that gets no action is dropped. */
+void remedy_begin(Planner *planner, Harm harm, const char *title, ...)
+    __attribute__((format(printf, 3, 4)));
+void remedy_add(Planner *planner, Action action);
+void remedy_call(Planner *planner, HostId host, const char *line, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* repair_topology.c */
+void remedies_meet(Planner *planner, const Hosts *lost);
+void remedies_announce(Planner *planner, HostId host);
+void remedies_forget(Planner *planner, HostId host);
+void remedies_replace_identity(Planner *planner, HostId host);
+void remedies_cover(Planner *planner, const Hosts *former_owners);
+void remedies_abandon(Planner *planner, HostId primary);
+void remedies_close_slots(Planner *planner, HostId host);
+
+static inline const HostState *host_of(const Planner *planner, HostId host)
+{
+    return &planner->state->hosts.items[host];
+}
+
+static inline const char *name_of(const Planner *planner, HostId host)
+{
+    return host_of(planner, host)->name;
+}
+
+/* NODE_ID_SIZE digits without a NUL. */
+static inline const char *id_of(const Planner *planner, HostId host)
+{
+    return planner->state->nodes.items[host_of(planner, host)->node].id;
+}
+
+static inline bool is_member(const Planner *planner, HostId host)
+{
+    return bitset_has(planner->hosts, host);
+}
+
+static inline bool runs(const Planner *planner, HostId host)
+{
+    return is_member(planner, host) && host_of(planner, host)->status == PROCESS_RUNNING;
+}
+
+/* What a node that runs believes of itself. */
+static inline const Belief *self_of(const Planner *planner, HostId host)
+{
+    return state_belief(planner->state, host, host_of(planner, host)->node);
+}
+
+/* HOST_NONE unless it is a replica that runs. */
+static inline HostId primary_of(const Planner *planner, HostId host)
+{
+    NodeId primary = runs(planner, host) ? self_of(planner, host)->primary : NODE_NONE;
+    return primary == NODE_NONE ? HOST_NONE : planner->state->nodes.items[primary].host;
+}
+
+#endif

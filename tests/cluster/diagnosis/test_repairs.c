@@ -1,0 +1,273 @@
+/* test_repairs.c -- the repairs that a diagnosis offers, for chosen states. */
+#include "sim/analysis/branch/losses.h"
+#include "sim/analysis/diagnosis/repair.h"
+#include "tests/support/lone_node.h"
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+#include <stdio.h>
+#include <string.h>
+
+void test_repairs_suite(void);
+
+#define CLUSTER(options)                                                                           \
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = \"2s\", formed = "            \
+    "true, " options " }\n"
+#define KEYS "for i = 1, 5 do c.n1:admin(\"SET\", \"{06S}\" .. i, i) end wait \"1s\"\n" /* slot 0 */
+#define SHOP                                                                                       \
+    "local shop = c:client { name = \"shop\", rate = 20, keys = \"order:{1..9999}\" } wait "       \
+    "\"2s\"\n"
+
+static void run_for(Script *script, SimSpan span)
+{
+    Error err;
+    SimTime end = sim_now(script_sim(script)) + span;
+    CU_ASSERT_NOT_EQUAL(script_run(script, end, &err), SCRIPT_FAILED);
+    sim_run_until(script_sim(script), end);
+}
+
+static Diagnosis repairs_of(Script *script)
+{
+    Diagnosis diagnosis = {0};
+    diagnose_sim(&diagnosis, script_sim(script), NULL);
+    diagnosis_test_repairs(&diagnosis, script_sim(script), NULL);
+    return diagnosis;
+}
+
+static void apply(Script *script, const Repair *repair)
+{
+    Error err;
+    for (uint32_t i = 0; i < repair->steps.count; i++)
+        CU_ASSERT(script_do(script, text_chars(&repair->steps.items[i].lua), &err));
+    run_for(script, repair->takes + 10 * SIM_SEC);
+}
+
+/* "Restart *n1*. This loses 5 keys. | ..." */
+static void describe(const Diagnosis *diagnosis, Text *out)
+{
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        const Repair *repair = &diagnosis->repairs.items[i];
+        text_append(out, "%s%s%s%s%s", i > 0 ? " | " : "", text_chars(&repair->title),
+                    repair->loss.size > 0 ? ". " : "", text_chars(&repair->loss),
+                    repair->is_tested ? "" : " (untested)");
+    }
+}
+
+static void each_state_gets_its_repairs(void)
+{
+    static const struct {
+        const char *name, *script, *repairs;
+    } rows[] = {
+        {"healthy", CLUSTER(""), ""},
+        {"two primaries", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
+         "Restart *n1* | Restart *n2* | Let *n5* take over"},
+        {"two primaries without files", CLUSTER("") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
+         "Restart *n2* | Let *n5* take over | Let *n6* take over"},
+        {"a failover is coming", CLUSTER("") KEYS "c.n1:kill() wait \"100ms\"",
+         "Wait for the recovery, then restart *n1* | Force a failover to *n5*, then restart *n1* | "
+         "Restart *n1*. This loses 5 keys."},
+        {"a failover is over", CLUSTER("") KEYS "c.n1:kill() wait \"10s\"", "Restart *n1*"},
+        {"a shard", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n5:kill() wait \"6s\"",
+         "Restart *n1* | Give the slots of *n1* to *n3*. This loses 5 keys."},
+        {"a closed port",
+         CLUSTER("") "firewall(c.n5, { port = \"bus\" }) c.n1:power_off() wait \"2min\"",
+         "Restart *n1* | Open the bus port of *n5*, then force a failover to *n5* | Let *n5* take "
+         "over"},
+        {"two causes",
+         CLUSTER("appendonly = true") "c.n1:fill_disk() c.n2:admin \"CONFIG SET maxmemory 1mb\" "
+                                      "wait \"1s\"",
+         "Free the disk of *n1*, then raise `maxmemory` on *n2*"},
+        {"an open slot",
+         CLUSTER("") KEYS
+         "c.n2:setslot(0, \"importing\", c.n1) c.n1:setslot(0, \"migrating\", c.n2) "
+         "c.n1:migrate(c.n2, \"{06S}1\", \"{06S}2\")",
+         "Finish migrating slot 0 | Cancel migrating slot 0. This loses 2 keys."},
+        {"a slot that its owner has given up", CLUSTER("") KEYS "c.n1:delslots(0) wait \"3s\"",
+         "Assign the uncovered slot to *n1*"},
+        {"a wrong clock",
+         CLUSTER("") "wait \"3s\" c.n2:set_clock { behind = \"4h\" } c.n1:power_off() wait \"10s\"",
+         "Set the clock of *n2* | Restart *n1* | Force a failover to *n5*"},
+        {"a lost nodes.conf", CLUSTER("") "c.n5:restart { wipe = true } wait \"10s\"",
+         "Add *n5* again"},
+        {"a forgotten node",
+         CLUSTER("") "for _, n in ipairs(c.nodes) do if n ~= c.n5 then n:forget(c.n5) end end wait "
+                     "\"1s\"",
+         "Add *n5* again | Remove *n5*"},
+        {"new addresses",
+         CLUSTER("appendonly = true") "c:restart_all { new_addresses = true } wait \"10s\"",
+         "Let the nodes meet"},
+        {"containers", CLUSTER("") "publish(c, { ip = \"192.0.2.10\" }) " SHOP,
+         "Correct the address of *n1*, *n2* and *n3*"},
+        {"no cluster yet", "for i = 1, 3 do node { node_timeout = \"2s\" } end wait \"1s\"",
+         "Let the nodes meet, then assign the slots"},
+        {"all down",
+         CLUSTER("appendonly = true") KEYS "for _, n in ipairs(c.nodes) do n:kill() end",
+         "Restart the 6 nodes | Restart *n1*, *n2* and *n3*"},
+        {"a long script",
+         CLUSTER(
+             "cluster_replica_no_failover = true, busy_reply_threshold = 50") "spawn(function() "
+                                                                              "c.n1:call \"EVAL "
+                                                                              "'while true do end' "
+                                                                              "0\" end) wait "
+                                                                              "\"100ms\"",
+         "Stop the script on *n1*"},
+        {"too large for a branch",
+         "local c = cluster { primaries = 130, node_timeout = \"2s\", formed = true } c.n1:kill()",
+         "Restart *n1* (untested) | Give the slots of *n1* to *n2* (untested)"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text text = {0};
+        ScriptRun run = script_run_whole(rows[i].script, 1);
+        Diagnosis diagnosis = repairs_of(run.script);
+        describe(&diagnosis, &text);
+        EXPECT_TEXT_IN(rows[i].name, text_chars(&text), rows[i].repairs);
+        text_deinit(&text);
+        diagnosis_deinit(&diagnosis);
+        script_run_close(&run);
+    }
+}
+
+static void write_trace(Script *script, ByteWriter *out)
+{
+    trace_write(sim_trace(script_sim(script)), out);
+}
+
+/* With clients, a waiting script and a call without a reply. */
+static void the_run_goes_on_as_if_nothing_had_been_tried(void)
+{
+    static const char source[] =
+        CLUSTER("") SHOP "c.n1:freeze() c.n2:kill() spawn(function() c.n1:call \"PING\" end) wait "
+                         "\"20s\" c.n1:thaw() wait \"40s\"";
+    ByteWriter before = {0}, after = {0}, ends[2] = {{0}, {0}};
+    for (int tries = 0; tries < 2; tries++) {
+        Error err;
+        Script *script =
+            script_create("test.lua", source, strlen(source), &(ScriptOptions){.seed = 1}, &err);
+        run_for(script, 10 * SIM_SEC);
+        if (tries) {
+            write_trace(script, &before);
+            Diagnosis diagnosis = repairs_of(script);
+            CU_ASSERT(diagnosis.repairs.count > 1);
+            diagnosis_deinit(&diagnosis);
+            write_trace(script, &after);
+        }
+        CU_ASSERT_EQUAL(script_run(script, SIM_TIME_MAX, &err), SCRIPT_FINISHED);
+        write_trace(script, &ends[tries]);
+        script_destroy(script);
+    }
+    CU_ASSERT(before.size == after.size && memcmp(before.bytes, after.bytes, before.size) == 0);
+    CU_ASSERT(ends[0].size == ends[1].size &&
+              memcmp(ends[0].bytes, ends[1].bytes, ends[0].size) == 0);
+    bytes_deinit(&before);
+    bytes_deinit(&after);
+    bytes_deinit(&ends[0]);
+    bytes_deinit(&ends[1]);
+}
+
+/* Every kind of action, on nodes with a password, and with a fault that was made in the window. */
+static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
+{
+    static const char source[] = CLUSTER("requirepass = \"secret\"") SHOP
+        "for i = 1, 150 do c.n1:admin(\"SET\", \"{06S} \" .. i, i) end\n"
+        "c.n2:setslot(0, \"importing\", c.n1) c.n1:setslot(0, \"migrating\", c.n2)\n"
+        "cut(c.n3, c.n4) c.n4:kill() c.n6:freeze() c.n3:fill_disk() c.n3:slow(9) c.n3:set_clock { "
+        "ahead = \"5s\" }";
+    static const Action actions[] = {
+        {.kind = ACTION_START, .host = 3},
+        {.kind = ACTION_THAW, .host = 5},
+        {.kind = ACTION_HEAL, .host = HOST_NONE, .number = 1},
+        {.kind = ACTION_HEAL, .host = HOST_NONE, .number = SCRIPT_INTERACTIVE_FAULTS},
+        {.kind = ACTION_CALL, .host = 0, .line = "CONFIG SET maxmemory 9mb"},
+        {.kind = ACTION_FREE_DISK, .host = 2, .after = 100 * SIM_MS},
+        {.kind = ACTION_FULL_SPEED, .host = 2, .after = 100 * SIM_MS},
+        {.kind = ACTION_SET_CLOCK, .host = 2, .after = 100 * SIM_MS},
+        {.kind = ACTION_MIGRATE_KEYS, .host = 0, .other = 1, .after = 100 * SIM_MS},
+        {.kind = ACTION_SET_MASTERAUTH, .host = 4, .other = 0, .after = 1200 * SIM_MS},
+        {.kind = ACTION_POWER_OFF, .host = 1, .after = 2 * SIM_SEC},
+    };
+    ScriptRun runs[2] = {script_run_whole(source, 1), script_run_whole(source, 1)};
+    Sim *by_lua = script_sim(runs[0].script), *tested = script_sim(runs[1].script);
+    Command cut = {.kind = CMD_RULE_ADD, .host = HOST_NONE};
+    cut.u.rule = (NetRule){.id = SCRIPT_INTERACTIVE_FAULTS, .cut = true, .from = {1}, .to = {4}};
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0x3F};
+    Error err;
+    Facts facts;
+    Trial trial;
+    CU_ASSERT(sim_submit(by_lua, &cut, NULL, &err) && sim_submit(tested, &cut, NULL, &err));
+    facts_of_sim(&facts, by_lua);
+    CU_ASSERT_FATAL(trial_open(&trial, tested, hosts));
+    for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
+        RepairStep step = action_step(&actions[i], &facts.state);
+        CU_ASSERT(script_do(runs[0].script, text_chars(&step.lua), &err));
+        CU_ASSERT(!strstr(text_chars(&step.lua), "cret") &&
+                  !strstr(text_chars(&step.command), "cret"));
+        CU_ASSERT(trial_run_until(&trial, trial.start + actions[i].after));
+        CU_ASSERT(action_perform(&trial, &actions[i]));
+        text_deinit(&step.lua);
+        text_deinit(&step.command);
+    }
+    run_for(runs[0].script, 5 * SIM_SEC);
+    trial_run_until(&trial, sim_now(by_lua));
+    CU_ASSERT_FALSE(
+        trace_difference(sim_trace(by_lua), sim_trace(tested), 2, &(TraceDifference){0}));
+    facts_deinit(&facts);
+    trial_close(&trial);
+    script_run_close(&runs[0]);
+    script_run_close(&runs[1]);
+}
+
+/* The client wrote to the old primary until that missed the majority. */
+static void the_loss_is_what_the_ledger_finds_afterwards(void)
+{
+    ScriptRun run = script_run_whole(
+        CLUSTER("") SHOP "isolate { c.n1, shop } wait \"10s\" shop:stop() wait \"10s\"", 1);
+    Diagnosis diagnosis = repairs_of(run.script);
+    char sentence[80];
+    uint64_t lost = 0;
+    CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
+    apply(run.script, &diagnosis.repairs.items[0]);
+    CU_ASSERT(losses_count(script_sim(run.script), &lost) && lost > 1);
+    snprintf(sentence, sizeof(sentence), "This loses %d keys and %d acknowledged writes.",
+             (int)lost, (int)lost);
+    EXPECT_TEXT_IN("title", text_chars(&diagnosis.repairs.items[0].title), "Heal the partition");
+    EXPECT_TEXT_IN("loss", text_chars(&diagnosis.repairs.items[0].loss), sentence);
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+static void a_trace_gets_untested_repairs_with_real_commands(void)
+{
+    ScriptRun run =
+        script_run_whole(CLUSTER("") "c.n5:admin \"CONFIG SET cluster-replica-no-failover yes\" "
+                                     "c.n1:kill() wait \"8s\"",
+                         1);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Diagnosis diagnosis = {0};
+    Text text = {0};
+    diagnose_trace(&diagnosis, trace, trace_count(trace), trace_end(trace), NULL);
+    diagnosis_suggest_repairs(&diagnosis, trace, trace_count(trace), NULL);
+    for (uint32_t i = 0; i < diagnosis.repairs.count; i++) {
+        const Repair *repair = &diagnosis.repairs.items[i];
+        CU_ASSERT_FALSE(repair->is_tested);
+        for (uint32_t k = 0; k < repair->steps.count; k++)
+            text_append(&text, "%s%s", text_chars(&repair->steps.items[k].command),
+                        k + 1 < repair->steps.count ? "; " : "\n");
+    }
+    EXPECT_TEXT_IN("commands", text_chars(&text),
+                   "ssh 10.0.0.1 systemctl start redis-server\n"
+                   "redis-cli -h 10.0.0.5 CONFIG SET cluster-replica-no-failover no\n"
+                   "redis-cli -h 10.0.0.5 CLUSTER FAILOVER FORCE\n");
+    text_deinit(&text);
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+void test_repairs_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("test_repairs", NULL, NULL);
+    CU_ADD_TEST(suite, each_state_gets_its_repairs);
+    CU_ADD_TEST(suite, the_run_goes_on_as_if_nothing_had_been_tried);
+    CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
+    CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);
+    CU_ADD_TEST(suite, a_trace_gets_untested_repairs_with_real_commands);
+}
