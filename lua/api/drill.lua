@@ -4,7 +4,7 @@ local core = require "core"
 local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
 local scheduler, tables = require "base.scheduler", require "base.tables"
 local credentials, registry = require "hosts.credentials", require "hosts.registry"
-local events, keyslot, narration = require "events", require "keyslot", require "narration"
+local keyslot, narration = require "keyslot", require "narration"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- the longest outage that a drill waits for
@@ -67,83 +67,68 @@ local function read_fault(cluster, fault)
   return victims, name_list(victims) .. (#victims == 1 and " crashes" or " crash together"), function() kill_all(victims) end
 end
 
--- The primary of a replica, according to the replica or, if it is down, to the other nodes.
-local function primary_of(node, running)
-  local own = node:primary()
-  if own or node:status() == "running" then return own end
-  for _, other in ipairs(running) do
-    local belief = other:sees(node)
-    if belief and belief.follows then return belief.follows end
+local function host_name(host) return registry.by_host[host].name end
+
+-- The weak place of a primary without a usable replica: it had none, or they crashed with it.
+local function place_without_replica(state, reason)
+  for i = 2, #reason do
+    if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:find "^zone " and "zone " or "shard ") .. host_name(reason[1]) end
   end
+  return "alone " .. host_name(reason[1]) .. (reason[2] and " " .. host_name(reason[#reason]) or "")
 end
 
-local function survey(cluster, running)
-  local shards, voters = {}, {}
-  for _, node in ipairs(cluster.nodes) do
-    local primary = primary_of(node, running)
-    if primary then
-      shards[primary] = shards[primary] or {}
-      local runs = node:status() == "running"
-      table.insert(shards[primary], { node = node, runs = runs, ready = runs and node:replication() == "connected" })
-    elseif node:slots() > 0 then
-      voters[#voters + 1] = node
+-- Only the first sentence, because runs are grouped by these words and the second one can contain a time.
+local function first_sentence(reason) return (reason.text:gsub("%.%s.*", ""):gsub("%.$", "")) end
+
+local function stuck_replica(_, reason) return format("stuck %s %s %s", host_name(reason[2]), host_name(reason[1]), first_sentence(reason)) end
+
+-- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
+local places = {
+  ["stale-addresses"] = { function() return "addresses" end, explains_all = true },
+  ["too-few-voters"] = { function(state) return "majority " .. state.fault end, explains_all = true },
+  ["no-replica"] = { place_without_replica },
+  ["import-blocked"] = { function(_, reason) return format("open %d %s %s", reason.slot, host_name(reason[2]), host_name(reason[1])) end },
+  ["no-failover"] = { stuck_replica },
+  ["never-synced"] = { stuck_replica },
+  ["stale-replica"] = { stuck_replica },
+  ["votes-unreachable"] = { stuck_replica },
+  ["election-retry"] = { stuck_replica },
+}
+
+local function explain_outage(state, add)
+  local reasons, is_explained = core.reasons(state.hosts), false
+  for _, reason in ipairs(reasons) do
+    local place = places[reason.id]
+    if place then
+      add(place[1](state, reason))
+      if place.explains_all then return end
+      is_explained = true
     end
   end
-  return shards, voters
+  if not is_explained and reasons[1] then add("other " .. first_sentence(reasons[1])) end
 end
 
--- The number of slots whose primary crashes together with all its replicas.
-local function count_doomed(state, victims)
-  local count = 0
-  for _, node in ipairs(victims) do
-    local others = 0
-    for _, replica in ipairs(state.shards[node] or {}) do
-      if replica.runs and not state.is_victim[replica.node] then others = others + 1 end
-    end
-    if others == 0 then count = count + node:slots() end
+-- Whether each primary whose slots have no owner also has no replica, so that waiting is pointless.
+local function is_hopeless(state)
+  local has_none = {}
+  for _, reason in ipairs(core.reasons(state.hosts)) do
+    if reason.id == "no-replica" then has_none[reason[1]] = true end
   end
-  return count
-end
-
--- Why the slots of this primary have no owner.
-local function cause_of_gap(state, primary)
-  if state.fault == "addresses" then return "addresses" end
-  local ready, left, dead = 0, nil, nil
-  for _, replica in ipairs(state.shards[primary] or {}) do
-    if replica.ready then ready = ready + 1 else dead = replica.node end
-    if replica.ready and not state.is_victim[replica.node] then left = replica.node end
-  end
-  if #tables.filter(state.voters, function(node) return not state.is_victim[node] end) <= #state.voters // 2 then return "majority " .. state.fault end
-  if ready == 0 then return "alone " .. primary.name .. (dead and " " .. dead.name or "") end
-  if not left then return (state.fault:find "^zone " and "zone " or "shard ") .. primary.name end
-  return format("stuck %s %s %s", primary.name, left.name, state.refusals[left] or "no majority in time")
-end
-
--- Why an owner refuses requests although a majority is left: with an open slot it waits for the migration source (docs/protocol.md §6.10).
-local function cause_of_refusal(state, owner, moves)
-  if state.fault == "addresses" then return "addresses" end
-  for _, move in ipairs(moves) do
-    local from, to = registry.by_host[move.host], registry.by_host[move.target]
-    if owner == to or owner == from then return format("open %d %s %s", move.slot, from, to) end
-  end
-  return "majority " .. state.fault
+  return not tables.find((core.losses(state.hosts)), function(gap) return gap.slots > 0 and not has_none[gap.host] end)
 end
 
 local function find_causes(state)
-  local gaps, holes, moves = core.losses(state.hosts)
+  local gaps, holes = core.losses(state.hosts)
   local causes, seen, sum = {}, {}, { slots = 0, refused = 0, keys = 0 }
   local function add(cause)
     if not seen[cause] and #causes < CAUSES_MAX then causes[#causes + 1], seen[cause] = cause, true end
   end
-  for _, gap in ipairs(gaps) do
-    sum.slots, sum.refused, sum.keys = sum.slots + gap.slots, sum.refused + gap.refused, sum.keys + gap.keys
-    if gap.slots > 0 then add(cause_of_gap(state, registry.by_host[gap.host])) end
-  end
-  for _, gap in ipairs(sum.slots == 0 and gaps or {}) do add(cause_of_refusal(state, registry.by_host[gap.host], moves)) end
+  for _, gap in ipairs(gaps) do sum.slots, sum.refused, sum.keys = sum.slots + gap.slots, sum.refused + gap.refused, sum.keys + gap.keys end
+  if #gaps > 0 then explain_outage(state, add) end
   for _, hole in ipairs(holes) do
     sum.keys = sum.keys + hole.keys
-    if hole.target then add(format("open %d %s %s", hole.slot, registry.by_host[hole.host].name, registry.by_host[hole.target].name))
-    else add(state.fault == "power" and "unsaved" or "keys " .. registry.by_host[hole.host].name) end
+    if hole.target then add(format("open %d %s %s", hole.slot, host_name(hole.host), host_name(hole.target)))
+    else add(state.fault == "power" and "unsaved" or "keys " .. host_name(hole.host)) end
   end
   if state.err then add("operator " .. state.err) end
   return causes, sum
@@ -178,7 +163,8 @@ core.after("repair", function()
 end)
 
 -- A workload that sends a few writes per second to every shard.
-local function load_of(cluster, voters)
+local function load_of(cluster)
+  local voters = tables.filter(cluster.nodes, function(node) return node:slots() > 0 end)
   local name = registry.unique_name "load"
   local rate = math.max(20, math.min(#voters, 200))
   return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }
@@ -186,7 +172,7 @@ end
 
 -- Waits until all slots are served and the cluster has converged, if it had before. Returns the longest outage, and whether it ended.
 local function watch(state, begin)
-  local start, gap_began, longest, over = core.now(), nil, 0, false
+  local start, gap_began, longest, over, checked = core.now(), nil, 0, false, 0
   scheduler.spawn(function()
     local ok, err = begin()
     if ok == nil and err then state.err = err end
@@ -202,7 +188,8 @@ local function watch(state, begin)
       gap_began = nil
       if over and settled and (not state.agreed or core.converged(state.hosts)) then return longest, true end
     end
-    local hopeless = state.doomed > 0 and vacant == state.doomed and settled
+    local hopeless = false
+    if state.has_victims and settled and vacant > 0 and vacant ~= checked then hopeless, checked = is_hopeless(state), vacant end
     if gap_began and (hopeless or now - gap_began >= OUTAGE_MAX) then return longest, false end
     if over and not gap_began and now - start >= OUTAGE_MAX then return longest, true end
     if now - start >= DURATION_MAX then state.err = state.err or "the operation took more than an hour" return longest, false end
@@ -226,13 +213,11 @@ core.after("fault", function()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
   local running = cluster:running()
-  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, refusals = {} }
+  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {} }
   local victims, what, begin = read_fault(cluster, fault)
-  state.shards, state.voters = survey(cluster, running)
+  state.has_victims = #victims > 0
   for _, node in ipairs(victims) do state.is_victim[node] = true end
-  events.on("election_refused", function(event) state.refusals[event.node] = tostring(event.reason) end)
-  state.doomed = count_doomed(state, victims)
-  local client = load_of(cluster, state.voters)
+  local client = load_of(cluster)
   scheduler.wait "2s"
   core.served(state.hosts)
   state.agreed = core.converged(state.hosts)

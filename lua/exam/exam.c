@@ -2,6 +2,7 @@
 #include "lua/exam/exam_inside.h"
 
 #include "lua/host/guest_script.h"
+#include "sim/analysis/diagnosis/diagnosis.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -83,7 +84,18 @@ static void read_causes(Exam *exam)
     }
     text_deinit(&all);
     exam->right = (uint32_t)read_number(exam->script, "right") - 1;
-    script_read_global(exam->script, "truth", &exam->truth);
+}
+
+/* The debriefing explains the state that the student finds. */
+static void read_truth(Exam *exam)
+{
+    Diagnosis diagnosis = {0};
+    diagnose_sim(&diagnosis, script_sim(exam->script), NULL);
+    for (uint32_t i = 0; i < diagnosis.causes.count && diagnosis.causes.items[i].is_decisive; i++) {
+        if (i > 0) text_append(&exam->truth, " ");
+        cause_append_plain(&diagnosis.causes.items[i], &exam->truth);
+    }
+    diagnosis_deinit(&diagnosis);
 }
 
 Exam *exam_create(uint64_t seed, Error *err)
@@ -96,6 +108,7 @@ Exam *exam_create(uint64_t seed, Error *err)
         return NULL;
     }
     read_causes(exam);
+    read_truth(exam);
     read_alarm(exam);
     return exam;
 }

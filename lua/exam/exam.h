@@ -81,7 +81,7 @@ const char *exam_cause(const Exam *exam, uint32_t cause);
 uint32_t exam_chosen(const Exam *exam); /* EXAM_CAUSES: none */
 bool exam_is_over(const Exam *exam);
 const ExamOutcome *exam_outcome(const Exam *exam); /* of the repair */
-const char *exam_truth(const Exam *exam);          /* only when it is over */
+const char *exam_truth(const Exam *exam);          /* its diagnosis; only when it is over */
 
 /* --- marks --- */
 

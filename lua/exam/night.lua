@@ -9,7 +9,7 @@ local T = duration "5s"
 local c = cluster { primaries = 3, replicas = 1, node_timeout = T, appendonly = true, formed = true, link = { latency = "200us", jitter = "100us" } }
 
 -- What exam.c reads.
-reply, causes, truth, trouble = "", "", "", ""
+reply, causes, trouble = "", "", ""
 right, failing, done, served, after, lost, actions = 0, 0, 0, 0, 0, 0, 0
 
 -- Log files -----------------------------------------------------------------------------------------------------------------------
@@ -126,46 +126,37 @@ local words_of = {
   memory = function(primary) return "the memory of " .. primary .. " is full" end,
 }
 
--- Each fault: what happens in the evening, and what at three o'clock; the whole story.
+-- Each fault: what happens in the evening, and what at three o'clock.
 local faults = {
-  port = { function() block(ar, "bus", firewall(ar, { port = "bus" })) end, function() destroy(a) end,
-    "The machine of " .. a .. " is down. Its replica " .. ar .. " could not take over: a firewall blocks its bus port, so it receives no votes." },
-  disk = { nil, function() a:fill_disk() end,
-    "The disk of " .. a .. " is full. It cannot write its append-only file, so it rejects all writes." },
+  port = { function() block(ar, "bus", firewall(ar, { port = "bus" })) end, function() destroy(a) end },
+  disk = { nil, function() a:fill_disk() end },
   clock = { nil, function()
       b:set_clock { behind = "4h" }
       wrong[b] = -4 * 3600
       destroy(a)
-    end,
-    "The machine of " .. a .. " is down. The clock of " .. b .. " jumped back by four hours, so it does not detect the failure of " .. a .. ", and there is no quorum." },
+    end },
   cut = { nil, function()
       block(a, "cable", isolate(a))
       block(b, "cable", isolate(b))
-    end,
-    "The network of " .. a .. " and " .. b .. " has failed. One primary of three is not a quorum, so no replica could take over." },
-  frozen = { function() ar:kill() end, function() a:freeze() end,
-    "The process of " .. a .. " is frozen, and its replica " .. ar .. " had crashed earlier." },
+    end },
+  frozen = { function() ar:kill() end, function() a:freeze() end },
   slot = { nil, function()
       b:setslot(slot, "importing", a)
       a:setslot(slot, "migrating", b)
       for i = 1, 60 do a:migrate(b, TAG .. "c:" .. i .. ":2") end
-    end,
-    "The migration of slot " .. slot .. " from " .. a .. " to " .. b .. " was never finished. Multi-key requests find only some of their keys." },
+    end },
   copy = { function()
       block(a, "client", firewall(a, { port = "client", from = ar }))
       ar:restart()
-    end, function() a:kill() end,
-    "The process of " .. a .. " has crashed. Its replica " .. ar .. " never received the data, because a firewall blocked replication." },
+    end, function() a:kill() end },
   address = { function() ar:kill() end, function()
       a:call "CONFIG SET cluster-announce-ip 10.0.9.9"
       a:call "CONFIG REWRITE"
-    end,
-    a .. " announces a stale address (cluster-announce-ip). Its process is healthy, but clients cannot reach it." },
+    end },
   memory = { nil, function()
       a:call "CONFIG SET maxmemory 1mb"
       a:call "CONFIG REWRITE"
-    end,
-    "The memory of " .. a .. " is limited to 1 MB (maxmemory), so it rejects all writes." },
+    end },
 }
 
 -- What an administrator sees --------------------------------------------------------------------------------------------------------
@@ -424,7 +415,6 @@ for i, each in ipairs(offered) do
   if each[1] == chosen then right = i end
 end
 local fault = faults[chosen]
-truth = fault[3]
 
 if fault[1] then fault[1]() end
 wait(duration "180s" - now())

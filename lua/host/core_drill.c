@@ -1,6 +1,7 @@
 /* core_drill.c -- the part of `core` for drills: what clients found before a fault, and what they find now. */
 #include "lua/host/host.h"
 
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/base/bitset.h"
 
 #include <string.h>
@@ -95,42 +96,66 @@ static void push_slot(lua_State *L, const Service *before, uint32_t slot, uint32
 
 /* core.losses([hosts]) -> { host, slots, refused, keys } for each owner of slots that are not served any more:
  * `slots` have no owner, `refused` one that answers CLUSTERDOWN; { slot, host, target, keys } for each slot that is
- * served without some of its keys; the same for each that was half-moved before */
+ * served without some of its keys */
 static int l_losses(lua_State *L)
 {
     const Service *before = host_of(L)->served, *now = read_service(L, true);
     Loss *losses = lua_newuserdatauv(L, HOSTS_MAX * sizeof(*losses), 0);
     memset(losses, 0, HOSTS_MAX * sizeof(*losses));
-    lua_Integer owners = 0, holes = 0, moves = 0;
-    lua_newtable(L);
+    lua_Integer owners = 0, holes = 0;
     lua_newtable(L);
     lua_newtable(L);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         uint32_t had = before->keys[slot], has = now->keys[slot];
         if (!is_served(before, slot)) continue;
-        if (before->target[slot] != HOST_NONE) {
-            push_slot(L, before, slot, had > has ? had - has : 0);
-            lua_rawseti(L, -2, ++moves);
-        }
         Loss *loss = &losses[before->owner[slot]];
         if (!is_served(now, slot)) {
             if (now->owner[slot] == HOST_NONE) loss->slots++, loss->keys += had;
             else loss->refused++;
         } else if (has < had) {
             push_slot(L, before, slot, had - has);
-            lua_rawseti(L, -3, ++holes);
+            lua_rawseti(L, -2, ++holes);
         }
     }
     for (uint32_t host = 0; host < HOSTS_MAX; host++) {
         if (losses[host].slots + losses[host].refused == 0) continue;
         push_loss(L, (HostId)host, &losses[host]);
-        lua_rawseti(L, -4, ++owners);
+        lua_rawseti(L, -3, ++owners);
     }
-    return 3;
+    return 2;
 }
 
-const luaL_Reg core_drill_functions[] = {{"after", l_after},
-                                         {"served", l_served},
-                                         {"missing", l_missing},
-                                         {"losses", l_losses},
-                                         {NULL, NULL}};
+static void push_reason(lua_State *L, const Cause *cause)
+{
+    Text text = {0};
+    cause_append_plain(cause, &text);
+    lua_createtable(L, (int)cause->hosts.count, 3);
+    host_set_text(L, "id", cause_id(cause->kind));
+    host_set_text(L, "text", text_chars(&text));
+    host_set_integer(L, "slot", cause->slot);
+    for (uint32_t i = 0; i < cause->hosts.count; i++) {
+        lua_pushinteger(L, cause->hosts.items[i]);
+        lua_rawseti(L, -2, i + 1);
+    }
+    text_deinit(&text);
+}
+
+/* core.reasons([hosts]) -> { id, text, slot, host, host... } for each decisive cause of the diagnosis */
+static int l_reasons(lua_State *L)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    bool is_one = host_check_cluster(L, 1, hosts);
+    Diagnosis diagnosis = {0};
+    diagnose_sim_in_full(&diagnosis, host_of(L)->sim, is_one ? hosts : NULL);
+    lua_newtable(L);
+    for (uint32_t i = 0; i < diagnosis.causes.count && diagnosis.causes.items[i].is_decisive; i++) {
+        push_reason(L, &diagnosis.causes.items[i]);
+        lua_rawseti(L, -2, i + 1);
+    }
+    diagnosis_deinit(&diagnosis);
+    return 1;
+}
+
+const luaL_Reg core_drill_functions[] = {{"after", l_after},     {"served", l_served},
+                                         {"missing", l_missing}, {"losses", l_losses},
+                                         {"reasons", l_reasons}, {NULL, NULL}};

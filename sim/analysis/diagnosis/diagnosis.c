@@ -24,6 +24,14 @@ const char *cause_rule(CauseKind kind)
     return kinds[kind].rule;
 }
 
+void cause_append_plain(const Cause *cause, Text *out)
+{
+    for (uint32_t i = 0; i < cause->text.size; i++) {
+        char letter = cause->text.chars[i];
+        if (letter != '*' && letter != '`') text_append_bytes(out, &letter, 1);
+    }
+}
+
 bool diagnosis_is_healthy(const Diagnosis *diagnosis)
 {
     return diagnosis->outlook == OUTLOOK_HEALTHY;
@@ -69,7 +77,7 @@ static void diagnose_without_beliefs(Findings *findings)
     text_append(&out->forecast, "The trace does not tell whether this cluster is healthy.");
 }
 
-void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
+static void find_all(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
 {
     Findings findings = {.survey = survey, .out = out};
     diagnosis_deinit(out);
@@ -91,20 +99,32 @@ void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts
     findings_sort(&findings);
 }
 
+void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
+{
+    find_all(out, survey, hosts);
+    diagnosis_shorten(out);
+}
+
 static void diagnose_facts(Diagnosis *out, Facts *facts, const uint64_t *hosts)
 {
     Survey survey;
     survey_init(&survey, facts, hosts);
-    diagnose_survey(out, &survey, hosts);
+    find_all(out, &survey, hosts);
     survey_deinit(&survey);
     facts_deinit(facts);
 }
 
-void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
+void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts)
 {
     Facts facts;
     facts_of_sim(&facts, sim);
     diagnose_facts(out, &facts, hosts);
+}
+
+void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
+{
+    diagnose_sim_in_full(out, sim, hosts);
+    diagnosis_shorten(out);
 }
 
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
@@ -113,4 +133,5 @@ void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime ti
     Facts facts;
     facts_of_trace(&facts, trace, seq, time);
     diagnose_facts(out, &facts, hosts);
+    diagnosis_shorten(out);
 }

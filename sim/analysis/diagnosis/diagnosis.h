@@ -24,6 +24,7 @@ typedef struct Cause {
     Text text;        /* one or two short sentences */
     bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
     uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
+    uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 } Cause;
 
 typedef enum Impact {
@@ -89,6 +90,8 @@ typedef struct Diagnosis {
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
                     const uint64_t *hosts);
+/* Those two list at most three causes of a kind (Cause.more); this one lists each. */
+void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 
 /* repairs.c: tries repairs on branches of the run, and adds those that work. The simulator and its
  * trace end as they were. */
@@ -100,6 +103,7 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);
 const char *cause_id(CauseKind kind);
 const char *cause_rule(CauseKind kind);
+void cause_append_plain(const Cause *cause, Text *out); /* its text without markup */
 void diagnosis_deinit(Diagnosis *diagnosis);
 
 #endif

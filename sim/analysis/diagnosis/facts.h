@@ -15,6 +15,7 @@ typedef struct HostHistory {
     int32_t old_clock_ms; /* its offset before that */
     SimTime failed_at;    /* when a node last marked it FAIL by its own count; 0: never */
     SimTime cleared_at;   /* when it last cleared a PFAIL while in cluster_state:fail */
+    SimTime limit_set_at; /* when its maxmemory was last changed */
 } HostHistory;
 
 typedef struct Facts {

@@ -95,8 +95,11 @@ static void take_call(Reader *reader, const Command *command)
         reader->facts->details[command->host].server.pause = PAUSE_OFF;
     if (!slice_is(words[0], "config")) return;
     if (slice_is(words[1], "rewrite")) host->file = host->live;
-    for (uint32_t i = 2; slice_is(words[1], "set") && i + 1 < count; i += 2)
+    for (uint32_t i = 2; slice_is(words[1], "set") && i + 1 < count; i += 2) {
         set_live(&host->live, words[i], words[i + 1]);
+        if (slice_is(words[i], "maxmemory") || slice_is(words[i], "maxmemory-policy"))
+            reader->facts->history[command->host].limit_set_at = command->time;
+    }
 }
 
 static void take_rules(Reader *reader, const Command *command)

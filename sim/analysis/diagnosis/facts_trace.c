@@ -3,6 +3,7 @@
 #include "sim/analysis/diagnosis/facts.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
 
 #include <string.h>
@@ -12,14 +13,15 @@ typedef struct HostScan {
     bool is_state_ok, is_linked;
     uint32_t down_since_s; /* as NodeFacts */
     SimTime refused_at;    /* its last write was refused in cluster_state:ok; 0: it was not */
-    bool said_oom;
-    SimTime paused_at; /* an atomic migration pauses its writes; 0: none */
+    SimTime oom_at;        /* it last replied OOM; 0: a write has succeeded since */
+    SimTime paused_at;     /* an atomic migration pauses its writes; 0: none */
     SimTime started_at;
 } HostScan;
 
 typedef struct Scan {
     Facts *facts;
     HostScan *hosts;
+    HostId *owners; /* by slot; NULL: no host has maxmemory */
 } Scan;
 
 static bool begins_with(TraceText text, const char *start)
@@ -39,19 +41,24 @@ static void take_rule(const Scan *scan, const TraceRecord *record)
     }
 }
 
-static void take_write(const Scan *scan, HostId to, WriteEnd end, SimTime time)
+/* The record of a refused write names no node, so it is charged to the present owner of its key. */
+static void take_write(const Scan *scan, const TraceWRITE_ENDED *write, SimTime time)
 {
-    if (to >= scan->facts->state.hosts.count || end == WRITE_UNKNOWN) return;
+    if (!scan->owners || write->end == WRITE_UNKNOWN) return;
+    bool is_refused = write->end == WRITE_REFUSED;
+    HostId to =
+        is_refused ? scan->owners[keyslot_of(write->key.chars, write->key.size)] : write->to;
+    if (to >= scan->facts->state.hosts.count) return;
     HostScan *host = &scan->hosts[to];
-    host->refused_at = end == WRITE_REFUSED && host->is_state_ok ? time : 0;
-    if (end != WRITE_REFUSED) host->said_oom = false;
+    host->refused_at = is_refused && host->is_state_ok ? time : 0;
+    if (!is_refused) host->oom_at = 0;
 }
 
-static void take_reply(const Scan *scan, HostId from, TraceText reply)
+static void take_reply(const Scan *scan, HostId from, TraceText reply, SimTime time)
 {
     if (from >= scan->facts->state.hosts.count) return;
-    if (begins_with(reply, "-OOM ")) scan->hosts[from].said_oom = true;
-    if (begins_with(reply, "+OK")) scan->hosts[from].said_oom = false;
+    if (begins_with(reply, "-OOM ")) scan->hosts[from].oom_at = time;
+    if (begins_with(reply, "+OK")) scan->hosts[from].oom_at = 0;
 }
 
 static void take_link(HostScan *host, const TraceRecord *record)
@@ -110,13 +117,13 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
     }
     case TRACE_LOGGED: take_log(details, record->u.LOGGED.text); break;
     case TRACE_DISK_FULL: details->server.has_disk_error &= record->u.DISK_FULL.full; break;
-    case TRACE_CALL_REPLIED: take_reply(scan, record->host, record->u.CALL_REPLIED.reply); break;
+    case TRACE_CALL_REPLIED:
+        take_reply(scan, record->host, record->u.CALL_REPLIED.reply, record->time);
+        break;
     case TRACE_REQUEST_ENDED:
-        take_reply(scan, record->u.REQUEST_ENDED.to, record->u.REQUEST_ENDED.reply);
+        take_reply(scan, record->u.REQUEST_ENDED.to, record->u.REQUEST_ENDED.reply, record->time);
         break;
-    case TRACE_WRITE_ENDED:
-        take_write(scan, record->u.WRITE_ENDED.to, record->u.WRITE_ENDED.end, record->time);
-        break;
+    case TRACE_WRITE_ENDED: take_write(scan, &record->u.WRITE_ENDED, record->time); break;
     default: break;
     }
 }
@@ -136,12 +143,13 @@ static uint32_t last_io_s(const Facts *facts, HostId replica)
 }
 
 /* A trace does not record the memory in use, so this goes by the replies to writes. */
-static bool seems_out_of_memory(const HostDetails *details, const HostScan *host)
+static bool seems_out_of_memory(const HostDetails *details, const HostScan *host,
+                                SimTime limit_set_at)
 {
     const NodeConfig *config = &details->config;
     if (config->maxmemory == 0) return false;
-    if (host->said_oom || maxmemory_is_below_startup(config->maxmemory)) return true;
-    return host->refused_at > 0 && config->maxmemory_policy == POLICY_NOEVICTION &&
+    if (host->oom_at > limit_set_at || maxmemory_is_below_startup(config->maxmemory)) return true;
+    return host->refused_at > limit_set_at && config->maxmemory_policy == POLICY_NOEVICTION &&
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
 
@@ -160,7 +168,8 @@ static void finish_host(const Scan *scan, HostId number)
     details->replication = (NodeFacts){.repl_link_up = host->is_linked,
                                        .repl_last_io_s = last_io_s(facts, number),
                                        .repl_down_since_s = host->down_since_s};
-    details->server.is_out_of_memory = seems_out_of_memory(details, host);
+    details->server.is_out_of_memory =
+        seems_out_of_memory(details, host, facts->history[number].limit_set_at);
     SimTime cleared_at = facts->history[number].cleared_at;
     if (cleared_at > 0)
         details->minority_ms =
@@ -172,10 +181,32 @@ static void finish_host(const Scan *scan, HostId number)
     }
 }
 
+static HostId *find_limited_owners(const Facts *facts)
+{
+    HostId *owners = NULL;
+    for (uint32_t host = 0; host < facts->state.hosts.count; host++) {
+        NodeId node = facts_host(facts, (HostId)host)->node;
+        if (facts->details[host].config.maxmemory == 0 || !facts_has_process(facts, (HostId)host))
+            continue;
+        if (!owners) {
+            owners = mem_alloc(NULL, SLOT_COUNT * sizeof(*owners));
+            for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) owners[slot] = HOST_NONE;
+        }
+        const uint64_t *slots =
+            facts_slots(facts, state_belief(&facts->state, (HostId)host, node)->slots);
+        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+             slot = bitset_next(slots, SLOT_COUNT, slot + 1))
+            owners[slot] = (HostId)host;
+    }
+    return owners;
+}
+
 static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
 {
     uint32_t count = facts->state.hosts.count;
-    Scan scan = {.facts = facts, .hosts = mem_alloc(NULL, count * sizeof(HostScan))};
+    Scan scan = {.facts = facts,
+                 .hosts = mem_alloc(NULL, count * sizeof(HostScan)),
+                 .owners = find_limited_owners(facts)};
     for (uint64_t i = 1; i <= seq; i++) {
         TraceRecord record;
         trace_get(trace, i, &record);
@@ -183,6 +214,7 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
         else if (record.host < count) take_own_record(&scan, &record);
     }
     for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
+    if (scan.owners) mem_free(NULL, scan.owners, SLOT_COUNT * sizeof(HostId));
     mem_free(NULL, scan.hosts, count * sizeof(HostScan));
 }
 

@@ -249,7 +249,7 @@ static bool is_lost(const Survey *survey, NodeId primary)
 void survey_predict_failovers(Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {
-        if (survey->nodes[node].slots == SLOTS_EMPTY) continue;
+        if (survey->nodes[node].slots == SLOTS_EMPTY && survey->nodes[node].owned == 0) continue;
         predict_marks(survey, node);
         survey->nodes[node].is_lost = is_lost(survey, node);
     }

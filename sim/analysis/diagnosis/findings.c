@@ -11,33 +11,15 @@
 #define NAMES_MAX     3
 #define SENTENCE_SIZE 512
 
-static Cause *last_if_full(const Findings *findings, CauseKind kind, bool is_decisive)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
-        Cause *cause = &findings->out->causes.items[i];
-        if (cause->kind == kind && cause->is_decisive == is_decisive && ++count == SAME_KIND_MAX)
-            return cause;
-    }
-    return NULL;
-}
-
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...)
 {
     Diagnosis *out = findings->out;
     const Member *members = findings->survey->nodes;
-    bool is_decisive = (weight & DECISIVE) != 0;
     out->needs_repair |= (weight & LASTS) != 0;
-    Cause *cause = last_if_full(findings, kind, is_decisive);
-    if (cause) {
-        cause->more++;
-        if (nodes && nodes->count > 0)
-            array_push(NULL, &cause->hosts, members[nodes->items[0]].host);
-        return cause;
-    }
-    array_push(NULL, &out->causes, (Cause){.kind = kind, .is_decisive = is_decisive});
-    cause = &out->causes.items[out->causes.count - 1];
+    findings->has_obstacle |= weight == (LASTS | DECISIVE);
+    array_push(NULL, &out->causes, (Cause){.kind = kind, .is_decisive = (weight & DECISIVE) != 0});
+    Cause *cause = &out->causes.items[out->causes.count - 1];
     for (uint32_t i = 0; nodes && i < nodes->count; i++)
         array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
 
@@ -66,20 +48,43 @@ unsigned findings_weight(const Findings *findings, const Nodes *nodes)
     return 0;
 }
 
-static bool comes_before(const Cause *a, const Cause *b)
-{
-    return a->is_decisive != b->is_decisive ? a->is_decisive : a->kind < b->kind;
-}
-
 void findings_sort(Findings *findings)
 {
-    Cause *causes = findings->out->causes.items;
-    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
-        Cause cause = causes[i];
-        if (cause.more > 0) text_append(&cause.text, " (And %u more.)", cause.more);
-        uint32_t at = i;
-        for (; at > 0 && comes_before(&cause, &causes[at - 1]); at--) causes[at] = causes[at - 1];
-        causes[at] = cause;
+    Diagnosis *out = findings->out;
+    Cause *sorted = mem_alloc(NULL, out->causes.capacity * sizeof(*sorted));
+    uint32_t count = 0;
+    for (uint32_t rank = 0; rank < 2 * CAUSE_KIND_COUNT; rank++) {
+        for (uint32_t i = 0; i < out->causes.count; i++) {
+            const Cause *cause = &out->causes.items[i];
+            if (cause->kind + (cause->is_decisive ? 0u : CAUSE_KIND_COUNT) == rank)
+                sorted[count++] = *cause;
+        }
+    }
+    mem_free(NULL, out->causes.items, out->causes.capacity * sizeof(*sorted));
+    out->causes.items = sorted;
+}
+
+void diagnosis_shorten(Diagnosis *diagnosis)
+{
+    Cause *causes = diagnosis->causes.items;
+    uint32_t kept = 0, run = 0;
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        Cause *last = kept > 0 ? &causes[kept - 1] : NULL;
+        bool is_alike =
+            last && last->kind == causes[i].kind && last->is_decisive == causes[i].is_decisive;
+        run = is_alike ? run + 1 : 1;
+        if (run <= SAME_KIND_MAX) {
+            causes[kept++] = causes[i];
+            continue;
+        }
+        last->more++;
+        if (causes[i].hosts.count > 0) array_push(NULL, &last->hosts, causes[i].hosts.items[0]);
+        array_deinit(NULL, &causes[i].hosts);
+        text_deinit(&causes[i].text);
+    }
+    diagnosis->causes.count = kept;
+    for (uint32_t i = 0; i < kept; i++) {
+        if (causes[i].more > 0) text_append(&causes[i].text, " (And %u more.)", causes[i].more);
     }
 }
 

@@ -19,6 +19,7 @@ typedef struct Findings {
     /* Nodes whose faults prevent a failover or a write: causes about them are decisive. */
     uint64_t involved[BITSET_WORDS(NODES_MAX)];
     bool is_uncertain; /* a fault makes the outcome a matter of chance */
+    bool has_obstacle; /* a decisive cause lasts */
 } Findings;
 
 enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */
@@ -28,7 +29,7 @@ enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */
     (&(Nodes){.items = (NodeId[]){__VA_ARGS__},                                                    \
               .count = sizeof((NodeId[]){__VA_ARGS__}) / sizeof(NodeId)})
 
-/* `nodes` may be NULL. From the fourth cause of a kind on, only the subject is added to the third. */
+/* `nodes` may be NULL. The result is valid until the next call. */
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...) __attribute__((format(printf, 5, 6)));
 bool findings_have(const Findings *findings, CauseKind kind);
@@ -49,6 +50,8 @@ void summarize(Findings *findings);
 /* A run whose chosen hosts have no cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 
+/* Keeps three causes of a kind; the subjects of the others are added to the third. */
+void diagnosis_shorten(Diagnosis *diagnosis);
 /* The whole diagnosis but for its repairs. */
 void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
 

@@ -126,18 +126,19 @@ void survey_find_links(Survey *survey)
     array_deinit(NULL, &queue);
 }
 
-/* The main side has the most voters, and then the most nodes. */
+/* The main side has the most primaries with slots, and then the most nodes. */
 void survey_find_witness(Survey *survey)
 {
     uint64_t *weight = mem_alloc(NULL, survey->node_count * sizeof(*weight)), best = 0;
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (member->runs) weight[member->side] += member->owned > 0 ? NODES_MAX + 1u : 1u;
+        if (member->runs)
+            weight[member->side] += member->slots != SLOTS_EMPTY ? NODES_MAX + 1u : 1u;
     }
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (!member->runs || !member->has_process) continue;
-        uint64_t score = (weight[member->side] * 2 + (member->owned > 0)) * NODES_MAX +
+        uint64_t score = (weight[member->side] * 2 + (member->slots != SLOTS_EMPTY)) * NODES_MAX +
                          bitset_count(matrix_row(&survey->links, node), survey->links.words);
         if (score <= best) continue;
         best = score;

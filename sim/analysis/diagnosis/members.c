@@ -134,49 +134,64 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
-/* What the others believe of a node without a process: the newest belief, of the best connected
- * observer among equals. */
-static void recall_role(Survey *survey, NodeId node, const uint32_t *degree)
+/* The newest belief of the majority side about a node, and the witness's among equals. Without a
+ * majority side, that of any process. */
+static const Belief *recall(const Survey *survey, NodeId node)
 {
     const Belief *best = NULL;
-    uint32_t best_degree = 0;
     for (EACH_NODE(observer, &survey->members)) {
         if (!survey->nodes[observer].has_process) continue;
+        if (survey->witness != NODE_NONE && !survey_is_on_main_side(survey, observer)) continue;
         const Belief *belief = survey_belief(survey, observer, node);
-        if (!belief->known || (best && belief->epoch < best->epoch)) continue;
-        if (best && belief->epoch == best->epoch && degree[observer] <= best_degree) continue;
-        best = belief;
-        best_degree = degree[observer];
+        if (!belief->known) continue;
+        if (!best || belief->epoch > best->epoch ||
+            (belief->epoch == best->epoch && observer == survey->witness))
+            best = belief;
     }
-    if (best) take_role(&survey->nodes[node], best);
+    return best;
 }
 
-static void claim_slots(Survey *survey, NodeId node)
+/* Of equal epochs, the claim that is made first stays. */
+static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, NodeId node,
+                        SlotsId set, uint64_t epoch)
 {
-    const Member *member = &survey->nodes[node];
-    const uint64_t *slots = facts_slots(survey->facts, member->slots);
+    const uint64_t *slots = facts_slots(survey->facts, set);
+    epochs[node] = epoch;
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        const Member *rival =
-            survey->owner[slot] == NODE_NONE ? NULL : &survey->nodes[survey->owner[slot]];
-        if (!rival || rival->epoch < member->epoch ||
-            (rival->epoch == member->epoch && !rival->runs))
-            survey->owner[slot] = node;
+        if (table[slot] == NODE_NONE || epochs[table[slot]] < epoch) table[slot] = node;
     }
+}
+
+/* The majority side has the word of its own nodes, and its memory of the others. */
+static void fill_tables(Survey *survey)
+{
+    uint64_t *epochs = mem_alloc(NULL, survey->node_count * sizeof(*epochs));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        survey->owner[slot] = survey->newest[slot] = NODE_NONE;
+    for (int is_present = 1; is_present >= 0; is_present--) {
+        for (EACH_NODE(node, &survey->members)) {
+            Member *member = &survey->nodes[node];
+            if ((member->has_process && survey_is_on_main_side(survey, node)) != is_present)
+                continue;
+            const Belief *belief =
+                is_present ? survey_belief(survey, node, node) : recall(survey, node);
+            if (!belief) continue;
+            if (!member->has_process) take_role(member, belief);
+            member->listed = belief->flags & FLAG_PRIMARY ? belief->slots : SLOTS_EMPTY;
+            claim_slots(survey, survey->owner, epochs, node, member->listed, belief->epoch);
+        }
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        claim_slots(survey, survey->newest, epochs, node, member->slots, member->epoch);
+    }
+    mem_free(NULL, epochs, survey->node_count * sizeof(*epochs));
 }
 
 void survey_find_owners(Survey *survey)
 {
-    uint32_t *degree = mem_alloc(NULL, survey->node_count * sizeof(*degree));
-    for (EACH_NODE(node, &survey->members))
-        degree[node] = bitset_count(matrix_row(&survey->hears, node), survey->hears.words);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) survey->owner[slot] = NODE_NONE;
-    for (EACH_NODE(node, &survey->members)) {
-        if (!survey->nodes[node].has_process) recall_role(survey, node, degree);
-        if (survey->nodes[node].slots != SLOTS_EMPTY) claim_slots(survey, node);
-    }
-    mem_free(NULL, degree, survey->node_count * sizeof(*degree));
-
+    fill_tables(survey);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (survey->owner[slot] == NODE_NONE) continue;
         survey->nodes[survey->owner[slot]].owned++;

@@ -71,8 +71,7 @@ static void add_future(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return;
-    const uint64_t *slots = facts_slots(
-        survey->facts, survey->nodes[member->is_primary ? node : member->primary].slots);
+    const uint64_t *slots = facts_slots(survey->facts, survey_future_slots(survey, node));
     slots_add(service->readable, slots);
     if (member->will_refuse != 0) return;
     slots_add(service->writable, slots);

@@ -160,10 +160,11 @@ void survey_predict_service(Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (member->slots == SLOTS_EMPTY || survey->witness == NODE_NONE) continue;
+        if (survey->witness == NODE_NONE) break;
+        bool claims = member->runs && member->slots != SLOTS_EMPTY;
         NodeId heir = survey_heir(survey, node, member->slots);
-        if (member->runs) survey_find_refusals(survey, node, node);
-        if (member->runs && (heir == node || !survey_learns_of(survey, node, heir, true))) {
+        if (claims) survey_find_refusals(survey, node, node);
+        if (claims && (heir == node || !survey_learns_of(survey, node, heir, true))) {
             SimSpan writes_in = member->serves_in;
             predict_state(survey, node);
             survey->nodes[node].serves_in = span_max(member->serves_in, writes_in);

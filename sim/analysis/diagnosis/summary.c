@@ -159,7 +159,9 @@ void summarize(Findings *findings)
     for (uint32_t i = 0; i < out->causes.count; i++)
         is_explained |= out->causes.items[i].is_decisive;
     describe_clients(findings);
-    if (!is_explained && (out->impact != IMPACT_NONE || !will_serve)) add_unknown(findings);
+    if ((!is_explained && out->impact != IMPACT_NONE) ||
+        (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
+        add_unknown(findings);
     /* A replica from which a client reads stays out of its reach. */
     if (find_decisive(out, CAUSE_CLIENT_CUT_OFF) && !expects_failover(survey)) will_serve = false;
     /* Nodes that are starting have no tables yet. */

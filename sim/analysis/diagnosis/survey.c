@@ -21,14 +21,15 @@ void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts)
                        .nodes = mem_alloc(NULL, count * sizeof(Member)),
                        .witness = NODE_NONE,
                        .owner = mem_alloc(NULL, SLOT_COUNT * sizeof(NodeId)),
+                       .newest = mem_alloc(NULL, SLOT_COUNT * sizeof(NodeId)),
                        .links = matrix_create(count),
                        .hears = matrix_create(count),
                        .marks = matrix_create(count)};
     survey_find_paths(survey);
     survey_find_members(survey, hosts);
     survey_find_links(survey);
-    survey_find_owners(survey);
     survey_find_witness(survey);
+    survey_find_owners(survey);
     survey_predict_failovers(survey);
     survey_predict_service(survey);
 }
@@ -42,6 +43,7 @@ void survey_deinit(Survey *survey)
     }
     mem_free(NULL, survey->nodes, survey->node_count * sizeof(Member));
     mem_free(NULL, survey->owner, SLOT_COUNT * sizeof(NodeId));
+    mem_free(NULL, survey->newest, SLOT_COUNT * sizeof(NodeId));
     array_deinit(NULL, &survey->members);
     array_deinit(NULL, &survey->outsiders);
     array_deinit(NULL, &survey->voters);

@@ -53,7 +53,8 @@ typedef struct Member {
     NodeId primary;
     SlotsId slots;
     uint64_t epoch;
-    uint32_t owned;                /* slots in which its claim is the newest */
+    SlotsId listed;                /* its slots as the majority side knows them */
+    uint32_t owned;                /* of these, those that no newer claim has taken */
     NodeId first_replica, sibling; /* its replicas, as a list */
     NodeId side; /* if it runs: the first of the nodes that it is connected with */
 
@@ -87,7 +88,8 @@ typedef struct Survey {
     Nodes outsiders;   /* running nodes of the chosen hosts that have not met the members */
     Nodes voters;      /* the members that own slots */
     NodeId witness;    /* a well connected node of the majority side; NODE_NONE: none runs */
-    NodeId *owner;     /* by slot: the newest claim; NODE_NONE */
+    NodeId *owner;     /* by slot: the newest claim that the majority side knows; NODE_NONE */
+    NodeId *newest;    /* the same among all claims */
     uint32_t assigned; /* slots with an owner */
     uint32_t quorum;
 
@@ -113,8 +115,8 @@ void survey_deinit(Survey *survey);
 void survey_find_paths(Survey *survey);
 void survey_find_members(Survey *survey, const uint64_t *hosts);
 void survey_find_links(Survey *survey);
-void survey_find_owners(Survey *survey);
 void survey_find_witness(Survey *survey);
+void survey_find_owners(Survey *survey);
 void survey_predict_failovers(Survey *survey);
 void survey_predict_service(Survey *survey);
 
@@ -190,6 +192,13 @@ static inline const HostDetails *survey_details(const Survey *survey, NodeId nod
 static inline const Belief *survey_belief(const Survey *survey, NodeId observer, NodeId node)
 {
     return state_belief(&survey->facts->state, survey->nodes[observer].host, node);
+}
+
+/* Of a primary, or of a successor. */
+static inline SlotsId survey_future_slots(const Survey *survey, NodeId node)
+{
+    const Member *member = &survey->nodes[node];
+    return member->primary == NODE_NONE ? member->slots : survey->nodes[member->primary].listed;
 }
 
 static inline SimSpan survey_timeout(const Survey *survey, NodeId node)

@@ -147,12 +147,11 @@ static void find_bars(Findings *findings, NodeId replica, NodeId primary, bool i
                      NAME(survey, replica), NAME(survey, primary));
     }
     bool is_stale_now = survey_is_stale(survey, replica, 0);
-    if (member->bars & BAR_STALE && (is_stale_now || is_detected)) {
-        findings_add(findings, CAUSE_STALE_REPLICA, LASTS | DECISIVE, pair,
-                     "%s %s been without %s for too long to take over "
-                     "(`cluster-replica-validity-factor`).",
-                     NAME(survey, replica), is_stale_now ? "has" : "will have",
-                     NAME(survey, primary));
+    if (member->bars & BAR_STALE && (is_stale_now || (is_detected && member->bars == BAR_STALE))) {
+        findings_add(
+            findings, CAUSE_STALE_REPLICA, LASTS | DECISIVE, pair,
+            "The data of %s %s too old for it to replace %s (`cluster-replica-validity-factor`).",
+            NAME(survey, replica), is_stale_now ? "is" : "will be", NAME(survey, primary));
     }
     if (member->bars & BAR_VOTES && is_detected && survey_is_on_main_side(survey, replica)) {
         if (member->votes >= survey->quorum) {
@@ -238,6 +237,14 @@ void find_failover_causes(Findings *findings)
         find_no_replica(findings, primary, has_voters);
         for (EACH_REPLICA(replica, survey, primary))
             find_bars(findings, replica, primary, is_detected);
+    }
+    if (bitset_count(findings->involved, BITSET_WORDS(NODES_MAX)) > 0) return;
+    /* No shard is lost, yet a primary will not serve: its own links are at fault. */
+    for (EACH_NODE(primary, &survey->voters)) {
+        NodeId heir = survey_heir(survey, primary, SLOTS_EMPTY);
+        if (!survey->nodes[heir].will_serve && survey->nodes[heir].blocked_slot == SLOT_COUNT &&
+            survey->assigned == SLOT_COUNT)
+            bitset_add(findings->involved, heir);
     }
 }
 

@@ -21,7 +21,7 @@ static bool is_unserved(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return false;
-    SlotsId slots = survey->nodes[member->is_primary ? node : member->primary].slots;
+    SlotsId slots = survey_future_slots(survey, node);
     uint32_t first = bitset_next(facts_slots(survey->facts, slots), SLOT_COUNT, 0);
     return first < SLOT_COUNT && !bitset_has(survey->future.readable, first);
 }
@@ -34,27 +34,31 @@ static bool is_cut_from_witness(const Survey *survey, NodeId node)
            matrix_has(&survey->cut, survey->nodes[node].host, survey->nodes[survey->witness].host);
 }
 
-static void find_side(Findings *findings, NodeId side)
+static void find_minority(Findings *findings)
 {
     const Survey *survey = findings->survey;
+    uint64_t sides[BITSET_WORDS(NODES_MAX)] = {0};
     Nodes nodes = {0};
-    bool is_cut = false;
+    bool has_primary = false, serves = false, will_serve = false;
     for (EACH_NODE(node, &survey->members)) {
-        if (survey->nodes[node].side != side) continue;
-        is_cut |= is_cut_from_witness(survey, node);
-        if (survey->nodes[node].slots != SLOTS_EMPTY) array_push(NULL, &nodes, node);
+        if (is_cut_from_witness(survey, node)) bitset_add(sides, survey->nodes[node].side);
     }
-    bool has_primary = nodes.count > 0, serves = false;
-    for (EACH_NODE(node, &nodes)) serves |= survey_state(survey, node)->state == STATE_OK;
-    for (EACH_NODE(node, &survey->members)) {
-        if (survey->nodes[node].side == side && survey->nodes[node].slots == SLOTS_EMPTY)
+    for (int has_slots = 1; has_slots >= 0; has_slots--) {
+        for (EACH_NODE(node, &survey->members)) {
+            const Member *member = &survey->nodes[node];
+            if (!member->runs || !bitset_has(sides, member->side)) continue;
+            if ((member->slots != SLOTS_EMPTY) != has_slots) continue;
             array_push(NULL, &nodes, node);
+            has_primary |= has_slots;
+            serves |= has_slots && survey_state(survey, node)->state == STATE_OK;
+            will_serve |= member->will_serve;
+        }
     }
     const char *result = "";
-    if (has_primary && serves)
-        result = " Without a majority, a primary stops after the node timeout.";
+    if (will_serve) result = " Both sides count a majority, so both serve.";
+    else if (serves) result = " Without a majority, a primary stops after the node timeout.";
     else if (has_primary) result = " Without a majority, a primary refuses requests.";
-    if (is_cut) {
+    if (nodes.count > 0) {
         findings_add(findings, CAUSE_MINORITY_SIDE, LASTS | findings_weight(findings, &nodes),
                      &nodes, "A partition cuts %s off from the other nodes.%s",
                      LIST(survey, &nodes), result);
@@ -77,7 +81,7 @@ static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *othe
     nodes->count = kept;
 }
 
-/* A full cut that separates sides is named by find_side. */
+/* A full cut that separates sides is named by find_minority. */
 static void find_cut(Findings *findings, const NetRuleState *rule)
 {
     const Survey *survey = findings->survey;
@@ -152,7 +156,7 @@ static void find_cut_client(Findings *findings, HostId client)
             findings_add(findings, CAUSE_CLIENT_CUT_OFF, LASTS | (is_felt ? DECISIVE : 0), &nodes,
                          "The client %s cannot reach %s%s.", words_host(survey, client).chars,
                          LIST(survey, &nodes), is_replica ? ", a replica from which it reads" : "");
-        if (cause->more == 0) array_push(NULL, &cause->hosts, client);
+        array_push(NULL, &cause->hosts, client);
     }
     array_deinit(NULL, &nodes);
 }
@@ -279,10 +283,7 @@ void find_network_causes(Findings *findings)
         else if (survey_is_cut(rule)) find_cut(findings, rule);
         else find_degraded(findings, rule);
     }
-    for (EACH_NODE(node, &survey->members)) {
-        if (survey->nodes[node].side == node && !survey_is_on_main_side(survey, node))
-            find_side(findings, node);
-    }
+    find_minority(findings);
     for (uint32_t host = 0; host < state->hosts.count; host++) {
         if (state->hosts.items[host].status == PROCESS_NEVER)
             find_cut_client(findings, (HostId)host);

@@ -197,7 +197,7 @@ static void find_handshakes(Findings *findings, NodeId node)
             findings, CAUSE_STUCK_HANDSHAKE, PASSES, NODES(node),
             "%s gets no answer to its handshake with %s. It gives up after the node timeout.",
             NAME(survey, node), whom.chars);
-        if (host != HOST_NONE && cause->more == 0) array_push(NULL, &cause->hosts, host);
+        if (host != HOST_NONE) array_push(NULL, &cause->hosts, host);
     }
 }
 

@@ -43,8 +43,8 @@ static void find_two_owners(Findings *findings, NodeId loser)
     NodeId winner = NODE_NONE;
     for (uint32_t slot = bitset_next(claimed, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(claimed, SLOT_COUNT, slot + 1)) {
-        if (winner == NODE_NONE && survey->owner[slot] != loser) winner = survey->owner[slot];
-        if (survey->owner[slot] == winner) bitset_add(slots, slot);
+        if (winner == NODE_NONE && survey->newest[slot] != loser) winner = survey->newest[slot];
+        if (survey->newest[slot] == winner) bitset_add(slots, slot);
     }
     if (winner == NODE_NONE) return;
     bool is_passing = survey_learns_of(survey, loser, winner, true);
@@ -70,11 +70,13 @@ static void find_blocked_import(Findings *findings, NodeId node)
     NodeId source = survey_open_slot(survey, node, slot, true)->peer;
     NodeId owner = survey_heir(survey, survey->owner[slot], SLOTS_EMPTY);
     bool is_felt = !survey->nodes[node].will_serve;
-    findings_add(findings, CAUSE_IMPORT_BLOCKED, LASTS | (is_felt ? DECISIVE : 0),
-                 NODES(node, source, owner),
-                 "%s still imports slot %u from %s, so it does not accept %s as the owner%s.",
-                 NAME(survey, node), slot, NAME(survey, source), NAME(survey, owner),
-                 is_felt ? " and refuses all requests" : "");
+    Cause *cause =
+        findings_add(findings, CAUSE_IMPORT_BLOCKED, LASTS | (is_felt ? DECISIVE : 0),
+                     NODES(node, source, owner),
+                     "%s still imports slot %u from %s, so it does not accept %s as the owner%s.",
+                     NAME(survey, node), slot, NAME(survey, source), NAME(survey, owner),
+                     is_felt ? " and refuses all requests" : "");
+    cause->slot = slot;
 }
 
 static void find_migrating(Findings *findings, NodeId source, const OpenSlotState *open,
@@ -88,9 +90,11 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     else if (is_split && other && survey->nodes[open->peer].will_serve)
         result = "Its keys are on both nodes, so multi-key requests can fail.";
     else if (is_split) result = "Requests that it redirects there fail.";
-    findings_add(findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
-                 NODES(source, open->peer), "Slot %u is open: %s migrates it to %s. %s", open->slot,
-                 NAME(survey, source), NAME(survey, open->peer), result);
+    Cause *cause =
+        findings_add(findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
+                     NODES(source, open->peer), "Slot %u is open: %s migrates it to %s. %s",
+                     open->slot, NAME(survey, source), NAME(survey, open->peer), result);
+    cause->slot = open->slot;
 }
 
 static void find_open_slots(Findings *findings, NodeId node)
@@ -104,9 +108,11 @@ static void find_open_slots(Findings *findings, NodeId node)
         if (!open->importing) {
             find_migrating(findings, node, open, lasts);
         } else if (!survey_open_slot(survey, open->peer, open->slot, false)) {
-            findings_add(findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, node),
-                         "Slot %u is open: %s imports it from %s, which is not migrating it.",
-                         open->slot, NAME(survey, node), NAME(survey, open->peer));
+            Cause *cause =
+                findings_add(findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, node),
+                             "Slot %u is open: %s imports it from %s, which is not migrating it.",
+                             open->slot, NAME(survey, node), NAME(survey, open->peer));
+            cause->slot = open->slot;
         }
     }
 }
@@ -189,8 +195,7 @@ void find_slot_causes(Findings *findings)
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (!member->has_process) continue;
-        bool has_lost = member->owned < bitpool_members(survey->facts->slots, member->slots);
-        if (member->runs && has_lost) find_two_owners(findings, node);
+        if (member->runs && member->slots != SLOTS_EMPTY) find_two_owners(findings, node);
         if (member->blocked_slot < SLOT_COUNT) find_blocked_import(findings, node);
         if (member->is_primary) find_open_slots(findings, node);
         find_refusals(findings, node);

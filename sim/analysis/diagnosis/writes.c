@@ -27,9 +27,9 @@ SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId pri
         return SYNC_WORKS;
     /* The replica changes the address only when a ping of its primary changes its table (§4.5). */
     AddrId listed = survey_belief(survey, replica, primary)->addr;
-    if (follows && own->primary_addr != ADDR_NONE &&
-        survey_route(survey, from, own->primary_addr, PORT_CLIENTS) != to &&
-        (listed != own->primary_addr || !matrix_has(&survey->links, primary, replica)))
+    AddrId used = own->primary_addr != ADDR_NONE ? own->primary_addr : listed;
+    if (follows && survey_route(survey, from, used, PORT_CLIENTS) != to &&
+        (listed != used || !matrix_has(&survey->links, primary, replica)))
         return SYNC_OLD_ADDRESS;
     if (own->server.masterauth != other->server.password) return SYNC_PASSWORD;
     uint8_t version = rdb_version_of(&own->rules);

@@ -15,6 +15,7 @@ static const char *const cause_words[PLACE_KINDS] = {
     [PLACE_OPEN] = "open",         [PLACE_STUCK] = "stuck",       [PLACE_KEYS] = "keys",
     [PLACE_WRITES] = "writes",     [PLACE_OPERATOR] = "operator", [PLACE_ADDRESSES] = "addresses",
     [PLACE_UNSAVED] = "unsaved",   [PLACE_SHARD] = "shard",       [PLACE_HALF] = "half",
+    [PLACE_OTHER] = "other",
 };
 
 /* --- the failures --- */

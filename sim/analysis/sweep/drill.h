@@ -73,6 +73,7 @@ typedef enum PlaceKind {
     PLACE_WRITES,    /* acknowledged writes were lost */
     PLACE_OPERATOR,  /* the work itself was refused */
     PLACE_ADDRESSES, /* nobody finds the others */
+    PLACE_OTHER,     /* any other cause of the diagnosis */
     PLACE_UNSAVED,   /* what was not on a disk */
     PLACE_SHARD,     /* primary and replicas die together: no cluster survives that */
     PLACE_HALF,      /* two primaries that are half of all: the same */

@@ -71,6 +71,7 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_WRITES: text_append(out, "Acknowledged writes are lost"); break;
     case PLACE_OPERATOR: text_append(out, "The operation fails"); break;
     case PLACE_ADDRESSES: text_append(out, "Nodes with new addresses cannot reconnect"); break;
+    case PLACE_OTHER: text_append(out, "The cluster does not recover in time"); break;
     case PLACE_UNSAVED: text_append(out, "The newest keys are not persisted"); break;
     case PLACE_SHARD: text_append(out, "A primary and all its replicas crash"); break;
     case PLACE_HALF: text_append(out, "A majority of the primaries crashes"); break;
@@ -125,6 +126,7 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
         text_append(out, "Cause: %s. See section 10.5 of the protocol description.", place->words);
         break;
     case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
+    case PLACE_OTHER: text_append(out, "%s.", place->words); break;
     case PLACE_ADDRESSES:
         text_append(out, "Each nodes.conf has only the old addresses of the other nodes.");
         break;
@@ -155,6 +157,7 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
         break;
     case PLACE_OPEN: text_append(out, "Complete the migration first."); break;
     case PLACE_STUCK: text_append(out, "Reproduce the run and inspect %s.", second); break;
+    case PLACE_OTHER: text_append(out, "Reproduce the run and read its diagnosis."); break;
     case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
     case PLACE_WRITES: text_append(out, "Use WAIT after important writes."); break;
     case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
@@ -183,6 +186,7 @@ void place_command(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
     case PLACE_UNSAVED: text_append(out, "appendonly yes"); break;
     case PLACE_STUCK:
+    case PLACE_OTHER:
     case PLACE_KEYS:
     case PLACE_OPERATOR:
     case PLACE_SHARD:

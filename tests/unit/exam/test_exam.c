@@ -3,6 +3,7 @@
 #include "lua/exam/exam_inside.h"
 #include "lua/exam/record.h"
 #include "lua/exam/session.h"
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"
 
@@ -25,48 +26,70 @@ static Exam *begin(uint64_t seed)
 
 /* --- every night --- */
 
-/* What helps, by the story of the night. The names in it are those of the nodes: the first, the second. */
+/* Each kind of fault: its words among the four choices, which name the nodes that it was done to; the first cause of the
+ * diagnosis, which must be about the same nodes; and what helps. */
 static const struct {
-    const char *story, *repair;
+    const char *choice;
+    CauseKind cause;
+    const char *repair;
 } repairs[] = {
-    {"The machine of %2s is down. Its replica %2s could",
-     "c.%2$s:firewall { bus = 'open' } wait '20s' c.%2$s:failover { force = true }"},
-    {"The disk of %2s is full", "c.%1$s:free_disk()"},
-    {"The machine of %2s is down. The clock of %2s jumped",
-     "c.%2$s:set_clock() wait '15s' for _, n in ipairs(c.nodes) do if n:role() == 'replica' and "
+    {"the bus port of %2s is closed%n", CAUSE_BUS_PORT_CLOSED,
+     "c.@1:firewall { bus = 'open' } wait '20s' c.@1:failover { force = true }"},
+    {"the disk of %2s is full%n", CAUSE_DISK_FULL, "c.@1:free_disk()"},
+    {"the clock of %2s is wrong%n", CAUSE_WRONG_CLOCK,
+     "c.@1:set_clock() wait '15s' for _, n in ipairs(c.nodes) do if n:role() == 'replica' and "
      "n:replication() ~= 'connected' then n:failover { force = true } end end"},
-    {"The network of %2s and %2s has", "c.%1$s:plug_in() c.%2$s:plug_in()"},
-    {"The process of %2s is frozen", "c.%1$s:thaw()"},
-    {"The migration of slot %*d from %2s to", "c:fix()"},
-    {"The process of %2s has crashed", "c.%1$s:restart()"},
-    {"%2s announces a stale address", "c.%1$s:call('CONFIG SET cluster-announce-ip \"\"')"},
-    {"The memory of %2s is limited", "c.%1$s:call 'CONFIG SET maxmemory 0'"},
+    {"%2s and n%*d are partitioned%n", CAUSE_TOO_FEW_VOTERS, "c.@1:plug_in() c.@2:plug_in()"},
+    {"the process of %2s is frozen%n", CAUSE_NO_REPLICA, "c.@1:thaw()"},
+    {"a slot is partly migrated from %2s to%n", CAUSE_OPEN_SLOT, "c:fix()"},
+    {"n%*d has no copy of the data of %2s%n", CAUSE_CLIENT_PORT_CLOSED, "c.@1:restart()"},
+    {"%2s announces an old address%n", CAUSE_WRONG_ADDRESS,
+     "c.@1:call('CONFIG SET cluster-announce-ip \"\"')"},
+    {"the memory of %2s is full%n", CAUSE_MEMORY_FULL, "c.@1:call 'CONFIG SET maxmemory 0'"},
 };
 
-/* Which of them it is; its repair, with the names put in. */
-static size_t find_repair(const char *story, Text *repair)
+static size_t find_kind(const char *choice, char node[3])
 {
     for (size_t i = 0; i < ARRAY_LENGTH(repairs); i++) {
-        char first[3] = "", second[3] = "";
-        const char *places = repairs[i].story;
-        int wanted = 0;
-        for (const char *at = places; (at = strstr(at, "%2s")) != NULL; at++) wanted++;
-        /* A story with two names is told from one with the same beginning by its end. */
-        const char *end = strrchr(places, '%') + 3;
-        if (!strstr(story, end)) continue;
+        int end = 0;
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
-        if (sscanf(story, places, first, second) != wanted) continue;
+        if (sscanf(choice, repairs[i].choice, node, &end) == 1 && end > 0) return i;
 #pragma GCC diagnostic pop
-        for (const char *at = repairs[i].repair; *at; at++) {
-            bool is_place = strncmp(at, "%1$s", 4) == 0 || strncmp(at, "%2$s", 4) == 0;
-            if (is_place) text_append(repair, "%s", at[1] == '1' ? first : second);
-            else text_append_bytes(repair, at, 1);
-            if (is_place) at += 3;
-        }
-        return i;
     }
     return ARRAY_LENGTH(repairs);
+}
+
+/* Checks the diagnosis against the right choice. The repair gets the nodes of its first cause. */
+static size_t find_repair(Exam *exam, Text *repair)
+{
+    char node[3] = "";
+    Sim *sim = script_sim(exam->script);
+    Diagnosis diagnosis = {0}, recorded = {0};
+    size_t kind = find_kind(exam_cause(exam, exam->right), node);
+    CU_ASSERT_FATAL(kind < ARRAY_LENGTH(repairs));
+    diagnose_sim(&diagnosis, sim, NULL);
+    diagnose_trace(&recorded, sim_trace(sim), trace_count(sim_trace(sim)), sim_now(sim), NULL);
+    CU_ASSERT_FATAL(diagnosis.causes.count > 0 && recorded.causes.count == diagnosis.causes.count);
+    for (uint32_t i = 0; i < diagnosis.causes.count; i++) {
+        CU_ASSERT_STRING_EQUAL(text_chars(&recorded.causes.items[i].text),
+                               text_chars(&diagnosis.causes.items[i].text));
+    }
+    const Cause *cause = &diagnosis.causes.items[0];
+    CU_ASSERT_EQUAL(cause->kind, repairs[kind].cause);
+    CU_ASSERT_EQUAL(diagnosis.outlook, OUTLOOK_STAYS);
+    CU_ASSERT_NOT_EQUAL(diagnosis.impact, IMPACT_NONE);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&cause->text), node));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&exam->truth), node));
+    for (const char *at = repairs[kind].repair; *at; at++) {
+        uint32_t index = *at == '@' ? (uint32_t)(*++at - '1') : UINT32_MAX;
+        if (index < cause->hosts.count)
+            text_append(repair, "%s", sim_host_name(sim, cause->hosts.items[index]));
+        else text_append_bytes(repair, at, 1);
+    }
+    diagnosis_deinit(&diagnosis);
+    diagnosis_deinit(&recorded);
+    return kind;
 }
 
 static void every_night_has_an_alarm_and_a_repair(void)
@@ -83,9 +106,7 @@ static void every_night_has_an_alarm_and_a_repair(void)
             for (uint32_t k = 0; k < i; k++)
                 CU_ASSERT_STRING_NOT_EQUAL(exam_cause(exam, i), exam_cause(exam, k));
         }
-        size_t found = find_repair(text_chars(&exam->truth), &repair);
-        CU_ASSERT_FATAL(found < ARRAY_LENGTH(repairs));
-        seen[found]++;
+        seen[find_repair(exam, &repair)]++;
 
         bool fine = exam_choose_cause(exam, exam->right, &err) &&
                     exam_repair(exam, text_chars(&repair), &outcome, &err);

@@ -1,0 +1,278 @@
+/* test_diagnosis.c -- the causes, impact and outlook of the states in diagnosis_states.def, from the
+ * simulator and from its trace (sim/analysis/diagnosis). DIAGNOSIS_SHOW=1 prints the sentences. */
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/world/service.h"
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+void test_diagnosis_suite(void);
+
+#define SENTENCE_MAX 125 /* characters without markup: three lines of the card */
+
+enum {
+    REDIS_7 = 1 << PROFILE_REDIS_7_0,
+    REDIS = REDIS_7 | 1 << PROFILE_REDIS_8_6,
+    VALKEY = 1 << PROFILE_VALKEY_9_1,
+    ALL = REDIS | VALKEY,
+    SIM_ONLY = 1 << PROFILE_COUNT /* a trace does not have the facts */
+};
+
+typedef struct State {
+    unsigned profiles;
+    const char *options, *lua, *causes;
+    Impact impact;
+    Outlook outlook;
+} State;
+
+static const State states[] = {
+#define STATE(profiles, options, lua, causes, impact, outlook)                                     \
+    {profiles, options, lua, causes, IMPACT_##impact, OUTLOOK_##outlook},
+#include "tests/unit/analysis/diagnosis_states.def"
+#undef STATE
+};
+
+static ScriptRun reach(const State *state, Profile profile)
+{
+    Text source = {0};
+    text_append(&source, "profile '%s'\n", profile_name(profile));
+    if (state->options) {
+        text_append(
+            &source,
+            "local options = { primaries = 3, replicas = 1, formed = true, node_timeout = '2s' }\n"
+            "for name, value in pairs { %s } do options[name] = value end\n"
+            "local c = cluster(options)\n"
+            "local n1, n2, n3, n4, n5, n6 = table.unpack(c.nodes) wait '3s'\n",
+            state->options);
+    }
+    text_append(&source, "%s", state->lua);
+    ScriptRun run = script_run_text(text_chars(&source), 1);
+    if (run.status != SCRIPT_FINISHED) printf("\n%s: %s\n", state->lua, run.err.text);
+    CU_ASSERT_EQUAL(run.status, SCRIPT_FINISHED);
+    text_deinit(&source);
+    return run;
+}
+
+static void list_causes(const Diagnosis *diagnosis, const Sim *sim, Text *out)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        text_append(out, "%s%s", i > 0 ? "; " : "", cause_id(cause->kind));
+        for (uint32_t k = 0; k < cause->hosts.count; k++)
+            text_append(out, " %s", sim_host_name(sim, cause->hosts.items[k]));
+    }
+}
+
+static void check_sentence(const Text *text)
+{
+    uint32_t shown = 0;
+    for (uint32_t i = 0; i < text->size; i++) shown += !strchr("*`", text->chars[i]);
+    if (getenv("DIAGNOSIS_SHOW") || shown > SENTENCE_MAX) printf("    %s\n", text_chars(text));
+    CU_ASSERT(shown > 0 && shown <= SENTENCE_MAX && text->chars[text->size - 1] != ' ');
+}
+
+static void check(const State *state, Profile profile, const char *source,
+                  const Diagnosis *diagnosis, const Sim *sim)
+{
+    Text causes = {0};
+    list_causes(diagnosis, sim, &causes);
+    bool is_right = strcmp(text_chars(&causes), state->causes) == 0 &&
+                    diagnosis->impact == state->impact && diagnosis->outlook == state->outlook;
+    if (!is_right) {
+        printf(
+            "\n%s, %s: %s\n  got  %s (impact %d, outlook %d)\n  want %s (impact %d, outlook %d)\n",
+            profile_name(profile), source, state->lua, text_chars(&causes), diagnosis->impact,
+            diagnosis->outlook, state->causes, state->impact, state->outlook);
+    }
+    CU_ASSERT(is_right);
+    text_deinit(&causes);
+}
+
+/* A recovery comes within twice its estimate and a second. */
+static void check_recovery(const State *state, Sim *sim, SimSpan estimate)
+{
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    Diagnosis later = {0};
+    sim_run_until(sim, sim_now(sim) + 2 * estimate + SIM_SEC);
+    sim_service(sim, NULL, service);
+    diagnose_sim(&later, sim, NULL);
+    bool has_recovered = service->slots == SLOT_COUNT && later.impact == IMPACT_NONE;
+    if (!has_recovered) printf("\n%s: no recovery in time\n", state->lua);
+    CU_ASSERT(has_recovered);
+    diagnosis_deinit(&later);
+    mem_free(NULL, service, sizeof(*service));
+}
+
+static void check_state(const State *state, Profile profile)
+{
+    ScriptRun run = reach(state, profile);
+    if (!run.script) return;
+    Sim *sim = script_sim(run.script);
+    const Trace *trace = sim_trace(sim);
+    Diagnosis diagnosis = {0};
+    if (!(state->profiles & SIM_ONLY)) {
+        diagnose_trace(&diagnosis, trace, trace_count(trace), sim_now(sim), NULL);
+        check(state, profile, "trace", &diagnosis, sim);
+    }
+    uint64_t hash = trace_hash(trace);
+    diagnose_sim(&diagnosis, sim, NULL);
+    CU_ASSERT_EQUAL(trace_hash(trace), hash);
+    check(state, profile, "simulator", &diagnosis, sim);
+
+    if (getenv("DIAGNOSIS_SHOW")) printf("%s: %s\n", profile_name(profile), state->lua);
+    check_sentence(&diagnosis.clients);
+    for (uint32_t i = 0; i < diagnosis.causes.count; i++)
+        check_sentence(&diagnosis.causes.items[i].text);
+    check_sentence(&diagnosis.forecast);
+    if (diagnosis.recovers_in > 0) check_recovery(state, sim, diagnosis.recovers_in);
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+static void each_state_has_its_diagnosis(void)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(states); i++) {
+        for (int profile = 0; profile < PROFILE_COUNT; profile++) {
+            if (states[i].profiles >> profile & 1) check_state(&states[i], (Profile)profile);
+        }
+    }
+}
+
+static bool has_state(const char *id)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(states); i++) {
+        for (const char *at = states[i].causes; (at = strstr(at, id)) != NULL; at++) {
+            if ((at == states[i].causes || at[-1] == ' ') && strchr(" ;", at[strlen(id)]))
+                return true;
+        }
+    }
+    return false;
+}
+
+static void each_cause_has_a_state(void)
+{
+    for (int kind = 0; kind < CAUSE_UNKNOWN; kind++) {
+        if (!has_state(cause_id((CauseKind)kind)))
+            printf("\nno state has %s\n", cause_id((CauseKind)kind));
+        CU_ASSERT(has_state(cause_id((CauseKind)kind)));
+    }
+}
+
+static void a_trace_without_beliefs_is_unknown(void)
+{
+    Error err;
+    const char *source = "cluster { primaries = 3, formed = true } wait '1s'";
+    ScriptOptions options = {.seed = 1, .has_level = true, .level = 0};
+    Script *script = script_create("test.lua", source, strlen(source), &options, &err);
+    CU_ASSERT_FATAL(script && script_run(script, SIM_TIME_MAX, &err) == SCRIPT_FINISHED);
+    const Trace *trace = sim_trace(script_sim(script));
+    Diagnosis diagnosis = {0};
+
+    diagnose_trace(&diagnosis, trace, trace_count(trace), trace_end(trace), NULL);
+
+    CU_ASSERT(diagnosis.causes.count == 1 && diagnosis.causes.items[0].kind == CAUSE_UNKNOWN);
+    CU_ASSERT_EQUAL(diagnosis.outlook, OUTLOOK_UNKNOWN);
+    diagnose_sim(&diagnosis, script_sim(script), NULL);
+    CU_ASSERT(diagnosis_is_healthy(&diagnosis));
+    diagnosis_deinit(&diagnosis);
+    script_destroy(script);
+}
+
+/* An earlier moment of a trace has the configuration and the state of that moment. */
+static void a_trace_is_read_only_up_to_the_moment(void)
+{
+    static const State state = {
+        .options = "",
+        .lua = "wait '1s' n5:call 'CONFIG SET cluster-replica-no-failover yes' n1:kill() "
+               "wait '4s' n5:call 'CONFIG SET cluster-replica-no-failover no' wait '9s'"};
+    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Diagnosis diagnosis = {0};
+
+    diagnose_trace(&diagnosis, trace, trace_last_at(trace, 3 * SIM_SEC), 3 * SIM_SEC, NULL);
+    CU_ASSERT(diagnosis_is_healthy(&diagnosis));
+    diagnose_trace(&diagnosis, trace, trace_last_at(trace, 7 * SIM_SEC), 7 * SIM_SEC, NULL);
+    CU_ASSERT(diagnosis.causes.count > 0 && diagnosis.causes.items[0].kind == CAUSE_NO_FAILOVER);
+    diagnose_trace(&diagnosis, trace, 0, 0, NULL);
+    CU_ASSERT(diagnosis.causes.count == 1 && diagnosis.causes.items[0].kind == CAUSE_NO_SERVERS);
+
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+static void the_quorum_lists_who_can_vote(void)
+{
+    static const State state = {.options = "", .lua = "n1:kill() n2:kill() wait '5s'"};
+    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    Diagnosis diagnosis = {0};
+
+    diagnose_sim(&diagnosis, script_sim(run.script), NULL);
+
+    CU_ASSERT_EQUAL(diagnosis.quorum.needed, 2);
+    CU_ASSERT(diagnosis.quorum.able.count == 1 && diagnosis.quorum.able.items[0] == 2);
+    CU_ASSERT_EQUAL(diagnosis.quorum.unable.count, 2);
+    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.clients), "Every request fails, even at *n3*.");
+    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.causes.items[0].text),
+                           "Two of the three primaries must agree on FAIL. Only *n3* is left.");
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+static void one_cluster_of_two_is_chosen_by_its_hosts(void)
+{
+    static const State state = {
+        .options = "replicas = 0",
+        .lua = "cluster { primaries = 3, prefix = 'm', formed = true }[1]:kill() wait '1s'"};
+    const uint64_t first[BITSET_WORDS_HOSTS] = {07}, second[BITSET_WORDS_HOSTS] = {070};
+    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    Diagnosis diagnosis = {0};
+
+    diagnose_sim(&diagnosis, script_sim(run.script), first);
+    CU_ASSERT(diagnosis_is_healthy(&diagnosis));
+    diagnose_sim(&diagnosis, script_sim(run.script), second);
+    CU_ASSERT(diagnosis.causes.count == 2 && diagnosis.causes.items[0].kind == CAUSE_NO_REPLICA);
+
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+/* The table has a row for each cause, in their order, and the protocol has each section. */
+static void the_manual_lists_the_causes(void)
+{
+    size_t size, protocol_size;
+    char *manual = script_read_file("docs/reference/causes.md", &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(manual);
+    const char *at = strstr(manual, "\n## Causes\n");
+    for (int kind = 0; kind < CAUSE_KIND_COUNT && at; kind++) {
+        char start[96], path[96] = "docs/", heading[32];
+        const char *rule = cause_rule((CauseKind)kind);
+        snprintf(start, sizeof(start), "\n| `%s` | [%s](../", cause_id((CauseKind)kind), rule);
+        at = strstr(at + 1, "\n| `");
+        bool is_listed = at && strncmp(at, start, strlen(start)) == 0;
+        if (!is_listed) printf("\nthe next row of the manual must begin with%s\n", start);
+        CU_ASSERT_FATAL(is_listed);
+        sscanf(at + strlen(start), "%80[^)]", path + strlen(path));
+        char *protocol = script_read_file(path, &protocol_size);
+        snprintf(heading, sizeof(heading), "\n## %s ", rule + strlen("§"));
+        CU_ASSERT(protocol && strstr(protocol, heading));
+        if (protocol) mem_free(NULL, protocol, protocol_size + 1);
+    }
+    CU_ASSERT(at && !strstr(at + 1, "\n| `"));
+    mem_free(NULL, manual, size + 1);
+}
+
+void test_diagnosis_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("diagnosis: causes, impact and outlook", NULL, NULL);
+    CU_ADD_TEST(suite, each_state_has_its_diagnosis);
+    CU_ADD_TEST(suite, each_cause_has_a_state);
+    CU_ADD_TEST(suite, a_trace_without_beliefs_is_unknown);
+    CU_ADD_TEST(suite, a_trace_is_read_only_up_to_the_moment);
+    CU_ADD_TEST(suite, the_quorum_lists_who_can_vote);
+    CU_ADD_TEST(suite, one_cluster_of_two_is_chosen_by_its_hosts);
+    CU_ADD_TEST(suite, the_manual_lists_the_causes);
+}
