@@ -15,6 +15,7 @@
 #define EXCHANGES_MAX 24u
 #define NAMES_MAX     6u /* in one prompt; more nodes are counted */
 #define LINE_HEIGHT   28.0f
+#define WIDTH_LAPTOP  900.0f /* a narrower figure has only the lines */
 #define PADDING       16.0f
 
 typedef struct Line {
@@ -134,10 +135,12 @@ void console_draw(Diagram *diagram, const FigureInput *input, Rect rect)
     for (uint32_t i = 0; i < count; i++) add_exchange(&self, &exchanges[i]);
     if (self.count == 0) return;
 
-    ClientLook look = figure_client_look(input->model, HOST_NONE);
-    float width = diagram_client_width(diagram, look);
-    Rect desk = rect_take_left(&rect, width + 44);
-    diagram_client(diagram, look, (Rect){desk.x + 12, desk.y + 14, width, CLIENT_HEIGHT});
+    if (rect.w >= WIDTH_LAPTOP) {
+        ClientLook look = figure_client_look(input->model, HOST_NONE);
+        float width = diagram_client_width(diagram, look);
+        Rect room = rect_take_left(&rect, width + 44);
+        diagram_client(diagram, look, (Rect){room.x + 12, room.y + 14, width, CLIENT_HEIGHT});
+    }
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "console");
     draw_rect(&diagram->list, rect, 10, diagram->colors.well,
               stroke_solid(diagram->colors.line2, 1.5f));

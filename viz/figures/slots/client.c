@@ -13,6 +13,7 @@
 #define FALL       0.5f /* the part of the window in which a request is on its way */
 #define DOT        10.0f
 #define SCAN_MAX   400u /* requests of other clients that are skipped in search of one */
+#define FRAME_GAP  64u  /* slots: less than the width of a frame's line */
 #define STALE      "out of date"
 
 /* --- the map --- */
@@ -48,6 +49,17 @@ static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRun
     }
 }
 
+/* Stale parts that only a few corrected slots separate become one, so that they share a frame. */
+static void join_stale_parts(HostId stale[SLOT_COUNT])
+{
+    for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT;
+         slot++) { /* end: after the last stale slot */
+        if (stale[slot] == HOST_NONE) continue;
+        for (; end > 0 && slot - end <= FRAME_GAP && end < slot; end++) stale[end] = stale[slot];
+        end = slot + 1;
+    }
+}
+
 MapCounts slots_draw_client_map(Diagram *diagram, const Model *model, const ClientMap *map,
                                 Rect bar)
 {
@@ -73,6 +85,7 @@ MapCounts slots_draw_client_map(Diagram *diagram, const Model *model, const Clie
                           RANGE_COPY, .label = ""};
         diagram_range(diagram, look, range_rect(bar, run.first, run.last))->id += 3;
     }
+    join_stale_parts(stale_hosts);
     slots_runs(&stale, stale_hosts);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stale");
     for (uint32_t i = 0; i < stale.count; i++) {
