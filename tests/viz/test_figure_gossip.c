@@ -96,14 +96,15 @@ static uint32_t pair_state(const Diagram *still, const char *pair)
 static void the_mesh_shows_connections_cuts_and_suspicions(void)
 {
     static Bench bench;
-    bench_open(&bench,
-               "local c = cluster { primaries = 4, node_timeout = '2s' } wait '1s'\n"
-               "figure { 'gossip', show = 'mesh' }\n"
-               "beat 'One pair.' c.n1:meet(c.n2) wait '1s'\n"
-               "beat 'All.' c.n2:meet(c.n3) c.n3:meet(c.n4) wait '10s' assert(c:links() == 12)\n"
-               "beat 'Slots.' c.n1:addslots(1) c.n2:addslots(2) c.n4:addslots(4) wait '5s'\n"
-               "beat 'Cuts.' cut(c.n1, c.n4) cut(c.n2, c.n4) wait '8s'\n"
-               "figure { 'gossip', show = 'mesh', hide = 'flags' } beat 'No flags.'\n");
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 4, node_timeout = '2s' } wait '1s'\n"
+        "figure { 'gossip', show = 'mesh' }\n"
+        "beat 'One pair.' c.n1:meet(c.n2) wait '1s'\n"
+        "beat 'All.' c.n2:meet(c.n3) c.n3:meet(c.n4) wait '10s' assert(c:links() == 12)\n"
+        "beat 'Slots.' c.n1:addslots(1) c.n2:addslots(2) c.n4:addslots(4) wait '5s'\n"
+        "beat 'Cuts.' cut(c.n1, c.n4) cut(c.n2, c.n4) wait '8s'\n"
+        "figure { 'gossip', show = { 'mesh', 'timers' }, hide = 'flags' } beat 'No flags.'\n");
 
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 1);
@@ -128,6 +129,7 @@ static void the_mesh_shows_connections_cuts_and_suspicions(void)
 
     still = still_of_beat(&bench, 5);
     CU_ASSERT_FALSE(still_has_text(still, "suspect") || still_has_text(still, "FAIL"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "no reply for 2 s"));
     bench_close(&bench);
 }
 

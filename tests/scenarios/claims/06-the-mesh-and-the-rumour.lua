@@ -31,7 +31,7 @@ claim("We have shared out all but a few slots.", function() return the_cluster[1
 claim("*%s* told them one by one, and the last had to wait %s. Until", function(owner, time)
   return the_cluster:owner(16375) == owner and is_span(time, heard_of(slot_news, owner))
 end)
-claim("the **node timeout**, here %s, suggests", function(time)
+claim("until the **node timeout**: %s.", function(time)
   return time == about(the_cluster[1]:call "CONFIG GET cluster-node-timeout"[2] .. "ms")
 end)
 claim("Each node that has heard of *%s* may name it", function(new) return #heard_of(additions, new) == 1 and find "n1":sees(new) end)

@@ -151,6 +151,11 @@ static bool hides_flags(const Mesh *self)
     return figure_lists(self->input, "hide", "flags");
 }
 
+static bool shows_timers(const Mesh *self)
+{
+    return figure_lists(self->input, "show", "timers");
+}
+
 static bool all_refuse(const Mesh *self)
 {
     return self->model->covered > 0 && self->model->states_ok == 0;
@@ -288,7 +293,9 @@ static Notes notes_of(const Mesh *self, uint32_t place)
         suspects += self->suspects[place][i];
         if (self->suspects[place][i]) suspect = self->hosts[i];
     }
-    if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
+    if (suspects > 0 && shows_timers(self))
+        ADD_NOTE(notes, "no reply for %.3g s", (double)process->node_timeout_ms / 1000);
+    else if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
     else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
     if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
         ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);
@@ -378,7 +385,7 @@ static void draw_summary(const Mesh *self, Point at)
     if (self->total > self->count) {
         diagram_label(diagram, at, style, "%u of %u nodes shown", self->count, self->total);
         at.y += LINE_HEIGHT + 6;
-    } else if (suspected_by(self, worst) > 1) {
+    } else if (suspected_by(self, worst) > 1 && !hides_flags(self)) {
         diagram_label(diagram, at, style, "%s is suspected by %u",
                       process_of(self, self->hosts[worst])->name, suspected_by(self, worst));
         at.y += LINE_HEIGHT + 6;
@@ -398,7 +405,7 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
     place_nodes(&self);
     find_new_pairs(&self);
     find_meetings(&self);
-    if (!hides_flags(&self)) find_suspicions(&self);
+    if (!hides_flags(&self) || shows_timers(&self)) find_suspicions(&self);
 
     draw_pairs(&self, PAIR_CONNECTED);
     bool has_met = draw_pairs(&self, PAIR_MET);
