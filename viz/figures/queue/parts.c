@@ -201,7 +201,14 @@ void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card)
     bool is_tall = card.h >= 92;
     diagram_card(diagram, figure_node_look(self->input->model, node->host), card,
                  is_tall ? "" : busy.chars, rate.chars);
-    if (!is_tall) return;
+    if (!is_tall) {
+        if (card.h < CARD_HEADER + 14) return;
+        Rect meter = {card.x + 18, rect_bottom(card) - 24, card.w - 36, 14};
+        diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
+        draw_rect(&diagram->list, meter, 5, diagram->colors.well, STROKE_NONE);
+        draw_meter(diagram, rect_inset(meter, 3, 3), node->busy);
+        return;
+    }
     Rect well = {card.x + 18, card.y + CARD_HEADER, card.w - 36, card.h - CARD_HEADER - 10};
     float y = rect_center(well).y;
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");

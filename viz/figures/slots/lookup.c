@@ -94,6 +94,7 @@ static void choose_paths(Lookup *lookup, Pins *pins)
 {
     const FigureInput *input = lookup->input;
     bool follows_all = pins->count <= PATHS_MAX, names_any = false;
+    bool is_hidden = input->is_question && !figure_lists(input, "show", "owners");
     hold_back(pins, input);
     for (uint32_t i = 0; i < pins->count; i++)
         names_any = names_any || pins->items[i].is_highlighted;
@@ -101,7 +102,7 @@ static void choose_paths(Lookup *lookup, Pins *pins)
     for (uint32_t i = 0; i < pins->count; i++) {
         Pin pin = pins->items[i];
         bool is_followed = follows_all || (names_any ? pin.is_highlighted : i == latest);
-        bool is_asked = input->is_question && (names_any ? pin.is_highlighted : is_followed);
+        bool is_asked = is_hidden && (names_any ? pin.is_highlighted : is_followed);
         bool is_dimmed = names_any && !pin.is_highlighted && !input->is_question;
         is_followed = is_followed && lookup->path_count < PATHS_MAX;
         if (is_followed)
