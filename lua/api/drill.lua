@@ -80,7 +80,12 @@ end
 -- Only the first sentence, because runs are grouped by these words and the second one can contain a time.
 local function first_sentence(reason) return (reason.text:gsub("%.%s.*", ""):gsub("%.$", "")) end
 
-local function stuck_replica(_, reason) return format("stuck %s %s %s", host_name(reason[2]), host_name(reason[1]), first_sentence(reason)) end
+-- Only the first cause of each replica: one that cannot take over also becomes stale.
+local function stuck_replica(state, reason)
+  local replica = reason[1]
+  state.stuck[replica] = state.stuck[replica] or format("stuck %s %s %s", host_name(reason[2]), host_name(replica), first_sentence(reason))
+  return state.stuck[replica]
+end
 
 -- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
 local places = {
@@ -213,7 +218,7 @@ core.after("fault", function()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
   local running = cluster:running()
-  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {} }
+  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, stuck = {} }
   local victims, what, begin = read_fault(cluster, fault)
   state.has_victims = #victims > 0
   for _, node in ipairs(victims) do state.is_victim[node] = true end

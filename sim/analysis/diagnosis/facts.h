@@ -14,7 +14,6 @@ typedef struct HostHistory {
     SimTime clock_set_at; /* when its clock last jumped */
     int32_t old_clock_ms; /* its offset before that */
     SimTime failed_at;    /* when a node last marked it FAIL by its own count; 0: never */
-    SimTime cleared_at;   /* when it last cleared a PFAIL while in cluster_state:fail */
     SimTime limit_set_at; /* when its maxmemory was last changed */
 } HostHistory;
 

@@ -4,9 +4,13 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
+#include "sim/cluster/clusterstate.h"
 #include "sim/trace/record.h"
 
 #include <string.h>
+
+#define RECONNECT_TIME                                                                             \
+    (2 * SIM_SEC) /* from a new address to the sync, without the diskless delay */
 
 typedef struct HostScan {
     int32_t clock_ms;
@@ -16,12 +20,19 @@ typedef struct HostScan {
     SimTime oom_at;        /* it last replied OOM; 0: a write has succeeded since */
     SimTime paused_at;     /* an atomic migration pauses its writes; 0: none */
     SimTime started_at;
+    SimTime learned_at; /* when flags or slots in its table last changed */
+    SimTime
+        cleared_at; /* it last cleared a PFAIL in this spell of cluster_state:fail; 0: it has not */
+    AddrId listed_addr, old_addr; /* of its primary; the old one until it has connected since */
+    SimTime readdressed_at;
 } HostScan;
 
 typedef struct Scan {
     Facts *facts;
     HostScan *hosts;
     HostId *owners; /* by slot; NULL: no host has maxmemory */
+    const Trace *trace;
+    TraceState earlier; /* read when it is first needed */
 } Scan;
 
 static bool begins_with(TraceText text, const char *start)
@@ -68,6 +79,16 @@ static void take_link(HostScan *host, const TraceRecord *record)
     if (link == REPL_CONNECTED || link == REPL_NONE) host->down_since_s = 0;
     else if (host->is_linked) host->down_since_s = now_ms / 1000;
     host->is_linked = link == REPL_CONNECTED;
+    if (link == REPL_SYNC || link == REPL_CONNECTED) host->old_addr = ADDR_NONE;
+}
+
+static void take_address(const Scan *scan, const TraceRecord *record, NodeId peer, AddrId addr)
+{
+    HostScan *host = &scan->hosts[record->host];
+    if (peer != facts_host(scan->facts, record->host)->repl_primary) return;
+    if (host->old_addr == ADDR_NONE) host->old_addr = host->listed_addr;
+    host->listed_addr = addr;
+    host->readdressed_at = record->time;
 }
 
 static void take_log(HostDetails *details, TraceText line)
@@ -98,11 +119,23 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
         host->clock_ms = (int32_t)(record->u.CLOCK_SET.by / SIM_MS % INT32_MAX);
         if (record->u.CLOCK_SET.behind) host->clock_ms = -host->clock_ms;
         break;
-    case TRACE_SELF_STATE: host->is_state_ok = record->u.SELF_STATE.state == STATE_OK; break;
+    case TRACE_SELF_STATE:
+        host->is_state_ok = record->u.SELF_STATE.state == STATE_OK;
+        if (host->is_state_ok) host->cleared_at = 0;
+        break;
     case TRACE_SELF_REPL: take_link(host, record); break;
     case TRACE_CLEARED:
         if (!host->is_state_ok && record->u.CLEARED.reason == CLEAR_PFAIL)
-            history->cleared_at = record->time;
+            host->cleared_at = record->time;
+        break;
+    case TRACE_ROLE_CHANGED: host->old_addr = ADDR_NONE; break;
+    case TRACE_PEER_FLAGS:
+    case TRACE_PEER_SLOTS: host->learned_at = record->time; break;
+    case TRACE_PEER_ADDED:
+        take_address(scan, record, record->u.PEER_ADDED.peer, record->u.PEER_ADDED.addr);
+        break;
+    case TRACE_PEER_ADDR:
+        take_address(scan, record, record->u.PEER_ADDR.peer, record->u.PEER_ADDR.addr);
         break;
     case TRACE_FAILED: {
         HostId failed = scan->facts->state.nodes.items[record->u.FAILED.peer].host;
@@ -153,7 +186,26 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
 
-static void finish_host(const Scan *scan, HostId number)
+/* Did it miss the majority one rejoin delay ago (protocol.md §5.7)? The nodes of a run nearly always
+ * have the same delay, so one earlier state serves all. */
+static bool was_in_minority(Scan *scan, HostId host)
+{
+    const Facts *facts = scan->facts;
+    TraceState *earlier = &scan->earlier;
+    SimSpan delay = clusterstate_rejoin_delay_ms(&facts->details[host].config) * SIM_MS;
+    if (earlier->seq == 0)
+        trace_state_at(scan->trace, trace_last_at(scan->trace, clock_since(facts->now, delay)),
+                       earlier);
+    uint32_t size = 0, reachable = 0;
+    for (uint32_t node = 0; host < earlier->hosts.count && node < earlier->nodes.count; node++) {
+        const Belief *belief = state_belief(earlier, host, (NodeId)node);
+        size += belief->slots != SLOTS_EMPTY;
+        reachable += belief->slots != SLOTS_EMPTY && !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
+    }
+    return size > 0 && reachable < clusterstate_quorum_of(size);
+}
+
+static void finish_host(Scan *scan, HostId number)
 {
     const Facts *facts = scan->facts;
     const HostScan *host = &scan->hosts[number];
@@ -170,10 +222,14 @@ static void finish_host(const Scan *scan, HostId number)
                                        .repl_down_since_s = host->down_since_s};
     details->server.is_out_of_memory =
         seems_out_of_memory(details, host, facts->history[number].limit_set_at);
-    SimTime cleared_at = facts->history[number].cleared_at;
-    if (cleared_at > 0)
+    if (!host->is_linked && facts->now - host->readdressed_at >
+                                RECONNECT_TIME + details->config.repl_diskless_delay_s * SIM_SEC)
+        details->primary_addr = host->old_addr;
+    if (!host->is_state_ok && (host->cleared_at > 0 || was_in_minority(scan, number))) {
+        SimTime ended = host->cleared_at > 0 ? host->cleared_at : host->learned_at;
         details->minority_ms =
-            facts_clock(facts, number, 0) - (NodeMs)((facts->now - cleared_at) / SIM_MS);
+            facts_clock(facts, number, 0) - (NodeMs)((facts->now - ended) / SIM_MS);
+    }
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
         details->server.pause = PAUSE_WRITES;
@@ -206,7 +262,9 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
     uint32_t count = facts->state.hosts.count;
     Scan scan = {.facts = facts,
                  .hosts = mem_alloc(NULL, count * sizeof(HostScan)),
-                 .owners = find_limited_owners(facts)};
+                 .owners = find_limited_owners(facts),
+                 .trace = trace};
+    state_init(&scan.earlier, NULL);
     for (uint64_t i = 1; i <= seq; i++) {
         TraceRecord record;
         trace_get(trace, i, &record);
@@ -214,6 +272,7 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
         else if (record.host < count) take_own_record(&scan, &record);
     }
     for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
+    state_deinit(&scan.earlier);
     if (scan.owners) mem_free(NULL, scan.owners, SLOT_COUNT * sizeof(HostId));
     mem_free(NULL, scan.hosts, count * sizeof(HostScan));
 }

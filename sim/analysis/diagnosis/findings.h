@@ -18,8 +18,9 @@ typedef struct Findings {
     Diagnosis *out;
     /* Nodes whose faults prevent a failover or a write: causes about them are decisive. */
     uint64_t involved[BITSET_WORDS(NODES_MAX)];
-    bool is_uncertain; /* a fault makes the outcome a matter of chance */
-    bool has_obstacle; /* a decisive cause lasts */
+    bool is_uncertain;   /* a fault makes the outcome a matter of chance */
+    bool has_obstacle;   /* a decisive cause lasts */
+    bool misses_replica; /* a client cannot reach a replica from which it reads */
 } Findings;
 
 enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */

@@ -162,8 +162,7 @@ void summarize(Findings *findings)
     if ((!is_explained && out->impact != IMPACT_NONE) ||
         (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
         add_unknown(findings);
-    /* A replica from which a client reads stays out of its reach. */
-    if (find_decisive(out, CAUSE_CLIENT_CUT_OFF) && !expects_failover(survey)) will_serve = false;
+    if (findings->misses_replica) will_serve = false;
     /* Nodes that are starting have no tables yet. */
     if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
         findings->is_uncertain = true;

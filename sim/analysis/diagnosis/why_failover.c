@@ -204,12 +204,18 @@ static void find_wait(Findings *findings, NodeId primary)
     NodeId replica = survey->nodes[primary].successor;
     if (survey->nodes[replica].must_retry) {
         find_retry(findings, replica, primary);
-    } else if (survey->nodes[primary].failed_in > 0) {
+    } else if (survey->nodes[primary].failed_in > 0 &&
+               survey_suspects_in(survey, survey->witness, primary) == 0) {
         findings_add(
             findings, CAUSE_AWAITING_TIMEOUT, DECISIVE, NODES(primary, replica),
-            "%s can take over once most primaries have missed %s for the node timeout of %s.",
-            NAME(survey, replica), NAME(survey, primary),
-            duration_text(survey_timeout(survey, survey->witness), DURATION_EXACT).chars);
+            "%s is suspected. Once %s primaries agree, it is marked FAIL and %s can take over.",
+            NAME(survey, primary), words_number(survey->quorum).chars, NAME(survey, replica));
+    } else if (survey->nodes[primary].failed_in > 0) {
+        findings_add(findings, CAUSE_AWAITING_TIMEOUT, DECISIVE, NODES(primary, replica),
+                     "The other nodes wait for the node timeout (%s) before they suspect %s. Then "
+                     "%s can take over.",
+                     duration_text(survey_timeout(survey, survey->witness), DURATION_EXACT).chars,
+                     NAME(survey, primary), NAME(survey, replica));
     } else {
         findings_add(findings, CAUSE_ELECTION, DECISIVE, NODES(replica, primary),
                      "%s is marked FAIL. Its replica %s %s.", NAME(survey, primary),

@@ -135,7 +135,7 @@ static void find_degraded(Findings *findings, const NetRuleState *rule)
     array_deinit(NULL, &to);
 }
 
-/* A cut that a client shares with the majority side is part of the partition. */
+/* A cut that a client shares with the majority side is part of the partition, and not named here. */
 static void find_cut_client(Findings *findings, HostId client)
 {
     const Survey *survey = findings->survey;
@@ -146,8 +146,9 @@ static void find_cut_client(Findings *findings, HostId client)
         bool is_used = survey_is_on_main_side(survey, node) || is_unserved(survey, node);
         if (!is_used || !matrix_has(&survey->cut, client, member->host)) continue;
         array_push(NULL, &nodes, node);
-        is_felt |= is_unserved(survey, node) || member->owned > 0 ||
-                   (reads_replicas && !member->is_primary);
+        is_felt |= is_unserved(survey, node);
+        findings->misses_replica |= reads_replicas && !member->is_primary;
+        is_felt |= reads_replicas && !member->is_primary;
     }
     if (nodes.count > 0) {
         bool is_replica =
@@ -197,7 +198,7 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
 
 /* --- addresses --- */
 
-static bool announces_wrongly(const Survey *survey, NodeId node)
+static bool announces_wrongly(const Survey *survey, NodeId node, ServerPort port)
 {
     const TraceState *state = &survey->facts->state;
     HostId host = survey->nodes[node].host;
@@ -205,9 +206,8 @@ static bool announces_wrongly(const Survey *survey, NodeId node)
         bool is_client = state->hosts.items[other].status == PROCESS_NEVER;
         NodeId peer = state->hosts.items[other].node;
         bool is_peer = peer < survey->node_count && survey->nodes[peer].is_member && other != host;
-        if (!is_client && !is_peer) continue;
-        if (!survey_finds_announced(survey, (HostId)other, host, PORT_CLIENTS)) return true;
-        if (is_peer && !survey_finds_announced(survey, (HostId)other, host, PORT_BUS)) return true;
+        if (!is_peer && !(is_client && port == PORT_CLIENTS)) continue;
+        if (!survey_finds_announced(survey, (HostId)other, host, port)) return true;
         if (is_peer && survey->facts->published.count == 0) return false;
     }
     return false;
@@ -241,15 +241,17 @@ static void find_addresses(Findings *findings)
     Nodes moved = {0}, outdated = {0};
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].runs || !survey->nodes[node].has_process) continue;
-        if (announces_wrongly(survey, node)) {
-            unsigned weight =
-                is_unserved(survey, node) ? DECISIVE : findings_weight(findings, NODES(node));
-            const Member *member = &survey->nodes[node];
-            findings_add(findings, CAUSE_WRONG_ADDRESS, LASTS | weight, NODES(node),
-                         "%s announces the address %s, at which %s cannot reach it.",
-                         NAME(survey, node),
-                         words_address(&survey_details(survey, node)->announced).chars,
-                         member->is_primary ? "clients" : "other nodes");
+        const AddrState *announced = &survey_details(survey, node)->announced;
+        unsigned weight =
+            LASTS | (is_unserved(survey, node) ? DECISIVE : findings_weight(findings, NODES(node)));
+        if (announces_wrongly(survey, node, PORT_CLIENTS)) {
+            findings_add(findings, CAUSE_WRONG_ADDRESS, weight, NODES(node),
+                         "%s announces the address %s, at which clients cannot reach it.",
+                         NAME(survey, node), words_address(announced).chars);
+        } else if (announces_wrongly(survey, node, PORT_BUS)) {
+            findings_add(findings, CAUSE_WRONG_ADDRESS, weight, NODES(node),
+                         "%s announces the bus port %u, at which the other nodes cannot reach it.",
+                         NAME(survey, node), announced->bus_port);
         } else if (is_not_found(survey, node)) {
             array_push(NULL, &moved, node);
         } else if (has_old_own_address(survey, node)) {

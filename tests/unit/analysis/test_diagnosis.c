@@ -259,10 +259,10 @@ static void the_manual_lists_the_causes(void)
         char *protocol = script_read_file(path, &protocol_size);
         snprintf(heading, sizeof(heading), "\n## %s ", rule + strlen("§"));
         CU_ASSERT(protocol && strstr(protocol, heading));
-        if (protocol) mem_free(NULL, protocol, protocol_size + 1);
+        free(protocol);
     }
     CU_ASSERT(at && !strstr(at + 1, "\n| `"));
-    mem_free(NULL, manual, size + 1);
+    free(manual);
 }
 
 void test_diagnosis_suite(void)
