@@ -36,7 +36,7 @@ end
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = { "epochs", "flags", "operator", "quorum", "roles", "slots", "writes", "zones" } },
+    parts = { "epochs", "flags", "operator", "quorum", "roles", "slots", "voters", "writes", "zones" } },
 
   { "slots",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
@@ -52,8 +52,8 @@ return {
     parts = { "keys", "lag", "stale", "writes" } },
 
   { "gossip", watch = "heartbeats",
-    options = { show = "parts", hide = "parts", subject = "node", fact = { "node", "slots", "suspicion" } },
-    parts = { "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "slots", "timers" } },
+    options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" } },
+    parts = { "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "owners", "reports", "slots", "timers", "truth" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node" },

@@ -53,5 +53,14 @@ beat "A primary crashes."
   owner:kill()
   wait "6s"
 
+figure { "cluster", c, show = "voters" }
+beat "The voters are counted."
+
+figure { "gossip", c, show = "owners", slot = slot }
+beat "Each node believes in an owner."
+
+figure { "gossip", c, show = "reports" }
+beat "The voters report the crash."
+
 figure { "chart", c }
 beat "Some requests have failed."

@@ -197,6 +197,9 @@ void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *ex
         append_name(state, exchange->redirect_to, endpoint, &text);
     } else if (reply.size > 0 && reply.chars[0] == '*') {
         append_array(exchange->command, reply, &text);
+    } else if (request_is_word(request_word(exchange->command, 0), "cluster") &&
+               request_is_word(request_word(exchange->command, 1), "info")) {
+        append_scalar(take_line(&reply), &text); /* cluster_state */
     } else {
         append_scalar(reply, &text);
     }

@@ -131,6 +131,7 @@ static TraceText set_end(const Search *search, const IndexEntry *ended, Exchange
     exchange->ended = ended->seq;
     exchange->ended_at = ended->time;
     exchange->has_reply = ended->end != CLIENT_LOST;
+    exchange->is_refused = trace_text_equal(reply, trace_text("connection refused"));
     exchange->end = ended->end;
     exchange->is_ask = request_is_word(request_word(reply, 0), "-ask");
     if (exchange->has_reply && ended->to != HOST_NONE) exchange->node = ended->to;

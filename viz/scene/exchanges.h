@@ -19,6 +19,7 @@ typedef struct Exchange {
     uint64_t ended; /* the record of the reply or the failure; 0: still pending */
     SimTime ended_at;
     bool has_reply;         /* else it is pending, or its connection failed or timed out */
+    bool is_refused;        /* no reply, because the machine refused the connection */
     ClientEnd end;          /* CLIENT_LOST without a reply */
     bool is_ask;            /* the reply is ASK */
     bool is_asking;         /* the request follows ASKING, which is not listed separately */

@@ -3,8 +3,6 @@
 
 #include "viz/scene/request.h"
 
-#define NO_REPLY "no reply"
-
 static const ClientBox *client_of(const Cluster *self, const Request *request)
 {
     const ClientBox *client = self->clients;
@@ -63,7 +61,7 @@ static void draw_pills(const Cluster *self, const Request *request)
                           (TextStyle){.weight = WEIGHT_SEMIBOLD,
                                       .align = ALIGN_CENTER,
                                       .color = diagram->colors.danger_text},
-                          NO_REPLY);
+                          request->exchange.is_refused ? "refused" : "no reply");
     }
 }
 

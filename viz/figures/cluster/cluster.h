@@ -11,6 +11,7 @@
  *   runs.c      the owners of a side's slots, and which ranges have funnels
  *   bar.c       slot bars and funnels
  *   nodes.c     nodes, replication links, flags and notes
+ *   ballots.c   the voters, and whether they are a quorum
  *   network.c   islands, zones and cut links
  *   operator.c  which commands of the operator are drawn
  *   routes.c    the path from a client to a node
@@ -224,6 +225,13 @@ bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from,
 bool cluster_link_is_up(const Cluster *self, HostId replica);
 void cluster_draw_nodes(const Cluster *self);
 void cluster_draw_flags(const Cluster *self);
+
+/* --- ballots.c --- */
+
+/* The room that they need below `bottom`, and beside the zones; 0 if they are not shown. */
+float cluster_ballots_height(const Cluster *self);
+float cluster_ballots_width(const Cluster *self);
+void cluster_draw_ballots(const Cluster *self);
 
 /* --- network.c --- */
 

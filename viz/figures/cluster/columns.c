@@ -133,6 +133,7 @@ bool cluster_place_sides(Cluster *self, float margin)
     self->partition_width = count <= 3 ? PARTITION_WIDTH : count <= 6 ? 28.0f : 14.0f;
     float gap = self->partition_width + (count <= 3 ? 16.0f : 4.0f);
     float labels = self->zone_count > 0 ? ZONE_LABEL_WIDTH : 0;
+    float margins = 2 * padding + labels + cluster_ballots_width(self);
     for (uint32_t i = 0; i < self->column_count; i++) {
         Column *column = &self->columns[i];
         column->width = least_width(self, column, margin);
@@ -144,8 +145,7 @@ bool cluster_place_sides(Cluster *self, float margin)
     for (uint32_t i = 0; i < count; i++) {
         if (clients[i] > 0 && count == 2 && self->key_count > 0)
             clients[i] = fmaxf(clients[i], REQUEST_WIDTH);
-        widths[i] =
-            fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + 2 * padding + labels;
+        widths[i] = fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + margins;
     }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
     for (uint32_t i = 0; i < count; i++) needed += widths[i];
@@ -157,8 +157,8 @@ bool cluster_place_sides(Cluster *self, float margin)
     for (uint32_t i = 0; i < count; i++) {
         Side *side = &self->sides[i];
         side->rect = (Rect){roundf(x), self->area.y, roundf(widths[i]), self->area.h};
-        side->bar = (Rect){side->rect.x + padding + labels, 0, side->rect.w - 2 * padding - labels,
-                           RANGE_HEIGHT};
+        side->bar =
+            (Rect){side->rect.x + padding + labels, 0, side->rect.w - margins, RANGE_HEIGHT};
         place_columns(self, i);
         x += widths[i] + gap;
     }

@@ -40,6 +40,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     cluster_plan_requests(&self);
     draw_nodes_and_slots(&self);
     cluster_draw_writes(&self);
+    cluster_draw_ballots(&self);
     for (uint32_t i = 0; i < self.client_count; i++)
         diagram_client(diagram, self.clients[i].look, self.clients[i].screen);
     cluster_draw_traffic(&self);

@@ -140,6 +140,7 @@ static bool place_rows(Cluster *self)
         self->omitted_nodes + self->omitted_clients > 0)
         rect_take_bottom(&room, CAPTION_HEIGHT);
     else if (self->side_count > 1) rect_take_bottom(&room, 12);
+    rect_take_bottom(&room, cluster_ballots_height(self));
     float above = self->side_count > 1 && !self->has_client_row ? 18.0f : 0.0f;
     if (self->has_client_row) above = CLIENT_ROW + (self->has_low_lanes ? LOW_LANES : 0);
     float bar = self->has_bar ? RANGE_HEIGHT : 0, funnel = FUNNEL_MIN,

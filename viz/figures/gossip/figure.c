@@ -5,6 +5,8 @@
 #include "viz/figures/gossip/heartbeat.h"
 #include "viz/figures/gossip/lists.h"
 #include "viz/figures/gossip/mesh.h"
+#include "viz/figures/gossip/owners.h"
+#include "viz/figures/gossip/reports.h"
 #include "viz/figures/gossip/ring.h"
 #include "viz/ui/rect.h"
 
@@ -19,6 +21,14 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
     }
     if (figure_lists(input, "show", "lists")) {
         lists_draw(diagram, input);
+        return;
+    }
+    if (figure_lists(input, "show", "owners")) {
+        owners_draw(diagram, input);
+        return;
+    }
+    if (figure_lists(input, "show", "reports")) {
+        reports_draw(diagram, input);
         return;
     }
     Fact fact = fact_find(input);
@@ -47,6 +57,8 @@ Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (figure_lists(input, "show", "mesh")) return mesh_cue(input, record);
     if (figure_lists(input, "show", "lists")) return lists_cue(input, record);
+    if (figure_lists(input, "show", "owners")) return owners_cue(input, record);
+    if (figure_lists(input, "show", "reports")) return reports_cue(input, record);
     if (record->type == TRACE_HEARTBEAT)
         return records_between(&input->index->records, TRACE_HEARTBEAT, input->begin.seq,
                                record->seq)

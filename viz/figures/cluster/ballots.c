@@ -1,0 +1,136 @@
+/* ballots.c -- the voters, and whether those that run are a quorum (protocol.md §5.9); see cluster.h.
+ *
+ * Each shard has a ballot below its column. If zones are rows, each zone has one with the number
+ * of its voters instead. The tally covers the whole cluster, including the nodes of a stack. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define BALLOT_WIDTH  124.0f /* at most */
+#define BALLOT_HEIGHT 42.0f
+#define BALLOT_GAP    6.0f
+#define TALLY_HEIGHT  40.0f
+
+typedef struct Tally {
+    uint32_t voters, running;
+} Tally;
+
+static bool has_ballots(const Cluster *self)
+{
+    return !self->is_overview && self->side_count == 1 &&
+           figure_lists(self->input, "show", "voters");
+}
+
+float cluster_ballots_height(const Cluster *self)
+{
+    if (!has_ballots(self)) return 0;
+    return TALLY_HEIGHT + (self->zone_count > 0 ? 0 : BALLOT_GAP + BALLOT_HEIGHT);
+}
+
+float cluster_ballots_width(const Cluster *self)
+{
+    return has_ballots(self) && self->zone_count > 0 ? 148.0f : 0;
+}
+
+static void count(const Cluster *self, HostId host, Tally *tally)
+{
+    if (!figure_is_voter(self->model, host)) return;
+    tally->voters++;
+    tally->running += cluster_process(self, host)->status == PROCESS_RUNNING;
+}
+
+/* Of the whole cluster, or of one zone. */
+static Tally tally_of(const Cluster *self, const char *zone)
+{
+    Tally tally = {0};
+    uint16_t cluster = cluster_facts(self, self->nodes[0].look.host)->cluster;
+    for (uint32_t i = 0; i < self->model->hosts.count; i++) {
+        HostId host = (HostId)i;
+        if (cluster_facts(self, host)->cluster == cluster &&
+            (!zone || strcmp(cluster_process(self, host)->zone, zone) == 0))
+            count(self, host, &tally);
+    }
+    return tally;
+}
+
+/* Filled if its voters run, dashed if none does, and only a text without voters. */
+static void draw_ballot(Diagram *diagram, const char *name, Tally tally, const char *text, Rect box)
+{
+    const Theme *colors = &diagram->colors;
+    TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .color = colors->text2};
+    DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
+    object->bounds = box;
+    snprintf(object->value, sizeof(object->value), "%s", text);
+    if (tally.running > 0) {
+        draw_rect(&diagram->list, box, 8, colors->text, stroke_solid(colors->text, 2));
+        style.color = colors->ink;
+        style.on = colors->text;
+    } else if (tally.voters > 0) {
+        draw_rect(&diagram->list, box, 8, diagram->background,
+                  stroke_dashed(colors->danger_text, 2, 6, 5));
+        style.color = colors->danger_text;
+    }
+    diagram_text(diagram, rect_center(box), style, text);
+}
+
+/* It names its voter if there is room. */
+static void draw_shard_ballot(const Cluster *self, const Column *column)
+{
+    Tally tally = {0};
+    char name[OBJECT_TEXT_SIZE], text[OBJECT_TEXT_SIZE] = "no vote";
+    float width = fminf(BALLOT_WIDTH, column->width - 6);
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        const NodeBox *node = &self->nodes[i];
+        if (node->row > 0 || node->look.role != NODE_OWNS_SLOTS) continue;
+        count(self, node->look.host, &tally);
+        const char *state = tally.running > 0 ? "votes" : "down";
+        snprintf(text, sizeof(text), "%s %s", node->look.name, state);
+        if (diagram_text_width(self->diagram, (TextStyle){.weight = WEIGHT_BOLD}, text) > width - 8)
+            snprintf(text, sizeof(text), "%s", state);
+    }
+    Rect box = {column->x + (column->width - width) / 2, self->bottom + BALLOT_GAP, width,
+                BALLOT_HEIGHT};
+    snprintf(name, sizeof(name), "ballot %u", (uint32_t)(column - self->columns));
+    draw_ballot(self->diagram, name, tally, text, box);
+}
+
+static void draw_zone_ballot(const Cluster *self, uint32_t row)
+{
+    Tally tally = tally_of(self, self->zones[row]);
+    char name[OBJECT_TEXT_SIZE], text[32] = "no voter";
+    if (tally.running > 0 && tally.running < tally.voters)
+        snprintf(text, sizeof(text), "%u of %u up", tally.running, tally.voters);
+    else if (tally.voters > 0)
+        snprintf(text, sizeof(text), "%u voter%s", tally.voters, tally.voters == 1 ? "" : "s");
+    Rect box = {rect_right(self->sides[0].bar) + 20,
+                self->row_y[row] + (self->row_height[row] - BALLOT_HEIGHT) / 2,
+                cluster_ballots_width(self) - 20, BALLOT_HEIGHT};
+    snprintf(name, sizeof(name), "ballot %u", row);
+    draw_ballot(self->diagram, name, tally, text, box);
+}
+
+static void draw_tally(const Cluster *self)
+{
+    Tally tally = tally_of(self, NULL);
+    uint32_t quorum = tally.voters / 2 + 1;
+    TextStyle style = {26, WEIGHT_BOLD, .align = ALIGN_CENTER};
+    if (tally.voters == 0 || self->input->is_question) return;
+    if (tally.running < quorum) style.color = self->diagram->colors.danger_text;
+    Point at = {rect_center(self->sides[0].bar).x,
+                self->bottom + cluster_ballots_height(self) - TALLY_HEIGHT / 2 + 5};
+    diagram_label(self->diagram, at, style, "%u of %u can vote. The quorum is %u.", tally.running,
+                  tally.voters, quorum);
+}
+
+void cluster_draw_ballots(const Cluster *self)
+{
+    if (!has_ballots(self) || self->node_count == 0) return;
+    diagram_focus(self->diagram, true);
+    for (uint32_t row = 0; row < self->zone_count; row++) draw_zone_ballot(self, row);
+    for (uint32_t i = 0; i < self->column_count && self->zone_count == 0; i++) {
+        if (self->columns[i].kind == COLUMN_SHARD) draw_shard_ballot(self, &self->columns[i]);
+    }
+    draw_tally(self);
+}

@@ -1,0 +1,29 @@
+/* lineup.h -- the nodes of a figure in one row, with bricks where a partition divides them.
+ *
+ * The order is by zone, then by island, so nodes keep their places when the link between two zones
+ * fails or heals. */
+#ifndef GOSSIP_LINEUP_H
+#define GOSSIP_LINEUP_H
+
+#include "viz/figures/input/input.h"
+
+#define LINEUP_MAX 12u
+
+typedef struct Lineup {
+    HostId hosts[LINEUP_MAX];
+    uint32_t count;
+    uint32_t omitted; /* further nodes of the figure */
+    Rect row;
+    float node_size;
+} Lineup;
+
+/* Nodes that the sentence names are never among the omitted ones. */
+Lineup lineup_of(const FigureInput *input, Rect row);
+/* The part of the row that belongs to a node. */
+Rect lineup_cell(const Lineup *lineup, uint32_t index);
+/* Draws the nodes and the bricks. */
+void lineup_draw(Diagram *diagram, const FigureInput *input, const Lineup *lineup);
+/* Draws the number of omitted nodes, if there are any, at the bottom right of the figure. */
+void lineup_draw_omitted(Diagram *diagram, const FigureInput *input, const Lineup *lineup);
+
+#endif
