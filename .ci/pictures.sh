@@ -66,7 +66,7 @@ END
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
-    for each in 01:8 02:7 03:8 04:5 05:6 06:13 07:4 08:8 09:10 11:8 13:9 14:11 15:9 19:8 20:9; do # lesson:beat
+    for each in 01:8 02:7 03:8 04:5 05:6 06:13 07:4 08:8 09:10 10:6 11:8 12:11 13:9 14:11 15:9 17:9 18:8 19:8 20:9; do # lesson:beat
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
@@ -89,9 +89,9 @@ shot birth $lessons/05-birth-of-a-cluster.lua 0.4,3,18,30,45 --select n1
 shot rumour $lessons/06-the-mesh-and-the-rumour.lua 3.2,4.5,45,60,end --tab agreement
 voted=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 2000)
 shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,end" --select n4
-shot votes $lessons/10-who-may-vote.lua 12.9,45,70,150,end --select n4
+shot votes $lessons/10-who-may-vote.lua 9,17,27,37,end --select n4
 shot split $lessons/11-split-brain.lua 12,17,19,30,end --tab agreement
-shot healing $lessons/12-healing-epochs-factions.lua 20,35,85,160,end --tab agreement
+shot healing $lessons/12-healing-epochs-factions.lua 20,30,65,140,end --tab agreement
 incidents=scenarios/incidents
 shot new-addresses $incidents/new-addresses.lua 14,622,650
 shot closed-bus-port $incidents/closed-bus-port.lua 7,20,632

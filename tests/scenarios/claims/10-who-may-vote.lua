@@ -1,66 +1,57 @@
--- What lesson 10 says.
-local deaths, requests, votes = all "process_exited", all "election_started", all "vote_granted"
-local promoted = {}
-on("role_changed", function(e)
-  if not e.primary then promoted[#promoted + 1] = e end
-end)
+-- What lesson 10 says. Its cards are played by tests/scenarios/tries.
+local crashes, failures, requests = all "process_exited", all "failed", all "election_started"
+local votes, wins, replies = all "vote_granted", all "election_won", all "request_ended"
+local states = all "self_state"
 
--- How many of these events came since the last process died.
-local function since_death(list)
-  local count = 0
-  for _, e in ipairs(list) do
-    if e.time >= deaths[#deaths].time then count = count + 1 end
-  end
-  return count
-end
-local function served()
-  for slot = 0, 16383, 128 do
-    if not the_cluster:owner(slot) then return false end
-  end
-  return true
-end
--- Who voted last, for whom: as in "n3 and n4 for n5".
-local function have_elected(a, b, heir)
+local function is_down(node) return node:status() == "dead" end
+local function is_voter(node) return node:role() == "primary" and node:slots() > 0 end
+local function voter_count() return find("n3"):info().cluster_size end
+local function is_serving() return #the_cluster:primaries() == 3 and select(2, the_cluster:states()) == 0 end
+
+-- Whether exactly these two have voted in the last election, and this node has won it.
+local function have_elected(a, b, winner)
   local voters = {}
   for _, e in ipairs(votes) do
-    if e.epoch == votes[#votes].epoch then voters[#voters + 1] = e.node end
+    if e.epoch == wins[#wins].epoch then voters[#voters + 1] = e.node end
   end
-  return #voters == 2 and heir == votes[#votes].candidate and a ~= b and (a == voters[1] or a == voters[2]) and (b == voters[1] or b == voters[2])
+  return winner == wins[#wins].node and #voters == 2 and (voters[1] == a and voters[2] == b or voters[1] == b and voters[2] == a)
 end
 
-claim("%s later nothing has changed. A dead primary is replaced only when a majority of the primaries agrees", function(time)
-  return about(time, now() - deaths[1].time) and #requests == 0 and not served()
+claim("In this lesson the node timeout is %s.", function(time)
+  return time == about(duration "1ms" * tonumber(find("n3"):call("CONFIG GET cluster-node-timeout")[2]))
 end)
-claim("Only *%s* is left, and replicas have no vote.", function(node)
-  return node:role() == "primary" and node:slots() > 0 and find "n1":status() == "dead" and find "n2":status() == "dead"
+claim("After %s, no replica has been promoted. Even a request for `user:mia`, on the healthy *%s*, gets an error.", function(time, node)
+  wait "10ms"
+  local reply = replies[#replies]
+  return time == about(reply.time - crashes[1].time) and #wins == 0 and reply.to == node and reply.reply:find "CLUSTERDOWN"
 end)
-claim("It got %s and needs two.", function(count) return #requests == 1 and count == #votes end)
-claim("*%s* is a primary with slots now, so it has a vote. *%s* and *%s* are two of three primaries, and they elected *%s*.", function(new, a, b, heir)
-  return new:role() == "primary" and new == promoted[1].node and have_elected(a, b, heir)
+claim("*%s* suspects *n1*, but FAIL takes reports from two primaries.", function(node)
+  return not is_down(node) and node:sees(find "n1").pfail and #failures == 0 and #requests == 0
 end)
-claim("%s after the TAKEOVER all slots were served.", function(time)
-  return served() and about(time, now() - "3s" - promoted[1].time)
+claim("so the four running nodes have only one vote.", function() return #the_cluster:running() == 4 and #the_cluster:primaries() == 1 end)
+claim("*%s* and *%s* have crashed, but they still own their slots.", function(a, b)
+  local observer = find "n3"
+  return a ~= b and is_down(a) and is_down(b) and observer:sees(a).slots > 0 and observer:sees(b).slots > 0 and voter_count() == 3
 end)
-claim("Two primaries have died again, but one after the other. *%s* had taken the slots of *%s*, so *%s* could vote when *%s* died.",
-  function(heir, first, voter, second)
-    return first == deaths[#deaths - 1].node and voter == heir and second == deaths[#deaths].node
-      and (heir == votes[#votes].node or heir == votes[#votes - 1].node) and heir == the_cluster:owner(0)
-  end)
-claim("*%s* has replaced *%s*. Now *%s* is dead, too.", function(heir, first, second)
-  return heir == the_cluster:owner(0) and first:status() == "dead" and second:status() == "dead" and first ~= second
+claim("This time only *%s* crashes, so the voters *%s* and *%s* are left.", function(crashed, a, b)
+  return is_down(crashed) and #the_cluster:running() == 5 and a ~= b and is_voter(a) and is_voter(b)
 end)
-claim("The replicas asked for votes %s times, and nobody voted.", function(count)
-  return count == since_death(requests) and since_death(votes) == 0 and count > 0
+claim("Watch *%s* and *%s* elect *%s* in place of *n1*.", function(a, b, winner)
+  wait_until(function() return wins[1] end, "60s")
+  return have_elected(a, b, winner)
 end)
-claim("*%s* owns the other %s slots.", function(node, count) return node == the_cluster:owner(2) and node:slots() == count end)
-claim("*%s* and *%s* elected *%s*. Each primary that owns slots has one vote", have_elected)
-claim("The slots of the dead nodes have no owner now.", function() return not served() end)
-claim("Yes, after %*.", served)
-claim("No. ", function() return not served() end)
+claim("so *%s* and *%s* were a quorum, and elected *%s*.", have_elected)
+claim("The same two nodes are down as before, yet all three voters are up.", function()
+  return is_down(crashes[1].node) and is_down(crashes[2].node) and voter_count() == 3 and is_serving()
+end)
+claim("*%s* has joined, but it owns no slots. It is no voter", function(node)
+  return node:role() == "primary" and find("n3"):sees(node).slots == 0 and voter_count() == 3
+end)
+claim("With a few slots, *%s* is a voter.", function(node)
+  wait_until(function() return voter_count() == 4 end, "10s")
+  return is_voter(node) and node:slots() < 1000 and voter_count() == 4
+end)
+claim("It has five voters, so its quorum is three.", function() return states[#states].size == 5 end)
 
-answer("Will the cluster recover?", function()
-  if not served() then return "no" end
-  return #deaths > 4 and "yes" or "yes, both times"
-end)
-answer("Who will take the slots of *n2*?", function() return the_cluster:owner(8000).name == "n5" and "n5, by an election" end)
-answer("Will its replica *n5* be elected?", function() return the_cluster:owner(2).name == "n5" and "yes" end)
+answer("crash together. Does the cluster recover?", function() return is_serving() and "Yes" or "No" end)
+answer("crashes too. Does the cluster recover?", function() return is_serving() and "Yes" or "No" end)

@@ -1,88 +1,75 @@
 -- What lesson 12 says.
 local cuts, heals, writes = all "net_rule_added", all "net_rule_removed", all "write_ended"
-local wins, roles, states, replies = all "election_won", all "role_changed", all "self_state", all "call_replied"
+local failures, requests, wins = all "failed", all "election_started", all "election_won"
+local roles, replies, copies = all "role_changed", all "call_replied", all "repl_synced"
+local SLOT = slot_of "cart:mia"
 
-local function last(list) return list[#list].time end
-local function everybody(names, holds)
+local function last(list) return list[#list] end
+
+local function all_of(names, holds)
   for name in names:gmatch "%w+" do
     if not holds(find(name)) then return false end
   end
   return true
 end
--- The numbers of the writes to which this node has said OK since the network was cut last, as "17-50".
-local function acknowledged(node)
-  local low, high
+
+local function is_primary(node) return node:role() == "primary" end
+
+-- The orders that a node has acknowledged since the link last failed.
+local function orders_of(node)
+  local found = {}
   for _, e in ipairs(writes) do
-    if e.time > last(cuts) and e.to == node and e["end"]:find "^acknowledged" then
-      local number = tonumber(e.key:match "%d+$")
-      low, high = low or number, number
-    end
+    if e.time > last(cuts).time and e.to == node and e["end"]:find "^acknowledged" then found[#found + 1] = e end
   end
-  return low and low .. "-" .. high
+  return found
 end
 
-claim("The primary *n1* is in the north, with the replicas *n5* and *n6*. The primaries *n2* and *n3* are in the south.", function()
-  return everybody("n1 n5 n6", function(node) return node.zone == "north" end) and everybody("n2 n3 n4", function(node) return node.zone == "south" end)
-    and everybody("n1 n2 n3", function(node) return node:role() == "primary" end)
-    and everybody("n4 n5 n6", function(node) return node:role() == "replica" end)
+local function do_both_accept()
+  return all_of("n1 n4", function(node) return now() - last(orders_of(node)).time < "1s" end)
+end
+
+claim("*web1* stores its orders on *%s* in the north, and *%s* keeps a copy in the south.", function(primary, replica)
+  return primary == the_cluster:owner(SLOT) and primary.zone == "north" and replica:primary() == primary and replica.zone == "south"
 end)
-claim("*%s* owns the key `hello`, with epoch %s. Its replica *%s* is in the south.", function(owner, epoch, replica)
-  return owner == the_cluster:owner(866) and owner:epoch() == epoch and replica:primary() == owner and replica.zone == "south"
+claim("*%s* goes on acknowledging orders that *n4* never receives.", function(primary)
+  wait "500ms"
+  return #orders_of(primary) > 0 and find("n4"):offset() < primary:offset()
 end)
-claim("The south has elected *%s*, with epoch %s. *%s* reaches only one of three primaries", function(heir, epoch, old)
-  return heir == wins[1].node and heir:epoch() == epoch and old:state() == "fail" and old:sees(find "n2").pfail and old:sees(find "n3").pfail
-    and old:role() == "primary"
+claim("It first marks *n1* as FAIL, and then elects *%s*.", function(winner)
+  wait_until(function() return wins[1] end, "60s")
+  return winner == wins[1].node and failures[1].time <= requests[1].time
 end)
-claim("The nodes in the north believe that *%s* owns the key. The nodes in the south believe that *%s* does.", function(old, heir)
-  return everybody("n1 n5 n6", function(node) return node:owner(866) == old end) and everybody("n2 n3 n4", function(node) return node:owner(866) == heir end)
+claim("The north hasn't heard of epoch %s.", function(epoch)
+  return epoch == wins[1].epoch and all_of("n1 n5 n6", function(node) return node:current_epoch() < epoch and node:owner(SLOT) == find "n1" end)
 end)
-claim("*%s* names itself. But it refuses the client's write: \"%s\"", function(node, error)
-  return node == replies[#replies].node and replies[#replies].reply:find(error, 1, true)
-end)
-claim("%s after the repair *%s* knew that *%s* owned its slots with epoch %s. Its own epoch was 1", function(time, old, heir, epoch)
-  local demoted
-  for _, e in ipairs(roles) do
-    if e.node == old and e.primary == heir then demoted = e.time end
-  end
-  return old:primary() == heir and heir:epoch() == epoch and demoted and about(time, demoted - last(heals))
-end)
-claim("all six nodes believed that *%s* owned the key.", function(owner)
-  return everybody("n1 n2 n3 n4 n5 n6", function(node) return node:owner(866) == owner end)
-end)
-claim("So the writes %s are lost: *%s* had said OK to them while the line was broken.", function(range, node)
-  return node:role() == "replica" and range == acknowledged(node)
-end)
-claim("*%s* accepted writes again after %s. It first waited for %s to hear whether another node had taken its slots.", function(node, time, lock)
-  return node == states[#states].node and about(time, last(states) - last(heals)) and about(lock, "5s")
+claim("*n1* becomes a replica and reports that the cluster is ok. Only then does it copy the data of *%s*.", function(primary)
+  local old = find "n1"
+  wait_until(function() return last(copies).node == old end, "60s")
+  local info = last(replies)
+  return last(copies).primary == primary and info.node == old and info.reply:find "cluster_state:ok" and info.time < last(copies).time
 end)
 claim("All three primaries are in the south now", function()
-  return everybody("n2 n3 n4", function(node) return node:role() == "primary" end) and everybody("n1 n5 n6", function(node) return node:role() == "replica" end)
+  return all_of("n2 n3 n4", is_primary) and all_of("n1 n5 n6", function(node) return not is_primary(node) end)
 end)
-claim("Each side has three primaries that reach each other, so each side has a majority.", function()
-  return everybody("n1 n2 n3 n4 n5 n6", function(node)
-    return node:role() == "primary" and node:state() == "ok" and node:info().cluster_size == 3
-  end)
+claim("With **TAKEOVER**, *%s* skips the election and gives itself a higher epoch.", function(node)
+  wait "10ms"
+  return last(roles).node == node and node:epoch() > find("n4"):epoch() and last(requests).time < last(cuts).time
 end)
-claim("*%s* in the north owns the key `hello` with epoch %s. *%s* in the south owns it with epoch %s.", function(a, first, b, second)
-  return a:owner(866) == a and b:owner(866) == b and a:epoch() == first and b:epoch() == second and first > second
-    and a.zone == "north" and b.zone == "south"
+claim("After %s, both sides still accept orders. Each has a quorum of its own", function(time)
+  return time == about(now() - orders_of(find "n1")[1].time) and do_both_accept()
+    and all_of("n1 n2 n3 n4 n5 n6", function(node) return is_primary(node) and node:state() == "ok" and node:info().cluster_size == 3 end)
 end)
-claim("The north had the higher epochs. %s after the repair *n2*, *n3* and *n4* were replicas of the nodes in the north.", function(time)
-  local latest
-  for _, e in ipairs(roles) do
-    if e.node.zone == "south" and e.primary then latest = e.time end
-  end
-  return about(time, latest - last(heals)) and everybody("n2 n3 n4", function(node) return node:primary().zone == "north" end)
+claim("*n4* won epoch %s in an election, and *n1* simply took epoch %s. A claim doesn't say", function(won, taken)
+  return wins[1].node == find "n4" and won == wins[1].epoch and taken == find("n1"):epoch() and taken > won
 end)
-claim("The writes %s of the users in the south are lost.", function(range) return range == acknowledged(find "n4") end)
-
-claim("*%s* beat *%s*, *%s* beat *%s*, *%s* beat *%s*.", function(a, b, c, d, e, f)
-  return b:primary() == a and d:primary() == c and f:primary() == e and a:id() < b:id() and c:id() < d:id() and e:id() < f:id()
+claim("*%s* overwrites its data with a copy from *n1*. Every order that it has acknowledged since the link failed is lost.", function(old)
+  return old == find "n4" and old:primary() == find "n1" and find("web2"):ledger().lost == #orders_of(old)
+end)
+claim("The primaries are back in the south, and the link will be down for days.", function()
+  return all_of("n2 n3 n4", is_primary) and last(cuts).time > last(heals).time and #orders_of(find "n4") == 0
 end)
 
-answer("Who will own the key `hello` when the line is repaired?", function() return the_cluster:owner(866).name end)
-answer("who owns the key. What does *n1* answer?", function() return find "n1":owner(866).name end)
-answer("Why will *n1* give up its slots?", function() return find "n4":epoch() > 6 and "n4 has a higher epoch" end)
-answer("When will *n3* accept writes?", function() return last(states) - last(heals) > "4.5s" and "after about 5 s" end)
-answer("Which of these writes will be lost?", function() return the_cluster:owner(866).zone == "north" and "those of the south" end)
-answer("with the same epoch, ", function() return the_cluster:owner(866).name end)
+answer("How long do both sides accept writes?", function() return do_both_accept() and "Until the link heals" end)
+answer("The south has the newest orders. Whose writes survive?", function()
+  return last(orders_of(find "n4")).time > last(orders_of(find "n1")).time and the_cluster:owner(SLOT) == find "n1" and "The north's"
+end)

@@ -1,34 +1,50 @@
--- What lesson 17 says.
-local wins, offs, states = all "election_won", all "process_exited", all "self_state"
+-- What lesson 17 says. Its cards are played by tests/scenarios/tries.
+local crashes, failures, wins, replies = all "process_exited", all "failed", all "election_won", all "request_ended"
+local votes = all "vote_granted"
 
--- How long after the loss of the last node did the last one serve again?
-local function outage() return states[#states].state == "ok" and states[#states].time - offs[#offs].time or duration "0s" end
-local function dead(name, zone) return find(name):status() == "dead" and find(name).zone == zone end
-local function primaries_in(zone)
+local function is_serving() return #the_cluster:primaries() == 3 and select(2, the_cluster:states()) == 0 end
+
+local function voters_in(zone)
   local count = 0
-  for _, each in ipairs(the_cluster:zone(zone)) do count = count + (each:role() == "primary" and 1 or 0) end
+  for _, voter in ipairs(the_cluster:primaries()) do count = count + (voter.zone == zone and 1 or 0) end
   return count
 end
 
-claim("Zone %s loses its power. *%s* and *%s* are dead.", function(zone, a, b) return a ~= b and dead(a.name, zone) and dead(b.name, zone) end)
-claim("After %s all keys were served again: *%s* has replaced *%s*.", function(time, heir, old)
-  return about(time, outage()) and heir == wins[1].node and heir == the_cluster:owner(0) and old == find "n1" and old:status() == "dead"
+claim("*%s* is in zone a, and its replica *%s* is in zone b. No shard has both of its copies in one zone.", function(primary, replica)
+  for _, each in ipairs(the_cluster:replicas()) do
+    if each.zone == each:primary().zone then return false end
+  end
+  return primary.zone == "a" and replica.zone == "b" and replica:primary() == primary
 end)
-claim("All six nodes are healthy again.", function() return #the_cluster:running() == 6 and the_cluster:converged() end)
-claim("Two minutes later the cluster still refuses every key.", function()
-  local ok = the_cluster:states()
-  return ok == 0 and now() - offs[#offs].time > "2min"
+claim("*n2* and *n3* were a quorum, and elected *%s* after %s.", function(winner, time)
+  local took = wins[1].time - crashes[1].time
+  return #votes == 2 and winner == wins[1].node and (time == about(took) or time == about(now() - "100ms" - crashes[1].time))
 end)
-claim("Zone c had two of the three primaries. *%s* alone is no majority, so no replica can be elected.", function(node)
-  return node:role() == "primary" and node:status() == "running" and #the_cluster:primaries() == 1 and #wins == 1
+claim("All six nodes are healthy, and every shard has its two copies again.", function()
+  local is_healthy = #the_cluster:running() == 6 and #the_cluster:replicas() == 3 and the_cluster:converged()
+  wait_until(function() return replies[#replies].time == now() and replies[#replies].reply:find "tea" end, "1s")
+  return is_healthy and replies[#replies].reply:find "tea"
 end)
-claim("All six nodes are healthy. But zone %s still has two primaries.", function(zone)
-  return #the_cluster:running() == 6 and pcall(the_cluster.zone, the_cluster, zone) and primaries_in(zone) == 2
+claim("After %s, the shop still gets errors, even for `user:mia` on the healthy *%s*.", function(time, node)
+  wait "10ms"
+  local reply = replies[#replies]
+  return time == about(reply.time - crashes[3].time) and reply.to == node and reply.reply:find "CLUSTERDOWN"
 end)
-claim("`CLUSTER FAILOVER` at *%s* gives it its old role back. Each zone has one primary again.", function(node)
-  return node == wins[2].node and node == the_cluster:owner(0) and primaries_in "a" == 1 and primaries_in "b" == 1 and primaries_in "c" == 1
+claim("now zone b has taken two of three with it.", function()
+  return #the_cluster:primaries() == 1 and find("n3"):info().cluster_size == 3 and crashes[3].node.zone == "b" and wins[1].node.zone == "b"
 end)
-claim("This time all keys were served again after %s.", function(time) return about(time, outage()) and #wins == 3 end)
+claim("*n3* alone can't mark *%s* as FAIL. So *n1* is never elected", function(primary)
+  return primary == wins[1].node and #wins == 1 and failures[#failures].time < crashes[3].time
+end)
+claim("Zone b still holds two voters, *%s* and *%s*.", function(a, b)
+  return a ~= b and a.zone == "b" and b.zone == "b" and voters_in "b" == 2 and #wins == 1
+end)
+claim("Outside zone b there is only *%s*.", function(node)
+  return node.zone ~= "b" and node:slots() > 0 and voters_in "a" + voters_in "c" == 1
+end)
+claim("The replicas are *n1*, *n5* and *n6*.", function()
+  return find("n1"):role() == "replica" and find("n5"):role() == "replica" and find("n6"):role() == "replica"
+end)
 
-answer("Will the cluster serve all keys again, without zone a?", function() return wins[1].node:state() == "ok" and "yes" end)
-answer("Some days later, zone c fails.", function() return find "n2":state() == "fail" and "no" end)
+answer("Zone a loses power.", function() return is_serving() and "Yes" or "No" end)
+answer("A few days later, zone b loses power.", function() return is_serving() and "Yes" or "No" end)

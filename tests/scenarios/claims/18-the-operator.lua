@@ -1,43 +1,65 @@
 -- What lesson 18 says.
-local exited, started, won, rules = all "process_exited", all "process_started", all "election_won", all "net_rule_added"
-local reconciled = all "operation_begun"
+local starts, crashes, cuts, wins = all "process_started", all "process_exited", all "net_rule_added", all "election_won"
+local replies = all "request_ended"
 
-local function keys()
-  local sum = 0
-  for _, each in ipairs(the_cluster.nodes) do
-    if each:role() == "primary" then sum = sum + each:call "DBSIZE" end
-  end
-  return sum
+local function keys_on(node) return node:call "DBSIZE" or 0 end
+
+local function count_since(list, time)
+  local count = 0
+  for _, e in ipairs(list) do count = count + (e.time >= time and 1 or 0) end
+  return count
 end
-local function is_whole() return wait_until(function() return the_cluster:owner(0) end, "1s") end
 
-claim("The cluster has %s keys.", function(count) return count == keys() end)
-claim("Only *%s* was cut off. The program replaced %s healthy nodes.", function(node, count)
-  local fresh = 0
-  for i = 7, #started do fresh = fresh + (started[i].fresh and 1 or 0) end
-  return node == find "n1" and count == fresh and count == #exited
+-- The replica that replaces n1 after it is cut off for the second time.
+local function next_winner()
+  wait_until(function() return count_since(wins, cuts[2].time) > 0 end, "30s")
+  return wins[#wins].node
+end
+
+local function reports_five()
+  local silent = 0
+  for _, each in ipairs(the_cluster.nodes) do silent = silent + (find("n1"):sees(each).pfail and 1 or 0) end
+  return silent == 5
+end
+
+claim("The replica *%s* crashes, and leaves *%s* without a copy.", function(replica, primary)
+  return replica:status() == "dead" and find("n3"):sees(replica).follows == primary and #the_cluster:replicas_of(primary) == 0
 end)
-claim("The new nodes are empty. %s of %s keys are left.", function(left, all_keys) return left == keys() and all_keys == 3000 end)
-claim("*%s* took over from *%s*. All %s keys are there.", function(heir, old, count)
-  return won[#won].node == heir and old:primary() == heir and count == keys()
+claim("It restarts whatever *n1* reports, and asks again.", function()
+  wait "100ms"
+  return count_since(starts, crashes[1].time) == 1 and starts[#starts].node == crashes[1].node
 end)
-claim("The program did nothing, and that was right: the cluster repaired itself.", function() return #reconciled == 2 and is_whole() end) -- twice `create`
-claim("The program acts: %s restarts.", function(node)
-  local before = #started
-  if node:status() ~= "running" then wait_until(function() return #started > before end, "1s") end
-  return started[#started].node == node and not started[#started].fresh
+claim("In fact all six nodes are running, and only *n1* is cut off.", function()
+  -- The next beat begins at the same instant, and restarts nodes.
+  return #cuts == 1 and count_since(crashes, cuts[1].time) == count_since(crashes, now()) and reports_five()
 end)
-claim("*%s* dies.", function(node) return node:status() == "dead" end)
-claim("*%s* stops for some seconds.", function(node) return node:status() == "frozen" end)
-claim("*%s* is cut off for some seconds.", function(node)
-  wait "1ms" -- the rule is told at the same moment
-  return rules[#rules].cut and rules[#rules].from == tostring(tonumber(node.name:sub(2)) - 1) -- hosts count from 0
+claim("The operator trusts it, and restarts five healthy nodes.", function()
+  wait "50ms"
+  return count_since(starts, cuts[1].time) == 5
 end)
-claim("%s nodes died, and the program did %s actions. %s of %s keys are there.", function(deaths, actions, left, all_keys)
-  return deaths == actions and actions == #reconciled - 2 and left == keys() and all_keys == 3000
+claim("Only the %s keys on *n1* are left.", function(count)
+  local elsewhere = 0
+  for _, name in ipairs { "n2", "n3", "n5", "n6" } do elsewhere = elsewhere + keys_on(find(name)) end
+  return count == keys_on(find "n1") and elsewhere == 0
+end)
+claim("Watch the cluster promote *%s*, which has both keys of *n1*.", function(replica)
+  return replica == next_winner() and keys_on(replica) == 2
+end)
+claim("All six keys are safe, and the operator never had to act.", function()
+  wait_until(function() return find("n1"):role() == "replica" end, "30s")
+  return keys_on(find "n4") + keys_on(find "n2") + keys_on(find "n3") == 6 and count_since(starts, cuts[2].time) == 0
+end)
+claim("*%s* crashes, and its machine refuses connections. *%s* only stalls, so a request just waits.", function(crashed, stalled)
+  wait "50ms"
+  return replies[#replies].to == crashed and replies[#replies].reply == "connection refused" and stalled:status() == "frozen"
+end)
+claim("It restarts *%s*, and leaves *n6* to recover by itself.", function(node)
+  local crashed_at = crashes[#crashes].time
+  wait_until(function() return find("n6"):status() == "running" end, "30s")
+  return count_since(starts, crashed_at) == 1 and starts[#starts].node == node
 end)
 
-answer("What does the program know now?", function()
-  return find "n1":status() == "running" and "neither: both look the same from n1"
+answer("What does that prove?", function() return reports_five() and "Nothing yet" end)
+answer("What should the operator do?", function()
+  return next_winner() == find "n4" and count_since(starts, cuts[2].time) == 0 and "Wait for the failover"
 end)
-answer("What should the program do?", function() return #reconciled == 2 and find "n1":role() == "replica" and "wait" end)
