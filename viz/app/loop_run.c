@@ -89,7 +89,7 @@ static int timeout_ms(const RunLoop *run)
     }
     bool is_paused =
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
-    return is_paused && !branch_works(app) ? -1 : (int)FRAME_MS;
+    return is_paused && !branch_works(app) && !tab_why_has_work(app) ? -1 : (int)FRAME_MS;
 }
 
 /* Input that follows a request to leave belongs to the next screen. */
@@ -142,6 +142,7 @@ Destination loop_run(Loop *loop, App *app, Start *start)
 int loop_serve(Loop *loop, App *app, const Options *options)
 {
     RunLoop run = {.loop = loop, .app = app};
+    Wall wall = {.milliseconds = milliseconds, .state = loop->window};
     Error err = {{0}};
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
@@ -155,7 +156,8 @@ int loop_serve(Loop *loop, App *app, const Options *options)
         }
         take_input(&run, 0);
         uint64_t begun = window_milliseconds(loop->window);
-        if (app->dirty) show(&run);
+        tab_why_turn(app, &wall);
+        if (app->dirty || tabs_are_busy(app)) show(&run);
         drawing = window_milliseconds(loop->window) - begun;
     }
     bool is_saved = !options->record || file_write_trace(options->record, app->source.trace, &err);

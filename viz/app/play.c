@@ -318,6 +318,7 @@ void play_turn(App *app, Wall *wall)
     play_passed(app, passed, wall->stood);
     if (!wall->stood) play_took(app, wall->milliseconds(wall->state) - now);
     wall->stood = stands(app);
+    tab_why_turn(app, wall);
 }
 
 /* A live run can be carried on ahead of what is shown, unless it has real clients. */

@@ -35,8 +35,10 @@ static bool paint(App *app, Painter *painter, SimTime time, const char *name, Er
     }
     play_jump(app, time);
     TextMetrics metrics = painter_metrics(painter);
-    do app_frame(app, &metrics);
-    while (tabs_are_busy(app));
+    do {
+        tab_why_work(app);
+        app_frame(app, &metrics);
+    } while (tabs_are_busy(app) || tab_why_has_work(app));
     if (!know_names(app, err)) return false;
     painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
     if (!painter_save_png(painter, name, err)) return false;

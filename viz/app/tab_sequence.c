@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-#define RECORDS_WANTED 96u    /* on each side of the cursor */
-#define BUDGET         60000u /* records per frame */
+#define PEER_RECORDS 24u    /* on each side of the cursor; about as many as are drawn */
+#define BUDGET       60000u /* records per frame */
 
 static void add_host(const App *app, HostList *list, HostId host)
 {
@@ -71,14 +71,25 @@ static void add_ends(const App *app, HostList *list, uint64_t seq)
     add_host(app, list, hop.to);
 }
 
-/* The peers of a single host are those with which it communicates nearest to the cursor. */
+static void add_sender(const App *app, HostList *list, uint64_t seq)
+{
+    Hop hop;
+    if (hop_at(app, seq, &hop)) add_host(app, list, hop.from);
+}
+
+/* The peers of a single host are those with which it communicates nearest to the cursor. Those that
+ * only receive, such as crashed nodes, come last. */
 static void add_peers(const App *app, SequenceUi *sequence)
 {
     const RecordNumbers *found = &sequence->search.found;
+    HostList *lanes = &sequence->lanes;
     uint32_t now = array_until(found, app->model.state.seq);
-    for (uint32_t i = 0; i < RECORDS_WANTED && sequence->lanes.count < SEQUENCE_LANES_MAX; i++) {
-        if (i < now) add_ends(app, &sequence->lanes, found->items[now - 1 - i]);
-        if (now + i < found->count) add_ends(app, &sequence->lanes, found->items[now + i]);
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        void (*add)(const App *, HostList *, uint64_t) = pass == 0 ? add_sender : add_ends;
+        for (uint32_t i = 0; i < PEER_RECORDS && lanes->count < SEQUENCE_LANES_MAX; i++) {
+            if (i < now) add(app, lanes, found->items[now - 1 - i]);
+            if (now + i < found->count) add(app, lanes, found->items[now + i]);
+        }
     }
 }
 
@@ -99,8 +110,8 @@ void tab_sequence_frame(App *app)
     RecordQuery query = {.trace = app->source.trace,
                          .around = app->model.state.seq,
                          .last = tabs_last_record(app),
-                         .before = RECORDS_WANTED,
-                         .after = RECORDS_WANTED,
+                         .before = SEQUENCE_RECORDS,
+                         .after = SEQUENCE_RECORDS,
                          .budget = BUDGET,
                          .matches = matches,
                          .context = app};

@@ -49,11 +49,24 @@ void tabs_forget_run(App *app)
 {
     Tabs *tabs = &app->tabs;
     forget_searches(tabs);
+    tab_why_forget(app);
     tabs->ui.events.top = tabs->clicked = 0;
     if (tabs->names) state_deinit(tabs->names);
     mem_free(NULL, tabs->names, sizeof(*tabs->names));
     tabs->names = NULL;
     tabs->ui.events.names = &app->model.state;
+}
+
+/* Why? has a button for each direction in which it can scroll. */
+static void scroll_why(App *app, int direction, uint32_t steps)
+{
+    for (bool can_scroll = true; can_scroll && steps > 0; steps--) {
+        HitList hits = {0};
+        tabs_hits(app, &hits);
+        can_scroll = hit_find(&hits, DOCK_ACTION_SCROLL, direction) != NULL;
+        if (can_scroll) app->ui.dock_first += (uint32_t)direction;
+        hit_deinit(&hits);
+    }
 }
 
 static void act(App *app, Hit hit)
@@ -76,6 +89,8 @@ static void act(App *app, Hit hit)
     case DOCK_ACTION_FILTER: ui->events.has_focus = true; break;
     case DOCK_ACTION_EVENT: tab_events_choose(app, (uint64_t)hit.argument); break;
     case DOCK_ACTION_FOLLOW: tab_events_follow(app); break;
+    case DOCK_ACTION_TEST: tab_why_test(app); break;
+    case DOCK_ACTION_SCROLL: scroll_why(app, (int)hit.argument, 3 * WHEEL_ROWS); break;
     case DOCK_ACTION_FAULT: fault_message(app, (SimSpan)hit.argument); break;
     }
 }
@@ -103,6 +118,7 @@ bool tabs_wheel(App *app, int direction)
 {
     if (app->ui.dock == DOCK_SEQUENCE) tab_sequence_step(app, direction);
     else if (app->ui.dock == DOCK_EVENTS) tab_events_scroll(app, WHEEL_ROWS * direction);
+    else if (app->ui.dock == DOCK_WHY) scroll_why(app, direction, WHEEL_ROWS);
     else return false;
     return true;
 }

@@ -2,10 +2,11 @@
 #ifndef APP_TABS_H
 #define APP_TABS_H
 
+#include "viz/app/play.h"
 #include "viz/panels/dock/tabs.h"
 #include "viz/sdl/input.h"
 
-typedef struct App App; /* viz/app/app.h */
+typedef struct Why Why; /* tab_why.c */
 
 typedef struct Tabs {
     TabsUi ui;
@@ -13,6 +14,7 @@ typedef struct Tabs {
     EditLine filtered; /* the filter of ui.events.search */
     uint64_t clicked;  /* the list stands still while the cursor is at this record; 0: none */
     TraceState *names; /* of a later moment than the cursor; NULL until that is needed */
+    Why *why;          /* NULL before the first diagnosis */
 } Tabs;
 
 /* tabs.c */
@@ -40,5 +42,12 @@ bool tab_events_has_focus(const App *app);
 EditLine *tab_events_line(App *app);               /* the filter while it has the focus, or NULL */
 bool tab_events_key(App *app, const Input *input); /* false: it has no focus */
 bool tab_events_text(App *app, const char *chars);
+
+/* tab_why.c */
+bool tab_why_has_work(const App *app);
+void tab_why_work(App *app); /* one step: a diagnosis, or the test of its repairs */
+void tab_why_turn(App *app, const Wall *wall); /* the same between two frames, when it is due */
+void tab_why_test(App *app);                   /* pauses, and requests the test */
+void tab_why_forget(App *app);
 
 #endif

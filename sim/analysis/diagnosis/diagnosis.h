@@ -101,6 +101,8 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
                                const uint64_t *hosts);
 
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);
+/* Whether a cause will remain without intervention; otherwise no repair is offered. */
+bool diagnosis_wants_repair(const Diagnosis *diagnosis);
 const char *cause_id(CauseKind kind);
 const char *cause_rule(CauseKind kind);
 void cause_append_plain(const Cause *cause, Text *out); /* its text without markup */

@@ -337,7 +337,7 @@ static bool is_lasting_outage(const Diagnosis *diagnosis)
     return diagnosis->outlook == OUTLOOK_STAYS || diagnosis->outlook == OUTLOOK_UNKNOWN;
 }
 
-static bool wants_repair(const Diagnosis *diagnosis)
+bool diagnosis_wants_repair(const Diagnosis *diagnosis)
 {
     return is_lasting_outage(diagnosis) || diagnosis->needs_repair;
 }
@@ -424,7 +424,7 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
     Facts facts;
     Survey survey;
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
-    if (!wants_repair(diagnosis)) return;
+    if (!diagnosis_wants_repair(diagnosis)) return;
     facts_of_trace(&facts, trace, seq, diagnosis->time);
     survey_init(&survey, &facts, hosts);
     list_members(&survey, members);
@@ -465,7 +465,7 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
     Plans plans = {0};
     Facts facts;
     Survey survey;
-    if (!wants_repair(diagnosis)) return;
+    if (!diagnosis_wants_repair(diagnosis)) return;
     facts_of_sim(&facts, sim);
     survey_init(&survey, &facts, hosts);
     list_members(&survey, members);

@@ -20,6 +20,11 @@ Rect dock_take_toolbar(Rect *rect)
     return inside_of(rect_take_top(rect, BAR_HEIGHT));
 }
 
+Rect dock_take_bottom_bar(Rect *rect)
+{
+    return inside_of(rect_take_bottom(rect, BAR_HEIGHT));
+}
+
 void dock_button(const Scene *scene, Rect *bar, const char *title, ControlState state,
                  Action action)
 {
@@ -66,7 +71,7 @@ static void describe(const Scene *scene, const MessageView *view, Text *out)
 void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint)
 {
     const Theme *theme = scene->draw.theme;
-    Rect bar = inside_of(rect_take_bottom(rect, BAR_HEIGHT));
+    Rect bar = dock_take_bottom_bar(rect);
     MessageView view;
     Text text = {0};
     bool has_message = message_view(scene->model, scene->ui->chosen_message, &view);

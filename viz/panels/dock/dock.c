@@ -13,7 +13,7 @@
 #include <string.h>
 
 #define OVER_MARGIN       24.0f
-#define OVER_MARGIN_SMALL 4.0f /* above and below, in the small form */
+#define OVER_MARGIN_SMALL 4.0f /* in the small form */
 #define CAPTION_WIDTH     190.0f
 
 static const char *const titles[DOCK_COUNT] = {
@@ -137,16 +137,17 @@ void dock_draw(const Scene *scene, Rect rect)
 
 bool scene_dock_is_tall(const UiState *ui)
 {
-    return !ui->dock_follows && (ui->dock == DOCK_SEQUENCE || ui->dock == DOCK_EVENTS);
+    return !ui->dock_follows &&
+           (ui->dock == DOCK_WHY || ui->dock == DOCK_SEQUENCE || ui->dock == DOCK_EVENTS);
 }
 
 Rect scene_dock_rect(const UiState *ui, const Layout *layout)
 {
     Rect dock = layout->dock;
-    if (ui->dock_over) { /* the tabs of the small form stay in place */
+    if (ui->dock_over) {
         float margin = layout->full ? OVER_MARGIN : OVER_MARGIN_SMALL;
         float top = layout->header.h + margin, bottom = layout->timeline.y - margin;
-        return (Rect){OVER_MARGIN, top, ui->width - 2 * OVER_MARGIN, bottom - top};
+        return (Rect){margin, top, ui->width - 2 * margin, bottom - top};
     }
     if (!layout->full) return (Rect){0};
     if (!scene_dock_is_tall(ui)) return dock;

@@ -5,8 +5,6 @@
 #include "viz/figures/sequence/figure.h"
 #include "viz/ui/label.h"
 
-#define RECORDS_NEAR 96u /* on each side of the cursor; no more fit */
-
 static bool draw_host(const Scene *scene, Rect *bar, HostId host)
 {
     const char *name = panel_host(scene->model, host);
@@ -43,8 +41,8 @@ static Records records_near(const Scene *scene)
 {
     const RecordNumbers *found = &scene->ui->tabs->sequence.search.found;
     uint32_t now = array_until(found, scene->model->state.seq);
-    uint32_t first = now > RECORDS_NEAR ? now - RECORDS_NEAR : 0;
-    uint32_t end = found->count - now > RECORDS_NEAR ? now + RECORDS_NEAR : found->count;
+    uint32_t first = now > SEQUENCE_RECORDS ? now - SEQUENCE_RECORDS : 0;
+    uint32_t end = found->count - now > SEQUENCE_RECORDS ? now + SEQUENCE_RECORDS : found->count;
     return end > first ? (Records){scene->model->trace, found->items + first, end - first}
                        : (Records){0};
 }

@@ -8,6 +8,7 @@
 #include "viz/scene/record_search.h"
 
 #define SEQUENCE_LANES_MAX 5u
+#define SEQUENCE_RECORDS   96u /* on each side of the cursor; no more fit */
 #define EVENT_ROWS_MAX     64u
 
 typedef struct HostList {
@@ -37,10 +38,24 @@ typedef struct EventsUi {
     RecordSearch search;
 } EventsUi;
 
+typedef enum RepairStatus {
+    REPAIRS_NOT_NEEDED,
+    REPAIRS_ON_REQUEST, /* a test would interrupt playback, or take long */
+    REPAIRS_PENDING,
+    REPAIRS_DONE
+} RepairStatus;
+
+typedef struct WhyUi {
+    const struct Diagnosis *diagnosis; /* NULL: there is none yet */
+    RepairStatus repairs;
+    bool is_slow; /* it is updated only in a pause */
+} WhyUi;
+
 struct TabsUi {
     bool hides_routine; /* traffic_is_routine */
     SequenceUi sequence;
     EventsUi events;
+    WhyUi why;
 };
 
 /* The actions of hits in the dock, with their arguments. */
@@ -55,7 +70,9 @@ typedef enum DockAction {
     DOCK_ACTION_FILTER,
     DOCK_ACTION_EVENT, /* a record */
     DOCK_ACTION_FOLLOW,
-    DOCK_ACTION_FAULT /* the delay of the chosen message; 0 drops it */
+    DOCK_ACTION_TEST,   /* of repairs */
+    DOCK_ACTION_SCROLL, /* of Why?: 1 down, -1 up */
+    DOCK_ACTION_FAULT   /* the delay of the chosen message; 0 drops it */
 } DockAction;
 
 /* The sentence of a record in the event list, without its time. */

@@ -1,151 +1,151 @@
-/* why.c -- the dock's second tab: the last thing that was decided, and what led to it.
- *
- * Every record names its cause (sim/trace/trace.h); the chain is read backwards from the selected
- * node's last decision, or from the run's. */
+/* why.c -- the Why? tab: the diagnosis of the cluster, and below it the causes of one event. */
 #include "viz/panels/dock/dock.h"
 
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/base/duration.h"
-#include "sim/trace/record.h"
+#include "viz/scene/markup.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"
-#include "viz/ui/table.h"
 
 #include <stdio.h>
-#include <string.h>
 
-#define LINKS_MAX 24u
-#define LINK_SIZE 200
+#define INDENT      64.0f /* room for the number of a rule */
+#define SECTION_GAP 12.0f
+#define ROW_GAP     4.0f
+#define SCROLL_STEP 20.0f /* for each row of UiState.dock_first */
 
-typedef struct Chain {
-    char times[LINKS_MAX][24], gaps[LINKS_MAX][24], words[LINKS_MAX][LINK_SIZE];
-    uint32_t count;
-    bool is_cut; /* there would be more */
-} Chain;
+typedef struct Page {
+    const Scene *scene;
+    Rect rect; /* its y is where the next paragraph begins */
+} Page;
 
-/* The record's line without its time; of a message only who, what and to whom. */
-static void words_of(const Model *model, const TraceRecord *record, char *words)
+static void paragraph(Page *page, float indent, TypeRole role, Color color, const char *markup)
 {
-    if (record->type == TRACE_MSG_SENT) {
-        snprintf(words, LINK_SIZE, "%s sends %s to %s", panel_host(model, record->host),
-                 msg_word(record->u.MSG_SENT.kind), panel_host(model, record->u.MSG_SENT.to));
-        return;
+    const Ui *draw = &page->scene->draw;
+    RichStyle style = {.role = role, .color = color, .bold_color = draw->theme->text};
+    Rect rect = page->rect;
+    rect_take_left(&rect, indent);
+    if (markup[0]) page->rect.y += rich_draw(draw, rect, &style, markup) + ROW_GAP;
+}
+
+/* Stands left of the paragraph that follows. */
+static void margin_note(const Page *page, TypeRole role, Color color, const char *note)
+{
+    Page margin = *page;
+    paragraph(&margin, 0, role, color, note);
+}
+
+static void heading(Page *page, const char *title)
+{
+    page->rect.y += SECTION_GAP;
+    paragraph(page, 0, TYPE_TITLE, page->scene->draw.theme->text, title);
+}
+
+static void draw_causes(Page *page, const Diagnosis *diagnosis)
+{
+    const Theme *theme = page->scene->draw.theme;
+    if (diagnosis->causes.count > 0) heading(page, "Causes, with their rule in the protocol");
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        margin_note(page, TYPE_BODY, theme->text3, cause_rule(cause->kind));
+        paragraph(page, INDENT, TYPE_BODY, theme->text2, text_chars(&cause->text));
     }
+}
+
+static void draw_repair(Page *page, const Repair *repair)
+{
+    const Theme *theme = page->scene->draw.theme;
     Text text = {0};
-    trace_record_text(record, &model->state, &text);
-    const char *space = strchr(text_chars(&text), ' ');
-    snprintf(words, LINK_SIZE, "%s", space ? space + 1 : text_chars(&text));
+    margin_note(page, TYPE_BODY, repair->is_tested ? theme->text3 : theme->danger_text,
+                repair->is_tested ? "tested" : "untested");
+    text_append(&text, "%s.", text_chars(&repair->title));
+    if (repair->is_tested)
+        text_append(&text, " On a branch of the run, this worked within %s.",
+                    duration_text(repair->takes, DURATION_MEASURED).chars);
+    paragraph(page, INDENT, TYPE_BODY, theme->text, text_chars(&text));
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        text_clear(&text);
+        markup_escape(text_chars(&repair->steps.items[i].command), &text);
+        paragraph(page, INDENT, TYPE_TABLE, theme->text2, text_chars(&text));
+    }
+    paragraph(page, INDENT, TYPE_BODY, theme->danger_text, text_chars(&repair->loss));
+    page->rect.y += ROW_GAP;
     text_deinit(&text);
 }
 
-/* That a message arrived is clear from what it did; its sending is the next link anyway. */
-static bool is_arrival(const Model *model, const TraceRecord *record)
+static void draw_repairs(Page *page, const WhyUi *why)
 {
-    TraceRecord before;
-    if (record->type != TRACE_MSG_RECEIVED || record->cause == 0) return false;
-    trace_get(model->trace, record->cause, &before);
-    return before.type == TRACE_MSG_SENT;
-}
-
-/* What led to the record. A node that hears nothing any more does not know why, but we do. */
-static uint64_t cause_of(const Model *model, const TraceRecord *record)
-{
-    if (record->cause == 0 && record->type == TRACE_SUSPECTED)
-        return model_fault_behind(model, record);
-    return record->cause < record->seq ? record->cause : 0;
-}
-
-static void follow(const Model *model, uint64_t seq, Chain *chain)
-{
-    TraceRecord record;
-    SimTime later = 0;
-    chain->count = 0;
-    while (seq != 0 && seq <= trace_count(model->trace)) {
-        if (chain->count == LINKS_MAX) {
-            chain->is_cut = true;
-            return;
-        }
-        trace_get(model->trace, seq, &record);
-        if (is_arrival(model, &record)) {
-            seq = record.cause;
-            continue;
-        }
-        uint32_t at = chain->count++;
-        snprintf(chain->times[at], sizeof(chain->times[at]), "%.6f", (double)record.time / 1e9);
-        if (at > 0 && later > record.time)
-            snprintf(chain->gaps[at - 1], sizeof(chain->gaps[0]), "%.23s",
-                     duration_text(later - record.time, DURATION_EXACT).chars);
-        chain->gaps[at][0] = '\0';
-        words_of(model, &record, chain->words[at]);
-        later = record.time;
-        seq = cause_of(model, &record);
+    const Scene *scene = page->scene;
+    const Diagnosis *diagnosis = why->diagnosis;
+    if (why->repairs == REPAIRS_NOT_NEEDED) return;
+    heading(page, diagnosis->repairs.count > 1 ? "Repairs; each is enough by itself" : "Repair");
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        draw_repair(page, &diagnosis->repairs.items[i]);
+    if (why->repairs == REPAIRS_ON_REQUEST) {
+        const char *title = scene->ui->paused ? "Test repairs" : "Pause and test repairs";
+        Rect button = {page->rect.x, page->rect.y,
+                       label_width(&scene->draw, TYPE_TITLE, title) + 20, 26};
+        control_button(&scene->draw, button, title, CONTROL_NORMAL, (Action){DOCK_ACTION_TEST, 0});
+        page->rect.y += button.h + ROW_GAP;
+    } else if (diagnosis->repairs.count == 0) {
+        paragraph(page, 0, TYPE_BODY, scene->draw.theme->text2,
+                  why->repairs == REPAIRS_PENDING ? "Testing repairs on branches of the run."
+                                                  : "No repair was found.");
     }
 }
 
-/* What is explained: the chosen message, else the last decision of the selected node, else that of
- * anybody. */
-static uint64_t subject(const Scene *scene)
+static void draw_diagnosis(Page *page, const WhyUi *why)
 {
-    const UiState *ui = scene->ui;
-    if (ui->chosen_message && ui->chosen_message <= scene->model->state.seq)
-        return ui->chosen_message;
-    if (!ui->index) return model_last_interesting(scene->model);
-    const IndexEntry *entry =
-        run_index_last(&ui->index->reasons, scene->model->state.seq, ui->selected);
-    return entry ? entry->seq : 0;
+    const Theme *theme = page->scene->draw.theme;
+    const Diagnosis *diagnosis = why->diagnosis;
+    if (page->scene->ui->question_open || !diagnosis) {
+        paragraph(page, 0, TYPE_BODY, theme->text2,
+                  page->scene->ui->question_open ? "Answer the question to see the diagnosis."
+                                                 : "Pause to see the diagnosis.");
+        return;
+    }
+    paragraph(page, 0, TYPE_STAGE_TITLE,
+              diagnosis->impact == IMPACT_NONE ? theme->text : theme->danger_text,
+              text_chars(&diagnosis->clients));
+    paragraph(page, 0, TYPE_QUESTION, theme->text2, text_chars(&diagnosis->forecast));
+    draw_causes(page, diagnosis);
+    draw_repairs(page, why);
 }
 
-static void draw_chain(const Scene *scene, Rect rect, const Chain *chain)
+/* The diagnosis can be older than the cursor, so the bar gives its time. */
+static void draw_bar(const Scene *scene, Rect bar, bool has_more)
 {
-    static const TableColumn columns[] = {
-        {.title = "time", .width = 96}, {.title = "earlier by", .width = 108}, {.title = "cause"}};
-    TableCell cells[(LINKS_MAX + 1) * 3];
-    uint32_t rows = chain->count - 1;
-    for (uint32_t i = 0; i < rows; i++) {
-        cells[i * 3] = (TableCell){chain->times[i + 1], TABLE_PLAIN};
-        cells[i * 3 + 1] = (TableCell){chain->gaps[i], TABLE_FAINT};
-        cells[i * 3 + 2] = (TableCell){chain->words[i + 1], TABLE_PLAIN};
-    }
-    if (chain->is_cut) {
-        cells[rows * 3] = cells[rows * 3 + 1] = (TableCell){NULL, TABLE_FAINT};
-        cells[rows * 3 + 2] = (TableCell){"(earlier causes omitted)", TABLE_FAINT};
-        rows++;
-    }
-    uint32_t first = scene->ui->dock_first < rows ? scene->ui->dock_first : 0;
-    table_draw(&scene->draw, rect,
-               &(Table){.columns = columns,
-                        .column_count = 3,
-                        .cells = cells,
-                        .row_count = rows,
-                        .first_row = first,
-                        .chosen_row = -1});
+    const Diagnosis *diagnosis = scene->ui->tabs->why.diagnosis;
+    char time[32], text[96];
+    if (has_more) dock_button(scene, &bar, "Down", CONTROL_NORMAL, (Action){DOCK_ACTION_SCROLL, 1});
+    if (scene->ui->dock_first > 0)
+        dock_button(scene, &bar, "Up", CONTROL_NORMAL, (Action){DOCK_ACTION_SCROLL, -1});
+    if (!diagnosis || scene->ui->question_open) return;
+    panel_time(diagnosis->time, 3, time, sizeof(time));
+    snprintf(text, sizeof(text), "Diagnosis at %s s%s", time,
+             scene->ui->tabs->why.is_slow && !scene->ui->paused ? "; pause to update it" : "");
+    label_in(&scene->draw, bar, ALIGN_LEFT, 8, TYPE_BODY, scene->draw.theme->text3, text);
 }
 
 void dock_why(const Scene *scene, Rect rect)
 {
-    uint64_t seq = subject(scene);
-    if (seq == 0) {
-        dock_sentence(scene, rect,
-                      "No decision has been made yet.\n\nSelect a node to see the causes of its "
-                      "latest decision.");
+    const UiState *ui = scene->ui;
+    if (!ui->tabs || ui->dock_follows) { /* any click opens the whole tab */
+        Rect bar = rect;
+        bar = dock_take_toolbar(&bar);
+        if (ui->tabs) dock_button(scene, &bar, "Diagnose the cluster", CONTROL_NORMAL, ACTION_NONE);
+        dock_chain(scene, rect, rect_right(bar));
         return;
     }
-    const Theme *theme = scene->draw.theme;
-    Chain *chain = mem_alloc(NULL, sizeof(*chain));
-    follow(scene->model, seq, chain);
-    Rect inside = rect_inset(rect, 24, 0);
-    float x = inside.x, y = rect.y + 28;
-    x += label_draw(&scene->draw, (Point){x, y}, ALIGN_LEFT, TYPE_TABLE, theme->text3,
-                    chain->times[0]) +
-         16;
-    label_cut(&scene->draw, (Point){x, y}, rect_right(inside) - x, TYPE_TITLE, theme->text,
-              chain->words[0]);
-    Rect below = {inside.x, rect.y + 44, inside.w, rect.h - 44 - 6};
-    if (chain->count > 1) {
-        draw_chain(scene, below, chain);
-    } else {
-        label_draw(&scene->draw, (Point){inside.x, rect.y + 60}, ALIGN_LEFT, TYPE_BODY,
-                   theme->text2,
-                   "No recorded cause: an external command or a timer triggered this event.");
-    }
-    mem_free(NULL, chain, sizeof(*chain));
+    Rect bar = dock_take_bottom_bar(&rect);
+    Page page = {scene, rect_inset(rect, 24, SECTION_GAP)};
+    page.rect.y -= SCROLL_STEP * (float)ui->dock_first;
+    draw_clip(scene->draw.list, rect);
+    draw_diagnosis(&page, &ui->tabs->why);
+    ui_divider_h(&scene->draw, page.rect.x, page.rect.y + SECTION_GAP, page.rect.w);
+    float end =
+        dock_chain(scene, (Rect){rect.x, page.rect.y + SECTION_GAP, rect.w, CHAIN_HEIGHT_MAX},
+                   rect_right(page.rect));
+    draw_unclip(scene->draw.list);
+    draw_bar(scene, bar, end > rect_bottom(rect));
 }

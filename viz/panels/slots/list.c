@@ -8,7 +8,6 @@
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 #include "viz/ui/meter.h"
-#include "viz/ui/rich.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -327,38 +326,6 @@ static float draw_covered(const SlotView *view, Rect rect)
     return rect.y + COVERED;
 }
 
-/* Why keys are refused, when they are. */
-static float draw_reason(const SlotView *view, Rect rect)
-{
-    const Model *model = view->model;
-    char words[200], name[SHARD_NAME_SIZE];
-    if (view->is_belief || model->states_fail == 0 || view->covered == SLOT_COUNT) return rect.y;
-    const SlotOwner *missing = NULL;
-    for (uint32_t i = 0; i < view->owners.count && missing == NULL; i++) {
-        if (view->owners.items[i].mark == MARK_FAIL) missing = &view->owners.items[i];
-    }
-    if (missing == NULL) return rect.y;
-    /* Others refuse keys for another reason: they reach no majority, or come from there. */
-    uint32_t refuse = 0;
-    NodeId node = model->state.hosts.items[missing->host].node;
-    for (uint32_t i = 0; i < model->hosts.count; i++) {
-        const HostState *host = &model->state.hosts.items[i];
-        refuse += host->status == PROCESS_RUNNING && host->state == STATE_FAIL &&
-                  bitset_has(model_opinion(model, (HostId)i).failed, node);
-    }
-    if (refuse == 0) return rect.y;
-    shard_name(&view->palette, missing->shard, name);
-    snprintf(words, sizeof(words),
-             "Full coverage is required: %u of %u nodes reject%s requests until *%s* has a working "
-             "owner.",
-             refuse, model->running, refuse == 1 ? "s" : "", name);
-    RichStyle style = {.role = TYPE_BODY,
-                       .color = view->palette.theme->text3,
-                       .bold_color = view->palette.theme->text2};
-    if (rich_height(&view->ui, rect.w, &style, words) > rect.h) return rect.y;
-    return rect.y + rich_draw(&view->ui, rect, &style, words) + 12;
-}
-
 /* Each slot has an owner that runs, but that alone does not serve it. */
 static float draw_refused(const SlotView *view, Rect rect)
 {
@@ -482,7 +449,6 @@ void slots_draw_list(const SlotView *view, Rect rect)
     float y = is_many ? draw_summary(view, rows) : draw_owners(view, rows);
     y = draw_covered(view, (Rect){rect.x, y, rect.w, COVERED});
     if (is_many) y = slots_draw_votes(view, (Rect){rect.x, y, rect.w, rect_bottom(rect) - y});
-    y = draw_reason(view, (Rect){rect.x, y, rect.w, rect_bottom(rect) - y});
     y = draw_refused(view, (Rect){rect.x, y, rect.w, rect_bottom(rect) - y});
     y = draw_nobodys(view, (Rect){rect.x, y, rect.w, rect_bottom(rect) - y});
     draw_key(view, (Rect){rect.x, y + 8, rect.w, rect_bottom(rect) - y - 8});

@@ -1,0 +1,182 @@
+/* tab_why.c -- keeps the diagnosis of the Why? tab up to date; see tabs.h.
+ *
+ * A diagnosis of the past reads the trace from its start, and a test of repairs simulates. So both
+ * happen between frames, and only a cheap diagnosis is repeated while the run plays. */
+#include "viz/app/app.h"
+
+#include "lua/eval/redis_script.h"
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "viz/scene/beats.h"
+#include "viz/scene/panel.h"
+
+#include <string.h>
+
+#define INTERVAL_MS   100u    /* between two diagnoses, at least */
+#define IDLE_FACTOR   5u      /* and so many times as long as the last one took */
+#define SLOW_MS       15u     /* a diagnosis that takes longer waits for a pause */
+#define QUICK_RECORDS 300000u /* up to so many, a replay is not noticed */
+
+struct Why {
+    Diagnosis diagnosis;
+    Moment moment;
+    HostId subject;   /* a node of the diagnosed cluster; HOST_NONE: the one with the most slots */
+    uint32_t actions; /* by hand; not every one leaves a record */
+    uint64_t due_ms;
+};
+
+/* The selected node matters only if another cluster has slots. */
+static HostId subject_of(const App *app)
+{
+    const Model *model = &app->model;
+    HostId selected = app->ui.selected;
+    if (selected >= model->hosts.count || model->hosts.items[selected].cluster == CLUSTER_NONE)
+        return HOST_NONE;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        const HostModel *host = &model->hosts.items[i];
+        if (host->slot_count > 0 && host->cluster != CLUSTER_NONE &&
+            host->cluster != model->hosts.items[selected].cluster)
+            return selected;
+    }
+    return HOST_NONE;
+}
+
+static const uint64_t *scope_of(const App *app, uint64_t *hosts)
+{
+    const Model *model = &app->model;
+    HostId subject = app->tabs.why->subject;
+    if (subject == HOST_NONE) return NULL;
+    memset(hosts, 0, BITSET_WORDS_HOSTS * sizeof(*hosts));
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        if (model->hosts.items[i].cluster == model->hosts.items[subject].cluster)
+            bitset_add(hosts, i);
+    }
+    return hosts;
+}
+
+/* The simulator, if it stands at the cursor. */
+static Sim *present_sim(const App *app)
+{
+    bool is_present = app->source.script && app->time >= source_end(&app->source) &&
+                      app->model.state.seq == trace_count(app->source.trace);
+    return is_present ? script_sim(app->source.script) : NULL;
+}
+
+static bool is_current(const App *app)
+{
+    const Why *why = app->tabs.why;
+    return why && why->moment.seq == app->model.state.seq && why->moment.time == app->time &&
+           why->subject == subject_of(app) && why->actions == app->source.by_hand.count;
+}
+
+static bool is_small(const App *app)
+{
+    return panel_has_few_nodes(&app->model) &&
+           (present_sim(app) || app->model.state.seq <= QUICK_RECORDS);
+}
+
+static void diagnose(App *app)
+{
+    Tabs *tabs = &app->tabs;
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    if (!tabs->why) tabs->why = mem_alloc(NULL, sizeof(*tabs->why));
+    Why *why = tabs->why;
+    Diagnosis *diagnosis = &why->diagnosis;
+    Sim *sim = present_sim(app);
+    why->moment = (Moment){app->model.state.seq, app->time};
+    why->subject = subject_of(app);
+    why->actions = app->source.by_hand.count;
+    const uint64_t *scope = scope_of(app, hosts);
+    if (sim) diagnose_sim(diagnosis, sim, scope);
+    else diagnose_trace(diagnosis, app->source.trace, why->moment.seq, app->time, scope);
+    tabs->ui.why.diagnosis = diagnosis;
+    if (!diagnosis_wants_repair(diagnosis)) {
+        tabs->ui.why.repairs = REPAIRS_NOT_NEEDED;
+    } else if (app->ui.is_served) {
+        diagnosis_suggest_repairs(diagnosis, app->source.trace, why->moment.seq, scope);
+        tabs->ui.why.repairs = REPAIRS_DONE;
+    } else {
+        tabs->ui.why.repairs = REPAIRS_ON_REQUEST;
+    }
+}
+
+/* The run up to the cursor; NULL if this version does not reproduce the trace. */
+static Sim *replay(const App *app)
+{
+    const Trace *recorded = app->source.trace;
+    SimConfig config = sim_config_of(recorded);
+    TraceDifference difference;
+    Error err;
+    config.scripts = redis_script_engine();
+    Sim *sim = sim_replay(&config, recorded, app->time, &err);
+    if (!sim || !trace_difference(recorded, sim_trace(sim), 2, &difference) ||
+        difference.first > app->model.state.seq)
+        return sim;
+    sim_destroy(sim);
+    return NULL;
+}
+
+static void test_repairs(App *app)
+{
+    Why *why = app->tabs.why;
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    const uint64_t *scope = scope_of(app, hosts);
+    Sim *sim = present_sim(app), *replayed = sim ? NULL : replay(app);
+    if (replayed) diagnose_sim(&why->diagnosis, sim = replayed, scope);
+    if (sim) diagnosis_test_repairs(&why->diagnosis, sim, scope);
+    else diagnosis_suggest_repairs(&why->diagnosis, app->source.trace, why->moment.seq, scope);
+    sim_destroy(replayed);
+    app->tabs.ui.why.repairs =
+        diagnosis_wants_repair(&why->diagnosis) ? REPAIRS_DONE : REPAIRS_NOT_NEEDED;
+}
+
+static bool wants_test(const App *app)
+{
+    return app->tabs.ui.why.repairs == REPAIRS_ON_REQUEST && app->ui.paused && is_small(app);
+}
+
+bool tab_why_has_work(const App *app)
+{
+    if (app->ui.dock_follows || app->ui.question_open || !tabs_is_shown(app, DOCK_WHY))
+        return false;
+    if (!is_current(app)) return app->ui.paused || !app->tabs.why || !app->tabs.ui.why.is_slow;
+    return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
+}
+
+/* The tab announces a test in a frame of its own. */
+void tab_why_work(App *app)
+{
+    if (!tab_why_has_work(app)) return;
+    if (!is_current(app)) diagnose(app);
+    else if (app->tabs.ui.why.repairs == REPAIRS_PENDING) test_repairs(app);
+    if (wants_test(app)) app->tabs.ui.why.repairs = REPAIRS_PENDING;
+    app->dirty = true;
+}
+
+void tab_why_turn(App *app, const Wall *wall)
+{
+    if (!tab_why_has_work(app)) return;
+    uint64_t begun = wall->milliseconds(wall->state);
+    bool diagnoses = !is_current(app);
+    if (app->tabs.why && begun < app->tabs.why->due_ms) return;
+    tab_why_work(app);
+    uint64_t ended = wall->milliseconds(wall->state), took = ended - begun;
+    if (!diagnoses) return;
+    app->tabs.ui.why.is_slow = took > SLOW_MS;
+    app->tabs.why->due_ms = ended + INTERVAL_MS + IDLE_FACTOR * took;
+}
+
+void tab_why_test(App *app)
+{
+    app->ui.paused = true;
+    if (!is_current(app)) diagnose(app);
+    if (app->tabs.ui.why.repairs == REPAIRS_ON_REQUEST) app->tabs.ui.why.repairs = REPAIRS_PENDING;
+}
+
+void tab_why_forget(App *app)
+{
+    Tabs *tabs = &app->tabs;
+    if (tabs->why) diagnosis_deinit(&tabs->why->diagnosis);
+    mem_free(NULL, tabs->why, sizeof(*tabs->why));
+    tabs->why = NULL;
+    tabs->ui.why = (WhyUi){0};
+}
