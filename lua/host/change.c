@@ -78,6 +78,11 @@ void host_note_change(Script *script)
     else pause_lesson(script, "The cluster was changed by hand, so the lesson stops here.");
 }
 
+void script_pause_at(Script *script, ScriptPause pause)
+{
+    script->options.pause = pause;
+}
+
 void host_check_pause(Script *script)
 {
     const ScriptPause *pause = &script->options.pause;

@@ -33,8 +33,7 @@ static uint32_t move_pace(uint32_t slots)
     return 1;
 }
 
-/* The script's word for its first cluster; another one is known by a node of it. */
-static void append_cluster(const Script *script, HostId host, Text *out)
+void script_cluster_lua(const Script *script, HostId host, Text *out)
 {
     LineNames names = names_of(script);
     if (script->cluster_name[0] && bitset_has(script->cluster_hosts, host)) {
@@ -48,7 +47,7 @@ static void append_cluster(const Script *script, HostId host, Text *out)
 
 void script_operation_lua(const Script *script, const char *method, Text *out)
 {
-    append_cluster(script, (HostId)bitset_next(script->cluster_hosts, HOSTS_MAX - 1, 0), out);
+    script_cluster_lua(script, (HostId)bitset_next(script->cluster_hosts, HOSTS_MAX - 1, 0), out);
     text_append(out, ":operation():%s()", method);
 }
 
@@ -56,7 +55,7 @@ void script_move_lua(const Script *script, const ScriptMove *move, Text *out)
 {
     LineNames names = names_of(script);
     uint32_t slots = (uint32_t)move->last - move->first + 1;
-    append_cluster(script, move->to, out);
+    script_cluster_lua(script, move->to, out);
     if (slots == 1) text_append(out, ":move_slot(%u, ", move->first);
     else text_append(out, ":reshard { slots = \"%u-%u\", to = ", move->first, move->last);
     line_host(&names, move->to, out);

@@ -86,12 +86,16 @@ bool script_do(Script *script, const char *line, Error *err);
 bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err);
 /* Starts the change that makes this run a branch of another. The lines may wait. */
 bool script_diverge(Script *script, const char *lines, Error *err);
+/* Sets ScriptOptions.pause, for a moment that the run has not reached yet. */
+void script_pause_at(Script *script, ScriptPause pause);
 /* Whether a command can make the statements of a script false; a read cannot. After such a command
  * by hand, a lesson has no further narration, and a script that fails counts as finished. */
 bool script_is_change(const Command *command);
 bool script_is_changed(const Script *script);         /* by hand, or paused */
 SimTime script_stopped_at(const Script *script);      /* by such a failure; or SIM_TIME_NEVER */
 bool script_has_failed_by_hand(const Script *script); /* the mistake is in the user's own lines */
+/* An expression for the cluster of a node: the script's own name for it, if there is one. */
+void script_cluster_lua(const Script *script, HostId host, Text *out);
 /* Slots that a person gives to a node. */
 typedef struct ScriptMove {
     uint16_t first, last;

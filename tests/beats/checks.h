@@ -35,6 +35,9 @@ void check_shapes(Checker *checker, const Diagram *still);
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
 
+/* faults.c. Runs one case in `one_in`; `share` chooses which. */
+void check_faults(Checker *checker, uint32_t one_in, uint64_t share);
+
 /* playback.c */
 void check_remote(Checker *checker);
 void check_playback(Checker *checker, uint32_t beat);

@@ -1,6 +1,7 @@
 /* main.c -- build/beats: runs the checks of checks.h on every beat of a lesson.
  *
  *   build/beats FILE [--seeds N] [--set NAME=VALUE]...
+ *   build/beats FILE --faults N [--share K]  faults by hand instead: share K of N; 1 runs all cases
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
  *                                           Beat 0 is the end card.
@@ -56,7 +57,7 @@ void check_frame(Checker *checker, const char *state)
         check_texts(checker, &app->list, transform_rect(fit, LESSON_GRID), KEYCAP_SIZE * fit.scale);
         checker->frames++;
     }
-    if (app->lesson.screen.figure_scale < 1)
+    if (app->lesson.screen.to_room.scale < 1)
         report(checker, "the text is too long; shorten it or split the beat");
 }
 
@@ -203,16 +204,21 @@ int main(int argc, char **argv)
 {
     static App app;
     static const char usage[] =
-        "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--strip BEAT PREFIX]";
+        "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N [--share K]] "
+        "[--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
-    uint32_t seeds = 1, strip = 0;
+    uint32_t seeds = 1, strip = 0, faults = 0, share = 0;
     const char *prefix = NULL;
     for (int i = 2; i < argc; i += 2) {
         char *value = i + 1 < argc ? argv[i + 1] : NULL,
              *equals = value ? strchr(value, '=') : NULL;
         if (value && strcmp(argv[i], "--seeds") == 0) {
             seeds = (uint32_t)strtoul(value, NULL, 10);
+        } else if (value && strcmp(argv[i], "--faults") == 0) {
+            faults = (uint32_t)strtoul(value, NULL, 10);
+        } else if (value && strcmp(argv[i], "--share") == 0) {
+            share = (uint32_t)strtoul(value, NULL, 10);
         } else if (equals && strcmp(argv[i], "--set") == 0) {
             *equals = '\0';
             options.source.settings[options.source.setting_count++] =
@@ -237,7 +243,8 @@ int main(int argc, char **argv)
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))
             return refuse("a picture cannot be written");
-        if (!prefix) check_lesson(&checker);
+        if (faults > 0) check_faults(&checker, faults, share);
+        else if (!prefix) check_lesson(&checker);
         app_close(&app);
     }
     if (!prefix)

@@ -425,7 +425,7 @@ static bool is_counted_there(const Reading *r, uint64_t voters, uint64_t size)
 {
     for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
         if (r->facts.group_of[i] != r->place || !fact_runs(&r->facts, (HostId)i)) continue;
-        Quorum quorum = fact_quorum(&r->facts, (HostId)i);
+        QuorumFacts quorum = fact_quorum(&r->facts, (HostId)i);
         if (quorum.voters == voters && quorum.size == size) return true;
     }
     return false;

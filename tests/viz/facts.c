@@ -331,9 +331,9 @@ uint32_t fact_group_runs(const Facts *facts, uint16_t group)
     return count;
 }
 
-Quorum fact_quorum(const Facts *facts, HostId observer)
+QuorumFacts fact_quorum(const Facts *facts, HostId observer)
 {
-    Quorum quorum = {0, 0};
+    QuorumFacts quorum = {0, 0};
     for (uint32_t node = 0; node < facts->state->nodes.count; node++) {
         const Belief *belief = state_belief(facts->state, observer, (NodeId)node);
         if (!belief->known || !(belief->flags & FLAG_PRIMARY) || belief->slots == SLOTS_EMPTY)
@@ -351,7 +351,7 @@ bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted)
 {
     for (uint32_t i = 0; i < facts->state->hosts.count; i++) {
         if (facts->group_of[i] != group || !fact_runs(facts, (HostId)i)) continue;
-        Quorum quorum = fact_quorum(facts, (HostId)i);
+        QuorumFacts quorum = fact_quorum(facts, (HostId)i);
         if ((quorum.voters > quorum.size / 2) == wanted) return true;
     }
     return fact_group_runs(facts, group) == 0 && !wanted;

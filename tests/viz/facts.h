@@ -69,10 +69,10 @@ int fact_group(const Facts *facts, const char *name);
 uint32_t fact_group_runs(const Facts *facts, uint16_t group); /* processes in there */
 /* By the table of a process: how many primaries have slots, and how many of them run in its group.
  */
-typedef struct Quorum {
+typedef struct QuorumFacts {
     uint32_t voters, size;
-} Quorum;
-Quorum fact_quorum(const Facts *facts, HostId observer);
+} QuorumFacts;
+QuorumFacts fact_quorum(const Facts *facts, HostId observer);
 /* Is there a process in the group that counts a majority there (wanted), or none? */
 bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted);
 

@@ -282,7 +282,7 @@ static void a_long_sentence_takes_room_from_the_figure(void)
     const LessonScreen *screen =
         open_at_beat(&bench, CLUSTER "beat(('word '):rep(60) .. 'end.')\n", 0);
 
-    CU_ASSERT(shows(&bench, "end.") && screen->figure_scale < 1);
+    CU_ASSERT(shows(&bench, "end.") && screen->to_room.scale < 1);
     bench_close(&bench);
 }
 

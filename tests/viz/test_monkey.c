@@ -163,6 +163,34 @@ static void play_lesson(MonkeyTest *test)
     bench_close(&bench);
 }
 
+/* Each round begins with a fault in a beat, or in free play. */
+static void play_live_screen(MonkeyTest *test)
+{
+    static App app;
+    Bench bench;
+    Error err = {{0}};
+    bench_open(&bench, lesson);
+    for (uint32_t round = 0; round < 4; round++) {
+        CU_ASSERT_TRUE(lesson_show(&bench.app, (uint32_t)rng_below(&test->monkey.rng, 9)));
+        frame(&bench);
+        live_command(&bench.app, (LiveCommand){round % 2 ? LIVE_CRASH : LIVE_ISOLATE, 0, 0});
+        while (bench.app.live.pending.action) lesson_pass_time(&bench.app, 16);
+        CU_ASSERT_TRUE(bench.app.live.is_open);
+        play_app(test, &bench.app, INPUTS / 6);
+        if (bench.app.branches) branch_close(&bench.app);
+    }
+    bench_close(&bench);
+    CU_ASSERT_TRUE_FATAL(app_open(&app, "scenarios/drills/free-play.lua",
+                                  &(AppOptions){.source.seed = test->seed}, &err));
+    CU_ASSERT_TRUE_FATAL(live_open_free_play(&app, true));
+    for (uint32_t round = 0; round < 6; round++) {
+        play_app(test, &app, INPUTS / 6);
+        if (app.branches) branch_close(&app);
+        if (!app.lesson.is_shown) lesson_toggle_dashboard(&app);
+    }
+    app_close(&app);
+}
+
 static void write_trace(const char *source, SimTime time, ByteWriter *bytes)
 {
     Bench bench;
@@ -414,6 +442,7 @@ static void a_low_exam_window_can_be_drawn(void)
 static void on_a_run(void)          { each_seed("run", play_run); }
 static void on_an_empty_run(void)   { each_seed("empty run", play_empty_run); }
 static void on_a_lesson(void)       { each_seed("lesson", play_lesson); }
+static void on_the_live_screen(void) { each_seed("live", play_live_screen); }
 static void on_the_start_screen(void) { each_seed("start", play_start_screen); }
 static void on_a_trace(void)        { each_seed("trace", play_trace); }
 static void on_two_futures(void)    { each_seed("two futures", play_two_futures); }
@@ -432,6 +461,7 @@ void test_monkey_suite(void)
     CU_add_test(suite, "on a run", on_a_run);
     CU_add_test(suite, "on an empty run", on_an_empty_run);
     CU_add_test(suite, "on a lesson", on_a_lesson);
+    CU_add_test(suite, "on the live screen", on_the_live_screen);
     CU_add_test(suite, "on the start screen", on_the_start_screen);
     CU_add_test(suite, "on a trace", on_a_trace);
     CU_add_test(suite, "on two futures", on_two_futures);

@@ -335,11 +335,11 @@ static void free_play_keeps_running_and_is_no_lesson(void)
     app_resize(&desktop.app, 1280, 720, 1);
     desktop.navigation = navigation_begin(&desktop.start, &desktop.app);
 
-    for (int i = 0; i < 40; i++) play_advance(&desktop.app, 100);
+    for (int i = 0; i < 40; i++) lesson_pass_time(&desktop.app, 100);
 
     CU_ASSERT_EQUAL(desktop.app.source.status, SCRIPT_FINISHED);
-    CU_ASSERT_FALSE(desktop.app.ui.paused);
-    CU_ASSERT_EQUAL(run_key(KEY_ESCAPE), DESTINATION_START);
+    CU_ASSERT(desktop.app.live.is_open && desktop.app.time > 5 * SIM_SEC);
+    CU_ASSERT_EQUAL(run_key('l'), DESTINATION_START);
     CU_ASSERT_NOT_EQUAL(access(desktop.progress, F_OK), 0);
     close_run();
     end();

@@ -24,7 +24,8 @@ void hand_take_run(App *app, SimTime time);
 /* fault.c */
 void fault_process(App *app, CommandKind kind, HostId host);
 void fault_slow(App *app, HostId host);
-void fault_disk(App *app, HostId host); /* full, or with room again */
+void fault_disk(App *app, HostId host);     /* full, or with room again */
+void fault_cut(App *app, Command *command); /* between the two groups of its rule */
 void fault_isolate(App *app, HostId host);
 void fault_wall(App *app, Point from, Point to, bool oneway);
 void fault_message(App *app, SimSpan delay); /* of the chosen message; 0 drops it */

@@ -119,6 +119,7 @@ bool app_open(App *app, const char *path, const AppOptions *options, Error *err)
 void app_close(App *app)
 {
     if (app->branches) branch_close(app);
+    live_close(app);
     try_branches_close(&app->lesson.turn.branches);
     lesson_screen_deinit(&app->lesson.screen);
     model_deinit(&app->model);
@@ -186,7 +187,7 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->index = &app->index;
     ui->known_to = source_end(&app->source);
     ui->seen_to = app->seen_to;
-    ui->has_beats = lesson_is_available(app);
+    ui->other_view = lesson_is_available(app) ? "lesson" : app->live.is_open ? "free play" : NULL;
     ui->source_line = line_now(app);
     console_frame(app);
     tabs_frame(app);

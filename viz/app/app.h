@@ -9,6 +9,7 @@
 #include "viz/app/branch.h"
 #include "viz/app/console.h"
 #include "viz/app/lesson.h"
+#include "viz/app/live.h"
 #include "viz/app/question.h"
 #include "viz/app/source.h"
 #include "viz/app/tabs.h"
@@ -55,6 +56,7 @@ typedef struct App {
     Branches *branches; /* two futures are shown; NULL: one run is */
     WhatIf what_if;
     LessonPlayer lesson;
+    LivePlayer live;
     bool
         leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
     bool dirty, quit;

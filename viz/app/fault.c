@@ -38,7 +38,7 @@ void fault_disk(App *app, HostId host)
     hand_act(app, &command, NULL);
 }
 
-static void add_rule(App *app, Command *command)
+void fault_cut(App *app, Command *command)
 {
     command->kind = CMD_RULE_ADD;
     command->host = HOST_NONE;
@@ -54,7 +54,7 @@ void fault_isolate(App *app, HostId host)
     for (uint32_t i = 0; i < app->model.state.hosts.count; i++) {
         bitset_add(i == host ? command.u.rule.from : command.u.rule.to, i);
     }
-    add_rule(app, &command);
+    fault_cut(app, &command);
 }
 
 /* Which side of the line a-b a point lies on. */
@@ -80,7 +80,7 @@ void fault_wall(App *app, Point from, Point to, bool oneway)
     }
     if (!hand_stand_here(app)) return;
     command.u.rule.oneway = oneway;
-    add_rule(app, &command);
+    fault_cut(app, &command);
 }
 
 /* How many messages like this one were sent before it at the same time. */

@@ -47,6 +47,7 @@ void hand_take_run(App *app, SimTime time)
     }
     app->ended = false;
     app->lesson.is_stale = true;
+    source_close(&app->live.replay);
     app->move_seq = 0;
     console_new_run(app);
     tabs_forget_run(app);

@@ -81,6 +81,14 @@ static void run_ahead(App *app)
 
 /* --- beats --- */
 
+void lesson_bind_screen(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    screen->source = (MotionSource){&app->model,   &app->index,   &screen->beats,
+                                    &app->metrics, app->ui.theme, FIGURE_AREA};
+    screen->file_name = text_file_name(app->source.name);
+}
+
 /* Changes made in the dashboard are discarded: the sentences describe the scripted run. */
 static void attach(App *app)
 {
@@ -95,9 +103,7 @@ static void attach(App *app)
         screen->is_complete = false;
     }
     player->is_stale = false;
-    screen->source = (MotionSource){&app->model,   &app->index,   &screen->beats,
-                                    &app->metrics, app->ui.theme, FIGURE_AREA};
-    screen->file_name = text_file_name(source->name);
+    lesson_bind_screen(app);
     screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
     screen->is_planned = false;
     read_beats(app, 0);
@@ -121,6 +127,7 @@ void lesson_go_to(App *app, uint32_t beat)
 bool lesson_show(App *app, uint32_t beat)
 {
     LessonScreen *screen = &app->lesson.screen;
+    live_return(app);
     if (!lesson_is_available(app)) return false;
     attach(app);
     need_beat(app, 0);
@@ -169,6 +176,10 @@ void lesson_toggle_dashboard(App *app)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
+    if (app->live.is_open) {
+        live_toggle_dashboard(app);
+        return;
+    }
     if (player->is_shown) {
         open_dashboard(app);
         return;
@@ -196,7 +207,8 @@ void lesson_frame(App *app)
     LessonScreen *screen = &app->lesson.screen;
     if (screen->source.theme != app->ui.theme) screen->is_planned = false;
     screen->source.theme = app->ui.theme;
-    lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+    if (!live_frame(app)) lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+    live_add_menu(app);
     app->time = app->model.time;
 }
 
@@ -208,6 +220,7 @@ static bool is_moving(App *app)
 
 bool lesson_is_busy(App *app)
 {
+    if (live_is_active(app)) return live_is_busy(app);
     return is_moving(app) || turn_is_busy(app) || !app->lesson.screen.is_complete ||
            !model_is_prepared(&app->model);
 }
@@ -215,6 +228,11 @@ bool lesson_is_busy(App *app)
 void lesson_pass_time(App *app, uint64_t wall_ms)
 {
     LessonPlayer *player = &app->lesson;
+    uint32_t ms = wall_ms < FRAME_MS_MAX ? (uint32_t)wall_ms : FRAME_MS_MAX;
+    if (live_is_active(app)) {
+        live_pass_time(app, ms);
+        return;
+    }
     if (player->screen.turn.is_working || (!is_moving(app) && turn_is_busy(app))) {
         turn_work(app);
         return;
@@ -223,7 +241,6 @@ void lesson_pass_time(App *app, uint64_t wall_ms)
         run_ahead(app);
         return;
     }
-    uint32_t ms = wall_ms < FRAME_MS_MAX ? (uint32_t)wall_ms : FRAME_MS_MAX;
     if (player->is_slow) {
         player->slow_ms += ms;
         ms = player->slow_ms / SLOW_FACTOR;

@@ -37,6 +37,8 @@ void lesson_finish_beat(App *app);
 /* V: from a beat to the dashboard at the same moment, and back to that beat. */
 void lesson_toggle_dashboard(App *app);
 
+/* Gives the screen the model, the metrics and the name of the run. */
+void lesson_bind_screen(App *app);
 void lesson_frame(App *app);
 void lesson_pass_time(App *app, uint64_t wall_ms);
 /* Whether frames or simulation are still due without any input. */

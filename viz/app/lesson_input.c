@@ -99,6 +99,7 @@ static void act(App *app, LessonAction action, int64_t argument)
     case LESSON_GO_TO: lesson_go_to(app, (uint32_t)argument); break;
     case LESSON_CHOOSE: lesson_answer(app, (int)argument); break;
     case LESSON_DASHBOARD: lesson_toggle_dashboard(app); break;
+    case LESSON_PLAY: live_command(app, (LiveCommand){LIVE_OPEN, HOST_NONE, 0}); break;
     case LESSON_ALL_LESSONS: app->lesson.request = REQUEST_ALL_LESSONS; break;
     case LESSON_TURN:
         turn_act(app, (TurnCommand)(argument & 0xFF), (uint32_t)(argument >> 8));
@@ -164,7 +165,7 @@ static void click(App *app, Point at)
 
 void lesson_input(App *app, const Input *input)
 {
-    if (turn_input(app, input)) return;
+    if (live_input(app, input) || turn_input(app, input)) return;
     if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
     app->dirty = true;
     bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;

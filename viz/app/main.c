@@ -60,6 +60,8 @@ static int view_run(App *app, const Options *options)
     if (!loop_open(&loop, options)) return STATUS_REFUSED;
     if (options->has_from) play_jump(app, source_reach(&app->source, options->from));
     if (!options->wants_dashboard && !options->has_beat) lesson_show(app, 0);
+    if (options->port == 0 && !options->has_fork)
+        live_open_free_play(app, !options->wants_dashboard);
     if (options->has_fork && !branch_open(app, &options->fork, options->until, &err))
         status = loop_refuse(err.text);
     else if (options->port > 0) status = loop_serve(&loop, app, options);

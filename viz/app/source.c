@@ -230,6 +230,13 @@ bool source_diverge(Source *source, const char *lines, Error *err)
     return add_hand(source, &hand, err);
 }
 
+void source_pause(Source *source, ScriptPause pause)
+{
+    source->options.pause = pause;
+    script_pause_at(source->script, pause);
+    source_run(source, pause.time);
+}
+
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err)
 {
     uint32_t done = 0;

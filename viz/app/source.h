@@ -66,6 +66,8 @@ bool source_submit(Source *source, const Command *command, uint32_t *number, Err
 bool source_do(Source *source, const char *line, Error *err);
 /* The same for the change of a branch, which may wait. */
 bool source_diverge(Source *source, const char *lines, Error *err);
+/* Runs a lesson on to a moment, and pauses it there. */
+void source_pause(Source *source, ScriptPause pause);
 /* Runs the script again from the start up to `time`, with the first `kept` commands by hand. */
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 

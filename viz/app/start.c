@@ -12,7 +12,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define FREE_PLAY "free-play.lua"
 #define NOT_A_RUN "%s cannot be opened; choose a scenario (.lua) or a trace"
 #define HEAD_SIZE 4096u
 
@@ -104,7 +103,6 @@ static Destination choose(Start *start, const char *path)
     text_clear(&start->path);
     text_append(&start->path, "%s", path);
     start->beat = 0;
-    start->is_free_play = false;
     start->screen.message = (Error){{0}};
     start->dirty = true;
     return DESTINATION_RUN;
@@ -125,12 +123,9 @@ Destination start_choose_free_play(Start *start)
 {
     for (uint32_t i = 0; i < start->scenarios.count; i++) {
         const char *path = text_chars(&start->scenarios.items[i].path);
-        if (strcmp(text_file_name(path), FREE_PLAY) != 0) continue;
-        choose(start, path);
-        start->is_free_play = true;
-        return DESTINATION_RUN;
+        if (strcmp(text_file_name(path), FREE_PLAY_FILE) == 0) return choose(start, path);
     }
-    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", FREE_PLAY);
+    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", FREE_PLAY_FILE);
     return DESTINATION_START;
 }
 
@@ -187,7 +182,7 @@ bool start_open_run(Start *start, App *app)
         return false;
     }
     app->leads_back = true;
-    app->ended = start->is_free_play;
+    live_open_free_play(app, true);
     /* The lesson may have had more beats when the progress was saved. */
     if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) {
         app->lesson.has_reached_end = false;

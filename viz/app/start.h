@@ -23,9 +23,8 @@ typedef struct Start {
     Text progress_path;
     uint64_t seed; /* of every run */
 
-    Text path;         /* what was chosen */
-    uint32_t beat;     /* where it opens, from 0 */
-    bool is_free_play; /* it does not pause at the end of its script */
+    Text path;     /* what was chosen */
+    uint32_t beat; /* where it opens, from 0 */
 
     DrawList list;
     Rect window; /* of the last frame */

@@ -109,8 +109,8 @@ typedef struct UiState {
     /* The run stands beside another future of it: everybody has the place that he has in this model, whatever
      * happens. NULL: it is alone. */
     const Model *beside;
-    bool has_beats; /* V opens lesson mode */
-    const Ask *ask; /* a question of the view with its answers; NULL: none is open */
+    const char *other_view; /* that V opens; NULL: none */
+    const Ask *ask;         /* a question of the view with its answers; NULL: none is open */
 } UiState;
 
 /* Where the panels are (view tokens §5). */

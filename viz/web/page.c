@@ -244,7 +244,8 @@ EXPORT uint32_t page_stage_color(void)
 EXPORT const char *page_words(void)
 {
     text_clear(&words);
-    if (app.lesson.is_shown) lesson_screen_describe(&app.lesson.screen, &words);
+    if (app.lesson.is_shown && app.live.is_open) live_screen_describe(&app.live.screen, &words);
+    else if (app.lesson.is_shown) lesson_screen_describe(&app.lesson.screen, &words);
     else scene_describe(&app.model, &app.ui, &words);
     return text_chars(&words);
 }

@@ -1,7 +1,6 @@
 /* meters.c -- see meters.h. */
 #include "viz/figures/election/meters.h"
 
-#include "viz/figures/election/voters.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -62,7 +61,7 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
     draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
 }
 
-static void draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row)
+void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row)
 {
     uint32_t count = meter->boxes.count, quorum = voters_quorum(meter);
     if (count == 0) return;
@@ -104,7 +103,7 @@ static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter,
                                   .width = rect.w},
                       "%s", meter.question);
         if (meter.placeholder) draw_placeholder(diagram, &meter, row);
-        else draw_boxes(diagram, input->model, &meter, row);
+        else meters_draw_boxes(diagram, input->model, &meter, row);
         diagram_label(diagram, (Point){rect.x, rect_bottom(rect) - 11},
                       (TextStyle){.size = is_narrow ? TEXT_SIZE_SMALL : 0,
                                   .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,

@@ -2,8 +2,10 @@
 #ifndef ELECTION_METERS_H
 #define ELECTION_METERS_H
 
-#include "viz/figures/election/failover.h"
+#include "viz/figures/election/voters.h"
 
+/* A box for each voter, and a line after as many as make a quorum. */
+void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row);
 void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect);
 
 #endif

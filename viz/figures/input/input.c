@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define HIGHLIGHT_SPAN     SIM_SEC                /* a change is highlighted for so long */
+#define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
 #define TITLE_HEIGHT       64.0f
 #define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
 
@@ -233,6 +235,22 @@ static void find_active(FigureInput *input)
             if (host < HOSTS_MAX) bitset_add(input->active, host);
         }
     }
+}
+
+static Moment moment_before(const Model *model, SimSpan span)
+{
+    SimTime time = model->time > span ? model->time - span : 0;
+    uint64_t seq = model->trace ? trace_last_at(model->trace, time) : 0;
+    return (Moment){seq < model->state.seq ? seq : model->state.seq, time};
+}
+
+void figure_input_follow(FigureInput *input, uint64_t since)
+{
+    const Model *model = input->model;
+    uint64_t recent = moment_before(model, MESSAGE_SPAN).seq;
+    input->begin = moment_before(model, HIGHLIGHT_SPAN);
+    input->end = (Moment){model->state.seq, model->time};
+    input->messages = recent > since ? recent : since;
 }
 
 void figure_input_prepare(FigureInput *input)

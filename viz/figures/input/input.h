@@ -31,6 +31,9 @@ typedef struct FigureInput {
     bool names_node;
 } FigureInput;
 
+/* Outside a beat: sets `begin`, `end` and `messages` to the last moments of the model. Messages up
+ * to record `since` are left out. */
+void figure_input_follow(FigureInput *input, uint64_t since);
 /* Completes the input for the moment of its model. */
 void figure_input_prepare(FigureInput *input);
 /* Up to six shards have a hue each; beyond that, those in trouble and those of named nodes. */

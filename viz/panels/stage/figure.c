@@ -10,19 +10,10 @@
 #include <math.h>
 #include <string.h>
 
-#define HIGHLIGHT_SPAN SIM_SEC                /* a change is highlighted for so long */
-#define MESSAGE_SPAN   ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
-#define END_REACH      14.0f                  /* px between the end of an arrow and its node */
-#define RING_GAP       5.0f
-#define ARROW_REACH    10.0f /* of the dots on an arrow, in the figure's px */
-#define RING_CORNER    20.0f /* in the figure's px */
-
-static Moment moment_before(const Model *model, SimSpan span)
-{
-    SimTime time = model->time > span ? model->time - span : 0;
-    uint64_t seq = model->trace ? trace_last_at(model->trace, time) : 0;
-    return (Moment){seq < model->state.seq ? seq : model->state.seq, time};
-}
+#define END_REACH   14.0f /* px between the end of an arrow and its node */
+#define RING_GAP    5.0f
+#define ARROW_REACH 10.0f /* of the dots on an arrow, in the figure's px */
+#define RING_CORNER 20.0f /* in the figure's px */
 
 /* Whether the sentence on the card contains a word. */
 static bool card_says(const Model *model, const char *word)
@@ -72,11 +63,8 @@ static void draw_still(Diagram *still, const StageMap *map, const Model *model, 
                          .kind = map->figure.kind,
                          .rows = options_of(model, map->figure.kind),
                          .area = area,
-                         .begin = moment_before(model, HIGHLIGHT_SPAN),
-                         .end = {model->state.seq, model->time},
-                         .messages = moment_before(model, MESSAGE_SPAN).seq,
                          .is_question = ui->question_open};
-    if (input.messages < model->state.step_seq) input.messages = model->state.step_seq;
+    figure_input_follow(&input, model->state.step_seq);
     figure_input_prepare(&input);
     if (!seen) remove_forgotten(&input, ui);
     for (uint32_t host = 0; seen && host < seen->hosts.count; host++) {

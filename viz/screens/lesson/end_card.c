@@ -210,7 +210,9 @@ static void draw_buttons(LessonScreen *screen)
     button_draw(screen, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED,
                 "", LESSON_BACK);
     if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
-    add_button(screen, &x, "Play with this cluster", LESSON_DASHBOARD);
+    add_button(screen, &x,
+               screen->is_preparing ? "Preparing the cluster" : "Play with this cluster",
+               screen->beats.count > 0 ? LESSON_PLAY : LESSON_DASHBOARD);
     if (course->next_title[0] == '\0') return;
     char label[sizeof(course->next_title) + 16];
     snprintf(label, sizeof(label), "Next lesson: %s", course->next_title);

@@ -91,34 +91,63 @@ static bool draw_failure(LessonScreen *screen)
     return true;
 }
 
-void header_draw(LessonScreen *screen)
+static TextStyle style_of(const LessonScreen *screen, TextAlign align)
+{
+    return (TextStyle){TEXT_SIZE_SMALL, .align = align, .color = screen->page.colors.text2,
+                       .width = TITLE_WIDTH};
+}
+
+static void draw_title(LessonScreen *screen, const char *state)
 {
     Diagram *page = &screen->page;
-    TextStyle style = {.size = TEXT_SIZE_SMALL, .color = page->colors.text2, .width = TITLE_WIDTH};
-    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
+    TextStyle style = style_of(screen, ALIGN_LEFT), bold = style;
     Point at = {MARGIN, MIDDLE};
-    char text[64] = "";
-    draw_progress(screen);
+    char number[16];
+    bold.weight = WEIGHT_BOLD;
     if (screen->course.number > 0) {
-        TextStyle bold = style;
-        bold.weight = WEIGHT_BOLD;
-        snprintf(text, sizeof(text), "%" PRIu32, screen->course.number);
-        diagram_text(page, at, bold, text);
-        at.x += diagram_text_width(page, bold, text) + 12;
+        snprintf(number, sizeof(number), "%" PRIu32, screen->course.number);
+        diagram_text(page, at, bold, number);
+        at.x += diagram_text_width(page, bold, number) + 12;
     }
     char title[OBJECT_TEXT_SIZE + 16];
-    snprintf(title, sizeof(title), "%s%s", header_title(screen).chars,
-             !has_beat || !lesson_screen_has_turn(screen) ? ""
-             : screen->turn.turn.kind < TURN_EXERCISE     ? " \xc2\xb7 Your turn"
-                                                          : " \xc2\xb7 Exercise");
+    snprintf(title, sizeof(title), "%s%s%s", header_title(screen).chars, state ? " \xc2\xb7 " : "",
+             state ? state : "");
     diagram_text(page, at, style, title);
+}
 
-    text[0] = '\0';
-    if (has_beat) describe_time(screen, text, sizeof(text));
-    style.align = ALIGN_RIGHT;
-    if (!draw_failure(screen)) diagram_text(page, (Point){CLOCK_RIGHT, MIDDLE}, style, text);
-    style.color = page->colors.text3;
+static void draw_dashboard_key(LessonScreen *screen)
+{
+    TextStyle style = style_of(screen, ALIGN_RIGHT);
+    style.color = screen->page.colors.text3;
     keycap_draw(screen, (Point){1108, MIDDLE}, "V", COLOR_NONE);
-    diagram_text(page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Dashboard");
+    diagram_text(&screen->page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Dashboard");
     hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
+}
+
+void header_draw(LessonScreen *screen)
+{
+    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
+    char time[64] = "";
+    draw_progress(screen);
+    draw_title(screen, !has_beat || !lesson_screen_has_turn(screen) ? NULL
+                       : screen->turn.turn.kind < TURN_EXERCISE     ? "Your turn"
+                                                                    : "Exercise");
+    if (has_beat) describe_time(screen, time, sizeof(time));
+    if (!draw_failure(screen))
+        diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style_of(screen, ALIGN_RIGHT),
+                     time);
+    draw_dashboard_key(screen);
+}
+
+Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock)
+{
+    TextStyle style = style_of(screen, ALIGN_RIGHT);
+    style.is_mono = true;
+    if (state) draw_progress(screen);
+    else diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
+    draw_title(screen, state);
+    diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, clock);
+    draw_dashboard_key(screen);
+    float width = diagram_text_width(&screen->page, style, clock);
+    return (Rect){CLOCK_RIGHT - width - 8, 24, width + 16, 34};
 }

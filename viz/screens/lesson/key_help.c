@@ -1,9 +1,7 @@
 /* key_help.c -- the keys of lesson mode, as F1 lists them (docs/reference/keys.md). */
 #include "viz/screens/lesson/parts.h"
 
-static const struct {
-    const char *keys, *action;
-} rows[] = {
+static const KeyHelp rows[] = {
     {"Right, Down, Page Down, Space", "Finish the motion, or go to the next beat"},
     {"Left, Up, Page Up", "Previous beat"},
     {"Home; End", "First beat; end card"},
@@ -11,6 +9,7 @@ static const struct {
     {"1 to 9; + and -", "Answer, or pick a move; move a slider"},
     {"W", "In your turn, show a solution"},
     {"A", "Count hands: a number and Return for each choice"},
+    {"Click or Tab, then K, R, C, U", "Crash, restart or isolate a node; heal the network"},
     {"V", "The dashboard at this moment, and back"},
     {"B, full stop", "Blank screen"},
     {"L", "All lessons"},
@@ -19,15 +18,20 @@ static const struct {
     {"F1, Esc", "Close this list"},
 };
 
-void key_help_draw(LessonScreen *screen)
+void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count)
 {
     Diagram *page = &screen->page;
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        float y = 104 + 44 * (float)i;
+    for (size_t i = 0; i < count; i++) {
+        float y = 100 + 43 * (float)i;
         diagram_label(page, (Point){500, y},
                       (TextStyle){.size = 24, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s",
-                      rows[i].keys);
+                      list[i].keys);
         diagram_label(page, (Point){540, y}, (TextStyle){.size = 24, .color = page->colors.text2},
-                      "%s", rows[i].action);
+                      "%s", list[i].action);
     }
+}
+
+void key_help_draw(LessonScreen *screen)
+{
+    key_list_draw(screen, rows, ARRAY_LENGTH(rows));
 }

@@ -40,6 +40,9 @@ void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, b
 
 /* header.c */
 void header_draw(LessonScreen *screen);
+/* The header of a lesson in a `state` such as "paused"; with NULL, of a run that has no beats.
+ * Returns the place of the clock. */
+Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock);
 FigureText header_title(const LessonScreen *screen);
 
 /* question.c: returns the top of what it has drawn. */
@@ -71,8 +74,15 @@ void challenge_card_draw(LessonScreen *screen);
 void exercise_card_draw(LessonScreen *screen);
 void exercise_card_result(LessonScreen *screen, Text *out);
 
-/* end_card.c, key_help.c */
+/* end_card.c */
 void end_card_draw(LessonScreen *screen);
+
+/* key_help.c */
+typedef struct KeyHelp {
+    const char *keys, *action;
+} KeyHelp;
+
+void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count);
 void key_help_draw(LessonScreen *screen);
 
 #endif

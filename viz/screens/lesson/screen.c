@@ -159,7 +159,7 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
     }
     header_draw(screen);
     diagram_finish(&screen->page);
-    screen->figure_scale = to_room.scale;
+    screen->to_room = to_room;
     draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
     if (to_room.scale > 0.2f)
         draw_copy(list, &screen->figure, 0, screen->figure.items.count, then(to_room, to_window),

@@ -5,6 +5,7 @@
 #ifndef LESSON_SCREEN_H
 #define LESSON_SCREEN_H
 
+#include "viz/draw/transform.h"
 #include "viz/screens/lesson/turn.h"
 #include "viz/ui/hit.h"
 
@@ -26,6 +27,7 @@ typedef enum LessonAction {
     LESSON_GO_TO,  /* argument: the index of a beat */
     LESSON_CHOOSE, /* argument: the choice */
     LESSON_DASHBOARD,
+    LESSON_PLAY,
     LESSON_ALL_LESSONS,
     LESSON_TURN /* argument: TURN_ARGUMENT */
 } LessonAction;
@@ -52,14 +54,15 @@ typedef struct LessonScreen {
     uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
     TurnScreen turn;   /* all zero unless the beat is a turn */
     bool is_blank, shows_keys;
+    bool is_preparing; /* the cluster of the end card, for free play */
 
     /* Results of the last frame, in px of the grid unless noted. */
     Motion motion;
     bool is_planned; /* false: `motion` must be planned again */
     Diagram page;    /* everything except the figure */
     DrawList figure;
-    float figure_scale; /* below 1 when a long text takes some of its room */
-    HitList hits;       /* in px of the window */
+    Transform to_room; /* scales the figure down when a long text takes some of its room */
+    HitList hits;      /* in px of the window */
 } LessonScreen;
 
 /* Appends the frame for a window of this size. */

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#define GLYPH_TEXT_MIN 28.0f /* in smaller text a name stays a word */
+#define GLYPH_TEXT_MIN 26.0f /* in smaller text a name stays a word */
 #define GLYPH_SIZE     1.3f  /* of the text's size */
 #define GLYPH_GAP      2.0f
 #define TEXT_BOTTOM    686.0f

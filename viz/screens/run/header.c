@@ -170,12 +170,12 @@ static void draw_hints(const Strip *strip, float x, float right)
     const struct {
         uint32_t key; /* a character or a HeaderKey */
         const char *name, *what;
-    } hints[] = {{'v', "V", "lesson"},
+    } hints[] = {{'v', "V", strip->state->other_view},
                  {HEADER_KEY_HELP, "F1", "keys"},
                  {HEADER_KEY_THEME, "F10", next_theme[strip->state->theme]},
                  {HEADER_KEY_SIZE, "F9", "size"}};
     const Ui *ui = &strip->ui;
-    for (uint32_t i = strip->state->has_beats ? 0 : 1; i < ARRAY_LENGTH(hints); i++) {
+    for (uint32_t i = strip->state->other_view ? 0 : 1; i < ARRAY_LENGTH(hints); i++) {
         float name = label_width(ui, TYPE_LABEL, hints[i].name) + HINT_SPACE;
         float width = name + label_width(ui, TYPE_LABEL, hints[i].what);
         if (x + width > right) return;

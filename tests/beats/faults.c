@@ -1,0 +1,209 @@
+/* faults.c -- a fault by hand at each beat: crash, restart or isolate each node; see checks.h.
+ *
+ * The lesson is replayed only once. Each case runs in a child process, which starts from the replay
+ * as it stands just before the beat's last frame. */
+#include "tests/beats/checks.h"
+
+#include "sim/base/hash.h"
+#include "sim/trace/record.h"
+#include "viz/app/keys.h"
+#include "viz/os/child.h"
+#include "viz/ui/rect.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define CASE_SECONDS  600u
+#define TURN_MS       100u
+#define SETTLE_TURNS  30u
+#define LATER         ((SimSpan)3 * SIM_SEC) /* beyond twice the node timeout */
+#define LATER_RECORDS 20000u
+#define TEXT_LEAST    18.0f
+
+typedef struct FaultCase {
+    Checker *checker;
+    HostId host;
+    char key;
+    const Text *frame; /* of the beat */
+    char state[96];
+} FaultCase;
+
+static void press(App *app, uint32_t key)
+{
+    app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
+}
+
+/* The clock stands while the transition ends and the repairs are tested. */
+static void settle(Checker *checker)
+{
+    App *app = checker->app;
+    app->live.screen.is_stopped = true;
+    live_diagnose(app);
+    app_frame(app, checker->metrics);
+    for (uint32_t i = 0; i < SETTLE_TURNS && lesson_is_busy(app); i++)
+        lesson_pass_time(app, TURN_MS);
+    app_frame(app, checker->metrics);
+    if (lesson_is_busy(app)) report(checker, "the screen does not settle");
+}
+
+static void check_card(Checker *checker)
+{
+    const LiveScreen *screen = &checker->app->live.screen;
+    const Diagnosis *diagnosis = &screen->diagnosis;
+    bool is_healthy = diagnosis_is_healthy(diagnosis);
+    if (!screen->has_card || diagnosis->clients.size == 0 || diagnosis->forecast.size == 0 ||
+        (!is_healthy && (diagnosis->causes.count == 0 || !screen->has_repairs)))
+        report(checker, "the card is not filled");
+    if (strncmp(text_chars(&screen->event), "You ", 4) != 0)
+        report(checker, "the text says \"%s\"", text_chars(&screen->event));
+}
+
+/* The only record of the script since the pause is the sentence that announces it. */
+static void check_silence(Checker *checker, uint64_t since)
+{
+    static const TraceType types[] = {TRACE_SAY,  TRACE_BEAT,   TRACE_PREDICT, TRACE_OUTCOME,
+                                      TRACE_STEP, TRACE_FIGURE, TRACE_EXPECT};
+    App *app = checker->app;
+    Error err = {{0}};
+    uint32_t count = 0;
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++)
+        count += records_between(&app->index.records, (int)types[i], since, UINT64_MAX).count;
+    if (count != 1) report(checker, "the script has written %u records, not one", count);
+    if (script_run(app->source.script, 0, &err) != SCRIPT_FINISHED)
+        report(checker, "the script is not paused: %s", err.text);
+}
+
+static void check_screen(Checker *checker)
+{
+    App *app = checker->app;
+    const LiveScreen *screen = &app->live.screen;
+    const Diagram *still = &screen->figure.still;
+    settle(checker);
+    check_card(checker);
+    check_texts(checker, &app->list, LESSON_GRID, TEXT_LEAST);
+    check_texts(checker, &still->list, rect_inset(live_figure_area(screen), -FIGURE_BLEED, -2),
+                TEXT_SIZE_SMALL);
+    checker->model = &app->model;
+    checker->index = &app->index;
+    check_shapes(checker, still);
+    check_facts(checker, still, FIGURE_CLUSTER);
+}
+
+/* Until a failover would be over; under heavy load, for a shorter time. */
+static void run_on(App *app, HostId host)
+{
+    Source *source = &app->source;
+    SimSpan timeout = (SimSpan)app->model.state.hosts.items[host].node_timeout_ms * SIM_MS;
+    SimTime until = source_end(source) + 2 * timeout + LATER;
+    uint64_t limit = trace_count(source->trace) + LATER_RECORDS;
+    while (source_end(source) < until && trace_count(source->trace) < limit)
+        source_run(source, source_end(source) + 20 * SIM_MS);
+    app->live.screen.is_stopped = false;
+    lesson_pass_time(app, 1);
+}
+
+static void check_case(const FaultCase *fault)
+{
+    Checker *checker = fault->checker;
+    App *app = checker->app;
+    const NodeMenu *menu = &app->live.menu;
+    uint64_t since = app->model.state.seq;
+    Text frame = {0};
+    for (uint32_t i = 0; i < HOSTS_MAX && !(menu->is_open && menu->host == fault->host); i++)
+        press(app, KEY_TAB);
+    app_frame(app, checker->metrics);
+    check_texts(checker, &menu->page.list, LESSON_GRID, TEXT_LEAST);
+    press(app, (uint32_t)fault->key);
+    while (app->live.pending.action) lesson_pass_time(app, TURN_MS);
+    if (!app->live.is_open) {
+        report(checker, "the lesson is not paused");
+        return;
+    }
+    check_screen(checker);
+    run_on(app, fault->host);
+    check_screen(checker);
+    check_silence(checker, since);
+    press(app, KEY_ESCAPE);
+    app_frame(app, checker->metrics);
+    draw_dump(&app->list, &frame);
+    if (strcmp(text_chars(&frame), text_chars(fault->frame)) != 0)
+        report(checker, "going back leads to another frame");
+    text_deinit(&frame);
+}
+
+/* The result has the hashes of the new reports. */
+static void run_case(void *state, Text *result)
+{
+    const FaultCase *fault = state;
+    Checker *checker = fault->checker;
+    uint32_t known = checker->reported.count;
+    check_case(fault);
+    fflush(stdout);
+    for (uint32_t i = known; i < checker->reported.count; i++)
+        text_append(result, "%llx ", (unsigned long long)checker->reported.items[i]);
+}
+
+static void try_case(FaultCase *fault)
+{
+    Checker *checker = fault->checker;
+    App *app = checker->app;
+    Text result = {0};
+    int signal_number = 0, used;
+    unsigned long long hash;
+    while (live_prepare(app)) continue;
+    snprintf(fault->state, sizeof(fault->state), ", after %c on %s", fault->key - 'a' + 'A',
+             app->model.state.hosts.items[fault->host].name);
+    checker->state = fault->state;
+    fflush(stdout);
+    if (run_in_child(run_case, fault, CASE_SECONDS, &result, &signal_number) != CHILD_DONE)
+        report(checker, "the case has ended with signal %d", signal_number);
+    for (const char *at = text_chars(&result); sscanf(at, "%llx %n", &hash, &used) == 1;
+         at += used) {
+        array_push(NULL, &checker->reported, (uint64_t)hash);
+        checker->failures++;
+    }
+    checker->frames += 2;
+    checker->state = "";
+    text_deinit(&result);
+}
+
+/* A node that is down cannot be crashed, and one that is alone cannot be isolated. */
+static bool is_offered(const App *app, HostId host, char key)
+{
+    NodeMenu menu = {.host = host};
+    node_menu_fill(&menu, &app->model, false);
+    for (uint32_t i = 0; i < menu.count; i++) {
+        if (menu.rows[i].key - 'A' == key - 'a') return true;
+    }
+    return false;
+}
+
+void check_faults(Checker *checker, uint32_t one_in, uint64_t share)
+{
+    App *app = checker->app;
+    LessonScreen *screen = &app->lesson.screen;
+    Text frame = {0};
+    for (uint32_t beat = 0; beat < screen->beats.count; beat++) {
+        uint64_t hosts[BITSET_WORDS_HOSTS];
+        app->ui.theme = (ThemeName)(beat % THEME_COUNT);
+        lesson_go_to(app, beat);
+        lesson_finish_beat(app);
+        app_frame(app, checker->metrics);
+        if (!live_can_pause(app)) continue;
+        text_clear(&frame);
+        draw_dump(&app->list, &frame);
+        live_hosts(app, hosts);
+        for (uint32_t host = 0; host < app->model.hosts.count; host++) {
+            if (!bitset_has(hosts, host) ||
+                app->model.state.hosts.items[host].status == PROCESS_NEVER)
+                continue;
+            for (const char *key = "krc"; *key; key++) {
+                uint64_t hash =
+                    hash_u64(hash_u64(hash_u64(HASH_START, beat), host), (uint64_t)*key);
+                if (((hash >> 16) + share) % one_in == 0 && is_offered(app, (HostId)host, *key))
+                    try_case(&(FaultCase){checker, (HostId)host, *key, &frame, ""});
+            }
+        }
+    }
+    text_deinit(&frame);
+}

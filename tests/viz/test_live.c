@@ -1,0 +1,365 @@
+/* test_live.c -- a fault by hand in a lesson, and free play, with the mouse. */
+#include "tests/viz/app_bench.h"
+
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+#include <unistd.h>
+
+void test_live_suite(void);
+
+enum { N1, N2, N3, N4, N5, N6 };
+
+static const char script[] =
+    "local c = cluster { primaries = 3, node_timeout = '1s', repl_diskless_sync_delay = 0,\n"
+    "                    formed = true }\n"
+    "c:scale { replicas = 1 }\n"
+    "c:client { name = 'shop', rate = 20 }\n"
+    "wait '2s'\n"
+    "beat 'All is well.'\n"
+    "  wait '1s'\n"
+    "beat '*n3* crashes.'\n"
+    "  c.n3:kill()\n"
+    "  wait '5s'\n"
+    "beat('*%s* has taken over.', c:owner(16383).name)\n";
+
+static void pass(Bench *bench, uint32_t ms)
+{
+    for (uint32_t passed = 0; passed < ms; passed += 100) {
+        lesson_pass_time(&bench->app, 100);
+        frame(bench);
+    }
+}
+
+static const Hit *find(const Bench *bench, uint32_t action, int64_t argument)
+{
+    return hit_find(&bench->app.lesson.screen.hits, action, argument);
+}
+
+static void click_on(Bench *bench, uint32_t action, int64_t argument)
+{
+    frame(bench);
+    const Hit *hit = find(bench, action, argument);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    click(bench, rect_center(hit->rect), BUTTON_LEFT);
+    while (bench->app.live.pending.action) lesson_pass_time(&bench->app, 16);
+    frame(bench);
+}
+
+static void choose(Bench *bench, HostId host, LiveAction action, HostId argument)
+{
+    click_on(bench, LIVE_SELECT, host);
+    click_on(bench, action, argument);
+}
+
+/* Whether the description of the screen has these words. */
+static bool says(const Bench *bench, const char *words)
+{
+    Text all = {0};
+    live_screen_describe(&bench->app.live.screen, &all);
+    bool is_found = strstr(text_chars(&all), words) != NULL;
+    if (!is_found) printf("\n  no \"%s\" in:\n%s", words, text_chars(&all));
+    text_deinit(&all);
+    return is_found;
+}
+
+static const Diagnosis *diagnosis_of(const Bench *bench)
+{
+    return &bench->app.live.screen.diagnosis;
+}
+
+static const HostModel *facts_of(const Bench *bench, HostId host)
+{
+    return &bench->app.model.hosts.items[host];
+}
+
+static void open_beat(Bench *bench, uint32_t beat)
+{
+    bench_open(bench, script);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat));
+    lesson_finish_beat(&bench->app);
+    frame(bench);
+}
+
+static void open_free_play(Bench *bench)
+{
+    Error err = {{0}};
+    *bench = (Bench){0};
+    CU_ASSERT_TRUE_FATAL(app_open(&bench->app, "scenarios/drills/free-play.lua",
+                                  &(AppOptions){.source.seed = 1}, &err));
+    app_resize(&bench->app, 1280, 720, 1);
+    CU_ASSERT_TRUE_FATAL(live_open_free_play(&bench->app, true));
+}
+
+static bool frame_equals(Bench *bench, const Text *expected)
+{
+    Text dump = {0};
+    frame(bench);
+    draw_dump(&bench->app.list, &dump);
+    bool is_equal = strcmp(text_chars(&dump), text_chars(expected)) == 0;
+    text_deinit(&dump);
+    return is_equal;
+}
+
+/* --- a paused lesson --- */
+
+/* The next beat would crash n3 at this very moment. */
+static void two_crashes_are_explained_and_repaired(void)
+{
+    Bench bench;
+    open_beat(&bench, 0);
+    SimTime paused = bench.app.time;
+
+    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    pass(&bench, 4000);
+
+    CU_ASSERT_EQUAL(bench.app.time, paused + 4 * SIM_SEC);
+    CU_ASSERT_EQUAL(status(&bench, N3), PROCESS_RUNNING);
+    CU_ASSERT(says(&bench, "You crashed n1 and n2."));
+    CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_DOWN);
+    CU_ASSERT_EQUAL(diagnosis_of(&bench)->outlook, OUTLOOK_STAYS);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(&bench.app.lesson.screen.page, OBJECT_VOTER, N3, NULL));
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n2:kill()"));
+
+    click_on(&bench, LIVE_REPAIR, 0);
+    pass(&bench, 12000);
+
+    CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_NONE);
+    bench_close(&bench);
+}
+
+static void going_back_restores_a_frame_in_motion(void)
+{
+    Bench bench;
+    Text before = {0};
+    open_beat(&bench, 0);
+    press(&bench, KEY_PAGE_DOWN);
+    pass(&bench, 1500);
+    draw_dump(&bench.app.list, &before);
+    SimTime time = bench.app.time;
+
+    choose(&bench, N1, LIVE_ISOLATE, HOST_NONE);
+    CU_ASSERT(bench.app.time == time && bench.app.model.islands.count == 2);
+    pass(&bench, 1000);
+    click_on(&bench, LIVE_BACK, 0);
+
+    CU_ASSERT(frame_equals(&bench, &before));
+    pass(&bench, 4000);
+    CU_ASSERT(bench.app.time > time && bench.app.model.islands.count == 1);
+    text_deinit(&before);
+    bench_close(&bench);
+}
+
+static void a_menu_alone_changes_nothing(void)
+{
+    Bench bench;
+    Text before = {0};
+    open_beat(&bench, 0);
+    draw_dump(&bench.app.list, &before);
+
+    click_on(&bench, LIVE_SELECT, N1);
+    pass(&bench, 300);
+    CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
+    click(&bench, (Point){5, 500}, BUTTON_LEFT);
+
+    CU_ASSERT(!bench.app.live.is_open && frame_equals(&bench, &before));
+    text_deinit(&before);
+    bench_close(&bench);
+}
+
+static void the_keys_work_as_the_menu_does(void)
+{
+    Bench bench;
+    open_beat(&bench, 1);
+
+    press(&bench, KEY_TAB);
+    type(&bench, "c");
+    pass(&bench, 200);
+    CU_ASSERT(says(&bench, "You isolated n1."));
+    type(&bench, "u");
+    CU_ASSERT_EQUAL(bench.app.model.state.rules.count, 0);
+    for (int i = 0; i < 3; i++) press(&bench, KEY_TAB);
+    press(&bench, KEY_DOWN);
+    press(&bench, KEY_RETURN);
+    CU_ASSERT(says(&bench, "You restarted n3."));
+    press(&bench, KEY_PAGE_DOWN);
+
+    CU_ASSERT(!bench.app.live.is_open && bench.app.lesson.screen.beat == 1);
+    CU_ASSERT_EQUAL(status(&bench, N3), PROCESS_DEAD);
+    bench_close(&bench);
+}
+
+static void the_dashboard_shows_the_paused_run(void)
+{
+    Bench bench;
+    Text before = {0};
+    open_beat(&bench, 0);
+    draw_dump(&bench.app.list, &before);
+    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    pass(&bench, 500);
+
+    click_on(&bench, LESSON_DASHBOARD, 0);
+    CU_ASSERT(!bench.app.lesson.is_shown && status(&bench, N1) == PROCESS_DEAD);
+    press_with(&bench, 'z', MODIFIER_CTRL);
+    type(&bench, "v");
+    pass(&bench, 500);
+
+    CU_ASSERT(says(&bench, "You changed the run in the dashboard."));
+    CU_ASSERT(status(&bench, N1) == PROCESS_RUNNING && status(&bench, N3) == PROCESS_RUNNING);
+    click_on(&bench, LIVE_BACK, 0);
+    CU_ASSERT(frame_equals(&bench, &before));
+    text_deinit(&before);
+    bench_close(&bench);
+}
+
+static void play_on_and_the_end_card_lead_to_free_play(void)
+{
+    Bench bench;
+    open_beat(&bench, 0);
+    choose(&bench, N4, LIVE_CRASH, HOST_NONE);
+    CU_ASSERT_PTR_NULL(find(&bench, LIVE_ADD_NODE, 0));
+
+    click_on(&bench, LIVE_PLAY_ON, 0);
+    CU_ASSERT(!bench.app.live.screen.has_card && find(&bench, LIVE_ADD_NODE, 0));
+    click_on(&bench, LESSON_GO_TO, 3);
+    click_on(&bench, LESSON_PLAY, 0);
+
+    CU_ASSERT(bench.app.live.is_open && find(&bench, LIVE_ADD_NODE, 0));
+    CU_ASSERT(status(&bench, N3) == PROCESS_DEAD && status(&bench, N4) == PROCESS_RUNNING);
+    click_on(&bench, LIVE_BACK, 0);
+    CU_ASSERT_PTR_NOT_NULL(find(&bench, LESSON_PLAY, 0));
+    bench_close(&bench);
+}
+
+static void a_trace_with_beats_is_replayed(void)
+{
+    Bench live, stored = {0};
+    Error err = {{0}};
+    char path[] = "/tmp/slotscope-live-XXXXXX";
+    open_beat(&live, UINT32_MAX);
+    bench_save(&live, path);
+    CU_ASSERT_TRUE_FATAL(app_open(&stored.app, path, &(AppOptions){0}, &err));
+    app_resize(&stored.app, 1280, 720, 1);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&stored.app, 0));
+    lesson_finish_beat(&stored.app);
+
+    choose(&stored, N1, LIVE_CRASH, HOST_NONE);
+    pass(&stored, 4000);
+
+    CU_ASSERT(facts_of(&stored, N4)->is_primary && status(&stored, N3) == PROCESS_RUNNING);
+    click_on(&stored, LIVE_BACK, 0);
+    CU_ASSERT(stored.app.source.file && status(&stored, N1) == PROCESS_RUNNING);
+    unlink(path);
+    app_close(&stored.app);
+    bench_close(&live);
+}
+
+/* --- free play --- */
+
+static void free_play_starts_with_the_cluster_of_the_course(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+
+    pass(&bench, 500);
+
+    const Diagram *still = live_still(&bench.app);
+    CU_ASSERT(diagnosis_is_healthy(diagnosis_of(&bench)));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_CLIENT, HOST_NONE, "shop"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, N1, "cart:mia"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, N3, "user:mia"));
+    CU_ASSERT_PTR_NULL(find(&bench, LIVE_BACK, 0));
+    click_on(&bench, LIVE_TOGGLE_CLOCK, 0);
+    CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
+    app_close(&bench.app);
+}
+
+static void a_new_node_becomes_a_replica_and_takes_over(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+
+    click_on(&bench, LIVE_ADD_NODE, 0);
+    pass(&bench, 4000);
+    HostId added = app_find_host(&bench.app, "n7");
+    choose(&bench, added, LIVE_REPLICATE, N2);
+    pass(&bench, 2000);
+    choose(&bench, added, LIVE_FAIL_OVER, added);
+    pass(&bench, 2000);
+
+    CU_ASSERT(facts_of(&bench, added)->slot_count > 5000 && !facts_of(&bench, N2)->is_primary);
+    CU_ASSERT_EQUAL(bench.app.model.state.hosts.items[added].node_timeout_ms, 5000);
+    app_close(&bench.app);
+}
+
+static void rebalancing_gives_slots_to_a_new_node(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+    click_on(&bench, LIVE_ADD_NODE, 0);
+    pass(&bench, 4000);
+
+    click_on(&bench, LIVE_REBALANCE, 0);
+    pass(&bench, 200);
+    click_on(&bench, LIVE_ADD_NODE, 0);
+    CU_ASSERT(says(&bench, "still running"));
+    for (int i = 0; i < 2000 && bench.app.model.operation.ended == 0; i++)
+        lesson_pass_time(&bench.app, 100);
+
+    CU_ASSERT_EQUAL(facts_of(&bench, app_find_host(&bench.app, "n7"))->slot_count, 4096);
+    app_close(&bench.app);
+}
+
+static void a_partition_is_built_host_by_host(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+    HostId shop = app_find_host(&bench.app, "shop");
+
+    choose(&bench, N1, LIVE_ISOLATE, HOST_NONE);
+    pass(&bench, 700);
+    choose(&bench, shop, LIVE_JOIN_SIDE, N1);
+
+    const TraceState *state = &bench.app.model.state;
+    CU_ASSERT(state_reachable(state, shop, N1) && !state_reachable(state, shop, N2));
+    CU_ASSERT(state_reachable(state, N2, N4) && !state_reachable(state, N1, N4));
+    click_on(&bench, LIVE_ADD_NODE, 0);
+    CU_ASSERT(says(&bench, "Heal the network"));
+    click_on(&bench, LIVE_HEAL, 0);
+    CU_ASSERT_EQUAL(state->rules.count, 0);
+    app_close(&bench.app);
+}
+
+static void a_refused_command_is_reported(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    pass(&bench, 700);
+
+    choose(&bench, N4, LIVE_FAIL_OVER, N4);
+    pass(&bench, 200);
+
+    CU_ASSERT(says(&bench, "That failed: ERR Master is down"));
+    app_close(&bench.app);
+}
+
+void test_live_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the live screen", NULL, NULL);
+    CU_ADD_TEST(suite, two_crashes_are_explained_and_repaired);
+    CU_ADD_TEST(suite, going_back_restores_a_frame_in_motion);
+    CU_ADD_TEST(suite, a_menu_alone_changes_nothing);
+    CU_ADD_TEST(suite, the_keys_work_as_the_menu_does);
+    CU_ADD_TEST(suite, the_dashboard_shows_the_paused_run);
+    CU_ADD_TEST(suite, play_on_and_the_end_card_lead_to_free_play);
+    CU_ADD_TEST(suite, a_trace_with_beats_is_replayed);
+    CU_ADD_TEST(suite, free_play_starts_with_the_cluster_of_the_course);
+    CU_ADD_TEST(suite, a_new_node_becomes_a_replica_and_takes_over);
+    CU_ADD_TEST(suite, rebalancing_gives_slots_to_a_new_node);
+    CU_ADD_TEST(suite, a_partition_is_built_host_by_host);
+    CU_ADD_TEST(suite, a_refused_command_is_reported);
+}

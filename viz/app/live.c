@@ -1,0 +1,387 @@
+/* live.c -- see live.h. */
+#include "viz/app/app.h"
+
+#include "sim/base/hash.h"
+#include "sim/trace/record.h"
+#include "viz/app/actions.h"
+
+#include <string.h>
+
+#define SLICE          ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
+#define EVENTS_A_TURN  30000u                /* so that input is not delayed */
+#define RECORDS_A_TURN 4000u /* of the live run; with more, its time passes more slowly */
+#define SLICES_A_TURN  20000u
+#define DIAGNOSIS_MS   200u
+#define STABLE_MS      400u /* a diagnosis that passes sooner is not worth testing repairs */
+
+struct LessonRun {
+    Source source;
+    Model model;
+    RunIndex index;
+};
+
+/* --- the diagnosis --- */
+
+void live_hosts(App *app, uint64_t *hosts)
+{
+    const LessonScreen *lesson = &app->lesson.screen;
+    LiveFigure *figure = &app->live.screen.figure;
+    if (!app->live.is_open) {
+        uint32_t beat = lesson->beat < lesson->beats.count ? lesson->beat : lesson->beats.count - 1;
+        live_figure_begin(figure, &app->model, lesson->beats.items[beat].figure);
+    }
+    live_figure_hosts(figure, &lesson->source, hosts);
+}
+
+/* The drawn nodes that belong with the subject: its cluster, or all that have no cluster mode. */
+void live_scope(App *app, uint64_t *hosts)
+{
+    const Model *model = &app->model;
+    const HostState *states = model->state.hosts.items;
+    HostId subject = app->live.subject;
+    live_hosts(app, hosts);
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
+        else if (subject < model->hosts.count &&
+                 (state_in_cluster(&states[subject])
+                      ? model->hosts.items[host].cluster != model->hosts.items[subject].cluster
+                      : state_in_cluster(&states[host])))
+            bitset_remove(hosts, host);
+    }
+}
+
+static uint64_t hash_findings(const Diagnosis *diagnosis, uint32_t changes)
+{
+    uint64_t hash =
+        hash_u64(hash_u64(hash_u64(HASH_START, changes), diagnosis->impact), diagnosis->outlook);
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        hash = hash_u64(hash, cause->kind);
+        for (uint32_t k = 0; k < cause->hosts.count; k++)
+            hash = hash_u64(hash, cause->hosts.items[k]);
+    }
+    return hash;
+}
+
+void live_diagnose(App *app)
+{
+    LivePlayer *player = &app->live;
+    LiveScreen *screen = &player->screen;
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    live_scope(app, hosts);
+    diagnose_sim(&screen->diagnosis, script_sim(app->source.script), hosts);
+    player->diagnosed_ms = 0;
+    uint64_t findings = hash_findings(&screen->diagnosis, app->source.by_hand.count);
+    if (findings == player->findings) return;
+    player->findings = findings;
+    player->stable_ms = screen->first_cause = screen->first_repair = 0;
+    screen->has_repairs = false;
+}
+
+static bool needs_repairs(const LiveScreen *screen)
+{
+    return screen->has_card && !screen->has_repairs && !diagnosis_is_healthy(&screen->diagnosis);
+}
+
+static void test_repairs(App *app)
+{
+    LiveScreen *screen = &app->live.screen;
+    Sim *sim = script_sim(app->source.script);
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    live_scope(app, hosts);
+    diagnose_sim(&screen->tested, sim, hosts);
+    diagnosis_test_repairs(&screen->tested, sim, hosts);
+    screen->has_repairs = true;
+}
+
+/* --- opening and closing --- */
+
+static void show_present(App *app)
+{
+    app->time = source_end(&app->source);
+    run_index_update(&app->index, app->source.trace);
+    model_seek(&app->model, app->time);
+    app->dirty = true;
+}
+
+static void open_screen(App *app, bool is_free)
+{
+    LivePlayer *player = &app->live;
+    LiveScreen *screen = &player->screen;
+    player->is_open = app->ended = true;
+    player->subject = HOST_NONE;
+    player->last_action = 0;
+    player->change_count = 0;
+    script_warnings(app->source.script, &player->warning_count);
+    text_clear(&screen->event);
+    screen->has_lesson = player->lesson != NULL;
+    screen->is_free = is_free;
+    screen->has_card = !is_free;
+    screen->is_stopped = screen->has_repairs = false;
+    show_present(app);
+}
+
+bool live_open_free_play(App *app, bool is_shown)
+{
+    Source *source = &app->source;
+    if (!source->script || app->ui.is_served || script_has_beats(source->script) ||
+        strcmp(text_file_name(source->name), FREE_PLAY_FILE) != 0)
+        return false;
+    SimTime shown = app->time;
+    source_reach(source, SIM_TIME_MAX);
+    if (source->status != SCRIPT_FINISHED) return false;
+    lesson_bind_screen(app);
+    open_screen(app, true);
+    Records figures = records_between(&app->index.records, TRACE_FIGURE, 0, UINT64_MAX);
+    live_figure_begin(&app->live.screen.figure, &app->model,
+                      figures.count > 0 ? figures.seqs[figures.count - 1] : 0);
+    live_diagnose(app);
+    app->lesson.is_shown = is_shown;
+    if (!is_shown) play_jump(app, shown);
+    return true;
+}
+
+bool live_can_pause(const App *app)
+{
+    const LessonScreen *lesson = &app->lesson.screen;
+    return lesson->beats.count > 0 && !lesson_screen_has_turn(lesson);
+}
+
+bool live_prepare(App *app)
+{
+    LivePlayer *player = &app->live;
+    Source *replay = &player->replay;
+    SimTime time = app->model.time;
+    if (player->problem.text[0]) return false;
+    if (replay->has_begun && source_end(replay) >= time) source_close(replay);
+    if (!replay->script && !source_copy(replay, &app->source, 0, &player->problem)) {
+        source_close(replay);
+        return false;
+    }
+    Sim *sim = script_sim(replay->script);
+    uint64_t limit = sim_event_count(sim) + EVENTS_A_TURN;
+    for (uint32_t i = 0; i < SLICES_A_TURN && sim_event_count(sim) < limit; i++) {
+        SimTime now = source_end(replay);
+        if (now + 1 >= time) return false;
+        source_run(replay, now + SLICE < time ? now + SLICE : time - 1);
+    }
+    return true;
+}
+
+/* The last record of the frame, as the replay will number it. The scenario that is written for a
+ * trace sends the commands of an operator, but has no records of its operations. */
+static uint64_t last_record(const App *app)
+{
+    const Model *model = &app->model;
+    if (!app->source.file) return model->state.seq;
+    uint64_t last = model->time > 0 ? trace_count(app->live.replay.trace) : 0;
+    for (uint64_t seq = model->state.seq; seq > 0; seq--) {
+        TraceRecord record;
+        trace_get(model->trace, seq, &record);
+        if (record.time < model->time) break;
+        last += (record.type < TRACE_OPERATION_BEGUN || record.type > TRACE_OPERATION_ENDED) &&
+                record.type != TRACE_OPERATION_STEPS && record.type != TRACE_OPERATION_STEP;
+    }
+    return last;
+}
+
+/* The replay stands just before the frame of the lesson. */
+static void pause_lesson(App *app, bool is_free)
+{
+    LivePlayer *player = &app->live;
+    LessonScreen *lesson = &app->lesson.screen;
+    LiveFigure *figure = &player->screen.figure;
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    ScriptPause pause = {true, last_record(app), app->model.time};
+    live_hosts(app, hosts);                   /* begins the figure */
+    if (lesson->beat < lesson->beats.count) { /* the first transition starts from the beat */
+        Diagram spare = figure->still;
+        figure->still = lesson->motion.to;
+        lesson->motion.to = spare;
+        lesson->is_planned = false;
+    } else {
+        array_clear(&figure->still.objects);
+    }
+    source_pause(&player->replay, pause);
+    player->lesson = mem_alloc(NULL, sizeof(*player->lesson));
+    *player->lesson = (LessonRun){app->source, app->model, app->index};
+    app->source = player->replay;
+    player->replay = (Source){0};
+    app->index = (RunIndex){0};
+    model_init(&app->model, app->source.trace);
+    hand_take_run(app, pause.time);
+    open_screen(app, is_free);
+    live_diagnose(app);
+}
+
+static void run_pending(App *app)
+{
+    LivePlayer *player = &app->live;
+    LiveCommand command = player->pending;
+    app->dirty = true;
+    player->menu.note = "Pausing the lesson.";
+    if (live_prepare(app)) return;
+    player->pending.action = 0;
+    if (player->problem.text[0]) {
+        player->menu.note = "This trace cannot be replayed.";
+        if (command.action == LIVE_OPEN) lesson_toggle_dashboard(app);
+        return;
+    }
+    player->menu.is_open = false;
+    pause_lesson(app, command.action == LIVE_OPEN);
+    if (command.action != LIVE_OPEN) live_act(app, command);
+}
+
+void live_command(App *app, LiveCommand command)
+{
+    if (app->live.is_open) {
+        app->live.menu.is_open = false;
+        live_act(app, command);
+    } else if (live_can_pause(app)) {
+        app->live.pending = command;
+        run_pending(app);
+    }
+}
+
+void live_return(App *app)
+{
+    LivePlayer *player = &app->live;
+    player->menu.is_open = player->menu.has_hovered = false;
+    player->pending.action = 0;
+    if (!player->lesson) return;
+    source_close(&app->source);
+    app->source = player->lesson->source;
+    hand_take_run(app, 0);
+    model_deinit(&app->model);
+    run_index_deinit(&app->index);
+    app->model = player->lesson->model;
+    app->index = player->lesson->index;
+    app->time = app->model.time;
+    app->ui.message[0] = '\0';
+    app->lesson.is_stale = app->lesson.screen.is_planned = player->is_open = false;
+    mem_free(NULL, player->lesson, sizeof(*player->lesson));
+    player->lesson = NULL;
+}
+
+void live_close(App *app)
+{
+    live_return(app);
+    source_close(&app->live.replay);
+    live_screen_deinit(&app->live.screen);
+    diagram_deinit(&app->live.menu.page);
+}
+
+/* The dashboard may go back in time and change the run; the live screen shows its present. */
+void live_toggle_dashboard(App *app)
+{
+    LivePlayer *player = &app->live;
+    player->menu.is_open = false;
+    app->lesson.is_shown = !app->lesson.is_shown;
+    if (!app->lesson.is_shown) {
+        player->change_count = app->source.by_hand.count;
+        app->lesson.is_stale = false;
+        app->ui.paused = true;
+        play_settle(app);
+        app_message(app, "V returns to %s.", player->screen.is_free ? "free play" : "the card");
+        return;
+    }
+    show_present(app);
+    if (app->lesson.is_stale || player->change_count != app->source.by_hand.count) {
+        LiveFigure *figure = &player->screen.figure;
+        if (figure->since > app->model.state.seq) figure->since = app->model.state.seq;
+        player->last_action = 0;
+        player->findings = 0;
+        text_clear(&player->screen.event);
+        text_append(&player->screen.event, "You changed the run in the dashboard.");
+        script_warnings(app->source.script, &player->warning_count);
+    }
+    live_diagnose(app);
+}
+
+/* --- frames --- */
+
+const Diagram *live_still(const App *app)
+{
+    return app->live.is_open ? &app->live.screen.figure.still : &app->lesson.screen.motion.to;
+}
+
+bool live_frame(App *app)
+{
+    LivePlayer *player = &app->live;
+    app->lesson.screen.is_preparing = player->pending.action == LIVE_OPEN;
+    if (!player->is_open || app->lesson.screen.is_blank) return false;
+    player->screen.is_still = app->lesson.is_still;
+    live_screen_frame(&app->list, &player->screen, &app->lesson.screen, app->ui.width,
+                      app->ui.height);
+    return true;
+}
+
+void live_add_menu(App *app)
+{
+    LivePlayer *player = &app->live;
+    LessonScreen *lesson = &app->lesson.screen;
+    bool has_figure =
+        player->is_open || (live_can_pause(app) && lesson->beat < lesson->beats.count);
+    if (!has_figure || lesson->is_blank || lesson->shows_keys) return;
+    if (player->menu.is_open) node_menu_fill(&player->menu, &app->model, player->is_open);
+    node_menu_frame(&app->list, &player->menu, lesson, live_still(app), app->ui.width,
+                    app->ui.height);
+}
+
+/* --- time --- */
+
+static bool is_changing(const LiveScreen *screen)
+{
+    return screen->figure.elapsed < screen->figure.change_ms;
+}
+
+static void run_for(App *app, uint32_t wall_ms)
+{
+    Source *source = &app->source;
+    SimTime until = source_end(source) + (SimSpan)wall_ms * SIM_MS;
+    uint64_t limit = trace_count(source->trace) + RECORDS_A_TURN;
+    while (source_end(source) < until && trace_count(source->trace) < limit)
+        source_run(source, source_end(source) + SLICE < until ? source_end(source) + SLICE : until);
+    show_present(app);
+    live_report_warnings(app);
+}
+
+bool live_is_active(const App *app)
+{
+    return app->live.is_open || app->live.menu.is_open || app->live.pending.action != 0;
+}
+
+void live_pass_time(App *app, uint32_t wall_ms)
+{
+    LivePlayer *player = &app->live;
+    LiveScreen *screen = &player->screen;
+    if (!player->is_open) {
+        /* The motion of the beat waits, and the replay starts before a fault is chosen. */
+        if (player->pending.action) run_pending(app);
+        else live_prepare(app);
+        return;
+    }
+    if (wall_ms == 0 || !live_is_busy(app)) return;
+    app->dirty = true;
+    if (is_changing(screen)) screen->figure.elapsed += wall_ms;
+    if (!screen->is_stopped) run_for(app, wall_ms);
+    player->diagnosed_ms += wall_ms;
+    if (player->stable_ms < STABLE_MS) player->stable_ms += wall_ms;
+    if (player->diagnosed_ms >= DIAGNOSIS_MS) live_diagnose(app);
+    /* A frame that comes late is least visible while only the traffic moves. */
+    if (needs_repairs(screen) && player->stable_ms >= STABLE_MS && !is_changing(screen))
+        test_repairs(app);
+}
+
+bool live_is_busy(App *app)
+{
+    const LivePlayer *player = &app->live;
+    const LessonScreen *lesson = &app->lesson.screen;
+    if (player->is_open)
+        return !lesson->is_blank && !lesson->shows_keys &&
+               (!player->screen.is_stopped || is_changing(&player->screen) ||
+                needs_repairs(&player->screen));
+    const Source *replay = &player->replay;
+    bool is_prepared = replay->script && source_end(replay) + 1 >= app->model.time;
+    return player->pending.action != 0 || (!is_prepared && !player->problem.text[0]);
+}

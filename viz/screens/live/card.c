@@ -1,0 +1,275 @@
+/* card.c -- the diagnosis: what happens, why, and what would help; see parts.h.
+ *
+ * The card takes the first layout that fits. Causes and repairs that have no room are reached with
+ * a button in their heading. */
+#include "viz/screens/live/parts.h"
+
+#include "viz/figures/election/meters.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define PADDING        24.0f
+#define HEADING_HEIGHT 34.0f
+#define SECTION_GAP    18.0f
+#define ITEM_GAP       8.0f
+#define METER_HEIGHT   40.0f
+#define METER_GAP      10.0f
+#define REPAIR_PADDING 9.0f /* above and below its title */
+#define REPAIRS_MAX    3u
+#define ALTERNATIVES   "One of them is enough."
+
+typedef struct Card {
+    const LiveScreen *live;
+    LessonScreen *lesson;
+    float size; /* of the sentences */
+    uint32_t causes, repairs;
+    bool is_drawn; /* else it is only measured */
+    Rect rest;
+} Card;
+
+const char *live_without_causes(const LiveScreen *live)
+{
+    return live->diagnosis.outlook == OUTLOOK_HEALTHY ? "There is no fault."
+                                                      : "The cause is unknown.";
+}
+
+const char *live_without_repairs(const LiveScreen *live)
+{
+    const Diagnosis *diagnosis = &live->diagnosis;
+    if (diagnosis_is_healthy(diagnosis)) return "Nothing needs repair.";
+    if (!live->has_repairs) return "Repairs are being tested.";
+    return diagnosis->outlook == OUTLOOK_RECOVERS && !diagnosis->needs_repair
+               ? "Waiting is enough."
+               : "No repair has passed its test.";
+}
+
+/* A run can be too large for branches. */
+const char *live_repairs_heading(const LiveScreen *live)
+{
+    bool is_untested = live->has_repairs && live->tested.repairs.count > 0 &&
+                       !live->tested.repairs.items[0].is_tested;
+    return is_untested ? "What might help (untested)" : "What would help";
+}
+
+/* --- parts --- */
+
+static Prose prose_of(const Card *card, float size, Color color)
+{
+    return (Prose){.size = size,
+                   .line = roundf(size * (size > 24 ? 1.42f : 1.28f)),
+                   .width = card->rest.w,
+                   .face = FONT_SANS_MEDIUM,
+                   .color = color};
+}
+
+/* Unlike rect_take_top, it leaves a negative height when the room has run out. */
+static Rect take(Card *card, float height)
+{
+    Rect rect = {card->rest.x, card->rest.y, card->rest.w, height};
+    card->rest.y += height;
+    card->rest.h -= height;
+    return rect;
+}
+
+static void add_text(Card *card, float size, Color color, TraceText text)
+{
+    Prose prose = prose_of(card, size, color);
+    Rect rect = take(card, (float)prose_lines(card->lesson, prose, text) * prose.line);
+    if (card->is_drawn) prose_draw(card->lesson, prose, (Point){rect.x, rect.y}, text);
+}
+
+static Rect add_heading(Card *card, const char *title, bool has_rule)
+{
+    Diagram *page = &card->lesson->page;
+    Rect gap = take(card, has_rule ? SECTION_GAP : 0), rect = take(card, HEADING_HEIGHT);
+    if (!card->is_drawn) return rect;
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .color = page->colors.text2};
+    diagram_label(page, (Point){rect.x, rect_center(rect).y}, style, "%s", title);
+    float y = gap.y + gap.h * 0.7f;
+    if (has_rule)
+        draw_line(&page->list, (Point){gap.x, y}, (Point){rect_right(gap), y},
+                  stroke_solid(page->colors.line, 1.5f));
+    return rect;
+}
+
+static void add_more(Card *card, Rect heading, uint32_t hidden, LiveAction action)
+{
+    Diagram *page = &card->lesson->page;
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    char label[32];
+    if (hidden == 0 || !card->is_drawn) return;
+    snprintf(label, sizeof(label), "%u more", hidden);
+    Rect rect = rect_take_right(&heading, diagram_text_width(page, style, label) + 28);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
+    draw_rect(&page->list, rect_inset(rect, 0, 2), rect.h / 2 - 2, COLOR_NONE,
+              stroke_solid(page->colors.text3, 1.5f));
+    diagram_text(page, rect_center(rect), style, label);
+    hit_add(&card->lesson->hits, rect, action, 0);
+}
+
+static void add_meter(Card *card, const Quorum *quorum)
+{
+    Voters meter = {.name = "quorum",
+                    .size = quorum->able.count + quorum->unable.count,
+                    .counted = quorum->able.count};
+    Rect row = rect_inset(take(card, METER_HEIGHT + 2 * METER_GAP - 6), 0, METER_GAP - 3);
+    if (!card->is_drawn) return;
+    for (uint32_t i = 0; i < quorum->able.count; i++)
+        array_push(NULL, &meter.boxes, ((Voter){quorum->able.items[i], VOTER_COUNTED, i}));
+    for (uint32_t i = 0; i < quorum->unable.count; i++)
+        array_push(NULL, &meter.boxes, ((Voter){quorum->unable.items[i], VOTER_SILENT, i}));
+    row.y += 3;
+    meters_draw_boxes(&card->lesson->page, card->lesson->source.model, &meter, row);
+    voters_deinit(&meter);
+}
+
+static Prose title_prose(const Card *card, float width)
+{
+    Prose prose =
+        prose_of(card, fminf(card->size, TEXT_SIZE_LABEL), card->lesson->page.colors.text);
+    prose.width = width - 24;
+    return prose;
+}
+
+static float repair_height(const Card *card, uint32_t index, float width)
+{
+    Prose prose = title_prose(card, width);
+    TraceText title = live_text(&card->live->tested.repairs.items[index].title);
+    return (float)prose_lines(card->lesson, prose, title) * prose.line + 2 * REPAIR_PADDING;
+}
+
+static void draw_repair(const Card *card, uint32_t index, Rect rect)
+{
+    Diagram *page = &card->lesson->page;
+    Prose prose = title_prose(card, rect.w);
+    TraceText title = live_text(&card->live->tested.repairs.items[index].title);
+    if (!card->is_drawn) return;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "repair");
+    draw_rect(&page->list, rect, 12, page->colors.raised, stroke_solid(page->colors.text3, 2));
+    float left = rect_center(rect).x - prose_width(card->lesson, prose, title) / 2;
+    prose_draw(card->lesson, prose, (Point){left, rect.y + REPAIR_PADDING}, title);
+    hit_add(&card->lesson->hits, rect, LIVE_REPAIR, index);
+}
+
+/* --- sections --- */
+
+static void add_impact(Card *card)
+{
+    Diagram *page = &card->lesson->page;
+    const Diagnosis *diagnosis = &card->live->diagnosis;
+    Rect heading = add_heading(card, "What happens", false);
+    Point mark = {rect_right(heading) - 13, rect_center(heading).y};
+    if (card->is_drawn && diagnosis->impact != IMPACT_NONE) symbol_error(page, mark, 13);
+    add_text(card, card->size, page->colors.text, live_text(&diagnosis->clients));
+}
+
+static void add_causes(Card *card)
+{
+    const Diagnosis *diagnosis = &card->live->diagnosis;
+    const Theme *colors = &card->lesson->page.colors;
+    uint32_t count = diagnosis->causes.count;
+    add_more(card, add_heading(card, "Why", true), count - card->causes, LIVE_NEXT_CAUSE);
+    if (count == 0)
+        add_text(card, card->size, colors->text2, trace_text(live_without_causes(card->live)));
+    for (uint32_t i = 0; i < card->causes; i++) {
+        uint32_t index = (card->causes < count ? card->live->first_cause + i : i) % count;
+        if (i > 0) take(card, ITEM_GAP);
+        add_text(card, card->size, colors->text, live_text(&diagnosis->causes.items[index].text));
+    }
+    if (diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
+}
+
+static uint32_t repair_count(const LiveScreen *live)
+{
+    return live->has_repairs ? live->tested.repairs.count : 0;
+}
+
+static uint32_t repair_at(const Card *card, uint32_t place)
+{
+    uint32_t count = repair_count(card->live);
+    return (card->repairs < count ? card->live->first_repair + place : place) % count;
+}
+
+/* Two short repairs that lose nothing share a row. */
+static bool is_half(const Card *card, uint32_t place, float width)
+{
+    if (place >= card->repairs) return false;
+    const Repair *repair = &card->live->tested.repairs.items[repair_at(card, place)];
+    return repair->loss.size == 0 &&
+           prose_lines(card->lesson, title_prose(card, width), live_text(&repair->title)) == 1;
+}
+
+static void add_repairs(Card *card)
+{
+    const Theme *colors = &card->lesson->page.colors;
+    uint32_t count = repair_count(card->live);
+    float half = (card->rest.w - 12) / 2;
+    add_more(card, add_heading(card, live_repairs_heading(card->live), true), count - card->repairs,
+             LIVE_NEXT_REPAIR);
+    if (count == 0)
+        add_text(card, card->size, colors->text2, trace_text(live_without_repairs(card->live)));
+    for (uint32_t place = 0; place < card->repairs; place++) {
+        uint32_t index = repair_at(card, place);
+        const Text *loss = &card->live->tested.repairs.items[index].loss;
+        bool is_pair = is_half(card, place, half) && is_half(card, place + 1, half);
+        take(card, place > 0 ? ITEM_GAP : 4);
+        Rect row = take(card, repair_height(card, index, card->rest.w));
+        if (is_pair) {
+            draw_repair(card, repair_at(card, ++place), rect_take_right(&row, half));
+            row.w = half;
+        }
+        draw_repair(card, index, row);
+        if (loss->size == 0) continue;
+        take(card, 4);
+        add_text(card, TEXT_SIZE_SMALL, colors->danger_text, live_text(loss));
+    }
+    if (card->repairs < 2 || card->rest.h < 34) return;
+    take(card, ITEM_GAP);
+    add_text(card, TEXT_SIZE_SMALL, colors->text2, trace_text(ALTERNATIVES));
+}
+
+/* Returns whether it fits. */
+static bool lay_out(Card *card)
+{
+    card->rest = rect_inset(LIVE_CARD, PADDING, 12);
+    add_impact(card);
+    add_causes(card);
+    add_repairs(card);
+    return card->rest.h >= 0;
+}
+
+/* Smaller text comes before fewer items, and a second cause before a second repair. */
+static void choose_layout(Card *card)
+{
+    static const float sizes[] = {26, 24, TEXT_SIZE_LABEL, TEXT_SIZE_SMALL};
+    uint32_t repairs = repair_count(card->live);
+    card->causes = card->live->diagnosis.causes.count;
+    card->repairs = repairs < REPAIRS_MAX ? repairs : REPAIRS_MAX;
+    for (;;) {
+        bool is_last = card->causes <= 1 && card->repairs <= 1;
+        for (size_t i = 0; i < ARRAY_LENGTH(sizes) - !is_last; i++) {
+            card->size = sizes[i];
+            if (lay_out(card)) return;
+        }
+        if (is_last) return;
+        if (card->causes > card->repairs) card->causes--;
+        else card->repairs--;
+    }
+}
+
+void live_card_draw(const LiveScreen *live, LessonScreen *lesson)
+{
+    Diagram *page = &lesson->page;
+    Card card = {.live = live, .lesson = lesson};
+    Color behind = page->background;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "card");
+    draw_rect(&page->list, LIVE_CARD, 16, page->colors.panel,
+              stroke_solid(page->colors.line2, 1.5f));
+    page->background = page->colors.panel;
+    choose_layout(&card);
+    card.is_drawn = true;
+    lay_out(&card);
+    page->background = behind;
+}

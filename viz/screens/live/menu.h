@@ -1,0 +1,37 @@
+/* menu.h -- what can be done to a node or client of a figure, in a beat or on the live screen. */
+#ifndef LIVE_MENU_H
+#define LIVE_MENU_H
+
+#include "viz/screens/live/screen.h"
+
+#define NODE_MENU_ROWS 10u
+
+typedef struct NodeMenuRow {
+    LiveAction action;
+    HostId argument;
+    char key; /* 0: none */
+    char label[OBJECT_TEXT_SIZE];
+} NodeMenuRow;
+
+typedef struct NodeMenu {
+    bool is_open;
+    HostId host;
+    NodeMenuRow rows[NODE_MENU_ROWS];
+    uint32_t count;
+    uint32_t row;     /* under the pointer, or chosen with the arrow keys; from 1, 0: none */
+    const char *note; /* replaces the rows; NULL: none */
+    Rect anchor;      /* the host as it was drawn when the menu opened; empty: not drawn */
+    bool has_hovered;
+    HostId hovered;
+    Diagram page;
+} NodeMenu;
+
+/* Opens the menu beside the host in a still, whose figure `lesson` has drawn last. */
+void node_menu_open(NodeMenu *menu, const LessonScreen *lesson, const Diagram *still, HostId host);
+/* Lists what is possible now. With `can_reconfigure`, a node can also be made a replica. */
+void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);
+/* Adds the menu to the frame of `lesson`, with hits for its rows and for the hosts of the still. */
+void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const Diagram *still,
+                     float width, float height);
+
+#endif

@@ -1,0 +1,25 @@
+/* parts.h -- the parts of the live screen, in px of the grid. */
+#ifndef LIVE_PARTS_H
+#define LIVE_PARTS_H
+
+#include "viz/screens/lesson/parts.h"
+#include "viz/screens/live/screen.h"
+
+#define LIVE_CARD ((Rect){750, 68, 490, 484})
+
+/* figure.c: appends the still of the model's moment, or the transition to it. */
+void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *source);
+
+/* card.c */
+void live_card_draw(const LiveScreen *live, LessonScreen *lesson);
+/* What the card says in place of causes and of repairs, when there are none. */
+const char *live_without_causes(const LiveScreen *live);
+const char *live_without_repairs(const LiveScreen *live);
+const char *live_repairs_heading(const LiveScreen *live);
+
+static inline TraceText live_text(const Text *text)
+{
+    return (TraceText){text_chars(text), text->size};
+}
+
+#endif

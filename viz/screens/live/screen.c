@@ -1,0 +1,186 @@
+/* screen.c -- see screen.h. */
+#include "viz/screens/live/parts.h"
+
+#include "viz/draw/transform.h"
+#include "viz/scene/markup.h"
+#include "viz/ui/rect.h"
+
+#include <stdio.h>
+
+#define PAUSED_TEXT    ((Rect){MARGIN, 566, 740, 120})
+#define FREE_TEXT      ((Rect){MARGIN, 622, CONTENT_WIDTH, 84})
+#define PAUSED_BUTTONS ((Rect){MARGIN, 630, CONTENT_WIDTH, BUTTON_HEIGHT})
+#define FREE_BUTTONS   ((Rect){MARGIN, 566, CONTENT_WIDTH, 46})
+#define BUTTON_GAP     12.0f
+#define CARD_GAP       40.0f
+#define HINT           "Click a node to crash, restart, isolate or promote it."
+
+static const KeyHelp keys[] = {
+    {"Click, Tab", "Select a node; Up, Down and Return choose from its menu"},
+    {"K; R", "Crash it; restart it"},
+    {"C; U", "Isolate it; heal the network"},
+    {"1 to 9", "Carry out a repair of the card"},
+    {"E; G", "Add a node; rebalance the slots"},
+    {"W", "Open or close the card"},
+    {"Space", "Stop or continue the clock"},
+    {"Esc, Page Down, Page Up", "Back to the lesson"},
+    {"V", "The dashboard, and back"},
+    {"B; M", "Blank screen; motion on or off"},
+    {"F5, F11; F10", "Full screen; theme"},
+    {"F1, Esc", "Close this list"},
+};
+
+Rect live_figure_area(const LiveScreen *live)
+{
+    Rect area = FIGURE_AREA;
+    if (live->has_card) area.w = LIVE_CARD.x - CARD_GAP - area.x;
+    return area;
+}
+
+/* --- text --- */
+
+static bool fits(LessonScreen *lesson, Prose prose, const Text *text, Rect room)
+{
+    return (float)prose_lines(lesson, prose, live_text(text)) * prose.line <= room.h;
+}
+
+static void append_sentence(Text *text, const char *separator, const char *sentence)
+{
+    if (sentence[0]) text_append(text, "%s%s", text->size > 0 ? separator : "", sentence);
+}
+
+/* Without the card, the text has as much of the diagnosis as fits. */
+static void narrate(const LiveScreen *live, LessonScreen *lesson, Prose prose, Text *text)
+{
+    const Diagnosis *diagnosis = &live->diagnosis;
+    bool is_healthy = diagnosis->causes.count == 0;
+    for (int detail = live->has_card ? 0 : 2; detail >= 0; detail--) {
+        text_clear(text);
+        append_sentence(text, "", text_chars(&live->event));
+        if (detail >= 1) append_sentence(text, " ", text_chars(&diagnosis->clients));
+        if (detail >= 2 && !is_healthy)
+            append_sentence(text, " ", text_chars(&diagnosis->causes.items[0].text));
+        const char *last = is_healthy && live->is_free ? HINT : text_chars(&diagnosis->forecast);
+        append_sentence(text, detail == 0 || is_healthy ? "\n" : " ", last);
+        if (fits(lesson, prose, text, FREE_TEXT)) return;
+    }
+}
+
+static void draw_narration(const LiveScreen *live, LessonScreen *lesson)
+{
+    static const float sizes[] = {32, 28, 24, TEXT_SIZE_SMALL};
+    Rect room = live->is_free ? FREE_TEXT : PAUSED_TEXT;
+    Prose prose = {28, 42, room.w, FONT_SANS_MEDIUM, lesson->page.colors.text};
+    Text text = {0};
+    narrate(live, lesson, prose, &text);
+    for (size_t i = live->is_free; i < ARRAY_LENGTH(sizes); i++) {
+        prose.size = sizes[i];
+        prose.line = sizes[i] * (i == 0 ? 1.5f : 1.4f);
+        if (fits(lesson, prose, &text, room)) break;
+    }
+    float height = (float)prose_lines(lesson, prose, live_text(&text)) * prose.line;
+    float top = live->is_free ? room.y : rect_bottom(room) - height;
+    prose_draw(lesson, prose, (Point){room.x, top}, live_text(&text));
+    text_deinit(&text);
+}
+
+/* --- buttons --- */
+
+static void add_button(LessonScreen *lesson, Rect *row, bool is_right, const char *label,
+                       LiveAction action)
+{
+    Rect (*take)(Rect *, float) = is_right ? rect_take_right : rect_take_left;
+    Rect rect = take(row, button_width(lesson, label, (LessonAction)action));
+    take(row, BUTTON_GAP);
+    button_draw(lesson, rect, action == LIVE_BACK ? BUTTON_FILLED : BUTTON_OUTLINED, label,
+                (LessonAction)action);
+}
+
+static void draw_buttons(const LiveScreen *live, LessonScreen *lesson)
+{
+    Rect row = live->is_free ? FREE_BUTTONS : PAUSED_BUTTONS;
+    if (live->has_lesson) add_button(lesson, &row, true, "Back to the lesson", LIVE_BACK);
+    if (!live->is_free) {
+        add_button(lesson, &row, true, "Play on", LIVE_PLAY_ON);
+        return;
+    }
+    add_button(lesson, &row, true, live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD);
+    add_button(lesson, &row, false, "Add a node", LIVE_ADD_NODE);
+    add_button(lesson, &row, false, "Rebalance", LIVE_REBALANCE);
+    if (lesson->source.model->state.rules.count > 0)
+        add_button(lesson, &row, false, "Heal the network", LIVE_HEAL);
+}
+
+static void draw_header(const LiveScreen *live, LessonScreen *lesson)
+{
+    char clock[48];
+    snprintf(clock, sizeof(clock), "%s%.1f s", live->is_stopped ? "stopped at " : "",
+             (double)lesson->source.model->time / 1e9);
+    const char *state = !live->has_lesson ? NULL : live->is_free ? "Free play" : "Paused";
+    hit_add(&lesson->hits, header_draw_paused(lesson, state, clock), LIVE_TOGGLE_CLOCK, 0);
+}
+
+/* --- the screen --- */
+
+void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, float width,
+                       float height)
+{
+    Rect window = {0, 0, width, height};
+    Transform to_window = transform_fit(LESSON_GRID, window);
+    Diagram *page = &lesson->page;
+    hit_clear(&lesson->hits);
+    draw_clear(&lesson->figure);
+    live_figure_draw(&lesson->figure, live, &lesson->source);
+    lesson->to_room = TRANSFORM_NONE;
+    diagram_begin(page, lesson->source.metrics, &live->figure.still.palette);
+    draw_header(live, lesson);
+    draw_rect(list, window, 0, page->colors.stage, STROKE_NONE);
+    if (lesson->shows_keys) {
+        key_list_draw(lesson, keys, ARRAY_LENGTH(keys));
+    } else {
+        if (live->has_card) live_card_draw(live, lesson);
+        draw_narration(live, lesson);
+        draw_buttons(live, lesson);
+        draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, to_window, 1);
+    }
+    diagram_finish(page);
+    draw_copy(list, &page->list, 0, page->list.items.count, to_window, 1);
+    for (uint32_t i = 0; i < lesson->hits.items.count; i++)
+        lesson->hits.items.items[i].rect =
+            transform_rect(to_window, lesson->hits.items.items[i].rect);
+}
+
+static void describe(const char *name, TraceText text, Text *out)
+{
+    if (text.size == 0) return;
+    text_append(out, "%s\t", name);
+    markup_plain(text, out);
+    text_append(out, "\n");
+}
+
+void live_screen_describe(const LiveScreen *live, Text *out)
+{
+    const Diagnosis *diagnosis = &live->diagnosis;
+    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
+    describe("", live_text(&live->event), out);
+    describe("What happens", live_text(&diagnosis->clients), out);
+    if (diagnosis->causes.count == 0) describe("Why", trace_text(live_without_causes(live)), out);
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        describe("Why", live_text(&diagnosis->causes.items[i].text), out);
+    describe("Outlook", live_text(&diagnosis->forecast), out);
+    if (live->has_card)
+        describe(live_repairs_heading(live),
+                 trace_text(repairs == 0 ? live_without_repairs(live) : "Press a number."), out);
+    for (uint32_t i = 0; i < repairs && live->has_card; i++) {
+        describe(count_text(i + 1).chars, live_text(&live->tested.repairs.items[i].title), out);
+        describe("", live_text(&live->tested.repairs.items[i].loss), out);
+    }
+}
+
+void live_screen_deinit(LiveScreen *live)
+{
+    live_figure_deinit(&live->figure);
+    diagnosis_deinit(&live->diagnosis);
+    diagnosis_deinit(&live->tested);
+    text_deinit(&live->event);
+}

@@ -1,0 +1,73 @@
+/* screen.h -- the live screen: a cluster that runs in real time, and its diagnosis.
+ *
+ * It is a paused lesson, or free play. It has the grid, the header and the buttons of the lesson
+ * screen, and draws into its page and its hits. viz/app/live.c runs the cluster. */
+#ifndef LIVE_SCREEN_H
+#define LIVE_SCREEN_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "viz/screens/lesson/screen.h"
+
+/* These share a list of hits with LessonAction. */
+typedef enum LiveAction {
+    LIVE_SELECT = 100, /* argument: a host */
+    /* Rows of the menu, for the selected host. */
+    LIVE_CRASH,
+    LIVE_RESTART,
+    LIVE_ISOLATE,
+    LIVE_JOIN_SIDE, /* argument: a host on that side of a partition */
+    LIVE_FAIL_OVER, /* argument: the replica */
+    LIVE_REPLICATE, /* argument: the primary */
+    /* For the cluster. */
+    LIVE_HEAL,
+    LIVE_ADD_NODE,
+    LIVE_REBALANCE,
+    LIVE_REPAIR, /* argument: its index */
+    /* For the screen. */
+    LIVE_OPEN, /* from the end card */
+    LIVE_BACK,
+    LIVE_PLAY_ON,
+    LIVE_TOGGLE_CARD,
+    LIVE_TOGGLE_CLOCK,
+    LIVE_NEXT_CAUSE,
+    LIVE_NEXT_REPAIR,
+    LIVE_NOTHING /* the background of the menu */
+} LiveAction;
+
+/* The cluster figure of a run that has no end. */
+typedef struct LiveFigure {
+    Text rows;           /* its options */
+    uint64_t since;      /* the last record of the lesson; earlier messages are not drawn */
+    uint32_t host_count; /* at that record; later hosts are always drawn */
+    Diagram before, still;
+    uint64_t shape;              /* a hash of `still` without its traffic */
+    uint32_t change_ms, elapsed; /* of the transition from `before` */
+} LiveFigure;
+
+typedef struct LiveScreen {
+    LiveFigure figure;
+    Diagnosis diagnosis;
+    Diagnosis tested; /* the repairs for it, if has_repairs */
+    bool has_repairs;
+    uint32_t first_cause, first_repair; /* on the card, if not all fit */
+    Text event;                         /* what the user did last, or why it was refused */
+    bool is_free;                       /* it has the buttons of free play */
+    bool has_card, has_lesson, is_stopped, is_still;
+} LiveScreen;
+
+/* Appends the frame for a window of this size. The model of `lesson` is that of the live run. */
+void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, float width,
+                       float height);
+/* Appends what the screen says, as lesson_screen_describe does. */
+void live_screen_describe(const LiveScreen *live, Text *out);
+void live_screen_deinit(LiveScreen *live);
+Rect live_figure_area(const LiveScreen *live);
+
+/* figure.c */
+/* Takes actors and keys from a FIGURE record, which may be 0. */
+void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record);
+/* The hosts that it draws: its actors, and the rest of their clusters. */
+void live_figure_hosts(const LiveFigure *figure, const MotionSource *source, uint64_t *hosts);
+void live_figure_deinit(LiveFigure *figure);
+
+#endif
