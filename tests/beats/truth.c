@@ -109,6 +109,16 @@ static uint64_t last_election(const Checker *checker)
     return records_take_last(&started, &record) ? record.u.ELECTION_STARTED.epoch : 0;
 }
 
+/* A node has crashed since the last election was won, so the figure has a new subject. */
+static bool has_new_subject(const Checker *checker, uint64_t granted)
+{
+    const RecordLists *lists = &checker->index->records;
+    uint64_t now = checker->model->state.seq;
+    Records won = records_between(lists, TRACE_ELECTION_WON, granted, now);
+    return won.count > 0 &&
+           records_between(lists, TRACE_PROCESS_EXITED, won.seqs[0], now).count > 0;
+}
+
 /* A vote is drawn as counted once it has been granted, and at the latest when the candidate counts it. */
 static void check_vote(Checker *checker, const DiagramObject *voter)
 {
@@ -123,6 +133,7 @@ static void check_vote(Checker *checker, const DiagramObject *voter)
     }
     if (voter->state == VOTER_COUNTED && !granted)
         report(checker, "%s is drawn with a vote that it has not given", name);
+    if (has_new_subject(checker, granted)) return;
     Records counts =
         records_between(&checker->index->records, TRACE_VOTE_COUNTED, granted, state->seq);
     while (granted && voter->state != VOTER_COUNTED && records_take_first(&counts, &record)) {

@@ -39,17 +39,31 @@ static void show_no_try(App *app)
     lesson_screen_finish(&app->lesson.screen);
 }
 
-static void show_branch(App *app)
+static void enter_try(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    TryBranches *branches = &app->lesson.turn.branches;
+    TurnScreen *turn = &screen->turn;
     TryEntrance entrance = app->lesson.turn.entrance;
+    bool has_scenes = turn->beats.count > turn->first + 2;
+    bool plays = entrance == TRY_PLAYS || (entrance == TRY_PLAYS_SCENES && has_scenes);
+    lesson_screen_replay(screen);
+    turn->is_held = entrance == TRY_HELD;
+    if (!plays || app->lesson.is_still) lesson_screen_finish(screen);
+}
+
+static void enter_when_ready(App *app, TryEntrance entrance)
+{
+    app->lesson.turn.entrance = entrance;
+    if (!app->lesson.screen.turn.is_working) enter_try(app);
+}
+
+static void show_branch(App *app)
+{
+    TryBranches *branches = &app->lesson.turn.branches;
     Records turns = records_between(&branches->index.records, TRACE_TURN, 0, UINT64_MAX);
     show(app, &branches->model, &branches->index, turns.seqs[turns.count - 1],
          script_verdict(branches->shown));
-    lesson_screen_replay(screen);
-    screen->turn.is_held = entrance == TRY_HELD;
-    if (entrance != TRY_PLAYS || app->lesson.is_still) lesson_screen_finish(screen);
+    enter_try(app);
 }
 
 static void request(App *app, const char *value, TryEntrance entrance)
@@ -241,14 +255,9 @@ static void retry(App *app)
     turn->is_solution = false;
 }
 
-static void replay(App *app)
+void turn_release_slider(App *app)
 {
-    LessonScreen *screen = &app->lesson.screen;
-    app->lesson.turn.entrance = TRY_PLAYS;
-    if (screen->turn.is_working) return;
-    screen->turn.is_held = false;
-    lesson_screen_replay(screen);
-    if (app->lesson.is_still) lesson_screen_finish(screen);
+    enter_when_ready(app, TRY_PLAYS_SCENES);
 }
 
 void turn_take_text(App *app)
@@ -270,7 +279,7 @@ void turn_act(App *app, TurnCommand command, uint32_t index)
     case TURN_SUBMIT: submit(app); break;
     case TURN_SOLVE: solve(app); break;
     case TURN_RETRY: retry(app); break;
-    case TURN_REPLAY: replay(app); break;
+    case TURN_REPLAY: enter_when_ready(app, TRY_PLAYS); break;
     case TURN_GO_TO_CARD: go_to_card(app, index); break;
     }
 }

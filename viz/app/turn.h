@@ -11,7 +11,8 @@ typedef struct App App; /* viz/app/app.h */
 /* How a try appears when it has been computed. */
 typedef enum TryEntrance {
     TRY_PLAYS,
-    TRY_AT_END, /* while a slider is dragged or a text is typed */
+    TRY_AT_END,       /* while a slider is dragged or a text is typed */
+    TRY_PLAYS_SCENES, /* after a drag: at its end, unless it has several scenes */
     TRY_HELD
 } TryEntrance;
 
@@ -28,6 +29,8 @@ void turn_work(App *app);
 void turn_complete(App *app);
 
 void turn_act(App *app, TurnCommand command, uint32_t index);
+/* A drag has ended. */
+void turn_release_slider(App *app);
 /* The text of the field has changed. */
 void turn_take_text(App *app);
 

@@ -26,6 +26,7 @@ static bool drag_slider(App *app, const Input *input)
     float part = fminf(fmaxf((input->at.x - track.x) / track.w, 0), 1);
     turn_act(app, TURN_PICK,
              (uint32_t)lroundf(part * (float)(screen->turn.turn.choices.count - 1)));
+    if (input->kind == INPUT_MOUSE_UP) turn_release_slider(app);
     return true;
 }
 

@@ -151,7 +151,7 @@ static void draw_card(const MigrationScene *scene, Side side)
         style.size = TEXT_SIZE_SMALL;
         style.weight = WEIGHT_MEDIUM;
     }
-    style.width = card.w - CARD_INSET - 8;
+    if (diagram_text_width(diagram, style, rule) > card.w - CARD_INSET - 8) return;
     diagram_label(diagram, (Point){card.x + CARD_INSET, rect_bottom(card) - 27}, style, "%s", rule)
         ->id += side;
 }

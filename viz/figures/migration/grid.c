@@ -127,7 +127,7 @@ static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *gri
     uint32_t total = counts_total(&scene->keys.counts);
     uint32_t count = total > scene->keys.count ? total : scene->keys.count;
     uint32_t most = (uint32_t)fmaxf((grid->room.h + GAP) / (CELL_HEIGHT_MIN + GAP), 1);
-    if (most > ROWS_MAX) most = ROWS_MAX;
+    if (most > ROWS_MAX && columns > 1) most = ROWS_MAX;
     grid->columns = columns;
     grid->rows = count > most * columns ? most : count > 0 ? (count - 1) / columns + 1 : 1;
     grid->shown = count > most * columns ? most * columns - 1 : scene->keys.count;
@@ -170,6 +170,8 @@ static Grid lay_out(MigrationScene *scene)
     scene->prefix = shared_prefix(&scene->keys);
     bool fits = fit_columns(scene, &grid);
     while (!fits && grid.columns > COLUMNS_MIN) fits = try_columns(scene, grid.columns - 1, &grid);
+    Grid single = grid; /* in a narrow card */
+    if (!fits && try_columns(scene, 1, &single) && single.shown >= grid.shown) return single;
     return grid;
 }
 

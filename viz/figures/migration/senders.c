@@ -180,6 +180,26 @@ static Exchange abridged(const MigrationScene *scene, Exchange command)
     return command;
 }
 
+static bool fits(const MigrationScene *scene, const char *request, uint32_t number, float width)
+{
+    PillLook look = {.text = request, .size = TEXT_SIZE_SMALL, .number = number};
+    return diagram_pill_width(scene->diagram, look) <= width;
+}
+
+/* A command that is too wide loses the slot, which the figure names, and then its last words. */
+static void shorten(const MigrationScene *scene, char *request, uint32_t number, float width)
+{
+    char slot[16], *at;
+    size_t size = (size_t)snprintf(slot, sizeof(slot), " %u ", scene->migration.slot) - 1;
+    if (!fits(scene, request, number, width) && (at = strstr(request, slot)) != NULL)
+        memmove(at, at + size, strlen(at + size) + 1);
+    while (!fits(scene, request, number, width) && (at = strrchr(request, ' ')) != NULL) {
+        *at = '\0';
+        char *last = strrchr(request, ' '); /* "4 keys" goes as a whole */
+        if (last && strncmp(at + 1, "key", 3) == 0) *last = '\0';
+    }
+}
+
 static Rect draw_laptop(const MigrationScene *scene, float center_y)
 {
     ClientLook look = figure_client_look(scene->input->model, HOST_NONE);
@@ -208,6 +228,7 @@ static void draw_operator(const MigrationScene *scene)
             place_at_side(scene, migration_side(&scene->migration, command.node), screen, y);
         place.reply[1].y = place.reply[2].y = place.reply_pill.y = y + LANE_GAP - 4;
         place.reply[2].x += (place.reply[1].x - place.reply[2].x > 0 ? 8.0f : -8.0f);
+        shorten(scene, command.request, is_numbered ? number : 0, place.pill_width);
         migration_draw_exchange(scene->diagram, &command, &place, is_numbered ? number : 0);
         draw_silence(scene, &commands->items[i], place.reply_pill);
         number += command.has_reply ? 2 : 1;

@@ -59,7 +59,8 @@ typedef struct TryVerdict {
 Rect turn_figure_area(LessonScreen *screen);
 float turn_draw(LessonScreen *screen); /* returns the top of the text below the figure */
 bool turn_is_playing(LessonScreen *screen);
-TraceText turn_caption(LessonScreen *screen); /* empty unless a scene with one is playing */
+FigureText moves_instruction(const Turn *turn); /* "Pick up to 3, in order" */
+TraceText turn_caption(LessonScreen *screen);   /* empty unless a scene with one is playing */
 /* False unless a try has been played to its end. */
 bool turn_verdict(LessonScreen *screen, TryVerdict *verdict);
 void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
@@ -67,9 +68,11 @@ void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
 
 /* turn_controls.c, turn_card.c. A result is appended with markup, and may be empty. */
 bool controls_fit_cases(LessonScreen *screen); /* each in one row with its choices */
+bool controls_fit_moves(LessonScreen *screen); /* all in one row with the buttons */
 Rect controls_figure_area(LessonScreen *screen);
 float controls_draw(LessonScreen *screen);
 void controls_result(LessonScreen *screen, Text *out);
+void move_draw(LessonScreen *screen, Rect rect, uint32_t index);
 void challenge_card_draw(LessonScreen *screen);
 void exercise_card_draw(LessonScreen *screen);
 void exercise_card_result(LessonScreen *screen, Text *out);

@@ -3,17 +3,20 @@
 
 #include "sim/trace/record.h"
 
+#include <stdio.h>
+
 bool lesson_screen_has_turn(const LessonScreen *screen)
 {
     return screen->beat < screen->beats.count &&
            screen->beats.items[screen->beat].kind == BEAT_TURN;
 }
 
-/* Short cases stand below the figure, which then keeps its width. */
+/* A few moves, or short cases, stand below the figure, which then keeps its width. */
 static bool has_card(LessonScreen *screen)
 {
     TurnKind kind = screen->turn.turn.kind;
-    return kind == TURN_CHALLENGE || (kind == TURN_CARDS && !controls_fit_cases(screen));
+    return (kind == TURN_CHALLENGE && !controls_fit_moves(screen)) ||
+           (kind == TURN_CARDS && !controls_fit_cases(screen));
 }
 
 Rect turn_figure_area(LessonScreen *screen)
@@ -41,6 +44,15 @@ TraceText turn_caption(LessonScreen *screen)
     const TurnScreen *turn = &screen->turn;
     if (!turn_is_playing(screen) || turn->scene == turn->first) return trace_text("");
     return beat_text(turn->source.model->trace, &turn->beats.items[turn->scene]);
+}
+
+FigureText moves_instruction(const Turn *turn)
+{
+    FigureText text = {"Pick moves, in order"};
+    if (turn->limit == 1) text = (FigureText){"Pick one move"};
+    else if (turn->limit < turn->choices.count)
+        snprintf(text.chars, sizeof(text.chars), "Pick up to %u moves, in order", turn->limit);
+    return text;
 }
 
 void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,

@@ -63,7 +63,7 @@ static Rect option_rect(const TurnScreen *turn, Rect room, uint32_t index)
 /* --- a challenge --- */
 
 /* A move that has been picked shows its place in the order. */
-static void draw_move(LessonScreen *screen, Rect rect, uint32_t index)
+void move_draw(LessonScreen *screen, Rect rect, uint32_t index)
 {
     Diagram *page = &screen->page;
     const TurnScreen *turn = &screen->turn;
@@ -94,16 +94,15 @@ static void draw_move(LessonScreen *screen, Rect rect, uint32_t index)
 static void draw_moves(LessonScreen *screen)
 {
     const TurnScreen *turn = &screen->turn;
-    uint32_t count = turn->turn.choices.count, limit = turn->turn.limit;
-    char heading[64] = "Pick moves, in order";
+    uint32_t count = turn->turn.choices.count;
+    char heading[OBJECT_TEXT_SIZE];
     Rect footer;
     if (turn->is_working) snprintf(heading, sizeof(heading), "Simulating\xe2\x80\xa6");
     else if (turn->is_solution) snprintf(heading, sizeof(heading), "A solution");
     else if (turn->verdict > 0) snprintf(heading, sizeof(heading), "Try %u", turn->tries);
-    else if (limit == 1) snprintf(heading, sizeof(heading), "Pick one move");
-    else if (limit < count) snprintf(heading, sizeof(heading), "Pick up to %u, in order", limit);
+    else snprintf(heading, sizeof(heading), "%s", moves_instruction(&turn->turn).chars);
     Rect room = begin_card(screen, heading, &footer);
-    for (uint32_t i = 0; i < count; i++) draw_move(screen, option_rect(turn, room, i), i);
+    for (uint32_t i = 0; i < count; i++) move_draw(screen, option_rect(turn, room, i), i);
     if (turn->verdict == 0 && !turn->is_working)
         add_buttons(screen, footer, "Show me", TURN_SOLVE, turn->moves[0] ? "Run" : NULL,
                     TURN_SUBMIT);

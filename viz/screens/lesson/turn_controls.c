@@ -1,4 +1,4 @@
-/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field or a short case. From
+/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field, a few moves or a short case. From
  * the top: the goal, the control, and the verdict. */
 #include "viz/screens/lesson/parts.h"
 
@@ -12,6 +12,9 @@
 #define VERDICT_TOP    616.0f
 #define VALUE_WIDTH    150.0f
 #define OPTION_PADDING 48.0f
+#define MOVES_WIDTH    850.0f
+#define MOVE_PADDING   62.0f
+#define RESULT_LINES   3u
 #define FIELD_PADDING  16.0f
 
 static Prose goal_prose(const LessonScreen *screen)
@@ -178,9 +181,40 @@ static void draw_case(LessonScreen *screen, Rect row)
                     "Next case", TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
 }
 
+static float move_width(LessonScreen *screen, uint32_t index)
+{
+    Prose prose = {TEXT_SIZE_SMALL, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
+    return ceilf(prose_width(screen, prose, screen->turn.turn.choices.items[index].label)) +
+           MOVE_PADDING;
+}
+
+bool controls_fit_moves(LessonScreen *screen)
+{
+    float width = 0;
+    for (uint32_t i = 0; i < screen->turn.turn.choices.count; i++) width += move_width(screen, i);
+    return width <= MOVES_WIDTH;
+}
+
+static void draw_moves(LessonScreen *screen, Rect row)
+{
+    const TurnScreen *turn = &screen->turn;
+    take_button(screen, &row, BUTTON_OUTLINED, "Show me", TURN_SOLVE);
+    if (turn->verdict > 0 || turn->message.size > 0)
+        take_button(screen, &row, BUTTON_FILLED, "Try again", TURN_RETRY);
+    else if (turn->moves[0]) take_button(screen, &row, BUTTON_FILLED, "Run", TURN_SUBMIT);
+    for (uint32_t i = 0; i < turn->turn.choices.count; i++) {
+        move_draw(screen, rect_take_left(&row, move_width(screen, i) - 8), i);
+        rect_take_left(&row, 8);
+    }
+}
+
 static void draw_row(LessonScreen *screen, Rect row)
 {
     TurnKind kind = screen->turn.turn.kind;
+    if (kind == TURN_CHALLENGE) {
+        draw_moves(screen, row);
+        return;
+    }
     if (kind == TURN_CARDS) {
         draw_case(screen, row);
         return;
@@ -196,6 +230,21 @@ static void draw_row(LessonScreen *screen, Rect row)
 
 /* --- the verdict --- */
 
+static Prose result_prose(const LessonScreen *screen)
+{
+    return (Prose){24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
+}
+
+/* If there is room for it. */
+static void add_hint(LessonScreen *screen, Text *result)
+{
+    TraceText hint = screen->turn.turn.hint;
+    uint32_t size = result->size;
+    if (hint.size > 0) text_append(result, " Hint: %.*s", (int)hint.size, hint.chars);
+    if (prose_lines(screen, result_prose(screen), trace_text(result->chars)) > RESULT_LINES)
+        text_cut(result, size);
+}
+
 void controls_result(LessonScreen *screen, Text *out)
 {
     const TurnScreen *turn = &screen->turn;
@@ -210,8 +259,11 @@ void controls_result(LessonScreen *screen, Text *out)
     } else if (turn->message.size > 0) {
         text = trace_text(turn->message.chars);
     } else if (turn_verdict(screen, &verdict)) {
-        text_append(out, verdict.has_won ? "**Goal reached.** " : "**Not yet.** ");
-        text = verdict.text;
+        text_append(out, "**%s** %.*s", verdict.has_won ? "Goal reached." : "Not yet.",
+                    (int)verdict.text.size, verdict.text.chars);
+        if (!verdict.has_won) add_hint(screen, out);
+    } else if (turn->turn.kind == TURN_CHALLENGE && turn->verdict == 0) {
+        text_append(out, "%s, then press Run.", moves_instruction(&turn->turn).chars);
     }
     text_append_bytes(out, text.chars, text.size);
 }
@@ -219,10 +271,10 @@ void controls_result(LessonScreen *screen, Text *out)
 float controls_draw(LessonScreen *screen)
 {
     Text result = {0};
-    Prose prose = {24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
+    Prose prose = result_prose(screen);
     controls_result(screen, &result);
     TraceText text = trace_text(text_chars(&result));
-    float extra = fmaxf((float)prose_lines(screen, prose, text) - 3, 0) * prose.line;
+    float extra = fmaxf((float)prose_lines(screen, prose, text) - RESULT_LINES, 0) * prose.line;
     Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
     float top = row.y - GAP / 2 - goal_height(screen);
     prose_draw(screen, goal_prose(screen), (Point){MARGIN, top}, screen->turn.turn.goal);
