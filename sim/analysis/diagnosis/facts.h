@@ -29,6 +29,7 @@ typedef struct Facts {
 
     const Sim *sim;       /* NULL: from a trace */
     HostHistory *history; /* from a trace: by HostId */
+    bool has_acl_users;   /* from a trace: so the passwords of replication are not known */
 } Facts;
 
 /* The facts borrow from the simulator, and are valid until it runs on or is restored. */

@@ -182,11 +182,10 @@ void facts_read_config(Facts *facts, const Trace *trace, SimTime until)
     }
     facts_each_command(trace, until, kinds, take_command, &reader);
 
-    bool has_users = false;
-    for (uint32_t i = 0; i < count; i++) has_users |= reader.hosts[i].live.has_users;
+    for (uint32_t i = 0; i < count; i++) facts->has_acl_users |= reader.hosts[i].live.has_users;
     for (uint32_t i = 0; i < count; i++) {
         Settings *live = &reader.hosts[i].live;
-        if (has_users) live->password = live->masterauth = 0;
+        if (facts->has_acl_users) live->password = live->masterauth = 0;
         write_details(facts, (HostId)i, live);
     }
     array_deinit(NULL, &reader.words);

@@ -25,6 +25,7 @@ typedef struct HostScan {
         cleared_at; /* it last cleared a PFAIL in this spell of cluster_state:fail; 0: it has not */
     AddrId listed_addr, old_addr; /* of its primary; the old one until it has connected since */
     SimTime readdressed_at;
+    SimTime gave_up_at; /* its last attempt to connect to its primary has failed */
 } HostScan;
 
 typedef struct Scan {
@@ -78,6 +79,8 @@ static void take_link(HostScan *host, const TraceRecord *record)
     NodeMs now_ms = NODE_CLOCK_BASE_MS + (NodeMs)(record->time / SIM_MS) + (NodeMs)host->clock_ms;
     if (link == REPL_CONNECTED || link == REPL_NONE) host->down_since_s = 0;
     else if (host->is_linked) host->down_since_s = now_ms / 1000;
+    if (link != REPL_CONNECTING)
+        host->gave_up_at = link == REPL_CONNECT && !host->is_linked ? record->time : 0;
     host->is_linked = link == REPL_CONNECTED;
     if (link == REPL_SYNC || link == REPL_CONNECTED) host->old_addr = ADDR_NONE;
 }
@@ -205,6 +208,17 @@ static bool was_in_minority(Scan *scan, HostId host)
     return size > 0 && reachable < clusterstate_quorum_of(size);
 }
 
+/* The last attempt to connect has failed, although the primary had long been listening. */
+static bool is_turned_away(const Scan *scan, HostId replica)
+{
+    const Facts *facts = scan->facts;
+    NodeId primary = facts_host(facts, replica)->repl_primary;
+    SimTime gave_up_at = scan->hosts[replica].gave_up_at;
+    if (primary >= facts->state.nodes.count || gave_up_at + RECONNECT_TIME < facts->now)
+        return false;
+    return gave_up_at > facts_host(facts, facts->state.nodes.items[primary].host)->since + SIM_SEC;
+}
+
 static void finish_host(Scan *scan, HostId number)
 {
     const Facts *facts = scan->facts;
@@ -230,6 +244,8 @@ static void finish_host(Scan *scan, HostId number)
         details->minority_ms =
             facts_clock(facts, number, 0) - (NodeMs)((facts->now - ended) / SIM_MS);
     }
+    /* All passwords read as empty then, so any other value differs. */
+    if (facts->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
         details->server.pause = PAUSE_WRITES;

@@ -97,7 +97,7 @@ static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *repor
         array_push(NULL, &times, survey_suspects_in(survey, observer, node));
     }
     SimSpan span = SPAN_NEVER;
-    if (times.count >= survey->quorum) {
+    if (times.items && times.count >= survey->quorum) {
         qsort(times.items, times.count, sizeof(SimSpan), compare_spans);
         span = times.items[survey->quorum - 1];
     }

@@ -253,6 +253,8 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
 
 /* --- what is broken --- */
 
+#define TRUTH_LARGE_MAX 230 /* characters that fit the card in the larger type */
+
 static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect rest)
 {
     const Exam *exam = desk->session.exam;
@@ -264,6 +266,7 @@ static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect rest)
     text_append(&words, "%s", exam_truth(exam));
     if (exam_chosen(exam) < EXAM_CAUSES)
         text_append(&words, " Your diagnosis: %s.", exam_cause(exam, exam_chosen(exam)));
+    if (desk->small && words.size > TRUTH_LARGE_MAX) style.role = TYPE_BODY;
     rich_draw(ui, rest, &style, text_chars(&words));
     text_deinit(&words);
 }
