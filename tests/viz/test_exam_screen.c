@@ -93,7 +93,7 @@ static void the_picture_tells_nothing_before_the_end(void)
     ExamScreen desk;
     open_desk(&desk, 107);
     exam_screen_resize(&desk, 1920, 1080);
-    CU_ASSERT_FALSE(shows(&desk, "The network of"));
+    CU_ASSERT_FALSE(shows(&desk, "must agree on FAIL"));
     CU_ASSERT_TRUE(shows(&desk, "hidden until the end"));
     uint32_t items = desk.list.items.count;
     for (uint64_t seed = 1; seed <= 5; seed++) {
@@ -105,7 +105,7 @@ static void the_picture_tells_nothing_before_the_end(void)
         exam_screen_close(&other);
     }
     exam_give_up(desk.session.exam);
-    CU_ASSERT_TRUE(shows(&desk, "The network of"));
+    CU_ASSERT_TRUE(shows(&desk, "must agree on FAIL"));
     exam_screen_close(&desk);
 }
 
