@@ -67,6 +67,7 @@ static void an_open_question_hides_the_slot_of_its_key(void)
     MotionSource source = {.model = &bench.app.model,
                            .index = &bench.app.index,
                            .beats = &screen->beats,
+                           .area = FIGURE_AREA,
                            .metrics = &bench.app.metrics};
     Diagram open = {0};
 
