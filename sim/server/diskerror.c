@@ -19,11 +19,16 @@ static bool is_yes(const Server *server, const char *directive)
     return slice_is(configure_kept(server, directive), "yes");
 }
 
+bool diskerror_awaits_save(const Server *server)
+{
+    return server->persist.save_failed && server->parts.node->cfg.save.count > 0 &&
+           is_yes(server, "stop-writes-on-bgsave-error");
+}
+
 const char *diskerror_misconf(const Server *server)
 {
     const Persist *persist = &server->persist;
-    bool has_points = server->parts.node->cfg.save.count > 0;
-    if (persist->save_failed && has_points && is_yes(server, "stop-writes-on-bgsave-error"))
+    if (diskerror_awaits_save(server))
         return "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to "
                "persist to disk. Commands that may modify the data set are disabled, because this "
                "instance is configured to report errors during writes if RDB snapshotting fails "

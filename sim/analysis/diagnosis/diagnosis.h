@@ -36,8 +36,8 @@ typedef enum Impact {
 /* What happens without intervention: faults stay in force, and crashed processes stay down.
  *
  * A slot is *served* if a running primary accepts reads and writes for it, every client machine of
- * the run reaches that primary at the address that it announces, and no migration has left its keys
- * on two nodes or redirects to a node that refuses them. A run without client machines is judged
+ * the run reaches that primary at the address that it announces, and no abandoned migration has left
+ * it open, so that multi-key requests can fail. A run without client machines is judged
  * from the majority side. So a cluster can recover during a partition, unless a client is on the
  * minority side. */
 typedef enum Outlook {

@@ -240,7 +240,8 @@ static bool is_lost(const Survey *survey, NodeId primary)
     if (!survey_is_on_main_side(survey, primary)) return true;
     uint32_t marking = 0;
     for (EACH_NODE(voter, &survey->voters)) {
-        marking += matrix_has(&survey->marks, primary, voter) &&
+        marking += survey_is_on_main_side(survey, voter) &&
+                   matrix_has(&survey->marks, primary, voter) &&
                    !matrix_has(&survey->links, voter, primary);
     }
     return marking > 0;

@@ -119,12 +119,11 @@ static void act_on_each(Planner *planner, const Cause *cause, ActionKind kind, c
 
 static void free_disk(Planner *planner, HostId host)
 {
-    if (host_of(planner, host)->disk_full) {
+    if (host_of(planner, host)->disk_full)
         act_on(planner, host, ACTION_FREE_DISK, "free the disk of");
-        return;
-    }
-    remedy_begin(planner, HARM_NONE, "save a snapshot of *%s*", name_of(planner, host));
-    remedy_call(planner, host, "BGSAVE");
+    else remedy_begin(planner, HARM_NONE, "save a snapshot of *%s*", name_of(planner, host));
+    if (runs(planner, host) && planner->facts->details[host].server.has_save_error)
+        remedy_call(planner, host, "BGSAVE");
 }
 
 static void call_on(Planner *planner, HostId host, const char *title, const char *line)

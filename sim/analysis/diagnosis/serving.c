@@ -18,14 +18,10 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
     return NULL;
 }
 
+/* Both nodes answer TRYAGAIN if they lack one of the keys of a request, wherever that key is (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
-    const Member *target = &survey->nodes[open->peer];
-    if (open->importing || survey->owner[open->slot] != source) return false;
-    const OpenSlotState *other = survey_open_slot(survey, open->peer, open->slot, true);
-    if (!other || !target->will_serve)
-        return !other || target->slots != SLOTS_EMPTY || !target->runs;
-    return open->keys > 0 && other->keys > 0;
+    return !open->importing && survey->owner[open->slot] == source;
 }
 
 static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slots)

@@ -87,8 +87,10 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     bool is_split = survey_is_slot_split(survey, source, open);
     const char *result = "The migration has not been finished.";
     if (!lasts) result = "The migration is in progress.";
-    else if (is_split && other && survey->nodes[open->peer].will_serve)
-        result = "Its keys are on both nodes, so multi-key requests can fail.";
+    else if (is_split && other && survey->nodes[open->peer].runs)
+        result = open->keys > 0 && other->keys > 0
+                     ? "Its keys are on both nodes, so multi-key requests can fail."
+                     : "Until it is closed, multi-key requests can fail.";
     else if (is_split) result = "Requests that it redirects there fail.";
     Cause *cause =
         findings_add(findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
@@ -166,7 +168,9 @@ static void find_refusals(Findings *findings, NodeId node)
     const Member *member = &survey->nodes[node];
     const HostDetails *details = survey_details(survey, node);
     bool has_slots = member->slots != SLOTS_EMPTY;
-    if (member->will_serve && (member->refuses | member->will_refuse) & REFUSES_REPLICAS)
+    bool keeps_slots = member->will_serve || (member->owned > 0 && !member->is_lost);
+    if ((member->will_serve && member->refuses & REFUSES_REPLICAS) ||
+        (keeps_slots && member->will_refuse & REFUSES_REPLICAS))
         find_few_replicas(findings, node);
     if (member->refuses & REFUSES_MEMORY) {
         findings_add(findings, CAUSE_MEMORY_FULL, LASTS | DECISIVE, NODES(node),
@@ -201,7 +205,14 @@ void find_slot_causes(Findings *findings)
         find_refusals(findings, node);
     }
     for (EACH_NODE(node, &survey->members)) {
-        if (!survey->nodes[node].is_replaced && survey_state(survey, node)->disk_full)
+        if (survey->nodes[node].is_replaced) continue;
+        if (survey_state(survey, node)->disk_full) {
             find_full_disk(findings, node);
+        } else if (survey->nodes[node].refuses & REFUSES_DISK) {
+            findings_add(findings, CAUSE_DISK_FULL, LASTS | DECISIVE, NODES(node),
+                         "The last snapshot of %s failed on a full disk. It refuses writes until "
+                         "one succeeds.",
+                         NAME(survey, node));
+        }
     }
 }
