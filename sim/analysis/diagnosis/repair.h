@@ -1,6 +1,8 @@
 /* repair.h -- the inside of repairs, shared by the files repair*.c only.
  *
- *   repairs.c          searches for combinations of remedies that work, and orders them
+ *   repairs.c          searches for combinations of remedies that work
+ *   repair_guess.c     the same without a branch
+ *   repair_plans.c     orders the combinations, and names them
  *   repair_remedies.c  what may help against each cause; repair_topology.c for slots and node tables
  *   repair_steps.c     an action as a command, as Lua, and on a branch
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
@@ -12,7 +14,9 @@
 #include "sim/analysis/diagnosis/survey.h"
 #include "sim/world/branch.h"
 
-#define STEP_GAP (100 * SIM_MS) /* steps lie at multiples of it */
+#define REPAIRS_MOST  3
+#define REMEDIES_MOST 12             /* of one repair */
+#define STEP_GAP      (100 * SIM_MS) /* steps lie at multiples of it */
 
 typedef enum ActionKind {
     ACTION_START,
@@ -53,6 +57,16 @@ typedef struct Remedy {
     ARRAY_OF(Action) actions;
 } Remedy;
 typedef ARRAY_OF(Remedy) Remedies;
+
+static inline bool remedy_starts_node(const Remedy *remedy)
+{
+    return remedy->actions.items[0].kind == ACTION_START;
+}
+
+static inline bool is_lasting_outage(const Diagnosis *diagnosis)
+{
+    return diagnosis->outlook == OUTLOOK_STAYS || diagnosis->outlook == OUTLOOK_UNKNOWN;
+}
 
 /* repair_remedies.c: appends the remedies for the causes, in their order. In these files,
  * `hosts` is never NULL: it has the nodes of the cluster, and those that have yet to meet it. */
@@ -109,5 +123,26 @@ typedef struct Loss {
 void holdings_read(Holdings *holdings, const Survey *survey);
 Loss loss_measure(const Trial *trial, const Holdings *before);
 void loss_text(Loss loss, Text *out);
+
+/* repair_plans.c */
+typedef struct Plan {
+    Remedies remedies;
+    Loss loss;
+    SimSpan takes;
+} Plan;
+typedef ARRAY_OF(Plan) Plans;
+
+/* They are the same, or it is TAKEOVER and the other is FORCE at the same node. */
+bool remedy_stands_for(const Remedy *remedy, const Remedy *other);
+/* It does all that one of them does, and is no better. A loss that is not measured yet counts as none. */
+bool plans_cover(const Plans *plans, const Plan *plan);
+bool plan_starts_node(const Plan *plan);
+void plans_keep(Plans *plans,
+                Plan *plan); /* takes it over; the list stays sorted, the best first */
+/* Adds the best ones to the diagnosis, and frees all. */
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const TraceState *state, bool is_tested);
+
+/* repair_guess.c */
+void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hosts);
 
 #endif

@@ -331,6 +331,9 @@ static HostId successor_of(const Planner *planner, NodeId node)
 static void finish(Planner *planner, uint16_t slot, HostId source, HostId target)
 {
     const OpenSlotState *leaving = find_mark(planner, source, slot);
+    const Belief *listed = state_belief(planner->state, target, host_of(planner, source)->node);
+    if (!bitset_has(slots_of(planner, listed), slot))
+        set_slot(planner, target, slot, "NODE", source);
     if (!find_mark(planner, target, slot)) set_slot(planner, target, slot, "IMPORTING", source);
     if (!leaving || leaving->peer != host_of(planner, target)->node)
         set_slot(planner, source, slot, "MIGRATING", target);

@@ -1,0 +1,154 @@
+/* repair_plans.c -- orders plans by their loss and risk, and turns the best ones into repairs. */
+#include "sim/analysis/diagnosis/repair.h"
+
+#include <ctype.h>
+#include <string.h>
+
+bool remedy_stands_for(const Remedy *remedy, const Remedy *other)
+{
+    return strcmp(remedy->title, other->title) == 0 ||
+           (remedy->harm == HARM_TAKEOVER && other->harm == HARM_FORCE &&
+            remedy->actions.items[0].host == other->actions.items[0].host);
+}
+
+static bool includes(const Plan *plan, const Plan *part)
+{
+    for (uint32_t i = 0; i < part->remedies.count; i++) {
+        const Remedy *remedy = &part->remedies.items[i];
+        bool is_included = remedies_have(&plan->remedies, remedy);
+        for (uint32_t k = 0; k < plan->remedies.count; k++)
+            is_included = is_included || remedy_stands_for(&plan->remedies.items[k], remedy);
+        if (!is_included) return false;
+    }
+    return true;
+}
+
+static bool loses_less(const Plan *a, const Plan *b)
+{
+    return (uint64_t)a->loss.keys + a->loss.writes < (uint64_t)b->loss.keys + b->loss.writes;
+}
+
+static Harm harm_of(const Plan *plan)
+{
+    Harm harm = HARM_NONE;
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (plan->remedies.items[i].harm > harm) harm = plan->remedies.items[i].harm;
+    }
+    return harm;
+}
+
+static uint32_t action_count(const Plan *plan)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < plan->remedies.count; i++)
+        count += plan->remedies.items[i].actions.count;
+    return count;
+}
+
+static bool is_better(const Plan *a, const Plan *b)
+{
+    if (loses_less(a, b) || loses_less(b, a)) return loses_less(a, b);
+    if (harm_of(a) != harm_of(b)) return harm_of(a) < harm_of(b);
+    if (action_count(a) != action_count(b)) return action_count(a) < action_count(b);
+    return a->remedies.count < b->remedies.count;
+}
+
+/* More remedies than another plan are only worth it if they lose less. */
+static bool is_redundant(const Plan *plan, const Plan *other)
+{
+    return includes(plan, other) && !is_better(plan, other);
+}
+
+bool plans_cover(const Plans *plans, const Plan *plan)
+{
+    for (uint32_t i = 0; i < plans->count; i++) {
+        if (is_redundant(plan, &plans->items[i])) return true;
+    }
+    return false;
+}
+
+void plans_keep(Plans *plans, Plan *plan)
+{
+    if (plans_cover(plans, plan)) {
+        remedies_deinit(&plan->remedies);
+        return;
+    }
+    for (uint32_t i = plans->count; i-- > 0;) {
+        if (!is_redundant(&plans->items[i], plan)) continue;
+        remedies_deinit(&plans->items[i].remedies);
+        array_remove(plans, i);
+    }
+    uint32_t at = plans->count;
+    array_push(NULL, plans, *plan);
+    for (; at > 0 && is_better(plan, &plans->items[at - 1]); at--)
+        plans->items[at] = plans->items[at - 1];
+    plans->items[at] = *plan;
+}
+
+bool plan_starts_node(const Plan *plan)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (remedy_starts_node(&plan->remedies.items[i])) return true;
+    }
+    return false;
+}
+
+/* --- as repairs --- */
+
+/* The length of "restart " in "restart *n1*", if the next title differs only in that name; else 0. */
+static size_t shared_verb(const Remedies *remedies, uint32_t index)
+{
+    if (index + 1 >= remedies->count) return 0;
+    const char *title = remedies->items[index].title, *next = remedies->items[index + 1].title;
+    size_t size = strcspn(title, "*");
+    if (title[size] == '\0' || strncmp(title, next, size + 1) != 0) return 0;
+    const char *end = strchr(title + size + 1, '*'), *next_end = strchr(next + size + 1, '*');
+    return end && next_end && end[1] == '\0' && next_end[1] == '\0' ? size : 0;
+}
+
+/* "Restart *n1* and *n2*, then heal the partition" */
+static void write_title(const Remedies *remedies, Text *out)
+{
+    for (uint32_t i = 0; i < remedies->count; i++) {
+        if (i > 0 && strcmp(remedies->items[i].title, remedies->items[i - 1].title) == 0) continue;
+        size_t verb = i > 0 ? shared_verb(remedies, i - 1) : 0;
+        const char *joint = i == 0                     ? ""
+                            : verb == 0                ? ", then "
+                            : shared_verb(remedies, i) ? ", "
+                                                       : " and ";
+        text_append(out, "%s%s", joint, remedies->items[i].title + verb);
+    }
+    out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
+}
+
+static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState *state,
+                       bool is_tested)
+{
+    Repair repair = {.is_tested = is_tested, .takes = plan->takes};
+    write_title(&plan->remedies, &repair.title);
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Remedy *remedy = &plan->remedies.items[i];
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            const Action *action = &remedy->actions.items[k];
+            if (action->kind != ACTION_WAIT)
+                array_push(NULL, &repair.steps, action_step(action, state));
+        }
+    }
+    loss_text(plan->loss, &repair.loss);
+    array_push(NULL, &diagnosis->repairs, repair);
+}
+
+/* A failed machine may not come back, so the last place goes to a plan that needs none, if the
+ * others all do. */
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const TraceState *state, bool is_tested)
+{
+    uint32_t independent = 0;
+    while (independent < plans->count && plan_starts_node(&plans->items[independent]))
+        independent++;
+    for (uint32_t i = 0; i < plans->count && i < REPAIRS_MOST; i++) {
+        bool yields = i == REPAIRS_MOST - 1 && independent > i && independent < plans->count;
+        add_repair(diagnosis, &plans->items[yields ? independent : i], state, is_tested);
+    }
+    for (uint32_t i = 0; i < plans->count; i++) remedies_deinit(&plans->items[i].remedies);
+    array_deinit(NULL, plans);
+}
