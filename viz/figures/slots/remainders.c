@@ -4,6 +4,7 @@
  * its remainder selects crosses no other key. */
 #include "viz/figures/slots/lookup.h"
 
+#include "sim/base/assert.h"
 #include "viz/figures/slots/boxes.h"
 #include "viz/ui/rect.h"
 
@@ -40,6 +41,12 @@ static Boxes read_servers(const FigureInput *input)
     return boxes;
 }
 
+static uint32_t server_of(const Remainders *self, TraceText key)
+{
+    SIM_ASSERT(self->boxes.names.count > 0);
+    return key_hash(key) % self->boxes.names.count;
+}
+
 static Rect cell_of(const Remainders *self, uint32_t server, uint32_t row)
 {
     Rect inside = self->insides[server];
@@ -68,7 +75,7 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
 {
     Diagram *diagram = self->diagram;
     FigureText name = figure_text(pin->key);
-    uint32_t count = self->boxes.names.count, right = key_hash(pin->key) % count;
+    uint32_t count = self->boxes.names.count, right = server_of(self, pin->key);
     KeyLook look = {.name = name.chars, .on = diagram->colors.panel};
     bool is_missed =
         is_subject && !self->input->is_question && !state_on(self, pin->key, right).exists;
@@ -103,7 +110,7 @@ static void draw_path(const Remainders *self, TraceText key, Rect top, Rect card
     if (self->input->is_question || self->boxes.hides_remainders) return;
     Rect box = lookup.paths[0].slot_box;
     float from = rect_center(box).x, y = cards.y - DROP_HEIGHT + 8;
-    float to = rect_center(self->insides[key_hash(key) % count]).x;
+    float to = rect_center(self->insides[server_of(self, key)]).x;
     Point points[] = {{from, rect_bottom(box) - 8}, {from, y}, {to, y}, {to, cards.y - 3}};
     diagram_arrow(self->diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }
