@@ -118,7 +118,7 @@ static float draw_chain(const Scene *scene, Rect rect, const Chain *chain)
                                .chosen_row = -1});
 }
 
-float dock_chain(const Scene *scene, Rect rect, float title_right)
+float dock_chain(const Scene *scene, Rect rect)
 {
     uint64_t seq = subject(scene);
     if (seq == 0) {
@@ -135,7 +135,7 @@ float dock_chain(const Scene *scene, Rect rect, float title_right)
     x += label_draw(&scene->draw, (Point){x, y}, ALIGN_LEFT, TYPE_TABLE, theme->text3,
                     chain->times[0]) +
          16;
-    label_cut(&scene->draw, (Point){x, y}, title_right - x, TYPE_TITLE, theme->text,
+    label_cut(&scene->draw, (Point){x, y}, rect_right(inside) - x, TYPE_TITLE, theme->text,
               chain->words[0]);
     Rect below = {inside.x, rect.y + 44, inside.w, rect.h - 44 - 6};
     float end = rect.y + 70;

@@ -36,9 +36,9 @@ void dock_commands(const Scene *scene, Rect rect); /* commands.c */
 void dock_sequence(const Scene *scene, Rect rect); /* sequence.c */
 void dock_events(const Scene *scene, Rect rect);   /* events.c */
 
-/* chain.c: the causes of one event. Its title ends at `title_right`; returns the y below it. */
+/* chain.c: the causes of one event. Returns the y below it. */
 #define CHAIN_HEIGHT_MAX 600.0f
-float dock_chain(const Scene *scene, Rect rect, float title_right);
+float dock_chain(const Scene *scene, Rect rect);
 
 /* bars.c */
 Rect dock_take_bottom_bar(Rect *rect);

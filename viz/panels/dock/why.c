@@ -78,7 +78,7 @@ static void draw_repairs(Page *page, const WhyUi *why)
     const Scene *scene = page->scene;
     const Diagnosis *diagnosis = why->diagnosis;
     if (why->repairs == REPAIRS_NOT_NEEDED) return;
-    heading(page, diagnosis->repairs.count > 1 ? "Repairs; each is enough by itself" : "Repair");
+    heading(page, diagnosis->repairs.count > 1 ? "Alternative repairs" : "Repair");
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         draw_repair(page, &diagnosis->repairs.items[i]);
     if (why->repairs == REPAIRS_ON_REQUEST) {
@@ -130,22 +130,19 @@ static void draw_bar(const Scene *scene, Rect bar, bool has_more)
 void dock_why(const Scene *scene, Rect rect)
 {
     const UiState *ui = scene->ui;
+    Rect bar = dock_take_bottom_bar(&rect);
     if (!ui->tabs || ui->dock_follows) { /* any click opens the whole tab */
-        Rect bar = rect;
-        bar = dock_take_toolbar(&bar);
-        if (ui->tabs) dock_button(scene, &bar, "Diagnose the cluster", CONTROL_NORMAL, ACTION_NONE);
-        dock_chain(scene, rect, rect_right(bar));
+        dock_button(scene, &bar, "Diagnose the cluster", CONTROL_NORMAL, ACTION_NONE);
+        dock_chain(scene, rect);
         return;
     }
-    Rect bar = dock_take_bottom_bar(&rect);
     Page page = {scene, rect_inset(rect, 24, SECTION_GAP)};
     page.rect.y -= SCROLL_STEP * (float)ui->dock_first;
     draw_clip(scene->draw.list, rect);
     draw_diagnosis(&page, &ui->tabs->why);
     ui_divider_h(&scene->draw, page.rect.x, page.rect.y + SECTION_GAP, page.rect.w);
     float end =
-        dock_chain(scene, (Rect){rect.x, page.rect.y + SECTION_GAP, rect.w, CHAIN_HEIGHT_MAX},
-                   rect_right(page.rect));
+        dock_chain(scene, (Rect){rect.x, page.rect.y + SECTION_GAP, rect.w, CHAIN_HEIGHT_MAX});
     draw_unclip(scene->draw.list);
     draw_bar(scene, bar, end > rect_bottom(rect));
 }
