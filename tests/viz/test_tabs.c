@@ -316,9 +316,8 @@ static void check_reproduction(Bench *bench, const char *rest)
     Bench again;
     Text source = {0};
     TraceDifference difference;
-    const char *line = strstr(said(bench), "_message");
-    CU_ASSERT_PTR_NOT_NULL_FATAL(line);
-    while (line[-1] != ' ') line--;
+    const char *line = said(bench); /* each line is a time, two spaces and the Lua */
+    for (const char *gap = line; (gap = strstr(gap, "  ")); gap++) line = gap + 2;
     text_append(&source, "%s%s%s", CLUSTER, line, rest);
     go(bench, END);
     bench_open_at(&again, text_chars(&source), END);
