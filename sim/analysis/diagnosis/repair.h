@@ -46,7 +46,7 @@ typedef enum Harm {
     HARM_SETTING,     /* changes a setting or a node table */
     HARM_FORCE,       /* promotes a replica that may be behind */
     HARM_TAKEOVER,    /* the same without a majority */
-    HARM_ABANDON_DATA /* gives slots to a node that does not have their keys */
+    HARM_ABANDON_DATA /* leaves keys behind, or deletes a copy of them */
 } Harm;
 
 /* What is done against one cause. */

@@ -92,14 +92,15 @@ static bool is_down(const Planner *planner, HostId host)
     return status == PROCESS_DEAD || status == PROCESS_ABSENT;
 }
 
-/* Each of the nodes that are down alone, and all together. */
+/* Each of the nodes that are down alone, unless the whole cluster is, and all together. */
 static void restart(Planner *planner, const Hosts *hosts)
 {
     Hosts down = {0};
     for (uint32_t i = 0; i < hosts->count; i++) {
         if (is_down(planner, hosts->items[i])) array_push(NULL, &down, hosts->items[i]);
     }
-    for (uint32_t i = 0; i < down.count && i < SINGLES_MOST; i++)
+    bool is_everybody = down.count > 1 && down.count == planner->members.count;
+    for (uint32_t i = 0; i < down.count && i < SINGLES_MOST && !is_everybody; i++)
         act_on(planner, down.items[i], ACTION_START, "restart");
     if (down.count == 2) {
         remedy_begin(planner, HARM_NONE, "restart *%s* and *%s*", name_of(planner, down.items[0]),

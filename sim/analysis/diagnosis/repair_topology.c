@@ -113,7 +113,7 @@ void remedies_forget(Planner *planner, HostId host)
         if (runs(planner, other) && !state_belief(planner->state, other, node)->known)
             meet(planner, other, host);
     }
-    remedy_begin(planner, HARM_SETTING, "remove *%s*", name_of(planner, host));
+    remedy_begin(planner, HARM_ABANDON_DATA, "remove *%s*", name_of(planner, host));
     forget(planner, node);
     remedy_call(planner, host, "CLUSTER RESET");
 }

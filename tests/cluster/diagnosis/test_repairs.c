@@ -102,7 +102,7 @@ static void each_state_gets_its_repairs(void)
          "Let the nodes meet, then assign the slots"},
         {"all down",
          CLUSTER("appendonly = true") KEYS "for _, n in ipairs(c.nodes) do n:kill() end",
-         "Restart the 6 nodes | Restart *n1*, *n2* and *n3*"},
+         "Restart the 6 nodes"},
         {"a long script",
          CLUSTER(
              "cluster_replica_no_failover = true, busy_reply_threshold = 50") "spawn(function() "
