@@ -242,6 +242,7 @@ function exercises.exercise(options)
   local asked = { name = options[1], question = options.question, answer = answer, low = low, high = high, why = options.why,
     predictions = narration.answer_keys.predictions }
   all[#all + 1] = asked
+  turns.challenges = tables.filter(turns.challenges, function(challenge) return challenge.name ~= asked.name end)
   narration.answer_keys.fixed = narration.answer_keys.fixed + 1
   core.exercise(asked.name, options.question, asked.low == nil and #asked.answer or 1)
   local given = core.setting(asked.name)

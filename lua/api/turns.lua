@@ -144,7 +144,7 @@ local function make_moves(options, letters)
   return options.judge(letters)
 end
 
----@type Challenge[] those that `slotscope grade` accepts
+---@type Challenge[] those that `slotscope grade` accepts; exercises.lua removes one whose name an exercise has
 turns.challenges = {}
 turns.is_grading = false
 
@@ -216,10 +216,7 @@ end
 ---@param letters string? the answer, if it consists of letters
 ---@param key string the answer, as it is shown
 function turns.exercise(options, number, letters, key)
-  if names[options[1]] == "challenge" then
-    turns.challenges = tables.filter(turns.challenges, function(challenge) return challenge.name ~= options[1] end)
-    return
-  end
+  if names[options[1]] == "challenge" then return end
   local rows = begin_rows("exercise", options[1], options.question)
   add_row(rows, "number", number)
   add_row(rows, "solution", key ~= "" and key:gsub("%c", " ") or nil)

@@ -21,10 +21,9 @@ uint32_t answer_choice(const Answer *answer, const Question *question)
                              : question_choice(question, text);
 }
 
-static void begin(Answers *answers, const Questions *questions)
+static void begin(Answers *answers, uint32_t count)
 {
-    while (answers->count < questions->count)
-        array_push(NULL, answers, (Answer){.is_asked = false});
+    while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
 /* "bab-c" has a letter for each prediction. False if it has another number of them. */
@@ -80,7 +79,7 @@ void answers_from_row(Answers *answers, const Questions *questions, const Answer
                       uint32_t row, GradeReport *paper)
 {
     uint32_t exercises = questions_exercise_count(questions);
-    begin(answers, questions);
+    begin(answers, questions->count + sheet->challenges.count);
     check_row(sheet, row, paper);
     for (uint32_t i = 0; i < sheet->columns.count; i++) {
         const Column *column = &sheet->columns.items[i];
@@ -94,6 +93,11 @@ void answers_from_row(Answers *answers, const Questions *questions, const Answer
             if (has_letters) text_append_bytes(&cell.text, letters.chars + k - exercises, 1);
             if (!cell.is_letter) text_append(&cell.text, "%s", text);
             take_cell(&answers->items[k], &questions->items[k], &cell, paper);
+        }
+        if (column->kind == COLUMN_CHALLENGE) {
+            text_append(&cell.text, "%s", text);
+            take_cell(&answers->items[questions->count + column->question],
+                      &sheet->challenges.items[column->question], &cell, paper);
         }
         text_deinit(&cell.text);
         text_deinit(&letters);
@@ -114,12 +118,16 @@ typedef struct Reader {
 /* A later line corrects an earlier one. */
 static void replace(Reader *reader, uint32_t question, const char *text, uint32_t size)
 {
+    const ColumnQuiz *quiz = reader->quiz;
+    uint32_t count = quiz->questions->count;
+    const Question *asked = question < count ? &quiz->questions->items[question]
+                                             : &quiz->challenges.items[question - count];
     Text *answer = &reader->answers->items[question].text;
     if (size == 0) return;
     if (answer->size > 0 && (answer->size != size || memcmp(answer->chars, text, size) != 0) &&
         reader->paper->note.size < NOTES_MAX)
         grade_report_add_note(reader->paper, "%s has several answers; the last one is graded.",
-                              text_chars(&reader->quiz->questions->items[question].name));
+                              text_chars(&asked->name));
     text_clear(answer);
     text_append_bytes(answer, text, size);
 }
@@ -149,7 +157,11 @@ static bool take_named(Reader *reader, const char *name, const char *text)
         reader->answers->items[i].is_letter = false;
         is_known = true;
     }
-    return is_known;
+    uint32_t challenge = columns_find_challenge(&reader->quiz->challenges, name);
+    if (is_known || challenge == QUESTION_NONE) return is_known;
+    replace(reader, questions->count + challenge, text, (uint32_t)strlen(text));
+    reader->answers->items[questions->count + challenge].is_asked |= *text != '\0';
+    return true;
 }
 
 static void note_unknown(Reader *reader, const char *name)
@@ -233,8 +245,8 @@ void answers_from_text(Answers *answers, const ColumnQuiz *quiz, const char *tex
     Text line = {0};
     const Questions *questions = quiz->questions;
     Reader reader = {quiz, questions_exercise_count(questions), answers, paper, {0}, 0};
-    begin(answers, questions);
-    for (uint32_t i = 0; i < answers->count; i++)
+    begin(answers, questions->count + quiz->challenges.count);
+    for (uint32_t i = 0; i < questions->count; i++)
         answers->items[i].is_asked = reader.exercises == 0 || i < reader.exercises;
     while (*text != '\0') {
         size_t size = strcspn(text, "\n");

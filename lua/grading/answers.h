@@ -10,7 +10,7 @@ typedef struct Answer {
     bool is_letter; /* one character of "bab-c" */
     Text text;
 } Answer;
-typedef ARRAY_OF(Answer) Answers; /* one for each question */
+typedef ARRAY_OF(Answer) Answers; /* one for each question, and then one for each challenge */
 
 /* Both fill *answers, which is empty before, and add errors of form to the paper. */
 void answers_from_row(Answers *answers, const Questions *questions, const AnswerColumns *sheet,

@@ -280,7 +280,7 @@ void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out)
 
 bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err)
 {
-    *sheet = (AnswerColumns){.cells = cells};
+    *sheet = (AnswerColumns){.cells = cells, .challenges = quiz->challenges};
     if (cells->rows.count == 0) return error_set(err, "1: this file contains no students");
     find_heading(sheet, quiz);
     if (!sheet->has_heading && !guess_columns(sheet, quiz->questions, err)) return false;

@@ -14,10 +14,11 @@
 #include "sim/base/error.h"
 
 typedef enum ColumnKind {
-    COLUMN_ABOUT,      /* about the student; copied to the table of grades */
-    COLUMN_NAME,       /* the same, and it names the student */
-    COLUMN_ANSWER,     /* to one question */
-    COLUMN_PREDICTIONS /* to all predictions, a letter each */
+    COLUMN_ABOUT,       /* about the student; copied to the table of grades */
+    COLUMN_NAME,        /* the same, and it names the student */
+    COLUMN_ANSWER,      /* to one question */
+    COLUMN_PREDICTIONS, /* to all predictions, a letter each */
+    COLUMN_CHALLENGE    /* the moves for one challenge */
 } ColumnKind;
 
 typedef struct Column {
@@ -37,6 +38,7 @@ typedef struct ColumnRemark {
 
 typedef struct AnswerColumns {
     const CsvTable *cells;
+    Questions challenges; /* borrowed from the quiz */
     ARRAY_OF(Column) columns;
     ARRAY_OF(uint32_t) students; /* their rows */
     bool has_heading;
@@ -51,6 +53,8 @@ typedef struct ColumnQuiz {
     const Questions *questions;
     AnswerFit (*fit)(void *state, uint32_t exercise, const char *cell);
     void *state;
+    /* They are found only by their names, so they change nothing for a class that has not submitted them. */
+    Questions challenges;
 } ColumnQuiz;
 
 /* False and *err, which begins with the line, when the table has no student or no column with answers. */
@@ -62,6 +66,8 @@ void columns_student(const AnswerColumns *sheet, uint32_t row, Text *out);
 /* The same with the e-mail address and number: equal for two submissions of one student. */
 void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out);
 bool columns_column_answers(const Column *column, const Questions *questions, uint32_t question);
+/* The challenge that a heading names, or QUESTION_NONE. */
+uint32_t columns_find_challenge(const Questions *challenges, const char *heading);
 /* An empty cell, or the "-" that Moodle writes for it. */
 bool columns_is_blank(const char *cell);
 

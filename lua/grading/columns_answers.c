@@ -11,7 +11,7 @@ typedef ARRAY_OF(uint32_t) Numbers;
 
 static bool is_answer(const Column *column)
 {
-    return column->kind == COLUMN_ANSWER || column->kind == COLUMN_PREDICTIONS;
+    return column->kind >= COLUMN_ANSWER;
 }
 
 bool columns_column_answers(const Column *column, const Questions *questions, uint32_t question)
@@ -66,6 +66,22 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     column->question = question;
 }
 
+static void match_challenge(AnswerColumns *sheet, uint32_t i)
+{
+    Column *column = &sheet->columns.items[i];
+    if (is_answer(column) || column->role != ROLE_UNKNOWN) return;
+    column->question = columns_find_challenge(&sheet->challenges, columns_heading(sheet, i));
+    if (column->question != QUESTION_NONE) column->kind = COLUMN_CHALLENGE;
+}
+
+uint32_t columns_find_challenge(const Questions *challenges, const char *heading)
+{
+    for (uint32_t i = 0; i < challenges->count; i++) {
+        if (heading_match(heading, &challenges->items[i]) >= MATCH_DECORATED) return i;
+    }
+    return QUESTION_NONE;
+}
+
 static void find_companions(AnswerColumns *sheet)
 {
     for (uint32_t i = 1; i < sheet->columns.count; i++) {
@@ -90,6 +106,7 @@ uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions
         if (!is_answer(column) && words_same(heading, "predictions") &&
             questions->count > questions_exercise_count(questions))
             column->kind = COLUMN_PREDICTIONS;
+        match_challenge(sheet, i);
         count += is_answer(column);
         if (column->kind != COLUMN_ANSWER) continue;
         /* As with --set, one answer serves all exercises of a name, unless they have columns of their own. */

@@ -94,6 +94,7 @@ static void append_report(const GradeReport *paper, Text *out)
     if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));
     for (uint32_t i = 0; i < paper->marks.count; i++) {
         const QuestionGrade *mark = &paper->marks.items[i];
+        if (mark->most == 0) continue;
         text_append(out, "\n%s: %u of %u\n", text_chars(&mark->name), mark->points, mark->most);
         append_lines(out, text_chars(&mark->question));
         if (mark->given.size == 0) text_append(out, "  No answer.\n");
@@ -128,6 +129,7 @@ bool grade_report_is_text(const char *head)
 
 static void add_test(cJSON *tests, const QuestionGrade *mark)
 {
+    if (mark->most == 0) return;
     Text output = {0};
     cJSON *test = cJSON_CreateObject();
     text_append(&output, "%s%s", text_chars(&mark->question), mark->question.size > 0 ? "\n" : "");

@@ -11,7 +11,7 @@ typedef struct QuestionGrade {
     Text given;          /* as the student wrote it; "" nothing */
     Text sentence;       /* "3 of 5 are right": names right answers where the student's is wrong */
     Text why;            /* explains what is wrong, or "" */
-    uint32_t points, most;
+    uint32_t points, most; /* 0 of 0: a challenge that was not submitted */
 } QuestionGrade;
 
 typedef struct GradeReport {

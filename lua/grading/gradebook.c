@@ -56,7 +56,8 @@ void gradebook_table(const Gradebook *book, Text *out)
             text_append(&table, "%c", separator);
         }
         for (uint32_t k = 0; k < first->marks.count; k++) {
-            if (k < paper->marks.count) text_append(&table, "%u", paper->marks.items[k].points);
+            if (k < paper->marks.count && paper->marks.items[k].most > 0)
+                text_append(&table, "%u", paper->marks.items[k].points);
             text_append(&table, "%c", separator);
         }
         text_append(&table, "%u%c%u%c", grade_report_points(paper), separator,

@@ -92,18 +92,14 @@ void answer_key_deinit(AnswerKey *key)
     text_deinit(&key->other);
 }
 
-bool script_grade(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
-                  Error *err)
+static bool judge(Script *script, const char *function, uint32_t number, const char *answer,
+                  AnswerGrade *grade, Error *err)
 {
     lua_State *L = script->L;
-    SIM_ASSERT(number < script->exercises.count);
-    if (strlen(answer) > ANSWER_SIZE_MAX)
-        return error_set(err, "%s: the answer has more than %d characters",
-                         script_exercise(script, number).name, ANSWER_SIZE_MAX);
     int top = lua_gettop(L);
     lua_pushinteger(L, (lua_Integer)number + 1);
     lua_pushstring(L, answer);
-    bool ok = call_grader(script, "judge", 2, 4) || refuse_answer(script, err);
+    bool ok = call_grader(script, function, 2, 4) || refuse_answer(script, err);
     if (ok) {
         grade->points = (uint32_t)lua_tointeger(L, -4);
         text_append(&grade->sentence, "%s", lua_tostring(L, -3));
@@ -112,6 +108,38 @@ bool script_grade(Script *script, uint32_t number, const char *answer, AnswerGra
     }
     lua_settop(L, top);
     return ok;
+}
+
+bool script_grade(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
+                  Error *err)
+{
+    SIM_ASSERT(number < script->exercises.count);
+    if (strlen(answer) > ANSWER_SIZE_MAX)
+        return error_set(err, "%s: the answer has more than %d characters",
+                         script_exercise(script, number).name, ANSWER_SIZE_MAX);
+    return judge(script, "judge", number, answer, grade, err);
+}
+
+bool script_grade_challenge(Script *script, uint32_t number, const char *moves, AnswerGrade *grade,
+                            Error *err)
+{
+    if (strlen(moves) > ANSWER_SIZE_MAX)
+        return error_set(err, "the moves have more than %d characters", ANSWER_SIZE_MAX);
+    return judge(script, "judge_challenge", number, moves, grade, err);
+}
+
+bool script_challenge(Script *script, uint32_t number, Text *name, Text *goal)
+{
+    lua_State *L = script->L;
+    int top = lua_gettop(L);
+    lua_pushinteger(L, (lua_Integer)number + 1);
+    bool exists = call_grader(script, "challenge", 1, 2) && lua_isstring(L, -2);
+    if (exists) {
+        text_append(name, "%s", lua_tostring(L, -2));
+        text_append(goal, "%s", lua_tostring(L, -1));
+    }
+    lua_settop(L, top);
+    return exists;
 }
 
 void answer_grade_deinit(AnswerGrade *grade)

@@ -16,6 +16,9 @@ typedef struct ScriptExercise { /* texts belong to the script */
 uint32_t script_exercise_count(const Script *script);
 ScriptExercise script_exercise(const Script *script, uint32_t number);
 
+/* Appends the name and the goal of a challenge that the run has met; false if there are fewer. */
+bool script_challenge(Script *script, uint32_t number, Text *name, Text *goal);
+
 /* Call it before the run: an answer of the wrong form then counts as wrong, and does not end the run. */
 void script_begin_grading(Script *script);
 /* Has the run read an exercise's answer with setting() before its last answer key was fixed? */
@@ -38,6 +41,9 @@ typedef struct AnswerGrade {
 /* Grades an answer, as --set NAME=ANSWER would. False and *err for an answer of the wrong form. */
 bool script_grade(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
                   Error *err);
+/* The same for the moves of a challenge, which are played on a branch. */
+bool script_grade_challenge(Script *script, uint32_t number, const char *moves, AnswerGrade *grade,
+                            Error *err);
 void answer_grade_deinit(AnswerGrade *grade);
 
 #endif

@@ -69,7 +69,7 @@ static void read_text(const Text *text)
     GradeReport paper = {0};
     Answers answers = {0};
     Questions questions = {0};
-    ColumnQuiz quiz = {&questions, fit, NULL};
+    ColumnQuiz quiz = {.questions = &questions, .fit = fit};
     add_question(&questions, "layouts", "Which layouts survive? A letter for each: y or n.", "");
     add_question(&questions, "lost", "How many writes are lost?", "");
     add_question(&questions, "prediction 1", "Who wins the vote?", "n1\nn2");

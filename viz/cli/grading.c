@@ -58,14 +58,26 @@ void grading_print_notice(const Grading *grading)
     text_deinit(&notice);
 }
 
+static void read_challenges(Grading *grading)
+{
+    Question challenge = {.most = 1};
+    while (script_challenge(grading->keys.run->script, grading->challenges.count, &challenge.name,
+                            &challenge.question)) {
+        array_push(NULL, &grading->challenges, challenge);
+        challenge = (Question){.most = 1};
+    }
+}
+
 bool grading_play(Grading *grading, Error *err)
 {
     clock_t begun = clock();
     if (!answer_keys_find(&grading->keys, &grading->origin, err)) return false;
+    read_challenges(grading);
     grading->cpu_seconds =
-        CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC);
+        (1 + grading->challenges.count) *
+        (CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC));
     read_title(grading);
-    return grading_questions(grading)->count > 0 ||
+    return grading_questions(grading)->count + grading->challenges.count > 0 ||
            error_set(err, "%s has nothing to grade: it calls neither exercise nor predict",
                      text_chars(&grading->origin.path));
 }
@@ -73,6 +85,7 @@ bool grading_play(Grading *grading, Error *err)
 void grading_deinit(Grading *grading)
 {
     answer_keys_deinit(&grading->keys);
+    questions_deinit(&grading->challenges);
     text_deinit(&grading->title);
     origin_deinit(&grading->origin);
 }
@@ -94,7 +107,7 @@ static AnswerFit fit_answer(void *state, uint32_t exercise, const char *cell)
 
 ColumnQuiz grading_quiz(Grading *grading)
 {
-    return (ColumnQuiz){grading_questions(grading), fit_answer, grading};
+    return (ColumnQuiz){grading_questions(grading), fit_answer, grading, grading->challenges};
 }
 
 /* --- one student --- */
@@ -127,6 +140,14 @@ static void copy_question(const Question *question, QuestionGrade *mark)
     }
 }
 
+/* The challenges follow the questions. */
+static const Question *question_at(const Grading *grading, uint32_t index)
+{
+    const Questions *questions = grading_questions(grading);
+    return index < questions->count ? &questions->items[index]
+                                    : &grading->challenges.items[index - questions->count];
+}
+
 static bool counts(const Question *question, const Answer *answer)
 {
     return question->most > 0 && answer->is_asked;
@@ -136,11 +157,13 @@ void grading_begin_paper(const Grading *grading, const Answers *answers, GradeRe
 {
     const Questions *questions = grading_questions(grading);
     text_append(&paper->title, "%s", text_chars(&grading->title));
-    for (uint32_t i = 0; i < questions->count; i++) {
-        if (!counts(&questions->items[i], &answers->items[i])) continue;
-        QuestionGrade mark = {.most = questions->items[i].most};
-        copy_question(&questions->items[i], &mark);
-        text_append(&mark.given, "%s", text_chars(&answers->items[i].text));
+    for (uint32_t i = 0; i < answers->count; i++) {
+        const Question *question = question_at(grading, i);
+        const Text *given = &answers->items[i].text;
+        if (!counts(question, &answers->items[i])) continue;
+        QuestionGrade mark = {.most = i < questions->count || given->size > 0 ? question->most : 0};
+        copy_question(question, &mark);
+        text_append(&mark.given, "%s", text_chars(given));
         array_push(NULL, &paper->marks, mark);
     }
 }
@@ -151,11 +174,16 @@ static Text judge_exercise(const Grading *grading, uint32_t number, QuestionGrad
 {
     Error err = {{0}};
     AnswerGrade grade = {0};
-    if (!script_grade(grading->keys.run->script, number, text_chars(&mark->given), &grade, &err))
+    Script *script = grading->keys.run->script;
+    const char *given = text_chars(&mark->given);
+    uint32_t count = grading_questions(grading)->count;
+    if (number < count ? !script_grade(script, number, given, &grade, &err)
+                       : !script_grade_challenge(script, number - count, given, &grade, &err))
         grade_report_add_error(paper, "%s", err.text);
     mark->points = grade.points;
     mark->sentence = grade.sentence;
-    mark->why = grade.why;
+    append_plain(&mark->why, text_chars(&grade.why));
+    text_deinit(&grade.why);
     return grade.plainest;
 }
 
@@ -172,10 +200,9 @@ static void judge_prediction(const Question *question, const Answer *answer, Que
 
 bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err)
 {
-    const Questions *questions = grading_questions(grading);
     ARRAY_OF(Text) plainest = {0};
-    for (uint32_t i = 0, marks = 0; i < questions->count; i++) {
-        const Question *question = &questions->items[i];
+    for (uint32_t i = 0, marks = 0; i < answers->count; i++) {
+        const Question *question = question_at(grading, i);
         array_push(NULL, &plainest, (Text){0});
         if (!counts(question, &answers->items[i])) continue;
         QuestionGrade *mark = &paper->marks.items[marks++];

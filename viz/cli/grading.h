@@ -8,6 +8,7 @@
 typedef struct Grading {
     Origin origin; /* filled by the caller */
     AnswerKeys keys;
+    Questions challenges;
     Text title;
     uint32_t cpu_seconds; /* that grading one student may take */
 } Grading;

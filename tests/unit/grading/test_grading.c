@@ -206,7 +206,7 @@ static const struct {
 static void tables_give_students_and_their_answers(void)
 {
     Questions questions = quiz_questions();
-    ColumnQuiz quiz = {&questions, fit, NULL};
+    ColumnQuiz quiz = {.questions = &questions, .fit = fit};
     for (size_t i = 0; i < ARRAY_LENGTH(tables); i++) {
         CsvTable cells;
         AnswerColumns sheet;
@@ -243,7 +243,7 @@ static void a_submission_gives_its_answers(void)
     Questions all = quiz_questions();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Questions questions = {all.items + rows[i].first, rows[i].count, 0};
-        ColumnQuiz quiz = {&questions, fit, NULL};
+        ColumnQuiz quiz = {.questions = &questions, .fit = fit};
         Answers answers = {0};
         GradeReport paper = {0};
         Text got = {0};

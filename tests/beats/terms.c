@@ -1,0 +1,122 @@
+/* terms.c -- no term of the course is on the screen before the beat that introduces it; see checks.h. */
+#include "tests/beats/checks.h"
+
+#include "viz/scene/course.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+/* By lesson. A term is introduced in bold, in one of its forms, which | separates. Forms in lower case
+ * also match at the beginning of a sentence, and with the endings below. */
+static const char *const terms[COURSE_LESSONS][16] = {
+    {"server", "client", "request", "reply|replies", "key", "value", "throughput", "latency",
+     "cluster", "node", "crash", "replica", "primary|primaries", "promote", "high availability"},
+    {"core", "thread", "scale up|scaling up", "scale out|scaling out", "hot key"},
+    {"sharding", "shard", "hash", "slot", "owner", "resharding"},
+    {"CRC16", "slot map", "hash tag"},
+    {"redis.conf", "redis-cli", "node ID", "MEET", "slot coverage", "CLUSTERDOWN"},
+    {"link", "cluster bus", "mesh", "heartbeat", "gossip", "node timeout"},
+    {"redirect", "MOVED", "CLUSTER SLOTS"},
+    {"replication", "asynchronous", "replication lag", "acknowledge", "stale", "READONLY", "WAIT"},
+    {"outage", "suspect", "PFAIL", "quorum", "FAIL", "election", "vote", "epoch", "failover"},
+    {"voter"},
+    {"network partition|partition", "minority side", "majority side", "split-brain"},
+    {"TAKEOVER", "fencing"},
+    {"migration", "IMPORTING", "MIGRATING", "ASK", "TRYAGAIN"},
+    {"open slot", "rebalance|rebalancing", "atomic migration", "Valkey"},
+    {"drain", "FORGET"},
+    {"rolling restart", "persistence", "manual failover"},
+    {"availability zone|zone"},
+    {"operator", "control loop"},
+    {"utilisation", "tail latency", "noisy neighbour"},
+    {"CROSSSLOT", "transaction", "key schema"},
+};
+
+static bool ends_word(const char *at)
+{
+    static const char *const endings[] = {"", "s", "es", "d", "ed"};
+    for (size_t i = 0; i < ARRAY_LENGTH(endings); i++) {
+        size_t size = strlen(endings[i]);
+        if (strncmp(at, endings[i], size) == 0 && !isalnum((unsigned char)at[size])) return true;
+    }
+    return false;
+}
+
+static bool has_term(const char *text, const char *forms)
+{
+    while (*forms) {
+        size_t size = strcspn(forms, "|");
+        int (*compare)(const char *, const char *, size_t) =
+            islower((unsigned char)*forms) ? strncasecmp : strncmp;
+        for (const char *at = text; *at; at++) {
+            bool begins_word = at == text || !isalnum((unsigned char)at[-1]);
+            if (begins_word && compare(at, forms, size) == 0 && ends_word(at + size)) return true;
+        }
+        forms += size + (forms[size] == '|');
+    }
+    return false;
+}
+
+/* Commands and replies may also be introduced in backticks. */
+static bool introduces(TraceText sentence, const char *forms)
+{
+    Text marked = {0};
+    bool is_bold = false, is_code = false, takes_code = isupper((unsigned char)*forms) != 0;
+    for (uint32_t i = 0; i < sentence.size; i++) {
+        const char *at = sentence.chars + i;
+        if (i + 1 < sentence.size && at[0] == '*' && at[1] == '*') is_bold = !is_bold;
+        if (*at == '`') is_code = !is_code;
+        text_append_bytes(&marked, is_bold || (is_code && takes_code) ? at : " ", 1);
+    }
+    bool does = has_term(text_chars(&marked), forms);
+    text_deinit(&marked);
+    return does;
+}
+
+/* The number of beats if none does. */
+static uint32_t introducing_beat(const Checker *checker, const char *forms)
+{
+    const Beats *beats = &checker->app->lesson.screen.beats;
+    uint32_t beat = 0;
+    while (beat < beats->count &&
+           !introduces(beat_text(checker->app->source.trace, &beats->items[beat]), forms))
+        beat++;
+    return beat;
+}
+
+/* The words below the header, which has the lesson's title. */
+static void read_words(const Checker *checker, Text *out)
+{
+    const DrawList *list = &checker->app->list;
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const DrawItem *item = &list->items.items[i];
+        if (item->kind != DRAW_TEXT ||
+            diagram_item_bounds(list, item, checker->metrics).y < FIGURE_AREA.y - 8)
+            continue;
+        const char *chars = list->chars.items + item->first;
+        bool has_space = out->size == 0 || out->chars[out->size - 1] == ' ';
+        text_append(out, "%s%s", has_space ? "" : " ", chars + strspn(chars, " "));
+    }
+}
+
+void check_terms(Checker *checker)
+{
+    const LessonScreen *screen = &checker->app->lesson.screen;
+    uint32_t number = course_lesson_number(checker->file);
+    Text words = {0};
+    if (number == 0) return;
+    bool is_end = screen->beat == screen->beats.count;
+    read_words(checker, &words);
+    for (uint32_t lesson = number; lesson <= COURSE_LESSONS; lesson++) {
+        for (size_t i = 0; i < ARRAY_LENGTH(terms[0]) && terms[lesson - 1][i]; i++) {
+            const char *term = terms[lesson - 1][i];
+            uint32_t beat = lesson == number ? introducing_beat(checker, term) : UINT32_MAX;
+            if (is_end && beat == screen->beats.count)
+                report(checker, "no beat introduces the term \"%s\"", term);
+            if (screen->beat < beat && has_term(text_chars(&words), term))
+                report(checker, "\"%s\" is used before lesson %u introduces it", term, lesson);
+        }
+    }
+    text_deinit(&words);
+}
