@@ -36,7 +36,7 @@ end
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = { "epochs", "flags", "operator", "quorum", "roles", "slots", "voters", "writes", "zones" } },
+    parts = { "codes", "epochs", "flags", "operator", "quorum", "roles", "slots", "voters", "writes", "zones" } },
 
   { "slots",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },

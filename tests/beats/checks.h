@@ -26,6 +26,9 @@ void check_figure(Checker *checker, bool with_motion);
 /* turns.c: the present beat with its solution, with other tries, and with each answer. */
 void check_turn(Checker *checker, bool is_first_theme);
 
+/* terms.c: the present frame, at 1280 x 720, if the file is a lesson of the course. */
+void check_terms(Checker *checker);
+
 /* legibility.c. Texts lie inside `room`, are at least `least` px high, and can be read. */
 void check_texts(Checker *checker, const DrawList *list, Rect room, float least);
 /* Shapes in focus stand out, and each served range is joined to its owner. */

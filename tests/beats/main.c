@@ -57,6 +57,7 @@ void check_frame(Checker *checker, const char *state)
         check_texts(checker, &app->list, transform_rect(fit, LESSON_GRID), KEYCAP_SIZE * fit.scale);
         checker->frames++;
     }
+    if (app->ui.theme == 0) check_terms(checker);
     if (app->lesson.screen.to_room.scale < 1)
         report(checker, "the text is too long; shorten it or split the beat");
 }

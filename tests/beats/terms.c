@@ -103,10 +103,12 @@ static void read_words(const Checker *checker, Text *out)
 void check_terms(Checker *checker)
 {
     const LessonScreen *screen = &checker->app->lesson.screen;
-    uint32_t number = course_lesson_number(checker->file);
+    uint32_t number = course_number(checker->file);
     Text words = {0};
     if (number == 0) return;
     bool is_end = screen->beat == screen->beats.count;
+    bool is_answered = !is_end && screen->beats.items[screen->beat].question > 0 &&
+                       !lesson_screen_shot(screen).is_open;
     read_words(checker, &words);
     for (uint32_t lesson = number; lesson <= COURSE_LESSONS; lesson++) {
         for (size_t i = 0; i < ARRAY_LENGTH(terms[0]) && terms[lesson - 1][i]; i++) {
@@ -114,7 +116,9 @@ void check_terms(Checker *checker)
             uint32_t beat = lesson == number ? introducing_beat(checker, term) : UINT32_MAX;
             if (is_end && beat == screen->beats.count)
                 report(checker, "no beat introduces the term \"%s\"", term);
-            if (screen->beat < beat && has_term(text_chars(&words), term))
+            /* A reply may be the answer to a question, if the next beat names it. */
+            uint32_t early = is_answered && isupper((unsigned char)*term) ? 1 : 0;
+            if (screen->beat + early < beat && has_term(text_chars(&words), term))
                 report(checker, "\"%s\" is used before lesson %u introduces it", term, lesson);
         }
     }

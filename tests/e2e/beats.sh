@@ -33,6 +33,16 @@ for finding in 'marks n2, which is not drawn' 'marks cart:zoe' 'beat 2: the text
     holds "build/beats does not report: $finding" grep -q "$finding" out
 done
 
+cat >01-one-box-many-boxes.lua <<'END'
+cluster { primaries = 3, formed = true }
+beat "A quorum of nodes."
+beat "Each is a **node**."
+END
+"$beats" 01-one-box-many-boxes.lua >out
+for finding in 'beat 1: "quorum" is used before lesson 9' 'beat 1: "node" is used before' 'no beat introduces the term "server"'; do
+    holds "build/beats does not report: $finding" grep -q "$finding" out
+done
+
 # The command line.
 wants 0 render "$root/scenarios/examples/library.lua" --beat all --size 640x360 -o all.png
 holds "--beat all does not number its pictures" test -s all-1.png -a -s all-6.png -a ! -e all-7.png

@@ -192,6 +192,19 @@ done
 wants 1 exam --seed 3 -o KILL.txt
 holds "an exam without a command replaces a record" grep -q cause KILL.txt
 
+# A challenge is played, and counts only for those who have submitted moves.
+printf 'name,commands\nA,ecadb\nB,\nC,"c, e"\n' >moves.csv
+wants 0 grade 13 --answers moves.csv -o moves
+holds "challenges are graded wrongly" test "$(tail -n 3 moves/marks.csv | tr '\n' ' ')" = "A,1,1,1, B,,0,0, C,0,0,1, "
+holds "a lost try is not explained" grep -q 'each sent the shop' moves/C/marks.txt
+mkdir moves.in
+echo 'answers = vamtma' >moves.in/answers.txt
+wants 0 grade 13 --hand-in moves.in -o moves.json
+holds "a challenge counts although it was not submitted" grep -q '6 of 6 points' moves.json
+echo 'commands = ecadb' >>moves.in/answers.txt
+wants 0 grade 13 --hand-in moves.in -o moves.json
+holds "a submitted challenge does not count" grep -q '7 of 7 points' moves.json
+
 # A submission that exceeds a limit is named, and the others are graded. AddressSanitizer allows no limit of memory.
 case $build in *asan*) ;; *)
     printf 'seed 7\nrepair while c.n1:call "PING" do end\n' >loop.txt

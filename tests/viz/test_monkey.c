@@ -36,7 +36,7 @@ static const char busy[] =
     "predict { 'Who?', choices = { 'n4', 'nobody' }, answer = 1 }\n"
     "wait '2s' c.n1:restart() say 'Back.' c:add_node(node {}) wait '1s'\n";
 
-/* Every figure, a question and a takeaway. */
+/* Every figure, a question, and turns. */
 static const char lesson[] =
     "title 'Beats'\n"
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
@@ -50,7 +50,15 @@ static const char lesson[] =
     "figure { 'migration', c.n1, c.n2 } beat 'A slot moves.' c:reshard { slots = 1, to = c.n2 }\n"
     "figure { 'election' } beat '*n1* crashes.' c.n1:kill()\n"
     "predict { 'Who?', choices = { 'n4', 'no node' }, answer = 1, why = { 'Yes.', 'No.' } }\n"
-    "beat 'The election.' wait '3s'\n";
+    "beat 'The election.' wait '3s'\n"
+    "local function say_so(v) wait '100ms' return 'With ' .. v .. '.', v == 2 end\n"
+    "knob { 'n', 'Slide.', start = 1, from = 1, to = 9, solution = 2, run = say_so }\n"
+    "knob { 't', 'Type.', start = 'a', solution = 'b', run = say_so }\n"
+    "local move = { 'Crash the second node at once', function() c.n2:kill() end }\n"
+    "challenge { 'c', 'Act.', moves = { move, { move[1], now }, { move[1], now } }, solution = "
+    "'a', judge = say_so }\n"
+    "exercise { 'e', question = 'Q', answer = 'yn', cards = { 'A', 'B' }, play = say_so,\n"
+    "  choices = { { 'y', 'Yes' }, { 'n', 'No' } } }\n";
 
 typedef struct MonkeyTest {
     Monkey monkey;

@@ -27,7 +27,7 @@ claim("Creating the cluster used 1 to %s, so the next is %s.", function(used, ep
   return soon(function() return elections[1] end) and elections[1].node == find "n4" and epoch == elections[1].epoch and used == epoch - 1
     and delays[1].delay >= "500ms" and delays[1].delay <= "1s"
 end)
-claim("Each primary may **vote** only once per epoch", function()
+claim("Each primary may vote only once per epoch", function()
   return soon(function() return votes[2] end) and votes[1].node ~= votes[2].node and votes[1].epoch == votes[2].epoch
     and votes[1].node:role() == "primary" and votes[2].node:role() == "primary"
 end)

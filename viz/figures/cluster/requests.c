@@ -9,6 +9,7 @@
 #include "viz/scene/request.h"
 
 #include <math.h>
+#include <stdio.h>
 
 #define BULK           13u /* so many requests of a client in one beat are bulk traffic */
 #define CLIENT_GAP     60.0f
@@ -73,6 +74,11 @@ static void read_conversation(const Cluster *self, Conversation *conversation, C
     *conversation = (Conversation){.client = client};
     conversation->count = exchanges_last(self->input->index, &self->model->state, &query,
                                          conversation->exchanges, most);
+    for (uint32_t i = 0; i < conversation->count; i++) {
+        Exchange *exchange = &conversation->exchanges[i];
+        if (exchange->end == CLIENT_ERROR && figure_lists(self->input, "hide", "codes"))
+            snprintf(exchange->reply, sizeof(exchange->reply), "error");
+    }
     /* The dashboard draws the last request, and the redirect that has led to it. */
     if (!self->input->beats && conversation->count == 2 &&
         conversation->exchanges[0].redirect_to != conversation->exchanges[1].node)

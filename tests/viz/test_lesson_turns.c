@@ -1,0 +1,269 @@
+/* test_lesson_turns.c -- knobs, challenges and exercises in the window, with the mouse and the keys. */
+#include "tests/viz/app_bench.h"
+
+#include "viz/app/keys.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+#include <unistd.h>
+
+void test_lesson_turns_suite(void);
+
+enum { SLIDER = 1, MENU, TEXT, CHALLENGE, EXERCISE, CASES, PLAYABLE, LAST };
+
+static const char script[] =
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true }\n"
+    "wait '1s' beat 'First.'\n"
+    "knob { 'n', 'Find 7.', start = 2, from = 0, to = 10, solution = 7,\n"
+    "  run = function(n) if n == 9 then error 'nine' end wait '1s' return 'It is ' .. n, n == 7 "
+    "end "
+    "}\n"
+    "knob { 'm', 'Choose.', start = 'a', choices = { 'a', { 'b', 'Bee' } }, solution = 'b',\n"
+    "  run = function(m) beat 'One.' wait '1s' beat 'Two.' wait '1s' return 'Took ' .. m, m == 'b' "
+    "end }\n"
+    "knob { 't', 'Type.', start = 'x', solution = 'xvq',\n"
+    "  run = function(t) return 'Typed ' .. t .. '.', t == 'xvq' end }\n"
+    "local function crash(n) return { 'Crash the node ' .. n.name .. ' now', function() n:kill() "
+    "end } end\n"
+    "challenge { 'stop', 'Stop it.', limit = 2, solution = 'ab', hint = 'Voters.',\n"
+    "  moves = { crash(c.n1), crash(c.n2), crash(c.n4), crash(c.n5) }, judge = function(letters)\n"
+    "    wait '20s' return letters .. ' ' .. c.n3:state(), c.n3:state() == 'fail' end }\n"
+    "exercise { 'votes', question = 'How many?', answer = 2, why = 'A majority.' }\n"
+    "local choices = { { 'y', 'Yes' }, { 'n', 'No' } }\n"
+    "exercise { 'e', question = 'Q', answer = 'yn', cards = { 'A', 'B' }, choices = choices,\n"
+    "  why = { 'Since A.', 'Since B.' } }\n"
+    "exercise { 'p', question = 'Q', answer = 'yn', cards = { 'A', 'B' }, choices = choices, why = "
+    "'W',\n"
+    "  play = function(card) c.nodes[card]:kill() wait '1s' return 'Played ' .. card end }\n"
+    "beat 'Last.' expect(#c:running() == 6)\n";
+
+static void settle(Bench *bench)
+{
+    while (lesson_is_busy(&bench->app)) lesson_pass_time(&bench->app, 100);
+    frame(bench);
+}
+
+static LessonScreen *open_at(Bench *bench, uint32_t beat)
+{
+    bench_open(bench, script);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat));
+    settle(bench);
+    return &bench->app.lesson.screen;
+}
+
+static bool says(Bench *bench, const char *part)
+{
+    Text text = {0};
+    lesson_screen_describe(&bench->app.lesson.screen, &text);
+    bool does = strstr(text_chars(&text), part) != NULL;
+    text_deinit(&text);
+    return does;
+}
+
+static Rect place_of(const Bench *bench, TurnCommand command, uint32_t index)
+{
+    const Hit *hit =
+        hit_find(&bench->app.lesson.screen.hits, LESSON_TURN, TURN_ARGUMENT(command, index));
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    return hit ? hit->rect : (Rect){0};
+}
+
+static void choose(Bench *bench, TurnCommand command, uint32_t index)
+{
+    click(bench, rect_center(place_of(bench, command, index)), BUTTON_LEFT);
+    settle(bench);
+}
+
+static void drag_to(Bench *bench, float part)
+{
+    Rect rect = place_of(bench, TURN_SLIDE, 0);
+    Rect track = rect_inset(rect, rect.w * TURN_TRACK_MARGIN, 0);
+    app_input(&bench->app, &(Input){.kind = INPUT_MOUSE_MOVE,
+                                    .buttons = BUTTON_LEFT,
+                                    .from = rect_center(rect),
+                                    .at = {track.x + track.w * part, 0}});
+    frame(bench);
+}
+
+static void a_dragged_slider_shows_each_verdict_at_once(void)
+{
+    Bench bench;
+    open_at(&bench, SLIDER);
+    uint64_t hash = trace_hash(bench.app.source.trace);
+    CU_ASSERT(says(&bench, "Not yet. It is 2"));
+
+    drag_to(&bench, 0.7f);
+    CU_ASSERT(says(&bench, "Goal reached. It is 7"));
+    drag_to(&bench, 5);
+    CU_ASSERT(says(&bench, "It is 10"));
+    drag_to(&bench, 0.9f);
+    CU_ASSERT(says(&bench, "failed in this try") && says(&bench, "nine"));
+    press(&bench, '-');
+    settle(&bench);
+
+    CU_ASSERT(says(&bench, "It is 8"));
+    CU_ASSERT_EQUAL(trace_hash(bench.app.source.trace), hash);
+    bench_close(&bench);
+}
+
+static void a_slow_try_shows_that_it_is_working(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 6, formed = true } wait '1s' beat 'a'\n"
+                       "knob { 'n', 'G', start = 1, from = 0, to = 10, solution = 7,\n"
+                       "  run = function(n) wait(duration '100s' * n) return 'It is ' .. n end }");
+    lesson_show(&bench.app, 1);
+    settle(&bench);
+
+    drag_to(&bench, 1);
+    CU_ASSERT(says(&bench, "Simulating"));
+    drag_to(&bench, 0.5f);
+    drag_to(&bench, 0.3f);
+    settle(&bench);
+
+    CU_ASSERT(says(&bench, "It is 3"));
+    bench_close(&bench);
+}
+
+static void the_scenes_of_a_try_play_without_a_key(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at(&bench, MENU);
+
+    click(&bench, rect_center(place_of(&bench, TURN_PICK, 1)), BUTTON_LEFT);
+    turn_complete(&bench.app);
+    CU_ASSERT(says(&bench, "One.") && !says(&bench, "Took"));
+    while (!says(&bench, "Two.") && lesson_is_busy(&bench.app)) lesson_pass_time(&bench.app, 100);
+    CU_ASSERT(says(&bench, "Two."));
+    press(&bench, KEY_PAGE_DOWN);
+
+    CU_ASSERT(screen->beat == MENU && says(&bench, "Goal reached. Took b"));
+    bench_close(&bench);
+}
+
+static void a_field_takes_letters_but_not_page_down(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at(&bench, TEXT);
+
+    type(&bench, "vq");
+    settle(&bench);
+    CU_ASSERT(bench.app.lesson.is_shown && !bench.app.quit && says(&bench, "reached. Typed xvq."));
+    press(&bench, KEY_LEFT);
+    press(&bench, KEY_BACKSPACE);
+    app_paste(&bench.app, "é");
+    settle(&bench);
+    CU_ASSERT(says(&bench, "Typed xéq."));
+    press(&bench, KEY_PAGE_DOWN);
+
+    CU_ASSERT_EQUAL(screen->beat, CHALLENGE);
+    bench_close(&bench);
+}
+
+static void each_try_of_a_challenge_begins_at_the_call(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at(&bench, CHALLENGE);
+
+    choose(&bench, TURN_PICK, 1);
+    choose(&bench, TURN_PICK, 2);
+    choose(&bench, TURN_PICK, 3); /* beyond the limit */
+    choose(&bench, TURN_PICK, 1); /* taken back */
+    CU_ASSERT_STRING_EQUAL(screen->turn.moves, "c");
+    choose(&bench, TURN_SUBMIT, 0);
+    CU_ASSERT(says(&bench, "Not yet. c ok") && says(&bench, "Voters."));
+    choose(&bench, TURN_RETRY, 0);
+    type(&bench, "21");
+    press(&bench, KEY_RETURN);
+    settle(&bench);
+    CU_ASSERT(says(&bench, "Goal reached. ba fail") && screen->turn.tries == 2);
+    choose(&bench, TURN_RETRY, 0);
+    choose(&bench, TURN_SOLVE, 0);
+    CU_ASSERT(says(&bench, "Goal reached. ab fail"));
+
+    lesson_go_to(&bench.app, UINT32_MAX);
+    frame(&bench);
+    CU_ASSERT(!screen->failure && bench.app.model.state.expect_failed == 0);
+    bench_close(&bench);
+}
+
+static void an_exercise_is_checked_in_the_window(void)
+{
+    Bench bench;
+    open_at(&bench, EXERCISE);
+
+    type(&bench, "x");
+    press(&bench, KEY_RETURN);
+    CU_ASSERT(says(&bench, "cannot be checked: expected a number"));
+    press(&bench, KEY_BACKSPACE);
+    type(&bench, "3");
+    choose(&bench, TURN_SUBMIT, 0);
+    CU_ASSERT(says(&bench, "Not quite. A majority."));
+    press(&bench, KEY_BACKSPACE);
+    type(&bench, "about 2");
+    press(&bench, KEY_RETURN);
+    CU_ASSERT(says(&bench, "Correct. A majority."));
+    choose(&bench, TURN_SOLVE, 0);
+
+    CU_ASSERT(says(&bench, "The answer is 2. A majority."));
+    bench_close(&bench);
+}
+
+static void cases_are_answered_one_by_one_and_then_played(void)
+{
+    Bench bench;
+    const LessonScreen *screen = open_at(&bench, CASES);
+    choose(&bench, TURN_PICK, 0);
+    CU_ASSERT(says(&bench, "Correct: Yes Since A."));
+    choose(&bench, TURN_GO_TO_CARD, 1);
+    choose(&bench, TURN_PICK, 0);
+    CU_ASSERT(says(&bench, "Not quite. The answer is: No Since B."));
+
+    lesson_go_to(&bench.app, PLAYABLE);
+    settle(&bench);
+    choose(&bench, TURN_GO_TO_CARD, 1);
+    choose(&bench, TURN_PICK, 1);
+    const Model *model = lesson_screen_source(screen)->model;
+    CU_ASSERT(model->running == 6 && !says(&bench, "Played"));
+    choose(&bench, TURN_REPLAY, 0);
+
+    CU_ASSERT(model->running == 5 && says(&bench, "Played 2"));
+    bench_close(&bench);
+}
+
+static void a_recording_shows_its_first_try_and_makes_no_other(void)
+{
+    Bench bench, recording = {.log = NULL};
+    char path[] = "/tmp/slotscope-turns-XXXXXX";
+    Error err = {{0}};
+    open_at(&bench, LAST);
+    bench_save(&bench, path);
+    bench_close(&bench);
+    CU_ASSERT_TRUE_FATAL(app_open(&recording.app, path, &(AppOptions){0}, &err));
+    unlink(path);
+    app_resize(&recording.app, 1280, 720, 1);
+    frame(&recording);
+    lesson_show(&recording.app, SLIDER);
+    settle(&recording);
+    CU_ASSERT(says(&recording, "It is 2"));
+
+    drag_to(&recording, 0.7f);
+
+    CU_ASSERT(says(&recording, "This is a recording."));
+    app_close(&recording.app);
+}
+
+void test_lesson_turns_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("turns in the window", NULL, NULL);
+    CU_ADD_TEST(suite, a_dragged_slider_shows_each_verdict_at_once);
+    CU_ADD_TEST(suite, a_slow_try_shows_that_it_is_working);
+    CU_ADD_TEST(suite, the_scenes_of_a_try_play_without_a_key);
+    CU_ADD_TEST(suite, a_field_takes_letters_but_not_page_down);
+    CU_ADD_TEST(suite, each_try_of_a_challenge_begins_at_the_call);
+    CU_ADD_TEST(suite, an_exercise_is_checked_in_the_window);
+    CU_ADD_TEST(suite, cases_are_answered_one_by_one_and_then_played);
+    CU_ADD_TEST(suite, a_recording_shows_its_first_try_and_makes_no_other);
+}
