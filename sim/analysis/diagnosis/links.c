@@ -126,7 +126,7 @@ void survey_find_links(Survey *survey)
     array_deinit(NULL, &queue);
 }
 
-/* The main side has the most primaries with slots, and then the most nodes. */
+/* The main side has the most primaries with slots, then the most nodes, then the fewest cuts. */
 void survey_find_witness(Survey *survey)
 {
     uint64_t *weight = mem_alloc(NULL, survey->node_count * sizeof(*weight)), best = 0;
@@ -140,6 +140,8 @@ void survey_find_witness(Survey *survey)
         if (!member->runs || !member->has_process) continue;
         uint64_t score = (weight[member->side] * 2 + (member->slots != SLOTS_EMPTY)) * NODES_MAX +
                          bitset_count(matrix_row(&survey->links, node), survey->links.words);
+        score = (score + 1) * HOSTS_MAX -
+                bitset_count(matrix_row(&survey->cut, member->host), survey->cut.words);
         if (score <= best) continue;
         best = score;
         survey->witness = node;

@@ -63,6 +63,14 @@ static inline bool remedy_starts_node(const Remedy *remedy)
     return remedy->actions.items[0].kind == ACTION_START;
 }
 
+static inline bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        if (diagnosis->causes.items[i].kind == kind) return true;
+    }
+    return false;
+}
+
 static inline bool is_lasting_outage(const Diagnosis *diagnosis)
 {
     return diagnosis->outlook == OUTLOOK_STAYS || diagnosis->outlook == OUTLOOK_UNKNOWN;
@@ -103,6 +111,8 @@ Slice trial_await(Trial *trial, uint32_t call, SimSpan limit);
 /* Runs until the voters have opened those links to the replica that they can. After a firewall or a
  * partition that takes until their next SYN, and a vote without a link is lost (§6.6). */
 void trial_await_voters(Trial *trial, HostId replica);
+/* Runs for so long; false as soon as an owner of slots stops serving. */
+bool trial_stays_up(Trial *trial, SimSpan span);
 /* Do writes to every owner of slots succeed, from each client machine? */
 bool trial_serves(Trial *trial);
 

@@ -21,6 +21,15 @@ static void sort_keys(KeyMarks *keys)
     if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_hash);
 }
 
+static bool has_outdated_claim(const Survey *survey, NodeId node)
+{
+    const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
+    uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
+    while (slot < SLOT_COUNT && survey->newest[slot] == node)
+        slot = bitset_next(slots, SLOT_COUNT, slot + 1);
+    return slot < SLOT_COUNT;
+}
+
 /* A primary that has crashed counts until its slots have another owner. */
 void holdings_read(Holdings *holdings, const Survey *survey)
 {
@@ -31,8 +40,7 @@ void holdings_read(Holdings *holdings, const Survey *survey)
         bool holds_data = member->has_process ? member->is_primary : member->owned > 0;
         if (member->is_replaced || !(holds_data || is_unheard_of)) continue;
         sim_mark_keys(survey->facts->sim, member->host, NULL, &holdings->keys);
-        if (member->owned < bitpool_members(survey->facts->slots, member->slots))
-            bitset_add(holdings->stale, member->host);
+        if (has_outdated_claim(survey, node)) bitset_add(holdings->stale, member->host);
     }
     sort_keys(&holdings->keys);
 }

@@ -204,8 +204,9 @@ static void heal(Planner *planner, const Cause *cause, HostId subject)
 }
 
 /* A claim that will win when the partition heals deletes what the other owner has written since. */
-static void fence(Planner *planner, const Diagnosis *diagnosis, HostId winner)
+static void fence(Planner *planner, HostId winner)
 {
+    const Diagnosis *diagnosis = planner->diagnosis;
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
         for (uint32_t k = 0; cause->kind == CAUSE_MINORITY_SIDE && k < cause->hosts.count; k++) {
@@ -221,8 +222,10 @@ static void fence(Planner *planner, const Diagnosis *diagnosis, HostId winner)
 static void promote(Planner *planner, HostId replica)
 {
     if (!runs(planner, replica)) return;
-    remedy_begin(planner, HARM_FORCE, "force a failover to *%s*", name_of(planner, replica));
-    remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
+    if (!diagnosis_has(planner->diagnosis, CAUSE_TOO_FEW_VOTERS)) {
+        remedy_begin(planner, HARM_FORCE, "force a failover to *%s*", name_of(planner, replica));
+        remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
+    }
     remedy_begin(planner, HARM_TAKEOVER, "let *%s* take over", name_of(planner, replica));
     remedy_call(planner, replica, "CLUSTER FAILOVER TAKEOVER");
 }
@@ -256,8 +259,7 @@ static void reconnect(Planner *planner, HostId replica)
 
 /* --- by cause --- */
 
-static void list_for(Planner *planner, const Diagnosis *diagnosis, const Cause *cause,
-                     HostId subject)
+static void list_for(Planner *planner, const Cause *cause, HostId subject)
 {
     switch (cause->kind) {
     case CAUSE_NO_SERVERS: restart(planner, &planner->members); break;
@@ -265,7 +267,9 @@ static void list_for(Planner *planner, const Diagnosis *diagnosis, const Cause *
     case CAUSE_NOT_MET:
     case CAUSE_STALE_ADDRESSES:
     case CAUSE_OLD_OWN_ADDRESS: remedies_meet(planner, &cause->hosts); break;
-    case CAUSE_TWO_OWNERS: fence(planner, diagnosis, subject); break;
+    case CAUSE_TWO_OWNERS:
+        if (cause->is_decisive) fence(planner, subject);
+        break;
     case CAUSE_IMPORT_BLOCKED:
     case CAUSE_OPEN_SLOT:
         for (uint32_t i = 0; i < cause->hosts.count; i++)
@@ -336,23 +340,24 @@ static void list_for(Planner *planner, const Diagnosis *diagnosis, const Cause *
     }
 }
 
-static void list_for_cause(Planner *planner, const Diagnosis *diagnosis, const Cause *cause)
+static void list_for_cause(Planner *planner, const Cause *cause)
 {
     const Hosts *hosts = &cause->hosts;
-    list_for(planner, diagnosis, cause, hosts->count > 0 ? hosts->items[0] : HOST_NONE);
+    list_for(planner, cause, hosts->count > 0 ? hosts->items[0] : HOST_NONE);
     for (uint32_t i = 1; i <= cause->more && i < hosts->count; i++)
-        list_for(planner, diagnosis, cause, hosts->items[hosts->count - i]);
+        list_for(planner, cause, hosts->items[hosts->count - i]);
 }
 
 void remedies_list(Remedies *out, const Diagnosis *diagnosis, const Facts *facts,
                    const uint64_t *hosts)
 {
-    Planner planner = {.out = out, .facts = facts, .state = &facts->state, .hosts = hosts};
+    Planner planner = {
+        .out = out, .diagnosis = diagnosis, .facts = facts, .state = &facts->state, .hosts = hosts};
     for (uint32_t i = 0; i < facts->state.hosts.count; i++) {
         if (is_member(&planner, (HostId)i)) array_push(NULL, &planner.members, (HostId)i);
     }
     for (; planner.cause < diagnosis->causes.count; planner.cause++)
-        list_for_cause(&planner, diagnosis, &diagnosis->causes.items[planner.cause]);
+        list_for_cause(&planner, &diagnosis->causes.items[planner.cause]);
     for (uint32_t i = out->count; i-- > 0;) {
         if (out->items[i].actions.count == 0) array_remove(out, i);
     }

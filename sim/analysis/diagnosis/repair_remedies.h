@@ -7,6 +7,7 @@
 
 typedef struct Planner {
     Remedies *out;
+    const Diagnosis *diagnosis;
     const Facts *facts;
     const TraceState *state;
     const uint64_t *hosts;

@@ -196,6 +196,14 @@ static void append_ssh(Text *out, const TraceState *state, HostId host, const ch
     text_append(out, " %s", command);
 }
 
+/* Several servers on one machine are instances of a unit, named by their ports. */
+static void append_systemctl(Text *out, const TraceState *state, HostId host, const char *verb)
+{
+    append_ssh(out, state, host, "systemctl");
+    text_append(out, " %s redis-server", verb);
+    if (address_of(state, host).port != 6379) text_append(out, "@%u", address_of(state, host).port);
+}
+
 static void append_cli(Text *out, const TraceState *state, HostId host)
 {
     AddrState address = address_of(state, host);
@@ -204,14 +212,17 @@ static void append_cli(Text *out, const TraceState *state, HostId host)
     if (address.port != 6379) text_append(out, " -p %u", address.port);
 }
 
+/* "n1", "{n1, n2}", or "{n1, n2, n3, n4, ...}" */
 static void append_group(Text *out, const TraceState *state, const uint64_t *hosts)
 {
     uint32_t count = 0;
+    bool is_single = bitset_count(hosts, BITSET_WORDS_HOSTS) == 1;
+    if (!is_single) text_append(out, "{");
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         if (!bitset_has(hosts, i) || ++count > NAMES_SHOWN) continue;
         text_append(out, "%s%s", count > 1 ? ", " : "", state->hosts.items[i].name);
     }
-    if (count > NAMES_SHOWN) text_append(out, " and %u more", count - NAMES_SHOWN);
+    if (!is_single) text_append(out, count > NAMES_SHOWN ? ", ...}" : "}");
 }
 
 static void append_open_port(Text *out, const TraceState *state, const NetRuleState *rule)
@@ -246,9 +257,9 @@ static void append_command(Text *out, const Action *action, const TraceState *st
 {
     HostId host = action->host;
     switch (action->kind) {
-    case ACTION_START: append_ssh(out, state, host, "systemctl start redis-server"); break;
+    case ACTION_START: append_systemctl(out, state, host, "start"); break;
     case ACTION_POWER_OFF: append_ssh(out, state, host, "systemctl poweroff"); break;
-    case ACTION_THAW: append_ssh(out, state, host, "systemctl kill -s CONT redis-server"); break;
+    case ACTION_THAW: append_systemctl(out, state, host, "kill -s CONT"); break;
     case ACTION_FREE_DISK:
         text_append(out, "# free disk space on %s", state->hosts.items[host].name);
         break;

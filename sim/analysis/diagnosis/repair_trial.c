@@ -15,6 +15,7 @@
 #define BYTES_PER_EVENT 2048            /* to restore so many costs as much as an event */
 #define CLIENT_EVENTS   20000           /* of one trial, while the clients of the run go on */
 #define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a SYN by then */
+#define WATCH_EVERY     (200 * SIM_MS)
 #define PROBES_MOST     4
 #define PROBE_LIMIT     (10 * SIM_SEC)
 #define PROBE_IP        0x0AFFFFFEu
@@ -208,9 +209,9 @@ static void send_writes(Trial *trial, uint32_t probe, const Service *service, ui
     }
 }
 
-static uint32_t count_owners(const Service *service)
+/* Every slot must have one. Returns their number. */
+static uint32_t list_owners(const Service *service, uint64_t *owners)
 {
-    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) bitset_add(owners, service->owner[slot]);
     return bitset_count(owners, BITSET_WORDS_HOSTS);
 }
@@ -223,7 +224,7 @@ bool trial_serves(Trial *trial)
     sim_service(trial->sim, trial->hosts, service);
     bool serves = service->slots == SLOT_COUNT;
     uint32_t machine_count = serves ? find_machines(trial, machines) : 0;
-    uint32_t owners = serves ? count_owners(service) : 0;
+    uint32_t owners = serves ? list_owners(service, (uint64_t[BITSET_WORDS_HOSTS]){0}) : 0;
     for (uint32_t i = 0; i < machine_count; i++)
         send_writes(trial, add_probe(trial, machines[i]), service, owners, &calls);
     for (uint32_t i = 0; i < calls.count && serves; i++)
@@ -231,4 +232,21 @@ bool trial_serves(Trial *trial)
     mem_free(NULL, service, sizeof(*service));
     array_deinit(NULL, &calls);
     return serves;
+}
+
+bool trial_stays_up(Trial *trial, SimSpan span)
+{
+    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
+    SimTime end = sim_now(trial->sim) + span;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
+    bool is_up = service->slots == SLOT_COUNT;
+    if (is_up) list_owners(service, owners);
+    mem_free(NULL, service, sizeof(*service));
+    while (is_up && sim_now(trial->sim) < end) {
+        is_up = trial_run_until(trial, sim_now(trial->sim) + WATCH_EVERY);
+        for (uint32_t host = 0; is_up && host < sim_host_count(trial->sim); host++)
+            is_up = !bitset_has(owners, host) || sim_is_ready(trial->sim, (HostId)host);
+    }
+    return is_up;
 }

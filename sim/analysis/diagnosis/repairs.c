@@ -6,15 +6,17 @@
  * remedies that it needs, and replayed with fixed times and running clients, as a caller would apply it. */
 #include "sim/analysis/diagnosis/repair.h"
 
-#define TRIALS_MOST 6 /* for each kind of harm */
-#define LOOK_EVERY  (500 * SIM_MS)
-#define LOOKS_MOST  40 /* while the cluster recovers */
+#define TRIALS_MOST   6 /* for each kind of harm */
+#define RELAPSES_MOST 3
+#define LOOK_EVERY    (500 * SIM_MS)
+#define LOOKS_MOST    40 /* while the cluster recovers */
 
 typedef struct Search {
     Trial trial;
     /* An outage that lasts is repaired when requests succeed. Any other state needs no help with
      * that, so its repair must remove every cause. */
     bool must_be_healthy;
+    bool has_fenced; /* this trial powers a node off, which then has to stay down */
     Holdings holdings;
     Diagnosis now; /* of the branch */
 } Search;
@@ -60,7 +62,7 @@ static bool is_served(const Diagnosis *diagnosis)
 static bool looks_repaired(Search *search)
 {
     diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
-    if (search->must_be_healthy) return diagnosis_is_healthy(&search->now);
+    if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
     return is_served(&search->now);
 }
 
@@ -68,19 +70,14 @@ static bool looks_repaired(Search *search)
 static bool is_repaired(Search *search)
 {
     Trial *trial = &search->trial;
-    return trial_serves(trial) &&
-           trial_run_until(trial, sim_now(trial->sim) + trial->node_timeout + 2 * SIM_SEC) &&
+    return trial_serves(trial) && trial_stays_up(trial, trial->node_timeout + 2 * SIM_SEC) &&
            looks_repaired(search) && trial_serves(trial);
 }
 
 /* To simulate a script that does not end takes far longer than its events suggest. */
 static bool runs_script(const Diagnosis *diagnosis)
 {
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        if (diagnosis->causes.items[i].kind == CAUSE_BUSY)
-            return diagnosis->outlook == OUTLOOK_UNKNOWN;
-    }
-    return false;
+    return diagnosis->outlook == OUTLOOK_UNKNOWN && diagnosis_has(diagnosis, CAUSE_BUSY);
 }
 
 typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;
@@ -91,10 +88,15 @@ static Progress run_on(Search *search, SimSpan *takes)
     Trial *trial = &search->trial;
     SimSpan patience = 10 * trial->node_timeout + 20 * SIM_SEC, pause = LOOK_EVERY;
     SimTime end = next_step_time(trial) + patience;
+    uint32_t relapses = 0;
     while (sim_now(trial->sim) < end) {
         if (!trial_run_until(trial, next_step_time(trial) + pause)) return PROGRESS_OUT_OF_BUDGET;
         *takes = sim_now(trial->sim) - trial->start;
-        if (looks_repaired(search) && is_repaired(search)) return PROGRESS_REPAIRED;
+        if (looks_repaired(search)) {
+            if (is_repaired(search)) return PROGRESS_REPAIRED;
+            if (++relapses == RELAPSES_MOST) break;
+            continue;
+        }
         if (search->now.outlook == OUTLOOK_STAYS || runs_script(&search->now)) break;
         if (is_served(&search->now) && search->now.needs_repair) break;
         pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
@@ -113,7 +115,9 @@ static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy
     uint32_t rank = 2 * remedy->harm, last = 2 * HARM_ABANDON_DATA + 1;
     if (cause->kind == CAUSE_OPEN_SLOT && remedy->harm < HARM_TAKEOVER)
         rank = 2 * HARM_TAKEOVER + 1;
-    if (search->must_be_healthy) return rank;
+    if (remedy->actions.items[0].kind == ACTION_POWER_OFF)
+        return UINT32_MAX; /* only as the first */
+    if (search->must_be_healthy && !search->has_fenced) return rank;
     if (remedy_starts_node(remedy) && !remedy_starts_node(first)) rank = last;
     return cause->is_decisive ? rank : last + 1 + rank;
 }
@@ -259,6 +263,7 @@ static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedie
                 continue;
             Plan plan = {0};
             trials++;
+            search->has_fenced = first->actions.items[0].kind == ACTION_POWER_OFF;
             remedies_push_copy(&tried, first);
             remedies_push_copy(&plan.remedies, first);
             if (is_worth_keeping(search, plans, &plan)) plans_keep(plans, &plan);

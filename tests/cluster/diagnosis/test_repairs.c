@@ -84,6 +84,10 @@ static void each_state_gets_its_repairs(void)
          "Finish migrating slot 0 | Cancel migrating slot 0. This loses 2 keys."},
         {"a slot that its owner has given up", CLUSTER("") KEYS "c.n1:delslots(0) wait \"3s\"",
          "Assign the uncovered slot to *n1*"},
+        {"a claim behind a partition",
+         CLUSTER("") KEYS "isolate(c.n2) c.n2:delslots(0) c.n2:addslots(0) c.n2:admin \"CLUSTER "
+                          "BUMPEPOCH\" wait \"8s\"",
+         "Power off *n2* | Heal the partition. This loses 5 keys."},
         {"a wrong clock",
          CLUSTER("") "wait \"3s\" c.n2:set_clock { behind = \"4h\" } c.n1:power_off() wait \"10s\"",
          "Set the clock of *n2* | Restart *n1* | Force a failover to *n5*"},
