@@ -244,6 +244,11 @@ reshards: packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	RESHARD_SLOTS=4096 RESHARD_SEEDS=$(or $(N),200) $(OUT)/tests test_reshards
 
+.PHONY: broken-states
+broken-states: packages
+	@$(MAKE) $(SUB) $(OUT)/tests
+	BROKEN_STATES=$(or $(N),2000) $(OUT)/tests test_broken_states
+
 .PHONY: sweep
 sweep: packages
 	@$(MAKE) $(SUB) $(OUT)/tests

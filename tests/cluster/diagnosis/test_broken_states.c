@@ -1,0 +1,251 @@
+/* test_broken_states.c -- checks the diagnosis against the simulator, on random broken states
+ * (docs/reference/fidelity.md).
+ *
+ *   BROKEN_STATES=2000 build/tests test_broken_states     so many states
+ *   BROKEN_FIRST=17 BROKEN_STATES=1 ...                   one state, with its scenario and diagnosis */
+#include "tests/cluster/diagnosis/broken.h"
+
+#include "sim/base/assert.h"
+#include "tests/support/depth.h"
+
+#include <CUnit/CUnit.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+void test_broken_states_suite(void);
+
+#define USUAL_STATES 52              /* each fault comes last in two profiles */
+#define RUN_ON       (100 * SIM_SEC) /* longer than repl-timeout and a failover after it */
+
+typedef struct Figures {
+    uint32_t states, mismatches, unknown;
+    uint32_t recovering, staying, without_repair;
+    uint32_t repairs, lossy;
+    uint32_t estimates, close_estimates; /* close: within a node timeout and a second */
+    ARRAY_OF(SimSpan) errors;            /* of the estimates */
+    uint32_t named[CAUSE_KIND_COUNT];
+} Figures;
+
+typedef struct Check {
+    Broken broken;
+    Diagnosis diagnosis;
+    Text mismatches;
+    Figures *figures;
+    bool is_verbose;
+} Check;
+
+static bool is_unknown(const Diagnosis *diagnosis)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        if (diagnosis->causes.items[i].kind == CAUSE_UNKNOWN) return true;
+    }
+    return diagnosis->outlook == OUTLOOK_UNKNOWN;
+}
+
+/* --- the outlook --- */
+
+static void compare_estimate(Check *check, SimSpan took)
+{
+    SimSpan estimate = check->diagnosis.recovers_in;
+    SimSpan error = estimate > took ? estimate - took : took - estimate;
+    if (estimate == 0 && took == 0) return;
+    check->figures->estimates++;
+    check->figures->close_estimates += error <= check->broken.timeout + SIM_SEC;
+    array_push(NULL, &check->figures->errors, error);
+    if (check->is_verbose) printf("it recovers after %" PRIu64 " ms\n", took / SIM_MS);
+}
+
+static void check_outlook(Check *check)
+{
+    Outlook outlook = check->diagnosis.outlook;
+    SimTime now = sim_now(check->broken.sim), end = now + RUN_ON;
+    SimTime since = requests_served_since(&check->broken, end, true);
+    bool recovers = since <= end - 2 * check->broken.timeout;
+    check->figures->recovering += recovers;
+    check->figures->staying += !recovers;
+    check->figures->without_repair += !recovers && check->diagnosis.repairs.count == 0;
+    if (!recovers && check->diagnosis.repairs.count == 0)
+        printf("\n    state %" PRIu64 " has no repair",
+               trace_header(sim_trace(check->broken.sim))->seed);
+    if (outlook == OUTLOOK_UNKNOWN) return;
+    if (recovers && outlook == OUTLOOK_STAYS)
+        text_append(&check->mismatches, "      outlook: it recovers after %" PRIu64 " ms\n",
+                    (since - now) / SIM_MS);
+    else if (!recovers && outlook != OUTLOOK_STAYS)
+        text_append(&check->mismatches, "      outlook: it does not recover\n");
+    else if (recovers) compare_estimate(check, since - now);
+}
+
+/* --- repairs --- */
+
+static uint32_t keys_said_lost(const Repair *repair)
+{
+    char *end;
+    const char *text = text_chars(&repair->loss);
+    unsigned long count = strtoul(text + strcspn(text, "0123456789"), &end, 10);
+    return strncmp(end, " key", 4) == 0 ? (uint32_t)count : 0;
+}
+
+/* The client writes keys of its own, so only a cluster without one has an upper bound. */
+static void check_loss(Check *check, const Repair *repair)
+{
+    uint32_t missing = 0, missed_before = 0, said = keys_said_lost(repair);
+    for (uint32_t i = 0; i < check->broken.primaries; i++) {
+        missing += requests_missing_keys(&check->broken, i);
+        missed_before += check->broken.shards[i].missing_keys;
+    }
+    if (said + missed_before >= missing && (check->broken.has_client || said <= missing)) return;
+    text_append(&check->mismatches, "      loss: \"%s\" says %u keys; %u are missing, %u were\n",
+                text_chars(&repair->title), said, missing, missed_before);
+}
+
+/* Builds the state again, and gives the lines of Lua to its script, as the window does. */
+static void check_repair(Check *check, const Repair *repair)
+{
+    Broken *broken = &check->broken;
+    uint64_t number = trace_header(sim_trace(broken->sim))->seed;
+    broken_close(broken);
+    broken_open(broken, number);
+    SimTime begin = sim_now(broken->sim);
+    bool works = repair->is_tested && repair->steps.count > 0;
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        const RepairStep *step = &repair->steps.items[i];
+        Error err;
+        works = works && script_do(broken->script, text_chars(&step->lua), &err);
+        if (strstr(text_chars(&step->lua), "secret") ||
+            strstr(text_chars(&step->command), "secret"))
+            text_append(&check->mismatches, "      a step shows the password\n");
+    }
+    broken_run_until(broken, begin + repair->takes + broken->timeout);
+    SimTime served = sim_now(broken->sim);
+    works = works && requests_served_since(broken, served + 3 * broken->timeout + 5 * SIM_SEC,
+                                           false) == served;
+    if (works) check_loss(check, repair);
+    else
+        text_append(&check->mismatches, "      repair: \"%s\" fails\n", text_chars(&repair->title));
+    check->figures->repairs++;
+    check->figures->lossy += repair->loss.size > 0;
+}
+
+/* --- one state --- */
+
+static void print_diagnosis(const Diagnosis *diagnosis)
+{
+    printf("%s\n", text_chars(&diagnosis->clients));
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        printf("  %s: %s\n", cause_id(cause->kind), text_chars(&cause->text));
+    }
+    printf("%s\n", text_chars(&diagnosis->forecast));
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        const Repair *repair = &diagnosis->repairs.items[i];
+        printf("  %s (%" PRIu64 " ms). %s\n", text_chars(&repair->title), repair->takes / SIM_MS,
+               text_chars(&repair->loss));
+        for (uint32_t k = 0; k < repair->steps.count; k++)
+            printf("    %s\n", text_chars(&repair->steps.items[k].lua));
+    }
+}
+
+static void check_state(uint64_t number, Figures *figures, bool is_verbose)
+{
+    Check check = {.figures = figures, .is_verbose = is_verbose};
+    Diagnosis *diagnosis = &check.diagnosis;
+    broken_open(&check.broken, number);
+    Sim *sim = check.broken.sim;
+    uint64_t hash = trace_hash(sim_trace(sim));
+    diagnose_sim(diagnosis, sim, NULL);
+    diagnosis_test_repairs(diagnosis, sim, NULL);
+    if (is_verbose) {
+        printf("\n-- with --seed %" PRIu64 "\n%s\n", number, text_chars(&check.broken.scenario));
+        print_diagnosis(diagnosis);
+    }
+    if (trace_hash(sim_trace(sim)) != hash)
+        text_append(&check.mismatches, "      the trace has changed\n");
+    expected_compare(&check.broken, diagnosis, &check.mismatches);
+    check_outlook(&check);
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        check_repair(&check, &diagnosis->repairs.items[i]);
+
+    figures->states++;
+    figures->unknown += is_unknown(diagnosis);
+    figures->mismatches += check.mismatches.size > 0;
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        figures->named[diagnosis->causes.items[i].kind]++;
+    if (check.mismatches.size > 0) {
+        printf("\n    BROKEN_FIRST=%" PRIu64 " BROKEN_STATES=1 build/tests test_broken_states\n%s",
+               number, text_chars(&check.mismatches));
+    }
+    fflush(stdout);
+    text_deinit(&check.mismatches);
+    diagnosis_deinit(diagnosis);
+    broken_close(&check.broken);
+}
+
+/* --- all states --- */
+
+static int compare_spans(const void *a, const void *b)
+{
+    SimSpan first = *(const SimSpan *)a, second = *(const SimSpan *)b;
+    return (first > second) - (first < second);
+}
+
+static void print_figures(Figures *figures)
+{
+    printf("\n    %u states: %u with a mismatch, %u unknown\n", figures->states,
+           figures->mismatches, figures->unknown);
+    printf("    %u recover by themselves; %u do not, of which %u have no repair\n",
+           figures->recovering, figures->staying, figures->without_repair);
+    printf("    %u repairs were replayed, %u of them with a loss\n", figures->repairs,
+           figures->lossy);
+    if (figures->estimates > 0) {
+        SimSpan *errors = figures->errors.items;
+        qsort(errors, figures->estimates, sizeof(*errors), compare_spans);
+        printf("    %u times were estimated, %u within a node timeout and a second; error: median "
+               "%" PRIu64 " ms, 90th percentile %" PRIu64 " ms\n",
+               figures->estimates, figures->close_estimates,
+               errors[figures->estimates / 2] / SIM_MS,
+               errors[figures->estimates * 9 / 10] / SIM_MS);
+    }
+    printf("    causes:");
+    for (int kind = 0; kind < CAUSE_KIND_COUNT; kind++) {
+        if (figures->named[kind] > 0)
+            printf(" %s %u,", cause_id((CauseKind)kind), figures->named[kind]);
+    }
+    printf("\n");
+}
+
+static uint64_t number_from(const char *variable, uint64_t usual)
+{
+    const char *text = getenv(variable);
+    return text ? strtoull(text, NULL, 10) : usual;
+}
+
+static void the_diagnosis_agrees_with_the_simulator(void)
+{
+    static const CauseKind covered[] = {
+        CAUSE_TOO_FEW_VOTERS,  CAUSE_NO_REPLICA,       CAUSE_STALE_REPLICA,   CAUSE_NEVER_SYNCED,
+        CAUSE_NO_FAILOVER,     CAUSE_AWAITING_TIMEOUT, CAUSE_SPLIT_VOTE,      CAUSE_MINORITY_SIDE,
+        CAUSE_UNCOVERED_SLOTS, CAUSE_OPEN_SLOT,        CAUSE_TWO_OWNERS,      CAUSE_BUS_PORT_CLOSED,
+        CAUSE_WRONG_ADDRESS,   CAUSE_STALE_ADDRESSES,  CAUSE_STUCK_HANDSHAKE, CAUSE_DISK_FULL,
+        CAUSE_MEMORY_FULL,     CAUSE_MIN_REPLICAS,     CAUSE_WRONG_MASTERAUTH};
+    Figures figures = {0};
+    uint64_t first = number_from("BROKEN_FIRST", 0);
+    uint64_t count = number_from("BROKEN_STATES", test_depth(USUAL_STATES, 2000));
+    for (uint64_t number = first; number < first + count; number++)
+        check_state(number, &figures, count == 1);
+    print_figures(&figures);
+    CU_ASSERT_EQUAL(figures.mismatches, 0);
+    if (count >= USUAL_STATES) {
+        CU_ASSERT(figures.unknown * 50 < figures.states);
+        CU_ASSERT(figures.without_repair * 50 <= figures.staying);
+        CU_ASSERT(figures.close_estimates * 10 >= figures.estimates * 9);
+        for (size_t i = 0; i < ARRAY_LENGTH(covered); i++) CU_ASSERT(figures.named[covered[i]] > 0);
+    }
+    array_deinit(NULL, &figures.errors);
+}
+
+void test_broken_states_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("test_broken_states", NULL, NULL);
+    CU_ADD_TEST(suite, the_diagnosis_agrees_with_the_simulator);
+}
