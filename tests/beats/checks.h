@@ -4,6 +4,7 @@
 #define BEATS_CHECKS_H
 
 #include "viz/app/app.h"
+#include "viz/sdl/painter.h"
 
 typedef struct Checker {
     App *app;
@@ -38,8 +39,14 @@ void check_shapes(Checker *checker, const Diagram *still);
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
 
-/* faults.c. Runs one case in `one_in`; `share` chooses which. */
-void check_faults(Checker *checker, uint32_t one_in, uint64_t share);
+/* faults.c */
+typedef struct FaultOptions {
+    uint32_t one_in, share; /* which of the cases run */
+    Painter *painter;
+    const char *prefix; /* of pictures of the cases that fail; NULL: none are written */
+} FaultOptions;
+
+void check_faults(Checker *checker, const FaultOptions *options);
 
 /* playback.c */
 void check_remote(Checker *checker);

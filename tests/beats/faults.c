@@ -22,6 +22,7 @@
 
 typedef struct FaultCase {
     Checker *checker;
+    const FaultOptions *options;
     HostId host;
     char key;
     const Text *frame; /* of the beat */
@@ -54,8 +55,6 @@ static void check_card(Checker *checker)
     if (!screen->has_card || diagnosis->clients.size == 0 || diagnosis->forecast.size == 0 ||
         (!is_healthy && (diagnosis->causes.count == 0 || !screen->has_repairs)))
         report(checker, "the card is not filled");
-    if (strncmp(text_chars(&screen->event), "You ", 4) != 0)
-        report(checker, "the text says \"%s\"", text_chars(&screen->event));
 }
 
 /* The only record of the script since the pause is the sentence that announces it. */
@@ -73,8 +72,23 @@ static void check_silence(Checker *checker, uint64_t since)
         report(checker, "the script is not paused: %s", err.text);
 }
 
-static void check_screen(Checker *checker)
+static void write_picture(const FaultCase *fault, const char *moment)
 {
+    const App *app = fault->checker->app;
+    char name[512];
+    Error err = {{0}};
+    snprintf(name, sizeof(name), "%s-%u-%c-%s-%s.png", fault->options->prefix,
+             app->lesson.screen.beat + 1, fault->key,
+             app->model.state.hosts.items[fault->host].name, moment);
+    painter_paint(fault->options->painter, &app->list, theme_get(app->ui.theme)->stage);
+    if (!painter_save_png(fault->options->painter, name, &err))
+        report(fault->checker, "%s", err.text);
+}
+
+static void check_screen(const FaultCase *fault, const char *moment)
+{
+    Checker *checker = fault->checker;
+    uint32_t failures = checker->failures;
     App *app = checker->app;
     const LiveScreen *screen = &app->live.screen;
     const Diagram *still = &screen->figure.still;
@@ -87,6 +101,7 @@ static void check_screen(Checker *checker)
     checker->index = &app->index;
     check_shapes(checker, still);
     check_facts(checker, still, FIGURE_CLUSTER);
+    if (checker->failures > failures && fault->options->prefix) write_picture(fault, moment);
 }
 
 /* Until a failover would be over; under heavy load, for a shorter time. */
@@ -119,9 +134,11 @@ static void check_case(const FaultCase *fault)
         report(checker, "the lesson is not paused");
         return;
     }
-    check_screen(checker);
+    if (strncmp(text_chars(&app->live.screen.event), "You ", 4) != 0)
+        report(checker, "the text says \"%s\"", text_chars(&app->live.screen.event));
+    check_screen(fault, "first");
     run_on(app, fault->host);
-    check_screen(checker);
+    check_screen(fault, "later");
     check_silence(checker, since);
     press(app, KEY_ESCAPE);
     app_frame(app, checker->metrics);
@@ -178,7 +195,7 @@ static bool is_offered(const App *app, HostId host, char key)
     return false;
 }
 
-void check_faults(Checker *checker, uint32_t one_in, uint64_t share)
+void check_faults(Checker *checker, const FaultOptions *options)
 {
     App *app = checker->app;
     LessonScreen *screen = &app->lesson.screen;
@@ -200,8 +217,9 @@ void check_faults(Checker *checker, uint32_t one_in, uint64_t share)
             for (const char *key = "krc"; *key; key++) {
                 uint64_t hash =
                     hash_u64(hash_u64(hash_u64(HASH_START, beat), host), (uint64_t)*key);
-                if (((hash >> 16) + share) % one_in == 0 && is_offered(app, (HostId)host, *key))
-                    try_case(&(FaultCase){checker, (HostId)host, *key, &frame, ""});
+                if (((hash >> 16) + options->share) % options->one_in == 0 &&
+                    is_offered(app, (HostId)host, *key))
+                    try_case(&(FaultCase){checker, options, (HostId)host, *key, &frame, ""});
             }
         }
     }

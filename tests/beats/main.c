@@ -1,7 +1,9 @@
 /* main.c -- build/beats: runs the checks of checks.h on every beat of a lesson.
  *
  *   build/beats FILE [--seeds N] [--set NAME=VALUE]...
- *   build/beats FILE --faults N [--share K]  faults by hand instead: share K of N; 1 runs all cases
+ *   build/beats FILE --faults N [--share K] [--pictures PREFIX]
+ *                                           faults by hand instead: share K of N, or with 1 all cases.
+ *                                           It can write a picture of each case that fails.
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
  *                                           Beat 0 is the end card.
@@ -12,7 +14,6 @@
 #include "sim/base/hash.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
-#include "viz/sdl/painter.h"
 #include "viz/ui/rect.h"
 
 #include <stdarg.h>
@@ -204,12 +205,13 @@ static int refuse(const char *text)
 int main(int argc, char **argv)
 {
     static App app;
-    static const char usage[] =
-        "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N [--share K]] "
-        "[--strip BEAT PREFIX]";
+    static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
+                                "[--share K] [--pictures PREFIX]] "
+                                "[--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
-    uint32_t seeds = 1, strip = 0, faults = 0, share = 0;
+    uint32_t seeds = 1, strip = 0;
+    FaultOptions faults = {0};
     const char *prefix = NULL;
     for (int i = 2; i < argc; i += 2) {
         char *value = i + 1 < argc ? argv[i + 1] : NULL,
@@ -217,9 +219,11 @@ int main(int argc, char **argv)
         if (value && strcmp(argv[i], "--seeds") == 0) {
             seeds = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--faults") == 0) {
-            faults = (uint32_t)strtoul(value, NULL, 10);
+            faults.one_in = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--share") == 0) {
-            share = (uint32_t)strtoul(value, NULL, 10);
+            faults.share = (uint32_t)strtoul(value, NULL, 10);
+        } else if (value && strcmp(argv[i], "--pictures") == 0) {
+            faults.prefix = value;
         } else if (equals && strcmp(argv[i], "--set") == 0) {
             *equals = '\0';
             options.source.settings[options.source.setting_count++] =
@@ -235,6 +239,7 @@ int main(int argc, char **argv)
     Painter *painter = painter_create(1280, 720, 1, &err);
     if (!painter) return refuse(err.text);
     TextMetrics metrics = painter_metrics(painter);
+    faults.painter = painter;
     Checker checker = {.app = &app, .metrics = &metrics, .file = argv[1]};
     for (checker.seed = 1; checker.seed <= seeds; checker.seed++) {
         options.source.seed = checker.seed;
@@ -244,7 +249,7 @@ int main(int argc, char **argv)
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))
             return refuse("a picture cannot be written");
-        if (faults > 0) check_faults(&checker, faults, share);
+        if (faults.one_in > 0) check_faults(&checker, &faults);
         else if (!prefix) check_lesson(&checker);
         app_close(&app);
     }
