@@ -17,7 +17,7 @@
 #define TURN_MS       100u
 #define SETTLE_TURNS  30u
 #define LATER         ((SimSpan)3 * SIM_SEC) /* beyond twice the node timeout */
-#define LATER_RECORDS 20000u
+#define LATER_EVENTS 20000u
 #define TEXT_LEAST    18.0f
 
 typedef struct FaultCase {
@@ -108,10 +108,11 @@ static void check_screen(const FaultCase *fault, const char *moment)
 static void run_on(App *app, HostId host)
 {
     Source *source = &app->source;
+    const Sim *sim = script_sim(source->script);
     SimSpan timeout = (SimSpan)app->model.state.hosts.items[host].node_timeout_ms * SIM_MS;
     SimTime until = source_end(source) + 2 * timeout + LATER;
-    uint64_t limit = trace_count(source->trace) + LATER_RECORDS;
-    while (source_end(source) < until && trace_count(source->trace) < limit)
+    uint64_t limit = sim_event_count(sim) + LATER_EVENTS;
+    while (source_end(source) < until && sim_event_count(sim) < limit)
         source_run(source, source_end(source) + 20 * SIM_MS);
     app->live.screen.is_stopped = false;
     lesson_pass_time(app, 1);

@@ -7,10 +7,8 @@
 
 #include <string.h>
 
-#define SLICE          ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
-#define EVENTS_A_TURN  30000u                /* so that input is not delayed */
-#define RECORDS_A_TURN 4000u /* of the live run; with more, its time passes more slowly */
-#define SLICES_A_TURN  20000u
+#define SLICE ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
+#define WORK_A_TURN 4000u /* events, records and slices, so that input is not delayed */
 #define DIAGNOSIS_MS   200u
 #define STABLE_MS      400u /* a diagnosis that passes sooner is not worth testing repairs */
 
@@ -19,6 +17,19 @@ struct LessonRun {
     Model model;
     RunIndex index;
 };
+
+static uint64_t work_done(Source *source)
+{
+    return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
+}
+
+/* One turn's share of the way to a time. */
+static void run_towards(Source *source, SimTime until)
+{
+    for (uint64_t limit = work_done(source) + WORK_A_TURN;
+         source_end(source) < until && work_done(source) < limit; limit--)
+        source_run(source, until - source_end(source) > SLICE ? source_end(source) + SLICE : until);
+}
 
 /* --- the diagnosis --- */
 
@@ -30,7 +41,7 @@ void live_hosts(App *app, uint64_t *hosts)
         uint32_t beat = lesson->beat < lesson->beats.count ? lesson->beat : lesson->beats.count - 1;
         live_figure_begin(figure, &app->model, lesson->beats.items[beat].figure);
     }
-    live_figure_hosts(figure, &lesson->source, hosts);
+    live_figure_hosts(&app->live.screen, &lesson->source, hosts);
 }
 
 /* The drawn nodes that belong with the subject: its cluster, or all that have no cluster mode. */
@@ -38,7 +49,7 @@ void live_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;
     const HostState *states = model->state.hosts.items;
-    HostId subject = app->live.subject;
+    HostId subject = app->live.screen.figure.subject;
     live_hosts(app, hosts);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         if (states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
@@ -109,7 +120,6 @@ static void open_screen(App *app, bool is_free)
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     player->is_open = app->ended = true;
-    player->subject = HOST_NONE;
     player->last_action = 0;
     player->change_count = 0;
     script_warnings(app->source.script, &player->warning_count);
@@ -158,14 +168,8 @@ bool live_prepare(App *app)
         source_close(replay);
         return false;
     }
-    Sim *sim = script_sim(replay->script);
-    uint64_t limit = sim_event_count(sim) + EVENTS_A_TURN;
-    for (uint32_t i = 0; i < SLICES_A_TURN && sim_event_count(sim) < limit; i++) {
-        SimTime now = source_end(replay);
-        if (now + 1 >= time) return false;
-        source_run(replay, now + SLICE < time ? now + SLICE : time - 1);
-    }
-    return true;
+    if (time > 0) run_towards(replay, time - 1);
+    return source_end(replay) + 1 < time;
 }
 
 /* The last record of the frame, as the replay will number it. The scenario that is written for a
@@ -218,9 +222,8 @@ static void run_pending(App *app)
 {
     LivePlayer *player = &app->live;
     LiveCommand command = player->pending;
-    app->dirty = true;
-    player->menu.note = "Pausing the lesson.";
     if (live_prepare(app)) return;
+    app->dirty = true;
     player->pending.action = 0;
     if (player->problem.text[0]) {
         player->menu.note = "This trace cannot be replayed.";
@@ -239,6 +242,8 @@ void live_command(App *app, LiveCommand command)
         live_act(app, command);
     } else if (live_can_pause(app)) {
         app->live.pending = command;
+        app->live.menu.note = "Pausing the lesson.";
+        app->dirty = true;
         run_pending(app);
     }
 }
@@ -337,11 +342,7 @@ static bool is_changing(const LiveScreen *screen)
 
 static void run_for(App *app, uint32_t wall_ms)
 {
-    Source *source = &app->source;
-    SimTime until = source_end(source) + (SimSpan)wall_ms * SIM_MS;
-    uint64_t limit = trace_count(source->trace) + RECORDS_A_TURN;
-    while (source_end(source) < until && trace_count(source->trace) < limit)
-        source_run(source, source_end(source) + SLICE < until ? source_end(source) + SLICE : until);
+    run_towards(&app->source, source_end(&app->source) + (SimSpan)wall_ms * SIM_MS);
     show_present(app);
     live_report_warnings(app);
 }

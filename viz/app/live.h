@@ -36,7 +36,6 @@ typedef struct LivePlayer {
     LiveCommand pending; /* waits for the replay */
     Error problem;       /* why there is no replay */
 
-    HostId subject;                       /* its cluster is diagnosed */
     uint64_t findings;                    /* a hash of the diagnosis, without its times */
     uint32_t stable_ms;                   /* of wall time since that has changed */
     uint32_t diagnosed_ms;                /* and since the last diagnosis */

@@ -239,7 +239,7 @@ void live_act(App *app, LiveCommand command)
     bool has_host = command.action < LIVE_HEAL;
     if (has_host && command.host >= app->model.hosts.count) return;
     if (has_host && app->model.state.hosts.items[command.host].status != PROCESS_NEVER)
-        app->live.subject = command.host;
+        app->live.screen.figure.subject = command.host;
     switch ((int)command.action) {
     case LIVE_CRASH: crash(app, command); break;
     case LIVE_RESTART: restart(app, command); break;
@@ -258,6 +258,6 @@ void live_act(App *app, LiveCommand command)
     }
     text_deinit(&line);
     app->live.screen.is_stopped = false;
-    model_look_at(&app->model, app->live.subject);
+    model_look_at(&app->model, app->live.screen.figure.subject);
     live_diagnose(app);
 }

@@ -9,6 +9,23 @@
 
 #define SMALL 16.0f /* narrower ranges are drawn above their neighbours */
 
+/* The places of the labels above and below a bar. */
+typedef struct Labels {
+    Rect rects[RUNS_MAX];
+    uint32_t count;
+} Labels;
+
+/* Takes a place, unless another label has a part of it. */
+static bool claim(Labels *labels, Rect rect)
+{
+    for (uint32_t i = 0; i < labels->count; i++) {
+        if (rect_meets(rect_inset(rect, -2, 0), labels->rects[i])) return false;
+    }
+    if (labels->count == RUNS_MAX) return false;
+    labels->rects[labels->count++] = rect;
+    return true;
+}
+
 static bool is_in_focus(const Cluster *self, SlotRun run)
 {
     if (run.state == RANGE_NOT_SERVED || run.is_contested) return true;
@@ -109,6 +126,50 @@ static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool 
     diagram_range(self->diagram, look, rect)->id += run.state == RANGE_UNREACHABLE;
 }
 
+/* Whether a funnel or a name joins some range of this run's owner to it. */
+static bool is_joined(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
+{
+    for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
+        RangeLook look = {.label = owner_name(self, *run), .is_prose = true};
+        if (other->owner == run->owner && other->state == RANGE_OWNED &&
+            (other->mouth.w > 0 ||
+             place_label(self, side, &look, range_rect(side->bar, other->first, other->last))))
+            return true;
+    }
+    return false;
+}
+
+/* Adds the name of its owner below the range that was drawn last. */
+static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun *run,
+                            Labels *labels)
+{
+    Rect range = range_rect(side->bar, run->first, run->last);
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    Rect place = {0, rect_bottom(range) + 2,
+                  diagram_text_width(self->diagram, style, owner_name(self, *run)), 20};
+    for (int shift = 0; shift < 3; shift++) {
+        place.x = shift == 0   ? rect_center(range).x - place.w / 2
+                  : shift == 1 ? range.x
+                               : rect_right(range) - place.w;
+        place.x = fminf(fmaxf(place.x, side->bar.x - 8), rect_right(side->bar) + 8 - place.w);
+        if (is_crossed(side, place.x, rect_right(place)) || !claim(labels, place)) continue;
+        diagram_text(self->diagram, rect_center(place), style, owner_name(self, *run));
+        return true;
+    }
+    return false;
+}
+
+/* Whether bulk traffic may descend between two places. */
+static bool is_above_descent(const Cluster *self, float left, float right)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        float x = rect_center(self->nodes[i].rect).x;
+        cluster_range_middle(self, &self->nodes[i], &x);
+        if (x > left - 12 && x < right + 12) return true;
+    }
+    return self->clients[0].has_neighbours;
+}
+
 /* On its stretch of the bar, or else beside the bar where that is free. */
 static bool place_unreachable(const Cluster *self, const Side *side, const Bar *bar, Rect stretch,
                               Rect *plate)
@@ -126,11 +187,13 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
         const ClientBox *client = &self->clients[i];
         if (&self->sides[client->side] == side && client->has_neighbours) return false;
     }
-    return plate->y >= self->area.y;
+    return plate->y >= self->area.y &&
+           !(self->client_count > 0 && is_above_descent(self, plate->x, rect_right(*plate)));
 }
 
 /* One label for each stretch of unreachable ranges. */
-static void draw_unreachable_labels(const Cluster *self, const Side *side, const Bar *bar)
+static void draw_unreachable_labels(const Cluster *self, const Side *side, const Bar *bar,
+                                    Labels *labels)
 {
     Diagram *diagram = self->diagram;
     diagram_focus(diagram, true);
@@ -143,7 +206,7 @@ static void draw_unreachable_labels(const Cluster *self, const Side *side, const
         Rect stretch = range_rect(side->bar, bar->runs[first].first, bar->runs[end - 1].last);
         Rect plate = {0, 0, width, RANGE_HEIGHT - 8};
         if (stretch.w < width / 2 || !place_unreachable(self, side, bar, stretch, &plate) ||
-            plate.x < free)
+            plate.x < free || !claim(labels, plate))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unreachable");
         draw_rect(&diagram->list, plate, 4, diagram->background, STROKE_NONE);
@@ -152,19 +215,8 @@ static void draw_unreachable_labels(const Cluster *self, const Side *side, const
     }
 }
 
-/* Whether bulk traffic may descend between two places. */
-static bool is_above_descent(const Cluster *self, float left, float right)
-{
-    for (uint32_t i = 0; i < self->node_count; i++) {
-        float x = rect_center(self->nodes[i].rect).x;
-        cluster_range_middle(self, &self->nodes[i], &x);
-        if (x > left - 12 && x < right + 12) return true;
-    }
-    return self->clients[0].has_neighbours;
-}
-
 /* Small ranges are named above the bar, where no arrows are. */
-static void draw_small_labels(const Cluster *self, const Side *side, const Bar *bar)
+static void draw_small_labels(const Cluster *self, const Side *side, const Bar *bar, Labels *labels)
 {
     Diagram *diagram = self->diagram;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
@@ -184,6 +236,7 @@ static void draw_small_labels(const Cluster *self, const Side *side, const Bar *
         float x = fminf(fmaxf(rect_center(rect).x - width / 2, side->bar.x),
                         rect_right(side->bar) - width);
         if (x < free || (self->client_count > 0 && is_above_descent(self, x, x + width))) continue;
+        if (width > side->bar.w || !claim(labels, (Rect){x, y - 10, width, 20})) continue;
         diagram_label(diagram, (Point){x, y}, style, "%s", label);
         free = x + width + 16;
     }
@@ -229,6 +282,8 @@ static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
 void cluster_draw_bar(const Cluster *self, const Side *side)
 {
     Bar bar;
+    Labels labels = {0};
+    uint64_t named[BITSET_WORDS_HOSTS] = {0};
     cluster_find_runs(self, side, &bar);
     if (bar.is_texture) {
         draw_texture(self, side, &bar);
@@ -239,12 +294,17 @@ void cluster_draw_bar(const Cluster *self, const Side *side)
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < bar.count; i++) {
             SlotRun run = bar.runs[i];
-            if ((range_rect(side->bar, run.first, run.last).w < SMALL) == (turn == 1))
-                draw_range(self, side, run, has_numbers || run.owner == HOST_NONE);
+            if ((range_rect(side->bar, run.first, run.last).w < SMALL) != (turn == 1)) continue;
+            draw_range(self, side, run, has_numbers || run.owner == HOST_NONE);
+            bool needs_name = run.state == RANGE_OWNED && run.owner != HOST_NONE &&
+                              !self->is_overview && is_in_focus(self, run) &&
+                              !bitset_has(named, run.owner) && !is_joined(self, side, &bar, &run);
+            if (needs_name && draw_name_below(self, side, &run, &labels))
+                bitset_add(named, run.owner);
         }
     }
-    draw_unreachable_labels(self, side, &bar);
-    draw_small_labels(self, side, &bar);
+    draw_small_labels(self, side, &bar, &labels);
+    draw_unreachable_labels(self, side, &bar, &labels);
     for (uint32_t i = 0; i < bar.count; i++) {
         if (!bar.runs[i].is_contested) continue;
         diagram_object(self->diagram, OBJECT_SHAPE, bar.runs[i].owner, "contested");

@@ -105,6 +105,8 @@ static float card_width(const Cluster *self, const Column *column, uint32_t per_
             HostId host = self->nodes[i].look.host;
             TraceText now = state_now(self, key, host).value;
             TraceText later = state_at(self, key, host, self->input->end.seq).value;
+            KeyState lost;
+            if (is_lost_at(self, key, host, &lost)) now = lost.value;
             if (now.size > longest.size) longest = now;
             if (later.size > longest.size) longest = later;
         }

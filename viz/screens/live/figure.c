@@ -13,12 +13,18 @@
 
 #include <string.h>
 
-/* A range of keys has no cards, and the other options belong to their own kind of figure. */
+#define RECENT_EVENTS 256u
+#define CLIENT_WIDTH  200.0f /* of the area for each client; half as much again beside a partition */
+
+/* A range of keys has no cards, nor have the keys of a load. The other options belong to their own
+ * kind of figure. */
 static bool keeps_row(const PictureRow *row, FigureKind kind)
 {
     if (row->count < 2) return false;
     FigureText name = figure_text(row->cells[0]);
-    if (strcmp(name.chars, "key") == 0) return !strstr(figure_text(row->cells[1]).chars, "..");
+    if (strcmp(name.chars, "key") == 0)
+        return kind != FIGURE_QUEUE && kind != FIGURE_CHART &&
+               !strstr(figure_text(row->cells[1]).chars, "..");
     if (strcmp(name.chars, "show") == 0 || strcmp(name.chars, "hide") == 0)
         return kind == FIGURE_CLUSTER;
     return strcmp(name.chars, "actor") == 0 || strcmp(name.chars, "cluster") == 0;
@@ -29,6 +35,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     TraceRecord chosen = {0};
     PictureRow row;
     text_clear(&figure->rows);
+    figure->subject = HOST_NONE;
     figure->since = model->state.seq;
     figure->host_count = model->hosts.count;
     figure->shape = figure->change_ms = figure->elapsed = 0;
@@ -40,13 +47,58 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     }
 }
 
-static FigureInput input_of(const LiveFigure *figure, const MotionSource *source)
+/* Another cluster that has all slots has nothing to do with the subject. */
+static void remove_other_clusters(FigureInput *input, HostId subject)
 {
+    const Model *model = input->model;
+    uint32_t slots[HOSTS_MAX] = {0};
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostModel *facts = &model->hosts.items[host];
+        if (facts->cluster < HOSTS_MAX) slots[facts->cluster] += facts->slot_count;
+    }
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint16_t cluster = model->hosts.items[host].cluster;
+        if (cluster < HOSTS_MAX && cluster != model->hosts.items[subject].cluster &&
+            slots[cluster] >= SLOT_COUNT)
+            bitset_remove(input->actors, host);
+    }
+}
+
+/* Keeps as many as have room: first those that use the drawn nodes, then idle ones. */
+static void choose_clients(FigureInput *input)
+{
+    const Model *model = input->model;
+    const RunIndex *index = input->index;
+    uint64_t busy[BITSET_WORDS_HOSTS] = {0}, foreign[BITSET_WORDS_HOSTS] = {0};
+    uint32_t end = array_until(&index->clients, model->state.seq);
+    float room = input->area.w / (model->islands.count > 1 ? 1.5f * CLIENT_WIDTH : CLIENT_WIDTH);
+    for (uint32_t i = end; i-- > 0 && end - i <= RECENT_EVENTS;) {
+        const ClientEvent *event = &index->clients.items[i];
+        HostId node = event->operation.to;
+        if (event->client >= HOSTS_MAX) continue;
+        bitset_add(node == HOST_NONE || figure_has_actor(input, node) ? busy : foreign,
+                   event->client);
+    }
+    for (int turn = 0; turn < 2; turn++) {
+        for (uint32_t host = 0; host < model->hosts.count; host++) {
+            if (!figure_is_client(input, (HostId)host) || !bitset_has(input->actors, host) ||
+                bitset_has(busy, host) != (turn == 0))
+                continue;
+            if (room < 1 || bitset_has(foreign, host)) bitset_remove(input->actors, host);
+            else room--;
+        }
+    }
+}
+
+static FigureInput input_of(const LiveScreen *live, const MotionSource *source)
+{
+    const LiveFigure *figure = &live->figure;
     const Model *model = source->model;
     uint64_t clusters[BITSET_WORDS_HOSTS] = {0};
     FigureInput input = {.model = model,
                          .index = source->index,
                          .kind = FIGURE_CLUSTER,
+                         .area = live_figure_area(live),
                          .rows = live_text(&figure->rows)};
     figure_input_follow(&input, figure->since);
     figure_input_prepare(&input);
@@ -59,12 +111,14 @@ static FigureInput input_of(const LiveFigure *figure, const MotionSource *source
         uint16_t cluster = model->hosts.items[host].cluster;
         if (cluster < HOSTS_MAX && bitset_has(clusters, cluster)) bitset_add(input.actors, host);
     }
+    if (figure->subject < model->hosts.count) remove_other_clusters(&input, figure->subject);
+    choose_clients(&input);
     return input;
 }
 
-void live_figure_hosts(const LiveFigure *figure, const MotionSource *source, uint64_t *hosts)
+void live_figure_hosts(const LiveScreen *live, const MotionSource *source, uint64_t *hosts)
 {
-    FigureInput input = input_of(figure, source);
+    FigureInput input = input_of(live, source);
     memcpy(hosts, input.actors, sizeof(input.actors));
 }
 
@@ -92,8 +146,7 @@ void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *sour
         figure->before = figure->still;
         figure->still = spare;
     }
-    FigureInput input = input_of(figure, source);
-    input.area = live_figure_area(live);
+    FigureInput input = input_of(live, source);
     ShardPalette palette = figure_palette(&input, source->theme);
     figure_draw_with(&figure->still, &input, source->metrics, &palette);
     uint64_t shape = shape_of(&figure->still);

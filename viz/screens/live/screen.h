@@ -39,6 +39,7 @@ typedef struct LiveFigure {
     Text rows;           /* its options */
     uint64_t since;      /* the last record of the lesson; earlier messages are not drawn */
     uint32_t host_count; /* at that record; later hosts are always drawn */
+    HostId subject;      /* the node that was changed last; its cluster is diagnosed */
     Diagram before, still;
     uint64_t shape;              /* a hash of `still` without its traffic */
     uint32_t change_ms, elapsed; /* of the transition from `before` */
@@ -67,7 +68,7 @@ Rect live_figure_area(const LiveScreen *live);
 /* Takes actors and keys from a FIGURE record, which may be 0. */
 void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record);
 /* The hosts that it draws: its actors, and the rest of their clusters. */
-void live_figure_hosts(const LiveFigure *figure, const MotionSource *source, uint64_t *hosts);
+void live_figure_hosts(const LiveScreen *live, const MotionSource *source, uint64_t *hosts);
 void live_figure_deinit(LiveFigure *figure);
 
 #endif
