@@ -13,12 +13,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CASE_SECONDS  600u
-#define TURN_MS       100u
-#define SETTLE_TURNS  30u
-#define LATER         ((SimSpan)3 * SIM_SEC) /* beyond twice the node timeout */
+#define CASE_SECONDS 600u
+#define TURN_MS      100u
+#define SETTLE_TURNS 30u
+#define LATER        ((SimSpan)3 * SIM_SEC) /* beyond twice the node timeout */
 #define LATER_EVENTS 20000u
-#define TEXT_LEAST    18.0f
+#define TEXT_LEAST   18.0f
 
 typedef struct FaultCase {
     Checker *checker;

@@ -7,10 +7,10 @@
 
 #include <string.h>
 
-#define SLICE ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
-#define WORK_A_TURN 4000u /* events, records and slices, so that input is not delayed */
-#define DIAGNOSIS_MS   200u
-#define STABLE_MS      400u /* a diagnosis that passes sooner is not worth testing repairs */
+#define SLICE        ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
+#define WORK_A_TURN  4000u /* events, records and slices, so that input is not delayed */
+#define DIAGNOSIS_MS 200u
+#define STABLE_MS    400u /* a diagnosis that passes sooner is not worth testing repairs */
 
 struct LessonRun {
     Source source;
