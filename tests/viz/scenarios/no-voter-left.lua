@@ -6,6 +6,7 @@ c.n3:meet(c.n1)
 wait_until(function() return c:converged() end, "20s")
 c.n2:replicate(c.n1)
 wait "3s"
+on("election_delayed", function(e) say("*%s* will ask for votes in %s.", e.node, e.delay) end)
 c.n1:kill()
 wait "16s"
 expect(not c:owner(0), "no replica is elected")
