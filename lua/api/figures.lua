@@ -36,7 +36,7 @@ end
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text" },
-    parts = { "codes", "epochs", "flags", "operator", "quorum", "roles", "slots", "voters", "writes", "zones" } },
+    parts = { "codes", "epochs", "firewalls", "flags", "operator", "quorum", "roles", "slots", "voters", "writes", "zones" } },
 
   { "slots",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
@@ -53,7 +53,7 @@ return {
 
   { "gossip", watch = "heartbeats",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" } },
-    parts = { "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "owners", "reports", "slots", "timers", "truth" } },
+    parts = { "addresses", "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "owners", "reports", "slots", "timers", "truth" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node" },

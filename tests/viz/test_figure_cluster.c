@@ -128,6 +128,18 @@ static void a_request_stops_at_a_partition(void)
     bench_close(&bench);
 }
 
+static void a_blocked_port_is_named_on_request(void)
+{
+    Bench bench;
+    bench_open(&bench, SIX "beat 'Unseen.' local fault = firewall(n4, { port = 'bus' })\n"
+                           "figure { 'cluster', c, show = 'firewalls' } beat 'Shown.'\n"
+                           "beat 'Open.' fault:heal()\n");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "closed"));
+    object(still_of_beat(&bench, 2), OBJECT_LABEL, N4, "port 16379 closed");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 3), "closed"));
+    bench_close(&bench);
+}
+
 static void zones_are_rows_and_each_island_is_a_side(void)
 {
     Bench bench;
@@ -234,6 +246,7 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, a_promoted_replica_moves_up_and_the_isolated_write_is_lost);
     CU_ADD_TEST(suite, each_side_of_a_partition_has_its_own_bar);
     CU_ADD_TEST(suite, a_request_stops_at_a_partition);
+    CU_ADD_TEST(suite, a_blocked_port_is_named_on_request);
     CU_ADD_TEST(suite, zones_are_rows_and_each_island_is_a_side);
     CU_ADD_TEST(suite, a_large_cluster_has_a_stack_that_counts_the_rest);
     CU_ADD_TEST(suite, clusters_have_their_own_bars_and_a_small_range_is_named);

@@ -184,6 +184,24 @@ static void the_lists_follow_meet_and_forget(void)
     bench_close(&bench);
 }
 
+static void the_lists_mark_outdated_addresses(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true } wait '1s'\n"
+                       "figure { 'gossip', show = { 'lists', 'addresses' } }\n"
+                       "beat 'Before.' wait '1s'\n"
+                       "beat 'Moved.' isolate(c.n2) c.n2:restart { ip = '10.9.0.2' } wait '1s'\n");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_TRUE(still_has_text(still, "at 10.0.0.2") && !still_has_text(still, "outdated"));
+
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT_TRUE(still_has_text(still, "at 10.9.0.2"));
+    CU_ASSERT_TRUE(still_has_text(still, "outdated: 10.0.0.2"));
+    CU_ASSERT_FALSE(still_has_text(still, "outdated: 10.0.0.1"));
+    bench_close(&bench);
+}
+
 static void an_operation_is_one_line_above_the_lists(void)
 {
     static Bench bench;
@@ -205,5 +223,6 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, the_mesh_shows_connections_cuts_and_suspicions);
     CU_ADD_TEST(suite, the_mesh_counts_nodes_that_it_does_not_draw);
     CU_ADD_TEST(suite, the_lists_follow_meet_and_forget);
+    CU_ADD_TEST(suite, the_lists_mark_outdated_addresses);
     CU_ADD_TEST(suite, an_operation_is_one_line_above_the_lists);
 }

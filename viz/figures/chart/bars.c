@@ -11,6 +11,7 @@
 #define BAR_GAP        6.0f
 #define AXIS_HEIGHT    36.0f
 #define TEXT_GAP       14.0f
+#define GLYPH_SIZE     44.0f
 #define NARROW         1000.0f /* a narrower chart has no room for the largest text */
 
 typedef struct BarLayout {
@@ -45,8 +46,10 @@ static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
         (TextStyle){.size = fminf(size, 26), .weight = WEIGHT_SEMIBOLD, .width = area.w / 3};
     double most = bars->most;
     for (uint32_t row = 0; row < bars->row_count; row++) {
-        labels =
-            fmaxf(labels, diagram_text_width(diagram, layout.label, bars->rows[row].label.chars));
+        const BarRow *own = &bars->rows[row];
+        labels = fmaxf(labels, own->is_node
+                                   ? diagram_node_width(diagram, own->node, GLYPH_SIZE)
+                                   : diagram_text_width(diagram, layout.label, own->label.chars));
         for (uint32_t i = 0; i < layout.series_count; i++)
             most = fmax(most, bars->rows[row].bars[i].value);
     }
@@ -106,7 +109,10 @@ void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
         float middle = area.y + ((float)i + 0.5f) * layout.row_height;
         float pitch = layout.bar_height + BAR_GAP;
         float top = middle - ((float)layout.series_count * pitch - BAR_GAP) / 2;
-        diagram_label(diagram, (Point){area.x, middle}, layout.label, "%s", row->label.chars);
+        if (row->is_node)
+            diagram_node(diagram, row->node, (Point){(area.x + layout.axis.area.x) / 2 - 8, middle},
+                         GLYPH_SIZE);
+        else diagram_label(diagram, (Point){area.x, middle}, layout.label, "%s", row->label.chars);
         for (uint32_t series = 0; series < layout.series_count; series++)
             draw_bar(diagram, bars, &layout, row, series, top + (float)series * pitch);
     }

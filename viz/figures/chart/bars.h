@@ -15,6 +15,8 @@ typedef struct Bar {
 
 typedef struct BarRow {
     FigureText label;
+    bool is_node; /* the label names a node, which is drawn in its place */
+    NodeLook node;
     uint16_t shard;           /* SHARD_NONE: no hue */
     Bar bars[BAR_SERIES_MAX]; /* one for each series */
 } BarRow;

@@ -82,8 +82,10 @@ static void read_bars(Bars *bars, const FigureInput *input)
         if (i % width == 0) {
             row->label =
                 figure_text(figure_option(input, "labels", i / width, &text) ? text : name);
-            row->shard = model_shard_of(input->model,
-                                        figure_host_named(input, trace_text(row->label.chars)));
+            HostId host = figure_host_named(input, trace_text(row->label.chars));
+            row->shard = model_shard_of(input->model, host);
+            row->is_node = row->shard != SHARD_NONE;
+            if (row->is_node) row->node = figure_node_look(input->model, host);
             bars->row_count++;
         }
         Result now = result_of(input, name, input->model->state.seq);

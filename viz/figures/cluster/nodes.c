@@ -85,6 +85,22 @@ static bool refuses_requests(const Cluster *self, const NodeBox *node)
            process->state != STATE_OK && !self->input->is_question && !cluster_hides(self, "flags");
 }
 
+/* "port 16379 closed", if a firewall drops what some host sends to that port. */
+static Note firewall_note(const Cluster *self, const NodeBox *node)
+{
+    const TraceState *state = &self->model->state;
+    const AddrState *addr = &state->addrs.items[cluster_process(self, node->look.host)->addr];
+    Note note = {NOTE_HARM, ""};
+    for (uint32_t i = 0; i < state->rules.count && figure_lists(self->input, "show", "firewalls");
+         i++) {
+        const NetRuleState *rule = &state->rules.items[i];
+        if (rule->port != PORT_ANY && bitset_has(rule->to, node->look.host))
+            snprintf(note.text, sizeof(note.text), "port %u closed",
+                     rule->port == PORT_BUS ? addr->bus_port : addr->port);
+    }
+    return note;
+}
+
 /* Without funnels, a node says how many slots it has. */
 static bool is_scattered(const Cluster *self, const NodeBox *node)
 {
@@ -153,6 +169,7 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     if (is_one_of_two_owners(self->model, node->look.host))
         add_two_owners(self, &notes, room, &epoch);
     add_note(self, &notes, room, epoch);
+    add_note(self, &notes, room, firewall_note(self, node));
     if (has_refusal && refuses_requests(self, node) &&
         !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
         add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});

@@ -17,6 +17,14 @@
 #define ENTRIES_SHOWN 3u
 #define RANGES_MAX    64u
 
+IpText heartbeat_ip_text(uint32_t ip)
+{
+    IpText text;
+    snprintf(text.chars, sizeof(text.chars), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 0xFF,
+             ip >> 8 & 0xFF, ip & 0xFF);
+    return text;
+}
+
 static const TextStyle heading = {.weight = WEIGHT_BOLD};
 
 static const char *name_of(const Model *model, HostId host)
@@ -174,13 +182,11 @@ static void draw_entry(Diagram *diagram, const Model *model, Entry entry, HostId
     diagram_label(diagram, (Point){x, y}, style, "%s",
                   entry.flags & FLAG_REPLICA ? "replica" : "primary");
     if (entry.host < model->state.hosts.count) {
-        char address[24];
-        uint32_t ip = model->state.addrs.items[model->state.hosts.items[entry.host].addr].ip;
-        snprintf(address, sizeof(address), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 0xFF, ip >> 8 & 0xFF,
-                 ip & 0xFF);
+        IpText address = heartbeat_ip_text(
+            model->state.addrs.items[model->state.hosts.items[entry.host].addr].ip);
         style.is_mono = true;
-        if (x + 104 + diagram_text_width(diagram, style, address) + 8 < right)
-            diagram_label(diagram, (Point){x + 104, y}, style, "%s", address);
+        if (x + 104 + diagram_text_width(diagram, style, address.chars) + 8 < right)
+            diagram_label(diagram, (Point){x + 104, y}, style, "%s", address.chars);
     }
     diagram->background = colors->panel;
 }

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/console.h"
 #include "viz/figures/gossip/fact.h"
+#include "viz/figures/gossip/heartbeat.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
 
@@ -150,6 +151,18 @@ static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size
     else snprintf(out, size, "%s slot%s", count_text(count).chars, count == 1 ? "" : "s");
 }
 
+static uint32_t ip_of(const Lists *self, AddrId addr)
+{
+    return self->state->addrs.items[addr].ip;
+}
+
+/* Does the list have another address for this node than its present one? */
+static bool is_outdated(const Lists *self, uint32_t list, uint32_t row)
+{
+    return ip_of(self, belief_at(self, list, row).addr) !=
+           ip_of(self, self->state->hosts.items[self->hosts[row]].addr);
+}
+
 /* What stands at the right of an entry; may be "". */
 static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
 {
@@ -160,6 +173,9 @@ static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
     if (entry->state == ENTRY_FORGOTTEN) {
         if (entry->left > 0)
             snprintf(note.chars, size, "%u s", (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
+    } else if (figure_lists(self->input, "show", "addresses")) {
+        snprintf(note.chars, size, "%s%s", is_outdated(self, list, row) ? "outdated: " : "",
+                 heartbeat_ip_text(ip_of(self, belief.addr)).chars);
     } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
                entry->from != HOST_NONE && entry->from != self->subject) {
         snprintf(note.chars, size, "from %s", self->state->hosts.items[entry->from].name);
@@ -223,7 +239,7 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
         at.x += width + 8;
     }
     FigureText note = note_of(self, list, row);
-    bool is_harm = strcmp(note.chars, "FAIL") == 0;
+    bool is_harm = strcmp(note.chars, "FAIL") == 0 || strncmp(note.chars, "outdated", 8) == 0;
     style.size = TEXT_SIZE_SMALL;
     style.align = ALIGN_RIGHT;
     style.weight = is_harm || entry->left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
@@ -249,8 +265,12 @@ static void draw_list(const Lists *self, uint32_t list, Rect column)
     Point at = {rect_center(head).x + diagram_node_width(diagram, look, size) / 2 + 6,
                 rect_bottom(head) - 20};
     TextStyle style = {TEXT_SIZE_SMALL, .color = colors->text2};
-    if (!look.is_down && at.x + diagram_text_width(diagram, style, "lists") <= rect_right(head))
-        diagram_label(diagram, at, style, "lists");
+    char label[32] = "lists";
+    if (figure_lists(self->input, "show", "addresses"))
+        snprintf(label, sizeof(label), "at %s",
+                 heartbeat_ip_text(ip_of(self, self->state->hosts.items[look.host].addr)).chars);
+    if (!look.is_down && at.x + diagram_text_width(diagram, style, label) <= rect_right(head))
+        diagram_label(diagram, at, style, "%s", label);
     diagram_object(diagram, OBJECT_SHAPE, look.host, "list");
     if (look.is_down) {
         draw_rect(&diagram->list, column, 10, colors->stage, stroke_dashed(colors->ghost, 2, 8, 7));
