@@ -24,7 +24,7 @@ local MODULES = {
   { "hosts.nodes", "node", "find", "profile" }, { "hosts.twin", "cluster" }, { "hosts.clients", "client" },
   { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
   { "admin.cli" }, { "admin.fix" }, { "admin.membership" }, { "admin.reconcile" }, { "admin.replace" }, { "admin.reshard" }, { "admin.restart" },
-  { "admin.scale" }, { "admin.zones" }, { "measures" }, { "drill" },
+  { "admin.scale" }, { "admin.zones" }, { "measures" }, { "explain" }, { "drill" },
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,

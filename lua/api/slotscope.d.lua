@@ -690,6 +690,52 @@ function Cluster:converged() end
 ---@return string?
 function Cluster:disagreement() end
 
+---@class ExplainOptions
+---@field repairs? boolean with false, no repairs are tried, which is much faster
+
+---@class Cause
+---@field id string such as "too-few-voters"
+---@field rule string the section of the protocol
+---@field nodes (Node|Client)[] the subject first
+---@field decisive boolean requests fail because of it, or it prevents or delays a recovery
+---@field text string
+
+---@class Quorum
+---@field needed integer
+---@field able Node[] the primaries that can vote
+---@field unable Node[]
+
+---@class RepairStep
+---@field command string as an operator types it
+---@field lua string the same in a scenario
+---@field after Duration since the start of the repair
+---@field node? Node nil for a change of the network
+
+---@class Repair
+---@field title string
+---@field steps RepairStep[]
+---@field tested boolean whether it has worked on a branch of the run
+---@field takes? Duration on that branch
+---@field loss? string what it would lose
+
+---@class Diagnosis
+---@field time Duration
+---@field healthy boolean
+---@field impact "none"|"degraded"|"down"
+---@field clients string what clients experience
+---@field causes Cause[] the most important first
+---@field quorum? Quorum if the number of voters matters
+---@field outlook "healthy"|"recovers"|"stays"|"unknown"
+---@field recovers_in? Duration an estimate
+---@field needs_repair boolean a cause will remain, whether or not clients notice it
+---@field forecast string
+---@field repairs Repair[] alternatives, the least harmful first
+
+---Diagnoses the present state, without changing the run.
+---@param options? ExplainOptions
+---@return Diagnosis
+function Cluster:explain(options) end
+
 ---The nodes that own slots.
 ---@return Node[]
 function Cluster:primaries() end

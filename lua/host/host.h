@@ -20,6 +20,7 @@
  *   core_twin.c       CLUSTER NODES texts      core_drill.c    the cost of a failure
  *   core_invariant.c  invariants               core_nemesis.c  random faults
  *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
+ *   core_explain.c    the diagnosis
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -30,6 +31,7 @@
 #include "lua/host/script.h"
 #include "sim/analysis/check/check.h"
 #include "sim/analysis/check/ledger.h"
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
@@ -148,8 +150,9 @@ struct Script {
     Text source;                  /* as it was compiled */
     ARRAY_OF(Metrics *) measures; /* of each cluster that was measured */
     MetricsRows measured;         /* the last table of them */
-    Ledger *ledger; /* the last one made: an error may jump, and this is freed all the same */
-    Text scratch;   /* for texts on their way to Lua: an error may jump, and this is freed all the
+    Ledger *ledger;      /* the last one made: an error may jump, and this is freed all the same */
+    Diagnosis diagnosis; /* the last one, for the same reason */
+    Text scratch; /* for texts on their way to Lua: an error may jump, and this is freed all the
                        same */
 };
 
@@ -228,7 +231,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
     core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
-    core_try_functions[], reply_functions[];
+    core_try_functions[], core_explain_functions[], reply_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */

@@ -336,6 +336,7 @@ void script_destroy(Script *script)
     text_deinit(&script->scratch);
     text_deinit(&script->source);
     ledger_destroy(script->ledger);
+    diagnosis_deinit(&script->diagnosis);
     host_forget_exercises(script);
     check_destroy(script->check);
     for (uint32_t i = 0; i < script->faults.count; i++) {

@@ -52,7 +52,8 @@ bool origin_read(Origin *origin, const CommandLine *line)
     const OptionValue *seed = &line->values[OPTION_SEED], *until = &line->values[OPTION_UNTIL];
     *origin = (Origin){.seed = seed->given ? seed->number : 1,
                        .until = until->given ? until->number : LONGEST,
-                       .has_until = until->given};
+                       .has_until = until->given,
+                       .until_option = "--until"};
     for (uint32_t i = 0; i < line->settings.count; i++)
         origin->settings[origin->setting_count++] = line->settings.items[i];
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
@@ -104,6 +105,6 @@ bool origin_end(const Origin *origin, Script *script, Error *err)
         if (status == SCRIPT_FINISHED) return true;
     }
     return origin->has_until ||
-           error_set(err,
-                     "the run did not end within an hour of virtual time; limit it with --until");
+           error_set(err, "the run did not end within an hour of virtual time; limit it with %s",
+                     origin->until_option);
 }

@@ -15,6 +15,7 @@ typedef struct Origin {
     uint64_t seed;
     SimTime until; /* no run goes on after that */
     bool has_until;
+    const char *until_option; /* the option that sets it, for messages */
     bool
         is_retold; /* from a trace, which has no conditions: its expects hold or fail as they did */
 } Origin;

@@ -1,59 +1,6 @@
-/* clusters.c -- which hosts are of one cluster: they know each other, or somebody between them does. Nodes
- * that never met cannot be at odds about a slot, so the slots shown are those of one cluster. */
+/* clusters.c -- the cluster of each host (sim/trace/clusters.h), and the one that is shown. Nodes that never
+ * met cannot be at odds about a slot, so the slots shown are those of one cluster. */
 #include "viz/model/inside.h"
-
-static bool meet(const uint64_t *a, const uint64_t *b, uint32_t words)
-{
-    for (uint32_t i = 0; i < words; i++) {
-        if (a[i] & b[i]) return true;
-    }
-    return false;
-}
-
-static bool belongs(const Acquaintance *host, const uint64_t *nodes, uint32_t words)
-{
-    if (host->node != NODE_NONE && bitset_has(nodes, host->node)) return true;
-    return host->knows && meet(host->knows, nodes, words);
-}
-
-static void take_in(const Acquaintance *host, uint64_t *nodes, uint32_t words)
-{
-    if (host->node != NODE_NONE) bitset_add(nodes, host->node);
-    for (uint32_t i = 0; host->knows && i < words; i++) nodes[i] |= host->knows[i];
-}
-
-/* Takes in whoever belongs to the nodes found so far, until nobody does. */
-static void find_one(const Acquaintance *hosts, uint32_t count, uint32_t words, uint32_t first,
-                     uint16_t *cluster_of)
-{
-    uint64_t nodes[NODE_SET_WORDS] = {0};
-    uint16_t number = cluster_of[first];
-    take_in(&hosts[first], nodes, words);
-    for (bool any = true; any;) {
-        any = false;
-        for (uint32_t i = first + 1; i < count; i++) {
-            if (cluster_of[i] != CLUSTER_NONE || !belongs(&hosts[i], nodes, words)) continue;
-            cluster_of[i] = number;
-            take_in(&hosts[i], nodes, words);
-            any = true;
-        }
-    }
-}
-
-uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes,
-                       uint16_t *cluster_of)
-{
-    uint16_t clusters = 0;
-    for (uint32_t i = 0; i < count; i++) cluster_of[i] = CLUSTER_NONE;
-    for (uint32_t i = 0; i < count; i++) {
-        if (cluster_of[i] != CLUSTER_NONE || hosts[i].node == NODE_NONE) continue;
-        cluster_of[i] = clusters++;
-        find_one(hosts, count, BITSET_WORDS(nodes), i, cluster_of);
-    }
-    return clusters;
-}
-
-/* ---- of the model ---- */
 
 /* The cluster of the host that is looked at, if it has slots; else the first one that has. */
 static uint16_t cluster_to_show(const Model *model)

@@ -316,15 +316,6 @@ uint32_t islands_find(RuleList rules, const uint64_t *clients, uint32_t hosts, u
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
                   char out[ISLAND_NAME_SIZE]);
 
-/* Who knows whom: a host's present node, and a set of those that it knows (NULL: nobody). */
-typedef struct Acquaintance {
-    NodeId node;
-    const uint64_t *knows;
-} Acquaintance;
-/* Numbers the clusters in order of their first host; returns how many. `nodes`: so many identities. */
-uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes,
-                       uint16_t *cluster_of);
-
 /* The steps of deriving, in this order (model.c). */
 void model_derive_rows(Model *model);
 void model_derive_islands(Model *model);

@@ -11,13 +11,13 @@
 
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/clusters.h"
 #include "sim/trace/state.h"
 #include "sim/trace/steps.h"
 #include "sim/trace/trace.h"
 
 #define SHARD_NONE   0xFFFF
 #define FACTION_NONE 0xFFFF
-#define CLUSTER_NONE 0xFFFF
 
 /* A shard for people: a letter (index 0 is A) for a set of slots, fixed at its first owner and
  * inherited by whoever is promoted. */
@@ -257,7 +257,6 @@ void model_seen_destroy(Model *seen); /* NULL is allowed */
  * failing is not among the suspected. Empty when no process is there. Whoever wants to know what
  * many think of many asks here: the beliefs themselves fill more memory than a frame has time to
  * read. */
-#define NODE_SET_WORDS BITSET_WORDS(NODES_MAX)
 typedef struct Opinion {
     const uint64_t *known, *suspected, *failed; /* good until the model moves */
 } Opinion;

@@ -98,6 +98,7 @@ local options = {
   CreateOptions = { with(c.create, c) }, CredentialOptions = { with(c.n1.migrate, c.n1, c.n2, "key") },
   DesiredOptions = { with(c.reconcile, c), skip = 1 }, ExerciseOptions = { with(exercise) }, FailoverOptions = { with(c.n1.failover, c.n1) },
   DelayMessageOptions = { with(delay_message) }, DropMessageOptions = { with(drop_message) },
+  ExplainOptions = { with(c.explain, c) },
   FirewallOptions = { with(firewall, c.n1) }, FixOptions = { with(c.fix, c) }, HotOptions = { with(c.client, c), skip = 2 },
   KeyPictureOptions = { with(picture.key) }, KillOptions = { with(c.n1.kill, c.n1) },
   LinkOptions = { with(link, c.n1, c.n2), unlisted = { one_way = true } }, MachineOptions = { with(c.n1.machine, c.n1) },
@@ -150,3 +151,10 @@ expect_result("SpreadResult", c:spread_zones())
 expect_result("RestartResult", c:resize(c.n4, { cores = 2 }))
 expect_result("DrainResult", c:drain(c.n1))
 c:reconcile(function(view) expect_result("ReconcileView", view) end)
+for _, primary in ipairs(c:primaries()) do primary:kill() end
+wait "30s"
+local diagnosis = c:explain()
+for name, result in pairs { Diagnosis = diagnosis, Cause = diagnosis.causes[1], Quorum = diagnosis.quorum, Repair = diagnosis.repairs[1],
+  RepairStep = diagnosis.repairs[1].steps[1] } do
+  expect_result(name, result)
+end

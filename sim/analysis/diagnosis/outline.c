@@ -1,0 +1,111 @@
+/* outline.c -- see outline.h. */
+#include "sim/analysis/diagnosis/outline.h"
+
+#include <stdio.h>
+
+#define NAMES_MAX 8 /* of one cause; the others are counted */
+#define MARGIN    "  "
+#define IN_ITEM   "     "
+
+const char *impact_id(Impact impact)
+{
+    static const char *const ids[] = {
+        [IMPACT_NONE] = "none", [IMPACT_DEGRADED] = "degraded", [IMPACT_DOWN] = "down"};
+    return ids[impact];
+}
+
+const char *outlook_id(Outlook outlook)
+{
+    static const char *const ids[] = {[OUTLOOK_HEALTHY] = "healthy",
+                                      [OUTLOOK_RECOVERS] = "recovers",
+                                      [OUTLOOK_STAYS] = "stays",
+                                      [OUTLOOK_UNKNOWN] = "unknown"};
+    return ids[outlook];
+}
+
+/* Returns the text of the new line, which is valid until the next one is added. */
+static Text *add_line(Outline *outline, OutlineKind kind, const char *margin, const char *text)
+{
+    OutlineLine line = {.kind = kind};
+    snprintf(line.margin, sizeof(line.margin), "%s", margin);
+    text_append(&line.text, "%s", text);
+    array_push(NULL, outline, line);
+    return &outline->items[outline->count - 1].text;
+}
+
+static Text *add_item(Outline *outline, uint32_t index, const Text *text)
+{
+    char margin[16];
+    snprintf(margin, sizeof(margin), "%3u. ", index + 1);
+    return add_line(outline, OUTLINE_PROSE, margin, text_chars(text));
+}
+
+static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
+                      const char *const *names)
+{
+    const Hosts *hosts = &cause->hosts;
+    const char *rule = cause_rule(cause->kind);
+    add_item(outline, index, &cause->text);
+    Text *details = add_line(outline, OUTLINE_PROSE, IN_ITEM, "Cause: ");
+    text_append(details, "%s", cause_id(cause->kind));
+    for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
+        text_append(details, "%s*%s*", i == 0 ? " (" : ", ", names[hosts->items[i]]);
+    if (hosts->count > NAMES_MAX) text_append(details, " and %u more", hosts->count - NAMES_MAX);
+    text_append(details, "%s.", hosts->count > 0 ? ")" : "");
+    if (rule[0] != '\0') text_append(details, " Rule: protocol %s.", rule);
+}
+
+/* In tenths of a second, rounded up. */
+static void add_sleep(Outline *outline, SimSpan span)
+{
+    unsigned tenths = (unsigned)((span + 100 * SIM_MS - 1) / (100 * SIM_MS));
+    Text *text = add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, "sleep ");
+    text_append(text, "%u", tenths / 10);
+    if (tenths % 10 != 0) text_append(text, ".%u", tenths % 10);
+}
+
+static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
+{
+    SimSpan elapsed = 0;
+    add_item(outline, index, &repair->title);
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        const RepairStep *step = &repair->steps.items[i];
+        if (step->after > elapsed) add_sleep(outline, step->after - elapsed);
+        elapsed = step->after;
+        add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, text_chars(&step->command));
+    }
+    Text *result = add_line(outline, OUTLINE_PROSE, IN_ITEM,
+                            repair->is_tested ? "Tested: it takes " : "Untested");
+    if (repair->is_tested) text_append_span(result, repair->takes);
+    text_append(result, ". %s",
+                repair->loss.size > 0 ? text_chars(&repair->loss)
+                : repair->is_tested   ? "It causes no loss of data."
+                                      : "It may lose data.");
+}
+
+void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
+{
+    add_line(outline, OUTLINE_HEADING, "", "What clients experience");
+    add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->clients));
+    if (diagnosis_is_healthy(diagnosis)) return;
+
+    add_line(outline, OUTLINE_HEADING, "", "Why");
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        add_cause(outline, i, &diagnosis->causes.items[i], names);
+
+    add_line(outline, OUTLINE_HEADING, "", "Whether it recovers");
+    add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->forecast));
+    if (diagnosis->repairs.count == 0) return;
+
+    add_line(outline, OUTLINE_HEADING, "",
+             diagnosis->repairs.count == 1 ? "What would help"
+                                           : "What would help (any one of these)");
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        add_repair(outline, i, &diagnosis->repairs.items[i]);
+}
+
+void outline_deinit(Outline *outline)
+{
+    for (uint32_t i = 0; i < outline->count; i++) text_deinit(&outline->items[i].text);
+    array_deinit(NULL, outline);
+}

@@ -1,0 +1,28 @@
+/* outline.h -- a whole diagnosis in words, as `slotscope explain` and `c:explain()` present it. */
+#ifndef DIAGNOSIS_OUTLINE_H
+#define DIAGNOSIS_OUTLINE_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+
+typedef enum OutlineKind {
+    OUTLINE_HEADING,
+    OUTLINE_PROSE,  /* in the markup of narration */
+    OUTLINE_COMMAND /* verbatim; it must not be wrapped */
+} OutlineKind;
+
+typedef struct OutlineLine {
+    OutlineKind kind;
+    char margin[16]; /* the indentation, with the number of an item */
+    Text text;
+} OutlineLine;
+typedef ARRAY_OF(OutlineLine) Outline;
+
+/* Appends the lines of the diagnosis. `names` has the name of each host. */
+void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
+void outline_deinit(Outline *outline);
+
+/* The words for scripts and JSON: "degraded", "recovers". */
+const char *impact_id(Impact impact);
+const char *outlook_id(Outlook outlook);
+
+#endif

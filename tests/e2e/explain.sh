@@ -1,0 +1,102 @@
+#!/bin/sh
+# `slotscope explain` on scenarios and traces: its text, its JSON, its exit status, and invalid input.
+#   tests/e2e/explain.sh BUILD
+set -u
+suite=explain
+old=$PWD/tests/traces/format-1-split-brain.trace
+. tests/e2e/wants.sh
+
+# json_holds FILE CONDITION: a Python condition on the document d and its first cluster c.
+json_holds() {
+    holds "$1 does not satisfy $2" python3 -c "import json; d = json.load(open('$1')); c = d['clusters'][0]; assert $2"
+}
+
+cat >down.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true }
+c:client { rate = 20 }
+wait "2s"
+for i = 1, setting("crashes", 2) do c[i]:kill() end
+wait "4s"
+END
+wants 1 explain down.lua --json down.json
+cp out down.txt
+for line in '^At 6.000 s, the cluster is down' 'Every request fails' 'too-few-voters (n1, n2)' 'protocol §5.9' \
+    'will not recover by itself' '^ *redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER$' 'Tested: it takes' 'This loses .* keys'; do
+    holds "the text lacks $line" grep -q "$line" out
+done
+json_holds down.json "d['format'] == 'slotscope-diagnosis' and d['time_s'] == 6 and not d['healthy'] and len(c['nodes']) == 6"
+json_holds down.json "c['impact'] == 'down' and c['outlook'] == 'stays' and c['quorum'] == {'needed': 2, 'able': ['n3'], 'unable': ['n1', 'n2']}"
+json_holds down.json "c['causes'][0]['id'] == 'too-few-voters' and c['causes'][0]['nodes'] == ['n1', 'n2'] and '*' not in c['clients']"
+json_holds down.json "all(r['tested'] and r['takes_s'] > 0 for r in c['repairs'])"
+
+# The Lua of the first repair works when it is added to the scenario.
+cp down.lua repaired.lua
+python3 -c "import json; print(*(s['lua'] for s in json.load(open('down.json'))['clusters'][0]['repairs'][0]['steps']), 'wait \"20s\"')" >>repaired.lua
+wants 1 explain repaired.lua --json -
+json_holds out "c['impact'] == 'none' and c['needs_repair']"
+
+wants 0 explain down.lua --at 1s
+holds "a healthy cluster is not called so" grep -q '^At 1.000 s, the cluster is healthy' out
+wants 0 explain down.lua --at 0
+wants 0 explain down.lua --set crashes=0 --seed 7 --profile valkey-9.1
+wants 1 explain down.lua --set crashes=1 --at 2 --json -
+json_holds out "c['outlook'] == 'recovers' and 1 < c['recovers_in_s'] < 4"
+wants 0 explain 4
+
+# A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
+for level in 0 2; do
+    wants 0 run down.lua --quiet --level $level --trace down.trace
+    wants 1 explain down.trace
+    holds "a trace of level $level is explained differently" cmp out down.txt
+done
+wants 0 explain down.trace --at 1
+wants 1 explain "$old" --at 22 --json old.json
+holds "an old trace is not announced" grep -q 'does not reproduce the run' out
+holds "its repairs are not marked" grep -q 'Untested' out
+json_holds old.json "'minority-side' in [x['id'] for x in c['causes']] and c['repairs'] and not any(r['tested'] for r in c['repairs'])"
+
+# Each cluster is explained, even one without a running node. A single new node is not a cluster.
+cat >several.lua <<'END'
+local a = cluster { prefix = "a", primaries = 3, formed = true }
+local b = cluster { prefix = "b", primaries = 3, formed = true }
+node { name = "spare" }
+wait "3s"
+for _, each in ipairs(b.nodes) do each:kill() end
+wait "1s"
+END
+wants 0 explain several.lua --at 2.5
+wants 1 explain several.lua --json several.json
+holds "the first cluster is not healthy" grep -q 'the cluster of a1 is healthy' out
+holds "the second cluster is not down" grep -q 'the cluster of b4 is down' out
+json_holds several.json "[x['nodes'] for x in d['clusters']] == [['a1', 'a2', 'a3'], ['b4', 'b5', 'b6']]"
+echo 'wait "1s"' >empty.lua
+wants 1 explain empty.lua
+holds "a run without servers is not explained" grep -q 'no-servers' out
+
+refused() { # MESSAGE ARGUMENTS...
+    message=$1
+    shift
+    wants 2 explain "$@"
+    holds "explain $*: $(cat err)" grep -q -e "$message" err
+}
+echo 'while true do wait "1min" end' >endless.lua
+echo 'wait "1s" nothing()' >broken.lua
+head -c 200 down.trace >short.trace
+refused 'missing file'
+refused 'absent.lua' absent.lua
+refused 'this run ends at 6.000 s' down.lua --at 7 --json none.json
+refused 'this run ends at 6.000 s' down.trace --at 7
+refused '--at' down.lua --at soon
+refused 'no such setting' down.lua --set crash=1
+refused '--seed has no effect' down.trace --seed 2
+refused 'limit it with --at' endless.lua
+refused 'broken.lua:1:' broken.lua
+refused 'short.trace' short.trace
+refused 'would overwrite' down.lua --json down.lua
+refused 'would overwrite' down.trace --json down.trace
+holds "a refused call has written a file" test ! -e none.json
+
+echo 'repair c:explain()' | "$program" exam --seed 3 >out
+holds "a candidate of the exam can call explain" grep -q 'c has no "explain" in the exam' out
+
+verdict "explain"

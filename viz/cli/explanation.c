@@ -1,0 +1,185 @@
+/* explanation.c -- see explanation.h. */
+#include "viz/cli/explanation.h"
+
+#include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/export/json.h"
+#include "sim/base/bitset.h"
+
+bool explanation_is_healthy(const Explanation *explanation)
+{
+    for (uint32_t i = 0; i < explanation->clusters.count; i++) {
+        if (!diagnosis_is_healthy(&explanation->clusters.items[i].diagnosis)) return false;
+    }
+    return true;
+}
+
+void explanation_deinit(Explanation *explanation)
+{
+    for (uint32_t i = 0; i < explanation->clusters.count; i++)
+        diagnosis_deinit(&explanation->clusters.items[i].diagnosis);
+    array_deinit(NULL, &explanation->clusters);
+    array_deinit(NULL, &explanation->names);
+}
+
+/* --- text --- */
+
+static void print_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
+                          Printer *printer)
+{
+    static const char *const verdicts[] = {[IMPACT_NONE] =
+                                               "serves all requests, but is not healthy",
+                                           [IMPACT_DEGRADED] = "is degraded",
+                                           [IMPACT_DOWN] = "is down"};
+    bool is_healthy = diagnosis_is_healthy(&cluster->diagnosis);
+    Text text = {0};
+    text_append(&text, "At ");
+    text_append_time(&text, explanation->time);
+    text_append(&text, " s, the cluster ");
+    if (explanation->clusters.count > 1)
+        text_append(&text, "of %s ",
+                    explanation->names.items[bitset_next(cluster->hosts, HOSTS_MAX, 0)]);
+    text_append(&text, "%s.", is_healthy ? "is healthy" : verdicts[cluster->diagnosis.impact]);
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), is_healthy ? STYLE_GOOD : STYLE_BAD);
+    text_deinit(&text);
+}
+
+static void print_line(const OutlineLine *line, Printer *printer)
+{
+    const char *text = text_chars(&line->text);
+    switch (line->kind) {
+    case OUTLINE_HEADING:
+        text_append(&printer->out, "\n");
+        printer_wrap(printer, line->margin, STYLE_PLAIN, text, STYLE_HEADING);
+        break;
+    case OUTLINE_PROSE: printer_prose(printer, line->margin, STYLE_PLAIN, text, STYLE_PLAIN); break;
+    case OUTLINE_COMMAND:
+        text_append(&printer->out, "%s", line->margin);
+        printer_verbatim(printer, text, line->text.size);
+        break;
+    }
+}
+
+void explanation_print(const Explanation *explanation, Printer *printer)
+{
+    for (uint32_t i = 0; i < explanation->clusters.count; i++) {
+        const ExplainedCluster *cluster = &explanation->clusters.items[i];
+        Outline outline = {0};
+        if (i > 0) text_append(&printer->out, "\n");
+        print_verdict(explanation, cluster, printer);
+        outline_write(&outline, &cluster->diagnosis, explanation->names.items);
+        for (uint32_t k = 0; k < outline.count; k++) print_line(&outline.items[k], printer);
+        outline_deinit(&outline);
+    }
+    if (!explanation->is_stored) return;
+    text_append(&printer->out, "\n");
+    printer_wrap(printer, "", STYLE_PLAIN,
+                 "This version does not reproduce the run. The diagnosis comes from the stored "
+                 "records, and repairs cannot be tested.",
+                 STYLE_DOUBT);
+}
+
+/* --- JSON --- */
+
+/* One line, without the stars around names. */
+static void add_prose(cJSON *object, const char *name, const Text *prose)
+{
+    Printer printer = {.width = UINT16_MAX};
+    printer_prose(&printer, "", STYLE_PLAIN, text_chars(prose), STYLE_PLAIN);
+    text_cut(&printer.out, printer.out.size - 1);
+    cJSON_AddStringToObject(object, name, text_chars(&printer.out));
+    text_deinit(&printer.out);
+}
+
+static void add_seconds(cJSON *object, const char *name, SimSpan span)
+{
+    cJSON_AddNumberToObject(object, name, (double)span / (double)SIM_SEC);
+}
+
+static cJSON *add_element(cJSON *array)
+{
+    cJSON *object = cJSON_CreateObject();
+    cJSON_AddItemToArray(array, object);
+    return object;
+}
+
+static void add_hosts(cJSON *object, const char *name, const Hosts *hosts, const char *const *names)
+{
+    cJSON *array = cJSON_AddArrayToObject(object, name);
+    for (uint32_t i = 0; i < hosts->count; i++)
+        cJSON_AddItemToArray(array, cJSON_CreateString(names[hosts->items[i]]));
+}
+
+static void add_cause(cJSON *object, const Cause *cause, const char *const *names)
+{
+    cJSON_AddStringToObject(object, "id", cause_id(cause->kind));
+    cJSON_AddStringToObject(object, "rule", cause_rule(cause->kind));
+    add_hosts(object, "nodes", &cause->hosts, names);
+    cJSON_AddBoolToObject(object, "decisive", cause->is_decisive);
+    add_prose(object, "text", &cause->text);
+}
+
+static void add_quorum(cJSON *object, const Quorum *quorum, const char *const *names)
+{
+    cJSON_AddNumberToObject(object, "needed", quorum->needed);
+    add_hosts(object, "able", &quorum->able, names);
+    add_hosts(object, "unable", &quorum->unable, names);
+}
+
+static void add_repair(cJSON *object, const Repair *repair, const char *const *names)
+{
+    add_prose(object, "title", &repair->title);
+    cJSON_AddBoolToObject(object, "tested", repair->is_tested);
+    if (repair->is_tested) add_seconds(object, "takes_s", repair->takes);
+    if (repair->loss.size > 0) add_prose(object, "loss", &repair->loss);
+    cJSON *steps = cJSON_AddArrayToObject(object, "steps");
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        const RepairStep *step = &repair->steps.items[i];
+        cJSON *element = add_element(steps);
+        if (step->host != HOST_NONE) cJSON_AddStringToObject(element, "node", names[step->host]);
+        add_seconds(element, "after_s", step->after);
+        cJSON_AddStringToObject(element, "command", text_chars(&step->command));
+        cJSON_AddStringToObject(element, "lua", text_chars(&step->lua));
+    }
+}
+
+static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const char *const *names)
+{
+    const Diagnosis *diagnosis = &cluster->diagnosis;
+    cJSON *nodes = cJSON_AddArrayToObject(object, "nodes");
+    for (uint32_t host = 0; host < HOSTS_MAX; host++) {
+        if (bitset_has(cluster->hosts, host))
+            cJSON_AddItemToArray(nodes, cJSON_CreateString(names[host]));
+    }
+    cJSON_AddBoolToObject(object, "healthy", diagnosis_is_healthy(diagnosis));
+    cJSON_AddStringToObject(object, "impact", impact_id(diagnosis->impact));
+    add_prose(object, "clients", &diagnosis->clients);
+    cJSON *causes = cJSON_AddArrayToObject(object, "causes");
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        add_cause(add_element(causes), &diagnosis->causes.items[i], names);
+    if (diagnosis->quorum.needed > 0)
+        add_quorum(cJSON_AddObjectToObject(object, "quorum"), &diagnosis->quorum, names);
+    cJSON_AddStringToObject(object, "outlook", outlook_id(diagnosis->outlook));
+    if (diagnosis->outlook == OUTLOOK_RECOVERS)
+        add_seconds(object, "recovers_in_s", diagnosis->recovers_in);
+    cJSON_AddBoolToObject(object, "needs_repair", diagnosis->needs_repair);
+    add_prose(object, "forecast", &diagnosis->forecast);
+    cJSON *repairs = cJSON_AddArrayToObject(object, "repairs");
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        add_repair(add_element(repairs), &diagnosis->repairs.items[i], names);
+}
+
+void explanation_write_json(const Explanation *explanation, Text *out)
+{
+    cJSON *root = cJSON_CreateObject();
+    cJSON_AddStringToObject(root, "format", "slotscope-diagnosis");
+    cJSON_AddNumberToObject(root, "version", 1);
+    add_seconds(root, "time_s", explanation->time);
+    cJSON_AddBoolToObject(root, "healthy", explanation_is_healthy(explanation));
+    cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");
+    for (uint32_t i = 0; i < explanation->clusters.count; i++)
+        add_cluster(add_element(clusters), &explanation->clusters.items[i],
+                    explanation->names.items);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
+    cJSON_Delete(root);
+}
