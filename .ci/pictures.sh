@@ -70,6 +70,10 @@ END
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
+    for each in big-key:6 closed-bus-port:5 forgotten-node:6 full-memory:5 lost-on-healing:7 new-addresses:6 ten-seconds:5 two-in-one-zone:6; do
+        "$slotscope" render "${each%:*}" --beat "${each#*:}" --size 1280x720 -o "$folder/incident-${each%:*}.png"
+        publish "incident-${each%:*}" 1280
+    done
     for name in exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
     label failover run 270,15 300,60 200,432 720,130 855,334 115,470
@@ -92,15 +96,6 @@ shot failover $lessons/09-anatomy-of-a-failover.lua "13,18.5,$asked,$voted,23,en
 shot votes $lessons/10-who-may-vote.lua 9,17,27,37,end --select n4
 shot split $lessons/11-split-brain.lua 12,17,19,30,end --tab agreement
 shot healing $lessons/12-healing-epochs-factions.lua 20,30,65,140,end --tab agreement
-incidents=scenarios/incidents
-shot new-addresses $incidents/new-addresses.lua 14,622,650
-shot closed-bus-port $incidents/closed-bus-port.lua 7,20,632
-shot big-key $incidents/big-key.lua 10,14,90
-shot full-memory $incidents/full-memory.lua 12,79
-shot two-in-one-zone $incidents/two-in-one-zone.lua 20,95,705
-shot forgotten-node $incidents/forgotten-node.lua 15,645
-shot ten-seconds $incidents/ten-seconds.lua 7.5,12,17.5
-shot lost-on-healing $incidents/lost-on-healing.lua 8,20,26.5,31
 shot upgrade scenarios/drills/upgrade.lua 6,20,34,58
 shot zones-60 scenarios/drills/zones-60.lua 15,26,end
 shot big-300 scenarios/drills/big-300.lua 28,end

@@ -15,6 +15,7 @@ passes() {
 for lesson in "$root"/scenarios/lessons/*.lua; do
     if grep -q '^beat[ (]' "$lesson"; then passes "$lesson" --seeds 5; fi
 done
+for incident in "$root"/scenarios/incidents/*.lua; do passes "$incident"; done
 passes "$root/scenarios/examples/library.lua"
 for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done
 for script in partition growth; do passes "$root/tests/beats/$script.lua"; done

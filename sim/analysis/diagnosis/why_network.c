@@ -258,7 +258,12 @@ static void find_addresses(Findings *findings)
             array_push(NULL, &outdated, node);
         }
     }
-    if (moved.count > 0) {
+    if (moved.count > 1 && moved.count == survey->members.count) {
+        findings_add(findings, CAUSE_STALE_ADDRESSES, LASTS | findings_weight(findings, &moved),
+                     &moved,
+                     "All nodes have new addresses. Each still tries the old ones from its "
+                     "`nodes.conf`.");
+    } else if (moved.count > 0) {
         findings_add(findings, CAUSE_STALE_ADDRESSES, LASTS | findings_weight(findings, &moved),
                      &moved, "%s %s. The other nodes still try the old %s from their `nodes.conf`.",
                      LIST(survey, &moved), VERB(&moved, "has a new address", "have new addresses"),
