@@ -133,6 +133,23 @@ static void forecast_recovery(const Findings *findings)
     }
 }
 
+/* Nobody has a link to a primary that announces a wrong address, so only its own pings keep it from
+ * being suspected. Gossip can postpone those for longer than the node timeout (protocol.md §3.9). */
+static bool may_fail_over_by_chance(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const Cause *cause = find_decisive(findings->out, CAUSE_WRONG_ADDRESS);
+    if (!cause) return false;
+    NodeId primary = facts_host(survey->facts, cause->hosts.items[0])->node;
+    if (survey->nodes[primary].is_lost || matrix_has(&survey->links, survey->witness, primary))
+        return false;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0))
+            return survey->facts->published.count == 0;
+    }
+    return false;
+}
+
 static void forecast_outage(const Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -143,6 +160,9 @@ static void forecast_outage(const Findings *findings)
         text_append(
             &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
             expects_failover(survey) ? "majority side will recover" : "cluster itself works");
+    } else if (may_fail_over_by_chance(findings)) {
+        text_append(&out->forecast, "This cluster will not recover by itself, unless late "
+                                    "heartbeats happen to cause a failover.");
     } else if (out->impact == IMPACT_NONE) {
         text_append(&out->forecast,
                     "Requests will soon fail, and this cluster will not recover by itself.");
