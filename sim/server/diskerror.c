@@ -19,16 +19,22 @@ static bool is_yes(const Server *server, const char *directive)
     return slice_is(configure_kept(server, directive), "yes");
 }
 
+static bool stops_on_save_error(const Server *server)
+{
+    return server->parts.node->cfg.save.count > 0 && is_yes(server, "stop-writes-on-bgsave-error");
+}
+
 bool diskerror_awaits_save(const Server *server)
 {
-    return server->persist.save_failed && server->parts.node->cfg.save.count > 0 &&
-           is_yes(server, "stop-writes-on-bgsave-error");
+    const Child *child = &server->persist.child;
+    bool is_failing = child->kind == CHILD_RDB && child->fails;
+    return (server->persist.save_failed || is_failing) && stops_on_save_error(server);
 }
 
 const char *diskerror_misconf(const Server *server)
 {
     const Persist *persist = &server->persist;
-    if (diskerror_awaits_save(server))
+    if (persist->save_failed && stops_on_save_error(server))
         return "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to "
                "persist to disk. Commands that may modify the data set are disabled, because this "
                "instance is configured to report errors during writes if RDB snapshotting fails "

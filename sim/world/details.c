@@ -38,6 +38,17 @@ void sim_host_details(const Sim *sim, HostDetails *details)
     }
 }
 
+void sim_copied_marks(const Sim *sim, HostId replica, OpenSlotStates *marks)
+{
+    const Node *node = sim->hosts.items[replica].node;
+    for (uint32_t i = 0; node && !node_is_primary(node) && i < node->open_slots.count; i++) {
+        const OpenSlot *open = &node->open_slots.items[i];
+        array_push(
+            NULL, marks,
+            (OpenSlotState){.slot = open->slot, .peer = open->node, .importing = open->importing});
+    }
+}
+
 PeerTimes sim_peer_times(const Sim *sim, HostId observer, NodeId node)
 {
     const Node *self = sim->hosts.items[observer].node;

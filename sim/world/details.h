@@ -35,6 +35,9 @@ typedef struct PeerTimes {
 void sim_truth_in_brief(const Sim *sim, TraceState *state);
 const BitPool *sim_slot_sets(const Sim *sim);
 void sim_host_details(const Sim *sim, HostDetails *details); /* one for each host */
+/* Appends the marks that a replica has copied from its primary (protocol.md §13.5), unsorted and
+ * without their keys. `marks` is on the plain heap. */
+void sim_copied_marks(const Sim *sim, HostId replica, OpenSlotStates *marks);
 PeerTimes sim_peer_times(const Sim *sim, HostId observer, NodeId node);
 
 #endif

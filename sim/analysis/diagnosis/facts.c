@@ -54,6 +54,9 @@ void facts_of_sim(Facts *facts, const Sim *sim)
     sim_truth_in_brief(sim, &facts->state);
     facts->details = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->details));
     sim_host_details(sim, facts->details);
+    facts->copied_marks = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->copied_marks));
+    for (uint32_t i = 0; i < facts->state.hosts.count; i++)
+        sim_copied_marks(sim, (HostId)i, &facts->copied_marks[i]);
     facts_read_commands(facts, sim_trace(sim), facts->now);
 }
 
@@ -62,6 +65,8 @@ void facts_deinit(Facts *facts)
     uint32_t count = facts->state.hosts.count;
     mem_free(NULL, facts->details, count * sizeof(*facts->details));
     if (facts->history) mem_free(NULL, facts->history, count * sizeof(*facts->history));
+    for (uint32_t i = 0; i < count; i++) array_deinit(NULL, &facts->copied_marks[i]);
+    mem_free(NULL, facts->copied_marks, count * sizeof(*facts->copied_marks));
     array_deinit(NULL, &facts->published);
     state_deinit(&facts->state);
 }

@@ -21,7 +21,8 @@ typedef struct Facts {
     SimTime now;
     TraceState state; /* read slot sets with facts_slots, not from state.slots */
     const BitPool *slots;
-    HostDetails *details; /* by HostId */
+    HostDetails *details;         /* by HostId */
+    OpenSlotStates *copied_marks; /* by HostId, as sim_copied_marks */
     PublishedHosts published;
     uint64_t replica_readers[BITSET_WORDS_HOSTS]; /* clients that read from replicas */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */

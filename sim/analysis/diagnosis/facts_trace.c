@@ -5,6 +5,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/cluster/clusterstate.h"
+#include "sim/config/rule.h"
 #include "sim/trace/record.h"
 
 #include <string.h>
@@ -25,7 +26,8 @@ typedef struct HostScan {
         cleared_at; /* it last cleared a PFAIL in this spell of cluster_state:fail; 0: it has not */
     AddrId listed_addr, old_addr; /* of its primary; the old one until it has connected since */
     SimTime readdressed_at;
-    SimTime gave_up_at; /* its last attempt to connect to its primary has failed */
+    SimTime gave_up_at;   /* its last attempt to connect to its primary has failed */
+    OpenSlotStates marks; /* of its present or last process */
 } HostScan;
 
 typedef struct Scan {
@@ -94,6 +96,35 @@ static void take_address(const Scan *scan, const TraceRecord *record, NodeId pee
     host->readdressed_at = record->time;
 }
 
+static void take_mark(HostScan *host, const TraceRecord *record)
+{
+    if (record->type == TRACE_SLOT_OPENED) {
+        const TraceSLOT_OPENED *opened = &record->u.SLOT_OPENED;
+        array_push(NULL, &host->marks,
+                   (OpenSlotState){
+                       .slot = opened->slot, .peer = opened->peer, .importing = opened->importing});
+        return;
+    }
+    for (uint32_t i = host->marks.count; i-- > 0;) {
+        const OpenSlotState *mark = &host->marks.items[i];
+        if (mark->slot == record->u.SLOT_CLOSED.slot &&
+            mark->importing == record->u.SLOT_CLOSED.importing)
+            array_remove(&host->marks, i);
+    }
+}
+
+static void copy_marks(const Scan *scan, HostId replica)
+{
+    const Facts *facts = scan->facts;
+    NodeId primary = facts_host(facts, replica)->repl_primary;
+    if (primary >= facts->state.nodes.count ||
+        !rule_on(&facts->details[replica].rules, RULE_SETSLOT_REPLICATED))
+        return;
+    const OpenSlotStates *marks = &scan->hosts[facts->state.nodes.items[primary].host].marks;
+    for (uint32_t i = 0; i < marks->count; i++)
+        array_push(NULL, &facts->copied_marks[replica], marks->items[i]);
+}
+
 static void take_log(HostDetails *details, TraceText line)
 {
     if (begins_with(line, "Error writing to the AOF file")) details->server.has_disk_error = true;
@@ -108,7 +139,10 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
     HostHistory *history = &scan->facts->history[record->host];
     HostDetails *details = &scan->facts->details[record->host];
     switch (record->type) {
+    case TRACE_SLOT_OPENED:
+    case TRACE_SLOT_CLOSED: take_mark(host, record); break;
     case TRACE_PROCESS_STARTED:
+        array_deinit(NULL, &host->marks);
         *host = (HostScan){.clock_ms = host->clock_ms, .started_at = record->time};
         details->ended_badly = details->server.has_disk_error = false;
         break;
@@ -234,6 +268,7 @@ static void finish_host(Scan *scan, HostId number)
     details->replication = (NodeFacts){.repl_link_up = host->is_linked,
                                        .repl_last_io_s = last_io_s(facts, number),
                                        .repl_down_since_s = host->down_since_s};
+    copy_marks(scan, number);
     details->server.is_out_of_memory =
         seems_out_of_memory(details, host, facts->history[number].limit_set_at);
     if (!host->is_linked && facts->now - host->readdressed_at >
@@ -288,6 +323,7 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
         else if (record.host < count) take_own_record(&scan, &record);
     }
     for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
+    for (uint32_t i = 0; i < count; i++) array_deinit(NULL, &scan.hosts[i].marks);
     state_deinit(&scan.earlier);
     if (scan.owners) mem_free(NULL, scan.owners, SLOT_COUNT * sizeof(HostId));
     mem_free(NULL, scan.hosts, count * sizeof(HostScan));
@@ -301,6 +337,7 @@ void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time
     facts->now = time > facts->state.time ? time : facts->state.time;
     facts->slots = facts->state.slots;
     facts->details = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->details));
+    facts->copied_marks = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->copied_marks));
     facts->history = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->history));
 
     /* Commands have times, not record numbers. Those of this instant count once its records do. */

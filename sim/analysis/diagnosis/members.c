@@ -134,14 +134,13 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
-/* The newest belief of the majority side about a node, and the witness's among equals. Without a
- * majority side, that of any process. */
-static const Belief *recall(const Survey *survey, NodeId node)
+/* The newest belief of one side about a node, and the witness's among equals. NODE_NONE: of all. */
+static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 {
     const Belief *best = NULL;
     for (EACH_NODE(observer, &survey->members)) {
         if (!survey->nodes[observer].has_process) continue;
-        if (survey->witness != NODE_NONE && !survey_is_on_main_side(survey, observer)) continue;
+        if (side != NODE_NONE && survey->nodes[observer].side != side) continue;
         const Belief *belief = survey_belief(survey, observer, node);
         if (!belief->known) continue;
         if (!best || belief->epoch > best->epoch ||
@@ -166,6 +165,7 @@ static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, N
 /* The majority side has the word of its own nodes, and its memory of the others. */
 static void fill_tables(Survey *survey)
 {
+    NodeId side = survey->witness == NODE_NONE ? NODE_NONE : survey->nodes[survey->witness].side;
     uint64_t *epochs = mem_alloc(NULL, survey->node_count * sizeof(*epochs));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
         survey->owner[slot] = survey->newest[slot] = NODE_NONE;
@@ -175,7 +175,7 @@ static void fill_tables(Survey *survey)
             if ((member->has_process && survey_is_on_main_side(survey, node)) != is_present)
                 continue;
             const Belief *belief =
-                is_present ? survey_belief(survey, node, node) : recall(survey, node);
+                is_present ? survey_belief(survey, node, node) : recall(survey, side, node);
             if (!belief) continue;
             if (!member->has_process) take_role(member, belief);
             member->listed = belief->flags & FLAG_PRIMARY ? belief->slots : SLOTS_EMPTY;
@@ -183,8 +183,10 @@ static void fill_tables(Survey *survey)
         }
     }
     for (EACH_NODE(node, &survey->members)) {
-        const Member *member = &survey->nodes[node];
-        claim_slots(survey, survey->newest, epochs, node, member->slots, member->epoch);
+        const Belief *belief = survey->nodes[node].has_process ? survey_belief(survey, node, node)
+                                                               : recall(survey, NODE_NONE, node);
+        if (belief && belief->flags & FLAG_PRIMARY)
+            claim_slots(survey, survey->newest, epochs, node, belief->slots, belief->epoch);
     }
     mem_free(NULL, epochs, survey->node_count * sizeof(*epochs));
 }

@@ -21,12 +21,15 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
 /* Both nodes answer TRYAGAIN if they lack one of the keys of a request, wherever that key is (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
-    return !open->importing && survey->owner[open->slot] == source;
+    NodeId owner = survey->owner[open->slot];
+    if (open->importing || owner == NODE_NONE) return false;
+    return owner == source ||
+           survey->nodes[owner].successor == source; /* Valkey replicates the marks */
 }
 
 static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slots)
 {
-    const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
+    const OpenSlotStates *open = survey_marks(survey, node);
     for (uint32_t i = 0; survey->facts->operations == 0 && i < open->count; i++) {
         if (survey_is_slot_split(survey, node, &open->items[i]))
             bitset_remove(slots, open->items[i].slot);
@@ -94,6 +97,18 @@ static void serve_client(const Survey *survey, HostId client, SlotService *prese
     }
 }
 
+/* A node that misses the new owner of a slot never redirects clients to it. */
+static void remove_blocked_slots(Survey *survey)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        uint32_t slot = survey->nodes[node].blocked_slot;
+        if (slot == SLOT_COUNT || !survey_is_on_main_side(survey, node)) continue;
+        bitset_remove(survey->present.writable, slot);
+        bitset_remove(survey->future.writable, slot);
+        survey->majority_serves = false;
+    }
+}
+
 void survey_serve_clients(Survey *survey)
 {
     const TraceState *state = &survey->facts->state;
@@ -111,7 +126,9 @@ void survey_serve_clients(Survey *survey)
     }
     serve_client(survey, HOST_NONE, &present, &future);
     survey->majority_serves = bitset_count(future.writable, SLOT_WORDS) == SLOT_COUNT;
-    if (has_client) return;
-    intersect(&survey->present, &present);
-    intersect(&survey->future, &future);
+    if (!has_client) {
+        intersect(&survey->present, &present);
+        intersect(&survey->future, &future);
+    }
+    remove_blocked_slots(survey);
 }

@@ -74,8 +74,9 @@ static void describe_clients(Findings *findings)
         text_append(&out->clients, " fail%s. The other slots are served.",
                     is_for_some ? " for some clients" : "");
     } else if (!is_complete(present->writable)) {
-        bool is_open = find_decisive(out, CAUSE_OPEN_SLOT) &&
-                       bitset_count(present->writable, SLOT_WORDS) > SLOT_COUNT - 64;
+        bool is_open =
+            (find_decisive(out, CAUSE_OPEN_SLOT) || find_decisive(out, CAUSE_IMPORT_BLOCKED)) &&
+            bitset_count(present->writable, SLOT_WORDS) > SLOT_COUNT - 64;
         bool waits = find_decisive(out, CAUSE_WRITES_PAUSED) != NULL;
         text_append(&out->clients, is_open ? "Some requests for " : "Writes to ");
         append_missing(survey, present->writable, &out->clients);

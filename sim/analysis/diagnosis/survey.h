@@ -201,6 +201,13 @@ static inline SlotsId survey_future_slots(const Survey *survey, NodeId node)
     return member->primary == NODE_NONE ? member->slots : survey->nodes[member->primary].listed;
 }
 
+/* The open slots of a primary, or those that a replica would inherit. */
+static inline const OpenSlotStates *survey_marks(const Survey *survey, NodeId node)
+{
+    if (survey->nodes[node].is_primary) return &survey_state(survey, node)->open_slots;
+    return &survey->facts->copied_marks[survey->nodes[node].host];
+}
+
 static inline SimSpan survey_timeout(const Survey *survey, NodeId node)
 {
     return survey_details(survey, node)->config.node_timeout_ms * SIM_MS;

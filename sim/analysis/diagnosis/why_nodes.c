@@ -113,8 +113,17 @@ static void find_sync(Findings *findings, NodeId replica)
     NodeId primary = survey->nodes[replica].primary;
     const Nodes *pair = NODES(replica, primary);
     unsigned weight = LASTS | findings_weight(findings, NODES(replica));
+    const ServerCondition *own = &survey_details(survey, replica)->server;
+    if (survey->nodes[primary].has_process &&
+        own->masterauth != survey_details(survey, primary)->server.password) {
+        bool is_linked = survey_state(survey, replica)->repl == REPL_CONNECTED;
+        findings_add(findings, CAUSE_WRONG_MASTERAUTH, is_linked ? LASTS : weight, pair,
+                     "%s %s: its `masterauth` is not the password of %s.", NAME(survey, replica),
+                     is_linked ? "could not reconnect" : "cannot replicate", NAME(survey, primary));
+    }
     switch (survey_sync_problem(survey, replica, primary)) {
-    case SYNC_PRIMARY_DOWN: break;
+    case SYNC_PRIMARY_DOWN:
+    case SYNC_PASSWORD: break;
     case SYNC_WORKS:
         if (survey_state(survey, replica)->repl == REPL_CONNECTED) break;
         findings_add(findings, CAUSE_REPLICA_SYNCING, PASSES, pair,
@@ -134,11 +143,7 @@ static void find_sync(Findings *findings, NodeId replica)
                      "%s still tries to replicate from the old address of its primary %s.",
                      NAME(survey, replica), NAME(survey, primary));
         break;
-    case SYNC_PASSWORD:
-        findings_add(findings, CAUSE_WRONG_MASTERAUTH, weight, pair,
-                     "%s cannot replicate: its `masterauth` is not the password of %s.",
-                     NAME(survey, replica), NAME(survey, primary));
-        break;
+
     case SYNC_VERSION:
         findings_add(findings, CAUSE_INCOMPATIBLE_REPLICA, weight, pair,
                      "%s cannot replicate: its version cannot read the data format of %s.",

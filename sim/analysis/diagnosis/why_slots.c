@@ -70,12 +70,12 @@ static void find_blocked_import(Findings *findings, NodeId node)
     NodeId source = survey_open_slot(survey, node, slot, true)->peer;
     NodeId owner = survey_heir(survey, survey->owner[slot], SLOTS_EMPTY);
     bool is_felt = !survey->nodes[node].will_serve;
-    Cause *cause =
-        findings_add(findings, CAUSE_IMPORT_BLOCKED, LASTS | (is_felt ? DECISIVE : 0),
-                     NODES(node, source, owner),
-                     "%s still imports slot %u from %s, so it does not accept %s as the owner%s.",
-                     NAME(survey, node), slot, NAME(survey, source), NAME(survey, owner),
-                     is_felt ? " and refuses all requests" : "");
+    Cause *cause = findings_add(
+        findings, CAUSE_IMPORT_BLOCKED,
+        LASTS | (survey_is_on_main_side(survey, node) ? DECISIVE : 0), NODES(node, source, owner),
+        "%s still imports slot %u from %s, so it does not accept %s as the owner%s.",
+        NAME(survey, node), slot, NAME(survey, source), NAME(survey, owner),
+        is_felt ? " and refuses all requests" : "");
     cause->slot = slot;
 }
 
@@ -99,17 +99,28 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     cause->slot = open->slot;
 }
 
+static bool is_migrating(const Survey *survey, NodeId source, uint16_t slot)
+{
+    NodeId successor = survey->nodes[source].successor;
+    if (survey_open_slot(survey, source, slot, false)) return true;
+    const OpenSlotStates *marks = successor == NODE_NONE ? NULL : survey_marks(survey, successor);
+    for (uint32_t i = 0; marks && i < marks->count; i++) {
+        if (marks->items[i].slot == slot && !marks->items[i].importing) return true;
+    }
+    return false;
+}
+
 static void find_open_slots(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
-    const OpenSlotStates *all = &survey_state(survey, node)->open_slots;
+    const OpenSlotStates *all = survey_marks(survey, node);
     unsigned lasts = survey->facts->operations > 0 ? PASSES : LASTS;
     for (uint32_t i = 0; i < all->count; i++) {
         const OpenSlotState *open = &all->items[i];
         if (open->peer >= survey->node_count) continue;
         if (!open->importing) {
             find_migrating(findings, node, open, lasts);
-        } else if (!survey_open_slot(survey, open->peer, open->slot, false)) {
+        } else if (!is_migrating(survey, open->peer, open->slot)) {
             Cause *cause =
                 findings_add(findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, node),
                              "Slot %u is open: %s imports it from %s, which is not migrating it.",
@@ -148,11 +159,13 @@ static void find_full_disk(Findings *findings, NodeId node)
     const Survey *survey = findings->survey;
     const Member *member = &survey->nodes[node];
     const NodeConfig *config = &survey_details(survey, node)->config;
-    bool refuses = (member->refuses & REFUSES_DISK) != 0;
+    bool refuses = (member->will_refuse & REFUSES_DISK) != 0;
     bool exits = config->appendonly && (config->appendfsync == FSYNC_ALWAYS || !member->is_primary);
     const char *result = "It cannot save its data.";
     if (exits && member->runs) result = "It exits when it cannot write its append-only file.";
-    else if (refuses) result = "It cannot persist writes, so it refuses them.";
+    else if (member->refuses & REFUSES_DISK)
+        result = "It cannot persist writes, so it refuses them.";
+    else if (refuses) result = "It will refuse writes as soon as it cannot persist one.";
     else if (!member->is_primary) result = "It cannot store a copy of the data of its primary.";
     /* Whether it exits depends on the writes that clients send. */
     bool is_needed = config->min_replicas_to_write > 0 || refuses;
@@ -201,7 +214,10 @@ void find_slot_causes(Findings *findings)
         if (!member->has_process) continue;
         if (member->runs && member->slots != SLOTS_EMPTY) find_two_owners(findings, node);
         if (member->blocked_slot < SLOT_COUNT) find_blocked_import(findings, node);
-        if (member->is_primary) find_open_slots(findings, node);
+        bool is_successor =
+            member->primary != NODE_NONE && survey->nodes[member->primary].successor == node;
+        bool inherits = is_successor && !survey->nodes[member->primary].has_process;
+        if (member->is_primary || inherits) find_open_slots(findings, node);
         find_refusals(findings, node);
     }
     for (EACH_NODE(node, &survey->members)) {

@@ -104,10 +104,11 @@ void survey_find_refusals(Survey *survey, NodeId node, NodeId old)
     const HostDetails *details = survey_details(survey, node);
     bool is_full = survey_state(survey, node)->disk_full;
     if (details->server.is_out_of_memory) member->refuses |= REFUSES_MEMORY;
-    if (details->server.has_save_error ||
-        (is_full && (details->server.has_disk_error || details->config.appendonly)))
+    if (details->server.has_save_error || (is_full && details->server.has_disk_error))
         member->refuses |= REFUSES_DISK;
     member->will_refuse = member->refuses;
+    /* The append-only file takes writes until its last block is full. */
+    if (is_full && details->config.appendonly) member->will_refuse |= REFUSES_DISK;
     if (details->config.min_replicas_to_write > 0 && details->config.min_replicas_max_lag_s > 0)
         count_replicas(survey, node, old);
 }
