@@ -48,6 +48,9 @@ typedef struct FaultOptions {
 
 void check_faults(Checker *checker, const FaultOptions *options);
 
+/* times.c: with the solution of each turn. */
+void print_times(Checker *checker);
+
 /* playback.c */
 void check_remote(Checker *checker);
 void check_playback(Checker *checker, uint32_t beat);

@@ -4,6 +4,7 @@
  *   build/beats FILE --faults N [--share K] [--pictures PREFIX]
  *                                           faults by hand instead: share K of N, or with 1 all cases.
  *                                           It can write a picture of each case that fails.
+ *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
  *                                           Beat 0 is the end card.
@@ -207,12 +208,13 @@ int main(int argc, char **argv)
     static App app;
     static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
                                 "[--share K] [--pictures PREFIX]] "
-                                "[--strip BEAT PREFIX]";
+                                "[--times] [--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
     uint32_t seeds = 1, strip = 0;
     FaultOptions faults = {0};
     const char *prefix = NULL;
+    bool measures = false;
     for (int i = 2; i < argc; i += 2) {
         char *value = i + 1 < argc ? argv[i + 1] : NULL,
              *equals = value ? strchr(value, '=') : NULL;
@@ -224,6 +226,8 @@ int main(int argc, char **argv)
             faults.share = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--pictures") == 0) {
             faults.prefix = value;
+        } else if (!value && strcmp(argv[i], "--times") == 0) {
+            measures = true;
         } else if (equals && strcmp(argv[i], "--set") == 0) {
             *equals = '\0';
             options.source.settings[options.source.setting_count++] =
@@ -250,10 +254,11 @@ int main(int argc, char **argv)
         if (prefix && !write_strip(&checker, painter, strip, prefix))
             return refuse("a picture cannot be written");
         if (faults.one_in > 0) check_faults(&checker, &faults);
+        else if (measures) print_times(&checker);
         else if (!prefix) check_lesson(&checker);
         app_close(&app);
     }
-    if (!prefix)
+    if (!prefix && !measures)
         printf("%s: %u frames, %u failures\n", text_file_name(argv[1]), checker.frames,
                checker.failures);
     array_deinit(NULL, &checker.reported);
