@@ -79,6 +79,12 @@ static void find_blocked_import(Findings *findings, NodeId node)
     cause->slot = slot;
 }
 
+/* The marks of a replica are copies of those of its primary. */
+static NodeId marked_by(const Survey *survey, NodeId node)
+{
+    return survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
+}
+
 static void find_migrating(Findings *findings, NodeId source, const OpenSlotState *open,
                            unsigned lasts)
 {
@@ -92,10 +98,10 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
                      ? "Its keys are on both nodes, so multi-key requests can fail."
                      : "Until it is closed, multi-key requests can fail.";
     else if (is_split) result = "Requests that it redirects there fail.";
-    Cause *cause =
-        findings_add(findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
-                     NODES(source, open->peer), "Slot %u is open: %s migrates it to %s. %s",
-                     open->slot, NAME(survey, source), NAME(survey, open->peer), result);
+    Cause *cause = findings_add(
+        findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
+        NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s migrates it to %s. %s",
+        open->slot, NAME(survey, marked_by(survey, source)), NAME(survey, open->peer), result);
     cause->slot = open->slot;
 }
 
@@ -121,10 +127,10 @@ static void find_open_slots(Findings *findings, NodeId node)
         if (!open->importing) {
             find_migrating(findings, node, open, lasts);
         } else if (!is_migrating(survey, open->peer, open->slot)) {
-            Cause *cause =
-                findings_add(findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, node),
-                             "Slot %u is open: %s imports it from %s, which is not migrating it.",
-                             open->slot, NAME(survey, node), NAME(survey, open->peer));
+            Cause *cause = findings_add(
+                findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, marked_by(survey, node)),
+                "Slot %u is open: %s imports it from %s, which is not migrating it.", open->slot,
+                NAME(survey, marked_by(survey, node)), NAME(survey, open->peer));
             cause->slot = open->slot;
         }
     }
