@@ -142,7 +142,9 @@ static bool may_fail_over_by_chance(const Findings *findings)
     const Cause *cause = find_decisive(findings->out, CAUSE_WRONG_ADDRESS);
     if (!cause) return false;
     NodeId primary = facts_host(survey->facts, cause->hosts.items[0])->node;
-    if (survey->nodes[primary].is_lost || matrix_has(&survey->links, survey->witness, primary))
+    if (survey->nodes[primary].is_lost ||
+        survey_finds_announced(survey, survey->nodes[survey->witness].host, cause->hosts.items[0],
+                               PORT_BUS))
         return false;
     for (EACH_REPLICA(replica, survey, primary)) {
         if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0))
