@@ -122,7 +122,7 @@ typedef struct ScriptWarning {
     bool is_logged; /* the trace has the reason among its events */
     bool is_said;   /* the script has shown the reason itself */
 } ScriptWarning;
-/* In the order in which they arose, each only once. Valid until the script runs again. */
+/* In the order in which they arose, those of the script only once. Valid until the script runs again. */
 const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
 /* Is it a lesson? Its source calls the built-in `beat`, and its trace begins with BACKSTAGE. */
 bool script_has_beats(const Script *script);

@@ -28,7 +28,8 @@ static int l_warn(lua_State *L)
     if (line > 0) error_set(&warning.summary, "%s:%d: warning: %s", script->name, line, summary);
     else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
     error_set(&warning.reason, "%s", luaL_checkstring(L, 3));
-    if (script->warnings.count > WARNINGS_MAX || is_repeated(script, &warning)) return 0;
+    if (script->warnings.count > WARNINGS_MAX) return 0;
+    if (!script->by_hand && is_repeated(script, &warning)) return 0; /* a user gets each answer */
     if (script->warnings.count == WARNINGS_MAX) {
         warning = (ScriptWarning){0};
         error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);

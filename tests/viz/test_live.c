@@ -1,6 +1,7 @@
 /* test_live.c -- a fault by hand in a lesson, and free play, with the mouse. */
 #include "tests/viz/app_bench.h"
 
+#include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -33,6 +34,12 @@ static void pass(Bench *bench, uint32_t ms)
     }
 }
 
+static void finish_pausing(Bench *bench)
+{
+    while (bench->app.live.pending.action) lesson_pass_time(&bench->app, 16);
+    frame(bench);
+}
+
 static const Hit *find(const Bench *bench, uint32_t action, int64_t argument)
 {
     return hit_find(&bench->app.lesson.screen.hits, action, argument);
@@ -44,8 +51,7 @@ static void click_on(Bench *bench, uint32_t action, int64_t argument)
     const Hit *hit = find(bench, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     click(bench, rect_center(hit->rect), BUTTON_LEFT);
-    while (bench->app.live.pending.action) lesson_pass_time(&bench->app, 16);
-    frame(bench);
+    finish_pausing(bench);
 }
 
 static void choose(Bench *bench, HostId host, LiveAction action, HostId argument)
@@ -177,7 +183,7 @@ static void the_keys_work_as_the_menu_does(void)
 
     press(&bench, KEY_TAB);
     type(&bench, "c");
-    pass(&bench, 200);
+    finish_pausing(&bench);
     CU_ASSERT(says(&bench, "You isolated n1."));
     type(&bench, "u");
     CU_ASSERT_EQUAL(bench.app.model.state.rules.count, 0);
@@ -255,6 +261,31 @@ static void a_trace_with_beats_is_replayed(void)
     unlink(path);
     app_close(&stored.app);
     bench_close(&live);
+}
+
+/* Without beats, the script goes on until it needs the crashed node. */
+static void a_fault_in_the_dashboard_is_no_error(void)
+{
+    static const char *const sources[] = {script,
+                                          "local c = cluster { primaries = 3, formed = true }\n"
+                                          "wait '2s' say(c.n1:role():upper())"};
+    for (size_t i = 0; i < ARRAY_LENGTH(sources); i++) {
+        Bench bench;
+        TraceRecord said_last;
+        bench_open_at(&bench, sources[i], SIM_SEC);
+        press(&bench, KEY_TAB);
+        press(&bench, 'k');
+        bench.app.ui.paused = bench.app.director = false;
+
+        for (int turn = 0; turn < 40; turn++) play_advance(&bench.app, 50);
+
+        trace_get(bench.app.source.trace, bench.app.model.state.say_seq, &said_last);
+        CU_ASSERT_PTR_NOT_NULL(strstr(figure_text(said_last.u.SAY.text).chars, "stops here"));
+        CU_ASSERT_EQUAL(bench.app.source.status, SCRIPT_FINISHED);
+        CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "c.n1:kill()");
+        CU_ASSERT_EQUAL(bench.app.time, 3 * SIM_SEC);
+        bench_close(&bench);
+    }
 }
 
 /* --- free play --- */
@@ -340,10 +371,12 @@ static void a_refused_command_is_reported(void)
     choose(&bench, N1, LIVE_CRASH, HOST_NONE);
     pass(&bench, 700);
 
-    choose(&bench, N4, LIVE_FAIL_OVER, N4);
-    pass(&bench, 200);
+    for (int attempt = 0; attempt < 2; attempt++) {
+        choose(&bench, N4, LIVE_FAIL_OVER, N4);
+        pass(&bench, 200);
 
-    CU_ASSERT(says(&bench, "That failed: ERR Master is down"));
+        CU_ASSERT(says(&bench, "Failover of n4 failed: ERR Master is down"));
+    }
     app_close(&bench.app);
 }
 
@@ -357,6 +390,7 @@ void test_live_suite(void)
     CU_ADD_TEST(suite, the_dashboard_shows_the_paused_run);
     CU_ADD_TEST(suite, play_on_and_the_end_card_lead_to_free_play);
     CU_ADD_TEST(suite, a_trace_with_beats_is_replayed);
+    CU_ADD_TEST(suite, a_fault_in_the_dashboard_is_no_error);
     CU_ADD_TEST(suite, free_play_starts_with_the_cluster_of_the_course);
     CU_ADD_TEST(suite, a_new_node_becomes_a_replica_and_takes_over);
     CU_ADD_TEST(suite, rebalancing_gives_slots_to_a_new_node);

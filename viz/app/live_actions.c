@@ -9,10 +9,12 @@
 #include "viz/draw/letters.h"
 #include "viz/scene/markup.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <string.h>
 
-#define REASON_MAX 160u /* bytes */
+#define WARNING_MARK "warning: " /* follows the place in the script */
+#define REASON_MAX   160u        /* bytes */
 
 static const char *name_of(const App *app, uint32_t host)
 {
@@ -33,16 +35,17 @@ static void __attribute__((format(printf, 2, 3))) report(App *app, const char *f
     app->live.last_action = 0;
 }
 
-static void report_refusal(App *app, const char *reason)
+static void report_failure(App *app, const char *summary, const char *reason)
 {
     Text escaped = {0};
-    char line[REASON_MAX + 1];
+    char line[sizeof(Error) + REASON_MAX];
     uint32_t size = (uint32_t)strcspn(reason, "\n");
     if (size > REASON_MAX) size = letters_whole(reason, REASON_MAX);
     while (size > 0 && (reason[size - 1] == '.' || reason[size - 1] == ' ')) size--;
-    snprintf(line, sizeof(line), "%.*s", (int)size, reason);
+    snprintf(line, sizeof(line), "%s: %.*s", summary, (int)size, reason);
+    line[0] = (char)toupper((unsigned char)line[0]);
     markup_escape(line, &escaped);
-    report(app, "That failed: %s.", text_chars(&escaped));
+    report(app, "%s.", text_chars(&escaped));
     text_deinit(&escaped);
 }
 
@@ -69,7 +72,12 @@ void live_report_warnings(App *app)
 {
     uint32_t count;
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
-    if (count > app->live.warning_count) report_refusal(app, warnings[count - 1].reason.text);
+    if (count > app->live.warning_count) {
+        const char *summary = warnings[count - 1].summary.text,
+                   *words = strstr(summary, WARNING_MARK);
+        report_failure(app, words ? words + strlen(WARNING_MARK) : summary,
+                       warnings[count - 1].reason.text);
+    }
     app->live.warning_count = count;
 }
 
@@ -78,14 +86,14 @@ void live_report_warnings(App *app)
 static bool submit(App *app, Command command)
 {
     bool ok = hand_act(app, &command, NULL);
-    if (!ok) report_refusal(app, app->ui.message);
+    if (!ok) report_failure(app, "That failed", app->ui.message);
     return ok;
 }
 
 static bool run_line(App *app, const Text *line)
 {
     bool ok = hand_do(app, text_chars(line));
-    if (!ok) report_refusal(app, app->ui.message);
+    if (!ok) report_failure(app, "That failed", app->ui.message);
     return ok;
 }
 
@@ -219,7 +227,7 @@ static void rebalance(App *app, Text *line)
     if (entry == HOST_NONE) return;
     script_cluster_lua(app->source.script, entry, line);
     text_append(line, ":rebalance { use_empty = true, background = true }");
-    if (run_line(app, line)) report(app, "You rebalanced: each primary gets an equal share.");
+    if (run_line(app, line)) report(app, "You rebalanced the slots.");
 }
 
 static void repair(App *app, uint32_t index)

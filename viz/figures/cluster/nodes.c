@@ -442,6 +442,8 @@ static Point flag_place(const Cluster *self, const NodeBox *node, float width)
     for (uint32_t i = 0; i < self->node_count; i++) {
         if (&self->nodes[i] != node && rect_meets(rect_inset(self->nodes[i].rect, -10, 0), flag))
             is_free = false;
+        if (self->nodes[i].writes.is_expected && rect_meets(self->nodes[i].writes.rect, flag))
+            is_free = false;
     }
     return is_free ? (Point){flag.x, rect.y + 4}
                    : (Point){rect_center(rect).x - width / 2, rect.y - 8};

@@ -84,6 +84,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
 {
     Diagram *page = &card->lesson->page;
     Rect gap = take(card, has_rule ? SECTION_GAP : 0), rect = take(card, HEADING_HEIGHT);
+    if (card->size > 24) take(card, 4); /* for the badge of a glyph */
     if (!card->is_drawn) return rect;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .color = page->colors.text2};
     diagram_label(page, (Point){rect.x, rect_center(rect).y}, style, "%s", title);
@@ -177,8 +178,8 @@ static void add_causes(Card *card)
         uint32_t index = (card->causes < count ? card->live->first_cause + i : i) % count;
         if (i > 0) take(card, ITEM_GAP);
         add_text(card, card->size, colors->text, live_text(&diagnosis->causes.items[index].text));
+        if (i == 0 && diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
     }
-    if (diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
 }
 
 static uint32_t repair_count(const LiveScreen *live)

@@ -35,6 +35,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     TraceRecord chosen = {0};
     PictureRow row;
     text_clear(&figure->rows);
+    text_append(&figure->rows, "hide\toperator\n"); /* the text says what the user did */
     figure->subject = HOST_NONE;
     figure->since = model->state.seq;
     figure->host_count = model->hosts.count;

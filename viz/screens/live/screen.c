@@ -49,19 +49,36 @@ static void append_sentence(Text *text, const char *separator, const char *sente
     if (sentence[0]) text_append(text, "%s%s", text->size > 0 ? separator : "", sentence);
 }
 
+/* The progress of slots that move replaces the findings that come and go with each of them. */
+static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
+{
+    const OperationModel *operation = &model->operation;
+    if (operation->planned == 0 || operation->ended > 0 || live->diagnosis.impact != IMPACT_NONE)
+        return false;
+    append_sentence(text, "", text_chars(&live->event));
+    append_sentence(text, "\n", count_text(operation->moved).chars);
+    text_append(text, " of %s slots have moved.", count_text(operation->planned).chars);
+    return true;
+}
+
 /* Without the card, the text has as much of the diagnosis as fits. */
 static void narrate(const LiveScreen *live, LessonScreen *lesson, Prose prose, Text *text)
 {
+    static const struct {
+        bool has_clients, has_cause;
+    } details[] = {{true, true}, {false, true}, {true, false}, {false, false}};
     const Diagnosis *diagnosis = &live->diagnosis;
     bool is_healthy = diagnosis->causes.count == 0;
-    for (int detail = live->has_card ? 0 : 2; detail >= 0; detail--) {
+    if (narrate_move(live, lesson->source.model, text)) return;
+    for (size_t i = live->has_card ? ARRAY_LENGTH(details) - 1 : 0; i < ARRAY_LENGTH(details);
+         i++) {
+        bool has_cause = details[i].has_cause && !is_healthy;
         text_clear(text);
         append_sentence(text, "", text_chars(&live->event));
-        if (detail >= 1) append_sentence(text, " ", text_chars(&diagnosis->clients));
-        if (detail >= 2 && !is_healthy)
-            append_sentence(text, " ", text_chars(&diagnosis->causes.items[0].text));
-        const char *last = is_healthy && live->is_free ? HINT : text_chars(&diagnosis->forecast);
-        append_sentence(text, detail == 0 || is_healthy ? "\n" : " ", last);
+        if (details[i].has_clients) append_sentence(text, " ", text_chars(&diagnosis->clients));
+        if (has_cause) append_sentence(text, " ", text_chars(&diagnosis->causes.items[0].text));
+        append_sentence(text, has_cause ? " " : "\n",
+                        is_healthy && live->is_free ? HINT : text_chars(&diagnosis->forecast));
         if (fits(lesson, prose, text, FREE_TEXT)) return;
     }
 }
