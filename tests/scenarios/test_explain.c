@@ -61,7 +61,7 @@ typedef struct Incident {
     const char *name;
     const char *cause; /* the first one, with its hosts */
     Outlook outlook;
-    const char *command; /* a part of one step of a tested repair */
+    const char *command; /* a part of one step of a tested repair that loses nothing */
 } Incident;
 
 static const Incident incidents[] = {
@@ -69,7 +69,7 @@ static const Incident incidents[] = {
     {"closed-bus-port", "bus-port-closed n5", OUTLOOK_STAYS, "FAILOVER FORCE"},
     {"forgotten-node", "client-cut-off n7 shop", OUTLOOK_STAYS, "between shop and n7"},
     {"full-memory", "memory-full n1", OUTLOOK_STAYS, "CONFIG SET maxmemory"},
-    {"lost-on-healing", "two-owners n2 n1", OUTLOOK_RECOVERS, "restore the network"},
+    {"lost-on-healing", "two-owners n2 n1", OUTLOOK_RECOVERS, "poweroff"},
     {"new-addresses", "stale-addresses n1 n2 n3 n4 n5 n6", OUTLOOK_STAYS, "CLUSTER MEET"},
     {"ten-seconds", "writes-paused n1", OUTLOOK_RECOVERS, "start redis-server"},
     {"two-in-one-zone", "too-few-voters n2 n4", OUTLOOK_STAYS, "FAILOVER TAKEOVER"},
@@ -115,7 +115,8 @@ static bool offers(const Diagnosis *diagnosis, const char *command)
 {
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         const Repair *repair = &diagnosis->repairs.items[i];
-        for (uint32_t k = 0; k < repair->steps.count && repair->is_tested; k++) {
+        for (uint32_t k = 0; k < repair->steps.count && repair->is_tested && !repair->loss.size;
+             k++) {
             if (strstr(text_chars(&repair->steps.items[k].command), command)) return true;
         }
     }

@@ -4,9 +4,11 @@
 
 #include "sim/analysis/branch/losses.h"
 #include "sim/base/bitset.h"
+#include "sim/base/hash.h"
 #include "sim/world/service.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define LEDGER_RECORDS_MOST 500000 /* the ledger reads the whole trace */
 
@@ -82,6 +84,12 @@ static uint32_t count_keys(const Trial *trial, const KeyMarks *before)
     return lost;
 }
 
+static bool has_key(const KeyMarks *keys, const char *name)
+{
+    KeyMark mark = {.hash = hash_bytes(HASH_START, name, strlen(name))};
+    return keys->count > 0 && bsearch(&mark, keys->items, keys->count, sizeof(mark), by_hash);
+}
+
 static uint32_t count_writes(const Trial *trial, const Holdings *before)
 {
     uint64_t clients[BITSET_WORDS_HOSTS] = {0};
@@ -97,7 +105,8 @@ static uint32_t count_writes(const Trial *trial, const Holdings *before)
     losses_judge(ledger, trial->sim, trial->hosts);
     for (uint32_t i = 0; i < ledger_lost_count(ledger); i++) {
         const LostWrite *write = ledger_lost(ledger, i);
-        bool was_held = write->by != HOST_NONE && bitset_has(before->stale, write->by);
+        bool was_held = write->by != HOST_NONE && bitset_has(before->stale, write->by) &&
+                        has_key(&before->keys, ledger_key(ledger, write->key));
         lost += write->step >= trial->start || was_held;
     }
     ledger_destroy(ledger);
