@@ -70,7 +70,7 @@ END
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
-    for each in big-key:6 closed-bus-port:5 forgotten-node:6 full-memory:5 lost-on-healing:7 new-addresses:6 ten-seconds:5 two-in-one-zone:6; do
+    for each in big-key:6 closed-bus-port:5 forgotten-node:6 full-memory:5 lost-on-healing:8 new-addresses:6 ten-seconds:5 two-in-one-zone:6; do
         "$slotscope" render "${each%:*}" --beat "${each#*:}" --size 1280x720 -o "$folder/incident-${each%:*}.png"
         publish "incident-${each%:*}" 1280
     done
