@@ -92,12 +92,12 @@ static void a_dragged_slider_shows_each_verdict_at_once(void)
     Bench bench;
     open_at(&bench, SLIDER);
     uint64_t hash = trace_hash(bench.app.source.trace);
-    CU_ASSERT(says(&bench, "Not yet. It is 2"));
+    CU_ASSERT(says(&bench, "To begin with: It is 2"));
 
     drag_to(&bench, 0.7f);
     CU_ASSERT(says(&bench, "Goal reached. It is 7"));
     drag_to(&bench, 5);
-    CU_ASSERT(says(&bench, "It is 10"));
+    CU_ASSERT(says(&bench, "Not yet. It is 10"));
     drag_to(&bench, 0.9f);
     CU_ASSERT(says(&bench, "failed in this try") && says(&bench, "nine"));
     press(&bench, '-');
@@ -216,10 +216,10 @@ static void cases_are_answered_one_by_one_and_then_played(void)
     Bench bench;
     const LessonScreen *screen = open_at(&bench, CASES);
     choose(&bench, TURN_PICK, 0);
-    CU_ASSERT(says(&bench, "Correct: Yes Since A."));
+    CU_ASSERT(says(&bench, "Correct: Yes. Since A."));
     choose(&bench, TURN_GO_TO_CARD, 1);
     choose(&bench, TURN_PICK, 0);
-    CU_ASSERT(says(&bench, "Not quite. The answer is: No Since B."));
+    CU_ASSERT(says(&bench, "Not quite. The answer is: No. Since B."));
 
     lesson_go_to(&bench.app, PLAYABLE);
     settle(&bench);

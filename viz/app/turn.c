@@ -228,8 +228,11 @@ static void solve(App *app)
     TurnScreen *turn = &app->lesson.screen.turn;
     TraceText solution = turn->turn.solution, why = turn->turn.hint;
     if (turn->turn.kind == TURN_EXERCISE) {
-        set_message(turn, "**The answer is ", figure_text(solution).chars);
-        text_append(&turn->message, ".** %.*s", (int)why.size, why.chars);
+        FigureText key = figure_text(solution);
+        bool is_range = strstr(key.chars, " to ") != NULL;
+        set_message(turn, is_range ? "**Answers from " : "**The answer is ", key.chars);
+        text_append(&turn->message, "%s.** %.*s", is_range ? " are correct" : "", (int)why.size,
+                    why.chars);
     } else if (turn->turn.kind != TURN_CARDS) {
         show_no_try(app);
         turn->is_solution = true;

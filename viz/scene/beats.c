@@ -121,12 +121,13 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
     if (last) close_beat(&reader, *last);
 }
 
-/* A scene that only continues another is left out if it takes no time, unless it is the last. */
+/* A scene that takes no time is left out, unless it is the last of the try or the last chance for a
+ * caption that has not been shown. */
 uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
 {
     TraceRecord record = {.seq = turn};
     Reader reader = read_until(beats, records, turn);
-    bool continues = false;
+    bool is_caption_due = false;
     SIM_ASSERT(reader.open.kind == BEAT_TURN);
     close_beat(&reader, reader.open.begin);
     uint32_t index = beats->count - 1;
@@ -135,14 +136,18 @@ uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
         if (!reader.is_in_try && record.type != TRACE_SCENE) break;
         if (record.type == TRACE_SAY) continue;
         reader.is_in_try = true;
-        if (is_last || !continues || record.time > reader.open.begin.time)
+        bool ends_caption = record.type == TRACE_SCENE && !record.u.SCENE.continues;
+        if (reader.open.begin.seq > 0 &&
+            (is_last || record.time > reader.open.begin.time || (is_caption_due && ends_caption))) {
             close_beat(&reader, just_before(&record));
+            is_caption_due = false;
+        }
         if (is_last) break;
         if (record.type == TRACE_FIGURE) reader.figure = record.seq;
         reader.open = (Beat){.kind = BEAT_SCENE, .figure = reader.figure};
         if (record.type != TRACE_SCENE) continue;
         reader.open.begin = (Moment){record.seq, record.time};
-        continues = record.u.SCENE.continues || record.u.SCENE.caption.size == 0;
+        if (ends_caption) is_caption_due = record.u.SCENE.caption.size > 0;
     }
     return index;
 }

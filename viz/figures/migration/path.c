@@ -1,6 +1,7 @@
 /* path.c -- what lies between the cards: the way of the keys, their count, and a change of owner. */
 #include "viz/figures/migration/parts.h"
 
+#include "viz/figures/migration/orders.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -46,14 +47,25 @@ static bool draw_transfer(const MigrationScene *scene)
     return true;
 }
 
+/* The last command has told the target to send keys to the source. */
+static bool moves_keys_back(const MigrationScene *scene)
+{
+    const Chain *commands = &scene->traffic.commands;
+    const Exchange *last = commands->count > 0 ? &commands->items[commands->count - 1] : NULL;
+    return last && last->node == scene->migration.hosts[SIDE_TARGET] &&
+           order_key(last->command, scene->migration.slot, 0).size > 0;
+}
+
 static void draw_way(const MigrationScene *scene)
 {
     const HostId *hosts = scene->migration.hosts;
     const Model *model = scene->input->model;
     Rect middle = scene->layout.middle;
     float y = scene->layout.path_y;
-    Point way[] = {{middle.x, y}, {rect_right(middle), y}};
-    diagram_arrow(scene->diagram, 0, way, 2,
+    bool is_back = moves_keys_back(scene);
+    Point way[] = {{is_back ? rect_right(middle) : middle.x, y},
+                   {is_back ? middle.x : rect_right(middle), y}};
+    diagram_arrow(scene->diagram, is_back, way, 2,
                   (ArrowStyle){.color = scene->diagram->colors.text3,
                                .is_dashed = counts_held(&scene->keys.counts, SIDE_TARGET) == 0});
     if (!model_reachable(model, hosts[SIDE_SOURCE], hosts[SIDE_TARGET]))

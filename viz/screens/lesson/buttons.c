@@ -29,11 +29,15 @@ void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
     Diagram *page = &screen->page;
     const Theme *colors = &page->colors;
     TextStyle style = label_style;
-    style.color = kind == BUTTON_FILLED ? colors->ink : colors->text;
+    style.color = kind == BUTTON_FILLED     ? colors->ink
+                  : kind == BUTTON_DISABLED ? colors->text3
+                                            : colors->text;
     style.on = kind == BUTTON_FILLED ? colors->text : colors->stage;
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
     draw_rect(&page->list, rect, rect.h / 2, style.on,
-              kind == BUTTON_FILLED ? STROKE_NONE : stroke_solid(colors->text3, 2));
+              kind == BUTTON_FILLED
+                  ? STROKE_NONE
+                  : stroke_solid(kind == BUTTON_DISABLED ? colors->line2 : colors->text3, 2));
     Point center = rect_center(rect);
     if (action == LESSON_BACK) draw_chevron(page, center, -1, colors->text2);
     if (action == LESSON_NEXT) {

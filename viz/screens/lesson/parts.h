@@ -26,7 +26,7 @@ void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText tex
 float sentence_draw(LessonScreen *screen, TraceText text);
 
 /* buttons.c */
-typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED } ButtonKind;
+typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED, BUTTON_DISABLED } ButtonKind;
 
 float button_width(const LessonScreen *screen, const char *label, LessonAction action);
 /* LESSON_NEXT adds a chevron to the label, and LESSON_BACK is only a chevron. */

@@ -103,9 +103,10 @@ static void draw_moves(LessonScreen *screen)
     else snprintf(heading, sizeof(heading), "%s", moves_instruction(&turn->turn).chars);
     Rect room = begin_card(screen, heading, &footer);
     for (uint32_t i = 0; i < count; i++) move_draw(screen, option_rect(turn, room, i), i);
-    if (turn->verdict == 0 && !turn->is_working)
-        add_buttons(screen, footer, "Show me", TURN_SOLVE, turn->moves[0] ? "Run" : NULL,
-                    TURN_SUBMIT);
+    if (turn->verdict > 0 || turn->is_working) return;
+    add_buttons(screen, footer, "Show me", TURN_SOLVE, NULL, 0);
+    turn_button(screen, rect_column(footer, 1, 2, 10),
+                turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, "Run", TURN_SUBMIT);
 }
 
 /* Below the verdict, if there is room. */
@@ -191,9 +192,10 @@ void exercise_card_result(LessonScreen *screen, Text *out)
     TryVerdict verdict = {card->reason, false};
     if (turn->answers[turn->card] == 0 || right == UINT32_MAX) return;
     TraceText label = turn->turn.choices.items[right].label;
-    text_append(out, "**%s** %.*s\n",
-                is_correct(turn, turn->card) ? "Correct:" : "Not quite. The answer is:",
-                (int)label.size, label.chars);
+    text_append(
+        out, "**%s** %.*s%s\n",
+        is_correct(turn, turn->card) ? "Correct:" : "Not quite. The answer is:", (int)label.size,
+        label.chars, label.size > 0 && label.chars[label.size - 1] == '.' ? "" : ".");
     if (turn->message.size > 0) verdict.text = trace_text(turn->message.chars);
     else turn_verdict(screen, &verdict);
     text_append_bytes(out, verdict.text.chars, verdict.text.size);

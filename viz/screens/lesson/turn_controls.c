@@ -201,7 +201,9 @@ static void draw_moves(LessonScreen *screen, Rect row)
     take_button(screen, &row, BUTTON_OUTLINED, "Show me", TURN_SOLVE);
     if (turn->verdict > 0 || turn->message.size > 0)
         take_button(screen, &row, BUTTON_FILLED, "Try again", TURN_RETRY);
-    else if (turn->moves[0]) take_button(screen, &row, BUTTON_FILLED, "Run", TURN_SUBMIT);
+    else
+        take_button(screen, &row, turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, "Run",
+                    TURN_SUBMIT);
     for (uint32_t i = 0; i < turn->turn.choices.count; i++) {
         move_draw(screen, rect_take_left(&row, move_width(screen, i) - 8), i);
         rect_take_left(&row, 8);
@@ -259,7 +261,10 @@ void controls_result(LessonScreen *screen, Text *out)
     } else if (turn->message.size > 0) {
         text = trace_text(turn->message.chars);
     } else if (turn_verdict(screen, &verdict)) {
-        text_append(out, "**%s** %.*s", verdict.has_won ? "Goal reached." : "Not yet.",
+        text_append(out, "**%s** %.*s",
+                    verdict.has_won                              ? "Goal reached."
+                    : turn->source.model == screen->source.model ? "To begin with:"
+                                                                 : "Not yet.",
                     (int)verdict.text.size, verdict.text.chars);
         if (!verdict.has_won) add_hint(screen, out);
     } else if (turn->turn.kind == TURN_CHALLENGE && turn->verdict == 0) {
