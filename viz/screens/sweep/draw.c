@@ -11,6 +11,7 @@
 #include <string.h>
 
 #define SHOWN_TABLE 6u /* rows of it */
+#define TABLE_WIDTH 460.0f
 
 static const Series *measure_of(const SweepScreen *cloud)
 {
@@ -75,12 +76,11 @@ static void draw_row(const SweepScreen *cloud, const Ui *ui, uint32_t index)
     const Rect plot = cloud->plot;
     Text name = {0};
     char words[48];
-    draw_line(ui->list, (Point){index ? row->left - 90 : plot.x, row->base},
-              (Point){plot.x + plot.w, row->base}, stroke_solid(ui->theme->line2, 1));
+    draw_line(ui->list, (Point){plot.x, row->base}, (Point){plot.x + plot.w, row->base},
+              stroke_solid(ui->theme->line2, 1));
     sweep_group_text(&cloud->plan.groups.items[index], &name);
-    float x = index ? fmaxf(8, row->left - 96) : 24;
     if (name.size > 0)
-        label_cut(ui, (Point){x, row->base - 8}, index ? 90 : plot.x - 32, TYPE_VALUE,
+        label_cut(ui, (Point){24, row->base - 8}, fmaxf(row->left, plot.x) - 32, TYPE_VALUE,
                   ui->theme->text, text_chars(&name));
     text_deinit(&name);
     if (row->missing > 0) { /* no dots: they have no place on the scale */
@@ -90,16 +90,21 @@ static void draw_row(const SweepScreen *cloud, const Ui *ui, uint32_t index)
         label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ui->theme->danger_text, words);
     }
     if (row->count == 0) return;
-    float top = row->top - (cloud->projector ? 16 : 38); /* words stand above the dots */
     Stroke stroke = stroke_solid(ui->theme->text, 1.75f);
+    write_value(cloud, row->median, true, words, sizeof(words));
+    if (cloud->projector) { /* a low row has room only for a small number */
+        Point top = {row->median_x, row->top - 6};
+        draw_line(ui->list, (Point){row->median_x, row->base}, top, stroke);
+        label_draw(ui, (Point){top.x, top.y - 5}, ALIGN_CENTER, TYPE_VALUE, ui->theme->text, words);
+        return;
+    }
+    float top = row->top - 38; /* words stand above the dots */
     draw_line(ui->list, (Point){row->median_x, row->base}, (Point){row->median_x, top}, stroke);
     draw_line(ui->list, (Point){row->median_x, top}, (Point){row->median_x + 34, top}, stroke);
-    write_value(cloud, row->median, true, words, sizeof(words));
     label_draw(ui, (Point){row->median_x + 42, top + 10}, ALIGN_LEFT, TYPE_METRIC, ui->theme->text,
                words);
-    if (!cloud->projector)
-        label_draw(ui, (Point){row->median_x + 42, top + 30}, ALIGN_LEFT, TYPE_LABEL,
-                   ui->theme->text3, "median");
+    label_draw(ui, (Point){row->median_x + 42, top + 30}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
+               "median");
 }
 
 static void draw_chosen(const SweepScreen *cloud, const Ui *ui)
@@ -189,9 +194,15 @@ static void draw_table(const SweepScreen *cloud, const Ui *ui, Rect card, float 
 static void draw_card(const SweepScreen *cloud, const Ui *ui)
 {
     Rect card = sweep_screen_card(cloud);
+    bool covers_plot = cloud->projector && cloud->has_range; /* with the table of that range */
+    if (covers_plot) {
+        card.x -= TABLE_WIDTH - card.w;
+        card.w = TABLE_WIDTH;
+        card.h += 44 + 28 * fminf((float)cloud->rows.count, SHOWN_TABLE);
+    }
     ui_card(ui, card);
     float y = draw_run(cloud, ui, card);
-    if (!cloud->projector) draw_table(cloud, ui, card, y);
+    if (!cloud->projector || covers_plot) draw_table(cloud, ui, card, y);
 }
 
 /* --- foot --- */

@@ -99,16 +99,17 @@ Rect sweep_screen_card(const SweepScreen *cloud)
 {
     uint32_t rows = cloud->plan.groups.count < TABLE ? cloud->plan.groups.count : TABLE;
     float width = cloud->projector ? CARD_LOW : CARD;
-    float height = cloud->projector ? 112 : 190 + 28 * (float)rows;
+    bool has_failure = false;
+    for (uint32_t i = 0; i < cloud->runs.count; i++) has_failure |= !cloud->runs.items[i].held;
+    float height = cloud->projector ? (has_failure ? 112.0f : 88.0f) : 190 + 28 * (float)rows;
     return (Rect){cloud->width - width - 16, HEADER + 8, width, height};
 }
 
 /* --- the hills --- */
 
 /* How high a hill may rise at this place. */
-static float ceiling_at(const SweepScreen *cloud, uint32_t bin)
+static float ceiling_at(const SweepScreen *cloud, Rect card, uint32_t bin)
 {
-    Rect card = sweep_screen_card(cloud);
     float x = cloud->plot.x + (float)bin * cloud->pitch;
     return x > card.x - 120 ? rect_bottom(card) + MEDIAN : cloud->plot.y;
 }
@@ -127,13 +128,14 @@ static uint32_t bin_of(const SweepScreen *cloud, double value)
 static bool has_room(const SweepScreen *cloud, const uint32_t *heights, uint32_t runs_a_dot)
 {
     uint32_t bins = bins_of(cloud), rows = cloud->rows.count;
+    Rect card = sweep_screen_card(cloud);
     for (uint32_t row = 0; row < rows; row++) {
         for (uint32_t bin = 0; bin < bins; bin++) {
             uint32_t count = heights[row * bins + bin];
             if (count == 0) continue;
             uint32_t dots = (count + runs_a_dot - 1) / runs_a_dot;
             float top = cloud->rows.items[row].base - (float)dots * cloud->pitch;
-            if (top < ceiling_at(cloud, bin)) return false;
+            if (top < ceiling_at(cloud, card, bin)) return false;
             for (uint32_t above = row + 1; above < rows; above++) {
                 for (uint32_t near = bin > 2 ? bin - 2 : 0; near < bins && near <= bin + 2; near++)
                     if (heights[above * bins + near] > 0 && top < cloud->rows.items[above].base + 8)
@@ -169,7 +171,7 @@ static void place(SweepScreen *cloud)
     uint32_t rows = cloud->plan.groups.count, bins = bins_of(cloud);
     Rect card = sweep_screen_card(cloud); /* the highest row has room below it */
     float high = rect_bottom(cloud->plot) - rect_bottom(card) - MEDIAN;
-    float step = fminf(ROW_MOST, high / ((float)rows + 0.5f));
+    float step = fminf(ROW_MOST, high / ((float)rows + (cloud->projector ? -0.4f : 0.5f)));
     uint32_t *heights = mem_alloc(NULL, rows * bins * sizeof(*heights));
     array_clear(&cloud->rows);
     for (uint32_t i = 0; i < rows; i++) {
