@@ -7,6 +7,11 @@ void host_begin_lesson(Script *script)
 {
     script->beat_estimate = beats_count((Slice){text_chars(&script->source), script->source.size});
     if (script->beat_estimate == 0) return;
+    if (script->options.has_level &&
+        script->options.level == 0) { /* its beats wait for decisions */
+        script->options.level = 1;
+        sim_set_level(script->sim, 1);
+    }
     Command command = {.kind = CMD_NOTE, .host = HOST_NONE, .u.note.type = TRACE_BACKSTAGE};
     bool is_accepted = sim_submit(script->sim, &command, NULL, NULL);
     SIM_ASSERT(is_accepted);

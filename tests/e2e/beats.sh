@@ -45,6 +45,7 @@ for finding in 'beat 1: "quorum" is used before lesson 9' 'beat 1: "node" is use
 done
 
 # The command line.
+wants 0 run 9 --level 0 --story
 wants 0 render "$root/scenarios/examples/library.lua" --beat all --size 640x360 -o all.png
 holds "--beat all does not number its pictures" test -s all-1.png -a -s all-6.png -a ! -e all-7.png
 wants 0 render "$root/scenarios/examples/library.lua" --beat 6 --size 640x360 -o one.png

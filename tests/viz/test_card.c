@@ -228,6 +228,10 @@ static void markup_of_the_script_is_kept(void)
     markup_narration(&told.view.model, trace_text("*n1* hears n2's `n1` twice"), &text);
 
     CU_ASSERT_STRING_EQUAL(text_chars(&text), "*n1* hears *n2*'s `n1` twice");
+    text_clear(&text);
+    snprintf(told.view.model.state.hosts.items[0].name, 4, "one");
+    markup_narration(&told.view.model, trace_text("*one* changes one slot"), &text);
+    CU_ASSERT_STRING_EQUAL(text_chars(&text), "*one* changes one slot");
     text_deinit(&text);
     told_close(&told);
 }

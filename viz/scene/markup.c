@@ -11,9 +11,12 @@ static bool is_word(char c)
            c == '-';
 }
 
+/* A name without a digit, such as "one", may also be an ordinary word. */
 static bool is_host(const Model *model, const char *chars, uint32_t size)
 {
-    if (size >= sizeof(model->state.hosts.items[0].name)) return false;
+    bool has_digit = false;
+    for (uint32_t i = 0; i < size; i++) has_digit |= chars[i] >= '0' && chars[i] <= '9';
+    if (!has_digit || size >= sizeof(model->state.hosts.items[0].name)) return false;
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
         const char *name = model->state.hosts.items[i].name;
         if (strncmp(name, chars, size) == 0 && name[size] == '\0') return true;

@@ -4,7 +4,7 @@
 
 #include "viz/model/model.h"
 
-/* Appends `text` as markup, with the names of hosts in bold. */
+/* Appends `text` as markup, with names of hosts such as n1 in bold. */
 void markup_narration(const Model *model, TraceText text, Text *out);
 /* Appends `text` as one line without its marks. */
 void markup_plain(TraceText text, Text *out);

@@ -63,9 +63,8 @@ static uint32_t key_of(SDL_Keycode code)
     return is_character ? (uint32_t)code : KEY_NONE;
 }
 
-static uint32_t modifiers_now(void)
+static uint32_t modifiers_of(uint32_t held)
 {
-    SDL_Keymod held = SDL_GetModState();
     return ((held & KMOD_SHIFT) != 0 ? MODIFIER_SHIFT : 0u) |
            ((held & KMOD_CTRL) != 0 ? MODIFIER_CTRL : 0u) |
            ((held & KMOD_ALT) != 0 ? MODIFIER_ALT : 0u);
@@ -149,9 +148,8 @@ static bool on_wheel(const SDL_MouseWheelEvent *event, Input *input)
 
 /* Ctrl and a character is a command; with AltGr, which some systems report as Ctrl and Alt, it types
  * one. */
-static bool is_command(void)
+static bool is_command(uint32_t held)
 {
-    SDL_Keymod held = SDL_GetModState();
     return (held & KMOD_CTRL) != 0 && (held & (KMOD_RALT | KMOD_MODE)) == 0;
 }
 
@@ -159,15 +157,16 @@ static bool is_command(void)
  * something is reported by its text, which follows. */
 static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *input)
 {
-    uint32_t key = key_of(event->keysym.sym);
-    bool is_insert = event->keysym.sym == SDLK_INSERT && (SDL_GetModState() & KMOD_SHIFT) != 0;
+    uint32_t key = key_of(event->keysym.sym), held = event->keysym.mod;
+    bool is_insert = event->keysym.sym == SDLK_INSERT && (held & KMOD_SHIFT) != 0;
     bool is_v = key == 'v' || (key >= 0x80 && event->keysym.scancode == SDL_SCANCODE_V);
-    if (is_insert || (is_v && is_command()) || event->keysym.sym == SDLK_PASTE) key = KEY_PASTE;
+    if (is_insert || (is_v && is_command(held)) || event->keysym.sym == SDLK_PASTE) key = KEY_PASTE;
     state->key = key;
+    state->held = held;
     state->is_keypad = key < KEY_FIRST && (event->keysym.sym & SDLK_SCANCODE_MASK) != 0;
     bool is_character = key >= ' ' && key < KEY_FIRST;
-    bool types = !state->is_keypad || (SDL_GetModState() & KMOD_NUM) != 0;
-    if (is_character && types && !is_command()) return false;
+    bool types = !state->is_keypad || (held & KMOD_NUM) != 0;
+    if (is_character && types && !is_command(held)) return false;
     input->kind = INPUT_KEY;
     input->key = key;
     input->is_repeat = event->repeat != 0;
@@ -177,7 +176,7 @@ static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *inp
 static bool on_text(const EventState *state, const SDL_TextInputEvent *event, Input *input)
 {
     _Static_assert(sizeof(input->text) >= sizeof(event->text), "a text event fits into an Input");
-    if (is_command()) return false;
+    if (is_command(state->held)) return false;
     input->kind = INPUT_TEXT;
     input->key = state->key;
     input->is_keypad = state->is_keypad;
@@ -195,6 +194,7 @@ static bool translate(EventState *state, const SDL_Event *event, Input *input)
     case SDL_MOUSEBUTTONUP: return on_button(state, &event->button, input);
     case SDL_MOUSEWHEEL: return on_wheel(&event->wheel, input);
     case SDL_KEYDOWN: return on_key(state, &event->key, input);
+    case SDL_KEYUP: state->held = event->key.keysym.mod; return false;
     case SDL_TEXTINPUT: return on_text(state, &event->text, input);
     default: return false;
     }
@@ -216,7 +216,9 @@ bool events_translate(EventState *state, const SDL_Event *event, Input *input)
 {
     *input = (Input){.kind = INPUT_NOTHING};
     bool means_something = translate(state, event, input);
-    input->modifiers = modifiers_now();
+    /* After a slow frame, Ctrl may have been released since the key was pressed. */
+    bool is_typed = event->type == SDL_KEYDOWN || event->type == SDL_TEXTINPUT;
+    input->modifiers = modifiers_of(is_typed ? state->held : SDL_GetModState());
     input->buttons = state->buttons;
     input->at = state->at;
     input->from = state->from;

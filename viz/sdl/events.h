@@ -13,6 +13,7 @@ typedef struct EventState {
     Point from;       /* where the first button held went down */
     bool is_drag;     /* it has moved since, further than a shaky hand */
     uint32_t key;     /* pressed last; the text that follows belongs to it */
+    uint32_t held;    /* SDL's modifiers at the last key event */
     bool is_keypad;   /* of the number pad */
 } EventState;
 
