@@ -128,10 +128,12 @@ typedef struct Holdings {
 
 typedef struct Loss {
     uint32_t keys, writes;
+    uint64_t owners; /* loss_owners when they were counted */
 } Loss;
 
 void holdings_read(Holdings *holdings, const Survey *survey);
 Loss loss_measure(const Trial *trial, const Holdings *before);
+uint64_t loss_owners(const Trial *trial); /* a hash of the owner of each slot */
 void loss_text(Loss loss, Text *out);
 
 /* repair_plans.c */

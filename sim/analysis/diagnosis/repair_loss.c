@@ -113,9 +113,19 @@ static uint32_t count_writes(const Trial *trial, const Holdings *before)
     return lost;
 }
 
+uint64_t loss_owners(const Trial *trial)
+{
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
+    uint64_t hash = hash_bytes(HASH_START, service->owner, sizeof(service->owner));
+    mem_free(NULL, service, sizeof(*service));
+    return hash;
+}
+
 Loss loss_measure(const Trial *trial, const Holdings *before)
 {
-    return (Loss){count_keys(trial, &before->keys), count_writes(trial, before)};
+    return (Loss){count_keys(trial, &before->keys), count_writes(trial, before),
+                  loss_owners(trial)};
 }
 
 void loss_text(Loss loss, Text *out)

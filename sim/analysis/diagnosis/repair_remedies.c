@@ -123,8 +123,10 @@ static void free_disk(Planner *planner, HostId host)
     if (host_of(planner, host)->disk_full)
         act_on(planner, host, ACTION_FREE_DISK, "free the disk of");
     else remedy_begin(planner, HARM_NONE, "save a snapshot of *%s*", name_of(planner, host));
-    if (runs(planner, host) && planner->facts->details[host].server.has_save_error)
-        remedy_call(planner, host, "BGSAVE");
+    if (!runs(planner, host) || !planner->facts->details[host].server.has_save_error) return;
+    /* A child that is failing may still run. */
+    remedy_add(planner, (Action){.kind = ACTION_WAIT, .host = HOST_NONE, .number = 200});
+    remedy_call(planner, host, "BGSAVE");
 }
 
 static void call_on(Planner *planner, HostId host, const char *title, const char *line)

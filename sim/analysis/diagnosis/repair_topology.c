@@ -45,7 +45,7 @@ static void meet(Planner *planner, HostId from, HostId to)
                 bus_port);
 }
 
-/* A node that runs and is not among these; else the first of them that runs. */
+/* A node that can reach the first of these and is not among them; else one of them. */
 static HostId find_anchor(const Planner *planner, const Hosts *lost)
 {
     uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
@@ -54,6 +54,9 @@ static HostId find_anchor(const Planner *planner, const Hosts *lost)
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
         if (!runs(planner, host)) continue;
+        bool is_reached = lost->count == 0 || host == lost->items[0] ||
+                          state_reachable(planner->state, host, lost->items[0]);
+        if (!is_reached) continue;
         if (!bitset_has(is_lost, host)) return host;
         if (anchor == HOST_NONE) anchor = host;
     }

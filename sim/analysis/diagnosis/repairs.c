@@ -8,8 +8,10 @@
 
 #define TRIALS_MOST   6 /* for each kind of harm */
 #define RELAPSES_MOST 3
-#define LOOK_EVERY    (500 * SIM_MS)
-#define LOOKS_MOST    40 /* while the cluster recovers */
+/* A node that restarts too early keeps its slots, and an election can come later than in a trial. */
+#define FAILOVER_MARGIN (2 * SIM_SEC)
+#define LOOK_EVERY      (500 * SIM_MS)
+#define LOOKS_MOST      40 /* while the cluster recovers */
 
 typedef struct Search {
     Trial trial;
@@ -151,17 +153,34 @@ static bool push_next(Search *search, Plan *plan)
     return found;
 }
 
+/* FORCE is accepted, and does nothing, while the replica waits to repeat an election (§6.14). */
+static bool is_promoted(Trial *trial, HostId replica)
+{
+    Belief self = {0};
+    SimTime end = sim_now(trial->sim) + 2 * SIM_SEC;
+    while (!(self.flags & FLAG_PRIMARY) && sim_now(trial->sim) < end &&
+           trial_run_until(trial, sim_now(trial->sim) + STEP_GAP))
+        sim_belief(trial->sim, replica, sim_host_node(trial->sim, replica), &self);
+    return self.flags & FLAG_PRIMARY;
+}
+
 /* Extends a plan of one remedy until it works. */
 static bool complete(Search *search, Plan *plan)
 {
     Trial *trial = &search->trial;
     trial_begin(trial, CLIENTS_STOP);
     for (;;) {
-        if (!apply(trial, &plan->remedies.items[plan->remedies.count - 1])) return false;
+        Remedy *last = &plan->remedies.items[plan->remedies.count - 1];
+        if (!apply(trial, last)) return false;
+        if (plan->remedies.count == 1 && last->harm == HARM_FORCE &&
+            !is_promoted(trial, last->actions.items[0].host))
+            return false;
         Progress progress = run_on(search, &plan->takes);
         if (progress != PROGRESS_STUCK) return progress == PROGRESS_REPAIRED;
         if (plan->remedies.count == REMEDIES_MOST || !push_next(search, plan)) return false;
         const Remedy *next = &plan->remedies.items[plan->remedies.count - 1];
+        if (is_served(&search->now) && remedy_starts_node(next))
+            trial_run_until(trial, sim_now(trial->sim) + FAILOVER_MARGIN);
         if (next->harm == HARM_FORCE) trial_await_voters(trial, next->actions.items[0].host);
     }
 }
@@ -217,11 +236,17 @@ static void reduce(Search *search, Plan *plan)
 static bool is_worth_keeping(Search *search, const Plans *plans, Plan *plan)
 {
     if (!complete(search, plan) || plans_cover(plans, plan)) return false;
-    if (plan->remedies.count == 1 && plan->remedies.items[0].actions.items[0].kind == ACTION_WAIT)
-        return false;
+    const Remedy *first = &plan->remedies.items[0];
+    bool only_waits = first->actions.count == 1 && first->actions.items[0].kind == ACTION_WAIT;
+    if (plan->remedies.count == 1 && only_waits) return false;
     plan->loss = loss_measure(&search->trial, &search->holdings);
     reduce(search, plan);
-    return !plans_cover(plans, plan) && replay(search, plan, CLIENTS_GO_ON);
+    if (plans_cover(plans, plan) || !replay(search, plan, CLIENTS_GO_ON)) return false;
+    /* The clients change the timing, and so perhaps which node ends up with the slots. */
+    if (loss_owners(&search->trial) == plan->loss.owners) return true;
+    Loss loss = loss_measure(&search->trial, &search->holdings);
+    if (loss.keys + loss.writes > plan->loss.keys + plan->loss.writes) plan->loss = loss;
+    return true;
 }
 
 /* A remedy begins no trial if a plan has it already, or begins with FORCE in its place. Nor does it in an outage

@@ -233,6 +233,20 @@ static void find_wait(Findings *findings, NodeId primary)
     }
 }
 
+/* A voter without a link of its own hears a primary only by that one's pings, which gossip can make
+ * rare (§3.9). If other voters suspect it for good, one such silence can complete the quorum. */
+static bool may_fail_by_chance(const Survey *survey, NodeId primary)
+{
+    uint32_t suspecting = 0, unlinked = 0;
+    for (EACH_NODE(voter, &survey->voters)) {
+        if (voter == primary || !survey_is_on_main_side(survey, voter)) continue;
+        suspecting += survey_will_suspect(survey, voter, primary);
+        unlinked += !matrix_has(&survey->links, voter, primary);
+    }
+    return suspecting + 1 == survey->quorum && unlinked >= survey->quorum &&
+           survey->nodes[primary].first_replica != NODE_NONE;
+}
+
 void find_failover_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -245,7 +259,9 @@ void find_failover_causes(Findings *findings)
             if (member->failed_in > 2 * survey_timeout(survey, survey->witness) + SIM_SEC)
                 find_undetected(findings, primary);
         }
-        if (!member->is_lost || member->successor != NODE_NONE) continue;
+        if (member->successor != NODE_NONE) continue;
+        findings->is_uncertain |= !member->is_lost && may_fail_by_chance(survey, primary);
+        if (!member->is_lost) continue;
         involve_shard(findings, primary);
         bool is_detected = has_voters && !find_undetected(findings, primary);
         find_no_replica(findings, primary, has_voters);

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#define VALUE_SIZE  1500 /* a few of them fill the last block of a file on a full disk */
 #define ROUND       (250 * SIM_MS)
 #define QUIET_ROUND (5 * SIM_SEC) /* once nothing has changed for a while */
 
@@ -60,9 +61,9 @@ static bool is_served(Broken *broken, uint32_t library)
 {
     uint32_t calls[2 * BROKEN_SHARDS_MAX] = {0};
     for (uint32_t i = 0; i < 2 * broken->primaries; i++) {
-        char line[120];
+        char line[VALUE_SIZE + 40];
         const char *tag = broken->shards[i / 2].tag;
-        if (i % 2 == 0) snprintf(line, sizeof(line), "SET {%s}new 1", tag);
+        if (i % 2 == 0) snprintf(line, sizeof(line), "SET {%s}new %0*d", tag, VALUE_SIZE, 1);
         else snprintf(line, sizeof(line), "MGET {%s}0 {%s}1 {%s}2 {%s}new", tag, tag, tag, tag);
         Command call = {.kind = CMD_CLIENT_CALL, .host = HOST_NONE, .text = slice_of(line)};
         call.u.number = library;
