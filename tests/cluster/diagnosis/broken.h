@@ -24,6 +24,7 @@ typedef struct BrokenNode {
     uint32_t side; /* of the partitions; 0: with the rest */
     bool has_closed_bus, announces_wrongly, has_no_failover, has_wrong_masterauth;
     bool has_full_disk, has_full_memory;
+    bool has_announced_wrongly; /* ever: that address can stay in its nodes.conf */
     uint32_t min_replicas;
     SimTime started_at;  /* 0: never restarted */
     SimTime meets_until; /* a handshake with nobody */

@@ -214,6 +214,8 @@ static void expect_node(Expected *expected, HostId host)
     if (node->has_wrong_masterauth && !node->is_primary)
         expect(expected, CAUSE_WRONG_MASTERAUTH, host,
                must_if(are_connected(broken, host, node->primary)));
+    if (node->has_announced_wrongly && node->started_at > 0)
+        expect(expected, CAUSE_OLD_OWN_ADDRESS, host, NEED_MAY);
     if (broken->has_moved) {
         bool is_sought = false;
         for (EACH_HOST(other))

@@ -296,6 +296,7 @@ static bool announce_wrongly(Broken *broken)
     HostId node = pick_any(broken);
     if (node == HOST_NONE) return false;
     broken_do(broken, "c.n%u:admin \"CONFIG SET cluster-announce-ip 10.0.9.%u\"", N(node), N(node));
+    broken->nodes[node].has_announced_wrongly = true;
     return broken->nodes[node].announces_wrongly = true;
 }
 

@@ -15,7 +15,8 @@ void test_repairs_suite(void);
     "true, " options " }\n"
 #define KEYS "for i = 1, 5 do c.n1:admin(\"SET\", \"{06S}\" .. i, i) end wait \"1s\"\n" /* slot 0 */
 #define SHOP                                                                                       \
-    "local shop = c:client { name = \"shop\", rate = 20, keys = \"order:{1..9999}\" } wait "       \
+    "local shop = c:client { name = \"shop\", rate = 20, keys = \"order:{1..9999}\", in_order = "  \
+    "true } wait "                                                                                 \
     "\"2s\"\n"
 
 static void run_for(Script *script, SimSpan span)
@@ -220,17 +221,29 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     script_run_close(&runs[1]);
 }
 
-/* The client wrote to the old primary until that missed the majority. */
+/* The client wrote to the old primary until that missed the majority. What the same node had lost in an
+ * earlier partition does not count. */
 static void the_loss_is_what_the_ledger_finds_afterwards(void)
 {
-    ScriptRun run = script_run_whole(
-        CLUSTER("") SHOP "isolate { c.n1, shop } wait \"10s\" shop:stop() wait \"10s\"", 1);
+    ScriptRun run =
+        script_run_whole(CLUSTER("") SHOP "isolate { c.n1, shop } wait \"6s\" heal() wait \"10s\" "
+                                          "c.n1:failover() wait \"3s\"",
+                         1);
+    uint64_t earlier = 0;
+    Error err;
+    CU_ASSERT(losses_count(script_sim(run.script), &earlier) && earlier > 0);
+    CU_ASSERT(script_do(
+        run.script,
+        "spawn(function() isolate { c.n1, find \"shop\" } wait \"8s\" find(\"shop\"):stop() end)",
+        &err));
+    run_for(run.script, 20 * SIM_SEC);
     Diagnosis diagnosis = repairs_of(run.script);
     char sentence[80];
     uint64_t lost = 0;
     CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
     apply(run.script, &diagnosis.repairs.items[0]);
-    CU_ASSERT(losses_count(script_sim(run.script), &lost) && lost > 1);
+    CU_ASSERT(losses_count(script_sim(run.script), &lost) && lost > earlier + 1);
+    lost -= earlier;
     snprintf(sentence, sizeof(sentence), "This loses %d keys and %d acknowledged writes.",
              (int)lost, (int)lost);
     EXPECT_TEXT_IN("title", text_chars(&diagnosis.repairs.items[0].title), "Heal the partition");
