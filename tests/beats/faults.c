@@ -11,6 +11,7 @@
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define CASE_SECONDS 600u
@@ -166,8 +167,7 @@ static void try_case(FaultCase *fault)
     Checker *checker = fault->checker;
     App *app = checker->app;
     Text result = {0};
-    int signal_number = 0, used;
-    unsigned long long hash;
+    int signal_number = 0;
     while (live_prepare(app)) continue;
     snprintf(fault->state, sizeof(fault->state), ", after %c on %s", fault->key - 'a' + 'A',
              app->model.state.hosts.items[fault->host].name);
@@ -175,9 +175,8 @@ static void try_case(FaultCase *fault)
     fflush(stdout);
     if (run_in_child(run_case, fault, CASE_SECONDS, &result, &signal_number) != CHILD_DONE)
         report(checker, "the case has ended with signal %d", signal_number);
-    for (const char *at = text_chars(&result); sscanf(at, "%llx %n", &hash, &used) == 1;
-         at += used) {
-        array_push(NULL, &checker->reported, (uint64_t)hash);
+    for (const char *at = text_chars(&result); *at; at = strchr(at, ' ') + 1) {
+        array_push(NULL, &checker->reported, (uint64_t)strtoull(at, NULL, 16));
         checker->failures++;
     }
     checker->frames += 2;

@@ -50,7 +50,7 @@ static void click_on(Bench *bench, uint32_t action, int64_t argument)
     frame(bench);
     const Hit *hit = find(bench, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
-    click(bench, rect_center(hit->rect), BUTTON_LEFT);
+    if (hit) click(bench, rect_center(hit->rect), BUTTON_LEFT);
     finish_pausing(bench);
 }
 

@@ -52,12 +52,12 @@ void live_scope(App *app, uint64_t *hosts)
     HostId subject = app->live.screen.figure.subject;
     live_hosts(app, hosts);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        if (states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
-        else if (subject < model->hosts.count &&
-                 (state_in_cluster(&states[subject])
-                      ? model->hosts.items[host].cluster != model->hosts.items[subject].cluster
-                      : state_in_cluster(&states[host])))
-            bitset_remove(hosts, host);
+        bool is_apart =
+            subject < model->hosts.count &&
+            (state_in_cluster(&states[subject])
+                 ? model->hosts.items[host].cluster != model->hosts.items[subject].cluster
+                 : state_in_cluster(&states[host]));
+        if (is_apart || states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
     }
 }
 

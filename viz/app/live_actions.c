@@ -122,7 +122,7 @@ static void restart(App *app, LiveCommand command)
 static void join_side(App *app, LiveCommand command)
 {
     const Model *model = &app->model;
-    uint16_t sides[HOSTS_MAX];
+    uint16_t sides[HOSTS_MAX] = {0};
     uint32_t hosts = model->hosts.count, islands = model->islands.count;
     uint32_t old_rules = model->state.rules.count;
     for (uint32_t host = 0; host < hosts; host++) sides[host] = model->hosts.items[host].island;

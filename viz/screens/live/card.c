@@ -156,6 +156,12 @@ static void draw_repair(const Card *card, uint32_t index, Rect rect)
 
 /* --- sections --- */
 
+/* A list that is not shown whole begins with item `first`, and wraps around. */
+static uint32_t item_at(uint32_t place, uint32_t shown, uint32_t count, uint32_t first)
+{
+    return shown < count && count > 0 ? (first + place) % count : place;
+}
+
 static void add_impact(Card *card)
 {
     Diagram *page = &card->lesson->page;
@@ -175,7 +181,7 @@ static void add_causes(Card *card)
     if (count == 0)
         add_text(card, card->size, colors->text2, trace_text(live_without_causes(card->live)));
     for (uint32_t i = 0; i < card->causes; i++) {
-        uint32_t index = (card->causes < count ? card->live->first_cause + i : i) % count;
+        uint32_t index = item_at(i, card->causes, count, card->live->first_cause);
         if (i > 0) take(card, ITEM_GAP);
         add_text(card, card->size, colors->text, live_text(&diagnosis->causes.items[index].text));
         if (i == 0 && diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
@@ -189,8 +195,7 @@ static uint32_t repair_count(const LiveScreen *live)
 
 static uint32_t repair_at(const Card *card, uint32_t place)
 {
-    uint32_t count = repair_count(card->live);
-    return (card->repairs < count ? card->live->first_repair + place : place) % count;
+    return item_at(place, card->repairs, repair_count(card->live), card->live->first_repair);
 }
 
 /* Two short repairs that lose nothing share a row. */
