@@ -1,10 +1,13 @@
 #!/bin/sh
-# The mechanical tests of tests/beats on every lesson with beats, and on every figure with 1, 6, 12 and 60 nodes.
+# The mechanical tests of tests/beats on every lesson and incident, and on every figure with 1, 6, 12 and 60 nodes.
+# THOROUGH=1 gives each lesson five seeds.
 #   tests/e2e/beats.sh BUILD
 set -u
 suite=beats
 beats=$PWD/$1/beats
 root=$PWD
+seeds=1
+[ -z "${THOROUGH:-}" ] || seeds=5
 . tests/e2e/wants.sh
 
 passes() {
@@ -12,9 +15,7 @@ passes() {
     "$beats" "$@" >out 2>&1 || fail "$(cat out)"
 }
 
-for lesson in "$root"/scenarios/lessons/*.lua; do
-    if grep -q '^beat[ (]' "$lesson"; then passes "$lesson" --seeds 5; fi
-done
+for lesson in "$root"/scenarios/lessons/*.lua; do passes "$lesson" --seeds "$seeds"; done
 for incident in "$root"/scenarios/incidents/*.lua; do passes "$incident"; done
 passes "$root/scenarios/examples/library.lua"
 for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done

@@ -7,7 +7,7 @@ beats=$PWD/$1/beats
 root=$PWD
 parts=19 groups=5 # coprime, so that every pair of shares has its commits
 [ -z "${THOROUGH:-}" ] || parts=1 groups=1
-lessons=$(grep -l '^beat[ (]' scenarios/lessons/*.lua | .ci/share.sh "$groups")
+lessons=$(printf '%s\n' scenarios/lessons/*.lua | .ci/share.sh "$groups")
 share=$(seq 0 $((parts - 1)) | .ci/share.sh "$parts")
 . tests/e2e/wants.sh
 
