@@ -109,20 +109,26 @@ static uint32_t count_lines(TraceText text)
     return count;
 }
 
+static uint32_t seed_count(const char *name)
+{
+    uint32_t only = number_from("TRIES_ONLY", 0);
+    if (only > 0 && only != strtoul(name, NULL, 10)) return 0;
+    return number_from("TRIES_SEEDS",
+                       only == 0 && test_skips_scenario(name) ? 0 : test_depth(1, 2));
+}
+
 static void play_lesson(const char *path, void *state)
 {
     (void)state;
     const char *name = text_file_name(path);
-    uint32_t only = number_from("TRIES_ONLY", 0);
-    if (only > 0 ? only != strtoul(name, NULL, 10)
-                 : !getenv("TRIES_SEEDS") && test_skips_scenario(name))
-        return;
-    char script[256];
+    char tries[256];
     size_t size = 0;
-    snprintf(script, sizeof(script), "scenarios/lessons/%.*s.lua", (int)strlen(name) - 4, name);
-    char *listed = script_read_file(path, &size);
-    for (uint32_t seed = 1; seed <= number_from("TRIES_SEEDS", test_depth(1, 2)); seed++) {
-        ScriptRun run = script_run_file(script, seed, NULL, 0);
+    snprintf(tries, sizeof(tries), "tests/scenarios/tries/%.*s.txt", (int)strlen(name) - 4, name);
+    char *listed = script_read_file(tries, &size);
+    if (!listed) fprintf(stderr, "  %s is missing\n", tries);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(listed);
+    for (uint32_t seed = 1; seed <= seed_count(name); seed++) {
+        ScriptRun run = script_run_file(path, seed, NULL, 0);
         Lesson lesson = {name, seed, run.script, {listed, (uint32_t)size}, .number = 0};
         TraceRecord record;
         CU_ASSERT_EQUAL_FATAL(run.status, SCRIPT_FINISHED);
@@ -131,7 +137,7 @@ static void play_lesson(const char *path, void *state)
             play_turn(&lesson);
         }
         bool is_complete = lesson.losses > 0 && lesson.listed_played == count_lines(lesson.listed);
-        if (!is_complete) fprintf(stderr, "  %s: a line names no turn, or no try loses\n", path);
+        if (!is_complete) fprintf(stderr, "  %s: a line names no turn, or no try loses\n", tries);
         CU_ASSERT_TRUE(is_complete);
         turn_deinit(&lesson.turn);
         script_run_close(&run);
@@ -141,7 +147,7 @@ static void play_lesson(const char *path, void *state)
 
 static void solutions_win_and_wrong_tries_lose(void)
 {
-    CU_ASSERT_TRUE(files_each("tests/scenarios/tries", ".txt", play_lesson, NULL) > 0);
+    CU_ASSERT_TRUE(files_each("scenarios/lessons", ".lua", play_lesson, NULL) > 0);
 }
 
 void test_tries_suite(void)
