@@ -38,6 +38,20 @@ predict { "Which node takes over?", choices = { "Its replica", "No node" }, answ
 beat "The cluster serves all slots again."
   wait "1s"
 END
+cat >"$work/turns.lua" <<'END'
+title "Turns"
+local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = "2s" }
+figure { "cluster", c }
+beat "Three turns follow."
+knob { "count", "Choose the largest number.", from = 1, to = 9, start = 1, solution = 9,
+  run = function(count) return ("The slider is at %d."):format(count), count == 9 end }
+knob { "key", "Type a key.", start = "a", solution = "aV k:1",
+  run = function(key) return ("The field holds `%s`."):format(key), key == "aV k:1" end }
+challenge { "crash", "Crash both.", solution = "ba",
+  moves = { { "Crash n1", function() c.n1:kill() end }, { "Crash n2", function() c.n2:kill() end } },
+  judge = function(moves) return ("The moves were %s."):format(moves), moves == "ba" end }
+END
+"$out/slotscope" page "$work/turns.lua" -o "$work/turns.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" -o "$work/beats.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" --beat 2 -o "$work/second.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" --from 0 -o "$work/from.html" >/dev/null

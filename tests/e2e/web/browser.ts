@@ -41,6 +41,13 @@ async function nodeAt(name: string): Promise<{ x: number; y: number }> {
   return { x: box.x + at.x, y: box.y + at.y };
 }
 
+/** A point of the lesson screen, which is laid out for 1280x720 and centred in the canvas. */
+async function lessonPoint(x: number, y: number): Promise<[number, number]> {
+  const box = (await canvas.boundingBox())!,
+    scale = Math.min(box.width / 1280, box.height / 720);
+  return [box.x + box.width / 2 + (x - 640) * scale, box.y + box.height / 2 + (y - 360) * scale];
+}
+
 /** WCAG 2.1 AA, as far as a program can judge it. */
 async function isAccessible(what: string): Promise<void> {
   await page.evaluate(axe.source);
@@ -144,9 +151,7 @@ await says(/The replica wins the election/);
 await picture("verdict");
 
 // A click on Next; V opens the dashboard and returns; the link names the beat.
-const box = (await canvas.boundingBox())!,
-  scale = Math.min(box.width / 1280, box.height / 720);
-await page.mouse.click(box.x + box.width / 2 + 540 * scale, box.y + box.height / 2 + 310 * scale);
+await page.mouse.click(...(await lessonPoint(1180, 670)));
 await says(/serves all slots again/);
 await page.keyboard.press("v");
 await says(/n1\s*has been down/);
@@ -178,6 +183,29 @@ for (const [name, hash, want] of [
 }
 await open("beats", "#beat=99");
 assert.match(await page.locator(".status").innerText(), /There is no beat 99: this lesson has 4\./);
+
+// The learner's turn: a slider follows a drag, a field takes letters that are otherwise keys, and moves are clicked.
+await open("turns", "#beat=2");
+await says(/The slider is at 1\./);
+await page.mouse.move(...(await lessonPoint(145, 578)));
+await page.mouse.down();
+await page.mouse.move(...(await lessonPoint(520, 578)), { steps: 3 });
+await says(/The slider is at 5\./);
+await page.mouse.move(...(await lessonPoint(1000, 500)), { steps: 3 });
+await page.mouse.up();
+await says(/The slider is at 9\./);
+await picture("slider");
+await open("turns", "#beat=3");
+await says(/The field holds a\./);
+await page.keyboard.type("V k:12");
+await page.keyboard.press("Backspace");
+await says(/The field holds aV k:1\./);
+await picture("field");
+await open("turns", "#beat=4");
+await says(/Crash both/);
+for (const x of [255, 108, 1015]) await page.mouse.click(...(await lessonPoint(x, 578)), { delay: 50 });
+await says(/The moves were ba\./);
+await picture("challenge");
 
 // On a phone the question is asked beside the nodes, and a thumb answers it.
 await page.setViewportSize({ width: 844, height: 390 });
