@@ -43,7 +43,9 @@ local function slider(options, what)
   local is_time = type(options.from) ~= "number"
   local function number_of(value, name)
     if is_time then return duration.to_ns(value, what .. ": " .. name) end
-    if type(value) ~= "number" or not (math.abs(value) < 1e15) then fail("%s: %s must be a number, not %s", what, name, shown(value)) end
+    if type(value) ~= "number" or value ~= value or math.abs(value) >= 1e15 then
+      fail("%s: %s must be a number, not %s", what, name, shown(value))
+    end
     return value
   end
   local function value_of(number) return is_time and duration.from_ns(number) or tidy(number) end
