@@ -1,7 +1,8 @@
 /* fault.h -- what a fault is: which records start and end one, and how users read them.
  *
  * A fault is a process that has exited, is frozen or is slowed, a full disk, a wrong clock, a dropped or delayed
- * message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and fault_text.c the texts. */
+ * message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and
+ * fault_text.c the texts. */
 #ifndef TRACE_FAULT_H
 #define TRACE_FAULT_H
 

@@ -99,12 +99,6 @@ static void find_all(Diagnosis *out, const Survey *survey, const uint64_t *hosts
     findings_sort(&findings);
 }
 
-void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
-{
-    find_all(out, survey, hosts);
-    diagnosis_shorten(out);
-}
-
 static void diagnose_facts(Diagnosis *out, Facts *facts, const uint64_t *hosts)
 {
     Survey survey;

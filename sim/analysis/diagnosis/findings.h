@@ -53,8 +53,6 @@ void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 
 /* Keeps three causes of a kind; the subjects of the others are added to the third. */
 void diagnosis_shorten(Diagnosis *diagnosis);
-/* The whole diagnosis but for its repairs. */
-void diagnose_survey(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
 
 /* --- parts of sentences; a result can be an argument of findings_add --- */
 

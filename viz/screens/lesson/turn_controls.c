@@ -1,5 +1,5 @@
-/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field, a few moves or a short case. From
- * the top: the goal, the control, and the verdict. */
+/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field, a few moves or a
+ * short case. From the top: the goal, the control, and the verdict. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/ui/rect.h"
