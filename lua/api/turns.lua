@@ -220,7 +220,8 @@ function turns.exercise(options, number, letters, key)
   local rows = begin_rows("exercise", options[1], options.question)
   add_row(rows, "number", number)
   add_row(rows, "solution", key ~= "" and key:gsub("%c", " ") or nil)
-  add_row(rows, "hint", type(options.why) == "string" and options.why ~= "" and options.why:gsub("%c", " ") or nil)
+  local why = options.why
+  if type(why) == "string" and why ~= "" then add_row(rows, "hint", (why:gsub("%c", " "))) end
   if options.cards or options.choices or options.play then add_cards(options, letters, rows) end
   local tried = announce("exercise", options.question, rows)
   if not tried then return end
