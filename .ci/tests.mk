@@ -34,7 +34,7 @@ $(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $
 test: packages
 	@.ci/packages.sh test
 	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper $(OUT)/beats
-	@.ci/test.py $(OUT)
+	@TRIES_SHARE=$$(seq 0 2 | .ci/share.sh 3) .ci/test.py $(OUT)
 
 .PHONY: asan
 asan: packages
