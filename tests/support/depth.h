@@ -18,8 +18,8 @@ static inline uint32_t test_depth(uint32_t usual, uint32_t thorough)
  * run them only with THOROUGH=1. The golden transcripts include every lesson and incident. */
 static inline bool test_skips_scenario(const char *path)
 {
-    static const char *const slow[] = {"01-one-box", "19-millions",   "incidents/big-key",
-                                       "big-300",    "operators_die", "restarter_dies"};
+    static const char *const slow[] = {"14-a-dead-tool", "incidents/big-key", "big-300",
+                                       "operators_die", "restarter_dies"};
     for (size_t i = 0; i < sizeof(slow) / sizeof(*slow); i++) {
         if (strstr(path, slow[i])) return test_depth(true, false);
     }
