@@ -3,6 +3,8 @@
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 
+#include <stdio.h>
+
 static Slice cell_of(const PictureRow *row, uint32_t cell)
 {
     return cell < row->count ? (Slice){row->cells[cell].chars, row->cells[cell].size}
@@ -80,10 +82,27 @@ static void append_sentence(Slice sentence, Text *out)
     if (sentence.size > 0) quote_lua(out, sentence);
 }
 
+/* A number or a range of numbers, such as "30 to 35"; any other answer is written as a text. */
+static void append_answer(Slice answer, Text *out)
+{
+    char text[80], low[32], high[32];
+    int one = 0, two = 0, size = (int)answer.size;
+    snprintf(text, sizeof(text), "%.*s", size, answer.chars);
+    int count = sscanf(text, "%31[-0-9.]%n to %31[-0-9.]%n", low, &one, high, &two);
+    if (count == 1 && one == size) {
+        text_append(out, ", answer = %s", low);
+    } else if (count == 2 && two == size) {
+        text_append(out, ", low = %s, high = %s", low, high);
+    } else {
+        text_append(out, ", answer = ");
+        quote_lua(out, answer);
+    }
+}
+
 static void append_turn(const Command *command, Text *out)
 {
     TraceText rows = {command->text2.chars, command->text2.size};
-    PictureRow kind, name;
+    PictureRow kind, name, row;
     if (!picture_row(rows, 0, &kind) || !picture_row(rows, 1, &name) ||
         !slice_is(cell_of(&kind, 1), "exercise")) {
         append_sentence(command->text, out);
@@ -93,7 +112,13 @@ static void append_turn(const Command *command, Text *out)
     quote_lua(out, cell_of(&name, 1));
     text_append(out, ", question = ");
     quote_lua(out, command->text);
-    text_append(out, ", answer = \"?\" } -- a trace does not store the answer");
+    for (uint32_t i = 2; picture_row(rows, i, &row); i++) {
+        if (slice_is(cell_of(&row, 0), "solution")) append_answer(cell_of(&row, 1), out);
+        if (!slice_is(cell_of(&row, 0), "hint")) continue;
+        text_append(out, ", why = ");
+        quote_lua(out, cell_of(&row, 1));
+    }
+    text_append(out, " }");
 }
 
 static void append_beat(ScriptWriter *writer, uint32_t index)

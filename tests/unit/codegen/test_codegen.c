@@ -75,6 +75,8 @@ static const struct {
      "predict { 'Who?', choices = { 'a', 'b' }, answer = 2, why = { 'no', '\"yes\"' } } wait '1s'\n"
      "figure { 'gossip', c } beat 'b' wait '1s' backstage(function() c.n1:kill() wait '1s' end)\n"
      "figure { 'queue', c.n2 } step 's' beat 'c' exercise { 'n', question = '?', answer = 3 }\n"
+     "exercise { 'r', question = '?', low = 30, high = 35.5, why = 'A third.' }\n"
+     "exercise { 'l', question = '?', answer = 'yn' }\n"
      "predict { 'Now?', choices = { 'a', 'b' }, answer = function() return 1 end } wait '1s'"},
     {"a lesson that reveals",
      CLUSTER "local q = predict { 'Who?', choices = { 'a', 'b' }, answer = 2 } beat 'a' wait '1s'\n"
