@@ -25,6 +25,7 @@ local function chart_problem(cells)
   local rows = #show / math.max(#series, 1)
   if measures > 0 then return "show mixes measures with results of report; use a figure for each" end
   if cells.since then return "since applies to measures, not to results of report; remove it" end
+  if cells.marks then return "marks applies to measures, not to results of report; remove it" end
   if #series > 3 or rows > 8 then return "it has room for 8 rows of up to 3 series; show fewer results" end
   if rows % 1 ~= 0 then return "show must list one result for each series, row by row" end
   if cells.labels and #cells.labels ~= rows then return ("labels must have %d different entries, one for each row"):format(rows) end
@@ -64,6 +65,7 @@ return {
     parts = { "throughput", "latency", "request", "utilisation" } },
 
   { "chart", problem = chart_problem,
-    options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts" },
+    options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts",
+                marks = "texts" },
     parts = { "events" } },
 }

@@ -43,6 +43,23 @@ static void measures_follow_the_workload(void)
     bench_close(&bench);
 }
 
+static void a_named_report_marks_its_moment(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true } c:client { rate = 80 }\n"
+                       "figure { 'chart', marks = 'early' } beat 'x' wait '2s'\n"
+                       "beat 'y' report('early', 1) report('other', 1) wait '4s'\n"
+                       "c.n2:kill() wait '2s'");
+
+    CU_ASSERT(!still_has_text(still_of_beat(&bench, 1), "early"));
+    const Diagram *still = still_of_beat(&bench, 2);
+    const DiagramObject *mark = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "early");
+    const DiagramObject *crash = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "n2 crashes");
+    CU_ASSERT(mark && crash && mark->bounds.x + mark->bounds.w < crash->bounds.x);
+    CU_ASSERT(still_has_text(still, "early") && !still_has_text(still, "other"));
+    bench_close(&bench);
+}
+
 static void bars_keep_their_units(void)
 {
     Bench bench;
@@ -65,5 +82,6 @@ void test_figure_chart_suite(void)
     CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
     CU_ADD_TEST(suite, bars_show_the_reported_results);
     CU_ADD_TEST(suite, measures_follow_the_workload);
+    CU_ADD_TEST(suite, a_named_report_marks_its_moment);
     CU_ADD_TEST(suite, bars_keep_their_units);
 }

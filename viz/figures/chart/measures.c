@@ -4,6 +4,7 @@
 #include "viz/figures/chart/chart.h"
 
 #include "sim/analysis/metrics/metrics.h"
+#include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -30,6 +31,11 @@ typedef struct Column {
     double groups[GROUPS_MAX];    /* successful requests a second */
     double values[MEASURE_COUNT]; /* a second; the latency in ms */
 } Column;
+
+typedef struct Events {
+    Annotation items[EVENTS_MAX];
+    uint32_t count;
+} Events;
 
 typedef struct Chart {
     Diagram *diagram;
@@ -254,24 +260,52 @@ static FigureText event_text(const Annotation *event)
     return text;
 }
 
-/* A dashed line for each fault and failover, and a bracket for each operation. */
+/* Inserts an event in the order of time, if it falls into the chart and is among the first. */
+static void add_event(const Chart *self, Events *events, Annotation event)
+{
+    SimTime last = event.kind == ANNOTATION_OPERATION ? event.to : event.from;
+    uint32_t at = events->count;
+    if (event.from >= self->input->model->time || last < clock_since(self->from, self->span))
+        return;
+    while (at > 0 && events->items[at - 1].from > event.from) at--;
+    if (at == EVENTS_MAX) return;
+    if (events->count < EVENTS_MAX) events->count++;
+    memmove(&events->items[at + 1], &events->items[at], (events->count - 1 - at) * sizeof(event));
+    events->items[at] = event;
+}
+
+/* Those of the metrics, and the reports that the option `marks` names. */
+static void find_events(const Chart *self, Events *events)
+{
+    uint32_t count;
+    TraceRecord record;
+    const Annotation *all = metrics_annotations(self->input->index->measure, &count);
+    for (uint32_t i = 0; i < count; i++) add_event(self, events, all[i]);
+    Records reports = figure_records(self->input, TRACE_REPORT, 0);
+    while (records_take_last(&reports, &record)) {
+        FigureText name = figure_text(record.u.REPORT.name);
+        Annotation mark = {.from = record.time, .to = record.time, .kind = ANNOTATION_FAILOVER};
+        snprintf(mark.text, sizeof(mark.text), "%.*s", (int)sizeof(mark.text) - 1, name.chars);
+        if (figure_lists(self->input, "marks", name.chars)) add_event(self, events, mark);
+    }
+}
+
+/* A dashed line for each fault, failover and mark, and a bracket for each operation. */
 static void draw_events(const Chart *self, Rect area)
 {
     Diagram *diagram = self->diagram;
     SimTime now = self->input->model->time;
-    uint32_t count, drawn = 0;
-    const Annotation *events = metrics_annotations(self->input->index->measure, &count);
+    Events events = {.count = 0};
+    find_events(self, &events);
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .width = 300};
     Stroke stroke = stroke_dashed(diagram->colors.text, 2, 5, 5);
     float free_from = area.x, y = area.y - 22;
-    for (uint32_t i = 0; i < count && drawn < EVENTS_MAX && events[i].from < now; i++) {
-        const Annotation *event = &events[i];
+    for (uint32_t i = 0; i < events.count; i++) {
+        const Annotation *event = &events.items[i];
         FigureText text = event_text(event);
         bool lasts = event->kind == ANNOTATION_OPERATION;
-        if ((lasts ? event->to : event->from) < clock_since(self->from, self->span)) continue;
         float x = x_of(self, event->from), width = diagram_text_width(diagram, style, text.chars);
         float end = lasts ? x_of(self, event->to < now ? event->to : now) : x;
-        drawn++;
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, text.chars);
         if (lasts) {
             Point bracket[] = {{x, y + 24}, {x, y + 16}, {end, y + 16}, {end, y + 24}};
