@@ -1,5 +1,5 @@
 -- What lesson 19 says.
-local failures = all "failed"
+local failures, cleared = all "failed", all "cleared"
 local CAPACITY = 1000000 / 17.55 -- requests a second of one primary (docs/reference/clients.md)
 
 -- The highest and the latest throughput of each group of clients, over 20 ms.
@@ -31,7 +31,9 @@ claim("twice as many primaries handle twice as many writes.", function()
 end)
 claim("$%s an hour for each machine.", function(price) return price == find("n1"):machine().price end)
 claim("Twelve primaries handle %s writes a second.", function(rate) return is_near(rate, peaks.crowd12) end)
-claim("Nearly all clients are waiting at *%s*,", function(owner) return owner == owner_of "product:1" end)
+claim("*%s* gets that 30%% and a twelfth of the rest, 36%% in all. It can handle only %s a second, which is 36%% of %s.", function(owner, most, total)
+  return owner == owner_of "product:1" and is_near(most, CAPACITY) and is_near(total, CAPACITY / 0.36)
+end)
 claim("Its keys share a hash tag, so *%s* gets all its requests.", function(owner) return owner == owner_of "report" end)
 claim("rises from %s to %s.", function(before, after)
   local visitors = find "visitors"
@@ -39,6 +41,9 @@ claim("rises from %s to %s.", function(before, after)
 end)
 claim("*%s* answered no heartbeats, so the others marked it as FAIL.", function(blocked)
   return blocked == failures[1].peer and find("n12"):state() == "fail" and find("shop").clusterdown > 0
+end)
+claim("*%s* stays marked as FAIL for at least two node timeouts", function(blocked)
+  return blocked == cleared[1].peer and cleared[1].time - failures[1].time >= duration "10s"
 end)
 claim("so queues build up as the utilisation nears 100%%", function() return find("steady95").p99 > find("steady60").p99 * 1.5 end)
 claim("not %s writes a second for each primary, but %s. That also", function(most, planned)

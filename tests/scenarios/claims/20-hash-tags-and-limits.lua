@@ -15,6 +15,9 @@ claim("The one-slot rule covers the whole transaction.", function() return value
 claim("The rule for naming keys", function() -- neither of the two refused transactions has written anything
   return not value_of "user:zoe" and not value_of "cart:zoe" and not value_of "cart:mia"
 end)
+claim("With one tag for each customer, the load still spreads", function()
+  return owner_of "mia" == find "n1" and owner_of "ada" == find "n2" and owner_of "zoe" == find "n3"
+end)
 claim("Every key is in slot %s, so no other node can ever help *%s*.", function(slot, owner)
   return slot == slot_of "{shop}:cart:1" and owner == the_cluster:owner(slot)
 end)
