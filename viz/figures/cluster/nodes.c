@@ -95,7 +95,7 @@ static Note firewall_note(const Cluster *self, const NodeBox *node)
          i++) {
         const NetRuleState *rule = &state->rules.items[i];
         if (rule->port != PORT_ANY && bitset_has(rule->to, node->look.host))
-            snprintf(note.text, sizeof(note.text), "port %u closed",
+            snprintf(note.text, sizeof(note.text), "port %d closed",
                      rule->port == PORT_BUS ? addr->bus_port : addr->port);
     }
     return note;
