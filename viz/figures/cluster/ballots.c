@@ -1,6 +1,6 @@
 /* ballots.c -- the voters, and whether those that run are a quorum (protocol.md §5.9); see cluster.h.
  *
- * Each shard has a ballot below its column. If zones are rows, each zone has one with the number
+ * Each primary has a ballot among its notes. If zones are rows, each zone has one with the number
  * of its voters instead. The tally covers the whole cluster, including the nodes of a stack. */
 #include "viz/figures/cluster/cluster.h"
 
@@ -10,7 +10,6 @@
 
 #define BALLOT_WIDTH  124.0f /* at most */
 #define BALLOT_HEIGHT 42.0f
-#define BALLOT_GAP    6.0f
 #define TALLY_HEIGHT  40.0f
 
 typedef struct Tally {
@@ -25,8 +24,7 @@ static bool has_ballots(const Cluster *self)
 
 float cluster_ballots_height(const Cluster *self)
 {
-    if (!has_ballots(self)) return 0;
-    return TALLY_HEIGHT + (self->zone_count > 0 ? 0 : BALLOT_GAP + BALLOT_HEIGHT);
+    return has_ballots(self) ? TALLY_HEIGHT : 0;
 }
 
 float cluster_ballots_width(const Cluster *self)
@@ -75,25 +73,28 @@ static void draw_ballot(Diagram *diagram, const char *name, Tally tally, const c
     diagram_text(diagram, rect_center(box), style, text);
 }
 
+bool cluster_has_ballot(const Cluster *self, const NodeBox *node)
+{
+    return has_ballots(self) && self->zone_count == 0 && node->row == 0 &&
+           node->look.role != NODE_REPLICATES;
+}
+
 /* It names its voter if there is room. */
-static void draw_shard_ballot(const Cluster *self, const Column *column)
+void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room)
 {
     Tally tally = {0};
     char name[OBJECT_TEXT_SIZE], text[OBJECT_TEXT_SIZE] = "no vote";
-    float width = fminf(BALLOT_WIDTH, column->width - 6);
-    for (uint32_t i = column->first; i < column->first + column->count; i++) {
-        const NodeBox *node = &self->nodes[i];
-        if (node->row > 0 || node->look.role != NODE_OWNS_SLOTS) continue;
+    float width = fminf(BALLOT_WIDTH, room.w - 2);
+    if (node->look.role == NODE_OWNS_SLOTS) {
         count(self, node->look.host, &tally);
         const char *state = tally.running > 0 ? "votes" : "down";
         snprintf(text, sizeof(text), "%s %s", node->look.name, state);
         if (diagram_text_width(self->diagram, (TextStyle){.weight = WEIGHT_BOLD}, text) > width - 8)
             snprintf(text, sizeof(text), "%s", state);
     }
-    Rect box = {column->x + (column->width - width) / 2, self->bottom + BALLOT_GAP, width,
-                BALLOT_HEIGHT};
-    snprintf(name, sizeof(name), "ballot %u", (uint32_t)(column - self->columns));
-    draw_ballot(self->diagram, name, tally, text, box);
+    snprintf(name, sizeof(name), "ballot %u", (uint32_t)node->column);
+    diagram_focus(self->diagram, true);
+    draw_ballot(self->diagram, name, tally, text, rect_inset(room, (room.w - width) / 2, 2));
 }
 
 static void draw_zone_ballot(const Cluster *self, uint32_t row)
@@ -129,8 +130,5 @@ void cluster_draw_ballots(const Cluster *self)
     if (!has_ballots(self) || self->node_count == 0) return;
     diagram_focus(self->diagram, true);
     for (uint32_t row = 0; row < self->zone_count; row++) draw_zone_ballot(self, row);
-    for (uint32_t i = 0; i < self->column_count && self->zone_count == 0; i++) {
-        if (self->columns[i].kind == COLUMN_SHARD) draw_shard_ballot(self, &self->columns[i]);
-    }
     draw_tally(self);
 }

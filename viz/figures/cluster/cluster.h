@@ -36,6 +36,7 @@
 #define NODE_SIZE_LEAST     44.0f
 #define SCREEN_HEIGHT       54.0f
 #define NOTE_HEIGHT         28.0f
+#define BAND_WIDTH          48.0f /* of a funnel that runs down through zones */
 
 /* Acknowledged writes that a cut keeps from a replica. */
 typedef struct IsolatedWrites {
@@ -231,7 +232,11 @@ void cluster_draw_flags(const Cluster *self);
 /* The room that they need below `bottom`, and beside the zones; 0 if they are not shown. */
 float cluster_ballots_height(const Cluster *self);
 float cluster_ballots_width(const Cluster *self);
-void cluster_draw_ballots(const Cluster *self);
+void cluster_draw_ballots(const Cluster *self); /* those of the zones, and the tally */
+
+/* Unless zones are rows, a primary has its own ballot. */
+bool cluster_has_ballot(const Cluster *self, const NodeBox *node);
+void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room);
 
 /* --- network.c --- */
 

@@ -189,6 +189,21 @@ uint32_t cluster_arrange_keys(Cluster *self)
 
 /* --- nodes --- */
 
+/* A funnel runs down through the zones above its owner, so the nodes there stand beside it if they
+ * have room. */
+static float shift_from_funnel(const Cluster *self, const Column *column, uint32_t row, float width)
+{
+    float shift = (BAND_WIDTH + width) / 2 + 2;
+    if (self->zone_count == 0 || !self->has_bar || shift + width / 2 > column->width / 2) return 0;
+    bool is_above_owner = false;
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        if (self->nodes[i].look.role != NODE_OWNS_SLOTS) continue;
+        if (self->nodes[i].row == row) return 0;
+        is_above_owner = is_above_owner || self->nodes[i].row > row;
+    }
+    return is_above_owner ? shift : 0;
+}
+
 static void place_nodes(Cluster *self, const Column *column)
 {
     float least = cluster_card_width(self, column, column->keys_per_row);
@@ -196,7 +211,9 @@ static void place_nodes(Cluster *self, const Column *column)
     while (card > least && widest_row(self, column, card) > column->width)
         card = fmaxf(card - 4, least);
     for (uint32_t row = 0; row < self->row_count; row++) {
-        float x = column->x + (column->width - row_width(self, column, row, card) + NODE_GAP) / 2;
+        float used = row_width(self, column, row, card);
+        float x = column->x + (column->width - used + NODE_GAP) / 2 +
+                  shift_from_funnel(self, column, row, used);
         for (uint32_t i = column->first; i < column->first + column->count; i++) {
             NodeBox *node = &self->nodes[i];
             if (node->row != row) continue;

@@ -7,7 +7,7 @@
 
 #define NOTES_MAX 3u
 
-typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING } NoteKind;
+typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING, NOTE_BALLOT } NoteKind;
 
 typedef struct Note {
     NoteKind kind;
@@ -110,7 +110,7 @@ static bool is_scattered(const Cluster *self, const NodeBox *node)
 
 static float note_height(Note note)
 {
-    return note.kind == NOTE_WARNING ? FLAG_HEIGHT + 4 : NOTE_HEIGHT;
+    return note.kind == NOTE_WARNING || note.kind == NOTE_BALLOT ? FLAG_HEIGHT + 4 : NOTE_HEIGHT;
 }
 
 static float note_width(const Cluster *self, Note note)
@@ -166,6 +166,8 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     Rect room = note_room(self, node);
     if (self->is_overview) return notes;
     Note epoch = node->is_open ? (Note){NOTE_PLAIN, ""} : epoch_note(self, node);
+    if (cluster_has_ballot(self, node))
+        add_note(self, &notes, room, (Note){NOTE_BALLOT, "no vote"});
     if (is_one_of_two_owners(self->model, node->look.host))
         add_two_owners(self, &notes, room, &epoch);
     add_note(self, &notes, room, epoch);
@@ -233,7 +235,12 @@ static void draw_notes(const Cluster *self, const NodeBox *node)
     for (uint32_t i = 0; i < notes.count; i++) {
         Note note = notes.items[i];
         Point at = {room.x + room.w / 2, room.y + note_height(note) / 2};
-        room.y += note_height(note);
+        Rect line = rect_take_top(&room, note_height(note));
+        if (note.kind == NOTE_BALLOT) {
+            cluster_draw_ballot(self, node, line);
+            diagram_focus(diagram, cluster_in_focus(self, node->look.host));
+            continue;
+        }
         if (note.kind == NOTE_WARNING) {
             diagram_flag(diagram, node->look.host, FLAG_WARNING, note.text, at, ALIGN_CENTER);
             continue;
@@ -273,6 +280,8 @@ bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from,
     float reach = primary->is_open ? primary->rect.w / 2 - 30 : primary->rect.w / 4;
     float x = fminf(fmaxf(b.x, a.x - reach), a.x + reach);
     if (b.y < a.y) {
+        if (b.x > a.x + primary->rect.w / 2)
+            x = a.x + primary->rect.w * 0.42f; /* beside a funnel */
         *from = (Point){x, primary->rect.y};
         *to = (Point){b.x, rect_bottom(replica->rect) + notes_of(self, replica).height};
         return true;
@@ -289,12 +298,6 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
     HostId host = replica->look.host;
     if (!cluster_link_ends(self, replica, &from, &to)) return;
     diagram_focus(self->diagram, figure_in_focus(self->input, host));
-    if (self->zone_count > 0 && to.y < from.y) { /* it runs on a funnel of its own hue */
-        diagram_object(self->diagram, OBJECT_SHAPE, host, "behind the link");
-        Rect strip = {fminf(from.x, to.x) - 11, fminf(from.y, to.y), 22, fabsf(to.y - from.y)};
-        if (fabsf(to.x - from.x) < 1)
-            draw_rect(&self->diagram->list, strip, 0, self->diagram->colors.hull1, STROKE_NONE);
-    }
     diagram_link(self->diagram, host, replica->look.shard, from, to,
                  !cluster_link_is_up(self, host));
 }
@@ -327,12 +330,6 @@ static void draw_node(const Cluster *self, const NodeBox *node)
 {
     NodeLook look = node->look;
     diagram_focus(self->diagram, cluster_in_focus(self, look.host));
-    if (self->zone_count > 0 && look.role != NODE_OWNS_SLOTS) { /* a funnel may pass behind it */
-        diagram_object(self->diagram, OBJECT_SHAPE, look.host, "behind the node");
-        draw_rect(&self->diagram->list, rect_inset(node->rect, -3, -3),
-                  self->node_size * (look.role == NODE_REPLICATES ? 0.6f : 0.2f),
-                  self->diagram->background, STROKE_NONE);
-    }
     if (!node->is_open) {
         diagram_node(self->diagram, look, rect_center(node->rect), self->node_size);
         return;

@@ -159,12 +159,14 @@ static void make_requests(const Cluster *self, const Conversation *conversation,
                           uint32_t count, Plan plan, Request *requests)
 {
     bool is_numbered = conversation->is_numbered && count == conversation->count;
+    uint32_t step = 1;
     for (uint32_t i = 0; i < count; i++) {
         const Exchange *exchange = &conversation->exchanges[first + i];
         Request *request = &requests[i];
         int slot = request_key_slot(exchange->key);
-        *request = (Request){*exchange, .number = is_numbered ? 2 * i + 1 : 0,
-                             .text_size = plan.text_size};
+        *request =
+            (Request){*exchange, .number = is_numbered ? step : 0, .text_size = plan.text_size};
+        step += exchange->has_reply ? 2 : 1;
         if (is_numbered) exchange_delimit_reply(&request->exchange);
         request->width = pills_width(self, request);
         uint32_t same = 0;

@@ -1,13 +1,12 @@
 /* runs.c -- see runs.h and cluster.h.
  *
  * Only the range with most of a node's slots has a funnel. If a node has no such range, two funnels
- * would cross, or one would be too slanted to follow, the bar has none. */
+ * would cross, or one would be too slanted to follow or run into another node, the bar has none. */
 #include "viz/figures/cluster/runs.h"
 
 #include <math.h>
 #include <string.h>
 
-#define BAND_WIDTH  48.0f /* of a funnel that runs down through zones */
 #define BEND_HEIGHT 24.0f /* a funnel can bridge a gap as wide as its height beyond this */
 
 /* --- owners --- */
@@ -175,8 +174,16 @@ static bool has_scattered_node(const Cluster *self, const Side *side)
     return false;
 }
 
+static bool meets_other_node(const Cluster *self, const SlotRun *run)
+{
+    for (const NodeBox *node = self->nodes; node < self->nodes + self->node_count; node++) {
+        if (node->look.host != run->owner && rect_meets(node->rect, run->mouth)) return true;
+    }
+    return false;
+}
+
 /* Beside a stack, ranges are too narrow for names, so their funnels may be slanted. */
-static bool are_funnels_clear(const Side *side, const Bar *bar)
+static bool are_funnels_clear(const Cluster *self, const Side *side, const Bar *bar)
 {
     float taken = -INFINITY;
     for (const SlotRun *run = bar->runs; run < bar->runs + bar->count; run++) {
@@ -185,6 +192,7 @@ static bool are_funnels_clear(const Side *side, const Bar *bar)
         float gap = fmaxf(mouth.x - rect_right(range), range.x - rect_right(mouth));
         bool is_slanted = gap > mouth.y - rect_bottom(range) - BEND_HEIGHT;
         if (mouth.x < taken - 1 || (is_slanted && side->hidden == 0)) return false;
+        if (mouth.h > 0 && meets_other_node(self, run)) return false;
         taken = rect_right(mouth);
     }
     return true;
@@ -196,6 +204,6 @@ void cluster_find_runs(const Cluster *self, const Side *side, Bar *bar)
     for (uint32_t i = 0; i < bar->count; i++) bar->runs[i].is_main = is_main(self, &bar->runs[i]);
     for (uint32_t i = 0; i < bar->count; i++)
         bar->runs[i].mouth = mouth_of(self, side, bar, &bar->runs[i]);
-    bar->has_funnels = !has_scattered_node(self, side) && are_funnels_clear(side, bar);
+    bar->has_funnels = !has_scattered_node(self, side) && are_funnels_clear(self, side, bar);
     for (uint32_t i = 0; i < bar->count && !bar->has_funnels; i++) bar->runs[i].mouth.w = 0;
 }
