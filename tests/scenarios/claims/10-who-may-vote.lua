@@ -44,8 +44,8 @@ claim("so *%s* and *%s* were a quorum, and elected *%s*.", have_elected)
 claim("The same two nodes are down as before, yet all three voters are up.", function()
   return is_down(crashes[1].node) and is_down(crashes[2].node) and voter_count() == 3 and is_serving()
 end)
-claim("*%s* has joined, but it owns no slots. It is no voter", function(node)
-  return node:role() == "primary" and find("n3"):sees(node).slots == 0 and voter_count() == 3
+claim("and add the primary *%s*. It owns no slots, so it is no voter", function(node)
+  return #the_cluster:running() == 7 and node:role() == "primary" and find("n3"):sees(node).slots == 0 and voter_count() == 3
 end)
 claim("With a few slots, *%s* is a voter.", function(node)
   wait_until(function() return voter_count() == 4 end, "10s")
