@@ -65,7 +65,7 @@ end)
 claim("*%s* overwrites its data with a copy from *n1*. Every order that it has acknowledged since the link failed is lost.", function(old)
   return old == find "n4" and old:primary() == find "n1" and find("web2"):ledger().lost == #orders_of(old)
 end)
-claim("The primaries are back in the south, and the link will be down for days.", function()
+claim("The primaries are back in the south, but most customers can't reach it for days.", function()
   return all_of("n2 n3 n4", is_primary) and last(cuts).time > last(heals).time and #orders_of(find "n4") == 0
 end)
 
