@@ -29,12 +29,13 @@ claim("It restarts whatever *n1* reports, and asks again.", function()
   wait "100ms"
   return count_since(starts, crashes[1].time) == 1 and starts[#starts].node == crashes[1].node
 end)
-claim("In fact all six nodes are running, and only *n1* is cut off.", function()
+claim("only *n1* is cut off. The others have already promoted *%s* in its place.", function(winner)
   -- The next beat begins at the same instant, and restarts nodes.
   return #cuts == 1 and count_since(crashes, cuts[1].time) == count_since(crashes, now()) and reports_five()
+    and winner == wins[#wins].node
 end)
-claim("The operator trusts it, and restarts five healthy nodes.", function()
-  wait "50ms"
+claim("It trusts *n1*, and restarts five healthy nodes.", function()
+  wait "150ms"
   return count_since(starts, cuts[1].time) == 5
 end)
 claim("Only the %s keys on *n1* are left.", function(count)
