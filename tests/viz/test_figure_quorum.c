@@ -52,6 +52,9 @@ static void a_crashed_voter_counts_until_it_is_replaced(void)
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 0"), "n1 down");
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 3"), "no vote");
+    const DiagramObject *ballot = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "ballot 0");
+    const DiagramObject *replica = diagram_find(still, OBJECT_NODE, N4, NULL);
+    CU_ASSERT(ballot && replica && rect_bottom(ballot->bounds) < replica->bounds.y);
     CU_ASSERT(still_has_text(still, "2 of 3 can vote. The quorum is 2."));
     still = still_of_beat(&bench, 2);
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 0"), "n4 votes");
@@ -73,6 +76,21 @@ static void each_zone_counts_its_voters_and_the_tally_includes_a_stack(void)
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 0"), "1 of 2 up");
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 1"), "1 voter");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "20 of 20 can vote. The quorum is 11."));
+    bench_close(&bench);
+}
+
+static void a_replica_stands_beside_the_funnel_of_its_primary(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true, zones = { 'b' } }\n"
+                       "c:add_node(node { zone = 'a' }, { replica_of = c.n1 })\n"
+                       "figure { 'cluster', c } beat 'Zones.' wait '1ms'\n");
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *primary = diagram_find(still, OBJECT_NODE, N1, NULL);
+    const DiagramObject *replica = diagram_find(still, OBJECT_NODE, N4, NULL);
+    CU_ASSERT(primary && replica && replica->bounds.y < primary->bounds.y &&
+              replica->bounds.x > rect_center(primary->bounds).x + 24);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_FUNNEL), 3);
     bench_close(&bench);
 }
 
@@ -116,6 +134,7 @@ void test_figure_quorum_suite(void)
     CU_pSuite suite = CU_add_suite("figure_quorum", NULL, NULL);
     CU_ADD_TEST(suite, a_crashed_voter_counts_until_it_is_replaced);
     CU_ADD_TEST(suite, each_zone_counts_its_voters_and_the_tally_includes_a_stack);
+    CU_ADD_TEST(suite, a_replica_stands_beside_the_funnel_of_its_primary);
     CU_ADD_TEST(suite, each_node_points_at_the_owner_that_it_believes);
     CU_ADD_TEST(suite, reports_are_each_nodes_own_flags_and_can_hide_the_truth);
 }
