@@ -124,7 +124,7 @@ static void start(Broken *broken, uint64_t seed)
 {
     Error err = {{0}};
     ScriptOptions options = {.seed = seed, .has_level = true, .level = 1};
-    broken->node_count = broken->primaries * (1 + broken->replicas);
+    broken->node_count = (HostId)(broken->primaries * (1 + broken->replicas));
     choose_tags(broken);
     write_cluster(broken);
     broken->script = script_create("broken.lua", text_chars(&broken->scenario),

@@ -49,7 +49,8 @@ typedef struct Broken {
     Rng rng;
     Text scenario; /* that repeats it */
     const char *profile;
-    uint32_t primaries, replicas, node_count;
+    uint32_t primaries, replicas;
+    HostId node_count;
     SimSpan timeout;
     bool has_password, has_client, has_moved;
     uint32_t sides, client_side;

@@ -34,8 +34,8 @@ typedef struct Expected {
 
 #define EACH_HOST(host)                                                                            \
     HostId host = 0;                                                                               \
-    host < broken->node_count;                                                                     \
-    host++
+    (host) < broken->node_count;                                                                   \
+    (host)++
 
 static void expect(Expected *expected, CauseKind kind, HostId subject, Need need)
 {

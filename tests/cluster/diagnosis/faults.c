@@ -72,8 +72,8 @@ static HostId first_replica(const Broken *broken, HostId primary, HostId from)
 
 #define EACH_REPLICA_OF(replica, primary)                                                          \
     HostId replica = first_replica(broken, primary, 0);                                            \
-    replica != HOST_NONE;                                                                          \
-    replica = first_replica(broken, primary, (HostId)(replica + 1))
+    (replica) != HOST_NONE;                                                                        \
+    (replica) = first_replica(broken, primary, (HostId)((replica) + 1))
 
 /* --- processes --- */
 
