@@ -52,12 +52,14 @@ static uint32_t count_of(const char *word)
 /* Whoever holds a running node for failed agrees with nobody who does not. */
 static uint32_t all_agree(Reading *r, const Claim *c)
 {
+    uint32_t members = 0; /* the title is about one cluster */
     for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
         bool is_doubted = fact_doubts(&r->facts, (HostId)i, FLAG_FAIL) > 0 ||
                           fact_doubts(&r->facts, (HostId)i, FLAG_PFAIL) > 0;
         if (fact_runs(&r->facts, (HostId)i) && is_doubted) return 0;
+        members += fact_runs(&r->facts, (HostId)i) && !bitset_has(r->facts.apart, i);
     }
-    return claim_if(r->facts.tables == 1 && count_of(c->word[0]) == r->facts.running);
+    return claim_if(r->facts.tables == 1 && count_of(c->word[0]) == members);
 }
 
 static uint32_t one_table(Reading *r, const Claim *c)
@@ -304,6 +306,13 @@ static uint32_t copies_it(Reading *r, const Claim *c)
 {
     HostId host = fact_host(&r->facts, c->word[0]);
     return claim_if(host != HOST_NONE && copies(r, host, r->owner));
+}
+
+/* The question above "no replica" in the election figure. */
+static uint32_t needs_successor(Reading *r, const Claim *c)
+{
+    r->owner = fact_host(&r->facts, c->word[0]);
+    return claim_if(r->owner != HOST_NONE);
 }
 
 static uint32_t no_replica(Reading *r, const Claim *c)
@@ -690,6 +699,7 @@ const ClaimRow claim_rows[] = {
     {"FAIL: owner is down", owner_is_down, false},
     {"down, not yet FAIL", owner_is_down, false},
     {"$ replicates it", copies_it, false},
+    {"Who can replace $?", needs_successor, true},
     {"no replica", no_replica, false},
     {"$ has taken over the slots of $", has_taken_over, false},
     {"slot #: $ (epoch #) and $ (epoch #) both writable", both_writable, true},
