@@ -118,7 +118,7 @@ static void write_title(const Remedies *remedies, Text *out)
                                                        : " and ";
         text_append(out, "%s%s", joint, remedies->items[i].title + verb);
     }
-    out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
+    if (out->size > 0) out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
 }
 
 static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState *state,
