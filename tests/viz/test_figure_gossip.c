@@ -129,7 +129,8 @@ static void the_mesh_shows_connections_cuts_and_suspicions(void)
 
     still = still_of_beat(&bench, 5);
     CU_ASSERT_FALSE(still_has_text(still, "suspect") || still_has_text(still, "FAIL"));
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "no reply for 2 s"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "no reply from n4"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_LABEL, N2, "for 2 s"));
     bench_close(&bench);
 }
 

@@ -116,9 +116,11 @@ static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool 
     full_label(self, run, label);
     if (run.state != RANGE_OWNED || !has_numbers || !place_label(self, side, &look, rect)) {
         bool is_named = run.state == RANGE_OWNED && (!has_numbers || run.mouth.w <= 0);
+        bool is_whole = run.first == 0 && run.last == SLOT_COUNT - 1;
         look.label = is_named                        ? owner_name(self, run)
-                     : run.state == RANGE_NOT_SERVED ? "not served"
-                                                     : "";
+                     : run.state != RANGE_NOT_SERVED ? ""
+                     : is_whole                      ? "16,384 slots, none served"
+                                                     : "not served";
         look.is_prose = true;
         if (!place_label(self, side, &look, rect)) look.label = "";
     }

@@ -238,6 +238,36 @@ static void draw_cross(Diagram *diagram, Point at)
     symbol_cross(diagram, at, 7, diagram->colors.danger_text, 3.5f);
 }
 
+/* The distance from a point to the line through two nodes. */
+static float distance_to_pair(const Mesh *self, Point at, uint32_t a, uint32_t b)
+{
+    Point from = rect_center(self->bodies[a]), to = rect_center(self->bodies[b]);
+    float dx = to.x - from.x, dy = to.y - from.y;
+    return fabsf(dx * (at.y - from.y) - dy * (at.x - from.x)) / fmaxf(hypotf(dx, dy), 1);
+}
+
+/* The point of a pair's line that is furthest from those of all other pairs, connected or not. */
+static Point cross_point(const Mesh *self, uint32_t a, uint32_t b, const Point ends[2])
+{
+    Point best = ends[0];
+    float most = -1;
+    for (uint32_t percent = 20; percent <= 80; percent += 3) {
+        float part = (float)percent / 100, room = 24 - fabsf(part - 0.5f);
+        Point at = {ends[0].x + (ends[1].x - ends[0].x) * part,
+                    ends[0].y + (ends[1].y - ends[0].y) * part};
+        for (uint32_t i = 0; i < self->count; i++) {
+            for (uint32_t k = i + 1; k < self->count; k++) {
+                if ((i != a || k != b) && (i != b || k != a))
+                    room = fminf(room, distance_to_pair(self, at, i, k));
+            }
+        }
+        if (room <= most) continue;
+        most = room;
+        best = at;
+    }
+    return best;
+}
+
 static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     Diagram *diagram = self->diagram;
@@ -251,10 +281,8 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     snprintf(line->name, sizeof(line->name), "%s %s", process_of(self, self->hosts[a])->name,
              process_of(self, self->hosts[b])->name);
     if (state != PAIR_CUT) return;
-    /* Off the middle, where other lines cross. */
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cut");
-    draw_cross(diagram, (Point){ends[0].x + (ends[1].x - ends[0].x) * 0.42f,
-                                ends[0].y + (ends[1].y - ends[0].y) * 0.42f});
+    draw_cross(diagram, cross_point(self, a, b, ends));
 }
 
 /* Returns whether there is a pair in this state. */
@@ -275,7 +303,7 @@ static bool draw_pairs(const Mesh *self, PairState state)
 /* --- nodes --- */
 
 typedef struct Notes {
-    char lines[4][40];
+    char lines[5][40];
     uint32_t count;
 } Notes;
 
@@ -293,9 +321,11 @@ static Notes notes_of(const Mesh *self, uint32_t place)
         suspects += self->suspects[place][i];
         if (self->suspects[place][i]) suspect = self->hosts[i];
     }
-    if (suspects > 0 && shows_timers(self))
-        ADD_NOTE(notes, "no reply for %.3g s", (double)process->node_timeout_ms / 1000);
-    else if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
+    if (suspects > 0 && shows_timers(self)) {
+        if (suspects == 1) ADD_NOTE(notes, "no reply from %s", process_of(self, suspect)->name);
+        else ADD_NOTE(notes, "%u nodes silent", suspects);
+        ADD_NOTE(notes, "for %.3g s", (double)process->node_timeout_ms / 1000);
+    } else if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
     else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
     if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
         ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);

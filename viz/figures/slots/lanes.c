@@ -16,6 +16,7 @@
 #define PITCH_PINS    74.0f /* with room for keys */
 #define PITCH_MAX     92.0f
 #define PIN_ROW       (PIN_HEIGHT + 12)
+#define BAR_ALONE     56.0f  /* the height of a bar without lanes */
 #define HEIGHT_CLIENT 360.0f /* a lower figure leaves the client out */
 
 /* --- layout --- */
@@ -80,6 +81,18 @@ static void lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, c
     layout->first = (Rect){layout->bar.x, bottom - height - (layout->has_pin_row ? 0.0f : 2.0f),
                            layout->bar.w, height};
     layout->caption_y = bottom + layout->pitch * (count - 1) + 22;
+}
+
+/* Only the bar, and the client's map above it. */
+static void lay_out_bars(LaneLayout *layout, const Diagram *diagram, HostId client)
+{
+    Rect area = layout->area;
+    float above = client == HOST_NONE ? 0 : fminf(2 * CLIENT_ROOM, area.h - BAR_ALONE - 16);
+    float top = area.y + floorf((area.h - above - BAR_ALONE) / 2);
+    float left = left_column(diagram, layout, client);
+    float width = area.w - left - (client == HOST_NONE ? 0 : RIGHT_COLUMN);
+    layout->bar = (Rect){area.x + left, top + above, width, BAR_ALONE};
+    layout->map = (Rect){layout->bar.x, top + 10, width, client == HOST_NONE ? 0 : 24};
 }
 
 static Rect strip_at(const LaneLayout *layout, uint32_t lane)
@@ -302,6 +315,13 @@ void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area)
     const Model *model = input->model;
     HostId client = area.h >= HEIGHT_CLIENT ? client_of(input) : HOST_NONE;
     LaneLayout layout = {.input = input, .area = area};
+    if (figure_lists(input, "hide", "nodes")) {
+        lay_out_bars(&layout, diagram, client);
+        draw_row_labels(diagram, &layout, layout.bar, "owners", "");
+        slots_draw_owner_bar(diagram, input, NULL, layout.bar);
+        if (client != HOST_NONE) draw_client(diagram, &layout, client);
+        return;
+    }
     Pins pins;
     pins_read(&pins, input);
     lay_out(&layout, diagram, client, &pins);
