@@ -174,6 +174,17 @@ local function key_text(asked)
   return exact(low) .. (low == high and "" or " to " .. exact(high))
 end
 
+-- For the window. A range of durations shrinks to two significant digits, so all of it is still correct.
+---@param asked Exercise
+---@return string
+local function short_key_text(asked)
+  if not duration.is(asked.low) then return key_text(asked) end
+  local function unit_of(ns) return math.tointeger(10 ^ math.max(#tostring(ns) - 2, 0)) end
+  local low, high = asked.low.ns, asked.high.ns
+  low, high = low + -low % unit_of(low), high - high % unit_of(high)
+  return key_text(low < high and { low = duration.from_ns(low), high = duration.from_ns(high) } or asked)
+end
+
 -- An answer with two readings is right if one of them is: they are a factor of 1000 apart.
 ---@param asked Exercise
 ---@param given string
@@ -248,7 +259,7 @@ function exercises.exercise(options)
   local given = core.setting(asked.name)
   if given == nil then
     if narration.is_lesson() then
-      turns.exercise(options, #all, asked.low == nil and answer or nil, key_text(asked))
+      turns.exercise(options, #all, asked.low == nil and answer or nil, short_key_text(asked))
     else
       narration.say("Exercise: %s\nTo answer, run the scenario again with `--set %s=...`.", options.question, asked.name)
     end

@@ -211,6 +211,20 @@ static void an_exercise_is_checked_in_the_window(void)
     bench_close(&bench);
 }
 
+static void a_range_of_durations_is_shown_with_round_ends_inside_it(void)
+{
+    Bench bench;
+    bench_open(&bench, "beat 'First.' exercise { 'e', question = 'How long?',\n"
+                       "  low = duration '656540us', high = duration '3189ms', why = 'W' }\n");
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench.app, 1));
+    settle(&bench);
+
+    choose(&bench, TURN_SOLVE, 0);
+
+    CU_ASSERT(says(&bench, "Answers from 660 ms to 3.1 s are correct."));
+    bench_close(&bench);
+}
+
 static void cases_are_answered_one_by_one_and_then_played(void)
 {
     Bench bench;
@@ -264,6 +278,7 @@ void test_lesson_turns_suite(void)
     CU_ADD_TEST(suite, a_field_takes_letters_but_not_page_down);
     CU_ADD_TEST(suite, each_try_of_a_challenge_begins_at_the_call);
     CU_ADD_TEST(suite, an_exercise_is_checked_in_the_window);
+    CU_ADD_TEST(suite, a_range_of_durations_is_shown_with_round_ends_inside_it);
     CU_ADD_TEST(suite, cases_are_answered_one_by_one_and_then_played);
     CU_ADD_TEST(suite, a_recording_shows_its_first_try_and_makes_no_other);
 }
