@@ -240,6 +240,25 @@ static void play_on_and_the_end_card_lead_to_free_play(void)
     bench_close(&bench);
 }
 
+static void the_end_card_does_not_play_with_the_cluster_of_an_exercise(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               "figure { 'cluster', cluster { primaries = 3, formed = true } }\n"
+               "beat 'Ours.' wait '1s'\n"
+               "figure { 'cluster', cluster { name = 'b', primaries = 3, formed = true } }\n"
+               "exercise { 'e', question = 'How many?', answer = 3 }\n");
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench.app, 0));
+    lesson_complete(&bench.app);
+    click_on(&bench, LESSON_GO_TO, 2);
+
+    click_on(&bench, LESSON_PLAY, 0);
+
+    CU_ASSERT(bench.app.live.is_open && find(&bench, LIVE_SELECT, N1));
+    CU_ASSERT_PTR_NULL(find(&bench, LIVE_SELECT, N4));
+    bench_close(&bench);
+}
+
 static void a_trace_with_beats_is_replayed(void)
 {
     Bench live, stored = {0};
@@ -389,6 +408,7 @@ void test_live_suite(void)
     CU_ADD_TEST(suite, the_keys_work_as_the_menu_does);
     CU_ADD_TEST(suite, the_dashboard_shows_the_paused_run);
     CU_ADD_TEST(suite, play_on_and_the_end_card_lead_to_free_play);
+    CU_ADD_TEST(suite, the_end_card_does_not_play_with_the_cluster_of_an_exercise);
     CU_ADD_TEST(suite, a_trace_with_beats_is_replayed);
     CU_ADD_TEST(suite, a_fault_in_the_dashboard_is_no_error);
     CU_ADD_TEST(suite, free_play_starts_with_the_cluster_of_the_course);

@@ -33,14 +33,26 @@ static void run_towards(Source *source, SimTime until)
 
 /* --- the diagnosis --- */
 
+/* On the end card, the last beat before the exercises, which may draw clusters of their own. */
+static const Beat *beat_to_continue(const App *app)
+{
+    const LessonScreen *lesson = &app->lesson.screen;
+    if (lesson->beat < lesson->beats.count) return &lesson->beats.items[lesson->beat];
+    const Beat *beat = &lesson->beats.items[lesson->beats.count - 1];
+    Turn turn = {0};
+    for (; beat > lesson->beats.items && beat->kind == BEAT_TURN; beat--) {
+        turn_read(&turn, app->source.trace, beat->begin.seq);
+        if (turn.kind != TURN_EXERCISE && turn.kind != TURN_CARDS) break;
+    }
+    turn_deinit(&turn);
+    return beat;
+}
+
 void live_hosts(App *app, uint64_t *hosts)
 {
     const LessonScreen *lesson = &app->lesson.screen;
     LiveFigure *figure = &app->live.screen.figure;
-    if (!app->live.is_open) {
-        uint32_t beat = lesson->beat < lesson->beats.count ? lesson->beat : lesson->beats.count - 1;
-        live_figure_begin(figure, &app->model, lesson->beats.items[beat].figure);
-    }
+    if (!app->live.is_open) live_figure_begin(figure, &app->model, beat_to_continue(app)->figure);
     live_figure_hosts(&app->live.screen, &lesson->source, hosts);
 }
 
