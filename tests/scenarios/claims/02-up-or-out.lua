@@ -31,10 +31,11 @@ claim("Memory follows the same rule.", function() -- and the beat before: "only 
   return machine_of("a1").memory == 4 * machine_of("s1").memory and is_near(peaks.fans1, 1.5 * peaks.fans2)
 end)
 claim("so both remedies cost the same.", function() return math.abs(machine_of("a1").price - the_cluster:cost().hour) < 0.001 end)
-claim("a short restart affects only the keys of one node.", function()
+claim("back before the cluster notices, so only its own keys fail.", function()
   local large, small = find "shop1", find "shop2"
   return large.failed > 3900 and math.abs(small.failed / large.failed - 0.25) < 0.04
 end)
+claim("with only 2,000 orders a second", function() return math.abs(find("shop2").acked / 0.2 - 2000) < 500 end)
 
 answer("What is the throughput?", function() return is_near(peaks.users1, 85000) and "85,000" end)
 answer("What is the throughput of the cluster now?", function() return is_near(peaks.fans2, 57000) and "57,000" end)
