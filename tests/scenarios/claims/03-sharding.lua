@@ -24,6 +24,12 @@ claim("Now it looks for `cart:mia` on *%s*, but the key is still on *%s*.", func
   return asked == find("s" .. 17575 % 4 + 1) and holder:call "GET cart:mia" == "tea"
 end)
 claim("We add *s4*", function() return has_a_third "s1" and has_a_third "s2" and has_a_third "s3" end) -- as the beat before says
+claim("only 0, 1 and 2 leave the same remainder for 3 and for 4.", function()
+  for hash = 0, 23 do
+    if changes_server(nil, hash) ~= (hash % 12 > 2) then return false end
+  end
+  return true
+end)
 claim("Five of our six keys are on the wrong server, too. Only two of them belong on the new one.", function()
   return count_keys(SIX, changes_server) == 5 and count_keys(SIX, function(_, hash) return hash % 4 == 3 end) == 2
 end)
@@ -36,7 +42,7 @@ claim("only `cart:mia` and `stock:tea` have moved, both to *n4*.", function()
   return count_keys(SIX, function(key) return owner_of(key) == "n4" end) == 2 and owner_of "cart:mia" == "n4" and owner_of "stock:tea" == "n4"
     and owner_of "stock:mug" == "n1" and owner_of "user:zoe" == "n2" and owner_of "cart:zoe" == "n2" and owner_of "user:mia" == "n3"
 end)
-claim("Remainders moved %s%% of the orders, and slots moved %s%%", function(remainders, slots)
+claim("Changing the divisor moved %s%% of the orders. With a fixed number of slots, %s%% moved", function(remainders, slots)
   return remainders == (misplaced_orders() + 50) // 100 and slots == 25
 end)
 
