@@ -34,7 +34,7 @@ claim("By default, Redis requires full", function()
     and the_cluster:owner(slot_of "cart:mia") == find "n1"
 end)
 claim("Three more nodes have joined", function() return last_reply() == "+OK" and each_of(6, knows(6, 16384)) end)
-claim("Here are six fresh nodes again.", function() return each_of(6, knows(1, 0)) end)
+claim("We give it six fresh nodes", function() return each_of(6, knows(1, 0)) end)
 claim("The tool did what we did", function() return each_of(6, knows(6, 16384)) and #the_cluster:replicas() == 3 end)
 claim("are fresh again", function() return each_of(3, knows(1, 0)) end)
 
