@@ -26,7 +26,7 @@ claim("So how do these %s new nodes find out", function(count) return count == #
 claim("Every pair now has a **link**", function()
   return the_cluster:links() == #the_cluster * (#the_cluster - 1) and #commands == #the_cluster - 1
 end)
-claim("That takes %s MEETs.", function(count) return count == #the_cluster - 1 end)
+claim("We send %s MEETs, in a chain", function(count) return count == #the_cluster - 1 end)
 claim("We have shared out all but a few slots.", function() return the_cluster[1]:info().cluster_slots_assigned == 16375 end)
 claim("*%s* told them one by one, and the last had to wait %s. Until", function(owner, time)
   return the_cluster:owner(16375) == owner and is_span(time, heard_of(slot_news, owner))
