@@ -6,7 +6,7 @@ local additions, removals = all "peer_added", all "peer_removed"
 local function lists_with_n7(flag)
   local count = 0
   for i = 1, 6 do
-    local belief = the_cluster[i]:sees(find "n7")
+    local belief = find("n" .. i):sees(find "n7")
     if belief and (not flag or belief[flag]) then count = count + 1 end
   end
   return count
@@ -29,7 +29,7 @@ end)
 claim("Let's send it again, and look closer.", came_back)
 claim("So every node must forget", came_back)
 claim("no node is left to gossip about", function() return lists_with_n7() == 0 end)
-claim("A fresh *%s* has joined", function(node) return the_cluster:owner(slot_of "cart:mia") == node and lists_with_n7() == 6 end)
+claim("A fresh *%s* has joined", function(node) return find "n1":owner(slot_of "cart:mia") == node and lists_with_n7() == 6 end)
 
 answer("What do the others do?", function() return lists_with_n7 "fail" == 6 and the_cluster:states() == 6 and "Keep it listed" end)
 answer("Who lists it two minutes later?", function() return lists_with_n7() == 6 and "All six nodes" end)
