@@ -71,6 +71,17 @@ static bool says(const Bench *bench, const char *words)
     return is_found;
 }
 
+/* Whether a text of the frame has these words. */
+static bool draws(Bench *bench, const char *words)
+{
+    Text dump = {0};
+    frame(bench);
+    draw_dump(&bench->app.list, &dump);
+    bool is_found = strstr(text_chars(&dump), words) != NULL;
+    text_deinit(&dump);
+    return is_found;
+}
+
 static const Diagnosis *diagnosis_of(const Bench *bench)
 {
     return &bench->app.live.screen.diagnosis;
@@ -125,6 +136,7 @@ static void two_crashes_are_explained_and_repaired(void)
     CU_ASSERT_EQUAL(bench.app.time, paused + 4 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, N3), PROCESS_RUNNING);
     CU_ASSERT(says(&bench, "You crashed n1 and n2."));
+    CU_ASSERT(draws(&bench, "Lesson paused"));
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_DOWN);
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->outlook, OUTLOOK_STAYS);
     CU_ASSERT_PTR_NOT_NULL(diagram_find(&bench.app.lesson.screen.page, OBJECT_VOTER, N3, NULL));
@@ -134,6 +146,30 @@ static void two_crashes_are_explained_and_repaired(void)
     pass(&bench, 12000);
 
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_NONE);
+    bench_close(&bench);
+}
+
+static void the_pages_of_the_card_show_each_repair_once(void)
+{
+    Bench bench;
+    open_beat(&bench, 0);
+    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    pass(&bench, 4000);
+    uint32_t count = bench.app.live.screen.tested.repairs.count, pages = 0;
+
+    for (uint32_t first = 0, next = 0; first < count; first = next, pages++) {
+        char label[32] = "First page";
+        while (find(&bench, LIVE_REPAIR, next)) next++;
+        CU_ASSERT_FATAL(next > first);
+        for (uint32_t i = 0; i < count; i++)
+            CU_ASSERT_EQUAL(find(&bench, LIVE_REPAIR, i) != NULL, i >= first && i < next);
+        if (next < count) snprintf(label, sizeof(label), "%u more", count - next);
+        CU_ASSERT(draws(&bench, label));
+        click_on(&bench, LIVE_NEXT_REPAIR, next % count);
+    }
+
+    CU_ASSERT(pages > 1 && find(&bench, LIVE_REPAIR, 0));
     bench_close(&bench);
 }
 
@@ -338,10 +374,42 @@ static void a_new_node_becomes_a_replica_and_takes_over(void)
     choose(&bench, added, LIVE_REPLICATE, N2);
     pass(&bench, 2000);
     choose(&bench, added, LIVE_FAIL_OVER, added);
+    CU_ASSERT(says(&bench, "You started a manual failover to n7."));
     pass(&bench, 2000);
 
     CU_ASSERT(facts_of(&bench, added)->slot_count > 5000 && !facts_of(&bench, N2)->is_primary);
     CU_ASSERT_EQUAL(bench.app.model.state.hosts.items[added].node_timeout_ms, 5000);
+    app_close(&bench.app);
+}
+
+static void a_restart_that_loses_keys_is_reported(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+
+    choose(&bench, N4, LIVE_RESTART, HOST_NONE);
+    pass(&bench, 2000);
+    CU_ASSERT(says(&bench, "You restarted n4."));
+    choose(&bench, N2, LIVE_RESTART, HOST_NONE);
+    pass(&bench, 3000);
+    CU_ASSERT(says(&bench, "n2 restarted empty, and n5 copied it. Keys are lost."));
+    choose(&bench, N6, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N3, LIVE_RESTART, HOST_NONE);
+    pass(&bench, 1000);
+    CU_ASSERT(says(&bench, "n3 restarted empty. Keys are lost."));
+    app_close(&bench.app);
+}
+
+static void a_replica_migration_is_reported(void)
+{
+    Bench bench;
+    open_free_play(&bench);
+    choose(&bench, N4, LIVE_REPLICATE, N2);
+    choose(&bench, N6, LIVE_CRASH, HOST_NONE);
+
+    for (int i = 0; i < 160; i++) lesson_pass_time(&bench.app, 100);
+
+    CU_ASSERT(says(&bench, "migrated to n3, which had no working replica."));
     app_close(&bench.app);
 }
 
@@ -403,6 +471,7 @@ void test_live_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the live screen", NULL, NULL);
     CU_ADD_TEST(suite, two_crashes_are_explained_and_repaired);
+    CU_ADD_TEST(suite, the_pages_of_the_card_show_each_repair_once);
     CU_ADD_TEST(suite, going_back_restores_a_frame_in_motion);
     CU_ADD_TEST(suite, a_menu_alone_changes_nothing);
     CU_ADD_TEST(suite, the_keys_work_as_the_menu_does);
@@ -413,6 +482,8 @@ void test_live_suite(void)
     CU_ADD_TEST(suite, a_fault_in_the_dashboard_is_no_error);
     CU_ADD_TEST(suite, free_play_starts_with_the_cluster_of_the_course);
     CU_ADD_TEST(suite, a_new_node_becomes_a_replica_and_takes_over);
+    CU_ADD_TEST(suite, a_restart_that_loses_keys_is_reported);
+    CU_ADD_TEST(suite, a_replica_migration_is_reported);
     CU_ADD_TEST(suite, rebalancing_gives_slots_to_a_new_node);
     CU_ADD_TEST(suite, a_partition_is_built_host_by_host);
     CU_ADD_TEST(suite, a_refused_command_is_reported);

@@ -4,6 +4,7 @@
 #include "sim/base/hash.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/app/live_news.h"
 
 #include <string.h>
 
@@ -354,8 +355,10 @@ static bool is_changing(const LiveScreen *screen)
 
 static void run_for(App *app, uint32_t wall_ms)
 {
+    uint64_t shown = app->model.state.seq;
     run_towards(&app->source, source_end(&app->source) + (SimSpan)wall_ms * SIM_MS);
     show_present(app);
+    live_report_news(app, shown);
     live_report_warnings(app);
 }
 

@@ -169,7 +169,7 @@ static void fail_over(App *app, LiveCommand command, Text *line)
     append_node(app, command.argument, line);
     text_append(line, ":failover() end)");
     if (run_line(app, line))
-        report(app, "You asked *%s* to take over.", name_of(app, command.argument));
+        report(app, "You started a manual failover to *%s*.", name_of(app, command.argument));
 }
 
 static void replicate(App *app, LiveCommand command, Text *line)

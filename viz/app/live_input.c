@@ -79,8 +79,8 @@ static void act(App *app, LiveAction action, int64_t argument)
         screen->has_card = !screen->has_card;
         break;
     case LIVE_TOGGLE_CLOCK: screen->is_stopped = !screen->is_stopped; break;
-    case LIVE_NEXT_CAUSE: screen->first_cause++; break;
-    case LIVE_NEXT_REPAIR: screen->first_repair++; break;
+    case LIVE_NEXT_CAUSE: screen->first_cause = (uint32_t)argument; break;
+    case LIVE_NEXT_REPAIR: screen->first_repair = (uint32_t)argument; break;
     case LIVE_NOTHING: break;
     default:
         live_command(app, (LiveCommand){action, app->live.menu.host, (uint32_t)argument});

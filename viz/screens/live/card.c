@@ -20,11 +20,16 @@
 #define REPAIRS_MAX    3u
 #define ALTERNATIVES   "One of them is enough."
 
+/* The part of a list that the card shows. */
+typedef struct Page {
+    uint32_t first, shown, count;
+} Page;
+
 typedef struct Card {
     const LiveScreen *live;
     LessonScreen *lesson;
     float size; /* of the sentences */
-    uint32_t causes, repairs;
+    Page causes, repairs;
     bool is_drawn; /* else it is only measured */
     Rect rest;
 } Card;
@@ -95,19 +100,21 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
     return rect;
 }
 
-static void add_more(Card *card, Rect heading, uint32_t hidden, LiveAction action)
+/* The argument of its action is the first item of the next page. */
+static void add_more(Card *card, Rect heading, Page list, LiveAction action)
 {
     Diagram *page = &card->lesson->page;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
-    char label[32];
-    if (hidden == 0 || !card->is_drawn) return;
-    snprintf(label, sizeof(label), "%u more", hidden);
+    char label[32] = "First page";
+    uint32_t next = list.first + list.shown;
+    if (list.shown == list.count || !card->is_drawn) return;
+    if (next < list.count) snprintf(label, sizeof(label), "%u more", list.count - next);
     Rect rect = rect_take_right(&heading, diagram_text_width(page, style, label) + 28);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
     draw_rect(&page->list, rect_inset(rect, 0, 2), rect.h / 2 - 2, COLOR_NONE,
               stroke_solid(page->colors.text3, 1.5f));
     diagram_text(page, rect_center(rect), style, label);
-    hit_add(&card->lesson->hits, rect, action, 0);
+    hit_add(&card->lesson->hits, rect, action, next % list.count);
 }
 
 static void add_meter(Card *card, const Quorum *quorum)
@@ -156,12 +163,6 @@ static void draw_repair(const Card *card, uint32_t index, Rect rect)
 
 /* --- sections --- */
 
-/* A list that is not shown whole begins with item `first`, and wraps around. */
-static uint32_t item_at(uint32_t place, uint32_t shown, uint32_t count, uint32_t first)
-{
-    return shown < count && count > 0 ? (first + place) % count : place;
-}
-
 static void add_impact(Card *card)
 {
     Diagram *page = &card->lesson->page;
@@ -176,32 +177,26 @@ static void add_causes(Card *card)
 {
     const Diagnosis *diagnosis = &card->live->diagnosis;
     const Theme *colors = &card->lesson->page.colors;
-    uint32_t count = diagnosis->causes.count;
-    add_more(card, add_heading(card, "Why", true), count - card->causes, LIVE_NEXT_CAUSE);
-    if (count == 0)
+    add_more(card, add_heading(card, "Why", true), card->causes, LIVE_NEXT_CAUSE);
+    if (card->causes.count == 0)
         add_text(card, card->size, colors->text2, trace_text(live_without_causes(card->live)));
-    for (uint32_t i = 0; i < card->causes; i++) {
-        uint32_t index = item_at(i, card->causes, count, card->live->first_cause);
+    for (uint32_t i = 0; i < card->causes.shown; i++) {
+        uint32_t index = card->causes.first + i;
         if (i > 0) take(card, ITEM_GAP);
         add_text(card, card->size, colors->text, live_text(&diagnosis->causes.items[index].text));
         if (i == 0 && diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
     }
 }
 
-static uint32_t repair_count(const LiveScreen *live)
-{
-    return live->has_repairs ? live->tested.repairs.count : 0;
-}
-
 static uint32_t repair_at(const Card *card, uint32_t place)
 {
-    return item_at(place, card->repairs, repair_count(card->live), card->live->first_repair);
+    return card->repairs.first + place;
 }
 
 /* Two short repairs that lose nothing share a row. */
 static bool is_half(const Card *card, uint32_t place, float width)
 {
-    if (place >= card->repairs) return false;
+    if (place >= card->repairs.shown) return false;
     const Repair *repair = &card->live->tested.repairs.items[repair_at(card, place)];
     return repair->loss.size == 0 &&
            prose_lines(card->lesson, title_prose(card, width), live_text(&repair->title)) == 1;
@@ -210,13 +205,12 @@ static bool is_half(const Card *card, uint32_t place, float width)
 static void add_repairs(Card *card)
 {
     const Theme *colors = &card->lesson->page.colors;
-    uint32_t count = repair_count(card->live);
     float half = (card->rest.w - 12) / 2;
-    add_more(card, add_heading(card, live_repairs_heading(card->live), true), count - card->repairs,
+    add_more(card, add_heading(card, live_repairs_heading(card->live), true), card->repairs,
              LIVE_NEXT_REPAIR);
-    if (count == 0)
+    if (card->repairs.count == 0)
         add_text(card, card->size, colors->text2, trace_text(live_without_repairs(card->live)));
-    for (uint32_t place = 0; place < card->repairs; place++) {
+    for (uint32_t place = 0; place < card->repairs.shown; place++) {
         uint32_t index = repair_at(card, place);
         const Text *loss = &card->live->tested.repairs.items[index].loss;
         bool is_pair = is_half(card, place, half) && is_half(card, place + 1, half);
@@ -231,7 +225,7 @@ static void add_repairs(Card *card)
         take(card, 4);
         add_text(card, TEXT_SIZE_SMALL, colors->danger_text, live_text(loss));
     }
-    if (card->repairs < 2 || card->rest.h < 34) return;
+    if (card->repairs.shown < 2 || card->rest.h < 34) return;
     take(card, ITEM_GAP);
     add_text(card, TEXT_SIZE_SMALL, colors->text2, trace_text(ALTERNATIVES));
 }
@@ -246,22 +240,29 @@ static bool lay_out(Card *card)
     return card->rest.h >= 0;
 }
 
+static Page page_of(uint32_t first, uint32_t count, uint32_t most)
+{
+    if (first >= count) first = 0;
+    return (Page){first, count - first < most ? count - first : most, count};
+}
+
 /* Smaller text comes before fewer items, and a second cause before a second repair. */
 static void choose_layout(Card *card)
 {
     static const float sizes[] = {26, 24, TEXT_SIZE_LABEL, TEXT_SIZE_SMALL};
-    uint32_t repairs = repair_count(card->live);
-    card->causes = card->live->diagnosis.causes.count;
-    card->repairs = repairs < REPAIRS_MAX ? repairs : REPAIRS_MAX;
+    const LiveScreen *live = card->live;
+    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
+    card->causes = page_of(live->first_cause, live->diagnosis.causes.count, UINT32_MAX);
+    card->repairs = page_of(live->first_repair, repairs, REPAIRS_MAX);
     for (;;) {
-        bool is_last = card->causes <= 1 && card->repairs <= 1;
+        bool is_last = card->causes.shown <= 1 && card->repairs.shown <= 1;
         for (size_t i = 0; i < ARRAY_LENGTH(sizes) - !is_last; i++) {
             card->size = sizes[i];
             if (lay_out(card)) return;
         }
         if (is_last) return;
-        if (card->causes > card->repairs) card->causes--;
-        else card->repairs--;
+        if (card->causes.shown > card->repairs.shown) card->causes.shown--;
+        else card->repairs.shown--;
     }
 }
 

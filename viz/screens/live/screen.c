@@ -133,7 +133,7 @@ static void draw_header(const LiveScreen *live, LessonScreen *lesson)
     char clock[48];
     snprintf(clock, sizeof(clock), "%s%.1f s", live->is_stopped ? "stopped at " : "",
              (double)lesson->source.model->time / 1e9);
-    const char *state = !live->has_lesson ? NULL : live->is_free ? "Free play" : "Paused";
+    const char *state = !live->has_lesson ? NULL : live->is_free ? "Free play" : "Lesson paused";
     hit_add(&lesson->hits, header_draw_paused(lesson, state, clock), LIVE_TOGGLE_CLOCK, 0);
 }
 
