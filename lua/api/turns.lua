@@ -137,8 +137,9 @@ local function make_moves(options, letters)
   for letter in letters:gmatch "." do
     local move = options.moves[letter:byte() - 96]
     narration.begin_scene(move[1])
-    move[2]()
+    local goes_on = move[2]() ~= false
     core.sleep(duration.SECOND)
+    if not goes_on then break end
   end
   narration.begin_scene ""
   return options.judge(letters)

@@ -52,6 +52,11 @@ static void a_setting_gives_the_first_try(void)
          "knob { 'x', 'G', start = setting('x', 1) * 2, from = 1, to = 9, solution = 3, " RUN,
          "20", "got 40"},
         {LESSON CRASHES, "B, a", "ba1"},
+        {LESSON
+         "challenge { 'x', 'G', solution = 'a', moves = { { 'A', function() return false end },\n"
+         "{ 'B', function() c.n1:kill() end } }, judge = function() return #c:running() .. '!' end "
+         "}",
+         "ab", "3!"},
         {LESSON CRASHES, "d", "each from a to c"},
         {LESSON CRASHES, "aa", "only once"},
         {LESSON CRASHES, "abc", "at most 2 moves"},

@@ -141,9 +141,7 @@ static void draw_card(const MigrationScene *scene, Side side)
         diagram_flag(diagram, look.host, FLAG_NOTICE, note,
                      (Point){rect_right(card) - CARD_INSET, card.y + 30}, ALIGN_RIGHT);
 
-    if (!scene->layout.has_rules || scene->input->is_question ||
-        figure_lists(scene->input, "hide", "rules"))
-        return;
+    if (!scene->layout.has_rules || scene->input->is_question) return;
     find_rule(scene, side, rule);
     TextStyle style = diagram_card_text(diagram, look);
     style.weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM;

@@ -63,6 +63,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
     migration_keys_find(input, &scene.migration, &scene.keys);
     traffic_find(input, &scene.migration, &scene.traffic);
     scene.layout = lay_out(below.area);
+    if (figure_lists(input, "hide", "rules")) scene.layout.has_rules = false;
     migration_draw_cards(&scene);
     migration_draw_grids(&scene);
     migration_draw_path(&scene);

@@ -63,6 +63,26 @@ static void draw_silence(const MigrationScene *scene, const Exchange *exchange, 
                   "no reply");
 }
 
+static bool fits(const MigrationScene *scene, const char *request, uint32_t number, float width)
+{
+    PillLook look = {.text = request, .size = TEXT_SIZE_SMALL, .number = number};
+    return diagram_pill_width(scene->diagram, look) <= width;
+}
+
+/* A command that is too wide loses the slot, which the figure names, and then its last words. */
+static void shorten(const MigrationScene *scene, char *request, uint32_t number, float width)
+{
+    char slot[16], *at;
+    size_t size = (size_t)snprintf(slot, sizeof(slot), " %u ", scene->migration.slot) - 1;
+    if (!fits(scene, request, number, width) && (at = strstr(request, slot)) != NULL)
+        memmove(at, at + size, strlen(at + size) + 1);
+    while (!fits(scene, request, number, width) && (at = strrchr(request, ' ')) != NULL) {
+        *at = '\0';
+        char *last = strrchr(request, ' '); /* "4 keys" goes as a whole */
+        if (last && strncmp(at + 1, "key", 3) == 0) *last = '\0';
+    }
+}
+
 /* --- places --- */
 
 static ExchangePlace place_at_side(const MigrationScene *scene, Side side, Rect screen, float y)
@@ -159,7 +179,9 @@ static void draw_client(const MigrationScene *scene)
             continue;
         }
         ExchangePlace place = place_at_side(scene, side, screen, layout->lane_y);
-        migration_draw_exchange(scene->diagram, exchange, &place, 2 * i + 1);
+        Exchange shown = *exchange;
+        shorten(scene, shown.request, 2 * i + 1, place.pill_width);
+        migration_draw_exchange(scene->diagram, &shown, &place, 2 * i + 1);
         draw_silence(scene, exchange, place.reply_pill);
     }
     draw_map_note(scene, slot, screen);
@@ -178,26 +200,6 @@ static Exchange abridged(const MigrationScene *scene, Exchange command)
     if (order_is(command.command, "migration"))
         command.request[strlen("CLUSTER MIGRATION IMPORT")] = '\0';
     return command;
-}
-
-static bool fits(const MigrationScene *scene, const char *request, uint32_t number, float width)
-{
-    PillLook look = {.text = request, .size = TEXT_SIZE_SMALL, .number = number};
-    return diagram_pill_width(scene->diagram, look) <= width;
-}
-
-/* A command that is too wide loses the slot, which the figure names, and then its last words. */
-static void shorten(const MigrationScene *scene, char *request, uint32_t number, float width)
-{
-    char slot[16], *at;
-    size_t size = (size_t)snprintf(slot, sizeof(slot), " %u ", scene->migration.slot) - 1;
-    if (!fits(scene, request, number, width) && (at = strstr(request, slot)) != NULL)
-        memmove(at, at + size, strlen(at + size) + 1);
-    while (!fits(scene, request, number, width) && (at = strrchr(request, ' ')) != NULL) {
-        *at = '\0';
-        char *last = strrchr(request, ' '); /* "4 keys" goes as a whole */
-        if (last && strncmp(at + 1, "key", 3) == 0) *last = '\0';
-    }
 }
 
 static Rect draw_laptop(const MigrationScene *scene, float center_y)
