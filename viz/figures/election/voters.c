@@ -49,7 +49,11 @@ static void add_voters(Voters *meter, const FigureInput *input, HostId listener,
     const Model *model = input->model;
     for (uint32_t i = 0; i < model->shards.count; i++) {
         const Shard *shard = &model->shards.items[i];
-        if (shard->slots > 0 && shard->owner != HOST_NONE && !voter_of(meter, shard->owner))
+        if (shard->slots == 0 || shard->owner == HOST_NONE) continue;
+        bool is_member =
+            listener >= model->hosts.count ||
+            model->hosts.items[shard->owner].cluster == model->hosts.items[listener].cluster;
+        if (is_member && !voter_of(meter, shard->owner))
             array_push(NULL, &meter->boxes, ((Voter){.host = shard->owner, .order = i}));
     }
     const IndexEntries *heirs = &input->index->heirs;
