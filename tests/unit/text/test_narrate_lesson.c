@@ -39,8 +39,8 @@ static uint32_t choose(void *context, uint32_t count)
 static void narrate(const char *source, bool is_story, uint32_t choice, Printer *printer)
 {
     ScriptRun run = script_run_whole(source, 1);
-    Reader reader = {printer, choice};
     *printer = (Printer){.width = 60};
+    Reader reader = {printer, choice};
     Narrator *narrator = narrator_create(sim_trace(script_sim(run.script)), printer);
     if (is_story) narrator_leave_out_events(narrator);
     narrator_ask_with(narrator, choose, &reader);
