@@ -157,6 +157,7 @@ static void the_pages_of_the_card_show_each_repair_once(void)
     choose(&bench, N2, LIVE_CRASH, HOST_NONE);
     pass(&bench, 4000);
     uint32_t count = bench.app.live.screen.tested.repairs.count, pages = 0;
+    float button_top = 0;
 
     for (uint32_t first = 0, next = 0; first < count; first = next, pages++) {
         char label[32] = "First page";
@@ -166,6 +167,10 @@ static void the_pages_of_the_card_show_each_repair_once(void)
             CU_ASSERT_EQUAL(find(&bench, LIVE_REPAIR, i) != NULL, i >= first && i < next);
         if (next < count) snprintf(label, sizeof(label), "%u more", count - next);
         CU_ASSERT(draws(&bench, label));
+        const Hit *button = find(&bench, LIVE_NEXT_REPAIR, next % count);
+        CU_ASSERT_PTR_NOT_NULL_FATAL(button);
+        if (first == 0) button_top = button->rect.y;
+        CU_ASSERT_DOUBLE_EQUAL(button->rect.y, button_top, 0.5);
         click_on(&bench, LIVE_NEXT_REPAIR, next % count);
     }
 

@@ -109,7 +109,7 @@ static void draw_title(LessonScreen *screen, const char *state)
         diagram_text(page, at, bold, number);
         at.x += diagram_text_width(page, bold, number) + 12;
     }
-    char title[OBJECT_TEXT_SIZE + 16];
+    char title[OBJECT_TEXT_SIZE + 32];
     snprintf(title, sizeof(title), "%s%s%s", header_title(screen).chars, state ? " \xc2\xb7 " : "",
              state ? state : "");
     diagram_text(page, at, style, title);

@@ -246,24 +246,44 @@ static Page page_of(uint32_t first, uint32_t count, uint32_t most)
     return (Page){first, count - first < most ? count - first : most, count};
 }
 
-/* Smaller text comes before fewer items, and a second cause before a second repair. */
-static void choose_layout(Card *card)
+/* Each repair of a later page must have room, too. */
+static bool fits(Card card)
+{
+    if (!lay_out(&card)) return false;
+    for (uint32_t i = card.repairs.shown; i < card.repairs.count; i++) {
+        card.repairs = page_of(i, card.repairs.count, 1);
+        if (!lay_out(&card)) return false;
+    }
+    return true;
+}
+
+/* Smaller text comes before fewer items, and a second repair before a second cause. */
+static void shrink_to_fit(Card *card)
 {
     static const float sizes[] = {26, 24, TEXT_SIZE_LABEL, TEXT_SIZE_SMALL};
-    const LiveScreen *live = card->live;
-    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
-    card->causes = page_of(live->first_cause, live->diagnosis.causes.count, UINT32_MAX);
-    card->repairs = page_of(live->first_repair, repairs, REPAIRS_MAX);
     for (;;) {
         bool is_last = card->causes.shown <= 1 && card->repairs.shown <= 1;
         for (size_t i = 0; i < ARRAY_LENGTH(sizes) - !is_last; i++) {
             card->size = sizes[i];
-            if (lay_out(card)) return;
+            if (fits(*card)) return;
         }
         if (is_last) return;
-        if (card->causes.shown > card->repairs.shown) card->causes.shown--;
+        if (card->causes.shown >= card->repairs.shown) card->causes.shown--;
         else card->repairs.shown--;
     }
+}
+
+/* Later pages of repairs keep the layout of the first, so that their button stays. */
+static void choose_layout(Card *card)
+{
+    const LiveScreen *live = card->live;
+    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
+    card->causes = page_of(live->first_cause, live->diagnosis.causes.count, UINT32_MAX);
+    card->repairs = page_of(0, repairs, REPAIRS_MAX);
+    shrink_to_fit(card);
+    if (live->first_repair == 0) return;
+    card->repairs = page_of(live->first_repair, repairs, REPAIRS_MAX);
+    while (!lay_out(card) && card->repairs.shown > 1) card->repairs.shown--;
 }
 
 void live_card_draw(const LiveScreen *live, LessonScreen *lesson)
