@@ -1,11 +1,12 @@
 /* bench_lesson.c -- how fast lesson mode is at 1920x1080, in ms of CPU time.
  *
- *     build/bench_lesson [FILE ...]        default: every lesson with beats
+ *     build/bench_lesson [FILE ...]        default: every lesson
  *
  *     first picture  a new process, from its start to the painted first frame, without a window
  *     frame          layout and painting, every 16 ms of every motion
  *     new beat       the first frame of a beat or of the end card, which plans the motion
  *     run ahead      the longest turn in which the script runs ahead while a beat waits
+ *     try            from "Show me" to the first frame that reacts, and to the computed try
  *
  * The exit status is 1 if a beat that waits after the end of the script still asks for frames. */
 #include "tests/bench/measure.h"
@@ -22,6 +23,7 @@
 #define FRAME_MS        16u
 #define FRAME_TARGET_MS 8
 #define FIRST_TARGET_MS 500
+#define TRY_TARGET_MS   100
 
 typedef struct Player {
     Start start;
@@ -137,13 +139,25 @@ static bool play_motion(Player *player, Frames *starts, Frames *frames)
     App *app = &player->app;
     Frame first = paint(player);
     array_push(NULL, starts, first);
-    for (uint32_t ms = 0; ms <= MOTION_MS_MAX && lesson_is_busy(app); ms += FRAME_MS) {
+    turn_complete(app);
+    while (!lesson_screen_has_ended(&app->lesson.screen)) {
         lesson_pass_time(app, FRAME_MS);
         Frame frame = paint(player);
         array_push(NULL, frames, frame);
     }
+    while (turn_is_busy(app)) turn_work(app);
     lesson_pass_time(app, FRAME_MS);
     return !lesson_is_busy(app) && !app->dirty;
+}
+
+static void bench_try(Player *player)
+{
+    double begun = cpu_ms();
+    turn_act(&player->app, TURN_SOLVE, 0);
+    paint(player);
+    figure("  try, first frame", cpu_ms() - begun, TRY_TARGET_MS);
+    turn_complete(&player->app);
+    figure("  try, computed", cpu_ms() - begun, 0);
 }
 
 static bool bench(Player *player, const char *path)
@@ -160,6 +174,8 @@ static bool bench(Player *player, const char *path)
     for (uint32_t beat = 0; beat <= screen->beats.count; beat++) {
         lesson_go_to(app, beat);
         if (!play_motion(player, &starts, &frames)) rests = false;
+        if (lesson_screen_has_turn(screen) && screen->turn.turn.kind < TURN_EXERCISE)
+            bench_try(player);
         if (beat == screen->beats.count || !lesson_screen_shot(screen).is_open) continue;
         lesson_answer(app, 1);
         if (!play_motion(player, &starts, &frames)) rests = false;
