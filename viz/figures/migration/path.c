@@ -86,12 +86,15 @@ static void draw_counts(const MigrationScene *scene)
     Point at = {rect_center(scene->layout.middle).x,
                 scene->layout.path_y + (room > 90 ? 44.0f : 26.0f)};
     if (!counts->is_known || total == 0) return;
-    bool is_copy = scene->migration.atomic && scene->migration.taken == 0;
+    const HostState *target =
+        &scene->input->model->state.hosts.items[scene->migration.hosts[SIDE_TARGET]];
+    bool is_copy =
+        scene->migration.atomic && scene->migration.taken == 0 && target->status == PROCESS_RUNNING;
     diagram_label(diagram, at, centered(scene, diagram->colors.text2), "%s of %s%s %s %s %s",
                   count_text(counts->stored[SIDE_TARGET]).chars, count_text(total).chars,
                   scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys",
                   is_copy && scene->layout.middle.w > COPIED_WIDTH ? "copied to" : "on",
-                  scene->input->model->state.hosts.items[scene->migration.hosts[SIDE_TARGET]].name);
+                  target->name);
     at.y += room > 90 ? 40.0f : 31.0f;
     if (lost + at_risk > 0) {
         char text[64];
