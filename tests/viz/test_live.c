@@ -169,6 +169,7 @@ static void the_pages_of_the_card_show_each_repair_once(void)
         CU_ASSERT(draws(&bench, label));
         const Hit *button = find(&bench, LIVE_NEXT_REPAIR, next % count);
         CU_ASSERT_PTR_NOT_NULL_FATAL(button);
+        if (!button) break;
         if (first == 0) button_top = button->rect.y;
         CU_ASSERT_DOUBLE_EQUAL(button->rect.y, button_top, 0.5);
         click_on(&bench, LIVE_NEXT_REPAIR, next % count);
