@@ -3,12 +3,14 @@
 
 #include "lua/host/guest_script.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/world/client_errors.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #define LOOK_TIME (30 * SIM_SEC)      /* whatever a node answers, and whether it does */
+#define RECENT    (10 * SIM_SEC)      /* what the alarm covers */
 #define LONGEST   (15 * 60 * SIM_SEC) /* of a repair */
 
 static const char *const lines[] = {
@@ -43,8 +45,8 @@ static bool look(Script *script, const ExamStep *step, Error *err)
            run_to(script, sim_now(script_sim(script)) + LOOK_TIME, err);
 }
 
-/* The same night up to now: nothing in it is left to chance. */
-static Script *copy_night(const Exam *exam, Error *err)
+/* Nothing in the night is left to chance. */
+Script *exam_copy_night(const Exam *exam, Error *err)
 {
     Script *copy = begin_night(exam->seed, err);
     bool fine = copy && run_to(copy, EXAM_ARRIVAL, err);
@@ -70,6 +72,9 @@ static uint64_t read_number(Script *script, const char *name)
 static void read_alarm(Exam *exam)
 {
     exam->failing = (uint32_t)read_number(exam->script, "failing");
+    text_clear(&exam->errors);
+    if (exam->failing > 0)
+        sim_append_client_errors(script_sim(exam->script), exam_now(exam) - RECENT, &exam->errors);
 }
 
 static void read_causes(Exam *exam)
@@ -86,16 +91,17 @@ static void read_causes(Exam *exam)
     exam->right = (uint32_t)read_number(exam->script, "right") - 1;
 }
 
-/* The debriefing explains the state that the student finds. */
-static void read_truth(Exam *exam)
+bool exam_append_causes(const Exam *exam, Text *out)
 {
     Diagnosis diagnosis = {0};
     diagnose_sim(&diagnosis, script_sim(exam->script), NULL);
     for (uint32_t i = 0; i < diagnosis.causes.count && diagnosis.causes.items[i].is_decisive; i++) {
-        if (i > 0) text_append(&exam->truth, " ");
-        cause_append_plain(&diagnosis.causes.items[i], &exam->truth);
+        if (i > 0) text_append(out, " ");
+        cause_append_plain(&diagnosis.causes.items[i], out);
     }
+    bool recovers = diagnosis.outlook == OUTLOOK_HEALTHY || diagnosis.outlook == OUTLOOK_RECOVERS;
     diagnosis_deinit(&diagnosis);
+    return recovers;
 }
 
 Exam *exam_create(uint64_t seed, Error *err)
@@ -108,7 +114,7 @@ Exam *exam_create(uint64_t seed, Error *err)
         return NULL;
     }
     read_causes(exam);
-    read_truth(exam);
+    exam_append_causes(exam, &exam->truth);
     read_alarm(exam);
     return exam;
 }
@@ -120,6 +126,7 @@ void exam_destroy(Exam *exam)
     array_deinit(NULL, &exam->steps);
     for (uint32_t i = 0; i < EXAM_CAUSES; i++) text_deinit(&exam->causes[i]);
     text_deinit(&exam->truth);
+    text_deinit(&exam->errors);
     mem_free(NULL, exam, sizeof(*exam));
 }
 
@@ -190,12 +197,17 @@ static bool carry_out(Script *script, const char *text, ExamOutcome *outcome, Er
     return true;
 }
 
-bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err)
+bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome, Error *err)
 {
-    if (!is_possible(exam, err)) return false;
-    Script *copy = copy_night(exam, err);
+    Script *copy = exam_copy_night(exam, err);
     bool fine = copy && carry_out(copy, script, outcome, err);
     script_destroy(copy);
+    return fine;
+}
+
+bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err)
+{
+    bool fine = is_possible(exam, err) && exam_run_on_copy(exam, script, outcome, err);
     exam->tries += fine;
     return fine;
 }
@@ -206,7 +218,7 @@ bool exam_repair(Exam *exam, const char *script, ExamOutcome *outcome, Error *er
     SimTime begin = sim_now(script_sim(exam->script));
     if (!carry_out(exam->script, script, outcome, err)) return false;
     exam->outcome = *outcome;
-    exam->is_over = true;
+    exam->is_over = exam->has_repaired = true;
     exam->ended = outcome->is_served ? begin + outcome->after : EXAM_MORNING;
     read_alarm(exam);
     return true;
@@ -249,6 +261,11 @@ uint32_t exam_failing(const Exam *exam)
     return exam->failing;
 }
 
+const char *exam_errors(const Exam *exam)
+{
+    return text_chars(&exam->errors);
+}
+
 const char *exam_cause(const Exam *exam, uint32_t cause)
 {
     SIM_ASSERT(cause < EXAM_CAUSES);
@@ -268,6 +285,12 @@ bool exam_is_over(const Exam *exam)
 const ExamOutcome *exam_outcome(const Exam *exam)
 {
     return &exam->outcome;
+}
+
+const Trace *exam_trace(const Exam *exam)
+{
+    SIM_ASSERT(exam->is_over);
+    return sim_trace(script_sim(exam->script));
 }
 
 const char *exam_truth(const Exam *exam)

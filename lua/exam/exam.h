@@ -31,9 +31,10 @@ enum {
 };
 
 /* The night in virtual time. */
-#define EXAM_NIGHT   ((SimTime)180 * SIM_SEC)  /* 03:00: the errors begin */
-#define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)  /* 03:02: the student comes */
-#define EXAM_MORNING ((SimTime)1980 * SIM_SEC) /* 03:30: it is over */
+#define EXAM_NIGHT   ((SimTime)180 * SIM_SEC)   /* 03:00: the errors begin */
+#define EXAM_REPLAY  (EXAM_NIGHT - 5 * SIM_SEC) /* a replay begins */
+#define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)   /* 03:02: the student comes */
+#define EXAM_MORNING ((SimTime)1980 * SIM_SEC)  /* 03:30: it is over */
 
 typedef enum ExamLook { EXAM_INFO, EXAM_NODES, EXAM_LOG, EXAM_LOOKS } ExamLook;
 
@@ -77,11 +78,13 @@ void exam_give_up(Exam *exam); /* the errors go on until the morning */
 SimTime exam_now(const Exam *exam);
 void exam_clock_text(SimTime time, Text *out); /* "03:04:30" */
 uint32_t exam_failing(const Exam *exam);       /* of 100 requests, in the last ten seconds */
+const char *exam_errors(const Exam *exam);     /* of the clients in that time, a line each */
 const char *exam_cause(const Exam *exam, uint32_t cause);
 uint32_t exam_chosen(const Exam *exam); /* EXAM_CAUSES: none */
 bool exam_is_over(const Exam *exam);
 const ExamOutcome *exam_outcome(const Exam *exam); /* of the repair */
 const char *exam_truth(const Exam *exam);          /* its diagnosis; only when it is over */
+const Trace *exam_trace(const Exam *exam);         /* the night; only when it is over */
 
 /* --- marks --- */
 

@@ -3,6 +3,8 @@
  *   night.lua  the cluster, its faults, what a look shows, the words of a repair
  *   exam.c     the steps of a student, and copies of the night
  *   marks.c    prices and marks
+ *   debriefing.c  why a repair has failed, and a better one
+ *   translate.c   commands of redis-cli as lines of the exam
  *   record.c   the syntax of a line and of a recorded exam
  *   session.c  the exam as lines of text */
 #ifndef EXAM_INSIDE_H
@@ -21,13 +23,18 @@ struct Exam {
     ARRAY_OF(ExamStep) steps;
     uint32_t looks[EXAM_LOOKS], tries;
     uint32_t chosen, right; /* causes; EXAM_CAUSES: none */
-    bool is_over;
+    bool is_over, has_repaired;
     ExamOutcome outcome;
     SimTime began, ended; /* the errors */
-    Text causes[EXAM_CAUSES], truth;
+    Text causes[EXAM_CAUSES], truth, errors;
     uint32_t failing;
 };
 
 SimSpan exam_error_time(const Exam *exam);
+/* The same night up to the end of the last look. */
+Script *exam_copy_night(const Exam *exam, Error *err);
+bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
+/* Appends why requests fail now. Returns whether that ends without intervention. */
+bool exam_append_causes(const Exam *exam, Text *out);
 
 #endif

@@ -1,6 +1,6 @@
 -- The night of the exam "3 a.m." (docs/howto/exam.md): a cluster, a hidden fault, and what an administrator can see and do.
 --
--- exam.c plays it as a scenario of its own. It calls look, repair and stopped, and reads the globals that are set here. Nothing that a
+-- exam.c plays it as a scenario of its own. It calls look, repair, stopped and advise, and reads the globals that are set here. Nothing that a
 -- student gets may come from the truth of the simulator: a look shows what a process answers or what its log file says, and a repair has
 -- only the words at the end.
 title "3 a.m."
@@ -9,7 +9,7 @@ local T = duration "5s"
 local c = cluster { primaries = 3, replicas = 1, node_timeout = T, appendonly = true, formed = true, link = { latency = "200us", jitter = "100us" } }
 
 -- What exam.c reads.
-reply, causes, trouble = "", "", ""
+reply, causes, trouble, advice = "", "", "", ""
 right, failing, done, served, after, lost, actions = 0, 0, 0, 0, 0, 0, 0
 
 -- Log files -----------------------------------------------------------------------------------------------------------------------
@@ -394,6 +394,34 @@ function stopped(why)
   trouble, last_failure = why, now()
   spawn(monitor)
   spawn(judge)
+end
+
+-- A step of a repair of the diagnosis, in the words that a student has.
+local function statement_of(step)
+  local code = step.lua:gsub("^spawn%(function%(%) (.*) end%)$", "%1"):gsub("^wait \"%w+\" ", "")
+  local number = code:match "^fault%((%d+)%)"
+  for _, each in ipairs(blocked) do
+    if number and each.rule == fault(tonumber(number)) then
+      return "c." .. each.node .. (each.kind == "cable" and ":plug_in()" or ":firewall { " .. each.kind .. " = \"open\" }")
+    end
+  end
+  return (code:gsub("find%(\"(%w+)\"%)", "c.%1"):gsub(":admin%((.*)%)$", ":call %1"))
+end
+
+local function script_of(steps)
+  local lines, elapsed = {}, 0
+  for _, step in ipairs(steps) do
+    if step.lua:find "CLUSTER SETSLOT" then return "c:fix()" end -- the exam shows no node IDs
+    local pause = math.floor(step.after:seconds() + 0.5) - elapsed
+    if pause > 0 then lines[#lines + 1], elapsed = string.format("wait \"%ds\"", pause), elapsed + pause end
+    lines[#lines + 1] = statement_of(step)
+  end
+  return table.concat(lines, "\n")
+end
+
+-- For the debriefing: the repairs that the diagnosis offers, with form feeds between them.
+function advise()
+  for _, each in ipairs(c:explain().repairs) do advice = advice .. script_of(each.steps) .. "\f" end
 end
 
 -- The night ---------------------------------------------------------------------------------------------------------------------------

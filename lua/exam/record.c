@@ -50,6 +50,9 @@ static bool read_command(const char *word, ExamLine *line, Error *err)
         if (i < EXAM_LOOKS) line->look = (ExamLook)i;
         return true;
     }
+    if (word[0] >= '1' && word[0] < '1' + EXAM_CAUSES && word[1] == '\0')
+        return error_set(err, "there is no command \"%s\"; to select a diagnosis, type cause %s",
+                         word, word);
     const char *near =
         strlen(word) < 20 ? text_nearest(word, words, ARRAY_LENGTH(words) - 2) : NULL;
     return near ? error_set(err, "there is no command \"%s\"; did you mean %s?", word, near)

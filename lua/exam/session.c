@@ -1,16 +1,28 @@
 /* session.c -- see session.h. */
 #include "lua/exam/session.h"
 
+#include "lua/exam/debriefing.h"
 #include "lua/exam/record.h"
+#include "lua/exam/translate.h"
 #include "sim/base/array.h"
 
 #include <string.h>
+
+static void append_lines(const char *margin, const char *lines, Text *out)
+{
+    while (*lines != '\0') {
+        size_t size = strcspn(lines, "\n");
+        text_append(out, "%s%.*s\n", margin, (int)size, lines);
+        lines += size + (lines[size] == '\n');
+    }
+}
 
 static void append_state(const Exam *exam, Text *out)
 {
     exam_clock_text(exam_now(exam), out);
     text_append(out, "  %u%% of requests fail. %u points left.\n", exam_failing(exam),
                 exam_points(exam));
+    append_lines("          Client error: ", exam_errors(exam), out);
 }
 
 static void append_causes(const Exam *exam, Text *out)
@@ -36,7 +48,10 @@ static void append_help(Text *out)
                 "  c.n1:restart()  :thaw()  :free_disk()  :set_clock()  :plug_in()  :firewall { "
                 "bus = \"open\" }\n"
                 "  c.n1:failover { force = true }  :replicate(c.n2)  :meet(c.n2)  :call \"CONFIG "
-                "SET ...\"  c:fix()\n",
+                "SET ...\"  c:fix()\n"
+                "Commands of Redis go to the node in the prompt, at the same cost:\n"
+                "  redis-cli -h n2      INFO      CLUSTER INFO      CLUSTER NODES\n"
+                "  try CLUSTER FAILOVER FORCE      repair redis-cli -h n2 CONFIG SET ...\n",
                 exam_price(EXAM_INFO), exam_price(EXAM_NODES), exam_price(EXAM_LOG),
                 EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG, EXAM_PRICE_TRY);
 }
@@ -102,7 +117,42 @@ void session_end(Session *session, Text *out)
     append_end(session->exam, out);
 }
 
+void session_debrief(const Session *session, Text *out)
+{
+    Debriefing debriefing;
+    debriefing_init(&debriefing, session->exam);
+    if (debriefing.reason.size > 0)
+        text_append(out, "\nWhy the errors continue:\n  %s\n", text_chars(&debriefing.reason));
+    if (debriefing.script.size > 0) {
+        text_append(out, "\nA repair that would have worked:\n");
+        append_lines("    ", text_chars(&debriefing.script), out);
+        text_append(out, "  ");
+        debriefing_outcome_text(&debriefing, out);
+        text_append(out, "\n");
+    }
+    debriefing_deinit(&debriefing);
+}
+
 /* --- lines --- */
+
+/* A record is not translated (translate.h). If that is why the text was refused, *err gets the accepted form. */
+static bool refuse_untranslated(const char *text,
+                                bool (*translate)(const char *, uint32_t *, Text *, Error *),
+                                Error *err)
+{
+    Text accepted = {0};
+    uint32_t host = 0;
+    if (translate(text, &host, &accepted, err) && accepted.size > 0 &&
+        strcmp(text_chars(&accepted), text) != 0) {
+        for (uint32_t i = 0; i < accepted.size; i++) {
+            if (accepted.chars[i] == '\n') accepted.chars[i] = ' ';
+        }
+        error_set(err, "a record does not take this form; write it as in %s",
+                  text_chars(&accepted));
+    }
+    text_deinit(&accepted);
+    return false;
+}
 
 static bool do_look(Session *session, ExamLook look, uint32_t host, Text *out, Error *err)
 {
@@ -144,7 +194,7 @@ static bool do_script(Session *session, SessionScript kind, const char *text, Te
     SimTime time = exam_now(session->exam);
     bool fine = is_real ? exam_repair(session->exam, text, &outcome, err)
                         : exam_try(session->exam, text, &outcome, err);
-    if (!fine) return false;
+    if (!fine) return refuse_untranslated(text, exam_translate_script, err);
     SessionRepair repair = {.time = time, .outcome = outcome, .is_real = is_real};
     text_append(&repair.script, "%s", text);
     array_push(NULL, &session->repairs, repair);
@@ -187,7 +237,8 @@ bool session_line(Session *session, const char *line, Text *out, Error *err)
 {
     ExamLine read;
     if (session->reads != SESSION_NONE) return gather(session, line, out, err);
-    if (!exam_line_read(line, &read, err)) return false;
+    if (!exam_line_read(line, &read, err))
+        return refuse_untranslated(line, exam_translate_line, err);
     switch (read.kind) {
     case EXAM_LINE_LOOK: return do_look(session, read.look, (uint32_t)read.number, out, err);
     case EXAM_LINE_CAUSE: return do_cause(session, (uint32_t)read.number, out, err);

@@ -40,6 +40,8 @@ void session_greet(const Session *session, Text *out);
 bool session_line(Session *session, const char *line, Text *out, Error *err);
 /* Nothing more comes: the errors go on if they were not repaired. Appends truth and marks. */
 void session_end(Session *session, Text *out);
+/* Appends the debriefing (debriefing.h) of an exam that is over. */
+void session_debrief(const Session *session, Text *out);
 void session_deinit(Session *session);
 
 /* "Points: 75 of 100" and a line for each item. */

@@ -83,6 +83,21 @@ void workload_hang_up(Workload *workload, uint16_t node)
 
 /* --- what comes back --- */
 
+void workload_count_error(Workload *workload, LastErrorKind kind, Slice text)
+{
+    LastError *last = &workload->last_errors[kind];
+    uint32_t size = text.size < sizeof(last->text) ? text.size : sizeof(last->text) - 1;
+    workload->counts.errors++;
+    last->time = workload->now;
+    memcpy(last->text, text.chars, size);
+    last->text[size] = '\0';
+}
+
+const LastError *workload_last_error(const Workload *workload, LastErrorKind kind)
+{
+    return &workload->last_errors[kind];
+}
+
 static bool starts(Slice text, const char *word)
 {
     size_t size = strlen(word);
@@ -121,7 +136,7 @@ static void on_error(Workload *workload, uint32_t place, Slice text)
     static const char *const passing[] = {"LOADING", "READONLY", "MASTERDOWN", "NOREPLICAS"};
     WorkloadCounts *counts = &workload->counts;
     Met *met = &workload->ops.items[workload->requests.items[place].op].met;
-    counts->errors++;
+    workload_count_error(workload, LAST_ERROR_REPLY, text);
     if (starts(text, "CLUSTERDOWN")) {
         counts->clusterdown++;
         met->clusterdown++;
@@ -198,7 +213,10 @@ void workload_on_news(Workload *workload, uint16_t node, ConnNews news, Slice by
         text_append_bytes(&workload->nodes.items[node].input, bytes.chars, bytes.size);
         take_replies(workload, node);
     } else {
-        counts->errors++;
+        workload_count_error(workload, LAST_ERROR_CONNECTION,
+                             slice_of(news == CONN_REFUSED     ? "connection refused"
+                                      : news == CONN_TIMED_OUT ? "connection timed out"
+                                                               : "connection closed"));
         if (news == CONN_REFUSED) counts->refused++;
         else if (news == CONN_TIMED_OUT) counts->timeouts++;
         else counts->closed++;

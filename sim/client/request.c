@@ -177,7 +177,7 @@ void workload_request_due(Workload *workload, uint32_t place, uint32_t serial)
     } else if (request->state == REQUEST_PAUSED) {
         workload_try(workload, place);
     } else if (request->state == REQUEST_SENT) {
-        workload->counts.errors++;
+        workload_count_error(workload, LAST_ERROR_CONNECTION, slice_of("request timed out"));
         workload->counts.timeouts++;
         if (workload->policy->late == LATE_KEEPS) {
             forget_answer(workload, place);

@@ -15,6 +15,7 @@
 #include "sim/base/ids.h"
 #include "sim/base/keyslot.h"
 #include "sim/base/resp.h"
+#include "sim/client/last_error.h"
 #include "sim/client/workload.h"
 
 typedef enum OpKind { OP_SET, OP_GET, OP_MSET, OP_MGET, OP_DEL, OP_CALL } OpKind;
@@ -129,6 +130,7 @@ struct Workload {
     uint64_t *bins;  /* how long operations took that ended well (bins.h) */
     Text scratch;
     WorkloadCounts counts;
+    LastError last_errors[LAST_ERROR_KINDS];
 };
 
 #define NO_SHARD UINT16_MAX
@@ -141,6 +143,7 @@ struct Workload {
 void workload_wake(Workload *workload, uint32_t place, uint32_t serial, SimTime time);
 
 /* answers.c */
+void workload_count_error(Workload *workload, LastErrorKind kind, Slice text);
 void workload_send(Workload *workload, uint16_t node, Slice bytes,
                    uint32_t waits); /* opens a connection when there is none */
 void workload_send_words(Workload *workload, uint16_t node, const char *first, const char *second,

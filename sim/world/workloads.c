@@ -4,9 +4,13 @@
 #include "sim/base/keyslot.h"
 #include "sim/commands/command.h"
 #include "sim/trace/record.h"
+#include "sim/client/last_error.h"
+#include "sim/world/client_errors.h"
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
 #include "sim/world/nat.h"
+
+#include <string.h>
 
 static WorkloadHost *workload_at(Sim *sim, uint32_t number)
 {
@@ -352,6 +356,17 @@ const WorkloadCounts *sim_workload_counts(const Sim *sim, uint32_t number)
 {
     SIM_ASSERT(number > 0 && number < sim->workloads.count);
     return workload_counts(sim->workloads.items[number].workload);
+}
+
+void sim_append_client_errors(const Sim *sim, SimTime since, Text *out)
+{
+    for (LastErrorKind kind = 0; kind < LAST_ERROR_KINDS; kind++) {
+        for (uint32_t i = 1; i < sim->workloads.count; i++) {
+            const LastError *last = workload_last_error(sim->workloads.items[i].workload, kind);
+            if (last->time >= since && !strstr(text_chars(out), last->text))
+                text_append(out, "%s\n", last->text);
+        }
+    }
 }
 
 SimSpan sim_workload_percentile(const Sim *sim, uint32_t number, uint32_t permille)

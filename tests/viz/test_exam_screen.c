@@ -124,11 +124,52 @@ static void an_earlier_reply_is_free(void)
     exam_screen_close(&desk);
 }
 
+static void draw_at_every_size(ExamScreen *desk)
+{
+    for (uint32_t height = 1; height <= 1000; height += 21) {
+        exam_screen_resize(desk, height % 2 ? 1280 : (float)(2 * height), (float)height);
+        show(desk);
+        CU_ASSERT_TRUE(desk->list.items.count > 0);
+    }
+    exam_screen_resize(desk, 1280, 720);
+}
+
+/* The right cause is removed, but the replica does not take over by itself. */
+static void a_failed_repair_is_explained_and_replayed(void)
+{
+    static App app;
+    ExamScreen desk;
+    Error err = {{0}};
+    open_desk(&desk, 3);
+    CU_ASSERT_TRUE(shows(&desk, "CLUSTERDOWN"));
+    type(&desk, "1rab");
+    draw_at_every_size(&desk);
+    CU_ASSERT_FALSE(desk.wants_replay);
+    CU_ASSERT_EQUAL(exam_chosen(desk.session.exam), EXAM_CAUSES);
+    type(&desk, "b\nc.n4:firewall { bus = 'open' }\nPING");
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
+
+    CU_ASSERT_STRING_EQUAL(text_chars(&desk.record),
+                           "seed 3\ninfo n1\ncause 2\nrepair\nc.n4:firewall { bus = 'open' }\n"
+                           "c.n1:call \"PING\"\n.\n");
+    draw_at_every_size(&desk);
+    CU_ASSERT_TRUE(shows(&desk, "FAILOVER"));
+    click(&desk, EXAM_SCREEN_REPLAY, 0);
+    CU_ASSERT_TRUE(desk.wants_replay);
+    CU_ASSERT_TRUE_FATAL(exam_open_replay(&desk, &app, &err));
+    CU_ASSERT_TRUE(source_end(&app.source) > EXAM_ARRIVAL + 60 * SIM_SEC);
+    app_close(&app);
+    exam_screen_close(&desk);
+}
+
 void test_exam_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("desk", NULL, NULL);
     CU_add_test(suite, "the window records what is done", the_window_records_what_is_done);
     CU_add_test(suite, "the picture tells nothing before the end",
                 the_picture_tells_nothing_before_the_end);
+    CU_add_test(suite, "a failed repair is explained and replayed",
+                a_failed_repair_is_explained_and_replayed);
     CU_add_test(suite, "an earlier reply is free", an_earlier_reply_is_free);
 }

@@ -5,6 +5,7 @@
 #include "lua/exam/record.h"
 #include "lua/syntax/source_text.h"
 #include "viz/app/exam.h"
+#include "viz/app/play.h"
 #include "viz/os/output.h"
 
 #include <stdlib.h>
@@ -75,6 +76,20 @@ bool exam_write_record(const ExamScreen *desk, const char *path, Error *err)
     return file_write(path, record, desk->record.size, err);
 }
 
+bool exam_open_replay(const ExamScreen *desk, App *app, Error *err)
+{
+    ByteWriter bytes = {0};
+    memset(app, 0, sizeof(*app));
+    trace_write(exam_trace(desk->session.exam), &bytes);
+    bool ok = source_open_trace(&app->source, "3 a.m.", (const char *)bytes.bytes, bytes.size, err);
+    bytes_deinit(&bytes);
+    if (!ok) return false;
+    app_start(app, &(AppOptions){.theme = desk->theme});
+    app->leads_back = true;
+    play_jump(app, EXAM_REPLAY);
+    return true;
+}
+
 /* --- keys and clicks --- */
 
 static void type_key(ExamScreen *desk, const Input *input)
@@ -96,8 +111,24 @@ static void type_key(ExamScreen *desk, const Input *input)
     }
 }
 
+/* A diagnosis is final, so its key must be pressed twice. */
+static void press_letter(ExamScreen *desk, uint32_t key)
+{
+    const Exam *exam = desk->session.exam;
+    char pressed = desk->letter;
+    desk->letter = 0;
+    if (key < 'a' || key >= 'a' + EXAM_CAUSES || exam_is_over(exam) ||
+        exam_chosen(exam) < EXAM_CAUSES)
+        return;
+    char letter = (char)(key - 'a' + 'A');
+    if (letter == pressed) exam_screen_act(desk, EXAM_SCREEN_CAUSE, key - 'a');
+    else desk->letter = letter;
+}
+
 static void press(ExamScreen *desk, uint32_t key)
 {
+    press_letter(desk, key);
+    if (key == 'r') exam_screen_act(desk, EXAM_SCREEN_REPLAY, 0);
     if (key == KEY_TAB || key == KEY_RIGHT) exam_screen_choose(desk, (desk->host + 1) % EXAM_HOSTS);
     if (key == KEY_LEFT) exam_screen_choose(desk, (desk->host + EXAM_HOSTS - 1) % EXAM_HOSTS);
     if (key >= '1' && key < '1' + EXAM_LOOKS) exam_screen_look(desk, (ExamLook)(key - '1'));
@@ -108,6 +139,7 @@ static void press(ExamScreen *desk, uint32_t key)
 static void click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->hits, input->at);
+    desk->letter = 0;
     if (!hit) {
         desk->types = desk->asks = false;
         return;

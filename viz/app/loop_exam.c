@@ -47,15 +47,28 @@ static void give_input(Loop *loop, ExamScreen *desk, const Options *options, con
     if (options->record && !exam_write_record(desk, options->record, &err)) loop_refuse(err.text);
 }
 
+static void replay(Loop *loop, ExamScreen *desk)
+{
+    static App app;
+    desk->wants_replay = false;
+    if (!exam_open_replay(desk, &app, &desk->message)) return;
+    loop_run(loop, &app, NULL);
+    app_close(&app);
+    desk->dirty = true;
+}
+
 Destination loop_exam(Loop *loop, ExamScreen *desk, const Options *options, Exits *exits)
 {
     Input input = {0};
     show(loop, desk, options, exits);
     while (loop_wait(loop, -1, &input) && !loop->is_closed) {
         bool is_escape = input.kind == INPUT_KEY && input.key == KEY_ESCAPE;
-        if (loop_takes_exit(exits, &input) || (exits && is_escape && !desk->types && !desk->asks))
+        if (loop_takes_exit(exits, &input) ||
+            (exits && is_escape && !desk->types && !desk->asks && !desk->letter))
             return DESTINATION_START;
         give_input(loop, desk, options, &input);
+        if (desk->wants_replay) replay(loop, desk);
+        if (loop->is_closed) break;
         if (desk->dirty) show(loop, desk, options, exits);
     }
     return DESTINATION_QUIT;

@@ -3,6 +3,7 @@
  * Rules and marks are in lua/exam. Here is where lines come from and where they go. */
 #include "lua/exam/record.h"
 #include "lua/exam/session.h"
+#include "lua/exam/translate.h"
 #include "sim/base/quote.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/grade.h"
@@ -28,6 +29,7 @@ typedef struct Sitting {
     bool has_lost_lines;       /* the last attempt to save failed */
     Text pending;              /* the lines of a script that has not ended */
     bool is_terminal, is_live; /* live: somebody waits for each answer */
+    uint32_t host;             /* that commands of Redis go to */
     double asked;
 } Sitting;
 
@@ -95,19 +97,23 @@ static void show(Text *text)
 static void prompt(const Sitting *sitting)
 {
     if (!sitting->is_terminal) return;
-    fputs(sitting->session.reads != SESSION_NONE ? "... " : "> ", stdout);
+    if (sitting->session.reads != SESSION_NONE) fputs("... ", stdout);
+    else printf("n%u> ", sitting->host + 1);
     fflush(stdout);
 }
 
 /* One line; false when it was refused. Only what has had an effect is recorded. */
-static bool carry_out(Sitting *sitting, const char *line)
+static bool submit(Sitting *sitting, const char *line)
 {
     Text out = {0};
     Error err;
     sitting->asked = progress_clock();
     if (!sitting->is_terminal && *line) text_append(&out, "> %s\n", line);
     show(&out);
+    uint32_t looks = sitting->session.looks.count;
     bool fine = session_line(&sitting->session, line, &out, &err);
+    if (sitting->session.looks.count > looks)
+        sitting->host = sitting->session.looks.items[looks].host;
     bool is_open = sitting->session.reads != SESSION_NONE;
     text_append(&sitting->pending, "%s\n", line);
     if (!is_open && fine && sitting->pending.size > 1) {
@@ -119,6 +125,22 @@ static bool carry_out(Sitting *sitting, const char *line)
     show(&out);
     if (!fine) cli_refuse("%s", err.text);
     text_deinit(&out);
+    return fine;
+}
+
+/* What a student types is translated first. A line of a script that cannot be is reported at its end. */
+static bool carry_out(Sitting *sitting, const char *line)
+{
+    if (!sitting->is_live) return submit(sitting, line);
+    Text translated = {0};
+    Error err;
+    bool fine = true;
+    if (sitting->session.reads != SESSION_NONE)
+        exam_translate_script(line, &sitting->host, &translated, &err);
+    else fine = exam_translate_line(line, &sitting->host, &translated, &err);
+    if (fine) fine = submit(sitting, text_chars(&translated));
+    else cli_refuse("%s", err.text);
+    text_deinit(&translated);
     return fine;
 }
 
@@ -197,7 +219,24 @@ static bool read_record(const char *path, const OptionValue *seed, ExamRecord *r
            error_set(err, "%s has seed %" PRIu64 "; remove --seed", path, record->seed);
 }
 
-static int sit(Sitting *sitting, const ExamRecord *record)
+/* `path` is the record that is replayed, or NULL; `trace` is the value of --trace, or NULL. */
+static void append_replay(const Sitting *sitting, const char *path, const char *trace, Text *out)
+{
+    if (!path && !sitting->stream.stream) path = sitting->output;
+    text_append(out, "\nTo replay the night in the dashboard%s:\n",
+                path || trace ? "" : ", without your commands (-o records them)");
+    if (!trace) {
+        text_append(out, "  slotscope exam ");
+        if (path) quote_shell_path(out, path);
+        else text_append(out, "--seed %" PRIu64 " </dev/null", exam_seed(sitting->session.exam));
+        text_append(out, " --trace night.trace\n");
+    }
+    text_append(out, "  slotscope view ");
+    quote_shell_path(out, trace ? trace : "night.trace");
+    text_append(out, " --from %u\n", (unsigned)(EXAM_REPLAY / SIM_SEC));
+}
+
+static int sit(Sitting *sitting, const ExamRecord *record, const char *path, const char *trace)
 {
     Text out = {0};
     session_greet(&sitting->session, &out);
@@ -206,6 +245,9 @@ static int sit(Sitting *sitting, const ExamRecord *record)
     if (sitting->session.reads != SESSION_NONE) cli_refuse(EXAM_OPEN_SCRIPT);
     ok &= sitting->session.reads == SESSION_NONE;
     session_end(&sitting->session, &out);
+    show(&out);
+    session_debrief(&sitting->session, &out);
+    append_replay(sitting, sitting->is_live ? NULL : path, trace, &out);
     show(&out);
     text_deinit(&out);
     if (sitting->has_lost_lines) save_record(sitting);
@@ -216,7 +258,11 @@ static int sit(Sitting *sitting, const ExamRecord *record)
 int cmd_exam(const CommandLine *line)
 {
     Error err = {{0}};
-    if (line->values[OPTION_VIEW].given) return cli_start_view(line);
+    OutFile trace_file = {0};
+    const char *trace = line->values[OPTION_TRACE].text;
+    if (line->values[OPTION_VIEW].given)
+        return trace ? cli_refuse("--trace is for the terminal; in the window, R replays the night")
+                     : cli_start_view(line);
     const OptionValue *seed = &line->values[OPTION_SEED], *output = &line->values[OPTION_RECORD];
     ExamRecord record = {.seed = seed->number};
     const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
@@ -227,9 +273,12 @@ int cmd_exam(const CommandLine *line)
     bool ok = line->operands.count <= 1 ||
               error_set(&err, "too many arguments; expected one recorded exam");
     ok = ok && (is_live || read_record(path, seed, &record, &err)) &&
+         (!trace || outfile_open(&trace_file, trace, &err)) &&
          begin_record(&sitting, record.seed, &err) &&
          (sitting.session.exam = exam_create(record.seed, &err)) != NULL;
-    int status = ok ? sit(&sitting, &record) : EXIT_BAD_INPUT;
+    int status = ok ? sit(&sitting, &record, path, trace) : EXIT_BAD_INPUT;
+    if (ok && trace) ok = outfile_write_trace(&trace_file, exam_trace(sitting.session.exam), &err);
+    outfile_abandon(&trace_file);
     if (ok && sitting.stream.stream) ok = outfile_finish(&sitting.stream, &err);
     outfile_abandon(&sitting.stream);
     exam_destroy(sitting.session.exam);

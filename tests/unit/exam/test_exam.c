@@ -1,8 +1,10 @@
 /* test_exam.c -- the exam "3 a.m.": every night can be repaired, three students get their marks, and nobody learns the
  * truth before the end (lua/exam). */
+#include "lua/exam/debriefing.h"
 #include "lua/exam/exam_inside.h"
 #include "lua/exam/record.h"
 #include "lua/exam/session.h"
+#include "lua/exam/translate.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"
@@ -26,26 +28,28 @@ static Exam *begin(uint64_t seed)
 
 /* --- every night --- */
 
-/* Each kind of fault: its words among the four choices, which name the nodes that it was done to; the first cause of
- * the diagnosis, which must be about the same nodes; and what helps. */
+/* Each kind of fault: its words among the four choices, which name the nodes that it was done to; the first cause of the
+ * diagnosis, which must be about the same nodes; a part of the clients' errors; and what helps. */
 static const struct {
     const char *choice;
     CauseKind cause;
-    const char *repair;
+    const char *error, *repair;
 } repairs[] = {
-    {"the bus port of %2s is closed%n", CAUSE_BUS_PORT_CLOSED,
+    {"the bus port of %2s is closed%n", CAUSE_BUS_PORT_CLOSED, "CLUSTERDOWN",
      "c.@1:firewall { bus = 'open' } wait '20s' c.@1:failover { force = true }"},
-    {"the disk of %2s is full%n", CAUSE_DISK_FULL, "c.@1:free_disk()"},
-    {"the clock of %2s is wrong%n", CAUSE_WRONG_CLOCK,
+    {"the disk of %2s is full%n", CAUSE_DISK_FULL, "MISCONF", "c.@1:free_disk()"},
+    {"the clock of %2s is wrong%n", CAUSE_WRONG_CLOCK, "timed out",
      "c.@1:set_clock() wait '15s' for _, n in ipairs(c.nodes) do if n:role() == 'replica' and "
      "n:replication() ~= 'connected' then n:failover { force = true } end end"},
-    {"%2s and n%*d are partitioned%n", CAUSE_TOO_FEW_VOTERS, "c.@1:plug_in() c.@2:plug_in()"},
-    {"the process of %2s is frozen%n", CAUSE_NO_REPLICA, "c.@1:thaw()"},
-    {"a slot is partly migrated from %2s to%n", CAUSE_OPEN_SLOT, "c:fix()"},
-    {"n%*d has no copy of the data of %2s%n", CAUSE_CLIENT_PORT_CLOSED, "c.@1:restart()"},
-    {"%2s announces an old address%n", CAUSE_WRONG_ADDRESS,
+    {"%2s and n%*d are partitioned%n", CAUSE_TOO_FEW_VOTERS, "CLUSTERDOWN",
+     "c.@1:plug_in() c.@2:plug_in()"},
+    {"the process of %2s is frozen%n", CAUSE_NO_REPLICA, "CLUSTERDOWN", "c.@1:thaw()"},
+    {"a slot is partly migrated from %2s to%n", CAUSE_OPEN_SLOT, "TRYAGAIN", "c:fix()"},
+    {"n%*d has no copy of the data of %2s%n", CAUSE_CLIENT_PORT_CLOSED, "CLUSTERDOWN",
+     "c.@1:restart()"},
+    {"%2s announces an old address%n", CAUSE_WRONG_ADDRESS, "", /* timeouts or CLUSTERDOWN */
      "c.@1:call('CONFIG SET cluster-announce-ip \"\"')"},
-    {"the memory of %2s is full%n", CAUSE_MEMORY_FULL, "c.@1:call 'CONFIG SET maxmemory 0'"},
+    {"the memory of %2s is full%n", CAUSE_MEMORY_FULL, "OOM", "c.@1:call 'CONFIG SET maxmemory 0'"},
 };
 
 static size_t find_kind(const char *choice, char node[3])
@@ -92,6 +96,25 @@ static size_t find_repair(Exam *exam, Text *repair)
     return kind;
 }
 
+/* A repair that does nothing is told why, and gets one that works in the words of the exam. */
+static void check_debriefing(uint64_t seed)
+{
+    Exam *exam = begin(seed);
+    Debriefing debriefing;
+    ExamOutcome outcome;
+    Error err = {{0}};
+    CU_ASSERT_TRUE_FATAL(exam_repair(exam, "wait '1s'", &outcome, &err));
+
+    debriefing_init(&debriefing, exam);
+
+    if (!debriefing.outcome.is_served) fprintf(stderr, "seed %u: no repair\n", (unsigned)seed);
+    CU_ASSERT_TRUE(debriefing.reason.size > 0);
+    CU_ASSERT_EQUAL(text_chars(&debriefing.script)[0], 'c');
+    CU_ASSERT_TRUE(debriefing.outcome.is_served);
+    debriefing_deinit(&debriefing);
+    exam_destroy(exam);
+}
+
 static void every_night_has_an_alarm_and_a_repair(void)
 {
     uint32_t seen[ARRAY_LENGTH(repairs)] = {0};
@@ -106,7 +129,10 @@ static void every_night_has_an_alarm_and_a_repair(void)
             for (uint32_t k = 0; k < i; k++)
                 CU_ASSERT_STRING_NOT_EQUAL(exam_cause(exam, i), exam_cause(exam, k));
         }
-        seen[find_repair(exam, &repair)]++;
+        size_t kind = find_repair(exam, &repair);
+        CU_ASSERT_STRING_NOT_EQUAL(exam_errors(exam), "");
+        CU_ASSERT_PTR_NOT_NULL(strstr(exam_errors(exam), repairs[kind].error));
+        if (seen[kind]++ == 0 && kind % test_depth(5, 1) == 0) check_debriefing(seed);
 
         bool fine = exam_choose_cause(exam, exam->right, &err) &&
                     exam_repair(exam, text_chars(&repair), &outcome, &err);
@@ -322,6 +348,68 @@ static void a_record_is_read_as_editors_leave_it(void)
                     exam_line_read("info n7", &line, NULL));
 }
 
+/* --- commands of Redis --- */
+
+static void commands_of_redis_become_lines_of_the_exam(void)
+{
+    static const struct {
+        const char *typed, *want; /* NULL: it is refused */
+    } rows[] = {
+        {"cluster nodes", "nodes n2"},
+        {"INFO", "info n2"},
+        {"redis-cli -c -h 10.0.0.5 -p 6379 CLUSTER INFO", "info n5"},
+        {"redis-cli -h n3 info memory", "info n3"},
+        {"info n7", "info n7"},
+        {"Cause B", "cause 2"},
+        {"cause 3", "cause 3"},
+        {"repair CONFIG SET maxmemory 0", "repair c.n2:call \"CONFIG SET maxmemory 0\""},
+        {"try config set x \"\" ", "try c.n2:call \"config set x \\\"\\\" \""},
+        {"try redis-cli -h n4 CLUSTER REPLICATE n1", "try c.n4:replicate(c.n1)"},
+        {"try cluster setslot 7 node n1", "try c.n2:setslot(7, \"node\", c.n1)"},
+        {"try redis-cli --cluster fix n1:6379", "try c:fix()"},
+        {"try sleep 20", "try wait \"20s\""},
+        {"try role = c.n1:role()", "try role = c.n1:role()"},
+        {"try wait \"5s\"", "try wait \"5s\""},
+        {"CONFIG GET maxmemory", NULL},
+        {"redis-cli --cluster fix", NULL},
+        {"redis-cli -h n7 info", NULL},
+        {"repair redis-cli -h", NULL},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text line = {0};
+        Error err = {{0}};
+        uint32_t host = 1;
+        bool fine = exam_translate_line(rows[i].typed, &host, &line, &err);
+        CU_ASSERT_EQUAL(fine, rows[i].want != NULL);
+        CU_ASSERT_EQUAL(fine, err.text[0] == '\0');
+        if (rows[i].want) CU_ASSERT_STRING_EQUAL(text_chars(&line), rows[i].want);
+        CU_ASSERT_EQUAL(host, 1);
+        text_deinit(&line);
+    }
+}
+
+/* They were always refused there, so they must not change the points of a record. */
+static void a_record_is_not_translated(void)
+{
+    static const char *const rows[][2] = {{"cluster nodes", "nodes n1"},
+                                          {"cause b", "cause 2"},
+                                          {"2", "cause 2"},
+                                          {"repair CONFIG SET maxmemory 0", "c.n1:call"}};
+    Session session = {.exam = begin(3)};
+    uint32_t points = exam_points(session.exam);
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Text out = {0};
+        Error err = {{0}};
+        CU_ASSERT_FALSE(session_line(&session, rows[i][0], &out, &err));
+        CU_ASSERT_PTR_NOT_NULL(strstr(err.text, rows[i][1]));
+        text_deinit(&out);
+    }
+    CU_ASSERT_EQUAL(exam_points(session.exam), points);
+    CU_ASSERT_EQUAL(exam_chosen(session.exam), EXAM_CAUSES);
+    exam_destroy(session.exam);
+    session_deinit(&session);
+}
+
 void test_exam_suite(void)
 {
     CU_pSuite suite = CU_add_suite("exam", NULL, NULL);
@@ -336,6 +424,9 @@ void test_exam_suite(void)
     CU_add_test(suite, "lost writes cost by their order of magnitude",
                 lost_writes_cost_by_their_order_of_magnitude);
     CU_add_test(suite, "sixty points are enough to pass", sixty_points_are_enough_to_pass);
+    CU_add_test(suite, "commands of Redis become lines of the exam",
+                commands_of_redis_become_lines_of_the_exam);
+    CU_add_test(suite, "a record is not translated", a_record_is_not_translated);
     CU_add_test(suite, "a record is read as editors leave it",
                 a_record_is_read_as_editors_leave_it);
 }

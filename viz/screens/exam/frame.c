@@ -5,6 +5,7 @@
 #include "viz/ui/label.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define HEADER 55.0f
 #define GAP    8.0f
@@ -50,11 +51,25 @@ static void draw_header(const ExamScreen *desk, const Ui *ui)
     const HeaderField fields[] = {{"Exam", "3 a.m.", 0.12f},
                                   {"Time left", text_chars(&left), 0.16f},
                                   {"Seed", text_chars(&seed), 0.1f},
-                                  {"Rule", "You see only what the nodes report.", 0.6f}};
+                                  {"Rule", "You see only what nodes and clients report.", 0.6f}};
     float x = desk->small ? 16 : 24;
     label_header(ui, (Rect){x, 0, desk->width - 2 * x, HEADER + 1}, fields, ARRAY_LENGTH(fields));
     text_deinit(&left);
     text_deinit(&seed);
+}
+
+/* The last errors of the clients, below the alarm. */
+static void draw_errors(const ExamScreen *desk, const Ui *ui, Point at)
+{
+    Text line = {0};
+    for (const char *rest = exam_errors(desk->session.exam); *rest != '\0';) {
+        size_t size = strcspn(rest, "\n");
+        text_append(&line, "%s%.*s", line.size > 0 ? "; " : "Client error: ", (int)size, rest);
+        rest += size + 1;
+    }
+    label_cut(ui, at, rect_right(desk->nodes) - at.x, TYPE_BODY, ui->theme->danger_text,
+              text_chars(&line));
+    text_deinit(&line);
 }
 
 static void draw_clock(const ExamScreen *desk, const Ui *ui)
@@ -72,18 +87,25 @@ static void draw_clock(const ExamScreen *desk, const Ui *ui)
     x += text_width(ui->metrics, FONT_MONO_SEMIBOLD, size, text_chars(&clock)) + 46;
     icon_draw(ui->list, failing > 0 ? ICON_WARNING : ICON_CHECK, (Point){x - 14, y - size * 0.42f},
               20, failing > 0 ? theme->danger_text : theme->text2);
-    label_drawf(ui, (Point){x + 6, y - size * 0.42f}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
-                "%u%% of requests fail", failing);
-    label_drawf(ui, (Point){x + 6, y - size * 0.42f + 21}, ALIGN_LEFT, TYPE_BODY, theme->text2,
-                failing > 0 ? "for %u min. Some customers cannot pay."
-                            : "The errors lasted for %u min.",
-                minutes);
+    Point at = {x + 6, y - size * 0.42f};
+    float width = label_drawf(ui, at, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
+                              "%u%% of requests fail", failing);
+    if (failing > 0) {
+        label_drawf(ui, (Point){at.x + width + 10, at.y}, ALIGN_LEFT, TYPE_BODY, theme->text2,
+                    "for %u min", minutes);
+        draw_errors(desk, ui, (Point){at.x, at.y + 21});
+    } else {
+        label_drawf(ui, (Point){at.x, at.y + 21}, ALIGN_LEFT, TYPE_BODY, theme->text2,
+                    "The errors lasted for %u min.", minutes);
+    }
     text_deinit(&clock);
 }
 
 void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics)
 {
-
+    bool is_over = exam_is_over(desk->session.exam);
+    if (is_over && !desk->is_debriefed) debriefing_init(&desk->debriefing, desk->session.exam);
+    desk->is_debriefed = is_over;
     Ui ui = {.list = &desk->list,
              .hits = &desk->hits,
              .metrics = metrics,
@@ -93,9 +115,12 @@ void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics)
     draw_header(desk, &ui);
     draw_clock(desk, &ui);
     exam_screen_draw_nodes(desk, &ui);
-    if (!desk->small) exam_screen_draw_matrix(desk, &ui);
-    exam_screen_draw_reply(desk, &ui);
-    exam_screen_draw_causes(desk, &ui);
+    if (!exam_screen_has_advice(desk)) {
+        if (!desk->small) exam_screen_draw_matrix(desk, &ui);
+        exam_screen_draw_reply(desk, &ui);
+    }
+    if (is_over) exam_screen_draw_debriefing(desk, &ui);
+    else exam_screen_draw_causes(desk, &ui);
     exam_screen_draw_script(desk, &ui);
     exam_screen_draw_points(desk, &ui);
     exam_screen_draw_night(desk, &ui);

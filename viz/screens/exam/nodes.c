@@ -4,7 +4,6 @@
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
-#include "viz/ui/rich.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -253,48 +252,42 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
 
 /* --- what is broken --- */
 
-#define TRUTH_LARGE_MAX 230 /* characters that fit the card in the larger type */
-
-static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect rest)
+/* Causes have letters, because the digits are the keys of the inspections. */
+static void draw_cause(const ExamScreen *desk, const Ui *ui, uint32_t cause, Rect rect)
 {
     const Exam *exam = desk->session.exam;
-    RichStyle style = {.role = TYPE_QUESTION,
-                       .color = ui->theme->text,
-                       .bold_color = ui->theme->text,
-                       .lines_max = 4};
-    Text words = {0};
-    text_append(&words, "%s", exam_truth(exam));
-    if (exam_chosen(exam) < EXAM_CAUSES)
-        text_append(&words, " Your diagnosis: %s.", exam_cause(exam, exam_chosen(exam)));
-    if (desk->small && words.size > TRUTH_LARGE_MAX) style.role = TYPE_BODY;
-    rich_draw(ui, rest, &style, text_chars(&words));
-    text_deinit(&words);
+    const Theme *theme = ui->theme;
+    ControlState state = exam_chosen(exam) == cause         ? CONTROL_CHOSEN
+                         : exam_chosen(exam) == EXAM_CAUSES ? CONTROL_NORMAL
+                                                            : CONTROL_DISABLED;
+    Color ink = state == CONTROL_CHOSEN   ? theme->ink
+                : state == CONTROL_NORMAL ? theme->text
+                                          : theme->text3;
+    char letter[2] = {(char)('A' + cause), '\0'};
+    control_button(ui, rect, "", state, (Action){EXAM_SCREEN_CAUSE, cause});
+    if (desk->letter == letter[0]) draw_rect(ui->list, rect, 7, COLOR_NONE, stroke_solid(ink, 2));
+    label_in(ui, rect_take_left(&rect, 28), ALIGN_CENTER, 0, TYPE_TABLE, ink, letter);
+    label_in(ui, rect, ALIGN_LEFT, 2, TYPE_TITLE, ink, exam_cause(exam, cause));
 }
 
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
 {
-    const Exam *exam = desk->session.exam;
     const Theme *theme = ui->theme;
     ui_card(ui, desk->causes);
     Rect rest = rect_inset(desk->causes, 16, 8);
     Rect head = rect_take_top(&rest, 28);
-    bool is_over = exam_is_over(exam);
-    label_draw(ui, (Point){head.x, head.y + 20}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
-               is_over ? "What was broken" : "What is broken?");
-    if (is_over) {
-        draw_truth(desk, ui, rest);
-        return;
-    }
-    label_drawf(ui, (Point){rect_right(head), head.y + 20}, ALIGN_RIGHT, TYPE_BODY, theme->text2,
-                "correct: +%d   wrong: -%d   one attempt", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
+    Point right = {rect_right(head), head.y + 20};
+    label_draw(ui, (Point){head.x, right.y}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
+               "What is broken?");
+    if (desk->letter)
+        label_drawf(ui, right, ALIGN_RIGHT, TYPE_BODY_STRONG, theme->text,
+                    "Press %c again to select it", desk->letter);
+    else
+        label_drawf(ui, right, ALIGN_RIGHT, TYPE_BODY, theme->text2,
+                    "correct: +%d   wrong: -%d   one attempt", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
     float high = (rest.h - 12) / 2;
     for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
         Rect row = {rest.x, rest.y + 4 + (float)(i / 2) * (high + 6), rest.w, high};
-        bool is_chosen = exam_chosen(exam) == i, is_open = exam_chosen(exam) == EXAM_CAUSES;
-        control_choice(ui, rect_column(row, i % 2, 2, 8), i + 1, exam_cause(exam, i),
-                       is_chosen ? CONTROL_CHOSEN
-                       : is_open ? CONTROL_NORMAL
-                                 : CONTROL_DISABLED,
-                       (Action){EXAM_SCREEN_CAUSE, i});
+        draw_cause(desk, ui, i, rect_column(row, i % 2, 2, 8));
     }
 }

@@ -48,13 +48,14 @@ static void draw_editor(ExamScreen *desk, const Ui *ui, Rect rect)
         draw_code(desk, ui, i, (Point){rect.x + 6, desk->lines.y + (float)i * LINE + 14},
                   rect.w - 12);
     if (is_empty && !desk->types) {
-        static const char *const examples[] = {"Click here and write your repair, for example:",
-                                               "c.n1:restart()",
-                                               "c.n2:firewall { bus = \"open\" }",
-                                               "wait \"10s\"",
-                                               "c.n2:failover { force = true }",
-                                               "c.n3:call \"CONFIG SET ...\"     c:fix()",
-                                               ":thaw() :free_disk() :set_clock() :plug_in()"};
+        static const char *const examples[] = {
+            "Click here and write your repair, for example:",
+            "c.n1:restart()",
+            "c.n2:firewall { bus = \"open\" }",
+            "wait \"10s\"",
+            "c.n2:failover { force = true }",
+            "redis-cli -h n3 CONFIG SET ...",
+            ":thaw() :free_disk() :set_clock() :plug_in() c:fix()"};
         for (uint32_t i = 0; i < ARRAY_LENGTH(examples) && i < room; i++)
             label_cut(ui, (Point){rect.x + 44, rect.y + 20 + (float)i * LINE}, rect.w - 60,
                       TYPE_TABLE, theme->text3, examples[i]);
@@ -125,7 +126,8 @@ void exam_screen_draw_script(ExamScreen *desk, const Ui *ui)
                "Your repair");
     label_cut(ui, (Point){head.x + 92, head.y + 18}, head.w - 92, TYPE_BODY,
               desk->message.text[0] ? theme->danger_text : theme->text2,
-              desk->message.text[0] ? desk->message.text : "a script, as in the lessons");
+              desk->message.text[0] ? desk->message.text
+                                    : "Lua, or commands of Redis for the selected node");
     Rect tries = rect_take_bottom(&rest, desk->small ? 74 : 124);
     Rect buttons = rect_take_bottom(&rest, 52);
     draw_editor(desk, ui, rest);
@@ -137,7 +139,7 @@ void exam_screen_draw_script(ExamScreen *desk, const Ui *ui)
     control_button(ui, left, "Try it on a copy", is_over ? CONTROL_DISABLED : CONTROL_NORMAL,
                    (Action){EXAM_SCREEN_TRY, 0});
     label_in(ui, buttons, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, price);
-    control_button(ui, right, desk->asks ? "Confirm and end the exam" : "Apply the repair",
+    control_button(ui, right, desk->asks ? "Confirm and finish" : "Apply the repair",
                    is_over ? CONTROL_DISABLED : CONTROL_CHOSEN, (Action){EXAM_SCREEN_REPAIR, 0});
     draw_tries(desk, ui, tries);
 }

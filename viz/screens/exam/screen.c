@@ -1,6 +1,8 @@
 /* screen.c -- see screen.h. */
 #include "viz/screens/exam/screen.h"
 
+#include "lua/exam/translate.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -19,6 +21,7 @@ void exam_screen_close(ExamScreen *desk)
 {
     exam_destroy(desk->session.exam);
     session_deinit(&desk->session);
+    debriefing_deinit(&desk->debriefing);
     editor_close(&desk->editor);
     text_deinit(&desk->record);
     draw_deinit(&desk->list);
@@ -55,6 +58,19 @@ void exam_screen_look(ExamScreen *desk, ExamLook look)
     exam_screen_do(desk, line);
 }
 
+/* Commands of Redis become Lua in the editor, so the student sees which node they go to. */
+static void translate_script(ExamScreen *desk)
+{
+    Text typed = {0}, script = {0};
+    uint32_t host = desk->host;
+    editor_text(&desk->editor, &typed);
+    exam_translate_script(text_chars(&typed), &host, &script, &desk->message);
+    if (strcmp(text_chars(&typed), text_chars(&script)) != 0)
+        editor_set(&desk->editor, text_chars(&script));
+    text_deinit(&typed);
+    text_deinit(&script);
+}
+
 /* The script as it would be typed. A mistake in it costs nothing, and is not recorded. */
 static void carry_out(ExamScreen *desk, const char *word)
 {
@@ -86,6 +102,7 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
     desk->asks = false;
     desk->types = action == EXAM_SCREEN_SCRIPT;
     desk->dirty = true;
+    if (action == EXAM_SCREEN_TRY || action == EXAM_SCREEN_REPAIR) translate_script(desk);
     switch (action) {
     case EXAM_SCREEN_NODE: exam_screen_choose(desk, (uint32_t)argument); break;
     case EXAM_SCREEN_READ: desk->read = (ExamLook)argument; break;
@@ -102,6 +119,7 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
         if (asked) carry_out(desk, "repair");
         else desk->asks = !exam_is_over(desk->session.exam);
         break;
+    case EXAM_SCREEN_REPLAY: desk->wants_replay = exam_is_over(desk->session.exam); break;
     default: break;
     }
 }

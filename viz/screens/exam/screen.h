@@ -4,6 +4,7 @@
  *   frame.c    the whole picture, and where its parts are
  *   nodes.c    the nodes, what they have said, and what is broken
  *   repair.c   the script, tries, points
+ *   debriefing.c    the card at the end
  *   paste.c    text from the clipboard
  *   timeline.c    the night as a line of time
  *
@@ -11,6 +12,7 @@
 #ifndef SCREENS_EXAM_SCREEN_H
 #define SCREENS_EXAM_SCREEN_H
 
+#include "lua/exam/debriefing.h"
 #include "lua/exam/session.h"
 #include "viz/draw/draw.h"
 #include "viz/draw/theme.h"
@@ -24,7 +26,8 @@ enum {
     EXAM_SCREEN_CAUSE,
     EXAM_SCREEN_SCRIPT, /* the text: the keyboard writes there */
     EXAM_SCREEN_TRY,
-    EXAM_SCREEN_REPAIR
+    EXAM_SCREEN_REPAIR,
+    EXAM_SCREEN_REPLAY
 };
 
 #define EXAM_SCREEN_WIDTH_MIN  1100 /* logical px in which every part has room */
@@ -38,7 +41,11 @@ typedef struct ExamScreen {
     ExamLook read; /* which of its replies is shown; EXAM_LOOKS: the last one */
     bool types;    /* the keyboard belongs to the script */
     bool asks;     /* whether it shall really be done */
-    Error message; /* why the last wish was not possible; "" */
+    char letter;   /* of the cause whose key was pressed once; 0: none */
+    Debriefing debriefing;
+    bool is_debriefed;
+    bool wants_replay; /* the caller shows the night in the dashboard, and resets this */
+    Error message;     /* why the last wish was not possible; "" */
 
     float width, height;
     bool small; /* no room for the matrix */
@@ -74,6 +81,9 @@ void exam_screen_draw_nodes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui);
+void exam_screen_draw_debriefing(const ExamScreen *desk, const Ui *ui);
+bool exam_screen_has_advice(
+    const ExamScreen *desk); /* the debriefing takes the place of the replies */
 void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* finds out where its lines are */
 void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_night(const ExamScreen *desk, const Ui *ui);
