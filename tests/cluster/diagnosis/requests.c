@@ -36,7 +36,19 @@ static HostId find_machine(Broken *broken, bool obeys_partitions)
     return machine;
 }
 
-/* A library that has just started, and asks the owner of the first shard for the map. */
+/* An owner that imports a slot, because it may have another map than the rest; else the first one. */
+static HostId choose_seed(const Broken *broken)
+{
+    for (uint32_t i = 0; i < broken->primaries; i++) {
+        HostId owner = sim_owner(broken->sim, broken->shards[i].slot);
+        for (uint32_t k = 0; k < broken->primaries; k++) {
+            if (broken->shards[k].target == owner) return owner;
+        }
+    }
+    return sim_owner(broken->sim, broken->shards[0].slot);
+}
+
+/* A library that has just started, and asks one node for the map. */
 static uint32_t add_library(Broken *broken, HostId machine)
 {
     Command add = {.kind = CMD_WORKLOAD_ADD, .host = machine, .text = slice_of("unused")};
@@ -44,7 +56,7 @@ static uint32_t add_library(Broken *broken, HostId machine)
     add.u.workload.config.rate = add.u.workload.config.loops = 0;
     add.u.workload.config.attempts = 1;
     add.u.workload.config.refresh = false;
-    bitset_add(add.u.workload.known, sim_owner(broken->sim, broken->shards[0].slot));
+    bitset_add(add.u.workload.known, choose_seed(broken));
     return submit(broken, &add);
 }
 
