@@ -44,7 +44,7 @@ typedef struct LostWrite {
     SimTime sent, acked;
     LossWindow window;
     SimTime step; /* when the slot went to somebody without it ... */
-    HostId to;    /* ... and to whom; HOST_NONE: it stayed */
+    HostId to;    /* ... and to whom; HOST_NONE: it stayed, and `step` is when it was emptied */
 } LostWrite;
 
 typedef struct Ledger Ledger; /* opaque; sim/analysis/check/ledger.c */

@@ -37,6 +37,7 @@ typedef struct Trail {
     NodeId owner_node;
     uint64_t owner_epoch;
     bool emptied;         /* the owner restarted, or took the data of another, meanwhile */
+    SimTime emptied_at;   /* when it first did */
     bool migrated;        /* the slot was given to the owner by a migration */
     SimTime *holds_since; /* by host; 0 not for certain */
 } Trail;
@@ -273,6 +274,7 @@ static void begin_trail(Judge *judge, Lost *lost)
     trail.holds_since = mem_alloc(judge->ledger->mem, judge->hosts * sizeof(SimTime));
     /* An answer that was under way when its sender died comes from the process before. */
     trail.emptied = judge->pasts.items[by].started_at > lost->write.sent;
+    trail.emptied_at = now;
     if (!trail.emptied) trail.holds_since[by] = now > 0 ? now : 1;
     array_push(judge->ledger->mem, &judge->trails, trail);
 }
@@ -321,6 +323,12 @@ static void drop_holder(Trail *trail, HostId host)
     trail->holds_since[host] = 0;
 }
 
+static void note_emptied(Trail *trail, SimTime now)
+{
+    if (!trail->emptied) trail->emptied_at = now;
+    trail->emptied = true;
+}
+
 /* What a record means for one write. */
 static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
 {
@@ -330,12 +338,12 @@ static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
     case TRACE_PROCESS_STARTED:
         drop_holder(trail, host);
         if (host == trail->owner && record->u.PROCESS_STARTED.node == trail->owner_node)
-            trail->emptied = true;
+            note_emptied(trail, record->time);
         break;
     case TRACE_REPL_SYNCED:
         if (!record->u.REPL_SYNCED.full) break;
         drop_holder(trail, host);
-        if (host == trail->owner) trail->emptied = true; /* it followed somebody meanwhile */
+        if (host == trail->owner) note_emptied(trail, record->time); /* it was a replica */
         break;
     case TRACE_COPY_REFUSED:
         if (record->u.COPY_REFUSED.emptied) drop_holder(trail, host);
@@ -364,7 +372,7 @@ static void end_trail(const Judge *judge, Trail *trail)
                     judge->state.hosts.items[trail->owner].node != trail->owner_node;
     if (trail->migrated) window = is_empty ? LOSS_MIGRATION : LOSS_TWO_OWNERS;
     else if (is_empty) window = LOSS_EMPTY_START;
-    conclude(trail, window, HOST_NONE, judge->state.time);
+    conclude(trail, window, HOST_NONE, trail->emptied ? trail->emptied_at : judge->state.time);
 }
 
 /* --- the moments --- */

@@ -252,6 +252,22 @@ static void the_loss_is_what_the_ledger_finds_afterwards(void)
     script_run_close(&run);
 }
 
+static void an_earlier_empty_restart_is_no_loss_of_the_repair(void)
+{
+    ScriptRun run =
+        script_run_whole(CLUSTER("") SHOP "c.n2:kill() c.n2:restart() wait \"10s\" shop:stop() "
+                                          "wait \"1s\" c.n1:kill() c.n3:kill() wait \"8s\"",
+                         1);
+    uint64_t earlier = 0;
+    CU_ASSERT(losses_count(script_sim(run.script), &earlier) && earlier > 0);
+    Diagnosis diagnosis = repairs_of(run.script);
+    CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&diagnosis.repairs.items[0].title), "take over"));
+    CU_ASSERT_PTR_NULL(strstr(text_chars(&diagnosis.repairs.items[0].loss), "loses"));
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
 static void a_trace_gets_untested_repairs_with_real_commands(void)
 {
     ScriptRun run =
@@ -286,5 +302,6 @@ void test_repairs_suite(void)
     CU_ADD_TEST(suite, the_run_goes_on_as_if_nothing_had_been_tried);
     CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
     CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);
+    CU_ADD_TEST(suite, an_earlier_empty_restart_is_no_loss_of_the_repair);
     CU_ADD_TEST(suite, a_trace_gets_untested_repairs_with_real_commands);
 }
