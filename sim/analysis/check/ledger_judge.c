@@ -451,7 +451,6 @@ static void watch_stream(const Judge *judge, HostId host, SimTime now)
 
 static void note_absence(Past *past, const TraceRecord *record)
 {
-    if (!past) return;
     bool goes = record->type == TRACE_PROCESS_EXITED || record->type == TRACE_PROCESS_FROZEN;
     bool comes = record->type == TRACE_PROCESS_STARTED || record->type == TRACE_PROCESS_THAWED;
     bool was_away = past->away_from > past->back_at;
@@ -459,24 +458,27 @@ static void note_absence(Past *past, const TraceRecord *record)
     if (comes) past->back_at = record->time;
 }
 
-/* After it: since when streams are unhindered. */
-static void note_since(Judge *judge, const TraceRecord *record)
+static void note_past(Past *past, const TraceRecord *record)
 {
-    SimTime now = record->time;
-    Past *past = record->host < judge->pasts.count ? &judge->pasts.items[record->host] : NULL;
-    if (record->type == TRACE_CALL_SENT)
-        note_command(judge, record->host, record->u.CALL_SENT.command, now);
-    if (record->type == TRACE_REQUEST_SENT)
-        note_command(judge, record->u.REQUEST_SENT.to, record->u.REQUEST_SENT.command, now);
-    if (past && record->type == TRACE_PROCESS_STARTED) past->started_at = now;
-    if (past && record->type == TRACE_COPY_REFUSED)
-        past->lacks_copy = record->u.COPY_REFUSED.emptied;
-    if (past && record->type == TRACE_REPL_SYNCED) past->lacks_copy = false;
+    if (record->type == TRACE_PROCESS_STARTED) past->started_at = record->time;
+    if (record->type == TRACE_COPY_REFUSED) past->lacks_copy = record->u.COPY_REFUSED.emptied;
+    if (record->type == TRACE_REPL_SYNCED) past->lacks_copy = false;
     note_absence(past, record);
     bool promoted =
         record->type == TRACE_ELECTION_WON ||
         (record->type == TRACE_ROLE_CHANGED && record->u.ROLE_CHANGED.primary == NODE_NONE);
-    if (past && promoted) past->promoted_at = now;
+    if (promoted) past->promoted_at = record->time;
+}
+
+/* After it: since when streams are unhindered. */
+static void note_since(Judge *judge, const TraceRecord *record)
+{
+    SimTime now = record->time;
+    if (record->type == TRACE_CALL_SENT)
+        note_command(judge, record->host, record->u.CALL_SENT.command, now);
+    if (record->type == TRACE_REQUEST_SENT)
+        note_command(judge, record->u.REQUEST_SENT.to, record->u.REQUEST_SENT.command, now);
+    if (record->host < judge->pasts.count) note_past(&judge->pasts.items[record->host], record);
     for (uint32_t i = 0; i < judge->state.hosts.count; i++) watch_stream(judge, (HostId)i, now);
 }
 
