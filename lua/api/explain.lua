@@ -31,7 +31,7 @@ function registry.Cluster.methods.explain(self, options)
       step.node, step.after = host(step.node), span(step.after)
       object.strict(step, "a step of a repair", { node = true })
     end
-    object.strict(repair, "a repair", { takes = true, loss = true })
+    object.strict(repair, "a repair", { takes = true, loss = true, warning = true })
   end
   object.strict(diagnosis, "the result of explain", { recovers_in = true, quorum = true })
   core.meta(diagnosis).__tostring = function() return text end

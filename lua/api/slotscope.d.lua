@@ -717,6 +717,7 @@ function Cluster:disagreement() end
 ---@field tested boolean whether it has worked on a branch of the run
 ---@field takes? Duration on that branch
 ---@field loss? string what it would lose
+---@field warning? string what to check before it is applied
 
 ---@class Diagnosis
 ---@field time Duration

@@ -55,6 +55,7 @@ static void push_repair(lua_State *L, const Repair *repair)
     set_boolean(L, "tested", repair->is_tested);
     if (repair->is_tested) host_set_integer(L, "takes", repair->takes);
     if (repair->loss.size > 0) host_set_text(L, "loss", text_chars(&repair->loss));
+    if (repair->warning.size > 0) host_set_text(L, "warning", text_chars(&repair->warning));
     lua_newtable(L);
     for (uint32_t i = 0; i < repair->steps.count; i++) {
         const RepairStep *step = &repair->steps.items[i];

@@ -131,6 +131,7 @@ static void add_repair(cJSON *object, const Repair *repair, const char *const *n
     cJSON_AddBoolToObject(object, "tested", repair->is_tested);
     if (repair->is_tested) add_seconds(object, "takes_s", repair->takes);
     if (repair->loss.size > 0) add_prose(object, "loss", &repair->loss);
+    if (repair->warning.size > 0) add_prose(object, "warning", &repair->warning);
     cJSON *steps = cJSON_AddArrayToObject(object, "steps");
     for (uint32_t i = 0; i < repair->steps.count; i++) {
         const RepairStep *step = &repair->steps.items[i];

@@ -46,6 +46,7 @@ static void repair_deinit(Repair *repair)
     array_deinit(NULL, &repair->steps);
     text_deinit(&repair->title);
     text_deinit(&repair->loss);
+    text_deinit(&repair->warning);
 }
 
 void diagnosis_deinit(Diagnosis *diagnosis)

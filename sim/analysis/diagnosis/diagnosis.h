@@ -68,6 +68,7 @@ typedef struct Repair {
     bool is_tested; /* it has worked on a branch of the run */
     SimSpan takes;  /* on that branch */
     Text loss;      /* a sentence about what it would lose; empty: nothing */
+    Text warning;   /* what to check before it is applied; may be empty */
 } Repair;
 
 typedef struct Diagnosis {
@@ -77,9 +78,10 @@ typedef struct Diagnosis {
     ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
     Quorum quorum;
     Outlook outlook;
-    SimSpan recovers_in;      /* OUTLOOK_RECOVERS: an estimate */
-    bool needs_repair;        /* a cause will remain, whether or not clients notice it */
-    Text forecast;            /* "This cluster will not recover by itself." */
+    SimSpan recovers_in; /* OUTLOOK_RECOVERS: an estimate */
+    bool needs_repair;   /* a cause will remain, whether or not clients notice it */
+    bool is_at_risk;     /* a cause will get a primary that serves suspected, at a random time */
+    Text forecast;       /* "This cluster will not recover by itself." */
     ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
 } Diagnosis;
 

@@ -142,6 +142,23 @@ static void predict_marks(Survey *survey, NodeId node)
         member->failed_in = 0;
 }
 
+/* A voter without a link of its own hears a node only by that one's pings, which gossip can postpone
+ * for longer than the node timeout (§3.9), and it never clears the resulting flag. Then a
+ * quorum marks the node FAIL, or a voter that needs it for its majority stops. */
+bool survey_is_at_risk(const Survey *survey, NodeId node)
+{
+    uint32_t others = 0, unlinked = 0;
+    if (!survey->nodes[node].will_serve || survey->nodes[node].is_lost) return false;
+    for (EACH_NODE(owner, &survey->voters)) {
+        NodeId voter = survey_heir(survey, owner, SLOTS_EMPTY);
+        if (voter == node || !survey_is_on_main_side(survey, voter)) continue;
+        others++;
+        unlinked +=
+            matrix_has(&survey->hears, voter, node) && !matrix_has(&survey->links, voter, node);
+    }
+    return unlinked >= survey->quorum || (unlinked > 0 && others < survey->quorum);
+}
+
 /* --- elections --- */
 
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later)

@@ -81,6 +81,8 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
                 repair->loss.size > 0 ? text_chars(&repair->loss)
                 : repair->is_tested   ? "It causes no loss of data."
                                       : "It may lose data.");
+    if (repair->warning.size > 0)
+        add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
 }
 
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)

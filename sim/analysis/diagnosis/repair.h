@@ -124,17 +124,21 @@ RepairStep action_step(const Action *action, const TraceState *state);
 typedef struct Holdings {
     KeyMarks keys; /* that the owners of slots hold, or held when they crashed; sorted */
     uint64_t stale[BITSET_WORDS_HOSTS]; /* primaries whose claim has lost to another one */
+    uint64_t down[BITSET_WORDS_HOSTS];  /* primaries without a process */
 } Holdings;
 
 typedef struct Loss {
     uint32_t keys, writes;
     uint64_t owners; /* loss_owners when they were counted */
+    /* The primary whose restart explains all lost keys, and a replica of it; HOST_NONE. */
+    HostId restarted, replica;
+    bool is_empty; /* it has none of its keys */
 } Loss;
 
 void holdings_read(Holdings *holdings, const Survey *survey);
 Loss loss_measure(const Trial *trial, const Holdings *before);
 uint64_t loss_owners(const Trial *trial); /* a hash of the owner of each slot */
-void loss_text(Loss loss, Text *out);
+void loss_text(Loss loss, const TraceState *state, Text *out);
 
 /* repair_plans.c */
 typedef struct Plan {

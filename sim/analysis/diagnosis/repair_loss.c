@@ -42,17 +42,16 @@ void holdings_read(Holdings *holdings, const Survey *survey)
         bool holds_data = member->has_process ? member->is_primary : member->owned > 0;
         if (member->is_replaced || !(holds_data || is_unheard_of)) continue;
         sim_mark_keys(survey->facts->sim, member->host, NULL, &holdings->keys);
+        if (!member->has_process) bitset_add(holdings->down, member->host);
         if (has_outdated_claim(survey, node)) bitset_add(holdings->stale, member->host);
     }
     sort_keys(&holdings->keys);
 }
 
 /* The keys that clients find: at the owner of their slot, or by ASK. */
-static void read_served(const Trial *trial, KeyMarks *served)
+static void read_served(const Trial *trial, const Service *service, KeyMarks *served)
 {
     KeyMarks keys = {0};
-    Service *service = mem_alloc(NULL, sizeof(*service));
-    sim_service(trial->sim, trial->hosts, service);
     for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
         array_clear(&keys);
         sim_mark_keys(trial->sim, (HostId)i, NULL, &keys);
@@ -63,25 +62,50 @@ static void read_served(const Trial *trial, KeyMarks *served)
         }
     }
     sort_keys(served);
-    mem_free(NULL, service, sizeof(*service));
     array_deinit(NULL, &keys);
 }
 
-static uint32_t count_keys(const Trial *trial, const KeyMarks *before)
+static HostId find_replica(const Trial *trial, HostId primary)
 {
+    for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
+        Belief self;
+        if (bitset_has(trial->hosts, i) &&
+            sim_belief(trial->sim, (HostId)i, sim_host_node(trial->sim, (HostId)i), &self) &&
+            self.primary == sim_host_node(trial->sim, primary))
+            return (HostId)i;
+    }
+    return HOST_NONE;
+}
+
+/* Sets `keys`, and what a restart has to do with them. */
+static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss)
+{
+    const KeyMarks *before = &holdings->keys;
+    uint64_t losing[BITSET_WORDS_HOSTS] = {0}, keeping[BITSET_WORDS_HOSTS] = {0};
     KeyMarks after = {0};
-    uint32_t lost = 0, at = 0;
+    uint32_t at = 0;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
     uint64_t base_ms = trace_header(sim_trace(trial->sim))->unix_base_ms;
     uint64_t now_s = (base_ms + sim_now(trial->sim) / SIM_MS) / 1000;
-    read_served(trial, &after);
+    read_served(trial, service, &after);
     for (uint32_t i = 0; i < before->count; i++) {
         const KeyMark *key = &before->items[i];
         if (key->expire_s <= now_s || (i > 0 && key->hash == before->items[i - 1].hash)) continue;
         while (at < after.count && after.items[at].hash < key->hash) at++;
-        lost += at == after.count || after.items[at].hash != key->hash;
+        bool is_lost = at == after.count || after.items[at].hash != key->hash;
+        HostId owner = service->owner[key->slot];
+        loss->keys += is_lost;
+        if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
     }
+    HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
+    if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner)) {
+        loss->restarted = owner;
+        loss->replica = find_replica(trial, owner);
+        loss->is_empty = !bitset_has(keeping, owner);
+    }
+    mem_free(NULL, service, sizeof(*service));
     array_deinit(NULL, &after);
-    return lost;
 }
 
 static bool has_key(const KeyMarks *keys, const char *name)
@@ -124,11 +148,14 @@ uint64_t loss_owners(const Trial *trial)
 
 Loss loss_measure(const Trial *trial, const Holdings *before)
 {
-    return (Loss){count_keys(trial, &before->keys), count_writes(trial, before),
-                  loss_owners(trial)};
+    Loss loss = {.restarted = HOST_NONE, .replica = HOST_NONE};
+    count_keys(trial, before, &loss);
+    loss.writes = count_writes(trial, before);
+    loss.owners = loss_owners(trial);
+    return loss;
 }
 
-void loss_text(Loss loss, Text *out)
+void loss_text(Loss loss, const TraceState *state, Text *out)
 {
     if (loss.keys + loss.writes == 0) return;
     text_append(out, "This loses ");
@@ -136,5 +163,11 @@ void loss_text(Loss loss, Text *out)
     if (loss.keys > 0 && loss.writes > 0) text_append(out, " and ");
     if (loss.writes > 0)
         text_append(out, "%u acknowledged write%s", loss.writes, loss.writes == 1 ? "" : "s");
+    if (loss.restarted != HOST_NONE) {
+        text_append(out, ": *%s* restarts %s", state->hosts.items[loss.restarted].name,
+                    loss.is_empty ? "empty" : "without the keys");
+    }
+    if (loss.replica != HOST_NONE)
+        text_append(out, ", and *%s* copies it", state->hosts.items[loss.replica].name);
     text_append(out, ".");
 }

@@ -100,10 +100,11 @@ static size_t shared_verb(const Remedies *remedies, uint32_t index)
 {
     if (index + 1 >= remedies->count) return 0;
     const char *title = remedies->items[index].title, *next = remedies->items[index + 1].title;
+    if (strcmp(title, next) == 0) return 0;
     size_t size = strcspn(title, "*");
     if (title[size] == '\0' || strncmp(title, next, size + 1) != 0) return 0;
     const char *end = strchr(title + size + 1, '*'), *next_end = strchr(next + size + 1, '*');
-    return end && next_end && end[1] == '\0' && next_end[1] == '\0' ? size : 0;
+    return end && next_end && strcmp(end, next_end) == 0 ? size : 0;
 }
 
 /* "Restart *n1* and *n2*, then heal the partition" */
@@ -116,9 +117,21 @@ static void write_title(const Remedies *remedies, Text *out)
                             : verb == 0                ? ", then "
                             : shared_verb(remedies, i) ? ", "
                                                        : " and ";
-        text_append(out, "%s%s", joint, remedies->items[i].title + verb);
+        const char *title = remedies->items[i].title;
+        size_t end = strlen(title), name = shared_verb(remedies, i);
+        /* The words after the name follow the last name only. */
+        if (name > 0) end = name + strcspn(title + name + 1, "*") + 2;
+        text_append(out, "%s%.*s", joint, (int)(end - verb), title + verb);
     }
     if (out->size > 0) out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
+}
+
+static bool has_takeover(const Plan *plan)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (plan->remedies.items[i].harm == HARM_TAKEOVER) return true;
+    }
+    return false;
 }
 
 static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState *state,
@@ -134,7 +147,11 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState 
                 array_push(NULL, &repair.steps, action_step(action, state));
         }
     }
-    loss_text(plan->loss, &repair.loss);
+    loss_text(plan->loss, state, &repair.loss);
+    if (has_takeover(plan))
+        text_append(&repair.warning,
+                    "Before `TAKEOVER`, make sure that the old primary is really "
+                    "down. If it still runs, the writes that it accepts are lost.");
     array_push(NULL, &diagnosis->repairs, repair);
 }
 

@@ -228,7 +228,7 @@ static void promote(Planner *planner, HostId replica)
         remedy_begin(planner, HARM_FORCE, "force a failover to *%s*", name_of(planner, replica));
         remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
     }
-    remedy_begin(planner, HARM_TAKEOVER, "let *%s* take over", name_of(planner, replica));
+    remedy_begin(planner, HARM_TAKEOVER, "promote *%s* without a vote", name_of(planner, replica));
     remedy_call(planner, replica, "CLUSTER FAILOVER TAKEOVER");
 }
 

@@ -15,8 +15,8 @@
 
 typedef struct Search {
     Trial trial;
-    /* An outage that lasts is repaired when requests succeed. Any other state needs no help with
-     * that, so its repair must remove every cause. */
+    /* An outage that lasts is repaired when requests succeed, and no cause will stop them later.
+     * Any other state needs no help with that, so its repair must remove every cause. */
     bool must_be_healthy;
     bool has_fenced; /* this trial powers a node off, which then has to stay down */
     Holdings holdings;
@@ -65,7 +65,7 @@ static bool looks_repaired(Search *search)
 {
     diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
     if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
-    return is_served(&search->now);
+    return is_served(&search->now) && !search->now.is_at_risk;
 }
 
 /* Requests succeed now, and again after a node timeout, when any failure has been detected. */

@@ -17,6 +17,13 @@ NodeId survey_heir(const Survey *survey, NodeId node, SlotsId slots)
     return survey->nodes[node].successor == NODE_NONE ? node : survey->nodes[node].successor;
 }
 
+bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former)
+{
+    const Member *member = &survey->nodes[former];
+    return member->is_primary && member->owned == 0 && !survey_is_on_main_side(survey, former) &&
+           member->epoch < survey->nodes[node].epoch;
+}
+
 /* A claim comes from its owner. A node with an outdated claim of its own gets an UPDATE from any
  * node that knows better (§6.11). */
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId heir, bool is_own_claim)

@@ -35,6 +35,33 @@ static void append_missing(const Survey *survey, const uint64_t *served, Text *o
     array_deinit(NULL, &owners);
 }
 
+/* " (`OOM`)": the errors with which primaries refuse requests; nothing if they only do not answer. */
+static void append_errors(const Survey *survey, Text *out)
+{
+    enum { IS_DOWN = REFUSES_REPLICAS << 1 };
+    static const struct {
+        unsigned bit;
+        const char *error;
+    } rows[] = {{IS_DOWN, "CLUSTERDOWN"},
+                {REFUSES_MEMORY, "OOM"},
+                {REFUSES_DISK, "MISCONF"},
+                {REFUSES_REPLICAS, "NOREPLICAS"}};
+    unsigned found = survey->witness != NODE_NONE && survey->assigned < SLOT_COUNT ? IS_DOWN : 0;
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->runs || !member->has_process || member->slots == SLOTS_EMPTY) continue;
+        if (survey_state(survey, node)->state == STATE_OK) found |= member->refuses;
+        else if (survey_is_on_main_side(survey, node)) found |= IS_DOWN;
+    }
+    const char *joint = " (";
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (!(found & rows[i].bit)) continue;
+        text_append(out, "%s`%s`", joint, rows[i].error);
+        joint = ", ";
+    }
+    if (found != 0) text_append(out, ")");
+}
+
 static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
 {
     Nodes refusing = {0};
@@ -45,10 +72,12 @@ static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
             array_push(NULL, &refusing, node);
     }
     if (cut && refusing.count == 0)
-        text_append(out, "Every request of a client that is cut off fails.");
+        text_append(out, "Every request of a client that is cut off fails");
     else if (refusing.count == 0 || refusing.count == survey->voters.count)
-        text_append(out, "Every request fails.");
-    else text_append(out, "Every request fails, even at %s.", LIST(survey, &refusing));
+        text_append(out, "Every request fails");
+    else text_append(out, "Every request fails, even at %s", LIST(survey, &refusing));
+    if (!cut || refusing.count > 0) append_errors(survey, out);
+    text_append(out, ".");
     array_deinit(NULL, &refusing);
 }
 
@@ -71,8 +100,9 @@ static void describe_clients(Findings *findings)
         append_missing(survey, present->readable, &out->clients);
         bool is_for_some =
             bitset_count(present->by_any, SLOT_WORDS) > bitset_count(present->readable, SLOT_WORDS);
-        text_append(&out->clients, " fail%s. The other slots are served.",
-                    is_for_some ? " for some clients" : "");
+        text_append(&out->clients, " fail%s", is_for_some ? " for some clients" : "");
+        append_errors(survey, &out->clients);
+        text_append(&out->clients, ". The other slots are served.");
     } else if (!is_complete(present->writable)) {
         bool is_open =
             (find_decisive(out, CAUSE_OPEN_SLOT) || find_decisive(out, CAUSE_IMPORT_BLOCKED)) &&
@@ -80,7 +110,9 @@ static void describe_clients(Findings *findings)
         bool waits = find_decisive(out, CAUSE_WRITES_PAUSED) != NULL;
         text_append(&out->clients, is_open ? "Some requests for " : "Writes to ");
         append_missing(survey, present->writable, &out->clients);
-        text_append(&out->clients, " %s. %s", waits && !is_open ? "wait" : "fail",
+        text_append(&out->clients, " %s", waits && !is_open ? "wait" : "fail");
+        append_errors(survey, &out->clients);
+        text_append(&out->clients, ". %s",
                     is_open ? "The other slots are served." : "Reads succeed.");
     } else if (owners) {
         text_append(&out->clients, "Requests succeed, but writes that %s acknowledges can be lost.",
@@ -117,15 +149,34 @@ static bool expects_failover(const Survey *survey)
     return false;
 }
 
+static NodeId find_primary_at_risk(const Survey *survey)
+{
+    for (EACH_NODE(node, &survey->voters)) {
+        NodeId heir = survey_heir(survey, node, SLOTS_EMPTY);
+        if (survey_is_at_risk(survey, heir)) return heir;
+    }
+    return NODE_NONE;
+}
+
 static void forecast_recovery(const Findings *findings)
 {
     const Survey *survey = findings->survey;
     Diagnosis *out = findings->out;
+    NodeId at_risk = find_primary_at_risk(survey);
     out->outlook = OUTLOOK_RECOVERS;
+    out->is_at_risk = at_risk != NODE_NONE;
     if (!is_complete(survey->present.writable) || expects_failover(survey)) {
         out->recovers_in = survey->served_in;
         text_append(&out->forecast, "This cluster will recover by itself in about %s.",
                     words_about(out->recovers_in).chars);
+        if (out->is_at_risk)
+            text_append(&out->forecast, " Then it can fail again: primaries cannot ping %s.",
+                        NAME(survey, at_risk));
+    } else if (out->is_at_risk) {
+        text_append(&out->forecast,
+                    "Requests can start to fail at any time: primaries cannot ping %s, and will "
+                    "suspect it when its own pings are late.",
+                    NAME(survey, at_risk));
     } else if (!out->needs_repair) {
         text_append(&out->forecast, "This will pass by itself.");
     } else {

@@ -139,6 +139,8 @@ bool survey_is_on_main_side(const Survey *survey, NodeId node);
 /* Will the observer flag the node PFAIL or FAIL for good, and when? SPAN_NEVER if not. */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
+/* It serves, or will, but so many voters lack a link to it that its late pings will end that. */
+bool survey_is_at_risk(const Survey *survey, NodeId node);
 /* The replica cannot be promoted `later` from now, because its data will be too old (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
 /* Until the observer clears the FAIL of a primary that is back (§5.5). */
@@ -152,6 +154,8 @@ void survey_serve_clients(Survey *survey);
 SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId primary);
 /* The node that will own what `slots` of `node` are now: itself, or one that replaces it. */
 NodeId survey_heir(const Survey *survey, NodeId node, SlotsId slots);
+/* `former` is an absent primary that has lost its slots, and `node` has a newer epoch. */
+bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
 /* Will the node learn that `heir` has taken slots over: its own ones, or those of a third node? */
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId heir, bool is_own_claim);
 /* Until a primary has waited out the delays of §5.7. */

@@ -106,6 +106,18 @@ static bool find_undetected(Findings *findings, NodeId primary)
     return is_undetected;
 }
 
+/* Its FAIL makes a primary that has a majority refuse requests (§5.6). */
+static bool stops_other_primaries(const Survey *survey, NodeId primary)
+{
+    for (EACH_NODE(voter, &survey->voters)) {
+        if (voter == primary || !survey_is_on_main_side(survey, voter)) continue;
+        if (survey_belief(survey, voter, primary)->flags & FLAG_FAIL &&
+            survey_details(survey, voter)->config.require_full_coverage)
+            return true;
+    }
+    return false;
+}
+
 static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
 {
     const Survey *survey = findings->survey;
@@ -119,7 +131,12 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
         array_push(NULL, &named, replica);
     }
     Nodes replicas = {.items = named.items + 1, .count = named.count - 1};
-    if (replicas.count == 0) {
+    if (replicas.count == 0 && has_voters && stops_other_primaries(survey, primary)) {
+        findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
+                     "%s is marked FAIL and has no replica. The other primaries stop too "
+                     "(`cluster-require-full-coverage yes`).",
+                     NAME(survey, primary));
+    } else if (replicas.count == 0) {
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "%s has no replica that could take over its slots.", NAME(survey, primary));
     } else if (!has_one) {

@@ -152,8 +152,15 @@ static void find_sync(Findings *findings, NodeId replica)
     }
 }
 
-/* `has_former`: a primary that has lost its slots is down, so some shard lacks it as a replica. */
-static void find_lost_replica(Findings *findings, NodeId primary, bool has_former)
+static bool may_have_replaced_any(const Survey *survey, NodeId primary)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        if (survey_may_have_replaced(survey, primary, node)) return true;
+    }
+    return false;
+}
+
+static void find_lost_replica(Findings *findings, NodeId primary)
 {
     const Survey *survey = findings->survey;
     Nodes named = {0};
@@ -164,8 +171,6 @@ static void find_lost_replica(Findings *findings, NodeId primary, bool has_forme
         else array_push(NULL, &named, replica);
     }
     Nodes lost = {.items = named.items + 1, .count = named.count - 1};
-    const HostState *state = survey_state(survey, primary);
-    bool was_elected = state->auth_epoch > 0 && state->auth_epoch == survey->nodes[primary].epoch;
     if (lost.count > 0 && left == 0) {
         findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
                      "%s has lost its %s %s. If it crashes now, no node can take over.",
@@ -176,11 +181,10 @@ static void find_lost_replica(Findings *findings, NodeId primary, bool has_forme
                      "%s has lost its %s %s, and has %s left.", NAME(survey, primary),
                      VERB(&lost, "replica", "replicas"), LIST(survey, &lost),
                      words_number(left).chars);
-    } else if (left == 0 && has_former && was_elected) {
-        findings_add(
-            findings, CAUSE_LOST_REPLICA, LASTS, &named,
-            "%s was promoted and has no replica. If it crashes now, no node can take over.",
-            NAME(survey, primary));
+    } else if (left == 0 && may_have_replaced_any(survey, primary)) {
+        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
+                     "%s has no replica. If it crashes now, no node can take over.",
+                     NAME(survey, primary));
     }
     array_deinit(NULL, &named);
 }
@@ -245,13 +249,10 @@ static void find_outsiders(Findings *findings)
 void find_node_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    bool has_former = false;
     find_processes(findings);
     find_outsiders(findings);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        has_former |=
-            member->is_primary && member->owned == 0 && !survey_is_on_main_side(survey, node);
         if (member->is_replaced) {
             findings_add(findings, CAUSE_NEW_IDENTITY,
                          LASTS | findings_weight(findings, NODES(node)) |
@@ -269,6 +270,6 @@ void find_node_causes(Findings *findings)
     }
     for (EACH_NODE(node, &survey->outsiders)) find_handshakes(findings, node);
     for (EACH_NODE(node, &survey->voters)) {
-        if (!survey->nodes[node].is_lost) find_lost_replica(findings, node, has_former);
+        if (!survey->nodes[node].is_lost) find_lost_replica(findings, node);
     }
 }

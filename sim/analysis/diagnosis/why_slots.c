@@ -152,6 +152,10 @@ static void find_few_replicas(Findings *findings, NodeId node)
     }
     bitset_add(findings->involved, node);
     for (EACH_REPLICA(replica, survey, node)) bitset_add(findings->involved, replica);
+    /* A primary that it has replaced would come back as its replica. */
+    for (EACH_NODE(former, &survey->members)) {
+        if (survey_may_have_replaced(survey, node, former)) bitset_add(findings->involved, former);
+    }
     findings_add(findings, CAUSE_MIN_REPLICAS, LASTS | DECISIVE, NODES(node),
                  "%s %s writes: it has %s%s working %s, and `min-replicas-to-write` is %u.",
                  NAME(survey, node), member->is_primary ? "refuses" : "will refuse",

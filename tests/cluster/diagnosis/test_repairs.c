@@ -61,19 +61,21 @@ static void each_state_gets_its_repairs(void)
     } rows[] = {
         {"healthy", CLUSTER(""), ""},
         {"two primaries", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
-         "Restart *n1* | Restart *n2* | Let *n5* take over"},
+         "Restart *n1* | Restart *n2* | Promote *n5* without a vote"},
         {"two primaries without files", CLUSTER("") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
-         "Restart *n2* | Let *n5* take over | Let *n6* take over"},
+         "Restart *n2* | Promote *n5* without a vote | Promote *n6* without a vote"},
         {"a failover is coming", CLUSTER("") KEYS "c.n1:kill() wait \"100ms\"",
          "Wait for the recovery, then restart *n1* | Force a failover to *n5*, then restart *n1* | "
-         "Restart *n1*. This loses 5 keys."},
+         "Restart *n1*. This loses 5 keys: *n1* restarts empty, and *n5* copies it."},
         {"a failover is over", CLUSTER("") KEYS "c.n1:kill() wait \"10s\"", "Restart *n1*"},
         {"a shard", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n5:kill() wait \"6s\"",
          "Restart *n1* | Give the slots of *n1* to *n3*. This loses 5 keys."},
         {"a closed port",
          CLUSTER("") "firewall(c.n5, { port = \"bus\" }) c.n1:power_off() wait \"2min\"",
-         "Restart *n1* | Open the bus port of *n5*, then force a failover to *n5* | Let *n5* take "
-         "over"},
+         "Restart *n1* | Open the bus port of *n5*, then force a failover to *n5*"},
+        {"too few replicas after a failover",
+         CLUSTER("min_replicas_to_write = 1") "wait \"1s\" c.n1:kill() wait \"10s\"",
+         "Restart *n1* | Lift `min-replicas-to-write` on *n5*"},
         {"two causes",
          CLUSTER("appendonly = true") "c.n1:fill_disk() c.n2:admin \"CONFIG SET maxmemory 1mb\" "
                                       "wait \"1s\"",
@@ -127,6 +129,86 @@ static void each_state_gets_its_repairs(void)
         describe(&diagnosis, &text);
         EXPECT_TEXT_IN(rows[i].name, text_chars(&text), rows[i].repairs);
         text_deinit(&text);
+        diagnosis_deinit(&diagnosis);
+        script_run_close(&run);
+    }
+}
+
+#define CLOSED_PORT                                                                                \
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '5s', formed = true } "       \
+    "c:client { rate = 50 } wait '3s' firewall(c.n5, { port = 'bus' }) wait '20s' c.n1:kill() "    \
+    "wait '90s' "
+#define TAKEOVER "c.n5:call \"CLUSTER FAILOVER TAKEOVER\" "
+
+/* TAKEOVER alone serves for a while. Then late pings get n5 marked FAIL, which nothing clears. */
+static void a_repair_leaves_no_cause_that_stops_the_cluster_later(void)
+{
+    ScriptRun run = script_run_whole(CLOSED_PORT, 1);
+    Diagnosis offered = repairs_of(run.script), later = {0};
+    CU_ASSERT(offered.repairs.count > 0);
+    script_run_close(&run);
+    for (uint32_t i = 0; i < offered.repairs.count; i++) {
+        run = script_run_whole(CLOSED_PORT, 1);
+        apply(run.script, &offered.repairs.items[i]);
+        run_for(run.script, 300 * SIM_SEC);
+        diagnose_sim(&later, script_sim(run.script), NULL);
+        CU_ASSERT(later.impact == IMPACT_NONE && !later.is_at_risk);
+        script_run_close(&run);
+    }
+
+    run = script_run_whole(CLOSED_PORT TAKEOVER "wait \"1s\"", 1);
+    diagnose_sim(&later, script_sim(run.script), NULL);
+    CU_ASSERT(later.impact == IMPACT_NONE && later.is_at_risk);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&later.forecast), "can start to fail at any time"));
+    CU_ASSERT(diagnosis_has(&later, CAUSE_LOST_REPLICA));
+    run_for(run.script, 300 * SIM_SEC);
+    diagnose_sim(&later, script_sim(run.script), NULL);
+    CU_ASSERT_FATAL(later.outlook == OUTLOOK_STAYS && later.causes.count > 1);
+    EXPECT_TEXT_IN("cause", text_chars(&later.causes.items[1].text),
+                   "*n5* is marked FAIL and has no replica. The other primaries stop too "
+                   "(`cluster-require-full-coverage yes`).");
+    diagnosis_deinit(&offered);
+    diagnosis_deinit(&later);
+    script_run_close(&run);
+}
+
+static void only_a_takeover_has_a_warning(void)
+{
+    ScriptRun run = script_run_whole(CLUSTER("") "c.n1:kill() c.n2:kill() wait \"6s\"", 1);
+    Diagnosis diagnosis = repairs_of(run.script);
+    uint32_t warnings = 0;
+    for (uint32_t i = 0; i < diagnosis.repairs.count; i++) {
+        const Repair *repair = &diagnosis.repairs.items[i];
+        bool warns = strstr(text_chars(&repair->warning), "is really down") != NULL;
+        CU_ASSERT_EQUAL(warns, strstr(text_chars(&repair->title), "without a vote") != NULL);
+        warnings += warns;
+    }
+    CU_ASSERT(warnings > 0 && warnings < diagnosis.repairs.count);
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+/* Each script also checks that n1 replies with this error. */
+static void the_impact_names_the_error_that_clients_get(void)
+{
+    static const char *const rows[][2] = {
+        {"CLUSTERDOWN", "c.n2:kill() c.n3:kill() wait '6s'"},
+        {"NOREPLICAS", "c.n1:admin 'CONFIG SET min-replicas-to-write 2' wait '2s'"},
+        {"OOM", "c.n1:admin 'CONFIG SET maxmemory 1' wait '1s'"},
+        {"MISCONF", "c.n1:admin('CONFIG', 'SET', 'save', '1 1') c.n1:fill_disk() "
+                    "c.n1:admin 'BGSAVE' wait '3s'"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        char source[512], error[32];
+        snprintf(
+            source, sizeof(source),
+            CLUSTER("") "%s local _, err = c.n1:call('SET', '{06S}', 1) assert(err:find '^%s')",
+            rows[i][1], rows[i][0]);
+        snprintf(error, sizeof(error), "(`%s`)", rows[i][0]);
+        ScriptRun run = script_run_whole(source, 1);
+        Diagnosis diagnosis = {0};
+        diagnose_sim(&diagnosis, script_sim(run.script), NULL);
+        CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&diagnosis.clients), error));
         diagnosis_deinit(&diagnosis);
         script_run_close(&run);
     }
@@ -299,6 +381,9 @@ void test_repairs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_repairs", NULL, NULL);
     CU_ADD_TEST(suite, each_state_gets_its_repairs);
+    CU_ADD_TEST(suite, a_repair_leaves_no_cause_that_stops_the_cluster_later);
+    CU_ADD_TEST(suite, only_a_takeover_has_a_warning);
+    CU_ADD_TEST(suite, the_impact_names_the_error_that_clients_get);
     CU_ADD_TEST(suite, the_run_goes_on_as_if_nothing_had_been_tried);
     CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
     CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);

@@ -215,7 +215,8 @@ static void the_quorum_lists_who_can_vote(void)
     CU_ASSERT_EQUAL(diagnosis.quorum.needed, 2);
     CU_ASSERT(diagnosis.quorum.able.count == 1 && diagnosis.quorum.able.items[0] == 2);
     CU_ASSERT_EQUAL(diagnosis.quorum.unable.count, 2);
-    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.clients), "Every request fails, even at *n3*.");
+    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.clients),
+                           "Every request fails, even at *n3* (`CLUSTERDOWN`).");
     CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.causes.items[0].text),
                            "Two of the three primaries must agree on FAIL. Only *n3* is left.");
     diagnosis_deinit(&diagnosis);

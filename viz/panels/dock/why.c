@@ -69,6 +69,7 @@ static void draw_repair(Page *page, const Repair *repair)
         paragraph(page, INDENT, TYPE_TABLE, theme->text2, text_chars(&text));
     }
     paragraph(page, INDENT, TYPE_BODY, theme->danger_text, text_chars(&repair->loss));
+    paragraph(page, INDENT, TYPE_BODY, theme->danger_text, text_chars(&repair->warning));
     page->rect.y += ROW_GAP;
     text_deinit(&text);
 }
