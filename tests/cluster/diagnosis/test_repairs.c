@@ -344,7 +344,7 @@ static void an_earlier_empty_restart_is_no_loss_of_the_repair(void)
     CU_ASSERT(losses_count(script_sim(run.script), &earlier) && earlier > 0);
     Diagnosis diagnosis = repairs_of(run.script);
     CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
-    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&diagnosis.repairs.items[0].title), "take over"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&diagnosis.repairs.items[0].title), "without a vote"));
     CU_ASSERT_PTR_NULL(strstr(text_chars(&diagnosis.repairs.items[0].loss), "loses"));
     diagnosis_deinit(&diagnosis);
     script_run_close(&run);
