@@ -62,7 +62,7 @@ put() {
 # A page speaks of the program as it is called here.
 # shellcheck disable=SC2016
 put_page() {
-    sed 's|build/slotscope|slotscope|g; s|`make run S=13` builds the program and plays|`slotscope view 13` plays|' "docs/$1" >"$work/page"
+    sed 's|build/slotscope|slotscope|g' "docs/$1" >"$work/page"
     put 644 "$work/page" "share/doc/slotscope/$1"
 }
 
