@@ -63,7 +63,7 @@ static HostId find_anchor(const Planner *planner, const Hosts *lost)
     return anchor;
 }
 
-/* A node learns its own address only from a MEET that it receives, so the last one goes back. */
+/* A node learns its own address only from a MEET that it receives, so the last one that can goes back. */
 void remedies_meet(Planner *planner, const Hosts *lost)
 {
     HostId anchor = find_anchor(planner, lost), last = HOST_NONE;
@@ -73,8 +73,10 @@ void remedies_meet(Planner *planner, const Hosts *lost)
     else remedy_begin(planner, HARM_SETTING, "let the nodes meet");
     for (uint32_t i = 0; i < lost->count; i++) {
         if (lost->items[i] == anchor || !runs(planner, lost->items[i])) continue;
-        last = lost->items[i];
-        meet(planner, anchor, last);
+        meet(planner, anchor, lost->items[i]);
+        if (state_reachable(planner->state, anchor, lost->items[i]) &&
+            state_reachable(planner->state, lost->items[i], anchor))
+            last = lost->items[i];
     }
     if (last != HOST_NONE) meet(planner, last, anchor);
 }
