@@ -102,7 +102,7 @@ typedef struct Trial {
 /* False, and nothing is opened, if the run is too large to be copied and simulated quickly. */
 bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts);
 void trial_close(Trial *trial); /* the run is as it was */
-void trial_begin(Trial *trial, TrialClients clients);
+void trial_rewind(Trial *trial, TrialClients clients);
 bool trial_has_client(const Trial *trial, uint32_t workload); /* it uses this cluster */
 void trial_submit(Trial *trial, const Command *command, uint32_t *number);
 bool trial_run_until(Trial *trial, SimTime time); /* false: the budget is spent */

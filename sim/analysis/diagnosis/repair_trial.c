@@ -62,7 +62,7 @@ static void stop_workload(Trial *trial, uint32_t workload)
     trial_submit(trial, &stop, NULL);
 }
 
-void trial_begin(Trial *trial, TrialClients clients)
+void trial_rewind(Trial *trial, TrialClients clients)
 {
     Sim *sim = trial->sim;
     if (trial->is_used) sim_load(sim, trial->image);

@@ -85,13 +85,24 @@ static bool looks_repaired(Search *search)
            !has_owner_with_old_address(search);
 }
 
-/* The owners stay up until late failure reports have expired, and then requests succeed. The requests come
- * last, because they change the timing of the branch. */
+/* Requests change the timing of a branch, so these are sent on a branch of it. */
+static bool serves_now(Trial *trial)
+{
+    SimImage *image = sim_save(trial->sim);
+    uint64_t stop_event = trial->stop_event;
+    bool serves = trial_serves(trial);
+    sim_load(trial->sim, image);
+    sim_image_destroy(image);
+    trial->stop_event = stop_event;
+    return serves;
+}
+
+/* Requests succeed now, and again when late failure reports have expired. */
 static bool is_repaired(Search *search)
 {
     Trial *trial = &search->trial;
-    return trial_stays_up(trial, 4 * trial->node_timeout + 5 * SIM_SEC) && looks_repaired(search) &&
-           trial_serves(trial);
+    return serves_now(trial) && trial_stays_up(trial, 4 * trial->node_timeout + 5 * SIM_SEC) &&
+           looks_repaired(search) && trial_serves(trial);
 }
 
 /* To simulate a script that does not end takes far longer than its events suggest. */
@@ -186,7 +197,7 @@ static bool is_promoted(Trial *trial, HostId replica)
 static bool complete(Search *search, Plan *plan)
 {
     Trial *trial = &search->trial;
-    trial_begin(trial, CLIENTS_STOP);
+    trial_rewind(trial, CLIENTS_STOP);
     for (;;) {
         Remedy *last = &plan->remedies.items[plan->remedies.count - 1];
         if (!apply(trial, last)) return false;
@@ -207,7 +218,7 @@ static bool complete(Search *search, Plan *plan)
 static bool replay(Search *search, Plan *plan, TrialClients clients)
 {
     Trial *trial = &search->trial;
-    trial_begin(trial, clients);
+    trial_rewind(trial, clients);
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
         const Remedy *remedy = &plan->remedies.items[i];
         for (uint32_t k = 0; k < remedy->actions.count; k++) {
