@@ -28,8 +28,9 @@ static Exam *begin(uint64_t seed)
 
 /* --- every night --- */
 
-/* Each kind of fault: its words among the four choices, which name the nodes that it was done to; the first cause of the
- * diagnosis, which must be about the same nodes; a part of the clients' errors; and what helps. */
+/* Each kind of fault: its words among the four choices, which name the nodes that it was done to;
+ * the first cause of the diagnosis, which must be about the same nodes; a part of the clients'
+ * errors; and what helps. */
 static const struct {
     const char *choice;
     CauseKind cause;
