@@ -135,6 +135,19 @@ static void a_large_cluster_keeps_both_ends_of_a_move(void)
     bench_close(&bench);
 }
 
+static void a_crashed_node_without_slots_keeps_its_lane_while_it_is_named(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "local n4 = node { name = 'n4' }\n"
+                       "n4:kill()\n"
+                       "figure { 'slots', c, n4, show = 'lanes' }\n"
+                       "beat '*n4* is down.'");
+
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still_of_beat(&bench, 1), OBJECT_NODE, 3, NULL));
+    bench_close(&bench);
+}
+
 static void a_new_divisor_leaves_a_key_on_the_wrong_server(void)
 {
     Bench bench;
@@ -163,5 +176,6 @@ void test_figure_slots_suite(void)
     CU_ADD_TEST(suite, an_open_question_hides_the_slot_of_its_key);
     CU_ADD_TEST(suite, lanes_show_the_plan_and_its_progress);
     CU_ADD_TEST(suite, a_large_cluster_keeps_both_ends_of_a_move);
+    CU_ADD_TEST(suite, a_crashed_node_without_slots_keeps_its_lane_while_it_is_named);
     CU_ADD_TEST(suite, a_new_divisor_leaves_a_key_on_the_wrong_server);
 }

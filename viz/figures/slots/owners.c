@@ -85,8 +85,10 @@ static bool is_candidate(const Owners *owners, const FigureInput *input, HostId 
 {
     const HostModel *facts = &input->model->hosts.items[host];
     if (owners->slots[host] > 0 || takes_part(slots_operation(input), host)) return true;
-    return facts->is_primary && !facts->is_apart && figure_has_actor(input, host) &&
-           !figure_is_client(input, host) && !figure_node_look(input->model, host).is_down;
+    if (figure_is_client(input, host)) return false;
+    NodeLook look = figure_node_look(input->model, host);
+    if (bitset_has(input->named, host)) return look.role != NODE_REPLICATES;
+    return facts->is_primary && !facts->is_apart && figure_has_actor(input, host) && !look.is_down;
 }
 
 #define RANK_MAX 4u
