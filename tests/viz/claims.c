@@ -584,6 +584,14 @@ static uint32_t votes_given(Reading *r, const Claim *c)
     return claim_if(c->number[0] == fact_votes(&r->facts, candidate) && c->number[1] == needed);
 }
 
+static uint32_t votes_received(Reading *r, const Claim *c)
+{
+    HostId candidate = candidate_of(r);
+    if (candidate == HOST_NONE) return 0;
+    return claim_if(c->number[0] == fact_votes(&r->facts, candidate) &&
+                    c->number[1] == r->facts.state->hosts.items[candidate].votes);
+}
+
 /* The election figure counts the votes that have arrived. */
 static uint32_t votes_so_far(Reading *r, const Claim *c)
 {
@@ -741,6 +749,7 @@ const ClaimRow claim_rows[] = {
     {"$ requests votes to replace $", asks_for_votes, false},
     {"Votes for $", votes_for, false},
     {"# granted, # needed", votes_given, false},
+    {"# granted, # received", votes_received, false},
     {"Who votes for $ in epoch #?", votes_for, false},
     {"# of # so far. A quorum is #.", votes_so_far, false},
     {"# of # is a quorum, so $ wins.", wins, false},

@@ -86,6 +86,14 @@ VoterState panel_vote(const Model *model, HostId voter)
     return runs ? VOTER_ASKED : VOTER_LOST;
 }
 
+void panel_vote_count(const Model *model, char *out, size_t size)
+{
+    const ElectionModel *election = &model->election;
+    if (election->given >= election->needed && election->votes < election->given)
+        snprintf(out, size, "%u granted, %u received", election->given, election->votes);
+    else snprintf(out, size, "%u granted, %u needed", election->given, election->needed);
+}
+
 Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics)
 {
     Ui draw = panel_ui(list, ui, metrics);

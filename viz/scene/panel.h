@@ -29,6 +29,8 @@ void panel_speed(int64_t permille, char *out, size_t size);
 /* A voter in the election under way: for the candidate, not yet, or lost to it (it voted for another
  * in this epoch, or does not run). */
 VoterState panel_vote(const Model *model, HostId voter);
+/* "2 granted, 2 needed"; when enough are granted but have not arrived, "2 granted, 1 received". */
+void panel_vote_count(const Model *model, char *out, size_t size);
 /* True when the picture shows one node's beliefs: the lens is on a node that exists. */
 bool panel_is_belief(const Model *model, const UiState *ui);
 /* The client whose own slot map the picture shows: the selected one, else the first that works and has a

@@ -129,9 +129,7 @@ static void draw_heading(const SlotView *view, Rect line, const VoterList *list,
         snprintf(words, sizeof(words),
                  view->is_belief ? "Voters not suspected" : "Reachable voters");
     char count[48];
-    if (shows_election(view))
-        snprintf(count, sizeof(count), "%u granted, %u needed", view->model->election.given,
-                 needed);
+    if (shows_election(view)) panel_vote_count(view->model, count, sizeof(count));
     else snprintf(count, sizeof(count), "%u of %u, %u needed", list->reached, list->count, needed);
     float room = line.w - label_width(ui, TYPE_BODY, count) - 10;
     bool fits = label_width(ui, TYPE_TITLE, words) <= room;

@@ -53,8 +53,7 @@ static void title_election(const Stage *stage, Title *title)
     stage_sort_voters(title->voters, title->count);
     if (title->count > 0) title->meter = "Votes";
     title->needed = election->needed;
-    snprintf(title->words, sizeof(title->words), "%u granted, %u needed", election->given,
-             election->needed);
+    panel_vote_count(stage->model, title->words, sizeof(title->words));
 }
 
 /* ---- a cut ---- */
