@@ -43,6 +43,7 @@ static void append_help(Text *out)
                 "  try ...     test a repair on a copy of the cluster        -%d\n"
                 "  repair ...  repair the cluster and end the exam\n"
                 "  points      show your score\n"
+                "  quit        leave the exam\n"
                 "A repair is a line of Lua, as in try c.n1:restart(). For several lines, type "
                 "try\nalone, then the script, then a line with only a dot.\n"
                 "  c.n1:restart()  :thaw()  :free_disk()  :set_clock()  :plug_in()  :firewall { "
@@ -58,9 +59,10 @@ static void append_help(Text *out)
 
 void session_greet(const Session *session, Text *out)
 {
-    text_append(out, "It is 03:00, and the requests of an online shop are failing. Its cluster has "
-                     "the\nnodes n1 to n6. You see only what they report, and each inspection "
-                     "costs points.\nDiagnose the fault and repair it.\n\n");
+    text_append(out,
+                "Since 03:00, the requests of an online shop have been failing. Its cluster has "
+                "the\nnodes n1 to n6. You see only what they report, and each inspection "
+                "costs points.\nDiagnose the fault and repair it.\n\n");
     append_state(session->exam, out);
     text_append(out, "\n");
     append_causes(session->exam, out);

@@ -50,9 +50,8 @@ void grading_print_notice(const Grading *grading)
     if (!script_has_beats(grading->keys.run->script) || !is_in_course(path)) return;
     Text notice = {0};
     text_append(&notice,
-                "note: %s was rewritten as beats, and its questions and its run have changed; "
-                "predictions and measured answers that were collected with an earlier version do "
-                "not apply",
+                "note: answers to this version of %s are graded as usual; predictions and measured "
+                "answers that were collected with an earlier version do not apply",
                 text_file_name(path));
     report_error("slotscope", text_chars(&notice));
     text_deinit(&notice);
