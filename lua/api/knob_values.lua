@@ -4,7 +4,7 @@ local duration, errors, tables = require "base.duration", require "base.errors",
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local knob_values = {}
-local STOPS_USUAL, STOPS_MAX, CHOICES_MAX, TEXT_MAX = 60, 1000, 5, 200
+local STOPS_USUAL, STOPS_MAX, CHOICES_MAX, TEXT_MAX = 60, 1000, 5, core.try_text_max
 
 ---@class KnobValues
 ---@field control "slider"|"menu"|"text"

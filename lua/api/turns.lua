@@ -9,7 +9,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local turns = {}
 local state = narration.lesson
-local MOVES_MAX, CHOICES_MAX, CARDS_MAX = 12, 6, 32
+local MOVES_MAX, CHOICES_MAX, CARDS_MAX = core.turn_moves_max, 6, core.turn_cards_max
 local count, names = 0, {}
 
 ---@class Rows of a TURN record

@@ -1,6 +1,9 @@
 /* api.c -- loads the modules of lua/api, which lua/api/api.mk compiles to bytecode. */
 #include "lua/host/host.h"
 
+#include "lua/host/try.h"
+#include "sim/trace/turn.h"
+
 #include <string.h>
 
 static const struct {
@@ -52,6 +55,9 @@ static void push_core(lua_State *L)
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
     sandbox_meter_core(L);
     host_set_integer(L, "hosts_max", HOSTS_MAX);
+    host_set_integer(L, "turn_moves_max", TURN_MOVES_MAX);
+    host_set_integer(L, "turn_cards_max", TURN_CARDS_MAX);
+    host_set_integer(L, "try_text_max", TRY_TEXT_MAX);
 }
 
 bool api_open(lua_State *L, Error *err)

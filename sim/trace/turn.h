@@ -7,6 +7,9 @@
 #include "sim/base/text.h"
 #include "sim/trace/trace.h"
 
+#define TURN_MOVES_MAX 12u
+#define TURN_CARDS_MAX 32u
+
 typedef enum TurnKind {
     TURN_SLIDER,
     TURN_MENU,

@@ -1,17 +1,14 @@
 /* live.c -- see live.h. */
 #include "viz/app/app.h"
 
-#include "sim/base/hash.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/live_news.h"
 
 #include <string.h>
 
-#define SLICE        ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
-#define WORK_A_TURN  4000u /* events, records and slices, so that input is not delayed */
-#define DIAGNOSIS_MS 200u
-#define STABLE_MS    400u /* a diagnosis that passes sooner is not worth testing repairs */
+#define SLICE       ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
+#define WORK_A_TURN 4000u /* events, records and slices, so that input is not delayed */
 
 struct LessonRun {
     Source source;
@@ -31,8 +28,6 @@ static void run_towards(Source *source, SimTime until)
          source_end(source) < until && work_done(source) < limit; limit--)
         source_run(source, until - source_end(source) > SLICE ? source_end(source) + SLICE : until);
 }
-
-/* --- the diagnosis --- */
 
 /* On the end card, the last beat before the exercises, which may draw clusters of their own. */
 static const Beat *beat_to_continue(const App *app)
@@ -55,67 +50,6 @@ void live_hosts(App *app, uint64_t *hosts)
     LiveFigure *figure = &app->live.screen.figure;
     if (!app->live.is_open) live_figure_begin(figure, &app->model, beat_to_continue(app)->figure);
     live_figure_hosts(&app->live.screen, &lesson->source, hosts);
-}
-
-/* The drawn nodes that belong with the subject: its cluster, or all that have no cluster mode. */
-void live_scope(App *app, uint64_t *hosts)
-{
-    const Model *model = &app->model;
-    const HostState *states = model->state.hosts.items;
-    HostId subject = app->live.screen.figure.subject;
-    live_hosts(app, hosts);
-    for (uint32_t host = 0; host < model->hosts.count; host++) {
-        bool is_apart =
-            subject < model->hosts.count &&
-            (state_in_cluster(&states[subject])
-                 ? model->hosts.items[host].cluster != model->hosts.items[subject].cluster
-                 : state_in_cluster(&states[host]));
-        if (is_apart || states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
-    }
-}
-
-static uint64_t hash_findings(const Diagnosis *diagnosis, uint32_t changes)
-{
-    uint64_t hash =
-        hash_u64(hash_u64(hash_u64(HASH_START, changes), diagnosis->impact), diagnosis->outlook);
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *cause = &diagnosis->causes.items[i];
-        hash = hash_u64(hash, cause->kind);
-        for (uint32_t k = 0; k < cause->hosts.count; k++)
-            hash = hash_u64(hash, cause->hosts.items[k]);
-    }
-    return hash;
-}
-
-void live_diagnose(App *app)
-{
-    LivePlayer *player = &app->live;
-    LiveScreen *screen = &player->screen;
-    uint64_t hosts[BITSET_WORDS_HOSTS];
-    live_scope(app, hosts);
-    diagnose_sim(&screen->diagnosis, script_sim(app->source.script), hosts);
-    player->diagnosed_ms = 0;
-    uint64_t findings = hash_findings(&screen->diagnosis, app->source.by_hand.count);
-    if (findings == player->findings) return;
-    player->findings = findings;
-    player->stable_ms = screen->first_cause = screen->first_repair = 0;
-    screen->has_repairs = false;
-}
-
-static bool needs_repairs(const LiveScreen *screen)
-{
-    return screen->has_card && !screen->has_repairs && !diagnosis_is_healthy(&screen->diagnosis);
-}
-
-static void test_repairs(App *app)
-{
-    LiveScreen *screen = &app->live.screen;
-    Sim *sim = script_sim(app->source.script);
-    uint64_t hosts[BITSET_WORDS_HOSTS];
-    live_scope(app, hosts);
-    diagnose_sim(&screen->tested, sim, hosts);
-    diagnosis_test_repairs(&screen->tested, sim, hosts);
-    screen->has_repairs = true;
 }
 
 /* --- opening and closing --- */
@@ -381,12 +315,7 @@ void live_pass_time(App *app, uint32_t wall_ms)
     app->dirty = true;
     if (is_changing(screen)) screen->figure.elapsed += wall_ms;
     if (!screen->is_stopped) run_for(app, wall_ms);
-    player->diagnosed_ms += wall_ms;
-    if (player->stable_ms < STABLE_MS) player->stable_ms += wall_ms;
-    if (player->diagnosed_ms >= DIAGNOSIS_MS) live_diagnose(app);
-    /* A frame that comes late is least visible while only the traffic moves. */
-    if (needs_repairs(screen) && player->stable_ms >= STABLE_MS && !is_changing(screen))
-        test_repairs(app);
+    live_update_diagnosis(app, wall_ms, is_changing(screen));
 }
 
 bool live_is_busy(App *app)
@@ -396,7 +325,7 @@ bool live_is_busy(App *app)
     if (player->is_open)
         return !lesson->is_blank && !lesson->shows_keys &&
                (!player->screen.is_stopped || is_changing(&player->screen) ||
-                needs_repairs(&player->screen));
+                live_needs_repairs(&player->screen));
     const Source *replay = &player->replay;
     bool is_prepared = replay->script && source_end(replay) + 1 >= app->model.time;
     return player->pending.action != 0 || (!is_prepared && !player->problem.text[0]);

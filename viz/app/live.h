@@ -4,9 +4,10 @@
  * and the replay becomes the run of the App. The lesson's own run is set aside until the user
  * returns to it.
  *
- *   live.c          the runs, time and the diagnosis
- *   live_actions.c  what the user can do to the cluster
- *   live_input.c    keys and mouse, also in a beat */
+ *   live.c            the runs and time
+ *   live_diagnosis.c  the diagnosis and its repairs
+ *   live_actions.c    what the user can do to the cluster
+ *   live_input.c      keys and mouse, also in a beat */
 #ifndef APP_LIVE_H
 #define APP_LIVE_H
 
@@ -65,12 +66,15 @@ void live_add_menu(App *app); /* to either frame */
 bool live_is_active(const App *app);
 void live_pass_time(App *app, uint32_t wall_ms);
 bool live_is_busy(App *app);
-void live_diagnose(App *app);
 /* The hosts that can be selected. */
 void live_hosts(App *app, uint64_t *hosts);
-/* Of those, the nodes that are diagnosed together. */
-void live_scope(App *app, uint64_t *hosts);
 const Diagram *live_still(const App *app); /* of either screen */
+
+/* live_diagnosis.c */
+void live_scope(App *app, uint64_t *hosts); /* the nodes that are diagnosed together */
+void live_diagnose(App *app);
+bool live_needs_repairs(const LiveScreen *screen);
+void live_update_diagnosis(App *app, uint32_t wall_ms, bool is_in_transition);
 
 /* live_actions.c */
 void live_act(App *app, LiveCommand command);

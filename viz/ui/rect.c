@@ -1,6 +1,8 @@
 /* rect.c -- see rect.h. */
 #include "viz/ui/rect.h"
 
+#include <math.h>
+
 static float clamp_size(float size, float size_max)
 {
     if (size < 0) return 0;
@@ -55,4 +57,14 @@ Rect rect_column(Rect rect, uint32_t index, uint32_t count, float gap)
 {
     float width = (rect.w - gap * (float)(count - 1)) / (float)count;
     return (Rect){rect.x + (float)index * (width + gap), rect.y, width, rect.h};
+}
+
+float point_distance(Point a, Point b)
+{
+    return hypotf(b.x - a.x, b.y - a.y);
+}
+
+Point point_between(Point a, Point b, float part)
+{
+    return (Point){a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
 }

@@ -22,6 +22,9 @@ static inline Point rect_center(Rect rect)
     return (Point){rect.x + rect.w / 2, rect.y + rect.h / 2};
 }
 
+float point_distance(Point a, Point b);
+Point point_between(Point a, Point b, float part); /* `part` is 0 at a and 1 at b */
+
 /* Left and top edge belong to the rect, right and bottom edge do not. */
 bool rect_contains(Rect rect, Point at);
 /* Smaller by dx on the left and right, by dy above and below. */

@@ -6,6 +6,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
+#include "viz/ui/rect.h"
 
 #include <math.h>
 
@@ -121,27 +122,17 @@ static Route route_of(const Cluster *self, const Dot *dot)
     return cluster_route(self, dot->client, descent, LANE_TRAFFIC);
 }
 
-static float distance(Point a, Point b)
-{
-    return hypotf(b.x - a.x, b.y - a.y);
-}
-
-static Point between(Point a, Point b, float part)
-{
-    return (Point){a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
-}
-
 /* A point of a route, which keeps clear of its two ends. */
 static Point along(const Route *route, float part)
 {
     float length = 0;
     for (uint32_t i = 1; i < route->count; i++)
-        length += distance(route->points[i - 1], route->points[i]);
+        length += point_distance(route->points[i - 1], route->points[i]);
     float rest = DOT_RADIUS + part * fmaxf(length - 2 * DOT_RADIUS - 14, 0);
     for (uint32_t i = 1; i < route->count; i++) {
-        float step = distance(route->points[i - 1], route->points[i]);
+        float step = point_distance(route->points[i - 1], route->points[i]);
         if (step > 0 && rest <= step)
-            return between(route->points[i - 1], route->points[i], rest / step);
+            return point_between(route->points[i - 1], route->points[i], rest / step);
         rest -= step;
     }
     return route->points[route->count - 1];
@@ -187,9 +178,9 @@ static void draw_copies(const Cluster *self, const Dot *dot, float part)
         if (!cluster_link_is_up(self, replica->look.host) ||
             !cluster_link_ends(self, replica, &from, &to))
             continue;
-        if (distance(from, to) < 50) continue;
-        draw_disc(&diagram->list, between(from, to, 0.12f + 0.6f * part), 5, diagram->colors.text,
-                  STROKE_NONE);
+        if (point_distance(from, to) < 50) continue;
+        draw_disc(&diagram->list, point_between(from, to, 0.12f + 0.6f * part), 5,
+                  diagram->colors.text, STROKE_NONE);
     }
 }
 
@@ -218,7 +209,7 @@ void cluster_draw_traffic(const Cluster *self)
         float part = (float)(self->model->time - dot->event->time) / (float)traffic.window;
         Point at = along(&route, part);
         uint32_t k = 0;
-        while (k < count && distance(drawn[k], at) > 2.4f * DOT_RADIUS) k++;
+        while (k < count && point_distance(drawn[k], at) > 2.4f * DOT_RADIUS) k++;
         diagram_object(diagram, OBJECT_SHAPE, dot->client->look.host,
                        is_success ? "success" : "error")
             ->id += dot->event->seq;

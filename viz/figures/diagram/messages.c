@@ -16,30 +16,22 @@
 
 /* --- arrows --- */
 
-static float distance(Point a, Point b)
-{
-    return hypotf(b.x - a.x, b.y - a.y);
-}
-
-static Point between(Point a, Point b, float k)
-{
-    return (Point){a.x + (b.x - a.x) * k, a.y + (b.y - a.y) * k};
-}
-
 static uint32_t round_corners(const Point *points, uint32_t count, Point *path)
 {
     uint32_t size = 0;
     path[size++] = points[0];
     for (uint32_t i = 1; i + 1 < count; i++) {
         Point corner = points[i];
-        float before = fmaxf(distance(corner, points[i - 1]), 0.01f);
-        float after = fmaxf(distance(corner, points[i + 1]), 0.01f);
-        Point a = between(corner, points[i - 1], fminf(CORNER / before, 0.5f));
-        Point b = between(corner, points[i + 1], fminf(CORNER / after, 0.5f));
+        float before = fmaxf(point_distance(corner, points[i - 1]), 0.01f);
+        float after = fmaxf(point_distance(corner, points[i + 1]), 0.01f);
+        Point a = point_between(corner, points[i - 1], fminf(CORNER / before, 0.5f));
+        Point b = point_between(corner, points[i + 1], fminf(CORNER / after, 0.5f));
         /* Corners that meet share a point; a repeated one would be painted as a knob. */
-        for (uint32_t step = distance(path[size - 1], a) < 0.01f; step <= CORNER_STEPS; step++) {
+        for (uint32_t step = point_distance(path[size - 1], a) < 0.01f; step <= CORNER_STEPS;
+             step++) {
             float t = (float)step / CORNER_STEPS;
-            path[size++] = between(between(a, corner, t), between(corner, b, t), t);
+            path[size++] =
+                point_between(point_between(a, corner, t), point_between(corner, b, t), t);
         }
     }
     path[size++] = points[count - 1];
@@ -50,9 +42,9 @@ static uint32_t round_corners(const Point *points, uint32_t count, Point *path)
 static uint32_t shorten(Point *path, uint32_t count, float length)
 {
     for (uint32_t i = 1; i < count; i++) {
-        float step = distance(path[i - 1], path[i]);
+        float step = point_distance(path[i - 1], path[i]);
         if (step > 0 && step >= length) {
-            path[i] = between(path[i - 1], path[i], length / step);
+            path[i] = point_between(path[i - 1], path[i], length / step);
             return i + 1;
         }
         length -= step;
@@ -66,7 +58,7 @@ void arrow_draw(DrawList *list, const Point *points, uint32_t count, ArrowStyle 
     Point path[PATH_MAX_POINTS];
     uint32_t size = round_corners(points, count, path);
     float length = 0;
-    for (uint32_t i = 1; i < size; i++) length += distance(path[i - 1], path[i]);
+    for (uint32_t i = 1; i < size; i++) length += point_distance(path[i - 1], path[i]);
     length *= part;
     if (length < 1) return;
     size = shorten(path, size, length);
@@ -74,7 +66,7 @@ void arrow_draw(DrawList *list, const Point *points, uint32_t count, ArrowStyle 
     bool has_head = !style.has_no_head && length > HEAD_LENGTH;
     if (has_head) size = shorten(path, size, length - HEAD_LENGTH + 4);
     Point end = path[size - 1];
-    float span = fmaxf(distance(end, tip), 0.01f);
+    float span = fmaxf(point_distance(end, tip), 0.01f);
     Point way = {(tip.x - end.x) / span, (tip.y - end.y) / span};
     Point base = {tip.x - way.x * HEAD_LENGTH, tip.y - way.y * HEAD_LENGTH};
     Point head[] = {tip,

@@ -29,16 +29,6 @@ void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
 
 /* --- geometry --- */
 
-static Point between(Point a, Point b, float k)
-{
-    return (Point){a.x + (b.x - a.x) * k, a.y + (b.y - a.y) * k};
-}
-
-static float distance(Point a, Point b)
-{
-    return hypotf(b.x - a.x, b.y - a.y);
-}
-
 /* How far along the line from a to b it enters the rectangle, from 0 to 1; negative if it does not. */
 static float entry_into(Rect rect, Point a, Point b)
 {
@@ -69,12 +59,12 @@ static Point path_at(const Path *path, float part)
 {
     float length = 0;
     for (uint32_t i = 1; i < path->count; i++)
-        length += distance(path->points[i - 1], path->points[i]);
+        length += point_distance(path->points[i - 1], path->points[i]);
     length *= part;
     for (uint32_t i = 1; i < path->count; i++) {
-        float step = distance(path->points[i - 1], path->points[i]);
+        float step = point_distance(path->points[i - 1], path->points[i]);
         if (step > 0 && length <= step)
-            return between(path->points[i - 1], path->points[i], length / step);
+            return point_between(path->points[i - 1], path->points[i], length / step);
         length -= step;
     }
     return path->points[path->count - 1];
@@ -128,8 +118,8 @@ static Path straight(Rect from, Rect to, float drop)
     }
     a.y += drop;
     b.y += drop;
-    Point start = between(b, a, entry_into(rect_inset(from, -CLEARANCE, -CLEARANCE), b, a));
-    Point end = between(a, b, entry_into(rect_inset(to, -CLEARANCE, -CLEARANCE), a, b));
+    Point start = point_between(b, a, entry_into(rect_inset(from, -CLEARANCE, -CLEARANCE), b, a));
+    Point end = point_between(a, b, entry_into(rect_inset(to, -CLEARANCE, -CLEARANCE), a, b));
     return (Path){.points = {start, end}, .count = 2};
 }
 
@@ -156,7 +146,7 @@ static void stop_at_partition(const Diagram *diagram, Path *path)
             float part = entry_into(rect_inset(object->bounds, -12, 0), path->points[i - 1],
                                     path->points[i]);
             if (part < 0) continue;
-            path->points[i] = between(path->points[i - 1], path->points[i], part);
+            path->points[i] = point_between(path->points[i - 1], path->points[i], part);
             path->count = i + 1;
             path->is_blocked = true;
         }
@@ -173,7 +163,7 @@ static bool route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lane
     *path = straight(from, to, is_level ? from.h * 0.2f : 0);
     if (!is_clear(diagram, path)) *path = straight(from, to, from.h * 0.2f);
     bool is_found = is_clear(diagram, path) &&
-                    (!is_level || distance(path->points[0], path->points[1]) >= STRAIGHT_MIN);
+                    (!is_level || point_distance(path->points[0], path->points[1]) >= STRAIGHT_MIN);
     for (uint32_t lane = 0; !is_found && lane < LANE_COUNT; lane++) {
         *path = detour(from, to, room, lane);
         is_found = !(*lanes & 1u << lane) && is_clear(diagram, path);
@@ -303,7 +293,7 @@ void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
     for (uint32_t i = arrows->count; i-- > 0;) {
         Arrow arrow = arrows->items[i];
         bool is_short =
-            paths[i].count == 2 && distance(paths[i].points[0], paths[i].points[1]) < 100;
+            paths[i].count == 2 && point_distance(paths[i].points[0], paths[i].points[1]) < 100;
         if (is_broadcast(arrow) && arrow.from != labelled && !is_short &&
             draw_label(diagram, arrows, paths, i))
             labelled = arrow.from;

@@ -9,18 +9,13 @@
 #define SAMPLES    40u
 #define BLOCKED_AT 0.42f /* of the way, where no edge of a zone tells it */
 
-static Point between(Point a, Point b, float k)
-{
-    return (Point){a.x + (b.x - a.x) * k, a.y + (b.y - a.y) * k};
-}
-
 /* The point of the curve that belongs to two parameters (its blossom): for equal ones the point on
  * the curve, for two the control point of the part between them. */
 static Point blossom(const StagePath *path, float s, float t)
 {
-    Point left = between(path->a, path->control, s);
-    Point right = between(path->control, path->b, s);
-    return between(left, right, t);
+    Point left = point_between(path->a, path->control, s);
+    Point right = point_between(path->control, path->b, s);
+    return point_between(left, right, t);
 }
 
 Point path_at(const StagePath *path, float t)
@@ -40,7 +35,7 @@ StagePath stage_path(const Stage *stage, HostId a, HostId b)
     const HostPlace *places = stage->plan->places.items;
     StagePath path = {.a = places[a].at, .b = places[b].at};
     float chord = hypotf(path.b.x - path.a.x, path.b.y - path.a.y), length = chord * 1.1f + 1;
-    path.control = between(path.a, path.b, 0.5f);
+    path.control = point_between(path.a, path.b, 0.5f);
     if (stage->map.form != FORM_FIGURE)
         path.control.y = fmaxf(path.control.y - ARC * chord, stage->rect.y + 8);
     else if (stage->map.figure.kind != FIGURE_GOSSIP) /* below the nodes, away from the slot bar */

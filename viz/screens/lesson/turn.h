@@ -7,9 +7,6 @@
 #include "viz/figures/motion/motion.h"
 #include "viz/ui/edit.h"
 
-#define TURN_MOVES_MAX 12u
-#define TURN_CARDS_MAX 32u
-
 /* With an index, the argument of the action LESSON_TURN. */
 typedef enum TurnCommand {
     TURN_PICK, /* a choice of a menu, a move, or an answer to a card */
@@ -24,6 +21,8 @@ typedef enum TurnCommand {
 
 #define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
 #define TURN_TRACK_MARGIN             0.03f /* of the width of its hit */
+
+#define TURN_WORKING_TEXT "Simulating\xe2\x80\xa6"
 
 typedef enum FieldFocus {
     FIELD_UNFOCUSED,

@@ -97,7 +97,7 @@ static void draw_moves(LessonScreen *screen)
     uint32_t count = turn->turn.choices.count;
     char heading[OBJECT_TEXT_SIZE];
     Rect footer;
-    if (turn->is_working) snprintf(heading, sizeof(heading), "Simulating\xe2\x80\xa6");
+    if (turn->is_working) snprintf(heading, sizeof(heading), TURN_WORKING_TEXT);
     else if (turn->is_solution) snprintf(heading, sizeof(heading), "A solution");
     else if (turn->verdict > 0) snprintf(heading, sizeof(heading), "Try %u", turn->tries);
     else snprintf(heading, sizeof(heading), "%s", moves_instruction(&turn->turn).chars);
@@ -217,7 +217,7 @@ void exercise_card_draw(LessonScreen *screen)
                   turn->turn.cards.items[turn->card].text);
     if (result.size > 0) {
         add_paragraph(screen, &room, colors->text, trace_text(result.chars));
-        const char *play = turn->is_working ? "Simulating\xe2\x80\xa6" : "Play it";
+        const char *play = turn->is_working ? TURN_WORKING_TEXT : "Play it";
         add_buttons(screen, footer, turn->turn.can_play ? play : NULL, TURN_REPLAY,
                     turn->card + 1 < count ? "Next case" : NULL,
                     TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));

@@ -257,7 +257,7 @@ void controls_result(LessonScreen *screen, Text *out)
         return;
     }
     if (turn->is_working) {
-        text = trace_text("Simulating\xe2\x80\xa6");
+        text = trace_text(TURN_WORKING_TEXT);
     } else if (turn->message.size > 0) {
         text = trace_text(turn->message.chars);
     } else if (turn_verdict(screen, &verdict)) {
