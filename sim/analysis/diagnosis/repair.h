@@ -115,6 +115,8 @@ void trial_await_voters(Trial *trial, HostId replica);
 bool trial_stays_up(Trial *trial, SimSpan span);
 /* Do writes to every owner of slots succeed, from each client machine? */
 bool trial_serves(Trial *trial);
+/* The same on a branch of the trial, because requests change its timing. */
+bool trial_would_serve(Trial *trial);
 
 /* repair_steps.c */
 bool action_perform(Trial *trial, const Action *action); /* false: it has failed */

@@ -12,7 +12,7 @@
 #define NODES_MOST      128
 #define MEMORY_MOST     ((size_t)256 << 20)
 #define BUDGET_EVENTS   1500000         /* about a second of CPU; six nodes need a twentieth */
-#define BYTES_PER_EVENT 2048            /* to restore so many costs as much as an event */
+#define BYTES_PER_EVENT 2048            /* to copy so many costs as much as an event */
 #define CLIENT_EVENTS   20000           /* of one trial, while the clients of the run go on */
 #define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a SYN by then */
 #define WATCH_EVERY     (200 * SIM_MS)
@@ -49,6 +49,12 @@ static void spend(Trial *trial, uint64_t events)
     trial->budget -= events < trial->budget ? events : trial->budget;
 }
 
+/* To save or restore the simulator once. */
+static void spend_on_copy(Trial *trial)
+{
+    spend(trial, sim_memory(trial->sim) / BYTES_PER_EVENT);
+}
+
 void trial_submit(Trial *trial, const Command *command, uint32_t *number)
 {
     Error err;
@@ -68,7 +74,7 @@ void trial_rewind(Trial *trial, TrialClients clients)
     if (trial->is_used) sim_load(sim, trial->image);
     sim_mark_branch(sim);
     trial->is_used = true;
-    spend(trial, sim_memory(sim) / BYTES_PER_EVENT);
+    spend_on_copy(trial);
     trial->stop_event = clients == CLIENTS_GO_ON ? sim_event_count(sim) + CLIENT_EVENTS : 0;
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++) {
         /* The operations of a client with a weight are not events, so no budget would limit them. */
@@ -231,6 +237,19 @@ bool trial_serves(Trial *trial)
         serves = slice_equal(trial_await(trial, calls.items[i], PROBE_LIMIT), slice_of("+OK\r\n"));
     mem_free(NULL, service, sizeof(*service));
     array_deinit(NULL, &calls);
+    return serves;
+}
+
+bool trial_would_serve(Trial *trial)
+{
+    SimImage *image = sim_save(trial->sim);
+    uint64_t stop_event = trial->stop_event;
+    spend_on_copy(trial);
+    bool serves = trial_serves(trial);
+    sim_load(trial->sim, image);
+    spend_on_copy(trial);
+    sim_image_destroy(image);
+    trial->stop_event = stop_event;
     return serves;
 }
 

@@ -85,24 +85,13 @@ static bool looks_repaired(Search *search)
            !has_owner_with_old_address(search);
 }
 
-/* Requests change the timing of a branch, so these are sent on a branch of it. */
-static bool serves_now(Trial *trial)
-{
-    SimImage *image = sim_save(trial->sim);
-    uint64_t stop_event = trial->stop_event;
-    bool serves = trial_serves(trial);
-    sim_load(trial->sim, image);
-    sim_image_destroy(image);
-    trial->stop_event = stop_event;
-    return serves;
-}
-
 /* Requests succeed now, and again when late failure reports have expired. */
 static bool is_repaired(Search *search)
 {
     Trial *trial = &search->trial;
-    return serves_now(trial) && trial_stays_up(trial, 4 * trial->node_timeout + 5 * SIM_SEC) &&
-           looks_repaired(search) && trial_serves(trial);
+    return trial_would_serve(trial) &&
+           trial_stays_up(trial, 4 * trial->node_timeout + 5 * SIM_SEC) && looks_repaired(search) &&
+           trial_serves(trial);
 }
 
 /* To simulate a script that does not end takes far longer than its events suggest. */
