@@ -111,7 +111,7 @@ Slice trial_await(Trial *trial, uint32_t call, SimSpan limit);
 /* Runs until the voters have opened those links to the replica that they can. After a firewall or a
  * partition that takes until their next SYN, and a vote without a link is lost (§6.6). */
 void trial_await_voters(Trial *trial, HostId replica);
-/* Runs for so long; false as soon as an owner of slots stops serving. */
+/* Runs for so long; false as soon as an owner of slots stops serving or is replaced. */
 bool trial_stays_up(Trial *trial, SimSpan span);
 /* Do writes to every owner of slots succeed, from each client machine? */
 bool trial_serves(Trial *trial);

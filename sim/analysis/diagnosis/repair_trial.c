@@ -253,6 +253,14 @@ bool trial_would_serve(Trial *trial)
     return serves;
 }
 
+/* A replica is ready too, but the node that has replaced it may not be. */
+static bool is_ready_primary(const Sim *sim, HostId host)
+{
+    Belief self;
+    return sim_is_ready(sim, host) && sim_belief(sim, host, sim_host_node(sim, host), &self) &&
+           self.flags & FLAG_PRIMARY;
+}
+
 bool trial_stays_up(Trial *trial, SimSpan span)
 {
     uint64_t owners[BITSET_WORDS_HOSTS] = {0};
@@ -265,7 +273,7 @@ bool trial_stays_up(Trial *trial, SimSpan span)
     while (is_up && sim_now(trial->sim) < end) {
         is_up = trial_run_until(trial, sim_now(trial->sim) + WATCH_EVERY);
         for (uint32_t host = 0; is_up && host < sim_host_count(trial->sim); host++)
-            is_up = !bitset_has(owners, host) || sim_is_ready(trial->sim, (HostId)host);
+            is_up = !bitset_has(owners, host) || is_ready_primary(trial->sim, (HostId)host);
     }
     return is_up;
 }
