@@ -81,7 +81,9 @@ typedef struct Diagnosis {
     SimSpan recovers_in; /* OUTLOOK_RECOVERS: an estimate */
     bool needs_repair;   /* a cause will remain, whether or not clients notice it */
     bool is_at_risk;     /* a cause will get a primary that serves suspected, at a random time */
-    Text forecast;       /* "This cluster will not recover by itself." */
+    /* A primary that serves reports its old address, so a new client that asks it misses its slots. */
+    bool has_misleading_owner;
+    Text forecast;            /* "This cluster will not recover by itself." */
     ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
 } Diagnosis;
 

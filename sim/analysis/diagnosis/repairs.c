@@ -61,28 +61,11 @@ static bool is_served(const Diagnosis *diagnosis)
            (diagnosis->outlook == OUTLOOK_RECOVERS && diagnosis->recovers_in == 0);
 }
 
-/* A new client that asks such a primary for the slot map cannot reach its slots. */
-static bool has_owner_with_old_address(const Search *search)
-{
-    const Sim *sim = search->trial.sim;
-    for (uint32_t i = 0; i < search->now.causes.count; i++) {
-        const Cause *cause = &search->now.causes.items[i];
-        for (uint32_t k = 0; cause->kind == CAUSE_OLD_OWN_ADDRESS && k < cause->hosts.count; k++) {
-            HostId host = cause->hosts.items[k];
-            Belief self = {0};
-            sim_belief(sim, host, sim_host_node(sim, host), &self);
-            if (sim_slot_count(sim, self.slots) > 0 && sim_is_ready(sim, host)) return true;
-        }
-    }
-    return false;
-}
-
 static bool looks_repaired(Search *search)
 {
     diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
     if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
-    return is_served(&search->now) && !search->now.is_at_risk &&
-           !has_owner_with_old_address(search);
+    return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
 }
 
 /* Requests succeed now, and again when late failure reports have expired. */

@@ -244,6 +244,9 @@ static void find_addresses(Findings *findings)
         const AddrState *announced = &survey_details(survey, node)->announced;
         unsigned weight =
             LASTS | (is_unserved(survey, node) ? DECISIVE : findings_weight(findings, NODES(node)));
+        findings->out->has_misleading_owner |= survey->nodes[node].slots != SLOTS_EMPTY &&
+                                               survey_state(survey, node)->state == STATE_OK &&
+                                               has_old_own_address(survey, node);
         if (announces_wrongly(survey, node, PORT_CLIENTS)) {
             findings_add(findings, CAUSE_WRONG_ADDRESS, weight, NODES(node),
                          "%s announces the address %s, at which clients cannot reach it.",
