@@ -77,10 +77,12 @@ static bool is_repaired(Search *search)
            trial_serves(trial);
 }
 
-/* To simulate a script that does not end takes far longer than its events suggest. */
-static bool runs_script(const Diagnosis *diagnosis)
+/* A repair must not rely on the chance failover of a primary with a wrong address. And to simulate a
+ * script that does not end takes far longer than its events suggest. */
+static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
-    return diagnosis->outlook == OUTLOOK_UNKNOWN && diagnosis_has(diagnosis, CAUSE_BUSY);
+    if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
+    return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) || diagnosis_has(diagnosis, CAUSE_BUSY);
 }
 
 typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;
@@ -100,7 +102,7 @@ static Progress run_on(Search *search, SimSpan *takes)
             if (++relapses == RELAPSES_MOST) break;
             continue;
         }
-        if (search->now.outlook == OUTLOOK_STAYS || runs_script(&search->now)) break;
+        if (needs_next_remedy(&search->now)) break;
         if (is_served(&search->now) && search->now.needs_repair) break;
         pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
                                                         : patience / LOOKS_MOST;

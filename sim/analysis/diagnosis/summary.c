@@ -1,6 +1,8 @@
 /* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
 #include "sim/analysis/diagnosis/findings.h"
 
+#define GOSSIP_RESOLUTION SIM_SEC /* of the times in a gossip entry (protocol.md §3.9) */
+
 static bool is_complete(const uint64_t *slots)
 {
     return bitset_count(slots, SLOT_WORDS) == SLOT_COUNT;
@@ -187,21 +189,33 @@ static void forecast_recovery(const Findings *findings)
 
 /* Nobody has a link to a primary that announces a wrong address, so only its own pings keep it from
  * being suspected. Gossip can postpone those for longer than the node timeout (protocol.md §3.9). */
-static bool may_fail_over_by_chance(const Findings *findings)
+static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
 {
-    const Survey *survey = findings->survey;
-    const Cause *cause = find_decisive(findings->out, CAUSE_WRONG_ADDRESS);
-    if (!cause) return false;
-    NodeId primary = facts_host(survey->facts, cause->hosts.items[0])->node;
-    if (survey->nodes[primary].is_lost ||
-        survey_finds_announced(survey, survey->nodes[survey->witness].host, cause->hosts.items[0],
-                               PORT_BUS))
+    const Member *member = &survey->nodes[primary];
+    if (member->is_lost || survey->facts->published.count > 0 ||
+        survey_finds_announced(survey, survey->nodes[survey->witness].host, member->host, PORT_BUS))
         return false;
     for (EACH_REPLICA(replica, survey, primary)) {
-        if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0))
-            return survey->facts->published.count == 0;
+        if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0) &&
+            !survey_details(survey, replica)->config.replica_no_failover)
+            return true;
     }
     return false;
+}
+
+/* Such failovers would end the outage. */
+static bool may_recover_by_chance(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    SlotService service = survey->future;
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        const Cause *cause = &findings->out->causes.items[i];
+        if (cause->kind != CAUSE_WRONG_ADDRESS) continue;
+        NodeId node = facts_host(survey->facts, cause->hosts.items[0])->node;
+        if (may_fail_over_by_chance(survey, node))
+            slots_add(service.writable, facts_slots(survey->facts, survey->nodes[node].slots));
+    }
+    return !findings->misses_replica && is_complete(service.writable);
 }
 
 static void forecast_outage(const Findings *findings)
@@ -214,7 +228,11 @@ static void forecast_outage(const Findings *findings)
         text_append(
             &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
             expects_failover(survey) ? "majority side will recover" : "cluster itself works");
-    } else if (may_fail_over_by_chance(findings)) {
+    } else if (may_recover_by_chance(findings)) {
+        /* A ping is due after half the timeout. Gossip seldom postpones it if that is no longer than
+         * the resolution of its times. */
+        if (survey_timeout(survey, survey->witness) / 2 > GOSSIP_RESOLUTION)
+            out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast, "This cluster will not recover by itself, unless late "
                                     "heartbeats happen to cause a failover.");
     } else if (out->impact == IMPACT_NONE) {
