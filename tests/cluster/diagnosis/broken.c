@@ -2,7 +2,9 @@
 #include "tests/cluster/diagnosis/broken.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
+#include "sim/world/branch.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -135,6 +137,34 @@ static void start(Broken *broken, uint64_t seed)
     observe(broken);
 }
 
+/* No process has the key, nor had it when it ended. */
+static bool is_key_gone(const Broken *broken, const char *key)
+{
+    KeyMarks keys = {0};
+    uint64_t hash = hash_bytes(HASH_START, key, strlen(key));
+    bool is_held = false;
+    for (HostId host = 0; host < broken->node_count; host++)
+        sim_mark_keys(broken->sim, host, NULL, &keys);
+    for (uint32_t i = 0; i < keys.count; i++) is_held |= keys.items[i].hash == hash;
+    array_deinit(NULL, &keys);
+    return !is_held;
+}
+
+/* An uncovered slot has no owner to ask, but a later fault can still destroy its keys. */
+static void observe_uncovered_keys(Broken *broken)
+{
+    for (uint32_t i = 0; i < broken->primaries; i++) {
+        BrokenShard *shard = &broken->shards[i];
+        uint32_t gone = 0;
+        for (uint32_t k = 0; shard->released_by != HOST_NONE && k < BROKEN_KEYS; k++) {
+            char key[32];
+            snprintf(key, sizeof(key), "{%s}%u", shard->tag, k);
+            gone += is_key_gone(broken, key);
+        }
+        if (gone > shard->missing_keys) shard->missing_keys = gone;
+    }
+}
+
 /* During the detection of a failure, during its failover, or long afterwards. */
 static SimSpan random_span(Broken *broken)
 {
@@ -175,6 +205,7 @@ void broken_open(Broken *broken, uint64_t number)
             broken_wait(broken, rng_below64(rng, broken->timeout * 3 / 4));
         else if (is_last || rng_below(rng, 3) > 0) broken_wait(broken, random_span(broken));
     }
+    observe_uncovered_keys(broken);
 }
 
 void broken_close(Broken *broken)

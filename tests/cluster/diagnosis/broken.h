@@ -40,7 +40,7 @@ typedef struct BrokenShard {
     uint16_t slot;         /* of the tag */
     HostId source, target; /* that slot is open; else HOST_NONE */
     HostId released_by;    /* that slot is uncovered; else HOST_NONE */
-    uint32_t missing_keys; /* when the slot last had an owner that ran */
+    uint32_t missing_keys; /* when the slot last had an owner that ran, or since on every node */
 } BrokenShard;
 
 typedef struct Broken {
