@@ -244,8 +244,26 @@ static void the_diagnosis_agrees_with_the_simulator(void)
     array_deinit(NULL, &figures.errors);
 }
 
+static void states_with_rare_outcomes_agree_too(void)
+{
+    static const uint64_t numbers[] = {
+        4810, /* an owner keeps its old address, and is among the nodes with stale addresses */
+        5322, /* the keys of an uncovered slot are lost before the repair */
+        5399, /* late pings cause the failover of a primary with a wrong address */
+        6413, /* the same, after 47 s */
+        6466, /* a failover follows the repair, and interrupts the service again */
+    };
+    Figures figures = {0};
+    if (getenv("BROKEN_FIRST")) return; /* only the chosen states */
+    for (size_t i = 0; i < ARRAY_LENGTH(numbers); i++) check_state(numbers[i], &figures, false);
+    CU_ASSERT_EQUAL(figures.mismatches, 0);
+    CU_ASSERT_EQUAL(figures.without_repair, 0);
+    array_deinit(NULL, &figures.errors);
+}
+
 void test_broken_states_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_broken_states", NULL, NULL);
     CU_ADD_TEST(suite, the_diagnosis_agrees_with_the_simulator);
+    CU_ADD_TEST(suite, states_with_rare_outcomes_agree_too);
 }
