@@ -2,8 +2,10 @@
  *
  *   repairs.c          searches for combinations of remedies that work
  *   repair_guess.c     the same without a branch
+ *   repair_run.c       carries out one combination on a branch, and judges the result
  *   repair_plans.c     orders the combinations, and names them
- *   repair_remedies.c  what may help against each cause; repair_topology.c for slots and node tables
+ *   repair_remedies.c  what may help against each cause; repair_topology.c for node tables and the
+ *                      owners of slots, repair_open_slots.c for migrations
  *   repair_steps.c     an action as a command, as Lua, and on a branch
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
  *   repair_loss.c      the keys and acknowledged writes that a branch has lost */
@@ -159,6 +161,21 @@ void plans_keep(Plans *plans,
                 Plan *plan); /* takes it over; the list stays sorted, the best first */
 /* Adds the best ones to the diagnosis, and frees all. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const TraceState *state, bool is_tested);
+
+/* repair_run.c */
+typedef struct Search {
+    Trial trial;
+    /* An outage that lasts is repaired when requests succeed, and no cause will stop them later.
+     * Any other state needs no help with that, so its repair must remove every cause. */
+    bool must_be_healthy;
+    bool has_fenced; /* this trial powers a node off, which then has to stay down */
+    Holdings holdings;
+    Diagnosis now; /* of the branch */
+} Search;
+
+bool plan_complete(Search *search, Plan *plan); /* extends a plan of one remedy until it works */
+/* Performs the actions at their times; true if that repairs the cluster. */
+bool plan_replay(Search *search, Plan *plan, TrialClients clients);
 
 /* repair_guess.c */
 void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hosts);

@@ -1,4 +1,4 @@
-/* repair_remedies.h -- writing remedies; shared by repair_remedies.c and repair_topology.c only. */
+/* repair_remedies.h -- writing remedies; shared by the three files that do so. */
 #ifndef DIAGNOSIS_REPAIR_REMEDIES_H
 #define DIAGNOSIS_REPAIR_REMEDIES_H
 
@@ -29,6 +29,8 @@ void remedies_forget(Planner *planner, HostId host);
 void remedies_replace_identity(Planner *planner, HostId host);
 void remedies_cover(Planner *planner, const Hosts *former_owners);
 void remedies_abandon(Planner *planner, HostId primary);
+
+/* repair_open_slots.c */
 void remedies_close_slots(Planner *planner, HostId host);
 
 static inline const HostState *host_of(const Planner *planner, HostId host)
@@ -68,6 +70,27 @@ static inline HostId primary_of(const Planner *planner, HostId host)
 {
     NodeId primary = runs(planner, host) ? self_of(planner, host)->primary : NODE_NONE;
     return primary == NODE_NONE ? HOST_NONE : planner->state->nodes.items[primary].host;
+}
+
+static inline bool is_primary(const Planner *planner, HostId host)
+{
+    return runs(planner, host) && self_of(planner, host)->flags & FLAG_PRIMARY;
+}
+
+static inline const uint64_t *slots_of(const Planner *planner, const Belief *belief)
+{
+    return facts_slots(planner->facts, belief->slots);
+}
+
+static inline HostId claimant_of(const Planner *planner, uint32_t slot)
+{
+    for (uint32_t i = 0; i < planner->members.count && slot < SLOT_COUNT; i++) {
+        HostId host = planner->members.items[i];
+        if (is_primary(planner, host) &&
+            bitset_has(slots_of(planner, self_of(planner, host)), slot))
+            return host;
+    }
+    return HOST_NONE;
 }
 
 #endif

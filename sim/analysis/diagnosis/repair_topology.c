@@ -23,16 +23,6 @@ static AddrState address_of(const Planner *planner, HostId host)
     return planner->state->addrs.items[host_of(planner, host)->addr];
 }
 
-static bool is_primary(const Planner *planner, HostId host)
-{
-    return runs(planner, host) && self_of(planner, host)->flags & FLAG_PRIMARY;
-}
-
-static const uint64_t *slots_of(const Planner *planner, const Belief *belief)
-{
-    return facts_slots(planner->facts, belief->slots);
-}
-
 /* --- membership --- */
 
 static void meet(Planner *planner, HostId from, HostId to)
@@ -245,17 +235,6 @@ static void share_all(Planner *planner)
     }
 }
 
-static HostId claimant_of(const Planner *planner, uint32_t slot)
-{
-    for (uint32_t i = 0; i < planner->members.count && slot < SLOT_COUNT; i++) {
-        HostId host = planner->members.items[i];
-        if (is_primary(planner, host) &&
-            bitset_has(slots_of(planner, self_of(planner, host)), slot))
-            return host;
-    }
-    return HOST_NONE;
-}
-
 /* The primary that still has keys in these slots, if the simulator can say. */
 static HostId find_holder(const Planner *planner, const uint64_t *slots)
 {
@@ -307,71 +286,4 @@ void remedies_abandon(Planner *planner, HostId primary)
     remedy_begin(planner, HARM_ABANDON_DATA, "give the slots of *%s* to *%s*",
                  name_of(planner, primary), name_of(planner, heir));
     assign(planner, heir, slots);
-}
-
-/* --- open slots --- */
-
-static const OpenSlotState *find_mark(const Planner *planner, HostId host, uint16_t slot)
-{
-    const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
-    for (uint32_t i = 0; i < marks->count; i++) {
-        if (marks->items[i].slot == slot) return &marks->items[i];
-    }
-    return NULL;
-}
-
-static void set_slot(Planner *planner, HostId host, uint16_t slot, const char *state, HostId other)
-{
-    remedy_call(planner, host, "CLUSTER SETSLOT %u %s %.40s", slot, state, id_of(planner, other));
-}
-
-/* The primary that stands for a node now: itself, or the one that it follows. */
-static HostId successor_of(const Planner *planner, NodeId node)
-{
-    HostId host = planner->state->nodes.items[node].host;
-    return primary_of(planner, host) != HOST_NONE ? primary_of(planner, host) : host;
-}
-
-/* Sets the marks that are missing or outdated, moves the keys, and hands the slot over. */
-static void finish(Planner *planner, uint16_t slot, HostId source, HostId target)
-{
-    const OpenSlotState *leaving = find_mark(planner, source, slot);
-    const Belief *listed = state_belief(planner->state, target, host_of(planner, source)->node);
-    if (!bitset_has(slots_of(planner, listed), slot))
-        set_slot(planner, target, slot, "NODE", source);
-    if (!find_mark(planner, target, slot)) set_slot(planner, target, slot, "IMPORTING", source);
-    if (!leaving || leaving->peer != host_of(planner, target)->node)
-        set_slot(planner, source, slot, "MIGRATING", target);
-    remedy_add(
-        planner,
-        (Action){.kind = ACTION_MIGRATE_KEYS, .host = source, .other = target, .number = slot});
-    set_slot(planner, target, slot, "NODE", target);
-    set_slot(planner, source, slot, "NODE", target);
-}
-
-/* Either finishes each migration of the node, or cancels it, which strands the keys that have moved. */
-void remedies_close_slots(Planner *planner, HostId host)
-{
-    const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
-    if (!is_primary(planner, host) || marks->count == 0) return;
-    char what[40];
-    if (marks->count == 1) snprintf(what, sizeof(what), "slot %u", marks->items[0].slot);
-    else snprintf(what, sizeof(what), "%u slots", marks->count);
-
-    remedy_begin(planner, HARM_SETTING, "finish migrating %s", what);
-    for (uint32_t i = 0; i < marks->count; i++) {
-        const OpenSlotState *mark = &marks->items[i];
-        HostId source = mark->importing ? claimant_of(planner, mark->slot) : host;
-        HostId target = mark->importing ? host : successor_of(planner, mark->peer);
-        if (source != HOST_NONE && source != target && is_primary(planner, target))
-            finish(planner, mark->slot, source, target);
-    }
-    remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", what);
-    for (uint32_t i = 0; i < marks->count; i++) {
-        for (uint32_t k = 0; k < planner->members.count; k++) {
-            HostId other = planner->members.items[k];
-            if (is_primary(planner, other) && find_mark(planner, other, marks->items[i].slot))
-                remedy_call(planner, other, "CLUSTER SETSLOT %u STABLE", marks->items[i].slot);
-        }
-    }
 }
