@@ -96,7 +96,8 @@ static void check_screen(const FaultCase *fault, const char *moment)
     settle(checker);
     check_card(checker);
     check_texts(checker, &app->list, LESSON_GRID, TEXT_LEAST);
-    check_texts(checker, &still->list, rect_inset(live_figure_area(screen), -FIGURE_BLEED, -2),
+    check_texts(checker, &still->list,
+                rect_inset(live_figure_area(screen, &app->lesson.screen.source), -FIGURE_BLEED, -2),
                 TEXT_SIZE_SMALL);
     checker->model = &app->model;
     checker->index = &app->index;

@@ -4,6 +4,9 @@
  *   build/beats FILE --faults N [--share K] [--pictures PREFIX]
  *                                           faults by hand instead: share K of N, or with 1 all cases.
  *                                           It can write a picture of each case that fails.
+ *   build/beats FILE --area portrait|narrow [--pictures PREFIX]
+ *                                           only the figures, as a page lays them out on a phone. It can
+ *                                           write the last frame of each beat. Also with --faults and --strip.
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
@@ -52,6 +55,11 @@ void check_frame(Checker *checker, const char *state)
     App *app = checker->app;
     checker->state = state;
     app->lesson.screen.elapsed = MOTION_MS_MAX;
+    if (lesson_screen_is_bare(&app->lesson.screen)) { /* check_figure reads its texts */
+        app_frame(app, checker->metrics);
+        checker->frames++;
+        return;
+    }
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         app_resize(app, sizes[i].width, sizes[i].height, 1);
         app_frame(app, checker->metrics);
@@ -147,7 +155,7 @@ static void check_lesson(Checker *checker)
     LessonScreen *screen = &app->lesson.screen;
     checker->state = "";
     if (screen->failure) report(checker, "%s", screen->failure);
-    for (int theme = 0; theme < THEME_COUNT; theme++) {
+    for (int theme = 0; theme < (lesson_screen_is_bare(screen) ? 1 : THEME_COUNT); theme++) {
         app->ui.theme = (ThemeName)theme;
         for (uint32_t beat = 0; beat < screen->beats.count; beat++)
             check_beat(checker, beat, theme == 0);
@@ -197,6 +205,22 @@ static bool write_strip(Checker *checker, Painter *painter, uint32_t beat, const
     return true;
 }
 
+static bool write_beats(Checker *checker, Painter *painter, const char *prefix)
+{
+    App *app = checker->app;
+    Error err = {{0}};
+    for (uint32_t i = 0; i < app->lesson.screen.beats.count; i++) {
+        char name[512];
+        lesson_go_to(app, i);
+        lesson_finish_beat(app);
+        app_frame(app, checker->metrics);
+        painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
+        snprintf(name, sizeof(name), "%s-%02u.png", prefix, i + 1);
+        if (!painter_save_png(painter, name, &err)) return false;
+    }
+    return true;
+}
+
 static int refuse(const char *text)
 {
     fprintf(stderr, "beats: %s\n", text);
@@ -208,13 +232,14 @@ int main(int argc, char **argv)
     static App app;
     static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
                                 "[--share K] [--pictures PREFIX]] "
-                                "[--times] [--strip BEAT PREFIX]";
+                                "[--area portrait|narrow] [--times] [--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
     uint32_t seeds = 1, strip = 0;
     FaultOptions faults = {0};
     const char *prefix = NULL;
     bool measures = false;
+    Rect area = {0};
     for (int i = 2; i < argc; i += 2) {
         char *value = i + 1 < argc ? argv[i + 1] : NULL,
              *equals = value ? strchr(value, '=') : NULL;
@@ -226,6 +251,10 @@ int main(int argc, char **argv)
             faults.share = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--pictures") == 0) {
             faults.prefix = value;
+        } else if (value && strcmp(argv[i], "--area") == 0) {
+            if (strcmp(value, "portrait") != 0 && strcmp(value, "narrow") != 0)
+                return refuse(usage);
+            area = value[0] == 'p' ? FIGURE_PORTRAIT : FIGURE_NARROW;
         } else if (!value && strcmp(argv[i], "--times") == 0) {
             measures = true;
         } else if (equals && strcmp(argv[i], "--set") == 0) {
@@ -240,7 +269,8 @@ int main(int argc, char **argv)
         }
     }
     if (argc < 2) return refuse(usage);
-    Painter *painter = painter_create(1280, 720, 1, &err);
+    Rect size = area.w > 0 ? figure_frame(area) : LESSON_GRID;
+    Painter *painter = painter_create((int)size.w, (int)size.h, 1, &err);
     if (!painter) return refuse(err.text);
     TextMetrics metrics = painter_metrics(painter);
     faults.painter = painter;
@@ -248,10 +278,13 @@ int main(int argc, char **argv)
     for (checker.seed = 1; checker.seed <= seeds; checker.seed++) {
         options.source.seed = checker.seed;
         if (!app_open(&app, argv[1], &options, &err)) return refuse(err.text);
-        app_resize(&app, 1280, 720, 1);
+        app_resize(&app, (int)size.w, (int)size.h, 1);
+        lesson_set_bare(&app, area);
         if (!lesson_show(&app, 0)) return refuse("the scenario has no beats");
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))
+            return refuse("a picture cannot be written");
+        if (faults.prefix && faults.one_in == 0 && !write_beats(&checker, painter, faults.prefix))
             return refuse("a picture cannot be written");
         if (faults.one_in > 0) check_faults(&checker, &faults);
         else if (measures) print_times(&checker);

@@ -105,6 +105,7 @@ void check_question(Checker *checker, uint32_t beat)
     if (source_open_trace(&past.source, "past", (const char *)bytes.bytes, bytes.size, &err)) {
         app_start(&past, &(AppOptions){.theme = app->ui.theme});
         app_resize(&past, 1280, 720, 1);
+        lesson_set_bare(&past, app->lesson.screen.bare_area);
         lesson_show(&past, beat);
         past.lesson.screen.elapsed = MOTION_MS_MAX;
         app_frame(&past, checker->metrics);

@@ -84,9 +84,20 @@ static void run_ahead(App *app)
 void lesson_bind_screen(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    screen->source = (MotionSource){&app->model,   &app->index,   &screen->beats,
-                                    &app->metrics, app->ui.theme, FIGURE_AREA};
+    Rect area = lesson_screen_is_bare(screen) ? screen->bare_area : FIGURE_AREA;
+    screen->source = (MotionSource){
+        &app->model, &app->index, &screen->beats, &app->metrics, app->ui.theme, area, area};
     screen->file_name = text_file_name(app->source.name);
+}
+
+void lesson_set_bare(App *app, Rect area)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    if (area.w == screen->bare_area.w && area.h == screen->bare_area.h) return;
+    screen->bare_area = screen->source.area = screen->source.beat_area = area;
+    screen->turn.source.beat_area = area;
+    screen->is_planned = false;
+    app->dirty = true;
 }
 
 /* Changes made in the dashboard are discarded: the sentences describe the scripted run. */

@@ -39,6 +39,8 @@ void lesson_toggle_dashboard(App *app);
 
 /* Gives the screen the model, the metrics and the name of the run. */
 void lesson_bind_screen(App *app);
+/* From now on a frame is only the figure, laid out in this area. */
+void lesson_set_bare(App *app, Rect area);
 void lesson_frame(App *app);
 void lesson_pass_time(App *app, uint64_t wall_ms);
 /* Whether frames or simulation are still due without any input. */

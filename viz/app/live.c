@@ -276,6 +276,7 @@ void live_add_menu(App *app)
         player->is_open || (live_can_pause(app) && lesson->beat < lesson->beats.count);
     if (!has_figure || lesson->is_blank || lesson->shows_keys) return;
     if (player->menu.is_open) node_menu_fill(&player->menu, &app->model, player->is_open);
+    if (lesson_screen_is_bare(lesson)) return;
     node_menu_frame(&app->list, &player->menu, lesson, live_still(app), app->ui.width,
                     app->ui.height);
 }

@@ -4,6 +4,7 @@
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/letters.h"
+#include "viz/ui/rect.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -104,6 +105,16 @@ Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallba
     area.y += TITLE_HEIGHT;
     area.h -= TITLE_HEIGHT;
     return area;
+}
+
+Rect figure_frame(Rect area)
+{
+    return rect_inset(area, -FIGURE_BLEED, -8);
+}
+
+bool figure_is_portrait(const FigureInput *input)
+{
+    return input->area.h > input->area.w;
 }
 
 /* --- actors --- */

@@ -5,9 +5,15 @@
 #include "viz/figures/diagram/vocabulary.h"
 #include "viz/scene/beats.h"
 
-/* The room of a figure in a lesson. Backgrounds may extend FIGURE_BLEED further at each side. */
-#define FIGURE_AREA  ((Rect){40, 64, 1200, 484})
-#define FIGURE_BLEED 16.0f
+/* The room of a figure in a lesson; beside a card or a column of text; and on an upright phone or
+ * tablet. Backgrounds may extend FIGURE_BLEED further at each side. */
+#define FIGURE_AREA     ((Rect){40, 64, 1200, 484})
+#define FIGURE_NARROW   ((Rect){40, 64, 736, 508})
+#define FIGURE_PORTRAIT ((Rect){40, 64, 448, 640})
+#define FIGURE_BLEED    16.0f
+
+/* An area with all that may be drawn around it. */
+Rect figure_frame(Rect area);
 
 typedef struct FigureInput {
     const Model *model; /* at the moment to draw */
@@ -36,6 +42,8 @@ typedef struct FigureInput {
 void figure_input_follow(FigureInput *input, uint64_t since);
 /* Completes the input for the moment of its model. */
 void figure_input_prepare(FigureInput *input);
+/* Whether the area is upright, so that parts stand below each other. */
+bool figure_is_portrait(const FigureInput *input);
 /* Up to six shards have a hue each; beyond that, those in trouble and those of named nodes. */
 ShardPalette figure_palette(const FigureInput *input, ThemeName theme);
 

@@ -63,7 +63,7 @@ static void previous_still(Diagram *diagram, const MotionSource *source, Shot sh
         motion_still(diagram, source, (Shot){shot.beat, true}, beats[shot.beat].begin);
     } else if (shot.beat > 0) {
         MotionSource before = *source;
-        if (beats[shot.beat].kind == BEAT_TURN) before.area = FIGURE_AREA;
+        if (beats[shot.beat].kind == BEAT_TURN) before.area = source->beat_area;
         motion_still(diagram, &before, (Shot){shot.beat - 1, false}, beats[shot.beat - 1].end);
     } else {
         diagram_begin(diagram, source->metrics, &(ShardPalette){.theme = theme_get(source->theme)});

@@ -17,7 +17,8 @@ typedef struct MotionSource {
     const Beats *beats;
     const TextMetrics *metrics;
     ThemeName theme;
-    Rect area; /* of the figure */
+    Rect area;      /* of the figure */
+    Rect beat_area; /* of a beat that is no turn */
 } MotionSource;
 
 /* A beat as it is shown: a question is open first, and then plays its motion. */

@@ -8,8 +8,6 @@
 #define CONTENT_WIDTH 1200.0f
 #define BUTTON_HEIGHT 52.0f
 
-#define FIGURE_BESIDE_CARD ((Rect){40, 64, 736, 508})
-
 /* text.c */
 typedef struct Prose {
     float size, line; /* of the type, and from one line to the next */

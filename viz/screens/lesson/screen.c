@@ -95,16 +95,24 @@ static void begin_page(LessonScreen *screen)
     diagram_begin(&screen->page, screen->source.metrics, &palette);
 }
 
+static void draw_figure(LessonScreen *screen)
+{
+    const Beat *beat = &screen->beats.items[screen->beat];
+    const MotionSource *source = lesson_screen_source(screen);
+    plan(screen);
+    if (source->model != screen->source.model) /* for the dashboard, and the header */
+        model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
+    motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
+    begin_page(screen);
+}
+
 /* Returns how the figure is scaled into the room that the text leaves. */
 static Transform draw_beat(LessonScreen *screen)
 {
     const Beat *beat = &screen->beats.items[screen->beat];
     const MotionSource *source = lesson_screen_source(screen);
     bool has_ended = lesson_screen_has_ended(screen);
-    if (source->model != screen->source.model) /* for the dashboard, and the header */
-        model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
-    motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
-    begin_page(screen);
+    draw_figure(screen);
     float top;
     if (beat->kind == BEAT_TURN) {
         top = turn_draw(screen);
@@ -138,12 +146,31 @@ static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_w
     }
 }
 
+bool lesson_screen_is_bare(const LessonScreen *screen)
+{
+    return screen->bare_area.w > 0;
+}
+
+void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height)
+{
+    Rect window = {0, 0, width, height};
+    screen->to_room = transform_fit(figure_frame(screen->bare_area), window);
+    draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
+    draw_copy(list, &screen->figure, 0, screen->figure.items.count, screen->to_room, 1);
+}
+
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height)
 {
     Rect window = {0, 0, width, height};
     Transform to_window = transform_fit(LESSON_GRID, window), to_room = TRANSFORM_NONE;
     hit_clear(&screen->hits);
     draw_clear(&screen->figure);
+    if (lesson_screen_is_bare(screen)) {
+        if (screen->beat < screen->beats.count) draw_figure(screen);
+        else begin_page(screen);
+        lesson_screen_copy_bare(list, screen, width, height);
+        return;
+    }
     if (screen->is_blank) {
         draw_rect(list, window, 0, (Color)0x000000FF, STROKE_NONE);
         return;

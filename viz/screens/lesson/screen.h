@@ -47,6 +47,7 @@ typedef struct LessonScreen {
     const char *failure;    /* why the script has failed; NULL: it has not */
     const char *file_name;
     CoursePlace course;
+    Rect bare_area; /* if it is not empty, a frame is only the figure; a browser shows the rest */
 
     uint32_t beat;    /* an index; beats.count is the end card */
     uint32_t elapsed; /* ms of its motion */
@@ -68,6 +69,9 @@ typedef struct LessonScreen {
 /* Appends the frame for a window of this size. */
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height);
 void lesson_screen_deinit(LessonScreen *screen);
+bool lesson_screen_is_bare(const LessonScreen *screen);
+/* Appends screen->figure as the whole frame of a bare screen, and sets screen->to_room. */
+void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height);
 
 Shot lesson_screen_shot(const LessonScreen *screen); /* not at the end card */
 /* What the figure is drawn from: in a turn, that may be a branch. Not at the end card. */

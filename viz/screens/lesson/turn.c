@@ -21,7 +21,8 @@ static bool has_card(LessonScreen *screen)
 
 Rect turn_figure_area(LessonScreen *screen)
 {
-    return has_card(screen) ? FIGURE_BESIDE_CARD : controls_figure_area(screen);
+    if (lesson_screen_is_bare(screen)) return screen->bare_area;
+    return has_card(screen) ? FIGURE_NARROW : controls_figure_area(screen);
 }
 
 bool turn_is_playing(LessonScreen *screen)

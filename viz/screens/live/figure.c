@@ -99,7 +99,7 @@ static FigureInput input_of(const LiveScreen *live, const MotionSource *source)
     FigureInput input = {.model = model,
                          .index = source->index,
                          .kind = FIGURE_CLUSTER,
-                         .area = live_figure_area(live),
+                         .area = live_figure_area(live, source),
                          .rows = live_text(&figure->rows)};
     figure_input_follow(&input, figure->since);
     figure_input_prepare(&input);

@@ -30,10 +30,10 @@ static const KeyHelp keys[] = {
     {"F1, Esc", "Close this list"},
 };
 
-Rect live_figure_area(const LiveScreen *live)
+Rect live_figure_area(const LiveScreen *live, const MotionSource *source)
 {
-    Rect area = FIGURE_AREA;
-    if (live->has_card) area.w = LIVE_CARD.x - CARD_GAP - area.x;
+    Rect area = source->area;
+    if (live->has_card && area.w > FIGURE_NARROW.w) area.w = LIVE_CARD.x - CARD_GAP - area.x;
     return area;
 }
 
@@ -150,6 +150,10 @@ void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, f
     live_figure_draw(&lesson->figure, live, &lesson->source);
     lesson->to_room = TRANSFORM_NONE;
     diagram_begin(page, lesson->source.metrics, &live->figure.still.palette);
+    if (lesson_screen_is_bare(lesson)) {
+        lesson_screen_copy_bare(list, lesson, width, height);
+        return;
+    }
     draw_header(live, lesson);
     draw_rect(list, window, 0, page->colors.stage, STROKE_NONE);
     if (lesson->shows_keys) {

@@ -62,7 +62,7 @@ void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, f
 /* Appends what the screen says, as lesson_screen_describe does. */
 void live_screen_describe(const LiveScreen *live, Text *out);
 void live_screen_deinit(LiveScreen *live);
-Rect live_figure_area(const LiveScreen *live);
+Rect live_figure_area(const LiveScreen *live, const MotionSource *source);
 
 /* figure.c */
 /* Takes actors and keys from a FIGURE record, which may be 0. */
