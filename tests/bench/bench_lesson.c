@@ -146,6 +146,7 @@ static bool play_motion(Player *player, Frames *starts, Frames *frames)
         array_push(NULL, frames, frame);
     }
     while (turn_is_busy(app)) turn_work(app);
+    if (app->dirty) paint(player);
     lesson_pass_time(app, FRAME_MS);
     return !lesson_is_busy(app) && !app->dirty;
 }
@@ -157,6 +158,7 @@ static void bench_try(Player *player)
     paint(player);
     figure("  try, first frame", cpu_ms() - begun, TRY_TARGET_MS);
     turn_complete(&player->app);
+    paint(player);
     figure("  try, computed", cpu_ms() - begun, 0);
 }
 

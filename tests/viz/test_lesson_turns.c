@@ -108,6 +108,25 @@ static void a_dragged_slider_shows_each_verdict_at_once(void)
     bench_close(&bench);
 }
 
+static void a_try_of_a_long_run_shows_that_it_is_working_before_any_work(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "local load = c:client { rate = 10000 } wait '6s' load:stop() beat 'a'\n"
+                       "knob { 'n', 'G', start = 1, from = 0, to = 10, solution = 7,\n"
+                       "  run = function(n) return 'It is ' .. n end }");
+    lesson_show(&bench.app, 1);
+    settle(&bench);
+
+    turn_act(&bench.app, TURN_PICK, 3);
+    lesson_pass_time(&bench.app, 16);
+    CU_ASSERT(says(&bench, "Simulating"));
+    settle(&bench);
+
+    CU_ASSERT(says(&bench, "It is 3"));
+    bench_close(&bench);
+}
+
 static void a_slow_try_shows_that_it_is_working(void)
 {
     Bench bench;
@@ -273,6 +292,7 @@ void test_lesson_turns_suite(void)
 {
     CU_pSuite suite = CU_add_suite("turns in the window", NULL, NULL);
     CU_ADD_TEST(suite, a_dragged_slider_shows_each_verdict_at_once);
+    CU_ADD_TEST(suite, a_try_of_a_long_run_shows_that_it_is_working_before_any_work);
     CU_ADD_TEST(suite, a_slow_try_shows_that_it_is_working);
     CU_ADD_TEST(suite, the_scenes_of_a_try_play_without_a_key);
     CU_ADD_TEST(suite, a_field_takes_letters_but_not_page_down);

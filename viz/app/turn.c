@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define QUICK_RECORDS 50000u /* the model of a longer run takes more than a few frames to build */
+
 /* --- tries --- */
 
 static void set_message(TurnScreen *turn, const char *lead, const char *plain)
@@ -75,7 +77,12 @@ static void request(App *app, const char *value, TryEntrance entrance)
         set_message(turn, "", "This is a recording. To make a try, open the lesson's script.");
     try_branches_request(branches, value);
     app->lesson.turn.entrance = entrance;
-    turn_work(app); /* a quick try appears in the next frame */
+    if (trace_count(app->source.trace) <= QUICK_RECORDS) {
+        turn_work(app); /* it may appear in the next frame */
+    } else if (!turn->is_working) {
+        app->lesson.turn.announces = turn->is_working = try_branches_has_request(branches);
+        app->dirty = true;
+    }
 }
 
 bool turn_is_busy(const App *app)
@@ -88,6 +95,10 @@ void turn_work(App *app)
     TurnScreen *turn = &app->lesson.screen.turn;
     TryBranches *branches = &app->lesson.turn.branches;
     Error err = {{0}};
+    if (app->lesson.turn.announces) {
+        app->lesson.turn.announces = false;
+        return;
+    }
     TryProgress progress = try_branches_work(branches, &err);
     if (progress == TRY_ENDED) show_branch(app);
     if (progress == TRY_FAILED) {

@@ -19,6 +19,7 @@ typedef enum TryEntrance {
 typedef struct TurnPlayer {
     TryBranches branches;
     TryEntrance entrance;
+    bool announces; /* the next turn of work is skipped, so that a frame says that it has begun */
 } TurnPlayer;
 
 /* Discards the tries, and prepares the present beat if it is a turn. */
