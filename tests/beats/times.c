@@ -17,7 +17,10 @@ static void play(App *app, Length *length)
     turn_complete(app);
     for (; !lesson_screen_has_ended(screen); length->ms += FRAME_MS)
         lesson_screen_pass_time(screen, FRAME_MS);
-    lesson_screen_describe(screen, &text);
+    Content content = {0};
+    lesson_screen_content(screen, &content);
+    content_append_plain(&content, &text);
+    content_deinit(&content);
     for (uint32_t i = 0; i < text.size; i++)
         length->words += text.chars[i] == ' ' || text.chars[i] == '\n';
     text_deinit(&text);

@@ -56,7 +56,10 @@ static LessonScreen *open_at(Bench *bench, uint32_t beat)
 static bool says(Bench *bench, const char *part)
 {
     Text text = {0};
-    lesson_screen_describe(&bench->app.lesson.screen, &text);
+    Content content = {0};
+    lesson_screen_content(&bench->app.lesson.screen, &content);
+    content_append_plain(&content, &text);
+    content_deinit(&content);
     bool does = strstr(text_chars(&text), part) != NULL;
     text_deinit(&text);
     return does;

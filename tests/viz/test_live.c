@@ -61,10 +61,13 @@ static void choose(Bench *bench, HostId host, LiveAction action, HostId argument
 }
 
 /* Whether the description of the screen has these words. */
-static bool says(const Bench *bench, const char *words)
+static bool says(Bench *bench, const char *words)
 {
     Text all = {0};
-    live_screen_describe(&bench->app.live.screen, &all);
+    Content content = {0};
+    live_screen_content(&bench->app.live.screen, &bench->app.lesson.screen, &content);
+    content_append_plain(&content, &all);
+    content_deinit(&content);
     bool is_found = strstr(text_chars(&all), words) != NULL;
     if (!is_found) printf("\n  no \"%s\" in:\n%s", words, text_chars(&all));
     text_deinit(&all);

@@ -50,6 +50,7 @@ void lesson_go_to(App *app, uint32_t beat);
 
 /* lesson_input.c */
 void lesson_input(App *app, const Input *input);
+void lesson_activate(App *app, Hit hit);  /* as a click on it does */
 void lesson_answer(App *app, int choice); /* the open question; or CHOICE_SKIPPED */
 
 #endif

@@ -163,6 +163,14 @@ static void click(App *app, Point at)
     else if (hit) act(app, (LessonAction)hit->action, hit->argument);
 }
 
+void lesson_activate(App *app, Hit hit)
+{
+    app->dirty = true;
+    if ((app->live.is_open || live_can_pause(app)) && live_activate(app, hit)) return;
+    if (hit.action > 0 && hit.action < LIVE_SELECT)
+        act(app, (LessonAction)hit.action, hit.argument);
+}
+
 void lesson_input(App *app, const Input *input)
 {
     if (live_input(app, input) || turn_input(app, input)) return;

@@ -81,7 +81,8 @@ void live_act(App *app, LiveCommand command);
 /* Reports an operation that has failed since the last call. */
 void live_report_warnings(App *app);
 
-/* live_input.c: returns false if the input is the lesson's. */
+/* live_input.c: both return false if it is the lesson's. */
+bool live_activate(App *app, Hit hit);
 bool live_input(App *app, const Input *input);
 
 #endif

@@ -121,11 +121,9 @@ static bool press(App *app, const Input *input)
     return player->is_open && press_on_screen(app, key);
 }
 
-static bool click(App *app, Point at)
+bool live_activate(App *app, Hit hit)
 {
     LivePlayer *player = &app->live;
-    const Hit *found = hit_at(&app->lesson.screen.hits, at);
-    Hit hit = found ? *found : (Hit){0};
     bool had_menu = player->menu.is_open;
     bool is_row = hit.action >= LIVE_CRASH && hit.action <= LIVE_REPLICATE;
     if (hit.action == LIVE_NOTHING || (is_row && !had_menu)) return true;
@@ -166,5 +164,7 @@ bool live_input(App *app, const Input *input)
     if (!is_key && !is_click) return false;
     app->dirty = true;
     app->live.menu.has_hovered = false;
-    return is_key ? press(app, input) : click(app, input->at);
+    if (is_key) return press(app, input);
+    const Hit *hit = hit_at(&lesson->hits, input->at);
+    return live_activate(app, hit ? *hit : (Hit){0});
 }

@@ -12,8 +12,6 @@
 
 #include <string.h>
 
-typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_TERM, RICH_MONO } RichFace;
-
 #define CHARS_MAX     512u /* bytes of one line; a longer one is broken there */
 #define PHRASE_KEPT   20u  /* bytes of a command or term in a lesson that stays on one line */
 #define RUNS_MAX      48u
@@ -103,6 +101,26 @@ static void skip_marks(Rich *rich)
         }
         rich->next++;
     }
+}
+
+void rich_read(const char *chars, void (*take)(void *state, RichFace face, const char *chars),
+               void *state)
+{
+    Rich rich = {.next = chars};
+    RichFace face = RICH_PLAIN;
+    Text run = {0};
+    for (;; rich.next++) {
+        skip_marks(&rich);
+        if (run.size > 0 && (rich.face != face || *rich.next == '\0')) {
+            take(state, face, text_chars(&run));
+            text_clear(&run);
+        }
+        if (*rich.next == '\0') break;
+        if (rich.next[0] == '\\' && rich.next[1] != '\0') rich.next++;
+        face = rich.face;
+        text_append_bytes(&run, rich.next, 1);
+    }
+    text_deinit(&run);
 }
 
 /* ---- runs ---- */

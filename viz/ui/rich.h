@@ -10,6 +10,8 @@
 
 #include "viz/ui/ui.h"
 
+typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_TERM, RICH_MONO } RichFace;
+
 typedef struct RichStyle {
     TypeRole role;
     Color color;        /* prose */
@@ -29,5 +31,8 @@ float rich_draw(const Ui *ui, Rect rect, const RichStyle *style, const char *cha
 float rich_height(const Ui *ui, float width, const RichStyle *style, const char *chars);
 /* The width of the widest line when wrapped to `width`. */
 float rich_width(const Ui *ui, float width, const RichStyle *style, const char *chars);
+/* Without a layout: calls `take` for each stretch of one face, which has no marks left. */
+void rich_read(const char *chars, void (*take)(void *state, RichFace face, const char *chars),
+               void *state);
 
 #endif

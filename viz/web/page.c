@@ -3,7 +3,8 @@
  * All of the simulator, the script host and the view's logic is the same as in slotscope-view. The
  * player (viz/web/player) paints the draw list, measures texts, and turns what a person does into
  * Input. Texts go in and out as UTF-8 bytes. */
-#include "viz/app/app.h"
+#include "viz/web/web.h"
+
 #include "viz/app/keys.h"
 #include "viz/screens/run/describe.h"
 #include "viz/screens/run/screen.h"
@@ -11,11 +12,8 @@
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
 
-#include <emscripten.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define EXPORT EMSCRIPTEN_KEEPALIVE
 
 /* viz/web/player/painter.ts reads the draw list in place. */
 #define IS_AT(field, word)                                                                         \
@@ -59,6 +57,21 @@ static float text_width_of(void *state, FontFace face, float size, const char *c
     return js_text_width((int)face, size, chars, (int)count);
 }
 
+App *web_app(void)
+{
+    return &app;
+}
+
+TextMetrics web_metrics(void)
+{
+    return (TextMetrics){.state = &app, .width = text_width_of}; /* `state` identifies them */
+}
+
+void web_restart_clock(void)
+{
+    wall_start(&wall, &app);
+}
+
 /* --- opening --- */
 
 /* Before page_open. `settings` are lines of name=value, as --set takes them. */
@@ -95,10 +108,12 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
     }
     ThemeName theme = is_open ? app.ui.theme : THEME_DARK;
     next.lesson.is_still = app.lesson.is_still;
+    next.lesson.screen.bare_area = app.lesson.screen.bare_area;
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
     options.theme = theme;
     app_start(&app, &options);
+    app.metrics = web_metrics();
     wall_start(&wall, &app);
     is_open = true;
     return true;
@@ -109,48 +124,6 @@ EXPORT const char *page_problem(void)
 {
     if (problem.text[0] != '\0') return problem.text;
     return is_open && app.source.status == SCRIPT_FAILED ? app.source.failure.text : "";
-}
-
-/* --- lesson mode --- */
-
-/* The beat that is shown, from 1; the end card follows the last one. 0: the dashboard is shown. */
-EXPORT uint32_t page_beat(void)
-{
-    return app.lesson.is_shown ? app.lesson.screen.beat + 1 : 0;
-}
-
-/* Shows a beat, or the end card if there are fewer; nothing changes in a run without beats. */
-EXPORT void page_show_beat(uint32_t beat)
-{
-    lesson_show(&app, beat - 1);
-    wall_start(&wall, &app);
-}
-
-EXPORT void page_show_dashboard(void)
-{
-    if (!app.lesson.is_shown) return;
-    lesson_toggle_dashboard(&app);
-    app.ui.message[0] = '\0';
-}
-
-EXPORT void page_set_still(bool is_still)
-{
-    app.lesson.is_still = is_still;
-}
-
-/* After page_open, for a page of the site. `next_title` is "" in the last lesson. */
-EXPORT void page_set_course(const char *next_title)
-{
-    CoursePlace *place = &app.lesson.screen.course;
-    place->has_list = true;
-    snprintf(place->next_title, sizeof(place->next_title), "%s", next_title);
-}
-
-EXPORT LessonRequest page_take_request(void)
-{
-    LessonRequest request = app.lesson.request;
-    app.lesson.request = REQUEST_NOTHING;
-    return request;
 }
 
 /* --- time --- */
@@ -229,7 +202,7 @@ EXPORT bool page_wants_size(void)
 /* The draw list: four arrays of {items, count, capacity}: items, points, characters, colours. */
 EXPORT const DrawList *page_frame(void)
 {
-    TextMetrics metrics = {.state = &app, .width = text_width_of}; /* `state` identifies them */
+    TextMetrics metrics = web_metrics();
     app_frame(&app, &metrics);
     app.dirty = false;
     return &app.list;
@@ -240,13 +213,22 @@ EXPORT uint32_t page_stage_color(void)
     return theme_get(app.ui.theme)->stage;
 }
 
-/* The same frame in words, a line each: what a person reads who does not see the picture. */
+EXPORT uint32_t page_panel_color(void)
+{
+    return theme_get(app.ui.theme)->panel;
+}
+
+EXPORT void page_next_theme(void)
+{
+    app.ui.theme = (ThemeName)((app.ui.theme + 1) % THEME_COUNT);
+    app.dirty = true;
+}
+
+/* The dashboard in words, a line each: what a person reads who does not see the picture. */
 EXPORT const char *page_words(void)
 {
     text_clear(&words);
-    if (app.lesson.is_shown && app.live.is_open) live_screen_describe(&app.live.screen, &words);
-    else if (app.lesson.is_shown) lesson_screen_describe(&app.lesson.screen, &words);
-    else scene_describe(&app.model, &app.ui, &words);
+    scene_describe(&app.model, &app.ui, &words);
     return text_chars(&words);
 }
 

@@ -10,14 +10,14 @@ WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARG
 WEB_LUA_FLAGS = -I$(WEB_SOURCE)/lua/src
 WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA_FLAGS) \
   -Ibuild/gen -ffp-contract=off $(POSIX) -MMD -MP -w
-# What the player calls of the runtime; functions of page.c are exported where they stand.
+# What the player calls of the runtime; our own functions are exported where they stand.
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders, exam or start screen.
 WEB_APP_OMITTED := options overview sweep drill exam curve start start_files start_input navigation progress_file
-WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/% viz/screens/start/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) viz/web/page.c \
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/% viz/screens/start/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))

@@ -36,7 +36,7 @@ async function reach(seconds: number): Promise<void> {
 /** Where a node stands: the view knows its places by name. */
 async function nodeAt(name: string): Promise<{ x: number; y: number }> {
   const box = await canvas.boundingBox();
-  const at = await page.evaluate((node) => window.slotscope.placeOf(node), name);
+  const at = await page.evaluate((node) => window.slotscope.player.dashboard.placeOf(node), name);
   assert.ok(box && at, `${name} is on the stage`);
   return { x: box.x + at.x, y: box.y + at.y };
 }

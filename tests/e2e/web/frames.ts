@@ -15,7 +15,7 @@ for (const name of process.argv.slice(2)) {
     return performance.now();
   });
   await page.waitForFunction((at) => window.slotscope._page_time() >= at, seconds, { timeout: 120_000 });
-  const times = (await page.evaluate(() => window.slotscope.frameTimes(120))).sort((a, b) => a - b);
+  const times = (await page.evaluate(() => window.slotscope.player.frameTimes(120))).sort((a, b) => a - b);
   const [median = 0, slowest = 0] = [times[60], times[119]];
   console.log(
     `${name}: open after ${opened.toFixed(0)} ms, a frame takes ${median.toFixed(1)} ms, the slowest ${slowest.toFixed(1)} ms`,

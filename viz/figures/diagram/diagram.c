@@ -71,6 +71,12 @@ static Rect joined(Rect a, Rect b)
                   fmaxf(rect_bottom(a), rect_bottom(b)) - top};
 }
 
+bool diagram_is_host(const DiagramObject *object)
+{
+    return (object->kind == OBJECT_NODE || object->kind == OBJECT_CLIENT) &&
+           object->host != HOST_NONE;
+}
+
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics)
 {
     if (item->kind == DRAW_TEXT) {

@@ -83,6 +83,7 @@ DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, co
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,
                                   const char *name);
+bool diagram_is_host(const DiagramObject *object); /* a node or a client, but not the operator */
 /* What an item covers. Of a text, the height of its capitals. */
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics);
 

@@ -369,6 +369,17 @@ NodeLook figure_node_look(const Model *model, HostId host)
                       .is_frozen = state->status == PROCESS_IS_FROZEN};
 }
 
+bool figure_find_node(const Model *model, TraceText name, NodeLook *look)
+{
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const HostState *state = &model->state.hosts.items[host];
+        if (state->status == PROCESS_NEVER || !is_text(name, state->name)) continue;
+        *look = figure_node_look(model, (HostId)host);
+        return true;
+    }
+    return false;
+}
+
 ClientLook figure_client_look(const Model *model, HostId host)
 {
     if (host >= model->state.hosts.count) return (ClientLook){HOST_NONE, OPERATOR_NAME, false};

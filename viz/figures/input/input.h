@@ -85,6 +85,8 @@ bool figure_shows_record(const FigureInput *input, uint64_t seq);
 HostId figure_host_of(const Model *model, NodeId node); /* HOST_NONE if there is no such node */
 bool figure_is_voter(const Model *model, HostId host);  /* a primary with slots */
 NodeLook figure_node_look(const Model *model, HostId host);
+bool figure_find_node(const Model *model, TraceText name,
+                      NodeLook *look);                          /* false: there is none */
 ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE: the operator */
 
 /* What a record means for the motion of a figure. */

@@ -100,33 +100,46 @@ static void place_parts(Diagram *page, const Diagram *parts, Rect room)
     }
 }
 
-static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card)
+static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect room)
 {
     Diagram *page = &screen->page, still = {0}, parts = {0};
     uint32_t beat = beats_find(&screen->beats, record->seq);
-    motion_still(&still, &screen->source, (Shot){beat, false}, screen->beats.items[beat].end);
+    MotionSource source = screen->source;
+    PictureRow row;
+    source.area = FIGURE_AREA;
+    motion_still(&still, &source, (Shot){beat, false}, screen->beats.items[beat].end);
     diagram_begin(&parts, page->metrics, &still.palette);
     parts.background = page->colors.panel;
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
-    draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
-    Point at = {card.x + CARD_INSET, card.y + 224};
-    PictureRow row;
-    for (uint32_t i = 0; picture_row(record->u.TAKEAWAY.rows, i, &row); i++) {
-        bool is_title = is_row(&row, "title");
-        if (!is_title && !is_row(&row, "text")) {
-            add_part(&parts, &still, screen->source.model, &row);
-            continue;
-        }
-        Prose prose = {is_title ? 24 : 22, is_title ? 34 : 31, card.w - 2 * CARD_INSET,
-                       is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
-                       is_title ? page->colors.text : page->colors.text2};
-        prose_draw(screen, prose, at, row.cells[1]);
-        at.y += (float)prose_lines(screen, prose, row.cells[1]) * prose.line + 2;
-    }
+    for (uint32_t i = 0; picture_row(record->u.TAKEAWAY.rows, i, &row); i++)
+        add_part(&parts, &still, source.model, &row);
     diagram_finish(&parts);
-    place_parts(page, &parts, (Rect){card.x + 20, card.y + 24, card.w - 40, 184});
+    place_parts(page, &parts, room);
     diagram_deinit(&still);
     diagram_deinit(&parts);
+}
+
+/* The row "title" or "text". */
+static TraceText text_of(const TraceRecord *takeaway, const char *name)
+{
+    PictureRow row;
+    for (uint32_t i = 0; picture_row(takeaway->u.TAKEAWAY.rows, i, &row); i++) {
+        if (is_row(&row, name)) return row.cells[1];
+    }
+    return trace_text("");
+}
+
+static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card)
+{
+    Diagram *page = &screen->page;
+    Point at = {card.x + CARD_INSET, card.y + 224};
+    Prose title = {24, 34, card.w - 2 * CARD_INSET, FONT_SANS_BOLD, page->colors.text};
+    Prose text = {22, 31, title.width, FONT_SANS_MEDIUM, page->colors.text2};
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
+    draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
+    draw_objects(screen, record, (Rect){card.x + 20, card.y + 24, card.w - 40, 184});
+    prose_draw(screen, title, at, text_of(record, "title"));
+    at.y += (float)prose_lines(screen, title, text_of(record, "title")) * title.line + 2;
+    prose_draw(screen, text, at, text_of(record, "text"));
 }
 
 /* --- the card --- */
@@ -136,22 +149,32 @@ static Records all_of(const LessonScreen *screen, TraceType type)
     return records_between(&screen->source.index->records, (int)type, 0, UINT64_MAX);
 }
 
-static void draw_score(LessonScreen *screen)
-{
-    Diagram *page = &screen->page;
-    Records questions = all_of(screen, TRACE_PREDICT);
-    uint32_t answered = 0, correct = 0;
+typedef struct Score {
+    uint32_t answered, correct;
     bool marks[MARKS_MAX];
+} Score;
+
+static Score score_of(const LessonScreen *screen)
+{
+    Records questions = all_of(screen, TRACE_PREDICT);
+    Score score = {0};
     for (uint32_t i = 0; i < questions.count; i++) {
         int choice = lesson_prediction(screen, questions.seqs[i]).choice;
         if (choice <= 0) continue;
         bool is_correct = choice == lesson_question(screen, questions.seqs[i]).answer;
-        if (answered < MARKS_MAX) marks[answered] = is_correct;
-        answered++;
-        correct += is_correct;
+        if (score.answered < MARKS_MAX) score.marks[score.answered] = is_correct;
+        score.answered++;
+        score.correct += is_correct;
     }
-    if (answered == 0) return;
-    uint32_t shown = answered <= MARKS_MAX ? answered : 0;
+    return score;
+}
+
+static void draw_score(LessonScreen *screen)
+{
+    Diagram *page = &screen->page;
+    Score score = score_of(screen);
+    if (score.answered == 0) return;
+    uint32_t shown = score.answered <= MARKS_MAX ? score.answered : 0;
     float right = MARGIN + CONTENT_WIDTH, left = right - 37 * (float)shown;
     diagram_label(
         page, (Point){right, 120},
@@ -159,10 +182,10 @@ static void draw_score(LessonScreen *screen)
         "Your predictions");
     diagram_label(page, (Point){left - 6, 156},
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%u of %u",
-                  correct, answered);
+                  score.correct, score.answered);
     for (uint32_t i = 0; i < shown; i++) {
         Point center = {left + 22 + 37 * (float)i, 156};
-        if (marks[i]) {
+        if (score.marks[i]) {
             symbol_success(page, center, 15);
             continue;
         }
@@ -203,6 +226,16 @@ static void add_button(LessonScreen *screen, float *x, const char *label, Lesson
     *x += width + 12;
 }
 
+static const char *play_label(const LessonScreen *screen)
+{
+    return screen->is_preparing ? "Preparing the cluster" : "Play with this cluster";
+}
+
+static LessonAction play_action(const LessonScreen *screen)
+{
+    return screen->beats.count > 0 ? LESSON_PLAY : LESSON_DASHBOARD;
+}
+
 static void draw_buttons(LessonScreen *screen)
 {
     const CoursePlace *course = &screen->course;
@@ -210,9 +243,7 @@ static void draw_buttons(LessonScreen *screen)
     button_draw(screen, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED,
                 "", LESSON_BACK);
     if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
-    add_button(screen, &x,
-               screen->is_preparing ? "Preparing the cluster" : "Play with this cluster",
-               screen->beats.count > 0 ? LESSON_PLAY : LESSON_DASHBOARD);
+    add_button(screen, &x, play_label(screen), play_action(screen));
     if (course->next_title[0] == '\0') return;
     char label[sizeof(course->next_title) + 16];
     snprintf(label, sizeof(label), "Next lesson: %s", course->next_title);
@@ -224,22 +255,80 @@ static void draw_buttons(LessonScreen *screen)
                 label, LESSON_NEXT);
 }
 
+static FigureText lead_of(const LessonScreen *screen)
+{
+    FigureText lead = {"End of the lesson"};
+    if (screen->failure) lead = (FigureText){"The script has stopped with an error"};
+    else if (screen->course.number > 0)
+        snprintf(lead.chars, sizeof(lead.chars), "End of lesson %u", screen->course.number);
+    return lead;
+}
+
+void end_card_seek(LessonScreen *screen)
+{
+    if (screen->beats.count == 0) return;
+    Moment end = screen->beats.items[screen->beats.count - 1].end;
+    model_seek_moment(screen->source.model, end.seq, end.time);
+}
+
 void end_card_draw(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
     TextStyle lead = {.color = screen->failure ? page->colors.danger_text : page->colors.text2};
-    Point at = {MARGIN, 106};
-    if (screen->failure) diagram_label(page, at, lead, "The script has stopped with an error");
-    else if (screen->course.number > 0)
-        diagram_label(page, at, lead, "End of lesson %u", screen->course.number);
-    else diagram_label(page, at, lead, "End of the lesson");
+    diagram_label(page, (Point){MARGIN, 106}, lead, "%s", lead_of(screen).chars);
     diagram_label(page, (Point){MARGIN, 152},
                   (TextStyle){.size = 48, .weight = WEIGHT_BOLD, .width = 900}, "%s",
-                  header_title(screen).chars);
+                  lesson_screen_title(screen).chars);
     draw_score(screen);
     draw_body(screen);
     draw_buttons(screen);
-    if (screen->beats.count == 0) return;
-    Moment end = screen->beats.items[screen->beats.count - 1].end;
-    model_seek_moment(screen->source.model, end.seq, end.time);
+    end_card_seek(screen);
+}
+
+/* --- without a layout --- */
+
+const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect room)
+{
+    Records takeaways = all_of(screen, TRACE_TAKEAWAY);
+    ShardPalette palette = screen->page.palette;
+    TraceRecord record;
+    diagram_begin(&screen->page, screen->source.metrics, &palette);
+    if (index < takeaways.count && screen->beats.count > 0) {
+        trace_get(screen->source.model->trace, takeaways.seqs[index], &record);
+        draw_objects(screen, &record, room);
+        end_card_seek(screen);
+    }
+    return &screen->page.list;
+}
+
+static void add_takeaways(const LessonScreen *screen, Content *content)
+{
+    Records takeaways = all_of(screen, TRACE_TAKEAWAY);
+    TraceRecord record;
+    for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++) {
+        ContentItem *item = content_add(content, CONTENT_TAKEAWAY, text_of(&record, "title"));
+        TraceText text = text_of(&record, "text");
+        text_append_bytes(&item->value, text.chars, text.size);
+        item->argument = i;
+    }
+}
+
+void end_card_content(LessonScreen *screen, Content *content)
+{
+    const CoursePlace *course = &screen->course;
+    TraceText empty = trace_text("");
+    Score score = score_of(screen);
+    content_add(content, screen->failure ? CONTENT_WARNING : CONTENT_NOTE,
+                trace_text(lead_of(screen).chars));
+    markup_escape(lesson_screen_title(screen).chars,
+                  &content_add(content, CONTENT_TITLE, empty)->text);
+    if (score.answered > 0)
+        text_append(&content_add(content, CONTENT_TEXT, empty)->text,
+                    "Your predictions: **%u of %u**", score.correct, score.answered);
+    if (screen->failure)
+        markup_escape(screen->failure, &content_add(content, CONTENT_TEXT, empty)->text);
+    else add_takeaways(screen, content);
+    if (course->has_list) content_add_button(content, "All lessons", LESSON_ALL_LESSONS, 0);
+    content_add_button(content, play_label(screen), (int)play_action(screen), 0);
+    content_add_navigation(screen, content, course->next_title[0] ? "Next lesson" : NULL, true);
 }

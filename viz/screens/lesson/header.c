@@ -3,6 +3,7 @@
 
 #include "sim/base/duration.h"
 #include "sim/trace/record.h"
+#include "viz/scene/markup.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -12,7 +13,7 @@
 #define CLOCK_RIGHT 1062.0f
 #define TITLE_WIDTH 560.0f
 
-FigureText header_title(const LessonScreen *screen)
+FigureText lesson_screen_title(const LessonScreen *screen)
 {
     TraceRecord record;
     Records titles = records_between(&screen->source.index->records, TRACE_TITLE, 0, UINT64_MAX);
@@ -20,12 +21,16 @@ FigureText header_title(const LessonScreen *screen)
     return figure_text(trace_text(screen->file_name));
 }
 
+uint32_t lesson_screen_beat_count(const LessonScreen *screen)
+{
+    uint32_t count = screen->beats.count;
+    return !screen->is_complete && screen->beat_estimate > count ? screen->beat_estimate : count;
+}
+
 static void draw_progress(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
-    uint32_t count = screen->beats.count;
-    if (!screen->is_complete && screen->beat_estimate > count) count = screen->beat_estimate;
-    count++; /* the end card */
+    uint32_t count = lesson_screen_beat_count(screen) + 1; /* the end card */
     float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "progress");
     for (uint32_t i = 0; i < count; i++) {
@@ -72,7 +77,7 @@ static void describe_time(const LessonScreen *screen, char *text, size_t size)
 }
 
 /* A failed expectation means that the sentences may no longer be true. */
-static bool draw_failure(LessonScreen *screen)
+static bool describe_failure(const LessonScreen *screen, char *text, size_t size)
 {
     TraceRecord record;
     Records checks = records_between(&screen->source.index->records, TRACE_EXPECT, 0,
@@ -80,15 +85,25 @@ static bool draw_failure(LessonScreen *screen)
     if (screen->source.model->state.expect_failed == 0) return false;
     while (records_take_first(&checks, &record)) {
         if (record.u.EXPECT.held) continue;
-        TextStyle style = {.size = TEXT_SIZE_SMALL,
-                           .align = ALIGN_RIGHT,
-                           .color = screen->page.colors.danger_text,
-                           .width = CLOCK_RIGHT - TITLE_WIDTH - 2 * MARGIN};
-        diagram_label(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, "Check failed: %s",
-                      figure_text(record.u.EXPECT.text).chars);
+        snprintf(text, size, "Check failed: %s", figure_text(record.u.EXPECT.text).chars);
         break;
     }
     return true;
+}
+
+static const char *state_of(const LessonScreen *screen)
+{
+    if (screen->shows_keys || !lesson_screen_has_turn(screen)) return NULL;
+    return screen->turn.turn.kind < TURN_EXERCISE ? "Your turn" : "Exercise";
+}
+
+void header_content(LessonScreen *screen, Content *content)
+{
+    content->state = state_of(screen);
+    if (describe_failure(screen, content->clock, sizeof(content->clock)))
+        markup_escape(content->clock, &content_add(content, CONTENT_WARNING, trace_text(""))->text);
+    content->clock[0] = '\0';
+    describe_time(screen, content->clock, sizeof(content->clock));
 }
 
 static TextStyle style_of(const LessonScreen *screen, TextAlign align)
@@ -110,8 +125,8 @@ static void draw_title(LessonScreen *screen, const char *state)
         at.x += diagram_text_width(page, bold, number) + 12;
     }
     char title[OBJECT_TEXT_SIZE + 32];
-    snprintf(title, sizeof(title), "%s%s%s", header_title(screen).chars, state ? " \xc2\xb7 " : "",
-             state ? state : "");
+    snprintf(title, sizeof(title), "%s%s%s", lesson_screen_title(screen).chars,
+             state ? " \xc2\xb7 " : "", state ? state : "");
     diagram_text(page, at, style, title);
 }
 
@@ -127,15 +142,18 @@ static void draw_dashboard_key(LessonScreen *screen)
 void header_draw(LessonScreen *screen)
 {
     bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
-    char time[64] = "";
+    char note[OBJECT_TEXT_SIZE + 16] = "";
+    TextStyle style = style_of(screen, ALIGN_RIGHT);
     draw_progress(screen);
-    draw_title(screen, !has_beat || !lesson_screen_has_turn(screen) ? NULL
-                       : screen->turn.turn.kind < TURN_EXERCISE     ? "Your turn"
-                                                                    : "Exercise");
-    if (has_beat) describe_time(screen, time, sizeof(time));
-    if (!draw_failure(screen))
-        diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style_of(screen, ALIGN_RIGHT),
-                     time);
+    draw_title(screen, state_of(screen));
+    if (describe_failure(screen, note, sizeof(note))) {
+        style.color = screen->page.colors.danger_text;
+        style.width = CLOCK_RIGHT - TITLE_WIDTH - 2 * MARGIN;
+        diagram_object(&screen->page, OBJECT_LABEL, HOST_NONE, note);
+    } else if (has_beat) {
+        describe_time(screen, note, sizeof(note));
+    }
+    diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, note);
     draw_dashboard_key(screen);
 }
 

@@ -2,7 +2,7 @@
 #ifndef LESSON_PARTS_H
 #define LESSON_PARTS_H
 
-#include "viz/screens/lesson/screen.h"
+#include "viz/screens/lesson/content.h"
 
 #define MARGIN        40.0f
 #define CONTENT_WIDTH 1200.0f
@@ -36,24 +36,40 @@ void navigation_buttons_draw(LessonScreen *screen, bool is_done);
 /* One of several answers, with a centred label. */
 void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, bool is_chosen);
 
+/* content.c: Back, and Next unless `next` is NULL. */
+void content_add_navigation(const LessonScreen *screen, Content *content, const char *next,
+                            bool is_done);
+
 /* header.c */
 void header_draw(LessonScreen *screen);
 /* The header of a lesson in a `state` such as "paused"; with NULL, of a run that has no beats.
  * Returns the place of the clock. */
 Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock);
-FigureText header_title(const LessonScreen *screen);
+void header_content(LessonScreen *screen, Content *content);
 
 /* question.c: returns the top of what it has drawn. */
 float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended);
-/* Appends the verdict, with markup, if it is shown now. */
-void prediction_verdict(LessonScreen *screen, const Beat *beat, bool has_motion_ended, Text *text);
+void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_ended,
+                        Content *content);
 
 /* turn.c */
+#define TURN_WORKING_TEXT    "Simulating\xe2\x80\xa6"
+#define TURN_SOLVE_LABEL     "Show me"
+#define TURN_ANSWER_LABEL    "Show the answer"
+#define TURN_CHECK_LABEL     "Check"
+#define TURN_RUN_LABEL       "Run"
+#define TURN_RETRY_LABEL     "Try again"
+#define TURN_PLAY_LABEL      "Play it"
+#define TURN_NEXT_CASE_LABEL "Next case"
+
 typedef struct TryVerdict {
     TraceText text;
     bool has_won;
 } TryVerdict;
 
+bool turn_has_card(LessonScreen *screen);
+bool turn_is_done(LessonScreen *screen);
+void turn_append_case(const Turn *turn, uint32_t card, Text *out); /* with its number */
 Rect turn_figure_area(LessonScreen *screen);
 float turn_draw(LessonScreen *screen); /* returns the top of the text below the figure */
 bool turn_is_playing(LessonScreen *screen);
@@ -75,8 +91,13 @@ void challenge_card_draw(LessonScreen *screen);
 void exercise_card_draw(LessonScreen *screen);
 void exercise_card_result(LessonScreen *screen, Text *out);
 
+/* turn_content.c */
+void turn_content(LessonScreen *screen, Content *content);
+
 /* end_card.c */
 void end_card_draw(LessonScreen *screen);
+void end_card_seek(LessonScreen *screen); /* moves the model to the end of the last beat */
+void end_card_content(LessonScreen *screen, Content *content);
 
 /* key_help.c */
 typedef struct KeyHelp {

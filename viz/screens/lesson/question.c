@@ -131,6 +131,14 @@ static void draw_hands(const Card *card, uint32_t index, Rect rect)
     draw_note(page, rect, page->colors.text, text);
 }
 
+static ContentMark mark_of(const Card *card, uint32_t index)
+{
+    int number = (int)index + 1;
+    if (card->has_verdict && card->question.answer == number) return CONTENT_RIGHT;
+    if (card->prediction.choice != number) return CONTENT_UNMARKED;
+    return card->has_verdict ? CONTENT_WRONG : CONTENT_CHOSEN;
+}
+
 static void draw_choice(const Card *card, uint32_t index, Rect rect)
 {
     LessonScreen *screen = card->screen;
@@ -138,8 +146,8 @@ static void draw_choice(const Card *card, uint32_t index, Rect rect)
     const Theme *colors = &page->colors;
     int number = (int)index + 1;
     bool is_chosen = card->prediction.choice == number;
-    bool is_right = card->has_verdict && card->question.answer == number;
-    bool is_wrong = card->has_verdict && is_chosen && !is_right;
+    bool is_right = mark_of(card, index) == CONTENT_RIGHT;
+    bool is_wrong = mark_of(card, index) == CONTENT_WRONG;
     bool is_marked = is_chosen || screen->hands_at == index + 1;
     Color fill = is_right ? colors->text : card->is_open ? colors->raised : colors->stage;
     Color edge = is_wrong                ? colors->danger_text
@@ -219,10 +227,36 @@ static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ende
     return card;
 }
 
-void prediction_verdict(LessonScreen *screen, const Beat *beat, bool has_motion_ended, Text *text)
+/* Appends what replaces the question once it has been answered, if anything does yet. */
+static void write_response(const Card *card, bool has_motion_ended, Text *text)
+{
+    if (card->has_verdict) write_verdict(card, text);
+    else if (!card->is_open && has_motion_ended) text_append(text, "Let's find out.");
+}
+
+static const char *next_label(const Card *card)
+{
+    return card->is_open ? "Skip" : "Next";
+}
+
+void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_ended,
+                        Content *content)
 {
     Card card = card_of(screen, beat, has_motion_ended);
-    if (card.has_verdict) write_verdict(&card, text);
+    Text response = {0};
+    write_response(&card, has_motion_ended, &response);
+    content_add(content, CONTENT_PREMISE,
+                response.size > 0 ? card.question.text : premise_of(screen));
+    if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));
+    else content_add(content, CONTENT_QUESTION, card.question.text);
+    text_deinit(&response);
+    for (uint32_t i = 0; i < card.question.count; i++) {
+        ContentItem *item = content_add(content, CONTENT_CHOICE, card.question.choices[i]);
+        item->action = card.is_open ? LESSON_CHOOSE : 0;
+        item->argument = item->number = i + 1;
+        item->mark = mark_of(&card, i);
+    }
+    content_add_navigation(screen, content, next_label(&card), !card.is_open && has_motion_ended);
 }
 
 float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
@@ -233,13 +267,11 @@ float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_en
     for (uint32_t i = 0; i < card.question.count; i++) draw_choice(&card, i, rects[i]);
     button_draw(screen, (Rect){1120, CHOICES_TOP + 2, 120, BUTTON_HEIGHT},
                 !card.is_open && has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED,
-                card.is_open ? "Skip" : "Next", LESSON_NEXT);
+                next_label(&card), LESSON_NEXT);
 
     Text text = {0};
-    TraceText above = card.question.text;
-    if (card.has_verdict) write_verdict(&card, &text);
-    else if (!card.is_open && has_motion_ended) text_append(&text, "Let's find out.");
-    else above = premise_of(screen);
+    write_response(&card, has_motion_ended, &text);
+    TraceText above = text.size > 0 ? card.question.text : premise_of(screen);
     TraceText main = text.size > 0 ? (TraceText){text.chars, text.size} : card.question.text;
     float top = draw_texts(&card, above, main, bottom);
     text_deinit(&text);

@@ -166,8 +166,12 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
     hit_clear(&screen->hits);
     draw_clear(&screen->figure);
     if (lesson_screen_is_bare(screen)) {
-        if (screen->beat < screen->beats.count) draw_figure(screen);
-        else begin_page(screen);
+        if (screen->beat < screen->beats.count) {
+            draw_figure(screen);
+        } else {
+            end_card_seek(screen);
+            begin_page(screen);
+        }
         lesson_screen_copy_bare(list, screen, width, height);
         return;
     }

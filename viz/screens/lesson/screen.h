@@ -87,8 +87,13 @@ void lesson_screen_replay(LessonScreen *screen);
 bool lesson_screen_has_turn(const LessonScreen *screen);
 void lesson_screen_drop_turn(LessonScreen *screen);
 
-/* describe.c: appends what the screen says, as lines of a name, a tab and plain text. */
-void lesson_screen_describe(LessonScreen *screen, Text *out);
+/* header.c */
+FigureText lesson_screen_title(const LessonScreen *screen);
+uint32_t
+lesson_screen_beat_count(const LessonScreen *screen); /* an estimate while the script runs */
+
+/* end_card.c: only the objects of a takeaway. The list is valid until the next frame. */
+const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect room);
 
 /* question.c */
 typedef struct LessonQuestion {

@@ -11,26 +11,14 @@
 #define GLYPH_GAP      2.0f
 #define TEXT_BOTTOM    686.0f
 
-static bool find_node(const LessonScreen *screen, const char *chars, uint32_t count, NodeLook *look)
-{
-    const Model *model = lesson_screen_source(screen)->model;
-    for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostState *state = &model->state.hosts.items[host];
-        if (state->status == PROCESS_NEVER || strlen(state->name) != count ||
-            memcmp(state->name, chars, count) != 0)
-            continue;
-        *look = figure_node_look(model, (HostId)host);
-        return true;
-    }
-    return false;
-}
-
 static float place_glyph(void *state, const char *chars, uint32_t count, float size,
                          const Point *at)
 {
     LessonScreen *screen = state;
     NodeLook look;
-    if (size < GLYPH_TEXT_MIN || !find_node(screen, chars, count, &look)) return 0;
+    if (size < GLYPH_TEXT_MIN ||
+        !figure_find_node(lesson_screen_source(screen)->model, (TraceText){chars, count}, &look))
+        return 0;
     float height = roundf(size * GLYPH_SIZE),
           width = diagram_node_width(&screen->page, look, height);
     if (at) {

@@ -1,4 +1,4 @@
-/* turn.c -- what all kinds of turn share: the state of the try, buttons, and the description. */
+/* turn.c -- what all kinds of turn share: the state of the try and buttons. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/record.h"
@@ -12,7 +12,7 @@ bool lesson_screen_has_turn(const LessonScreen *screen)
 }
 
 /* A few moves, or short cases, stand below the figure, which then keeps its width. */
-static bool has_card(LessonScreen *screen)
+bool turn_has_card(LessonScreen *screen)
 {
     TurnKind kind = screen->turn.turn.kind;
     return (kind == TURN_CHALLENGE && !controls_fit_moves(screen)) ||
@@ -22,7 +22,7 @@ static bool has_card(LessonScreen *screen)
 Rect turn_figure_area(LessonScreen *screen)
 {
     if (lesson_screen_is_bare(screen)) return screen->bare_area;
-    return has_card(screen) ? FIGURE_NARROW : controls_figure_area(screen);
+    return turn_has_card(screen) ? FIGURE_NARROW : controls_figure_area(screen);
 }
 
 bool turn_is_playing(LessonScreen *screen)
@@ -63,16 +63,27 @@ void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
     screen->hits.items.items[screen->hits.items.count - 1].argument = argument;
 }
 
-float turn_draw(LessonScreen *screen)
+void turn_append_case(const Turn *turn, uint32_t card, Text *out)
+{
+    TraceText text = turn->cards.items[card].text;
+    text_append(out, "**%u of %u:** %.*s", card + 1, turn->cards.count, (int)text.size, text.chars);
+}
+
+bool turn_is_done(LessonScreen *screen)
 {
     TryVerdict verdict;
     const TurnScreen *turn = &screen->turn;
-    bool is_done = turn_verdict(screen, &verdict) && verdict.has_won;
-    if (turn->turn.kind == TURN_EXERCISE) is_done = turn->message.size > 0;
+    if (turn->turn.kind == TURN_EXERCISE) return turn->message.size > 0;
     if (turn->turn.kind == TURN_CARDS)
-        is_done = turn->card + 1 >= turn->turn.cards.count && turn->answers[turn->card] > 0;
-    navigation_buttons_draw(screen, is_done);
-    if (!has_card(screen)) return controls_draw(screen);
+        return turn->card + 1 >= turn->turn.cards.count && turn->answers[turn->card] > 0;
+    return turn_verdict(screen, &verdict) && verdict.has_won;
+}
+
+float turn_draw(LessonScreen *screen)
+{
+    const TurnScreen *turn = &screen->turn;
+    navigation_buttons_draw(screen, turn_is_done(screen));
+    if (!turn_has_card(screen)) return controls_draw(screen);
     if (turn->turn.kind == TURN_CHALLENGE) challenge_card_draw(screen);
     else exercise_card_draw(screen);
     TraceText caption = turn_caption(screen);

@@ -22,8 +22,6 @@ typedef enum TurnCommand {
 #define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
 #define TURN_TRACK_MARGIN             0.03f /* of the width of its hit */
 
-#define TURN_WORKING_TEXT "Simulating\xe2\x80\xa6"
-
 typedef enum FieldFocus {
     FIELD_UNFOCUSED,
     FIELD_READY,  /* it takes letters; the arrow keys and Space still change the beat */

@@ -104,9 +104,9 @@ static void draw_moves(LessonScreen *screen)
     Rect room = begin_card(screen, heading, &footer);
     for (uint32_t i = 0; i < count; i++) move_draw(screen, option_rect(turn, room, i), i);
     if (turn->verdict > 0 || turn->is_working) return;
-    add_buttons(screen, footer, "Show me", TURN_SOLVE, NULL, 0);
+    add_buttons(screen, footer, TURN_SOLVE_LABEL, TURN_SOLVE, NULL, 0);
     turn_button(screen, rect_column(footer, 1, 2, 10),
-                turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, "Run", TURN_SUBMIT);
+                turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, TURN_RUN_LABEL, TURN_SUBMIT);
 }
 
 /* Below the verdict, if there is room. */
@@ -153,8 +153,8 @@ void challenge_card_draw(LessonScreen *screen)
         text_deinit(&hint);
     }
     recall_moves(screen, room);
-    add_buttons(screen, footer, verdict.has_won ? "Watch again" : "Show me",
-                verdict.has_won ? TURN_REPLAY : TURN_SOLVE, "Try again", TURN_RETRY);
+    add_buttons(screen, footer, verdict.has_won ? "Watch again" : TURN_SOLVE_LABEL,
+                verdict.has_won ? TURN_REPLAY : TURN_SOLVE, TURN_RETRY_LABEL, TURN_RETRY);
 }
 
 /* --- the cases of an exercise --- */
@@ -217,9 +217,9 @@ void exercise_card_draw(LessonScreen *screen)
                   turn->turn.cards.items[turn->card].text);
     if (result.size > 0) {
         add_paragraph(screen, &room, colors->text, trace_text(result.chars));
-        const char *play = turn->is_working ? TURN_WORKING_TEXT : "Play it";
+        const char *play = turn->is_working ? TURN_WORKING_TEXT : TURN_PLAY_LABEL;
         add_buttons(screen, footer, turn->turn.can_play ? play : NULL, TURN_REPLAY,
-                    turn->card + 1 < count ? "Next case" : NULL,
+                    turn->card + 1 < count ? TURN_NEXT_CASE_LABEL : NULL,
                     TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
     }
     room.h = rect_bottom(footer) - room.y;

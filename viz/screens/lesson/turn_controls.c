@@ -142,13 +142,6 @@ static float choices_width(LessonScreen *screen)
     return width;
 }
 
-static void write_case(const Turn *turn, uint32_t card, Text *out)
-{
-    TraceText text = turn->cards.items[card].text;
-    text_clear(out);
-    text_append(out, "**%u of %u:** %.*s", card + 1, turn->cards.count, (int)text.size, text.chars);
-}
-
 bool controls_fit_cases(LessonScreen *screen)
 {
     const Turn *turn = &screen->turn.turn;
@@ -156,7 +149,8 @@ bool controls_fit_cases(LessonScreen *screen)
     bool fit = !turn->can_play;
     Text text = {0};
     for (uint32_t i = 0; fit && i < turn->cards.count; i++) {
-        write_case(turn, i, &text);
+        text_clear(&text);
+        turn_append_case(turn, i, &text);
         fit = prose_lines(screen, case_prose(screen), trace_text(text.chars)) == 1 &&
               prose_width(screen, case_prose(screen), trace_text(text.chars)) <= room &&
               room > CONTENT_WIDTH / 4;
@@ -170,7 +164,7 @@ static void draw_case(LessonScreen *screen, Rect row)
     const TurnScreen *turn = &screen->turn;
     Prose prose = case_prose(screen);
     Text text = {0};
-    write_case(&turn->turn, turn->card, &text);
+    turn_append_case(&turn->turn, turn->card, &text);
     prose_draw(screen, prose, (Point){row.x, rect_center(row).y - prose.line / 2},
                trace_text(text.chars));
     text_deinit(&text);
@@ -178,7 +172,7 @@ static void draw_case(LessonScreen *screen, Rect row)
         draw_menu(screen, rect_take_right(&row, choices_width(screen)));
     else if (turn->card + 1 < turn->turn.cards.count)
         turn_button(screen, rect_take_right(&row, fminf(choices_width(screen), 190)), BUTTON_FILLED,
-                    "Next case", TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
+                    TURN_NEXT_CASE_LABEL, TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
 }
 
 static float move_width(LessonScreen *screen, uint32_t index)
@@ -198,11 +192,11 @@ bool controls_fit_moves(LessonScreen *screen)
 static void draw_moves(LessonScreen *screen, Rect row)
 {
     const TurnScreen *turn = &screen->turn;
-    take_button(screen, &row, BUTTON_OUTLINED, "Show me", TURN_SOLVE);
+    take_button(screen, &row, BUTTON_OUTLINED, TURN_SOLVE_LABEL, TURN_SOLVE);
     if (turn->verdict > 0 || turn->message.size > 0)
-        take_button(screen, &row, BUTTON_FILLED, "Try again", TURN_RETRY);
+        take_button(screen, &row, BUTTON_FILLED, TURN_RETRY_LABEL, TURN_RETRY);
     else
-        take_button(screen, &row, turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, "Run",
+        take_button(screen, &row, turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, TURN_RUN_LABEL,
                     TURN_SUBMIT);
     for (uint32_t i = 0; i < turn->turn.choices.count; i++) {
         move_draw(screen, rect_take_left(&row, move_width(screen, i) - 8), i);
@@ -222,8 +216,9 @@ static void draw_row(LessonScreen *screen, Rect row)
         return;
     }
     take_button(screen, &row, BUTTON_OUTLINED,
-                kind == TURN_EXERCISE ? "Show the answer" : "Show me", TURN_SOLVE);
-    if (kind == TURN_EXERCISE) take_button(screen, &row, BUTTON_FILLED, "Check", TURN_SUBMIT);
+                kind == TURN_EXERCISE ? TURN_ANSWER_LABEL : TURN_SOLVE_LABEL, TURN_SOLVE);
+    if (kind == TURN_EXERCISE)
+        take_button(screen, &row, BUTTON_FILLED, TURN_CHECK_LABEL, TURN_SUBMIT);
     if (kind != TURN_MENU) draw_label(screen, &row);
     if (kind == TURN_SLIDER) draw_slider(screen, row);
     else if (kind == TURN_MENU) draw_menu(screen, row);
@@ -243,7 +238,8 @@ static void add_hint(LessonScreen *screen, Text *result)
     TraceText hint = screen->turn.turn.hint;
     uint32_t size = result->size;
     if (hint.size > 0) text_append(result, " Hint: %.*s", (int)hint.size, hint.chars);
-    if (prose_lines(screen, result_prose(screen), trace_text(result->chars)) > RESULT_LINES)
+    if (!lesson_screen_is_bare(screen) &&
+        prose_lines(screen, result_prose(screen), trace_text(result->chars)) > RESULT_LINES)
         text_cut(result, size);
 }
 

@@ -18,6 +18,8 @@
 #define METER_GAP      10.0f
 #define REPAIR_PADDING 9.0f /* above and below its title */
 #define REPAIRS_MAX    3u
+#define IMPACT_HEADING "What happens"
+#define CAUSES_HEADING "Why"
 #define ALTERNATIVES   "One of them is enough."
 
 /* The part of a list that the card shows. */
@@ -34,13 +36,13 @@ typedef struct Card {
     Rect rest;
 } Card;
 
-const char *live_without_causes(const LiveScreen *live)
+static const char *without_causes(const LiveScreen *live)
 {
     return live->diagnosis.outlook == OUTLOOK_HEALTHY ? "There is no fault."
                                                       : "The cause is unknown.";
 }
 
-const char *live_without_repairs(const LiveScreen *live)
+static const char *without_repairs(const LiveScreen *live)
 {
     const Diagnosis *diagnosis = &live->diagnosis;
     if (diagnosis_is_healthy(diagnosis)) return "Nothing needs repair.";
@@ -51,7 +53,7 @@ const char *live_without_repairs(const LiveScreen *live)
 }
 
 /* A run can be too large for branches. */
-const char *live_repairs_heading(const LiveScreen *live)
+static const char *repairs_heading(const LiveScreen *live)
 {
     bool is_untested = live->has_repairs && live->tested.repairs.count > 0 &&
                        !live->tested.repairs.items[0].is_tested;
@@ -167,7 +169,7 @@ static void add_impact(Card *card)
 {
     Diagram *page = &card->lesson->page;
     const Diagnosis *diagnosis = &card->live->diagnosis;
-    Rect heading = add_heading(card, "What happens", false);
+    Rect heading = add_heading(card, IMPACT_HEADING, false);
     Point mark = {rect_right(heading) - 13, rect_center(heading).y};
     if (card->is_drawn && diagnosis->impact != IMPACT_NONE) symbol_error(page, mark, 13);
     add_text(card, card->size, page->colors.text, live_text(&diagnosis->clients));
@@ -177,9 +179,9 @@ static void add_causes(Card *card)
 {
     const Diagnosis *diagnosis = &card->live->diagnosis;
     const Theme *colors = &card->lesson->page.colors;
-    add_more(card, add_heading(card, "Why", true), card->causes, LIVE_NEXT_CAUSE);
+    add_more(card, add_heading(card, CAUSES_HEADING, true), card->causes, LIVE_NEXT_CAUSE);
     if (card->causes.count == 0)
-        add_text(card, card->size, colors->text2, trace_text(live_without_causes(card->live)));
+        add_text(card, card->size, colors->text2, trace_text(without_causes(card->live)));
     for (uint32_t i = 0; i < card->causes.shown; i++) {
         uint32_t index = card->causes.first + i;
         if (i > 0) take(card, ITEM_GAP);
@@ -206,10 +208,10 @@ static void add_repairs(Card *card)
 {
     const Theme *colors = &card->lesson->page.colors;
     float half = (card->rest.w - 12) / 2;
-    add_more(card, add_heading(card, live_repairs_heading(card->live), true), card->repairs,
+    add_more(card, add_heading(card, repairs_heading(card->live), true), card->repairs,
              LIVE_NEXT_REPAIR);
     if (card->repairs.count == 0)
-        add_text(card, card->size, colors->text2, trace_text(live_without_repairs(card->live)));
+        add_text(card, card->size, colors->text2, trace_text(without_repairs(card->live)));
     for (uint32_t place = 0; place < card->repairs.shown; place++) {
         uint32_t index = repair_at(card, place);
         const Text *loss = &card->live->tested.repairs.items[index].loss;
@@ -299,4 +301,30 @@ void live_card_draw(const LiveScreen *live, LessonScreen *lesson)
     card.is_drawn = true;
     lay_out(&card);
     page->background = behind;
+}
+
+void live_card_content(const LiveScreen *live, Content *content)
+{
+    const Diagnosis *diagnosis = &live->diagnosis;
+    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
+    content_add(content, CONTENT_HEADING, trace_text(IMPACT_HEADING));
+    content_add(content, CONTENT_TEXT, live_text(&diagnosis->clients));
+    content_add(content, CONTENT_HEADING, trace_text(CAUSES_HEADING));
+    if (diagnosis->causes.count == 0)
+        content_add(content, CONTENT_NOTE, trace_text(without_causes(live)));
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        content_add(content, CONTENT_TEXT, live_text(&diagnosis->causes.items[i].text));
+    content_add(content, CONTENT_HEADING, trace_text(repairs_heading(live)));
+    if (repairs == 0) content_add(content, CONTENT_NOTE, trace_text(without_repairs(live)));
+    for (uint32_t i = 0; i < repairs; i++) {
+        const Repair *repair = &live->tested.repairs.items[i];
+        ContentItem *item = content_add(content, CONTENT_CHOICE, live_text(&repair->title));
+        item->action = LIVE_REPAIR;
+        item->argument = i;
+        item->number = i + 1;
+        if (repair->loss.size > 0) content_add(content, CONTENT_WARNING, live_text(&repair->loss));
+        if (repair->warning.size > 0)
+            content_add(content, CONTENT_NOTE, live_text(&repair->warning));
+    }
+    if (repairs > 1) content_add(content, CONTENT_NOTE, trace_text(ALTERNATIVES));
 }

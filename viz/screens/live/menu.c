@@ -2,6 +2,7 @@
 #include "viz/screens/live/menu.h"
 
 #include "viz/draw/transform.h"
+#include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -112,19 +113,26 @@ void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure)
     if (menu->row > menu->count) menu->row = 0;
 }
 
-/* --- drawing --- */
-
-static bool is_selectable(const DiagramObject *object)
+void node_menu_content(const NodeMenu *menu, const Model *model, Content *content)
 {
-    return (object->kind == OBJECT_NODE || object->kind == OBJECT_CLIENT) &&
-           object->host != HOST_NONE;
+    if (!menu->is_open || menu->host >= model->hosts.count) return;
+    markup_escape(name_of(model, menu->host),
+                  &content_add(content, CONTENT_HEADING, trace_text(""))->text);
+    if (menu->note) content_add(content, CONTENT_NOTE, trace_text(menu->note));
+    for (uint32_t i = 0; i < menu->count && !menu->note; i++) {
+        const NodeMenuRow *row = &menu->rows[i];
+        markup_escape(row->label,
+                      &content_add_button(content, "", (int)row->action, row->argument)->text);
+    }
 }
+
+/* --- drawing --- */
 
 static Rect bounds_of(const LessonScreen *lesson, const Diagram *still, HostId host)
 {
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
-        if (is_selectable(object) && object->host == host)
+        if (diagram_is_host(object) && object->host == host)
             return transform_rect(lesson->to_room, object->bounds);
     }
     return (Rect){0};
@@ -205,7 +213,7 @@ void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const
     diagram_begin(page, lesson->source.metrics, &lesson->page.palette);
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
-        if (!is_selectable(object)) continue;
+        if (!diagram_is_host(object)) continue;
         Rect bounds = transform_rect(lesson->to_room, object->bounds);
         hit_add(&lesson->hits, transform_rect(to_window, bounds), LIVE_SELECT, object->host);
     }

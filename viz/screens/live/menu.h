@@ -30,6 +30,8 @@ typedef struct NodeMenu {
 void node_menu_open(NodeMenu *menu, const LessonScreen *lesson, const Diagram *still, HostId host);
 /* Lists what is possible now. With `can_reconfigure`, a node can also be made a replica. */
 void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);
+/* Fills an empty Content with the rows, if the menu is open. */
+void node_menu_content(const NodeMenu *menu, const Model *model, Content *content);
 /* Adds the menu to the frame of `lesson`, with hits for its rows and for the hosts of the still. */
 void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const Diagram *still,
                      float width, float height);

@@ -12,10 +12,7 @@ void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *sour
 
 /* card.c */
 void live_card_draw(const LiveScreen *live, LessonScreen *lesson);
-/* What the card says in place of causes and of repairs, when there are none. */
-const char *live_without_causes(const LiveScreen *live);
-const char *live_without_repairs(const LiveScreen *live);
-const char *live_repairs_heading(const LiveScreen *live);
+void live_card_content(const LiveScreen *live, Content *content);
 
 static inline TraceText live_text(const Text *text)
 {

@@ -2,7 +2,6 @@
 #include "viz/screens/live/parts.h"
 
 #include "viz/draw/transform.h"
-#include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -12,8 +11,9 @@
 #define PAUSED_BUTTONS ((Rect){MARGIN, 630, CONTENT_WIDTH, BUTTON_HEIGHT})
 #define FREE_BUTTONS   ((Rect){MARGIN, 566, CONTENT_WIDTH, 46})
 #define BUTTON_GAP     12.0f
+#define BUTTONS_MAX    5u
 #define CARD_GAP       40.0f
-#define HINT           "Click a node to crash, restart, isolate or promote it."
+#define HINT           "Select a node to crash, restart, isolate or promote it."
 
 static const KeyHelp keys[] = {
     {"Click, Tab", "Select a node; Up, Down and Return choose from its menu"},
@@ -61,8 +61,8 @@ static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
     return true;
 }
 
-/* Without the card, the text has as much of the diagnosis as fits. */
-static void narrate(const LiveScreen *live, LessonScreen *lesson, Prose prose, Text *text)
+/* Without the card, the text has as much of the diagnosis as fits in `prose`; with NULL, all. */
+static void narrate(const LiveScreen *live, LessonScreen *lesson, const Prose *prose, Text *text)
 {
     static const struct {
         bool has_clients, has_cause;
@@ -79,7 +79,7 @@ static void narrate(const LiveScreen *live, LessonScreen *lesson, Prose prose, T
         if (has_cause) append_sentence(text, " ", text_chars(&diagnosis->causes.items[0].text));
         append_sentence(text, has_cause ? " " : "\n",
                         is_healthy && live->is_free ? HINT : text_chars(&diagnosis->forecast));
-        if (fits(lesson, prose, text, FREE_TEXT)) return;
+        if (!prose || fits(lesson, *prose, text, FREE_TEXT)) return;
     }
 }
 
@@ -89,7 +89,7 @@ static void draw_narration(const LiveScreen *live, LessonScreen *lesson)
     Rect room = live->is_free ? FREE_TEXT : PAUSED_TEXT;
     Prose prose = {28, 42, room.w, FONT_SANS_MEDIUM, lesson->page.colors.text};
     Text text = {0};
-    narrate(live, lesson, prose, &text);
+    narrate(live, lesson, &prose, &text);
     for (size_t i = live->is_free; i < ARRAY_LENGTH(sizes); i++) {
         prose.size = sizes[i];
         prose.line = sizes[i] * (i == 0 ? 1.5f : 1.4f);
@@ -103,38 +103,63 @@ static void draw_narration(const LiveScreen *live, LessonScreen *lesson)
 
 /* --- buttons --- */
 
-static void add_button(LessonScreen *lesson, Rect *row, bool is_right, const char *label,
-                       LiveAction action)
+typedef struct Button {
+    const char *label;
+    LiveAction action;
+    bool is_right;
+} Button;
+
+static uint32_t list_buttons(const LiveScreen *live, const Model *model,
+                             Button buttons[BUTTONS_MAX])
 {
-    Rect (*take)(Rect *, float) = is_right ? rect_take_right : rect_take_left;
-    Rect rect = take(row, button_width(lesson, label, (LessonAction)action));
-    take(row, BUTTON_GAP);
-    button_draw(lesson, rect, action == LIVE_BACK ? BUTTON_FILLED : BUTTON_OUTLINED, label,
-                (LessonAction)action);
+    uint32_t count = 0;
+    if (live->has_lesson) buttons[count++] = (Button){"Back to the lesson", LIVE_BACK, true};
+    if (!live->is_free) {
+        buttons[count++] = (Button){"Play on", LIVE_PLAY_ON, true};
+        return count;
+    }
+    buttons[count++] =
+        (Button){live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD, true};
+    buttons[count++] = (Button){"Add a node", LIVE_ADD_NODE, false};
+    buttons[count++] = (Button){"Rebalance", LIVE_REBALANCE, false};
+    if (model->state.rules.count > 0)
+        buttons[count++] = (Button){"Heal the network", LIVE_HEAL, false};
+    return count;
 }
 
 static void draw_buttons(const LiveScreen *live, LessonScreen *lesson)
 {
     Rect row = live->is_free ? FREE_BUTTONS : PAUSED_BUTTONS;
-    if (live->has_lesson) add_button(lesson, &row, true, "Back to the lesson", LIVE_BACK);
-    if (!live->is_free) {
-        add_button(lesson, &row, true, "Play on", LIVE_PLAY_ON);
-        return;
+    Button buttons[BUTTONS_MAX];
+    uint32_t count = list_buttons(live, lesson->source.model, buttons);
+    for (uint32_t i = 0; i < count; i++) {
+        Rect (*take)(Rect *, float) = buttons[i].is_right ? rect_take_right : rect_take_left;
+        LessonAction action = (LessonAction)buttons[i].action;
+        Rect rect = take(&row, button_width(lesson, buttons[i].label, action));
+        take(&row, BUTTON_GAP);
+        button_draw(lesson, rect, buttons[i].action == LIVE_BACK ? BUTTON_FILLED : BUTTON_OUTLINED,
+                    buttons[i].label, action);
     }
-    add_button(lesson, &row, true, live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD);
-    add_button(lesson, &row, false, "Add a node", LIVE_ADD_NODE);
-    add_button(lesson, &row, false, "Rebalance", LIVE_REBALANCE);
-    if (lesson->source.model->state.rules.count > 0)
-        add_button(lesson, &row, false, "Heal the network", LIVE_HEAL);
+}
+
+/* --- the header --- */
+
+static const char *state_of(const LiveScreen *live)
+{
+    return !live->has_lesson ? NULL : live->is_free ? "Free play" : "Lesson paused";
+}
+
+static void describe_clock(const LiveScreen *live, const Model *model, char *text, size_t size)
+{
+    snprintf(text, size, "%s%.1f s", live->is_stopped ? "stopped at " : "",
+             (double)model->time / 1e9);
 }
 
 static void draw_header(const LiveScreen *live, LessonScreen *lesson)
 {
     char clock[48];
-    snprintf(clock, sizeof(clock), "%s%.1f s", live->is_stopped ? "stopped at " : "",
-             (double)lesson->source.model->time / 1e9);
-    const char *state = !live->has_lesson ? NULL : live->is_free ? "Free play" : "Lesson paused";
-    hit_add(&lesson->hits, header_draw_paused(lesson, state, clock), LIVE_TOGGLE_CLOCK, 0);
+    describe_clock(live, lesson->source.model, clock, sizeof(clock));
+    hit_add(&lesson->hits, header_draw_paused(lesson, state_of(live), clock), LIVE_TOGGLE_CLOCK, 0);
 }
 
 /* --- the screen --- */
@@ -171,31 +196,24 @@ void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, f
             transform_rect(to_window, lesson->hits.items.items[i].rect);
 }
 
-static void describe(const char *name, TraceText text, Text *out)
+void live_screen_content(const LiveScreen *live, LessonScreen *lesson, Content *content)
 {
-    if (text.size == 0) return;
-    text_append(out, "%s\t", name);
-    markup_plain(text, out);
-    text_append(out, "\n");
-}
-
-void live_screen_describe(const LiveScreen *live, Text *out)
-{
-    const Diagnosis *diagnosis = &live->diagnosis;
-    uint32_t repairs = live->has_repairs ? live->tested.repairs.count : 0;
-    describe("", live_text(&live->event), out);
-    describe("What happens", live_text(&diagnosis->clients), out);
-    if (diagnosis->causes.count == 0) describe("Why", trace_text(live_without_causes(live)), out);
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
-        describe("Why", live_text(&diagnosis->causes.items[i].text), out);
-    describe("Outlook", live_text(&diagnosis->forecast), out);
-    if (live->has_card)
-        describe(live_repairs_heading(live),
-                 trace_text(repairs == 0 ? live_without_repairs(live) : "Press a number."), out);
-    for (uint32_t i = 0; i < repairs && live->has_card; i++) {
-        describe(count_text(i + 1).chars, live_text(&live->tested.repairs.items[i].title), out);
-        describe("", live_text(&live->tested.repairs.items[i].loss), out);
+    Button buttons[BUTTONS_MAX];
+    uint32_t count = list_buttons(live, lesson->source.model, buttons);
+    content->state = state_of(live);
+    content->is_long = live->has_card;
+    describe_clock(live, lesson->source.model, content->clock, sizeof(content->clock));
+    narrate(live, lesson, NULL, &content_add(content, CONTENT_TEXT, trace_text(""))->text);
+    if (live->has_card) live_card_content(live, content);
+    for (uint32_t i = 0; i < count; i++) {
+        ContentItem *item =
+            content_add_button(content, buttons[i].label, (int)buttons[i].action, 0);
+        if (buttons[i].action != LIVE_BACK) continue;
+        item->kind = CONTENT_NEXT;
+        item->mark = CONTENT_PRIMARY;
     }
+    content_add_button(content, live->is_stopped ? "Continue" : "Stop the clock", LIVE_TOGGLE_CLOCK,
+                       0);
 }
 
 void live_screen_deinit(LiveScreen *live)

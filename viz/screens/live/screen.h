@@ -6,7 +6,7 @@
 #define LIVE_SCREEN_H
 
 #include "sim/analysis/diagnosis/diagnosis.h"
-#include "viz/screens/lesson/screen.h"
+#include "viz/screens/lesson/content.h"
 
 /* These share a list of hits with LessonAction. */
 typedef enum LiveAction {
@@ -59,8 +59,8 @@ typedef struct LiveScreen {
 /* Appends the frame for a window of this size. The model of `lesson` is that of the live run. */
 void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, float width,
                        float height);
-/* Appends what the screen says, as lesson_screen_describe does. */
-void live_screen_describe(const LiveScreen *live, Text *out);
+/* Fills an empty Content with what the screen says and offers. */
+void live_screen_content(const LiveScreen *live, LessonScreen *lesson, Content *content);
 void live_screen_deinit(LiveScreen *live);
 Rect live_figure_area(const LiveScreen *live, const MotionSource *source);
 

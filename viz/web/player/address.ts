@@ -32,3 +32,9 @@ export function writeAddress(moment: Moment): string {
   for (const [name, value] of moment.settings) fields.append("set", `${name}:${value}`);
   return `#${fields.toString().replaceAll("%3A", ":")}`;
 }
+
+/** The same address at another beat. */
+export function withBeat(hash: string, beat: number): string {
+  const others = hash.split(/[#&]/).filter((field) => field !== "" && !/^(beat|t)=/.test(field));
+  return `#${[`beat=${beat}`, ...others].join("&")}`;
+}

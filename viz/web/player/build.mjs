@@ -8,7 +8,7 @@ import { build } from "esbuild";
 const folder = process.argv[2];
 if (!folder) throw new Error("usage: node build.mjs FOLDER NOTICE...");
 const result = await build({
-  entryPoints: ["page.ts"],
+  entryPoints: ["main.ts"],
   bundle: true,
   minify: true,
   format: "iife",
@@ -53,5 +53,5 @@ await build({
 });
 writeFileSync(
   join(folder, "player.css"),
-  readFileSync(join(folder, "fonts.css"), "utf8") + readFileSync("page.css", "utf8"),
+  [join(folder, "fonts.css"), "page.css", "lesson.css"].map((path) => readFileSync(path, "utf8")).join(""),
 );

@@ -17,3 +17,15 @@ export function button(text: string, act: () => void): HTMLButtonElement {
   made.addEventListener("click", act);
   return made;
 }
+
+export function link(text: string, address: string): HTMLAnchorElement {
+  return Object.assign(element("a", "button", text), { href: address });
+}
+
+const lastTexts = new WeakMap<Element, string>();
+
+/** Leaves the element alone while its text stays the same, since the browser may have translated it. */
+export function setText(target: Element, text: string): void {
+  if (lastTexts.get(target) !== text) target.textContent = text;
+  lastTexts.set(target, text);
+}

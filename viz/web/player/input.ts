@@ -58,6 +58,20 @@ interface Point {
   y: number;
 }
 
+/** Returns false for a key that the module does not get. */
+export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
+  const special = keys.get(event.key);
+  if (event.isComposing || ofBrowser.has(event.key) || event.metaKey) return false;
+  if (special === undefined && [...event.key].length !== 1) return false;
+  const isText = special === undefined && !(event.ctrlKey && !event.getModifierState("AltGraph"));
+  const key = special ?? event.key.toLowerCase().codePointAt(0)!,
+    flags = event.repeat && !isText ? Flag.Repeat : 0;
+  withText(slotscope, isText ? event.key : "", (text) =>
+    slotscope._page_input(isText ? Kind.Text : Kind.Key, key, modifiersOf(event), 0, 0, flags, 0, 0, 0, 0, 0, 0, text),
+  );
+  return true;
+}
+
 export class InputSource {
   scale = 1; // CSS px for one logical px of the view
   private at: Point = { x: -1, y: -1 };
@@ -119,16 +133,10 @@ export class InputSource {
   }
 
   private onKey(event: KeyboardEvent): void {
-    if (event.isComposing || ofBrowser.has(event.key) || event.metaKey) return;
-    const modifiers = modifiersOf(event),
-      key = keys.get(event.key),
-      flags = event.repeat ? Flag.Repeat : 0;
-    const isCommand = event.ctrlKey && !event.getModifierState("AltGraph");
-    if (key !== undefined) this.send(Kind.Key, { key, modifiers, flags });
-    else if ([...event.key].length !== 1) return;
-    else if (isCommand) this.send(Kind.Key, { key: event.key.toLowerCase().codePointAt(0)!, modifiers, flags });
-    else this.send(Kind.Text, { key: event.key.toLowerCase().codePointAt(0)!, modifiers, text: event.key });
+    if (!sendKey(this.slotscope, event)) return;
     event.preventDefault();
+    event.stopPropagation();
+    this.changed();
   }
 
   private place(event: MouseEvent): Point {

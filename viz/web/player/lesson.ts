@@ -1,76 +1,142 @@
-// lesson.ts -- lesson mode in a page: when it is shown, reduced motion, and the links of a page of the site.
+// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson or free play.
+// Only the figure is a canvas. viz/web/lesson.c describes the rest, and lesson.css lays it out.
+import { type Item, ItemList } from "./content";
 import { element } from "./dom";
-import { type Slotscope, withText } from "./module";
+import { Figure, type FigureFacts, frameOf, Shape, scaleToFit } from "./figure";
+import { type HeaderFacts, LessonHeader } from "./lesson_header";
+import { listenToKeys, listenToSwipes } from "./lesson_input";
+import { readJson, type Slotscope } from "./module";
+import type { Session, View } from "./session";
 
-/** As LessonRequest in viz/app/lesson.h. */
-const NEXT_LESSON = 1;
-const ALL_LESSONS = 2;
+/** As page_lesson writes it. */
+export interface LessonFacts extends HeaderFacts {
+  isLive: boolean;
+  isLong: boolean; // the text needs a column
+  isFinished: boolean;
+  canSelect: boolean;
+  selected: number; // the host whose menu is open, or -1
+  items: Item[];
+  menu: Item[];
+  figure?: FigureFacts;
+}
 
-const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+// About the room that lesson.css gives to the header and the text, in CSS px.
+const HEADER = 48;
+const TEXT_BELOW = 150;
+const COLUMN = 290;
+const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
+const MENU_GAP = 8;
 
-export class Lesson {
-  // site.ts adds these to the head of its pages.
-  private readonly index = document.querySelector<HTMLLinkElement>("link[rel=index]");
-  private readonly next = document.querySelector<HTMLLinkElement>("link[rel=next]");
-  private suspended = 0; // the beat to show when the window is no longer as small as a phone
-  private wasShown = false;
+function chooseShape(slotscope: Slotscope, width: number, height: number, isLong: boolean): Shape {
+  if (height > width) return Shape.Portrait;
+  const wide = scaleToFit(frameOf(slotscope, Shape.Wide), width, height - HEADER - TEXT_BELOW);
+  const narrow = scaleToFit(frameOf(slotscope, Shape.Narrow), Math.min(width - COLUMN, width * 0.64), height - HEADER);
+  return isLong || narrow > wide * WIDE_PREFERENCE ? Shape.Narrow : Shape.Wide;
+}
 
-  /** `isWanted`: nothing has asked for the dashboard. */
+export class LessonView implements View {
+  readonly root = element("main", "lesson");
+  private readonly slotscope: Slotscope;
+  private readonly header: LessonHeader;
+  private readonly figure: Figure;
+  private readonly content: ItemList;
+  private readonly navigation: ItemList;
+  private readonly menu: ItemList;
+  private isLong = false;
+  private selected = -1;
+  private shown = ""; // the screen whose text was last scrolled to its beginning
+
   constructor(
-    private readonly slotscope: Slotscope,
-    private readonly phoneSized: MediaQueryList,
-    public isWanted: boolean,
+    private readonly session: Session,
+    tools: HTMLElement[],
   ) {
-    const obey = (): void => slotscope._page_set_still(Number(reducedMotion.matches));
-    reducedMotion.addEventListener("change", obey);
-    obey();
+    const { slotscope } = session;
+    this.slotscope = slotscope;
+    this.header = new LessonHeader(tools, (beat) => session.showBeat(beat));
+    this.figure = new Figure(slotscope, (host) => slotscope._page_select_host(host));
+    this.content = new ItemList(slotscope, element("div", "content"));
+    this.navigation = new ItemList(slotscope, element("nav", ""));
+    this.menu = new ItemList(slotscope, element("div", "popup node-menu"));
+    this.root.tabIndex = -1;
+    this.root.append(this.header.root, this.content.root, this.navigation.root, this.figure.root, this.menu.root);
+    this.root.addEventListener("click", (event) => {
+      if (this.selected >= 0 && !(event.target as Element).closest("button")) slotscope._page_activate(0, 0);
+    });
+    listenToKeys(slotscope, this.root, () => this.header.closeMenu());
+    listenToSwipes(this.root);
+    window.addEventListener("resize", () => this.root.isConnected && this.paint());
   }
 
-  /** From 1; 0 in the dashboard. */
-  get beat(): number {
-    return this.slotscope._page_beat();
+  enter(): void {
+    this.figure.forgetSize();
+    this.paint();
   }
 
-  links(): HTMLElement[] {
-    const pairs = [
-      [this.index, "All lessons"],
-      [this.next, "Next lesson"],
-    ] as const;
-    return pairs.flatMap(([link, label]) =>
-      link ? [Object.assign(element("a", "button", label), { href: link.href })] : [],
-    );
-  }
-
-  /** After a run has been opened. */
-  attach(): void {
-    if (this.index) withText(this.slotscope, this.next?.title ?? "", (text) => this.slotscope._page_set_course(text));
-  }
-
-  /** Returns what is wrong with the number, or "". A phone plays a lesson in the dashboard. */
-  show(beat: number): string {
-    this.isWanted = true;
-    if (this.phoneSized.matches && beat === 1) return "";
-    this.slotscope._page_show_beat(beat);
-    if (this.beat === 0) return beat > 1 ? `There is no beat ${beat}: this scenario has no beats.` : "";
-    return this.beat < beat ? `There is no beat ${beat}: this lesson has ${this.beat - 1}.` : "";
-  }
-
-  /** Before each frame: follows the size of the window, the key V, and the buttons of the end card. */
-  update(): void {
-    const isPhone = this.phoneSized.matches;
-    if (isPhone && this.beat > 0) {
-      this.suspended = this.beat;
-      this.slotscope._page_show_dashboard();
-    } else if (!isPhone && this.suspended > 0) {
-      this.slotscope._page_show_beat(this.suspended);
-      this.suspended = 0;
+  /** The text of a frame can change the room of its figure, which is then laid out again. */
+  paint(): void {
+    const hadFocus = this.root.contains(document.activeElement);
+    this.fit();
+    let list = this.slotscope._page_frame(),
+      facts = this.readFacts();
+    this.showText(facts);
+    if (this.fit()) {
+      list = this.slotscope._page_frame();
+      facts = this.readFacts();
     }
-    const isShown = this.beat > 0;
-    if (isShown !== this.wasShown) this.isWanted = isShown;
-    this.wasShown = isShown;
-    document.body.classList.toggle("lesson", isShown);
-    const request = this.slotscope._page_take_request();
-    const link = request === NEXT_LESSON ? this.next : request === ALL_LESSONS ? this.index : null;
-    if (link) location.assign(link.href);
+    if (facts.figure) {
+      this.figure.paint(list);
+      this.figure.describe(facts.figure, facts.canSelect, facts.selected);
+    }
+    this.showMenu(facts);
+    const { root } = this.content;
+    if (root.scrollHeight > root.clientHeight + 1) root.tabIndex = 0;
+    else root.removeAttribute("tabindex");
+    if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
+  }
+
+  private readFacts(): LessonFacts {
+    return readJson<LessonFacts>(this.slotscope, this.slotscope._page_lesson());
+  }
+
+  private fit(): boolean {
+    const shape = chooseShape(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
+    const name = ["wide", "narrow", "portrait"][shape];
+    if (this.root.dataset.shape !== name) this.root.dataset.shape = name;
+    return this.figure.fit(shape);
+  }
+
+  private showText(facts: LessonFacts): void {
+    const isNavigation = (item: Item): boolean => item.kind === "back" || item.kind === "next";
+    const { beat } = this.session,
+      screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
+    this.isLong = facts.isLong;
+    this.root.classList.toggle("end", !facts.figure);
+    this.root.classList.toggle("long", facts.isLong);
+    this.header.show(facts, beat);
+    // The diagnosis of a running cluster changes too often to be read aloud.
+    this.content.root.setAttribute("aria-live", facts.isLive ? "off" : "polite");
+    this.content.show(facts.items.filter((item) => !isNavigation(item)));
+    this.content.root.firstElementChild?.setAttribute("aria-live", "polite");
+    this.navigation.show(facts.items.filter(isNavigation));
+    if (screen !== this.shown) this.content.root.scrollTop = 0;
+    this.shown = screen;
+  }
+
+  /** The menu of a node stands beside it, and has the focus while it is open. */
+  private showMenu({ menu, selected }: LessonFacts): void {
+    const { root } = this.menu,
+      hadFocus = root.contains(document.activeElement);
+    this.menu.show(menu);
+    if (selected === this.selected) return;
+    if (hadFocus) this.figure.buttonOf(this.selected)?.focus();
+    this.selected = selected;
+    if (selected < 0) return;
+    const anchor = (this.figure.buttonOf(selected) ?? this.figure.root).getBoundingClientRect();
+    const [right, bottom] = [innerWidth - root.offsetWidth - MENU_GAP, innerHeight - root.offsetHeight - MENU_GAP];
+    const isRight = anchor.right + MENU_GAP <= right,
+      left = isRight ? anchor.right + MENU_GAP : anchor.left - MENU_GAP - root.offsetWidth;
+    root.style.left = `${Math.max(left, MENU_GAP)}px`;
+    root.style.top = `${Math.max(Math.min(left < MENU_GAP ? anchor.bottom + MENU_GAP : anchor.top, bottom), MENU_GAP)}px`;
+    root.querySelector("button")?.focus();
   }
 }

@@ -1,6 +1,6 @@
-// module.ts -- the simulator and the view as WebAssembly (viz/web/page.c), with types.
+// module.ts -- the simulator and the view as WebAssembly (viz/web/*.c), with types.
 
-/** What emscripten makes of page.c. */
+/** What emscripten makes of them. */
 export interface Slotscope {
   HEAPU8: Uint8Array;
   HEAPU16: Uint16Array;
@@ -20,6 +20,17 @@ export interface Slotscope {
   _page_set_still(isStill: number): void;
   _page_set_course(nextTitle: number): void;
   _page_take_request(): number;
+  _page_figure_frame(shape: number): number;
+  _page_set_shape(shape: number): void;
+  _page_takeaway(index: number, width: number, height: number): number;
+  _page_lesson(): number;
+  _page_activate(action: number, argument: number): void;
+  _page_select_host(host: number): void;
+  _page_slide(stop: number, isReleased: number): void;
+  _page_type(text: number): void;
+  _page_colors(): number;
+  _page_panel_color(): number;
+  _page_next_theme(): void;
   _page_reach(seconds: number): number;
   _page_trace(size: number): number;
   _page_turn(): void;
@@ -87,6 +98,11 @@ export function withText<T>(slotscope: Slotscope, text: string, use: (pointer: n
   const result = use(pointer);
   slotscope._free(pointer);
   return result;
+}
+
+/** What an entry point has returned as JSON. */
+export function readJson<T>(slotscope: Slotscope, pointer: number): T {
+  return JSON.parse(slotscope.UTF8ToString(pointer)) as T;
 }
 
 /** What is shown: a scenario's text, or the bytes of a trace. */

@@ -1,0 +1,64 @@
+/* content.h -- what a screen of lesson mode says and offers, in reading order and without a layout.
+ * A browser shows it as HTML beside the bare figure. */
+#ifndef LESSON_CONTENT_H
+#define LESSON_CONTENT_H
+
+#include "viz/screens/lesson/screen.h"
+
+/* viz/web/lesson.c has the names of both enumerations. */
+typedef enum ContentKind {
+    CONTENT_SENTENCE,
+    CONTENT_PREMISE, /* repeats an earlier sentence */
+    CONTENT_QUESTION,
+    CONTENT_HEADING,
+    CONTENT_TITLE,
+    CONTENT_TEXT,
+    CONTENT_NOTE,
+    CONTENT_WARNING,
+    CONTENT_TAKEAWAY, /* its title; `argument` is its index, and `value` its text */
+    CONTENT_CHOICE,   /* `number` is its key */
+    CONTENT_MOVE,     /* `number` is its place in the try, or 0 */
+    CONTENT_BUTTON,
+    CONTENT_SLIDER, /* at stop `argument` of `number`, which is called `value` */
+    CONTENT_FIELD,  /* it holds `value` */
+    CONTENT_BACK,
+    CONTENT_NEXT,
+    CONTENT_KIND_COUNT
+} ContentKind;
+
+typedef enum ContentMark {
+    CONTENT_UNMARKED,
+    CONTENT_PRIMARY, /* what to do next */
+    CONTENT_CHOSEN,
+    CONTENT_RIGHT,
+    CONTENT_WRONG,
+    CONTENT_MARK_COUNT
+} ContentMark;
+
+typedef struct ContentItem {
+    ContentKind kind;
+    ContentMark mark;
+    Text text, value; /* `text` has markup */
+    int action;       /* a LessonAction or a LiveAction; 0: it does nothing now */
+    int64_t argument;
+    uint32_t number;
+} ContentItem;
+
+typedef struct Content {
+    ARRAY_OF(ContentItem) items;
+    const char *state; /* beside the title, such as "Your turn"; NULL: none */
+    char clock[OBJECT_TEXT_SIZE + 16];
+    bool is_long; /* it needs a column beside the figure */
+} Content;
+
+/* The item is valid until the next one is added. */
+ContentItem *content_add(Content *content, ContentKind kind, TraceText text);
+ContentItem *content_add_button(Content *content, const char *label, int action, int64_t argument);
+/* Appends the texts without markup, a line each. */
+void content_append_plain(const Content *content, Text *out);
+void content_deinit(Content *content);
+
+/* Fills an empty Content with the present beat, or the end card. */
+void lesson_screen_content(LessonScreen *screen, Content *content);
+
+#endif

@@ -1,0 +1,116 @@
+/* content.c -- texts, figures and colours as JSON, for viz/web/player/content.ts. */
+#include "viz/web/web.h"
+
+#include "viz/figures/diagram/describe.h"
+#include "viz/ui/rich.h"
+
+#include <math.h>
+
+const char *web_json(cJSON *json)
+{
+    static Text printed;
+    text_clear(&printed);
+    json_print(json, JSON_ONE_LINE, &printed);
+    cJSON_Delete(json);
+    return text_chars(&printed);
+}
+
+static void add_color(cJSON *object, const char *name, Color color)
+{
+    char text[8];
+    snprintf(text, sizeof(text), "#%06x", color >> 8);
+    cJSON_AddStringToObject(object, name, text);
+}
+
+/* --- markup --- */
+
+typedef struct Runs {
+    cJSON *list;
+    const Model *model;
+    const ShardPalette *palette;
+} Runs;
+
+static void add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette)
+{
+    Diagram glyph = {0};
+    TextMetrics metrics = web_metrics();
+    diagram_begin(&glyph, &metrics, palette);
+    diagram_node(&glyph, look, (Point){0, 0}, NODE_SIZE);
+    cJSON *node = cJSON_AddObjectToObject(run, "node");
+    add_color(node, "fill", glyph.list.items.items[0].fill);
+    add_color(node, "edge", glyph.list.items.items[0].stroke.color);
+    for (uint32_t i = 0; i < glyph.list.items.count; i++) {
+        if (glyph.list.items.items[i].kind == DRAW_TEXT)
+            add_color(node, "ink", glyph.list.items.items[i].fill);
+    }
+    cJSON_AddBoolToObject(node, "isReplica", look.role == NODE_REPLICATES);
+    cJSON_AddBoolToObject(node, "isDown", look.is_down);
+    diagram_deinit(&glyph);
+}
+
+static void add_run(void *state, RichFace face, const char *chars)
+{
+    static const char *const faces[] = {
+        [RICH_PLAIN] = "plain", [RICH_BOLD] = "name", [RICH_TERM] = "term", [RICH_MONO] = "code"};
+    const Runs *runs = state;
+    cJSON *run = cJSON_CreateObject();
+    NodeLook look;
+    cJSON_AddStringToObject(run, "face", faces[face]);
+    cJSON_AddStringToObject(run, "text", chars);
+    if (face == RICH_BOLD && figure_find_node(runs->model, trace_text(chars), &look))
+        add_glyph(run, look, runs->palette);
+    cJSON_AddItemToArray(runs->list, run);
+}
+
+void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
+                  const ShardPalette *palette)
+{
+    rich_read(markup, add_run, &(Runs){cJSON_AddArrayToObject(object, name), model, palette});
+}
+
+/* --- figures --- */
+
+void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Transform transform)
+{
+    Text description = {0};
+    uint64_t added[BITSET_WORDS_HOSTS] = {0};
+    diagram_describe(still, model, &description);
+    cJSON_AddStringToObject(object, "description", text_chars(&description));
+    text_deinit(&description);
+    cJSON *hosts = cJSON_AddArrayToObject(object, "hosts");
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *drawn = &still->objects.items[i];
+        if (!diagram_is_host(drawn) || drawn->host >= model->hosts.count ||
+            bitset_has(added, drawn->host))
+            continue;
+        bitset_add(added, drawn->host);
+        Rect rect = transform_rect(transform, drawn->bounds);
+        int box[] = {(int)roundf(rect.x), (int)roundf(rect.y), (int)roundf(rect.w),
+                     (int)roundf(rect.h)};
+        cJSON *host = cJSON_CreateObject();
+        cJSON_AddNumberToObject(host, "id", drawn->host);
+        cJSON_AddStringToObject(host, "name", model->state.hosts.items[drawn->host].name);
+        cJSON_AddItemToObject(host, "box", cJSON_CreateIntArray(box, ARRAY_LENGTH(box)));
+        cJSON_AddItemToArray(hosts, host);
+    }
+}
+
+/* The colours of the theme, by the names of their CSS variables. */
+EXPORT const char *page_colors(void)
+{
+    const Theme *theme = theme_get(web_app()->ui.theme);
+    cJSON *colors = cJSON_CreateObject();
+    add_color(colors, "stage", theme->stage);
+    add_color(colors, "panel", theme->panel);
+    add_color(colors, "raised", theme->raised);
+    add_color(colors, "well", theme->well);
+    add_color(colors, "line", theme->line);
+    add_color(colors, "ghost", theme->ghost);
+    add_color(colors, "text", theme->text);
+    add_color(colors, "text2", theme->text2);
+    add_color(colors, "text3", theme->text3);
+    add_color(colors, "ink", theme->ink);
+    add_color(colors, "danger", theme->danger_text);
+    add_color(colors, "danger-bg", theme->danger_bg);
+    return web_json(colors);
+}

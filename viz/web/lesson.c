@@ -1,0 +1,172 @@
+/* lesson.c -- lesson mode in a browser: the module draws the bare figure, and describes the rest for
+ * viz/web/player/lesson.ts. */
+#include "viz/web/web.h"
+
+/* --- beats --- */
+
+/* The beat that is shown, from 1; the end card follows the last one. 0: the dashboard is shown. */
+EXPORT uint32_t page_beat(void)
+{
+    const LessonPlayer *lesson = &web_app()->lesson;
+    return lesson->is_shown ? lesson->screen.beat + 1 : 0;
+}
+
+/* Shows a beat, or the end card if there are fewer. Free play has no beats, and begins. Any other
+ * run without beats stays in the dashboard. */
+EXPORT void page_show_beat(uint32_t beat)
+{
+    App *app = web_app();
+    if (app->live.is_open && !app->live.screen.has_lesson) {
+        if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
+    } else if (!lesson_show(app, beat - 1)) {
+        live_open_free_play(app, true);
+    }
+    web_restart_clock();
+}
+
+EXPORT void page_show_dashboard(void)
+{
+    App *app = web_app();
+    if (!app->lesson.is_shown) return;
+    lesson_toggle_dashboard(app);
+    app->ui.message[0] = '\0';
+}
+
+EXPORT void page_set_still(bool is_still)
+{
+    web_app()->lesson.is_still = is_still;
+}
+
+/* After page_open, for a page of the site. `next_title` is "" in the last lesson. */
+EXPORT void page_set_course(const char *next_title)
+{
+    CoursePlace *place = &web_app()->lesson.screen.course;
+    place->has_list = true;
+    snprintf(place->next_title, sizeof(place->next_title), "%s", next_title);
+}
+
+EXPORT LessonRequest page_take_request(void)
+{
+    LessonPlayer *lesson = &web_app()->lesson;
+    LessonRequest request = lesson->request;
+    lesson->request = REQUEST_NOTHING;
+    return request;
+}
+
+/* --- the figure --- */
+
+/* `shape` is a Shape of figure.ts. */
+static Rect area_of(uint32_t shape)
+{
+    return shape == 0 ? FIGURE_AREA : shape == 1 ? FIGURE_NARROW : FIGURE_PORTRAIT;
+}
+
+/* The rectangle that a canvas must show of a figure with this shape. */
+EXPORT const Rect *page_figure_frame(uint32_t shape)
+{
+    static Rect frame;
+    frame = figure_frame(area_of(shape));
+    return &frame;
+}
+
+EXPORT void page_set_shape(uint32_t shape)
+{
+    lesson_set_bare(web_app(), area_of(shape));
+}
+
+/* The objects of a takeaway of the end card, within `width` and `height`. */
+EXPORT const DrawList *page_takeaway(uint32_t index, float width, float height)
+{
+    return end_card_draw_objects(&web_app()->lesson.screen, index, (Rect){0, 0, width, height});
+}
+
+/* --- the content --- */
+
+static void add_item(cJSON *items, const ContentItem *item, const LessonScreen *screen)
+{
+    static const char *const kinds[CONTENT_KIND_COUNT] = {
+        "sentence", "premise", "question", "heading", "title",  "text",  "note", "warning",
+        "takeaway", "choice",  "move",     "button",  "slider", "field", "back", "next"};
+    static const char *const marks[CONTENT_MARK_COUNT] = {"", "primary", "chosen", "right",
+                                                          "wrong"};
+    const Model *model = lesson_screen_source(screen)->model;
+    cJSON *json = cJSON_CreateObject();
+    cJSON_AddStringToObject(json, "kind", kinds[item->kind]);
+    cJSON_AddStringToObject(json, "mark", marks[item->mark]);
+    web_add_runs(json, "runs", text_chars(&item->text), model, &screen->page.palette);
+    if (item->kind == CONTENT_TAKEAWAY)
+        web_add_runs(json, "details", text_chars(&item->value), model, &screen->page.palette);
+    cJSON_AddStringToObject(json, "value", text_chars(&item->value));
+    cJSON_AddNumberToObject(json, "action", item->action);
+    cJSON_AddNumberToObject(json, "argument", (double)item->argument);
+    cJSON_AddNumberToObject(json, "number", item->number);
+    cJSON_AddItemToArray(items, json);
+}
+
+static void add_items(cJSON *object, const char *name, const Content *content,
+                      const LessonScreen *screen)
+{
+    cJSON *items = cJSON_AddArrayToObject(object, name);
+    for (uint32_t i = 0; i < content->items.count; i++)
+        add_item(items, &content->items.items[i], screen);
+}
+
+/* Everything beside the figure of the last frame. */
+EXPORT const char *page_lesson(void)
+{
+    App *app = web_app();
+    LessonScreen *screen = &app->lesson.screen;
+    bool is_live = app->live.is_open, has_figure = is_live || screen->beat < screen->beats.count;
+    Content content = {0}, menu = {0};
+    cJSON *json = cJSON_CreateObject();
+    if (is_live) live_screen_content(&app->live.screen, screen, &content);
+    else lesson_screen_content(screen, &content);
+    node_menu_content(&app->live.menu, &app->model, &menu);
+    cJSON_AddNumberToObject(json, "number", screen->course.number);
+    cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);
+    cJSON_AddStringToObject(json, "state", content.state ? content.state : "");
+    cJSON_AddStringToObject(json, "clock", content.clock);
+    cJSON_AddNumberToObject(json, "beats", lesson_screen_beat_count(screen));
+    cJSON_AddBoolToObject(json, "isLive", is_live);
+    cJSON_AddBoolToObject(json, "isLong", content.is_long);
+    cJSON_AddBoolToObject(json, "isFinished", app->lesson.has_reached_end);
+    cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
+    cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);
+    add_items(json, "items", &content, screen);
+    add_items(json, "menu", &menu, screen);
+    if (has_figure)
+        web_add_figure(cJSON_AddObjectToObject(json, "figure"), live_still(app),
+                       lesson_screen_source(screen)->model, screen->to_room);
+    content_deinit(&content);
+    content_deinit(&menu);
+    return web_json(json);
+}
+
+/* --- input --- */
+
+/* The action of an item; 0 only closes the menu of a node. */
+EXPORT void page_activate(int action, int argument)
+{
+    lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
+}
+
+EXPORT void page_select_host(uint32_t host)
+{
+    page_activate(LIVE_SELECT, (int)host);
+}
+
+EXPORT void page_slide(uint32_t stop, bool is_released)
+{
+    turn_act(web_app(), TURN_PICK, stop);
+    if (is_released) turn_release_slider(web_app());
+    web_app()->dirty = true;
+}
+
+EXPORT void page_type(const char *text)
+{
+    App *app = web_app();
+    edit_set(&app->lesson.screen.turn.field, text);
+    turn_take_text(app);
+    app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the browser has the field */
+    app->dirty = true;
+}

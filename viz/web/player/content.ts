@@ -1,0 +1,158 @@
+// content.ts -- the texts and controls of lesson mode (viz/screens/lesson/content.h) as HTML.
+//
+// An element stays for as long as its item does, so that focus, a drag, a selection and a translation survive each frame.
+import { element, setText } from "./dom";
+import type { Slotscope } from "./module";
+import { withText } from "./module";
+import { Painter } from "./painter";
+import { runElements, type TextRun } from "./runs";
+
+type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "text" | "note" | "warning";
+type ButtonKind = "choice" | "move" | "button" | "back" | "next";
+
+export interface Item {
+  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field";
+  mark: "" | "primary" | "chosen" | "right" | "wrong";
+  runs: TextRun[];
+  details?: TextRun[];
+  value: string;
+  action: number;
+  argument: number;
+  number: number;
+}
+
+interface Part {
+  root: HTMLElement;
+  update(item: Item): void;
+}
+
+const TAKEAWAY = { width: 340, height: 184 };
+const FIELD_LENGTH_MAX = 255;
+const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
+  right: ["\u2713", "Correct answer: "],
+  wrong: ["\u2717", "Your answer, which is wrong: "],
+};
+
+function textPart(kind: Item["kind"]): Part {
+  const root = element(kind === "title" || kind === "heading" ? "h2" : "p", kind);
+  root.dir = "auto";
+  return { root, update: (item) => root.replaceChildren(...runElements(item.runs)) };
+}
+
+function buttonPart(slotscope: Slotscope): Part {
+  const root = element("button", "");
+  let act = (): void => undefined;
+  root.addEventListener("click", () => act());
+  const update = (item: Item): void => {
+    const label = element("span", "label"),
+      [sign, meaning] = markSigns[item.mark] ?? [item.number > 0 ? String(item.number) : "", ""];
+    label.append(...runElements(item.runs));
+    root.className = `${item.kind} ${item.mark}`;
+    root.replaceChildren(label);
+    root.setAttribute("aria-disabled", String(item.action === 0));
+    act = () => item.action !== 0 && slotscope._page_activate(item.action, item.argument);
+    if (item.kind !== "choice" && item.kind !== "move") return;
+    const badge = element("span", "badge", sign);
+    badge.setAttribute("aria-hidden", String(item.kind === "choice"));
+    root.prepend(badge, element("span", "unseen", meaning));
+    root.setAttribute("aria-pressed", String(item.mark === "chosen" || item.mark === "wrong"));
+  };
+  return { root, update };
+}
+
+function labelled(kind: string, input: HTMLInputElement, fallback: string): Part {
+  const root = element("label", kind),
+    name = element("span", "");
+  root.append(name, input);
+  const update = (item: Item): void => {
+    name.className = item.runs.length > 0 ? "" : "unseen";
+    setText(name, item.runs.map((run) => run.text).join("") || fallback);
+  };
+  return { root, update };
+}
+
+function sliderPart(slotscope: Slotscope): Part {
+  const input = Object.assign(element("input", ""), { type: "range" }),
+    value = element("b", ""),
+    part = labelled("slider", input, "Value");
+  value.setAttribute("aria-hidden", "true");
+  part.root.append(value);
+  input.addEventListener("input", () => slotscope._page_slide(input.valueAsNumber, 0));
+  input.addEventListener("change", () => slotscope._page_slide(input.valueAsNumber, 1));
+  const update = (item: Item): void => {
+    part.update(item);
+    input.max = String(item.number - 1);
+    input.value = String(item.argument);
+    input.setAttribute("aria-valuetext", item.value);
+    value.textContent = item.value;
+  };
+  return { root: part.root, update };
+}
+
+function fieldPart(slotscope: Slotscope): Part {
+  const input = Object.assign(element("input", ""), { spellcheck: false, maxLength: FIELD_LENGTH_MAX }),
+    part = labelled("field", input, "Text");
+  input.autocomplete = input.autocapitalize = "off";
+  input.addEventListener("input", () => withText(slotscope, input.value, (text) => slotscope._page_type(text)));
+  const update = (item: Item): void => {
+    part.update(item);
+    if (input.value !== item.value) input.value = item.value;
+  };
+  return { root: part.root, update };
+}
+
+function takeawayPart(slotscope: Slotscope): Part {
+  const root = element("section", "takeaway"),
+    canvas = element("canvas", ""),
+    scale = Math.max(2, window.devicePixelRatio);
+  canvas.setAttribute("aria-hidden", "true"); // the text says the same
+  canvas.width = TAKEAWAY.width * scale;
+  canvas.height = TAKEAWAY.height * scale;
+  const update = (item: Item): void => {
+    const title = element("h3", ""),
+      text = element("p", ""),
+      list = slotscope._page_takeaway(item.argument, TAKEAWAY.width, TAKEAWAY.height);
+    title.append(...runElements(item.runs));
+    text.append(...runElements(item.details ?? []));
+    root.replaceChildren(canvas, title, text);
+    new Painter(slotscope, canvas.getContext("2d")!).paint(list, slotscope._page_panel_color(), scale);
+  };
+  return { root, update };
+}
+
+function createPart(slotscope: Slotscope, kind: Item["kind"]): Part {
+  if (kind === "slider") return sliderPart(slotscope);
+  if (kind === "field") return fieldPart(slotscope);
+  if (kind === "takeaway") return takeawayPart(slotscope);
+  return ["choice", "move", "button", "back", "next"].includes(kind) ? buttonPart(slotscope) : textPart(kind);
+}
+
+/** Shows items as the children of an element. */
+export class ItemList {
+  private parts = new Map<string, Part & { shown?: string }>();
+
+  constructor(
+    private readonly slotscope: Slotscope,
+    readonly root: HTMLElement,
+  ) {}
+
+  show(items: Item[]): void {
+    const parts: typeof this.parts = new Map(),
+      counts = new Map<string, number>(),
+      theme = this.slotscope._page_stage_color();
+    for (const item of items) {
+      const place = counts.get(item.kind) ?? 0,
+        key = `${item.kind} ${place}`,
+        shown = theme + JSON.stringify(item);
+      const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item.kind);
+      if (part.shown !== shown) part.update(item);
+      part.shown = shown;
+      counts.set(item.kind, place + 1);
+      parts.set(key, part);
+    }
+    for (const [key, part] of this.parts) if (!parts.has(key)) part.root.remove();
+    for (const [place, { root }] of [...parts.values()].entries())
+      if (this.root.children[place] !== root) this.root.insertBefore(root, this.root.children[place] ?? null);
+    this.parts = parts;
+  }
+}

@@ -1,0 +1,113 @@
+// figure.ts -- a canvas with the bare figure, its text alternative, and a button over each node and client.
+import { element, setText } from "./dom";
+import type { Slotscope } from "./module";
+import { Painter } from "./painter";
+
+/** The areas of viz/figures/input/input.h. */
+export enum Shape {
+  Wide,
+  Narrow,
+  Portrait,
+}
+
+export interface Size {
+  width: number;
+  height: number;
+}
+
+/** As web_add_figure in viz/web/content.c writes it. */
+export interface FigureFacts {
+  description: string;
+  hosts: { id: number; name: string; box: [number, number, number, number] }[];
+}
+
+/** What a canvas must show of a figure, in px of its grid. */
+export function frameOf(slotscope: Slotscope, shape: Shape): Size {
+  const at = slotscope._page_figure_frame(shape) >> 2;
+  return { width: slotscope.HEAPF32[at + 2]!, height: slotscope.HEAPF32[at + 3]! };
+}
+
+export function scaleToFit(frame: Size, width: number, height: number): number {
+  return Math.min(width / frame.width, height / frame.height);
+}
+
+export class Figure {
+  readonly root = element("div", "figure");
+  private readonly canvas = element("canvas", "");
+  private readonly description = element("p", "unseen");
+  private readonly painter: Painter;
+  private readonly hosts = new Map<number, HTMLButtonElement>();
+  private scale = 1; // CSS px for one px of the grid
+  private fitted = "";
+
+  constructor(
+    private readonly slotscope: Slotscope,
+    private readonly select: (host: number) => void,
+  ) {
+    this.painter = new Painter(slotscope, this.canvas.getContext("2d", { alpha: false })!);
+    this.canvas.setAttribute("role", "img");
+    this.canvas.setAttribute("aria-label", "Figure");
+    this.description.id = "figure-description";
+    this.canvas.setAttribute("aria-describedby", this.description.id);
+    this.root.append(this.canvas, this.description);
+  }
+
+  /** After another view has given the module its own size. */
+  forgetSize(): void {
+    this.fitted = "";
+  }
+
+  /** Gives the module the shape and the present size. Returns whether either has changed. */
+  fit(shape: Shape): boolean {
+    const { slotscope, canvas } = this,
+      ratio = window.devicePixelRatio || 1;
+    const [width, height] = [this.root.clientWidth, this.root.clientHeight];
+    const fitted = `${shape} ${width} ${height} ${ratio}`;
+    if (fitted === this.fitted) return false;
+    this.fitted = fitted;
+    slotscope._page_set_shape(shape);
+    if (width === 0 || height === 0) return true;
+    const frame = frameOf(slotscope, shape);
+    this.root.style.setProperty("--aspect", String(frame.height / frame.width));
+    this.scale = scaleToFit(frame, width, height);
+    canvas.width = Math.round(width * ratio);
+    canvas.height = Math.round(height * ratio);
+    slotscope._page_resize(canvas.width, canvas.height, this.scale * ratio);
+    return true;
+  }
+
+  /** `list` points to a DrawList. */
+  paint(list: number): void {
+    this.painter.paint(list, this.slotscope._page_stage_color(), this.scale * (window.devicePixelRatio || 1));
+  }
+
+  /** `selected` is the host whose menu is open, or -1. */
+  describe(facts: FigureFacts, canSelect: boolean, selected: number): void {
+    const hosts = canSelect ? facts.hosts : [];
+    setText(this.description, facts.description);
+    for (const [id, target] of this.hosts) {
+      if (hosts.some((host) => host.id === id)) continue;
+      target.remove();
+      this.hosts.delete(id);
+    }
+    for (const { id, name, box } of hosts) {
+      const target = this.hosts.get(id) ?? this.addHost(id);
+      const [x, y, width, height] = box.map((length) => length * this.scale) as typeof box;
+      target.setAttribute("aria-label", `Actions for ${name}`);
+      target.setAttribute("aria-expanded", String(id === selected));
+      target.style.cssText = `left:${x + width / 2}px;top:${y + height / 2}px;width:${width + 8}px;height:${height + 8}px`;
+    }
+  }
+
+  buttonOf(host: number): HTMLButtonElement | undefined {
+    return this.hosts.get(host);
+  }
+
+  private addHost(id: number): HTMLButtonElement {
+    const target = element("button", "host");
+    target.addEventListener("click", () => this.select(id));
+    this.hosts.set(id, target);
+    this.root.append(target);
+    return target;
+  }
+}

@@ -1,0 +1,59 @@
+// lesson_header.ts -- above a lesson: its progress, title and clock, and a menu of tools.
+import { element, setText } from "./dom";
+
+export interface HeaderFacts {
+  number: number; // in the course; 0: not a part of it
+  title: string;
+  state: string;
+  clock: string;
+  beats: number;
+}
+
+export class LessonHeader {
+  readonly root = element("header", "lesson-header");
+  private readonly progress = element("div", "beats");
+  private readonly title = element("h1", "");
+  private readonly state = element("span", "state");
+  private readonly clock = element("span", "clock");
+  private readonly more = element("details", "more");
+
+  constructor(tools: HTMLElement[], showBeat: (beat: number) => void) {
+    const summary = element("summary", "", "\u2022\u2022\u2022"),
+      list = element("div", "popup");
+    summary.setAttribute("aria-label", "Menu");
+    list.append(...tools);
+    this.more.append(summary, list);
+    this.progress.setAttribute("role", "progressbar");
+    this.progress.setAttribute("aria-label", "Beat");
+    this.progress.addEventListener("pointerup", (event) => {
+      const index = [...this.progress.children].indexOf(event.target as Element);
+      if (event.pointerType === "mouse" && index >= 0) showBeat(index + 1);
+    });
+    document.addEventListener("click", (event) => event.target !== summary && this.closeMenu());
+    this.root.append(this.progress, this.title, this.state, this.clock, this.more);
+  }
+
+  /** Returns whether it was open. */
+  closeMenu(): boolean {
+    const wasOpen = this.more.open;
+    this.more.open = false;
+    return wasOpen;
+  }
+
+  show(facts: HeaderFacts, beat: number): void {
+    const { progress } = this,
+      count = facts.beats + 1; // the end card
+    setText(this.title, facts.number > 0 ? `${facts.number}\u2002${facts.title}` : facts.title);
+    setText(this.state, facts.state);
+    setText(this.clock, facts.clock);
+    const value = `${beat} of ${count}`;
+    if (progress.getAttribute("aria-valuetext") === value) return;
+    progress.hidden = facts.beats === 0;
+    progress.setAttribute("aria-valuetext", value);
+    progress.setAttribute("aria-valuenow", String(beat));
+    progress.setAttribute("aria-valuemax", String(count));
+    progress.replaceChildren(
+      ...Array.from({ length: count }, (_, i) => element("span", i + 1 < beat ? "past" : i + 1 === beat ? "now" : "")),
+    );
+  }
+}

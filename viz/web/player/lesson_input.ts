@@ -1,0 +1,55 @@
+// lesson_input.ts -- keys and swipes in lesson mode. The module knows what a key means; the browser keeps the keys of its controls.
+import { sendKey } from "./input";
+import type { Slotscope } from "./module";
+
+const SWIPE_PX = 48;
+const remoteKeys = new Set(["PageDown", "PageUp"]);
+/** Only the window counts hands, blanks the screen, lists its keys and quits; the browser has the focus of a field. */
+const windowKeys = new Set(["a", "b", ".", "?", "F1", "q", "t"]);
+
+function belongsToControl(event: KeyboardEvent): boolean {
+  const target = event.target as Element;
+  if (target.closest("dialog")) return true;
+  if (remoteKeys.has(event.key)) return false;
+  if (target.matches("input[type=range]")) return /^(Arrow|Home|End)/.test(event.key);
+  if (target.matches("input")) return event.key !== "Enter";
+  if (target.matches(".content") && /^Arrow(Up|Down)/.test(event.key)) return true;
+  return (event.key === "Enter" || event.key === " ") && target.matches("button:not([aria-disabled=true]), a, summary");
+}
+
+/** Up and Down move through the buttons of an open menu. */
+function moveInPopup(event: KeyboardEvent): boolean {
+  const target = event.target as HTMLElement,
+    rows = [...(target.closest(".popup")?.querySelectorAll<HTMLElement>("button, a") ?? [])];
+  if (rows.length === 0 || !/^Arrow(Up|Down)$/.test(event.key)) return false;
+  rows.at((rows.indexOf(target) + (event.key === "ArrowUp" ? -1 : 1)) % rows.length)?.focus();
+  return true;
+}
+
+/** `closeMenu` returns whether a menu of the page was open. */
+export function listenToKeys(slotscope: Slotscope, root: HTMLElement, closeMenu: () => boolean): void {
+  document.addEventListener("keydown", (event) => {
+    if (!root.isConnected || event.ctrlKey || event.altKey || belongsToControl(event)) return;
+    if (windowKeys.has(event.key.length === 1 ? event.key.toLowerCase() : event.key)) return;
+    const primary = event.key === "Enter" ? root.querySelector<HTMLElement>(".content .primary") : null;
+    if (primary) primary.click();
+    else if (event.key === "Enter" && (event.target as Element).matches("input")) return;
+    else if (!moveInPopup(event) && !(event.key === "Escape" && closeMenu()) && !sendKey(slotscope, event)) return;
+    event.preventDefault();
+  });
+}
+
+/** A swipe presses Next or Back. */
+export function listenToSwipes(root: HTMLElement): void {
+  let start: PointerEvent | null = null;
+  root.addEventListener("pointerdown", (event) => {
+    const isFinger = event.pointerType !== "mouse" && event.isPrimary;
+    start = isFinger && !(event.target as Element).matches("input") ? event : null;
+  });
+  root.addEventListener("pointerup", (event) => {
+    if (start?.pointerId !== event.pointerId) return;
+    const [x, y] = [event.clientX - start.clientX, event.clientY - start.clientY];
+    if (Math.abs(x) >= SWIPE_PX && Math.abs(x) > 2 * Math.abs(y))
+      root.querySelector<HTMLElement>(x < 0 ? "nav .next" : "nav .back")?.click();
+  });
+}

@@ -1,0 +1,67 @@
+// session.ts -- the run of a page, which all of its views show.
+import { bytesOf, openRun, type Run, type Slotscope, withText } from "./module";
+
+/** The element #run of a page; viz/cli/page.c writes it. */
+export interface RunData {
+  name: string;
+  title: string;
+  text?: string;
+  trace?: string;
+  seed: string;
+  settings: Record<string, string>;
+  from: number;
+  beat?: number; // absent: the page opens in the dashboard
+  guide?: string;
+}
+
+/** One way to show the run. The player paints it whenever the module has a new frame. */
+export interface View {
+  readonly root: HTMLElement;
+  /** After `root` has been put into the document. */
+  enter(): void;
+  paint(): void;
+}
+
+export class Session {
+  /** A page of the site has these links in its head. */
+  readonly index = document.querySelector<HTMLLinkElement>("link[rel=index]");
+  readonly next = document.querySelector<HTMLLinkElement>("link[rel=next]");
+  /** The run as the page came. */
+  readonly original: Run;
+  run: Run;
+
+  constructor(
+    readonly slotscope: Slotscope,
+    readonly data: RunData,
+  ) {
+    this.original = this.run = {
+      name: data.name,
+      text: data.text,
+      trace: data.trace === undefined ? undefined : bytesOf(data.trace),
+      seed: BigInt(data.seed),
+      settings: new Map(Object.entries(data.settings)),
+    };
+  }
+
+  /** Returns what is wrong with the run, or "". The previous run stays if something is. */
+  open(run: Run): string {
+    const { slotscope } = this,
+      problem = openRun(slotscope, run);
+    if (problem !== "") return problem;
+    this.run = run;
+    if (this.index) withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
+    return "";
+  }
+
+  /** From 1; 0 in the dashboard. */
+  get beat(): number {
+    return this.slotscope._page_beat();
+  }
+
+  /** Returns what is wrong with the number, or "". */
+  showBeat(beat: number): string {
+    this.slotscope._page_show_beat(beat);
+    if (this.beat === 0) return beat > 1 ? `There is no beat ${beat}: this scenario has no beats.` : "";
+    return this.beat < beat ? `There is no beat ${beat}: this lesson has ${this.beat - 1}.` : "";
+  }
+}
