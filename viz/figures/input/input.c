@@ -4,6 +4,7 @@
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/letters.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -12,6 +13,7 @@
 #define HIGHLIGHT_SPAN     SIM_SEC                /* a change is highlighted for so long */
 #define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
 #define TITLE_HEIGHT       64.0f
+#define NARROW_WIDTH       900.0f
 #define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
 
 /* --- options --- */
@@ -99,11 +101,14 @@ Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallba
     Rect area = input->area;
     TraceText title = trace_text(fallback ? fallback : "");
     if (!figure_option(input, "title", 0, &title) && !fallback) return area;
-    diagram_label(diagram, (Point){area.x, area.y + 28},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .width = area.w * 0.8f}, "%.*s",
-                  (int)title.size, title.chars);
-    area.y += TITLE_HEIGHT;
-    area.h -= TITLE_HEIGHT;
+    char text[PARAGRAPH_LINE_SIZE];
+    snprintf(text, sizeof(text), "%.*s", (int)title.size, title.chars);
+    TextStyle style = {figure_is_portrait(input) ? 26 : 28, WEIGHT_BOLD,
+                       .width = figure_is_narrow(input) ? area.w : area.w * 0.8f};
+    Paragraph lines = paragraph_wrap(diagram, style, text);
+    float extra = lines.height - lines.height / (float)lines.count;
+    paragraph_label(diagram, (Point){area.x, area.y + 28 + extra / 2}, style, text);
+    rect_take_top(&area, TITLE_HEIGHT + extra);
     return area;
 }
 
@@ -115,6 +120,11 @@ Rect figure_frame(Rect area)
 bool figure_is_portrait(const FigureInput *input)
 {
     return input->area.h > input->area.w;
+}
+
+bool figure_is_narrow(const FigureInput *input)
+{
+    return input->area.w < NARROW_WIDTH;
 }
 
 /* --- actors --- */

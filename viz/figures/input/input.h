@@ -44,6 +44,8 @@ void figure_input_follow(FigureInput *input, uint64_t since);
 void figure_input_prepare(FigureInput *input);
 /* Whether the area is upright, so that parts stand below each other. */
 bool figure_is_portrait(const FigureInput *input);
+/* Whether the area is too narrow for the full layout. A portrait area is narrow too. */
+bool figure_is_narrow(const FigureInput *input);
 /* Up to six shards have a hue each; beyond that, those in trouble and those of named nodes. */
 ShardPalette figure_palette(const FigureInput *input, ThemeName theme);
 

@@ -1,0 +1,59 @@
+/* paragraph.c -- see paragraph.h. */
+#include "viz/figures/diagram/paragraph.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define LEADING 1.2f
+
+/* Copies as many words as fit, but at least one. Returns their size in bytes. */
+static size_t take_words(const Diagram *diagram, TextStyle style, const char *text, char *line)
+{
+    float room = style.width;
+    size_t size = strcspn(text, " ");
+    style.width = 0;
+    while (text[size] != '\0') {
+        size_t next = size + 1 + strcspn(text + size + 1, " ");
+        snprintf(line, PARAGRAPH_LINE_SIZE, "%.*s", (int)next, text);
+        if (diagram_text_width(diagram, style, line) > room) break;
+        size = next;
+    }
+    snprintf(line, PARAGRAPH_LINE_SIZE, "%.*s", (int)size, text);
+    return size;
+}
+
+Paragraph paragraph_wrap(const Diagram *diagram, TextStyle style, const char *text)
+{
+    Paragraph paragraph = {.style = style};
+    TextStyle whole = style;
+    whole.width = 0;
+    do {
+        char *line = paragraph.lines[paragraph.count++];
+        if (paragraph.count < PARAGRAPH_LINES_MAX) text += take_words(diagram, style, text, line);
+        else snprintf(line, PARAGRAPH_LINE_SIZE, "%s", text);
+        text += strspn(text, " ");
+        paragraph.width = fmaxf(paragraph.width, diagram_text_width(diagram, whole, line));
+    } while (text[0] != '\0' && paragraph.count < PARAGRAPH_LINES_MAX);
+    paragraph.is_clipped = paragraph.width > style.width;
+    paragraph.width = fminf(paragraph.width, style.width);
+    paragraph.height = (float)paragraph.count * roundf(LEADING * style.size);
+    return paragraph;
+}
+
+void paragraph_draw(Diagram *diagram, const Paragraph *paragraph, Point at)
+{
+    float pitch = paragraph->height / (float)paragraph->count;
+    at.y -= (paragraph->height - pitch) / 2;
+    for (uint32_t i = 0; i < paragraph->count; i++)
+        diagram_text(diagram, (Point){at.x, at.y + (float)i * pitch}, paragraph->style,
+                     paragraph->lines[i]);
+}
+
+DiagramObject *paragraph_label(Diagram *diagram, Point at, TextStyle style, const char *text)
+{
+    Paragraph paragraph = paragraph_wrap(diagram, style, text);
+    DiagramObject *object = diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text);
+    paragraph_draw(diagram, &paragraph, at);
+    return object;
+}
