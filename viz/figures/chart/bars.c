@@ -12,12 +12,14 @@
 #define AXIS_HEIGHT    36.0f
 #define TEXT_GAP       14.0f
 #define GLYPH_SIZE     44.0f
+#define LABEL_HEIGHT   36.0f   /* above a row */
 #define NARROW         1000.0f /* a narrower chart has no room for the largest text */
 
 typedef struct BarLayout {
     Axis axis;
     uint32_t series_count;
     float row_height, bar_height;
+    float label_height; /* 0: the labels stand beside the bars */
     TextStyle label, value, series;
 } BarLayout;
 
@@ -31,29 +33,46 @@ static float room_beside(const Diagram *diagram, const Bars *bars, const BarLayo
     return width + TEXT_GAP + 4;
 }
 
+/* Labels stand above their bars if one of them would take a third of the width. */
+static bool has_labels_above(const Diagram *diagram, const Bars *bars, Rect area)
+{
+    TextStyle style = {.size = 24, .weight = WEIGHT_SEMIBOLD};
+    float room = area.h > area.w ? 0 : area.w / 3;
+    for (uint32_t i = 0; i < bars->row_count; i++) {
+        const BarRow *row = &bars->rows[i];
+        if (!row->is_node && diagram_text_width(diagram, style, row->label.chars) > room)
+            return true;
+    }
+    return false;
+}
+
 static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
 {
     BarLayout layout = {.series_count = bars->series_count > 0 ? bars->series_count : 1};
     float count = (float)layout.series_count, labels = 0;
+    if (has_labels_above(diagram, bars, area)) layout.label_height = LABEL_HEIGHT;
     rect_take_bottom(&area, AXIS_HEIGHT);
     layout.row_height = area.h / (float)bars->row_count;
-    layout.bar_height = fminf(BAR_HEIGHT_MAX, layout.row_height * 0.78f / count - BAR_GAP / 2);
+    layout.bar_height = fminf(
+        BAR_HEIGHT_MAX, (layout.row_height - layout.label_height) * 0.78f / count - BAR_GAP / 2);
     float size = layout.bar_height >= 44 ? 32 : layout.bar_height >= 30 ? 24 : TEXT_SIZE_SMALL;
     if (area.w < NARROW) size = fminf(size, 24);
     layout.value = (TextStyle){.size = size, .weight = WEIGHT_BOLD, .width = area.w * 0.4f};
-    layout.series = (TextStyle){.size = fminf(size, 24), .width = area.w / 4};
-    layout.label =
-        (TextStyle){.size = fminf(size, 26), .weight = WEIGHT_SEMIBOLD, .width = area.w / 3};
+    layout.series = (TextStyle){.size = fminf(size, 24), .width = fmaxf(area.w / 4, 160)};
+    layout.label = (TextStyle){.size = fminf(size, 26),
+                               .weight = WEIGHT_SEMIBOLD,
+                               .width = layout.label_height > 0 ? area.w - 40 : area.w / 3};
     double most = bars->most;
     for (uint32_t row = 0; row < bars->row_count; row++) {
         const BarRow *own = &bars->rows[row];
-        labels = fmaxf(labels, own->is_node
-                                   ? diagram_node_width(diagram, own->node, GLYPH_SIZE)
-                                   : diagram_text_width(diagram, layout.label, own->label.chars));
+        if (own->is_node)
+            labels = fmaxf(labels, diagram_node_width(diagram, own->node, GLYPH_SIZE));
+        else if (layout.label_height == 0)
+            labels = fmaxf(labels, diagram_text_width(diagram, layout.label, own->label.chars));
         for (uint32_t i = 0; i < layout.series_count; i++)
             most = fmax(most, bars->rows[row].bars[i].value);
     }
-    rect_take_left(&area, labels + 24);
+    rect_take_left(&area, labels > 0 ? labels + 24 : 14);
 
     /* The axis is so long that each text has room beside its bar. */
     double to = most > 0 ? most * 1.2 : 1;
@@ -98,6 +117,16 @@ static void draw_bar(Diagram *diagram, const Bars *bars, const BarLayout *layout
                      bars->series[series].chars);
 }
 
+static void draw_label_above(Diagram *diagram, const BarLayout *layout, const char *text, float top)
+{
+    Point at = {layout->axis.area.x + 10, top - layout->label_height / 2};
+    float width = diagram_text_width(diagram, layout->label, text);
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text);
+    draw_rect(&diagram->list, (Rect){at.x - 4, at.y - 15, width + 8, 30}, 0, diagram->background,
+              STROKE_NONE); /* hides the grid */
+    diagram_text(diagram, at, layout->label, text);
+}
+
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
 {
     if (bars->row_count == 0) return;
@@ -106,12 +135,13 @@ void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
     chart_draw_axis(diagram, &layout.axis);
     for (uint32_t i = 0; i < bars->row_count; i++) {
         const BarRow *row = &bars->rows[i];
-        float middle = area.y + ((float)i + 0.5f) * layout.row_height;
+        float middle = area.y + ((float)i + 0.5f) * layout.row_height + layout.label_height / 2;
         float pitch = layout.bar_height + BAR_GAP;
         float top = middle - ((float)layout.series_count * pitch - BAR_GAP) / 2;
         if (row->is_node)
             diagram_node(diagram, row->node, (Point){(area.x + layout.axis.area.x) / 2 - 8, middle},
                          GLYPH_SIZE);
+        else if (layout.label_height > 0) draw_label_above(diagram, &layout, row->label.chars, top);
         else diagram_label(diagram, (Point){area.x, middle}, layout.label, "%s", row->label.chars);
         for (uint32_t series = 0; series < layout.series_count; series++)
             draw_bar(diagram, bars, &layout, row, series, top + (float)series * pitch);

@@ -11,12 +11,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COLUMNS_MAX  48u
-#define GROUPS_MAX   (SHARD_HUES + 1) /* the last is "others" */
-#define EVENTS_MAX   12u
-#define WINDOW_MAX   (120 * SIM_SEC) /* unless the script names the start */
-#define PANEL_HEIGHT 112.0f
-#define GLYPH_SIZE   44.0f
+#define COLUMNS_MAX    48u
+#define GROUPS_MAX     (SHARD_HUES + 1) /* the last is "others" */
+#define EVENTS_MAX     12u
+#define WINDOW_MAX     (120 * SIM_SEC) /* unless the script names the start */
+#define PANEL_HEIGHT   112.0f
+#define GLYPH_SIZE     44.0f
+#define EVENT_ROW      34.0f /* the height of a row of labels */
+#define EVENT_ROWS_MAX 2u
 
 typedef enum Measure { THROUGHPUT, ERRORS, REDIRECTS, LATENCY, MEASURE_COUNT } Measure;
 
@@ -49,6 +51,8 @@ typedef struct Chart {
     uint64_t errors, redirects;
     uint16_t shards[GROUPS_MAX];
     uint32_t group_count;
+    uint32_t event_rows;
+    Rect legend; /* in portrait, the row of the owners */
 } Chart;
 
 bool chart_is_measure(TraceText name)
@@ -139,7 +143,8 @@ static Rect column_rect(const Chart *self, const Axis *axis, uint32_t index, dou
 {
     float left = x_of(self, self->from + index * self->span), top = axis_position(axis, high);
     float right = x_of(self, self->from + (index + 1) * self->span);
-    return (Rect){left + 1.5f, top, right - left - 3,
+    float gap = figure_is_portrait(self->input) ? 2 : 3;
+    return (Rect){left + gap / 2, top, right - left - gap,
                   fmaxf(axis_position(axis, low) - top - 1.5f, 2)};
 }
 
@@ -159,7 +164,21 @@ static Axis value_axis(const Chart *self, Measure measure, Rect area)
                   .unit = measures[measure].unit};
 }
 
-/* The owner of each shard stands beside the last column, in the order of the stack. */
+static float owners_width(const Chart *self)
+{
+    const Model *model = self->input->model;
+    float width = GLYPH_SIZE;
+    for (uint32_t group = 0; group + 1 < self->group_count; group++) {
+        HostId owner = model->shards.items[self->shards[group]].owner;
+        if (owner != HOST_NONE)
+            width = fmaxf(width, diagram_node_width(self->diagram, figure_node_look(model, owner),
+                                                    GLYPH_SIZE));
+    }
+    return width;
+}
+
+/* The owner of each shard stands beside the last column, in the order of the stack. In portrait
+ * they stand below the chart. */
 static void draw_owners(const Chart *self, const Axis *axis)
 {
     const Model *model = self->input->model;
@@ -175,28 +194,21 @@ static void draw_owners(const Chart *self, const Axis *axis)
         uint16_t shard = self->shards[shown[i]];
         Point at = {rect_right(axis->area) + 46,
                     rect_bottom(axis->area) - ((float)i + 0.5f) * pitch};
+        if (self->legend.h > 0) {
+            float step = fminf(owners_width(self) + 24, self->legend.w / (float)count);
+            at = (Point){rect_right(self->legend) - ((float)i + 0.5f) * step,
+                         rect_center(self->legend).y};
+        }
         HostId owner = shard == SHARD_NONE ? HOST_NONE : model->shards.items[shard].owner;
         if (shard == SHARD_NONE && count > 1)
             diagram_label(self->diagram, at,
                           (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "others");
         if (owner == HOST_NONE) continue;
         NodeLook look = figure_node_look(model, owner);
-        at.x += (diagram_node_width(self->diagram, look, GLYPH_SIZE) - GLYPH_SIZE) / 2;
+        if (self->legend.h == 0)
+            at.x += (diagram_node_width(self->diagram, look, GLYPH_SIZE) - GLYPH_SIZE) / 2;
         diagram_node(self->diagram, look, at, pitch - 6);
     }
-}
-
-static float owners_width(const Chart *self)
-{
-    const Model *model = self->input->model;
-    float width = GLYPH_SIZE;
-    for (uint32_t group = 0; group + 1 < self->group_count; group++) {
-        HostId owner = model->shards.items[self->shards[group]].owner;
-        if (owner != HOST_NONE)
-            width = fmaxf(width, diagram_node_width(self->diagram, figure_node_look(model, owner),
-                                                    GLYPH_SIZE));
-    }
-    return width;
 }
 
 static void draw_stack(const Chart *self, const Axis *axis, uint32_t index)
@@ -290,6 +302,23 @@ static void find_events(const Chart *self, Events *events)
     }
 }
 
+/* Finds the highest row in which a label fits, at `left` or else to the right of its line. No
+ * line may cross a label of a lower row. Returns event_rows if there is no room. */
+static uint32_t place_label(const Chart *self, const float *free_from, float x, float width,
+                            float *left)
+{
+    for (uint32_t row = 0; row < self->event_rows; row++) {
+        float at = *left < free_from[row] ? x + 10 : *left;
+        bool fits = at + width <= rect_right(self->input->area);
+        for (uint32_t lower = row; lower < self->event_rows; lower++)
+            fits = fits && x + 10 >= free_from[lower];
+        if (!fits) continue;
+        *left = at;
+        return row;
+    }
+    return self->event_rows;
+}
+
 /* A dashed line for each fault, failover and mark, and a bracket for each operation. */
 static void draw_events(const Chart *self, Rect area)
 {
@@ -299,26 +328,33 @@ static void draw_events(const Chart *self, Rect area)
     find_events(self, &events);
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .width = 300};
     Stroke stroke = stroke_dashed(diagram->colors.text, 2, 5, 5);
-    float free_from = area.x, y = area.y - 22;
+    float free_from[EVENT_ROWS_MAX] = {area.x, area.x};
+    uint32_t last = self->event_rows - 1;
     for (uint32_t i = 0; i < events.count; i++) {
         const Annotation *event = &events.items[i];
         FigureText text = event_text(event);
         bool lasts = event->kind == ANNOTATION_OPERATION;
         float x = x_of(self, event->from), width = diagram_text_width(diagram, style, text.chars);
         float end = lasts ? x_of(self, event->to < now ? event->to : now) : x;
+        float left = lasts ? fmaxf((x + end - width) / 2, x) : x - 10 - width;
+        uint32_t row = place_label(self, free_from, x, width, &left);
+        bool has_label = row <= last;
+        if (!has_label || (lasts && left >= free_from[last])) row = last;
+        float y = area.y - 22 - (float)(last - row) * EVENT_ROW;
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, text.chars);
         if (lasts) {
-            Point bracket[] = {{x, y + 24}, {x, y + 16}, {end, y + 16}, {end, y + 24}};
+            float base = area.y + 2;
+            Point bracket[] = {{x, base}, {x, base - 8}, {end, base - 8}, {end, base}};
             draw_polyline(&diagram->list, bracket, 4, stroke_solid(diagram->colors.text2, 2));
         } else {
-            draw_line(&diagram->list, (Point){x, y + (x < free_from ? 14.0f : -10.0f)},
+            draw_line(&diagram->list, (Point){x, y + (x < free_from[row] ? 14.0f : -10.0f)},
                       (Point){x, rect_bottom(area)}, stroke);
         }
-        float left = lasts ? fmaxf((x + end - width) / 2, x) : x - 10 - width;
-        if (left < free_from) left = x + 10;
-        if (left < free_from || left + width > rect_right(self->input->area)) continue;
+        if (!has_label) continue;
         diagram_text(diagram, (Point){left, y - (lasts ? 4.0f : 0.0f)}, style, text.chars);
-        free_from = fmaxf(left + width, x) + 12;
+        free_from[row] = fmaxf(left + width, x) + 12;
+        for (uint32_t lower = row + 1; lower <= last; lower++)
+            free_from[lower] = fmaxf(free_from[lower], x + 12);
     }
 }
 
@@ -336,18 +372,24 @@ static void draw_panels(Chart *self)
     while (!has_panel(self, first)) first++;
     Rect area = figure_title(diagram, input, measures[first].heading);
     float right = rect_right(area);
+    bool is_portrait = figure_is_portrait(input);
     if (first == REDIRECTS || self->shows[ERRORS])
-        draw_total(self, first == REDIRECTS ? first : ERRORS, (Point){right, input->area.y + 28});
-    rect_take_top(&area, 34);
+        draw_total(
+            self, first == REDIRECTS ? first : ERRORS,
+            (Point){right, is_portrait ? rect_take_top(&area, 24).y + 2 : input->area.y + 28});
+    self->event_rows = is_portrait && !figure_lists(input, "hide", "events") ? EVENT_ROWS_MAX : 1;
+    rect_take_top(&area, EVENT_ROW * (float)self->event_rows);
+    if (is_portrait && first == THROUGHPUT) self->legend = rect_take_bottom(&area, GLYPH_SIZE + 12);
     rect_take_bottom(&area, 36);
     rect_take_left(&area,
                    value_axis(self, first, area).to < 5000 && !self->shows[LATENCY] ? 70 : 110);
-    rect_take_right(&area, 36 + owners_width(self));
+    rect_take_right(&area, is_portrait ? 4 : 36 + owners_width(self));
     self->time.area = (Rect){area.x, rect_bottom(area), area.w, 0};
     self->time.unit = "s";
-    self->time.step = (double)axis_time_step((SimSpan)(self->time.to * 1e9 / 10)) / 1e9;
+    self->time.step =
+        (double)axis_time_step((SimSpan)(self->time.to * 1e9 / (is_portrait ? 5 : 10))) / 1e9;
     chart_draw_axis(diagram, &self->time);
-    float height = fminf(PANEL_HEIGHT, area.h * 0.33f);
+    float height = fminf(is_portrait ? 1.5f * PANEL_HEIGHT : PANEL_HEIGHT, area.h * 0.33f);
     for (Measure measure = LATENCY; measure > first; measure--) {
         if (!has_panel(self, measure)) continue;
         Rect panel = rect_take_bottom(&area, height);

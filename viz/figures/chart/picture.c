@@ -3,6 +3,7 @@
 
 #include "sim/trace/picture.h"
 #include "viz/figures/chart/bars.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -44,9 +45,10 @@ void chart_picture_bars(Diagram *diagram, const FigureInput *input, TraceText ro
         for (uint32_t i = 0; i == 0 || i < bars.series_count; i++)
             own->bars[i] = read_bar(cell_text(&row, i + 1).chars, cell_text(&head, 1).chars);
     }
-    Rect heading = rect_take_top(&area, 52);
-    diagram_label(diagram, (Point){heading.x, heading.y + 22},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .width = heading.w}, "%.*s",
-                  (int)head.cells[0].size, head.cells[0].chars);
+    char title[PARAGRAPH_LINE_SIZE];
+    snprintf(title, sizeof(title), "%.*s", (int)head.cells[0].size, head.cells[0].chars);
+    TextStyle style = {.size = 28, .weight = WEIGHT_BOLD, .width = area.w};
+    Rect heading = rect_take_top(&area, paragraph_wrap(diagram, style, title).height + 18);
+    paragraph_label(diagram, (Point){heading.x, rect_center(heading).y - 4}, style, title);
     if (bars.row_count > 0) bars_draw(diagram, &bars, area);
 }

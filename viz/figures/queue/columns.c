@@ -6,12 +6,12 @@
 
 #include <math.h>
 
-#define MARGIN      100.0f /* for the labels of the axis */
-#define LINE        34.0f
-#define GLYPH       54.0f
-#define PITCH_NAMED 76.0f /* narrower columns have neither names nor numbers */
-#define PITCH_MAX   200.0f
-#define TICKS       5u
+#define MARGIN       100.0f /* for the labels of the axis */
+#define LINE         34.0f
+#define GLYPH        54.0f
+#define PITCH_NAMED  76.0f /* narrower columns have neither names nor numbers */
+#define PITCH_MAX    200.0f
+#define PITCH_NARROW 60.0f /* the same in a narrow area, where names are smaller */
 
 static TextStyle margin_style(const Diagram *diagram)
 {
@@ -21,14 +21,25 @@ static TextStyle margin_style(const Diagram *diagram)
 
 static void draw_grid(Diagram *diagram, Rect plot)
 {
-    for (uint32_t i = 0; i <= TICKS; i++) {
-        float y = rect_bottom(plot) - plot.h * (float)i / TICKS;
+    uint32_t ticks = plot.h < 200 ? 2 : 5;
+    for (uint32_t i = 0; i <= ticks; i++) {
+        float y = rect_bottom(plot) - plot.h * (float)i / (float)ticks;
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "grid");
         draw_line(&diagram->list, (Point){plot.x, y}, (Point){rect_right(plot), y},
                   stroke_solid(diagram->colors.line2, 1));
         diagram_label(diagram, (Point){plot.x - 14, y}, margin_style(diagram), "%u%%",
-                      100 * i / TICKS);
+                      100 * i / ticks);
     }
+}
+
+static float least_pitch(const Queue *self)
+{
+    return figure_is_narrow(self->input) ? PITCH_NARROW : PITCH_NAMED;
+}
+
+static float glyph_size(float pitch)
+{
+    return pitch < PITCH_NAMED ? 40 : GLYPH;
 }
 
 static void draw_column(const Queue *self, const NodeLoad *node, Rect column)
@@ -39,29 +50,25 @@ static void draw_column(const Queue *self, const NodeLoad *node, Rect column)
     bar = rect_take_bottom(&bar, fmaxf(bar.h * (float)node->busy, 2));
     diagram_object(diagram, OBJECT_SHAPE, node->host, "utilisation");
     draw_rect(&diagram->list, bar, 0, diagram_stroke(diagram, look.shard), STROKE_NONE);
-    if (column.w < PITCH_NAMED) return;
-    float x = rect_center(column).x, y = rect_bottom(column) + 10 + GLYPH / 2;
-    diagram_node(diagram, look, (Point){x, y}, GLYPH);
+    if (column.w < least_pitch(self)) return;
+    float glyph = glyph_size(column.w), size = glyph < GLYPH ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL;
+    float x = rect_center(column).x, y = rect_bottom(column) + 10 + glyph / 2;
+    diagram_node(diagram, look, (Point){x, y}, glyph);
     diagram_label(diagram, (Point){x, column.y - LINE / 2},
-                  queue_centered(TEXT_SIZE_LABEL, WEIGHT_BOLD, COLOR_NONE), "%.0f%%",
-                  100 * node->busy);
-    diagram_label(diagram, (Point){x, y + GLYPH / 2 + LINE / 2 + 4},
-                  queue_centered(TEXT_SIZE_LABEL, WEIGHT_MEDIUM, diagram->colors.text2), "%s",
+                  queue_centered(size, WEIGHT_BOLD, COLOR_NONE), "%.0f%%", 100 * node->busy);
+    diagram_label(diagram, (Point){x, y + glyph / 2 + LINE / 2 + 4},
+                  queue_centered(size, WEIGHT_MEDIUM, diagram->colors.text2), "%s",
                   rounded_text(round(node->waiting)).chars);
 }
 
-void queue_draw_columns(const Queue *self)
+/* One row of columns, with its grid. */
+static void draw_bank(const Queue *self, const NodeLoad *nodes, uint32_t count, Rect plot,
+                      float pitch)
 {
     Diagram *diagram = self->diagram;
-    const Load *load = &self->load;
-    Rect plot = self->area, header = rect_take_top(&plot, QUEUE_HEADER);
-    uint32_t count = load->nodes - load->others;
-    if (count == 0) return;
-    rect_take_left(&plot, MARGIN);
-    float pitch = fminf(plot.w / (float)count, PITCH_MAX);
     Rect above = rect_take_top(&plot, LINE);
-    if (pitch >= PITCH_NAMED) {
-        Rect below = rect_take_bottom(&plot, 14 + GLYPH + LINE);
+    if (pitch >= least_pitch(self)) {
+        Rect below = rect_take_bottom(&plot, 14 + glyph_size(pitch) + LINE);
         diagram_label(diagram, (Point){plot.x - 14, rect_center(above).y - 6},
                       margin_style(diagram), "Busy");
         diagram_label(diagram, (Point){plot.x - 14, rect_bottom(below) - LINE / 2},
@@ -69,13 +76,33 @@ void queue_draw_columns(const Queue *self)
     } else {
         rect_take_bottom(&plot, 14);
     }
-    diagram_label(diagram, (Point){header.x, header.y + 26},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD}, "%u node%s, %.0f%% busy%s",
-                  load->nodes, load->nodes == 1 ? "" : "s", 100 * load->busy,
-                  load->nodes == 1 ? "" : " on average");
-    queue_draw_total(self, header);
     draw_grid(diagram, plot);
     float left = rect_center(plot).x - pitch * (float)count / 2;
     for (uint32_t i = 0; i < count; i++)
-        draw_column(self, &load->rows[i], (Rect){left + pitch * (float)i, plot.y, pitch, plot.h});
+        draw_column(self, &nodes[i], (Rect){left + pitch * (float)i, plot.y, pitch, plot.h});
+}
+
+/* In a narrow area the columns form two rows, if that gives them room for their names. */
+void queue_draw_columns(const Queue *self)
+{
+    const Load *load = &self->load;
+    bool is_narrow = figure_is_narrow(self->input);
+    Rect plot = self->area, header = rect_take_top(&plot, QUEUE_HEADER);
+    uint32_t count = load->nodes - load->others;
+    if (count == 0) return;
+    diagram_label(self->diagram, (Point){header.x, header.y + 26},
+                  (TextStyle){queue_heading_size(self), .weight = WEIGHT_BOLD},
+                  "%u node%s, %.0f%% busy%s", load->nodes, load->nodes == 1 ? "" : "s",
+                  100 * load->busy, load->nodes == 1 ? "" : " on average");
+    if (figure_is_portrait(self->input)) header = rect_take_bottom(&plot, QUEUE_HEADER - 8);
+    queue_draw_total(self, header);
+    rect_take_left(&plot, is_narrow ? 0.8f * MARGIN : MARGIN);
+    uint32_t named = (uint32_t)(plot.w / least_pitch(self));
+    uint32_t first = is_narrow && count > named && count <= 2 * named ? (count + 1) / 2 : count;
+    float pitch = fminf(plot.w / (float)first, PITCH_MAX);
+    if (first < count)
+        draw_bank(self, load->rows + first, count - first, rect_take_bottom(&plot, plot.h / 2 - 6),
+                  pitch);
+    if (first < count) rect_take_bottom(&plot, 12);
+    draw_bank(self, load->rows, first, plot, pitch);
 }

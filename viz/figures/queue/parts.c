@@ -3,10 +3,12 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/numbers.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define CLIENT_WIDTH  120.0f
 #define CORES_MAX     8u    /* that are drawn */
@@ -23,6 +25,11 @@ TextStyle queue_centered(float size, TextWeight weight, Color color)
     return (TextStyle){.size = size, .weight = weight, .align = ALIGN_CENTER, .color = color};
 }
 
+float queue_heading_size(const Queue *self)
+{
+    return figure_is_narrow(self->input) ? 24 : 28;
+}
+
 FigureText queue_rate_text(const Queue *self, double throughput)
 {
     FigureText text = {{0}};
@@ -31,9 +38,9 @@ FigureText queue_rate_text(const Queue *self, double throughput)
     return text;
 }
 
-static FigureText card_note(const Queue *self, const NodeLoad *node, Rect card)
+static FigureText card_note(const Queue *self, const NodeLoad *node)
 {
-    return card.w >= CARD_WIDTH ? queue_rate_text(self, node->throughput) : (FigureText){{0}};
+    return !self->is_side ? queue_rate_text(self, node->throughput) : (FigureText){{0}};
 }
 
 static FigureText busy_text(const Queue *self, const NodeLoad *node)
@@ -61,10 +68,15 @@ float queue_draw_clients(const Queue *self, float y)
                   diagram->background,
                   stroke_solid(i == 2 ? diagram->colors.ghost : diagram->colors.text3, 3));
     diagram_client(diagram, look, screen);
+    Point at = {screen.x + width / 2 + 4, y + 84};
+    TextStyle style = queue_centered(26, WEIGHT_BOLD, COLOR_NONE);
+    if (figure_is_portrait(self->input)) {
+        at = (Point){rect_right(screen) + 32, y + 10};
+        style.align = ALIGN_LEFT;
+    }
     if (self->load.clients > 0)
-        diagram_label(diagram, (Point){screen.x + width / 2 + 4, y + 84},
-                      queue_centered(26, WEIGHT_BOLD, COLOR_NONE), "%s client%s",
-                      count_text(self->load.clients).chars, self->load.clients == 1 ? "" : "s");
+        diagram_label(diagram, at, style, "%s client%s", count_text(self->load.clients).chars,
+                      self->load.clients == 1 ? "" : "s");
     return rect_right(screen) + 16;
 }
 
@@ -74,24 +86,29 @@ static void draw_request(Diagram *diagram, Point center, float width, float heig
               height / 2, fill, stroke_solid(diagram->colors.text, 2.2f));
 }
 
-void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect)
+void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueHead head)
 {
     Diagram *diagram = self->diagram;
     uint32_t pills = (uint32_t)fmin(round(node->waiting / self->load.pill_size), QUEUE_PILLS);
-    float width = rect.w / (float)QUEUE_PILLS * PILL_ROWS, height = (rect.h - 14) / PILL_ROWS;
+    bool is_upright = head == HEAD_AT_BOTTOM;
+    float along = (is_upright ? rect.h : rect.w) / (float)QUEUE_PILLS * PILL_ROWS;
+    float across = ((is_upright ? rect.w : rect.h) - 14) / PILL_ROWS;
+    float width = is_upright ? across : along, height = is_upright ? along : across;
+    Point corner = {rect_right(rect), rect_bottom(rect)};
+    Point lower = {rect.x, corner.y}, right = {corner.x, rect.y};
+    Stroke side = stroke_round(diagram->colors.text3, 3);
     DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, node->host, "queue");
     object->state = pills;
     object->bounds = rect;
-    for (int side = 0; side < 2; side++) {
-        float y = rect.y + (float)side * rect.h;
-        draw_line(&diagram->list, (Point){rect.x, y}, (Point){rect_right(rect), y},
-                  stroke_round(diagram->colors.text3, 3));
-    }
+    draw_line(&diagram->list, (Point){rect.x, rect.y}, is_upright ? lower : right, side);
+    draw_line(&diagram->list, is_upright ? right : lower, corner, side);
+    width -= figure_is_narrow(self->input) ? fminf(9, 0.3f * width) : 9;
     for (uint32_t i = 0; i < pills; i++) {
-        uint32_t column = i / PILL_ROWS, row = i % PILL_ROWS;
-        Point center = {rect_right(rect) - ((float)column + 0.5f) * width,
-                        rect.y + 7 + ((float)row + 0.5f) * height};
-        draw_request(diagram, center, width - 9, height * 0.7f, COLOR_NONE);
+        uint32_t rank = i / PILL_ROWS, row = i % PILL_ROWS;
+        float behind = ((float)rank + 0.5f) * along, beside = 7 + ((float)row + 0.5f) * across;
+        Point center = is_upright ? (Point){rect.x + beside, corner.y - behind}
+                                  : (Point){corner.x - behind, rect.y + beside};
+        draw_request(diagram, center, width, fminf(height * 0.7f, 1.2f * width), COLOR_NONE);
     }
 }
 
@@ -121,8 +138,11 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     bool is_large = rect.h > 200;
-    float size = fminf(is_large ? 96 : 58, rect.w * 0.55f);
-    Point center = {rect.x + rect.w / 2, rect.y + (is_large ? 96 : rect.h * 0.4f)};
+    float above = rect.h - (is_large ? 80 : 30); /* the text */
+    float size =
+        fminf(fminf(is_large ? 96 : 58, rect.w * 0.55f), (above - (is_large ? 30 : 12)) / 1.3f);
+    Point center = {rect.x + rect.w / 2,
+                    rect.y + fminf(is_large ? 96 : rect.h * 0.4f, above / 2 + (is_large ? 7 : 6))};
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);
@@ -133,6 +153,8 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     TextStyle style = queue_centered(is_large ? 26 : TEXT_SIZE_SMALL, WEIGHT_BOLD,
                                      node->throughput > 0 ? COLOR_NONE : colors->text2);
     style.on = colors->well;
+    if (diagram_text_width(diagram, style, text.chars) > rect.w - 5)
+        text.chars[strcspn(text.chars, " ")] = '\0'; /* only the percentage */
     style.width = rect.w - 6;
     diagram_text(diagram, (Point){center.x, rect_bottom(rect) - (is_large ? 70.0f : 20.0f)}, style,
                  text.chars);
@@ -158,7 +180,7 @@ void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card)
     uint32_t cores = cores_of(self->input, node->host);
     if (cores > 1) snprintf(role, sizeof(role), "%u cores", cores);
     diagram_card(self->diagram, figure_node_look(self->input->model, node->host), card, role,
-                 card_note(self, node, card).chars);
+                 card_note(self, node).chars);
     Rect inside = rect_inset(card, 18, 18);
     rect_take_top(&inside, CARD_HEADER - 14);
     if (cores == 1) {
@@ -188,14 +210,44 @@ void queue_draw_pill_size(const Queue *self, Point at, TextAlign align)
     draw_request(self->diagram, at, 36, 15, COLOR_NONE);
 }
 
+/* The header states the utilisation. A meter and the throughput follow as far as they fit. */
+static void draw_compact_card(const Queue *self, const NodeLoad *node, Rect card)
+{
+    Diagram *diagram = self->diagram;
+    NodeLook look = figure_node_look(self->input->model, node->host);
+    diagram_card(diagram, look, card, "", busy_text(self, node).chars);
+    if (card.h < CARD_HEADER + 10) return;
+    Rect meter = {card.x + 18, card.y + fminf(card.h / 2 - 4, CARD_HEADER), card.w - 36, 14};
+    meter.y = fmaxf(meter.y, card.y + 46);
+    diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
+    draw_rect(&diagram->list, meter, 5, diagram->colors.well, STROKE_NONE);
+    draw_meter(diagram, rect_inset(meter, 3, 3), node->busy);
+    if (rect_bottom(card) - rect_bottom(meter) < 34) return;
+    TextStyle style = diagram_card_text(diagram, look);
+    style.size = TEXT_SIZE_SMALL;
+    style.weight = WEIGHT_BOLD;
+    style.align = ALIGN_RIGHT;
+    diagram_text(diagram,
+                 (Point){rect_right(meter), (rect_bottom(meter) + rect_bottom(card)) / 2 - 2},
+                 style, card_note(self, node).chars);
+}
+
 void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card)
 {
     Diagram *diagram = self->diagram;
-    FigureText rate = card_note(self, node, card), busy = busy_text(self, node);
+    FigureText rate = card_note(self, node), busy = busy_text(self, node);
     if (node->host == HOST_NONE) {
-        diagram_label(diagram, (Point){card.x + 18, rect_center(card).y},
-                      (TextStyle){.color = diagram->colors.text2, .width = card.w - 18},
-                      "%u others%s%s", self->load.others, rate.chars[0] ? ": " : "", rate.chars);
+        char text[2 * OBJECT_TEXT_SIZE];
+        snprintf(text, sizeof(text), "%u others%s%s", self->load.others, rate.chars[0] ? ": " : "",
+                 rate.chars);
+        paragraph_label(
+            diagram, (Point){card.x + 18, rect_center(card).y},
+            (TextStyle){TEXT_SIZE_LABEL, .color = diagram->colors.text2, .width = card.w - 18},
+            text);
+        return;
+    }
+    if (card.w <= CARD_COMPACT) {
+        draw_compact_card(self, node, card);
         return;
     }
     bool is_tall = card.h >= 92;
@@ -223,8 +275,9 @@ void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card)
 void queue_draw_total(const Queue *self, Rect header)
 {
     if (!queue_shows(self, "throughput")) return;
+    bool is_tight = self->is_side && figure_is_narrow(self->input);
     diagram_label(self->diagram, (Point){rect_right(header), header.y + 26},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s%s",
-                  self->load.nodes > 1 ? "Together: " : "",
+                  (TextStyle){queue_heading_size(self), WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s%s",
+                  self->load.nodes > 1 && !is_tight ? "Together: " : "",
                   queue_rate_text(self, self->load.throughput).chars);
 }

@@ -1,6 +1,7 @@
 /* queue.h -- the inside of the queue figure.
  *
- *   figure.c   which form it is; one node, and a row for each node of a cluster
+ *   figure.c   which form it is; a row for each node of a cluster
+ *   single.c   one node
  *   sides.c    two clusters side by side
  *   columns.c  a column for the utilisation of each node
  *   parts.c    what the forms share
@@ -10,7 +11,8 @@
 
 #include "viz/figures/queue/load.h"
 
-#define CARD_WIDTH     400.0f /* a narrower card does not state its throughput */
+#define CARD_WIDTH     400.0f
+#define CARD_COMPACT   214.0f /* in a narrow area */
 #define QUEUE_HEADER   52.0f
 #define QUEUE_ROWS_MAX 6u
 
@@ -19,7 +21,12 @@ typedef struct Queue {
     const FigureInput *input;
     Load load;
     Rect area;
+    bool is_side; /* one of two clusters: only its header states a throughput */
 } Queue;
+
+/* --- single.c --- */
+
+void queue_draw_single(const Queue *self);
 
 /* --- sides.c --- */
 
@@ -34,11 +41,12 @@ void queue_draw_columns(const Queue *self);
 
 bool queue_shows(const Queue *self, const char *part);
 TextStyle queue_centered(float size, TextWeight weight, Color color);
+float queue_heading_size(const Queue *self);
 FigureText queue_rate_text(const Queue *self, double throughput); /* empty if it is hidden */
-/* Returns the right edge of the laptops. */
+/* Returns the right edge of the laptops. Their number stands below them, or beside them in portrait. */
 float queue_draw_clients(const Queue *self, float y);
-/* The head of the queue is at the right. */
-void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect);
+typedef enum QueueHead { HEAD_AT_RIGHT, HEAD_AT_BOTTOM } QueueHead;
+void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueHead head);
 void queue_draw_pill_size(const Queue *self, Point at, TextAlign align);
 void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card); /* with its cores */
 void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card);

@@ -1,4 +1,4 @@
-/* sides.c -- two clusters side by side, with queues of the same scale; see queue.h. */
+/* sides.c -- two clusters side by side (stacked in portrait), with queues of the same scale; see queue.h. */
 #include "viz/figures/queue/queue.h"
 
 #include "viz/ui/rect.h"
@@ -9,6 +9,7 @@
 #define GAP            64.0f
 #define SIDE_CARD      300.0f
 #define MACHINE_HEIGHT 350.0f
+#define STACKED_ROWS   4u
 
 /* The first node of a cluster among the actors; HOST_NONE if there are fewer. */
 static HostId first_node(const FigureInput *input, uint32_t index)
@@ -46,6 +47,8 @@ static void draw_side(const Queue *self)
     const Load *load = &self->load;
     Rect area = self->area, header = rect_take_top(&area, QUEUE_HEADER);
     if (load->row_count == 0) return;
+    bool is_narrow = figure_is_narrow(self->input);
+    float width = is_narrow ? CARD_COMPACT : SIDE_CARD;
     float pitch = fminf(area.h / (float)load->row_count, load->nodes > 1 ? 150 : MACHINE_HEIGHT);
     diagram_label(diagram, (Point){header.x, header.y + 26},
                   (TextStyle){.size = 24, .color = diagram->colors.text2}, "%u node%s", load->nodes,
@@ -54,10 +57,10 @@ static void draw_side(const Queue *self)
     for (uint32_t i = 0; i < load->row_count; i++) {
         const NodeLoad *node = &load->rows[i];
         float y = rect_center(area).y + ((float)i + 0.5f - (float)load->row_count / 2) * pitch;
-        float height = fminf(pitch - 18, 90);
-        Rect card = {rect_right(area) - SIDE_CARD, y - (pitch - 14) / 2, SIDE_CARD, pitch - 14};
-        Rect queue = {area.x, y - height / 2, area.w - SIDE_CARD - 40, height};
-        queue_draw_pills(self, node, queue);
+        float gap = pitch < 80 ? 8 : 14, height = fminf(pitch - gap - 4, 90);
+        Rect card = {rect_right(area) - width, y - (pitch - gap) / 2, width, pitch - gap};
+        Rect queue = {area.x, y - height / 2, area.w - width - (is_narrow ? 30 : 40), height};
+        queue_draw_pills(self, node, queue, HEAD_AT_RIGHT);
         diagram_arrow(diagram, 0, (Point[]){{rect_right(queue) + 6, y}, {card.x - 3, y}}, 2,
                       (ArrowStyle){0});
         if (load->nodes == 1) queue_draw_machine(self, node, card);
@@ -70,16 +73,26 @@ bool queue_draw_sides(Diagram *diagram, const FigureInput *input, Rect area)
     FigureInput inputs[2];
     Queue sides[2];
     if (!split(input, inputs)) return false;
-    for (uint32_t i = 0; i < 2; i++)
-        sides[i] = (Queue){diagram, &inputs[i], queue_load(&inputs[i], QUEUE_ROWS_MAX),
-                           rect_column(area, i, 2, GAP)};
+    bool is_portrait = figure_is_portrait(input);
+    for (uint32_t i = 0; i < 2; i++) {
+        Rect half = rect_column(area, i, 2, figure_is_narrow(input) ? GAP / 2 : GAP);
+        if (is_portrait)
+            half = (Rect){area.x, area.y + (float)i * (area.h / 2 + 3), area.w, area.h / 2 - 3};
+        sides[i] = (Queue){diagram, &inputs[i],
+                           queue_load(&inputs[i], is_portrait ? STACKED_ROWS : QUEUE_ROWS_MAX),
+                           half, true};
+    }
     if (sides[0].load.pill_size < sides[1].load.pill_size)
         sides[0].load.pill_size = sides[1].load.pill_size;
     sides[1].load.pill_size = sides[0].load.pill_size;
-    float middle = rect_center(area).x;
+    Point middle = rect_center(area), from = {middle.x, area.y + 8},
+          to = {middle.x, rect_bottom(area)};
+    if (is_portrait) {
+        from = (Point){area.x, middle.y + 4};
+        to = (Point){rect_right(area), from.y};
+    }
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "divider");
-    draw_line(&diagram->list, (Point){middle, area.y + 8}, (Point){middle, rect_bottom(area)},
-              stroke_solid(diagram->colors.line2, 2));
+    draw_line(&diagram->list, from, to, stroke_solid(diagram->colors.line2, 2));
     for (uint32_t i = 0; i < 2; i++) draw_side(&sides[i]);
     return true;
 }
