@@ -32,8 +32,11 @@ static void draw_owned_strip(const MigrationScene *scene, Side side)
     NodeLook owner = figure_node_look(scene->input->model, migration->owner);
     char label[48];
     name_slots(migration, label, sizeof(label));
-    diagram_funnel(scene->diagram, owner.host, owner.shard, strip,
-                   (Rect){strip.x + strip.w * 0.2f, card.y + 1, strip.w * 0.6f, 0});
+    bool is_below = strip.y > card.y;
+    diagram_funnel(scene->diagram, owner.host, owner.shard,
+                   (Rect){strip.x, strip.y, strip.w, is_below ? 0 : strip.h},
+                   (Rect){strip.x + strip.w * 0.2f, is_below ? rect_bottom(card) - 1 : card.y + 1,
+                          strip.w * 0.6f, 0});
     diagram_range(scene->diagram,
                   (RangeLook){.host = owner.host,
                               .first = migration->slot,
@@ -59,15 +62,20 @@ static void draw_expected_strip(const MigrationScene *scene)
     bool is_expected =
         migration->atomic ? is_leaving(migration) : migration->is_marked[SIDE_TARGET];
     if (!is_expected || migration->owner == migration->hosts[SIDE_TARGET]) return;
-    if (scene->input->is_question || scene->traffic.third != HOST_NONE) return;
+    if (scene->input->is_question) return;
+    if (scene->traffic.third != HOST_NONE && !scene->layout.is_portrait) return;
     NodeLook target = figure_node_look(scene->input->model, migration->hosts[SIDE_TARGET]);
+    const char *label = "not the owner yet";
+    if (diagram_text_width(scene->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 8 >
+        scene->layout.strips[SIDE_TARGET].w)
+        label = "not here yet";
     DiagramObject *object = diagram_range(scene->diagram,
                                           (RangeLook){.host = target.host,
                                                       .first = migration->slot,
                                                       .last = migration->last_slot,
                                                       .shard = target.shard,
                                                       .state = RANGE_PLANNED,
-                                                      .label = "not the owner yet",
+                                                      .label = label,
                                                       .is_prose = true,
                                                       .align = ALIGN_CENTER},
                                           scene->layout.strips[SIDE_TARGET]);
@@ -145,13 +153,15 @@ static void draw_card(const MigrationScene *scene, Side side)
     find_rule(scene, side, rule);
     TextStyle style = diagram_card_text(diagram, look);
     style.weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+    if (scene->layout.is_portrait) style.size = TEXT_SIZE_SMALL;
     if (diagram_text_width(diagram, style, rule) > card.w - 2 * CARD_INSET) {
         style.size = TEXT_SIZE_SMALL;
         style.weight = WEIGHT_MEDIUM;
     }
     if (diagram_text_width(diagram, style, rule) > card.w - CARD_INSET - 8) return;
-    diagram_label(diagram, (Point){card.x + CARD_INSET, rect_bottom(card) - 27}, style, "%s", rule)
-        ->id += side;
+    Point at = {card.x + CARD_INSET,
+                rect_bottom(card) - (scene->layout.is_portrait ? 22.0f : 27.0f)};
+    diagram_label(diagram, at, style, "%s", rule)->id += side;
 }
 
 void migration_draw_cards(const MigrationScene *scene)

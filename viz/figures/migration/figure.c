@@ -22,7 +22,7 @@ static MigrationLayout lay_out(Rect area)
     float top = frame.y + (is_full ? 186.0f : 160.0f), width = floorf(frame.w / 3);
     if (frame.w < FIGURE_AREA.w) width = floorf(frame.w * 0.35f);
     Rect card = {frame.x, top, width, rect_bottom(frame) - (is_full ? 46.0f : 34.0f) - top};
-    float strip_width = fminf(STRIP_WIDTH, width - 120), strip_y = top - (is_full ? 64.0f : 52.0f);
+    float strip_width = fminf(STRIP_WIDTH, width - 122), strip_y = top - (is_full ? 64.0f : 52.0f);
     float strip_x = fmaxf(110, width - strip_width - 56);
 
     MigrationLayout layout = {.frame = frame, .cards = {card, card}, .lane_y = frame.y + 26};
@@ -35,7 +35,7 @@ static MigrationLayout lay_out(Rect area)
     layout.has_guest = card.h >= 190;
     layout.guest_y = frame.y + (is_full ? 250.0f : 240.0f);
     layout.path_y = layout.has_guest ? fmaxf(top + card.h / 2, layout.guest_y + 56) : top + 24;
-    layout.steps_y = rect_bottom(frame) - 12;
+    layout.steps = rect_take_bottom(&frame, 24);
     return layout;
 }
 
@@ -57,13 +57,15 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
         return;
     }
     if (figure_lists(input, "show", "detours")) {
-        migration_draw_detours(diagram, &below, scene.migration.slot);
+        migration_draw_detours(&scene);
         return;
     }
     migration_keys_find(input, &scene.migration, &scene.keys);
     traffic_find(input, &scene.migration, &scene.traffic);
-    scene.layout = lay_out(below.area);
+    scene.layout = figure_is_portrait(input) ? migration_lay_out_portrait(&scene, below.area)
+                                             : lay_out(below.area);
     if (figure_lists(input, "hide", "rules")) scene.layout.has_rules = false;
+    migration_plan_grids(&scene);
     migration_draw_cards(&scene);
     migration_draw_grids(&scene);
     migration_draw_path(&scene);

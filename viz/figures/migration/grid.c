@@ -11,19 +11,10 @@
 
 #define ROWS_MAX        3u
 #define COLUMNS_MIN     2u
-#define COLUMNS_MAX     4u
-#define GAP             8.0f
 #define CELL_HEIGHT_MIN 28.0f
 #define CELL_HEIGHT_MAX 56.0f
 #define RULE_HEIGHT     54.0f
 #define WORDS_MAX       16u /* of a request, among which its keys are looked for */
-
-typedef struct Grid {
-    Rect room; /* on the source's card */
-    uint32_t rows, columns;
-    uint32_t shown; /* keys with a cell of their own; a stack stands for the others */
-    float text_size;
-} Grid;
 
 /* --- highlights --- */
 
@@ -113,10 +104,10 @@ static CountText stack_label(uint32_t keys)
 static Rect cell_of(const Grid *grid, uint32_t index)
 {
     float rows = (float)grid->rows;
-    float height = fminf((grid->room.h - GAP * (rows - 1)) / rows, CELL_HEIGHT_MAX);
+    float height = fminf((grid->room.h - grid->gap * (rows - 1)) / rows, CELL_HEIGHT_MAX);
     uint32_t row = index / grid->columns;
-    Rect cell = rect_column(grid->room, index % grid->columns, grid->columns, GAP);
-    cell.y += (float)row * (height + GAP);
+    Rect cell = rect_column(grid->room, index % grid->columns, grid->columns, grid->gap);
+    cell.y += (float)row * (height + grid->gap);
     cell.h = height;
     return cell;
 }
@@ -126,7 +117,7 @@ static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *gri
 {
     uint32_t total = counts_total(&scene->keys.counts);
     uint32_t count = total > scene->keys.count ? total : scene->keys.count;
-    uint32_t most = (uint32_t)fmaxf((grid->room.h + GAP) / (CELL_HEIGHT_MIN + GAP), 1);
+    uint32_t most = (uint32_t)fmaxf((grid->room.h + grid->gap) / (CELL_HEIGHT_MIN + grid->gap), 1);
     if (most > ROWS_MAX && columns > 1) most = ROWS_MAX;
     grid->columns = columns;
     grid->rows = count > most * columns ? most : count > 0 ? (count - 1) / columns + 1 : 1;
@@ -144,7 +135,8 @@ static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *gri
                                    6);
     }
     grid->text_size = widest <= room ? TEXT_SIZE_LABEL : TEXT_SIZE_SMALL;
-    return widest * grid->text_size / TEXT_SIZE_LABEL <= room;
+    grid->fits = widest * grid->text_size / TEXT_SIZE_LABEL <= room;
+    return grid->fits;
 }
 
 /* Takes the fewest columns that hold all keys, and returns whether their labels fit. */
@@ -153,19 +145,33 @@ static bool fit_columns(const MigrationScene *scene, Grid *grid)
     uint32_t total = counts_total(&scene->keys.counts);
     for (uint32_t columns = COLUMNS_MIN;; columns++) {
         bool fits = try_columns(scene, columns, grid);
-        if (columns == COLUMNS_MAX || (grid->shown >= total && grid->shown == scene->keys.count))
+        if (columns == grid->columns_max ||
+            (grid->shown >= total && grid->shown == scene->keys.count))
             return fits;
     }
+}
+
+static Grid empty_grid(const MigrationLayout *layout)
+{
+    Rect card = layout->cards[SIDE_SOURCE];
+    float above = CARD_HEADER + 2, below = layout->has_rules ? RULE_HEIGHT : 12;
+    Grid grid = {.gap = 8, .columns_max = 4};
+    if (card.h < 230) below -= 6;
+    if (layout->is_portrait) { /* the cards are low and wide */
+        grid = (Grid){.gap = 5, .columns_max = 6};
+        above = CARD_HEADER - 3;
+        below = layout->has_rules ? 40 : 12;
+    }
+    grid.room = (Rect){card.x + CARD_INSET, card.y + above, card.w - 2 * CARD_INSET,
+                       fmaxf(card.h - above - below, CELL_HEIGHT_MIN)};
+    return grid;
 }
 
 /* Names that do not fit lose their prefix, and then get wider cells. */
 static Grid lay_out(MigrationScene *scene)
 {
-    Rect card = scene->layout.cards[SIDE_SOURCE];
-    float below = scene->layout.has_rules ? RULE_HEIGHT : 12;
-    if (card.h < 230) below -= 6;
-    Grid grid = {.room = {card.x + CARD_INSET, card.y + CARD_HEADER + 2, card.w - 2 * CARD_INSET,
-                          fmaxf(card.h - CARD_HEADER - 2 - below, CELL_HEIGHT_MIN)}};
+    Grid grid = empty_grid(&scene->layout);
+    scene->prefix = 0;
     if (fit_columns(scene, &grid)) return grid;
     scene->prefix = shared_prefix(&scene->keys);
     bool fits = fit_columns(scene, &grid);
@@ -175,11 +181,22 @@ static Grid lay_out(MigrationScene *scene)
     return grid;
 }
 
+void migration_plan_grids(MigrationScene *scene)
+{
+    add_requested(scene);
+    scene->grid = lay_out(scene);
+    bool shows_all = scene->grid.shown == scene->keys.count && scene->grid.fits;
+    if (shows_all || scene->layout.frame.w >= FIGURE_AREA.w) return;
+    scene->layout.has_rules = false;
+    scene->grid = lay_out(scene);
+}
+
 /* --- drawing --- */
 
 static Rect on_side(const MigrationScene *scene, Rect cell, Side side)
 {
     cell.x += scene->layout.cards[side].x - scene->layout.cards[SIDE_SOURCE].x;
+    cell.y += scene->layout.cards[side].y - scene->layout.cards[SIDE_SOURCE].y;
     return cell;
 }
 
@@ -237,10 +254,8 @@ static void draw_side(const MigrationScene *scene, const Grid *grid, Side side)
         ->id += side;
 }
 
-void migration_draw_grids(MigrationScene *scene)
+void migration_draw_grids(const MigrationScene *scene)
 {
-    add_requested(scene);
-    Grid grid = lay_out(scene);
-    draw_side(scene, &grid, SIDE_SOURCE);
-    draw_side(scene, &grid, SIDE_TARGET);
+    draw_side(scene, &scene->grid, SIDE_SOURCE);
+    draw_side(scene, &scene->grid, SIDE_TARGET);
 }

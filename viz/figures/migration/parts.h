@@ -8,6 +8,7 @@
 #define CARD_INSET        18.0f
 #define MAP_SCREEN_HEIGHT 84.0f /* of a client that shows its map */
 #define LANE_GAP          48.0f /* between a request and its reply */
+#define OPERATOR_LANE     28.0f /* in portrait, for the arrow of an operator beside a client */
 
 typedef struct MigrationLayout {
     Rect frame;
@@ -16,9 +17,25 @@ typedef struct MigrationLayout {
     float lane_y;  /* of requests from above; replies are LANE_GAP lower */
     float guest_y; /* the centre of a third node, or of the operator below a client */
     float path_y;  /* of the arrow from the source to the target */
-    float steps_y;
+    Rect steps;
     bool has_rules, has_guest; /* there is room for them */
+
+    bool is_portrait; /* the rest is set only then */
+    bool is_shared;   /* the sender stands at the left, beside a third node or the operator */
+    bool has_way;     /* the arrow from the source to the target is drawn, at way_x */
+    float way_x, pills_end;
+    Rect counts;
 } MigrationLayout;
+
+typedef struct Grid {
+    Rect room; /* on the source's card */
+    uint32_t rows, columns;
+    uint32_t shown; /* keys with a cell of their own; a stack stands for the others */
+    float text_size;
+    float gap;
+    uint32_t columns_max;
+    bool fits; /* the labels are whole */
+} Grid;
 
 typedef struct MigrationScene {
     Diagram *diagram;
@@ -27,14 +44,16 @@ typedef struct MigrationScene {
     MigrationKeys keys;
     Traffic traffic;
     MigrationLayout layout;
-    uint32_t prefix; /* bytes that the cells leave out of every name; set by migration_draw_grids */
+    Grid grid;       /* these two are set by migration_plan_grids */
+    uint32_t prefix; /* bytes that the cells leave out of every name */
 } MigrationScene;
 
 void migration_draw_cards(const MigrationScene *scene); /* cards.c: with the slot's strip */
-void migration_draw_grids(MigrationScene *scene);       /* grid.c */
-void migration_draw_path(const MigrationScene *scene);  /* path.c: what lies between the cards */
-void migration_draw_steps(const MigrationScene *scene); /* steps.c */
-void migration_draw_detours(Diagram *diagram, const FigureInput *input, uint16_t slot);
+void migration_plan_grids(MigrationScene *scene); /* grid.c: it may take the room of the rules */
+void migration_draw_grids(const MigrationScene *scene);
+void migration_draw_path(const MigrationScene *scene);    /* path.c: what lies between the cards */
+void migration_draw_steps(const MigrationScene *scene);   /* steps.c */
+void migration_draw_detours(const MigrationScene *scene); /* detours.c: needs only `migration` */
 
 /* --- senders.c --- */
 
@@ -43,16 +62,34 @@ void migration_draw_senders(const MigrationScene *scene);
 Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, uint16_t slot,
                            HostId owner, Point top);
 
+/* --- pills.c --- */
+
 /* The places of an exchange: two arrows of three points each, and their pills. */
 typedef struct ExchangePlace {
     Point request[3], reply[3];
     Point request_pill, reply_pill;
     float pill_width;
-    bool is_beside; /* the request's pill ends at its point, and the reply's begins at its own */
+    float reply_width; /* 0: the same */
+    bool is_beside;    /* the request's pill ends at its point, and the reply's begins at its own */
 } ExchangePlace;
 
 /* `number` is that of the request, or 0; the reply has the next one. */
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number);
+/* These shorten a text of the exchange until its pill fits, and return the width of the pill. */
+float migration_fit_request(const MigrationScene *scene, Exchange *exchange, uint32_t number,
+                            float width);
+float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint32_t number,
+                          float width);
+
+/* --- portrait.c --- */
+
+MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
+Point migration_sender_center(const MigrationLayout *layout, float width); /* of its screen */
+/* An exchange with the source or the target, and one with a third node. Both shorten its texts. */
+ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
+                                       uint32_t number);
+ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,
+                                             Rect screen, Rect node, uint32_t number);
 
 #endif

@@ -14,6 +14,27 @@ static TextStyle centered(const MigrationScene *scene, Color color)
     return (TextStyle){.align = ALIGN_CENTER, .color = color, .width = scene->layout.middle.w + 16};
 }
 
+/* RESTORE, or the OK that comes back. In portrait they run down the right side. */
+static void draw_message(const MigrationScene *scene, uint64_t seq, bool is_reply)
+{
+    const MigrationLayout *layout = &scene->layout;
+    Rect middle = layout->middle;
+    float y = layout->path_y - (is_reply ? 0 : LANE_GAP + 4);
+    Point ends[] = {{middle.x, y}, {rect_right(middle), y}}, at = {rect_center(middle).x, y};
+    PillLook look = {seq, is_reply ? PILL_REPLY : PILL_REQUEST, is_reply ? "OK" : "RESTORE",
+                     is_reply ? 3 : 2, .align = ALIGN_CENTER};
+    if (layout->is_portrait) {
+        float x = rect_right(middle) - (is_reply ? 36.0f : 92.0f);
+        ends[0] = (Point){x, middle.y + 2};
+        ends[1] = (Point){x, rect_bottom(middle) - 2};
+        at = is_reply ? (Point){x, layout->guest_y} : (Point){x - 34, rect_bottom(middle) - 44};
+        look.size = TEXT_SIZE_SMALL;
+    }
+    diagram_arrow(scene->diagram, seq, (Point[]){ends[is_reply], ends[!is_reply]}, 2,
+                  (ArrowStyle){0});
+    diagram_pill(scene->diagram, look, at);
+}
+
 /* The messages of a single MIGRATE: the source sends RESTORE, and deletes its keys after the OK. */
 static bool draw_transfer(const MigrationScene *scene)
 {
@@ -29,21 +50,11 @@ static bool draw_transfer(const MigrationScene *scene)
     if (migrate->node != scene->migration.hosts[SIDE_SOURCE] || copy.seq < migrate->sent ||
         copy.change != KEY_IMPORTED)
         return false;
-
-    Rect middle = scene->layout.middle;
-    float x = rect_center(middle).x, y = scene->layout.path_y - LANE_GAP - 4;
-    Point there[] = {{middle.x, y}, {rect_right(middle), y}};
-    diagram_arrow(scene->diagram, copy.seq, there, 2, (ArrowStyle){0});
-    diagram_pill(scene->diagram,
-                 (PillLook){copy.seq, PILL_REQUEST, "RESTORE", 2, .align = ALIGN_CENTER},
-                 (Point){x, y});
-    if (original.seq < copy.seq || original.change != KEY_MIGRATED) return true;
-    y = scene->layout.path_y;
-    Point back[] = {{rect_right(middle), y}, {middle.x, y}};
-    diagram_arrow(scene->diagram, original.seq, back, 2, (ArrowStyle){0});
-    diagram_pill(scene->diagram,
-                 (PillLook){original.seq, PILL_REPLY, "OK", 3, .align = ALIGN_CENTER},
-                 (Point){x, y});
+    if (scene->layout.is_portrait && migrate->end == CLIENT_ERROR)
+        return false; /* the error takes their place */
+    draw_message(scene, copy.seq, false);
+    if (original.seq >= copy.seq && original.change == KEY_MIGRATED)
+        draw_message(scene, original.seq, true);
     return true;
 }
 
@@ -63,55 +74,85 @@ static void draw_way(const MigrationScene *scene)
     Rect middle = scene->layout.middle;
     float y = scene->layout.path_y;
     bool is_back = moves_keys_back(scene);
-    Point way[] = {{is_back ? rect_right(middle) : middle.x, y},
-                   {is_back ? middle.x : rect_right(middle), y}};
-    diagram_arrow(scene->diagram, is_back, way, 2,
+    Point ends[] = {{middle.x, y}, {rect_right(middle), y}}, cut = {rect_center(middle).x, y - 8};
+    if (scene->layout.is_portrait) {
+        if (!scene->layout.has_way) return;
+        cut = (Point){scene->layout.way_x, scene->layout.guest_y};
+        ends[0] = (Point){cut.x, middle.y + 10};
+        ends[1] = (Point){cut.x, rect_bottom(middle) - 10};
+    }
+    diagram_arrow(scene->diagram, is_back, (Point[]){ends[is_back], ends[!is_back]}, 2,
                   (ArrowStyle){.color = scene->diagram->colors.text3,
                                .is_dashed = counts_held(&scene->keys.counts, SIDE_TARGET) == 0});
     if (!model_reachable(model, hosts[SIDE_SOURCE], hosts[SIDE_TARGET]))
-        diagram_partition(scene->diagram, (Rect){rect_center(middle).x - PARTITION_WIDTH / 2,
-                                                 y - 28, PARTITION_WIDTH, 40});
+        diagram_partition(scene->diagram,
+                          (Rect){cut.x - PARTITION_WIDTH / 2, cut.y - 20, PARTITION_WIDTH, 40});
 }
 
-#define COPIED_WIDTH 320.0f /* that the longer wording of the counts needs */
+#define COPIED_WIDTH 336.0f /* that the longer wording of the counts needs */
 
-static void draw_counts(const MigrationScene *scene)
+/* The longest wording that fits. */
+static void draw_total(const MigrationScene *scene, Point at, TextStyle style)
 {
-    Diagram *diagram = scene->diagram;
     const KeyCounts *counts = &scene->keys.counts;
-    uint32_t total = counts_total(counts);
-    uint32_t lost = counts->lost[SIDE_SOURCE] + counts->lost[SIDE_TARGET];
-    uint32_t at_risk = counts->at_risk[SIDE_SOURCE] + counts->at_risk[SIDE_TARGET];
-    float room = rect_bottom(scene->layout.middle) - scene->layout.path_y;
-    Point at = {rect_center(scene->layout.middle).x,
-                scene->layout.path_y + (room > 90 ? 44.0f : 26.0f)};
-    if (!counts->is_known || total == 0) return;
     const HostState *target =
         &scene->input->model->state.hosts.items[scene->migration.hosts[SIDE_TARGET]];
     bool is_copy =
         scene->migration.atomic && scene->migration.taken == 0 && target->status == PROCESS_RUNNING;
-    diagram_label(diagram, at, centered(scene, diagram->colors.text2), "%s of %s%s %s %s %s",
-                  count_text(counts->stored[SIDE_TARGET]).chars, count_text(total).chars,
-                  scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys",
-                  is_copy && scene->layout.middle.w > COPIED_WIDTH ? "copied to" : "on",
-                  target->name);
-    at.y += room > 90 ? 40.0f : 31.0f;
-    if (lost + at_risk > 0) {
+    uint32_t total = counts_total(counts);
+    char text[160];
+    int size = snprintf(text, sizeof(text), "%s of %s%s %s",
+                        count_text(counts->stored[SIDE_TARGET]).chars, count_text(total).chars,
+                        scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys");
+    snprintf(text + size, sizeof(text) - (size_t)size, " %s %s",
+             is_copy && style.width > COPIED_WIDTH ? "copied to" : "on", target->name);
+    TextStyle whole = style;
+    whole.width = 0;
+    if (diagram_text_width(scene->diagram, whole, text) > style.width) text[size] = '\0';
+    diagram_label(scene->diagram, at, style, "%s", text);
+}
+
+static const char *first_name(const MigrationKeys *keys)
+{
+    for (uint32_t i = 0; i < keys->count; i++) {
+        if (keys->items[i].name.chars[0]) return keys->items[i].name.chars;
+    }
+    return "";
+}
+
+/* The count, and below it a loss or else the prefix of the keys. In portrait a loss replaces it. */
+static void draw_counts(const MigrationScene *scene)
+{
+    Diagram *diagram = scene->diagram;
+    const MigrationLayout *layout = &scene->layout;
+    const KeyCounts *counts = &scene->keys.counts;
+    uint32_t lost = counts->lost[SIDE_SOURCE] + counts->lost[SIDE_TARGET];
+    uint32_t harmed = lost > 0 ? lost : counts->at_risk[SIDE_SOURCE] + counts->at_risk[SIDE_TARGET];
+    if (!counts->is_known || counts_total(counts) == 0) return;
+    bool is_high = rect_bottom(layout->middle) - layout->path_y > 90;
+    Point at = {rect_center(layout->middle).x, layout->path_y + (is_high ? 44.0f : 26.0f)};
+    float below = is_high ? 40.0f : 31.0f;
+    TextStyle style = centered(scene, diagram->colors.text2);
+    if (layout->is_portrait) {
+        bool has_two_lines = scene->prefix > 0 && harmed == 0;
+        at = (Point){rect_right(layout->counts),
+                     rect_center(layout->counts).y - (has_two_lines ? 13.0f : 0.0f)};
+        below = has_two_lines ? 29 : 0;
+        style = (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = style.color,
+                            .width = layout->counts.w};
+    }
+    if (!layout->is_portrait || harmed == 0) draw_total(scene, at, style);
+    at.y += below;
+    if (harmed > 0) {
         char text[64];
-        uint32_t harmed = lost > 0 ? lost : at_risk;
         snprintf(text, sizeof(text), "%s %s %s", count_text(harmed).chars,
                  harmed == 1 ? "key" : "keys", lost > 0 ? "lost" : "at risk");
-        diagram_flag(diagram, HOST_NONE, FLAG_WARNING, text, at, ALIGN_CENTER);
-        return;
-    }
-    for (uint32_t i = 0; scene->prefix > 0 && i < scene->keys.count; i++) {
-        const char *name = scene->keys.items[i].name.chars;
-        if (name[0] == '\0') continue;
-        TextStyle style = centered(scene, diagram->colors.text3);
+        diagram_flag(diagram, HOST_NONE, FLAG_WARNING, text, at, style.align);
+    } else if (scene->prefix > 0) {
+        style.color = diagram->colors.text3;
         style.size = TEXT_SIZE_SMALL;
         diagram_label(diagram, (Point){at.x, at.y - 6}, style, "prefix %.*s", (int)scene->prefix,
-                      name);
-        return;
+                      first_name(&scene->keys));
     }
 }
 
@@ -121,20 +162,32 @@ static void draw_handover(const MigrationScene *scene)
     Rect from = scene->layout.strips[SIDE_SOURCE], to = scene->layout.strips[SIDE_TARGET];
     float left = rect_right(from) + 10, right = to.x - 10, y = rect_center(from).y;
     float depth = scene->layout.middle.y + 8 - y;
-    Point points[ARC_POINTS];
+    Point points[ARC_POINTS], at = {(left + right) / 2, y + depth + 30};
+    uint32_t count = ARC_POINTS;
+    TextStyle style = centered(scene, diagram->colors.text);
+    style.weight = WEIGHT_BOLD;
     for (uint32_t i = 0; i < ARC_POINTS; i++) {
         float t = (float)i / (ARC_POINTS - 1), rise = sinf(t * 3.14159265f);
         points[i] = (Point){left + (right - left) * t, y + depth * rise * rise};
+    }
+    if (scene->layout.is_portrait) { /* down the margin, with the label in the former place */
+        float x = scene->layout.frame.x - FIGURE_BLEED / 2;
+        points[0] = (Point){from.x - 3, y};
+        points[1] = (Point){x, y};
+        points[2] = (Point){x, rect_center(to).y};
+        points[3] = (Point){to.x - 1, points[2].y};
+        count = 4;
+        at = rect_center(from);
+        style.size = TEXT_SIZE_SMALL;
+        style.weight = WEIGHT_MEDIUM;
     }
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "former place");
     draw_rect(&diagram->list, rect_inset(from, 1, 1), 0, COLOR_NONE,
               stroke_dashed(diagram->colors.text3, 2, 6, 5));
     uint16_t shard = model_shard_of(scene->input->model, scene->migration.owner);
-    diagram_arrow(diagram, 0, points, ARC_POINTS,
+    diagram_arrow(diagram, 0, points, count,
                   (ArrowStyle){.color = diagram_stroke(diagram, shard), .width = 4});
-    TextStyle style = centered(scene, diagram->colors.text);
-    style.weight = WEIGHT_BOLD;
-    diagram_label(diagram, (Point){(left + right) / 2, y + depth + 30}, style, "the owner changes");
+    diagram_label(diagram, at, style, "the owner changes");
 }
 
 /* After a failover, or when no node claims the slot. */

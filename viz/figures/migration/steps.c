@@ -7,7 +7,8 @@
 #include <math.h>
 
 #define STEPS       4u
-#define MARK_WIDTH  28.0f
+#define MARK_SIZE   18.0f
+#define MARK_WIDTH  28.0f /* with the gap before the name */
 #define JOINT_WIDTH 52.0f
 
 typedef enum StepState { STEP_AHEAD, STEP_CURRENT, STEP_DONE, STEP_FAILED } StepState;
@@ -92,32 +93,49 @@ static void draw_mark(Diagram *diagram, StepState state, Point at, Color color)
                   stroke_solid(color, 2));
 }
 
+/* The last step that has begun. */
+static uint32_t latest_step(const Step steps[STEPS])
+{
+    uint32_t latest = 0;
+    for (uint32_t i = 0; i < STEPS; i++) {
+        if (steps[i].state != STEP_AHEAD) latest = i;
+    }
+    return latest;
+}
+
+/* In portrait, all steps have their marks, but only the latest has its name. */
 void migration_draw_steps(const MigrationScene *scene)
 {
     Diagram *diagram = scene->diagram;
     const Theme *colors = &diagram->colors;
     TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = !scene->migration.atomic};
+    Rect row = scene->layout.steps;
     Step steps[STEPS];
-    float widths[STEPS], total = 0, y = scene->layout.steps_y;
+    float widths[STEPS], total = 0, y = rect_center(row).y;
+    bool is_short = scene->layout.is_portrait;
     if (scene->migration.began == 0) return;
     if (scene->migration.atomic) find_atomic(scene, steps);
     else find_classic(scene, steps);
+    uint32_t latest = latest_step(steps);
     for (uint32_t i = 0; i < STEPS; i++) {
-        widths[i] = MARK_WIDTH + diagram_text_width(diagram, style, steps[i].name);
+        widths[i] = is_short && i != latest
+                        ? MARK_SIZE
+                        : MARK_WIDTH + diagram_text_width(diagram, style, steps[i].name);
         total += widths[i];
     }
-    float joint = fminf(JOINT_WIDTH, (scene->layout.frame.w - total) / (STEPS - 1));
-    float x = rect_center(scene->layout.frame).x - (total + joint * (STEPS - 1)) / 2;
+    float joint = fminf(is_short ? 12 : JOINT_WIDTH, (row.w - total) / (STEPS - 1));
+    float x = row.x + (row.w - total - joint * (STEPS - 1)) / (is_short ? 1 : 2);
     for (uint32_t i = 0; i < STEPS; i++) {
         StepState state = steps[i].state;
-        bool is_named = state != STEP_AHEAD || !figure_lists(scene->input, "hide", "plan");
+        bool is_known = state != STEP_AHEAD || !figure_lists(scene->input, "hide", "plan");
+        bool is_named = is_known && (!is_short || i == latest);
         style.color = state == STEP_CURRENT  ? colors->text
                       : state == STEP_FAILED ? colors->danger_text
                                              : colors->text3;
         DiagramObject *object =
-            diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, is_named ? steps[i].name : "step");
+            diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, is_known ? steps[i].name : "step");
         object->state = state;
-        draw_mark(diagram, state, (Point){x + 9, y}, style.color);
+        draw_mark(diagram, state, (Point){x + MARK_SIZE / 2, y}, style.color);
         if (is_named) diagram_text(diagram, (Point){x + MARK_WIDTH, y}, style, steps[i].name);
         float from = x + (is_named ? widths[i] + 12 : MARK_WIDTH);
         x += widths[i] + joint;
