@@ -1,6 +1,7 @@
 #!/bin/sh
 # Pages in a real browser, as users make them:
 #   tests/e2e/web/browser.sh BUILD [FOLDER]      FOLDER gets pictures
+# The commit chooses which lessons are checked beat by beat; THOROUGH=1 checks all, and LESSONS=13-a-slot-moves that one.
 set -eu
 out=$(realpath "$1")
 pictures=${2:-}
@@ -37,6 +38,7 @@ predict { "Which node takes over?", choices = { "Its replica", "No node" }, answ
   wait "6s"
 beat "The cluster serves all slots again."
   wait "1s"
+takeaway { "A replica takes over.", "It needs a majority.", c.n1 }
 END
 cat >"$work/turns.lua" <<'END'
 title "Turns"
@@ -50,13 +52,19 @@ knob { "key", "Type a key.", start = "a", solution = "aV k:1",
 challenge { "crash", "Crash both.", solution = "ba",
   moves = { { "Crash n1", function() c.n1:kill() end }, { "Crash n2", function() c.n2:kill() end } },
   judge = function(moves) return ("The moves were %s."):format(moves), moves == "ba" end }
+exercise { "three", question = "How many primaries has the cluster?", low = 3, high = 3, why = "<b>Three</b>." }
 END
 "$out/slotscope" page "$work/turns.lua" -o "$work/turns.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" -o "$work/beats.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" --beat 2 -o "$work/second.html" >/dev/null
-"$out/slotscope" page "$work/beats.lua" --from 0 -o "$work/from.html" >/dev/null
+"$out/slotscope" page "$work/beats.lua" --from 0.15 -o "$work/from.html" >/dev/null
 "$out/slotscope" page "$work/hostile.lua" -o "$work/hostile.html" >/dev/null
 "$out/slotscope" run "$work/dashboard.lua" --quiet --until 20s --trace "$work/run.trace" >/dev/null
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
+"$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
+parts=20
+[ -z "${THOROUGH:-}" ] || parts=1
+LESSONS=${LESSONS:-$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua | .ci/share.sh "$parts")}
+export LESSONS
 cd "$out/web/player"
-node browser.mjs "$work" $pictures
+node browser.mjs "$out" "$work" $pictures

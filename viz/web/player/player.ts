@@ -24,7 +24,7 @@ export class Player {
   private addressedBeat = 0;
   private stageColor = 0;
 
-  constructor(private readonly session: Session) {
+  constructor(readonly session: Session) {
     this.lesson = new LessonView(session, this.tools());
     this.dashboard = new Dashboard(session, () => void this.copyLink());
     this.message.setAttribute("role", "status");

@@ -1,0 +1,108 @@
+// dashboard_test.ts -- the dashboard in a page: mouse, keys and console do what they do in the window.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { type Setup, Tab } from "./tab";
+
+export async function testDashboard(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup, { viewport: { width: 1920, height: 1080 }, reducedMotion: "no-preference" });
+  const { page } = tab;
+  const time = () => page.evaluate(() => window.slotscope._page_time());
+  const words = () => page.locator(".words").innerText();
+  const canvas = page.locator("canvas.picture");
+  await tab.open("lesson");
+
+  async function reach(seconds: number): Promise<void> {
+    await page.evaluate((at) => {
+      location.hash = `#t=${at}`;
+    }, seconds);
+    await page.waitForFunction((at) => Math.abs(window.slotscope._page_time() - at) < 3, seconds);
+  }
+
+  /** Where a node stands: the view knows its places by name. */
+  async function nodeAt(name: string): Promise<{ x: number; y: number }> {
+    const box = await canvas.boundingBox();
+    const at = await page.evaluate((node) => window.slotscope.player.dashboard.placeOf(node), name);
+    assert.ok(box && at, `${name} is on the stage`);
+    return { x: box.x + at.x, y: box.y + at.y };
+  }
+
+  await reach(11);
+  await tab.picture("running");
+  await tab.checkAccessibility("the page");
+
+  // A click chooses a node, K kills it.
+  const n2 = await nodeAt("n2");
+  await page.mouse.click(n2.x, n2.y);
+  await page.keyboard.press("k");
+  await page.waitForFunction(() =>
+    /n2\s*has been down/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""),
+  );
+  await tab.picture("killed");
+
+  // R starts it again; a wall is drawn by mouse between two nodes.
+  await page.keyboard.press("r");
+  await page.waitForFunction(() => /n2\s*is a/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""));
+  const [a, b] = [await nodeAt("n1"), await nodeAt("n5")];
+  const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 },
+    across = { x: (b.y - a.y) / 2, y: (a.x - b.x) / 2 };
+  await page.mouse.move(middle.x - across.x, middle.y - across.y);
+  await page.mouse.down();
+  await page.mouse.move(middle.x + across.x, middle.y + across.y, { steps: 5 });
+  await tab.picture("wall");
+  await page.mouse.up();
+
+  // A command at the console of a node.
+  await page.keyboard.press("9");
+  await page.keyboard.type("CLUSTER MYID");
+  await page.keyboard.press("Enter");
+  await page.waitForTimeout(1000);
+  await tab.picture("console");
+  await page.keyboard.press("Escape");
+
+  // Back in time, and a question is answered.
+  const before = await time();
+  await page.keyboard.press("Home");
+  assert.ok((await time()) < before, "Home goes back");
+
+  // A mistake in the script is told at its line, and the picture stays.
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type("\nlocal = 3");
+  await page.keyboard.press("Control+Enter");
+  assert.ok(await canvas.isVisible());
+  assert.match(await page.locator(".status").innerText(), /Error in line \d+: .*name/);
+  assert.match(await words(), /n1/);
+
+  // The page can be saved with the script as it is now, and plays again.
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Save as a file" }).click(),
+  ]);
+  await saved.saveAs(join(setup.pages, "saved.html"));
+  await tab.open("saved");
+  assert.match(await page.locator(".cm-content").innerText(), /A scenario without beats/);
+  assert.match(await page.locator(".status").innerText(), /Error in line/, "the mistake is still in it");
+
+  // Texts of a scenario are texts.
+  await tab.open("hostile");
+  assert.match(await page.title(), /^<\/title><\/script><img/);
+  await page.locator(".words", { hasText: "</script><img" }).waitFor();
+  assert.equal(await page.evaluate(() => document.body.dataset.broken), undefined);
+
+  // A trace plays, and has no script.
+  await tab.open("trace");
+  await reach(15);
+  await tab.picture("trace");
+  assert.equal(await page.locator(".editor").count(), 0);
+
+  // On a phone the question is asked beside the nodes, and a thumb answers it.
+  await page.setViewportSize({ width: 844, height: 390 });
+  await tab.open("lesson");
+  await reach(120.2);
+  await page.locator(".question button").first().click();
+  await page.waitForFunction(() => document.querySelector(".question button:disabled"));
+  await tab.picture("phone");
+  await tab.checkAccessibility("the page on a phone");
+  await tab.checkTouchTargets("the dashboard on a phone");
+  await tab.close();
+}
