@@ -25,9 +25,10 @@ uint32_t course_number(const char *path)
 
 const char *course_part_name(uint32_t part)
 {
-    static const char *const names[COURSE_PARTS] = {"Scaling and sharding",
-                                                    "Replication and failover",
-                                                    "Partitions and resharding", "Operations"};
+    static const char *const names[] = {
+#include "viz/scene/course_parts.def"
+    };
+    _Static_assert(ARRAY_LENGTH(names) == COURSE_PARTS, "each part has a name");
     SIM_ASSERT(part < COURSE_PARTS);
     return names[part];
 }

@@ -64,9 +64,8 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 
 # Beside the native programs: every trace in Node.js, byte for byte, and a page in Chromium.
 .PHONY: test-web
-test-web: web
+test-web: site
 	@.ci/packages.sh browser
-	@$(MAKE) $(SUB) programs
 	@cd $(WEB)/player && npx biome ci --colors=off --max-diagnostics=10
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
 	@tests/e2e/web/browser.sh $(OUT)
@@ -75,7 +74,6 @@ test-web: web
 site: web
 	@$(MAKE) $(SUB) programs
 	@node $(WEB)/player/site.mjs $(OUT) build/site
-	@du -sh build/site | cut -f1
 
 # How fast pages open and draw, beside the window's frames.
 .PHONY: bench-web

@@ -1,5 +1,5 @@
 // build.mjs -- bundles the player: node build.mjs FOLDER NOTICE...
-// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css and notices.txt.
+// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js and notices.txt.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -7,15 +7,10 @@ import { build } from "esbuild";
 
 const folder = process.argv[2];
 if (!folder) throw new Error("usage: node build.mjs FOLDER NOTICE...");
-const result = await build({
-  entryPoints: ["main.ts"],
-  bundle: true,
-  minify: true,
-  format: "iife",
-  target: "es2022",
-  write: false,
-  metafile: true,
-});
+/** @type {import("esbuild").BuildOptions} */
+const forBrowsers = { bundle: true, minify: true, format: "iife", target: "es2022" };
+const result = await build({ ...forBrowsers, entryPoints: ["main.ts"], write: false, metafile: true });
+await build({ ...forBrowsers, entryPoints: ["site_main.ts"], outfile: join(folder, "site.js") });
 // The given notices, then the license of each npm package that is in the bundle.
 const packages = new Set(
   Object.keys(result.metafile.inputs).flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []),

@@ -110,6 +110,7 @@ export class LessonView implements View {
     const { beat } = this.session,
       screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
     this.isLong = facts.isLong;
+    this.session.progress?.record(facts.number, beat, facts.isFinished);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("long", facts.isLong);
     this.header.show(facts, beat);

@@ -111,11 +111,11 @@ export class Player {
   /** As the loop of the window (viz/app/loop_run.c). */
   private turn(): void {
     requestAnimationFrame(() => this.turn());
-    const { slotscope, next, index } = this.session;
+    const { slotscope, next, index, progress } = this.session;
     if (!this.dashboard.seek()) slotscope._page_turn();
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;
-    if (target) location.assign(target.href);
+    if (target && progress) location.assign(progress.carry(target.href));
     this.show(this.session.beat > 0 ? this.lesson : this.dashboard);
     if (slotscope._page_is_dirty()) this.paint();
     this.followBeat();

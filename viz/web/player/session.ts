@@ -1,5 +1,6 @@
 // session.ts -- the run of a page, which all of its views show.
 import { bytesOf, openRun, type Run, type Slotscope, withText } from "./module";
+import { Progress } from "./progress";
 
 /** The element #run of a page; viz/cli/page.c writes it. */
 export interface RunData {
@@ -26,6 +27,7 @@ export class Session {
   /** A page of the site has these links in its head. */
   readonly index = document.querySelector<HTMLLinkElement>("link[rel=index]");
   readonly next = document.querySelector<HTMLLinkElement>("link[rel=next]");
+  readonly progress = this.index ? new Progress() : null;
   /** The run as the page came. */
   readonly original: Run;
   run: Run;

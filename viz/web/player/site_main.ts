@@ -1,0 +1,43 @@
+// site_main.ts -- site.js, the script of the pages without a player. It shows the progress on the start screen.
+import { Progress } from "./progress";
+
+const progress = new Progress();
+const lessons = [...document.querySelectorAll<HTMLAnchorElement>(".course a")];
+const part = (selector: string): HTMLElement => document.querySelector(selector)!;
+
+/** After the last lesson, Continue leads to the first one that is not done. */
+function place(): { number: number; beat: number } {
+  if (lessons[progress.lesson - 1]) return { number: progress.lesson, beat: progress.beat };
+  const open = lessons.findIndex((_, i) => !progress.isDone(i + 1));
+  return { number: Math.max(open, 0) + 1, beat: 1 };
+}
+
+function show(): void {
+  progress.synchronize();
+  const { number, beat } = place(),
+    lesson = lessons[number - 1]!,
+    hasBegun = progress.lesson > 0;
+  const done = lessons.filter((_, i) => progress.isDone(i + 1)).length;
+  const lead = beat > 1 ? `Continue lesson ${number} at beat ${beat}` : `Continue with lesson ${number}`;
+  part(".continue span").textContent = hasBegun ? lead : `Start with lesson ${number}`;
+  part(".continue strong").textContent = lesson.querySelector("strong")!.textContent;
+  part(".continue").setAttribute("href", lesson.href + (beat > 1 ? `#beat=${beat}` : ""));
+  part(".count").textContent = done > 0 ? `${done} of ${lessons.length} done` : "";
+  part(".reset").hidden = !hasBegun;
+  for (const [i, link] of lessons.entries()) {
+    link.querySelector<HTMLElement>(".done")!.hidden = !progress.isDone(i + 1);
+    link.ariaCurrent = hasBegun && link === lesson ? "step" : null;
+  }
+}
+
+if (lessons.length > 0) {
+  part(".reset").addEventListener("click", () => {
+    if (!confirm("Reset your progress in this course?")) return;
+    progress.reset();
+    show();
+    part(".continue").focus();
+  });
+  show();
+  // The page may come back from the browser's cache, or a lesson may be open in another tab.
+  for (const type of ["pageshow", "storage"]) window.addEventListener(type, show);
+}

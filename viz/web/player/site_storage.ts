@@ -1,0 +1,22 @@
+// site_storage.ts -- what a page of the site keeps in the browser. Sites under different paths of one host keep their own.
+// A browser may refuse any access to its storage, and the page must work without it.
+
+const keyOf = (name: string): string => `slotscope ${new URL(".", location.href).pathname} ${name}`;
+
+export function readStored(name: string): string | null {
+  try {
+    return localStorage.getItem(keyOf(name));
+  } catch {
+    return null;
+  }
+}
+
+/** Returns whether it is stored. */
+export function store(name: string, value: string): boolean {
+  try {
+    localStorage.setItem(keyOf(name), value);
+    return true;
+  } catch {
+    return false;
+  }
+}
