@@ -6,6 +6,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/exchanges.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -15,7 +16,7 @@
 #define EXCHANGES_MAX 24u
 #define NAMES_MAX     6u /* in one prompt; more nodes are counted */
 #define LINE_HEIGHT   28.0f
-#define WIDTH_LAPTOP  900.0f /* a narrower figure has only the lines */
+#define ID_DIGITS     12 /* of a node ID in a narrow figure */
 #define PADDING       16.0f
 
 typedef struct Line {
@@ -63,12 +64,17 @@ static uint64_t add_operation(Console *self)
 }
 
 /* The label of a reply has spaces for its line breaks. Only the first line is kept. */
-static void set_reply(Line *line, const Exchange *exchange)
+static void set_reply(const FigureInput *input, Line *line, const Exchange *exchange)
 {
     const char *reply = exchange->has_reply ? exchange->reply : exchange->ended ? "no reply" : "";
     const char *end = strstr(reply, "  ");
+    bool is_id = strlen(reply) == NODE_ID_SIZE && strspn(reply, "0123456789abcdef") == NODE_ID_SIZE;
+    if (is_id && figure_is_narrow(input)) end = reply + ID_DIGITS;
     snprintf(line->reply, sizeof(line->reply), "%.*s%s",
-             (int)(end ? (size_t)(end - reply) : strlen(reply)), reply, end ? " ..." : "");
+             (int)(end ? (size_t)(end - reply) : strlen(reply)), reply,
+             !end    ? ""
+             : is_id ? "..."
+                     : " ...");
     line->is_error = exchange->reply_type == '-' || (exchange->ended && !exchange->has_reply);
 }
 
@@ -76,7 +82,7 @@ static void add_exchange(Console *self, const Exchange *exchange)
 {
     const FigureInput *input = self->input;
     Line own = {0}, *line = self->count > 0 ? &self->lines[self->count - 1] : NULL;
-    set_reply(&own, exchange);
+    set_reply(input, &own, exchange);
     bool joins = line && !bitset_has(line->hosts, exchange->node) &&
                  strcmp(line->command, exchange->request) == 0 &&
                  (line->seq > input->messages) == (exchange->sent > input->messages) &&
@@ -84,7 +90,7 @@ static void add_exchange(Console *self, const Exchange *exchange)
     if (!joins) {
         line = add_line(self, exchange->sent);
         snprintf(line->command, sizeof(line->command), "%s", exchange->request);
-        set_reply(line, exchange);
+        set_reply(input, line, exchange);
     }
     bitset_add(line->hosts, exchange->node);
     size_t used = strlen(line->names);
@@ -102,26 +108,80 @@ static bool is_shown(const Exchange *exchange, const void *context)
            figure_shows_record(input, exchange->sent);
 }
 
+typedef struct LineLayout {
+    Paragraph command;
+    float reply_x; /* from the left edge */
+    uint32_t rows; /* the reply is in the last one */
+} LineLayout;
+
 /* Lines of earlier beats are dimmed. */
-static void draw_line_of(Diagram *diagram, const FigureInput *input, const Line *line, Rect row)
+static LineLayout lay_out(const Diagram *diagram, const FigureInput *input, const Line *line,
+                          float width)
 {
-    const Theme *colors = &diagram->colors;
-    bool is_new = line->seq > input->messages;
     char text[sizeof(line->names) + sizeof(line->command) + 2];
     snprintf(text, sizeof(text), "%s%s %s", line->names, line->nodes > 0 ? ">" : "$",
              line->command);
     TextStyle style = {.size = TEXT_SIZE_SMALL,
                        .is_mono = true,
-                       .color = is_new ? colors->text : colors->text3,
-                       .width = row.w};
-    Point at = {row.x, rect_center(row).y};
-    diagram_label(diagram, at, style, "%s", text);
-    at.x += diagram_text_width(diagram, style, text) + 18;
-    style.width = rect_right(row) - at.x;
+                       .color = line->seq > input->messages ? diagram->colors.text
+                                                            : diagram->colors.text3,
+                       .width = width};
+    LineLayout layout = {paragraph_wrap(diagram, style, text), 0, 0};
+    layout.rows = layout.command.count;
+    layout.reply_x = diagram_text_width(diagram, style, layout.command.lines[layout.rows - 1]) + 18;
+    if (figure_is_narrow(input) && line->reply[0] &&
+        layout.reply_x + 24 + diagram_text_width(diagram, style, line->reply) > width) {
+        layout.rows++;
+        layout.reply_x = 0;
+    }
+    return layout;
+}
+
+static void draw_line_of(Diagram *diagram, const FigureInput *input, const Line *line,
+                         const LineLayout *layout, Rect rows)
+{
+    TextStyle style = layout->command.style;
+    float pitch = rows.h / (float)layout->rows;
+    for (uint32_t i = 0; i < layout->command.count; i++)
+        diagram_label(diagram, (Point){rows.x, rows.y + ((float)i + 0.5f) * pitch}, style, "%s",
+                      layout->command.lines[i]);
+    Point at = {rows.x + layout->reply_x, rect_bottom(rows) - pitch / 2};
+    style.width = rect_right(rows) - at.x;
     style.weight = WEIGHT_BOLD;
-    if (is_new && line->is_error) style.color = colors->danger_text;
-    if (line->reply[0] && style.width > 48)
+    if (line->seq > input->messages && line->is_error) style.color = diagram->colors.danger_text;
+    if (line->reply[0] && style.width > 40)
         diagram_label(diagram, at, style, "\xE2\x86\x92 %s", line->reply);
+}
+
+/* Draws the latest lines that fit. Where there is no laptop, a spare row names the program. */
+static void draw_lines(Diagram *diagram, const Console *self, Rect rect)
+{
+    bool is_narrow = figure_is_narrow(self->input);
+    uint32_t most = (uint32_t)(rect.h / LINE_HEIGHT), rows = 0, first = self->count;
+    LineLayout layouts[LINES_MAX];
+    rect = rect_inset(rect, is_narrow ? PADDING / 2 - 1 : PADDING, 0);
+    for (; first > 0; first--) {
+        LineLayout *layout = &layouts[first - 1];
+        *layout = lay_out(diagram, self->input, &self->lines[first - 1], rect.w);
+        if (rows + layout->rows > most) break;
+        rows += layout->rows;
+    }
+    rect = rect_inset(rect, 0, (rect.h - LINE_HEIGHT * (float)(is_narrow ? most : rows)) / 2);
+    if (is_narrow && rows < most) {
+        diagram_label(diagram, (Point){rect.x, rect.y + LINE_HEIGHT / 2},
+                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .is_mono = true,
+                                  .color = diagram->colors.text2},
+                      OPERATOR_NAME);
+        rect_take_top(&rect, LINE_HEIGHT);
+    }
+    for (uint32_t i = first; i < self->count; i++)
+        draw_line_of(diagram, self->input, &self->lines[i], &layouts[i],
+                     rect_take_top(&rect, LINE_HEIGHT * (float)layouts[i].rows));
+}
+
+float console_height(uint32_t rows)
+{
+    return LINE_HEIGHT * (float)rows + PADDING;
 }
 
 void console_draw(Diagram *diagram, const FigureInput *input, Rect rect)
@@ -135,7 +195,7 @@ void console_draw(Diagram *diagram, const FigureInput *input, Rect rect)
     for (uint32_t i = 0; i < count; i++) add_exchange(&self, &exchanges[i]);
     if (self.count == 0) return;
 
-    if (rect.w >= WIDTH_LAPTOP) {
+    if (!figure_is_narrow(input)) {
         ClientLook look = figure_client_look(input->model, HOST_NONE);
         float width = diagram_client_width(diagram, look);
         Rect room = rect_take_left(&rect, width + 44);
@@ -145,8 +205,6 @@ void console_draw(Diagram *diagram, const FigureInput *input, Rect rect)
     draw_rect(&diagram->list, rect, 10, diagram->colors.well,
               stroke_solid(diagram->colors.line2, 1.5f));
     diagram->background = diagram->colors.well;
-    Rect rest = rect_inset(rect, PADDING, (rect.h - LINE_HEIGHT * (float)self.count) / 2);
-    for (uint32_t i = 0; i < self.count; i++)
-        draw_line_of(diagram, input, &self.lines[i], rect_take_top(&rest, LINE_HEIGHT));
+    draw_lines(diagram, &self, rect);
     diagram->background = diagram->colors.stage;
 }

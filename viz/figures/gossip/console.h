@@ -4,7 +4,8 @@
 
 #include "viz/figures/input/input.h"
 
-#define CONSOLE_HEIGHT 100.0f
+/* The height for so many rows. A reply that does not fit beside its command takes another one. */
+float console_height(uint32_t rows);
 
 /* Draws nothing until the operator has sent a command to an actor of the figure. */
 void console_draw(Diagram *diagram, const FigureInput *input, Rect rect);

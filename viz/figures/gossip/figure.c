@@ -10,8 +10,9 @@
 #include "viz/figures/gossip/ring.h"
 #include "viz/ui/rect.h"
 
-#define CARD_WIDTH 520.0f
-#define TOP_MARGIN 8.0f
+#define CARD_WIDTH  520.0f
+#define CARD_NARROW 290.0f
+#define TOP_MARGIN  8.0f
 
 void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 {
@@ -36,9 +37,15 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
     if (fact.heartbeat) trace_get(input->model->trace, fact.heartbeat, &record);
     const TraceRecord *heartbeat = fact.heartbeat ? &record : NULL;
     Rect rest = input->area;
-    rect_take_top(&rest, TOP_MARGIN);
-    Rect card = rect_take_left(&rest, CARD_WIDTH);
-    rect_take_left(&rest, 12);
+    Rect card;
+    if (figure_is_portrait(input)) {
+        card = rect_take_bottom(&rest, HEARTBEAT_HEIGHT_COMPACT);
+        rest = rect_inset(rest, 0, 8);
+    } else {
+        rect_take_top(&rest, TOP_MARGIN);
+        card = rect_take_left(&rest, figure_is_narrow(input) ? CARD_NARROW : CARD_WIDTH);
+        rect_take_left(&rest, figure_is_narrow(input) ? 6 : 12);
+    }
     ring_draw(diagram, input, &fact, heartbeat, card, rest);
     heartbeat_draw(diagram, input, &fact, heartbeat, card);
     fact_deinit(&fact);

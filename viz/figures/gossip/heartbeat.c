@@ -4,18 +4,27 @@
 #include "sim/base/hash.h"
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 
-#define PADDING       24.0f
-#define HEADER_HEIGHT 74.0f
-#define SENDER_HEIGHT 168.0f
-#define ENTRY_HEIGHT  56.0f
-#define GLYPH_SIZE    44.0f
 #define ENTRIES_SHOWN 3u
 #define RANGES_MAX    64u
+
+typedef struct Measures {
+    float padding, glyph;
+    float header, sender, heading, entry; /* heights */
+    bool
+        is_compact; /* the sender's role shares a line with the heading, and its glyph with its slots */
+    bool has_footer; /* for the texts that have no room beside a heading */
+} Measures;
+
+static const Measures wide = {24, 44, 74, 168, 52, 56, false, false};
+static const Measures narrow = {16, 44, 66, 164, 52, 52, false, true};
+static const Measures portrait = {16, 34, 52, 78, 34, 39, true, false};
 
 IpText heartbeat_ip_text(uint32_t ip)
 {
@@ -32,27 +41,40 @@ static const char *name_of(const Model *model, HostId host)
     return host < model->state.hosts.count ? model->state.hosts.items[host].name : "?";
 }
 
-static void draw_rule(Diagram *diagram, Rect section)
+static void draw_rule(Diagram *diagram, const Measures *measures, Rect section)
 {
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "rule");
-    draw_line(&diagram->list, (Point){section.x - PADDING + 1, rect_bottom(section)},
-              (Point){rect_right(section) + PADDING - 1, rect_bottom(section)},
+    draw_line(&diagram->list, (Point){section.x - measures->padding + 1, rect_bottom(section)},
+              (Point){rect_right(section) + measures->padding - 1, rect_bottom(section)},
               stroke_solid(diagram->colors.line2, 1.5f));
 }
 
 /* A small node at the left of a row; returns the x after it. It is not the node of the ring. */
-static float draw_glyph(Diagram *diagram, const Model *model, HostId host, Point left, uint64_t row)
+static float draw_glyph(Diagram *diagram, const Model *model, HostId host, Point left, float size,
+                        uint64_t row)
 {
     if (host >= model->hosts.count) return left.x;
     NodeLook look = figure_node_look(model, host);
-    float width = diagram_node_width(diagram, look, GLYPH_SIZE);
-    DiagramObject *glyph =
-        diagram_node(diagram, look, (Point){left.x + width / 2, left.y}, GLYPH_SIZE);
+    float width = diagram_node_width(diagram, look, size);
+    DiagramObject *glyph = diagram_node(diagram, look, (Point){left.x + width / 2, left.y}, size);
     glyph->id = hash_u64(glyph->id, row);
     return left.x + width + 18;
 }
 
-static void draw_header(Diagram *diagram, const Model *model, const TraceRecord *record, Rect rect)
+static TextStyle aside_style(const Diagram *diagram)
+{
+    return (TextStyle){
+        .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
+}
+
+static void draw_size(Diagram *diagram, const TraceRecord *record, Point right)
+{
+    diagram_label(diagram, right, aside_style(diagram), "%s bytes",
+                  count_text(record->u.HEARTBEAT.bytes).chars);
+}
+
+static void draw_header(Diagram *diagram, const Measures *measures, const Model *model,
+                        const TraceRecord *record, Rect rect)
 {
     const TraceHEARTBEAT *message = &record->u.HEARTBEAT;
     float y = rect_center(rect).y + 1;
@@ -61,13 +83,11 @@ static void draw_header(Diagram *diagram, const Model *model, const TraceRecord 
     diagram_pill(diagram, pill, (Point){rect.x, y});
     float x = rect.x + diagram_pill_width(diagram, pill) + 14;
     diagram_label(diagram, (Point){x, y},
-                  (TextStyle){.color = diagram->colors.text2, .width = rect_right(rect) - x - 130},
+                  (TextStyle){.color = diagram->colors.text2,
+                              .width = rect_right(rect) - x - (measures->has_footer ? -8 : 130)},
                   "from %s to %s", name_of(model, message->from), name_of(model, record->host));
-    diagram_label(
-        diagram, (Point){rect_right(rect), y},
-        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3},
-        "%s bytes", count_text(message->bytes).chars);
-    draw_rule(diagram, rect);
+    if (!measures->has_footer) draw_size(diagram, record, (Point){rect_right(rect), y});
+    draw_rule(diagram, measures, rect);
 }
 
 /* The bitmap of slots. It is a copy in a message, so its ranges need no funnel. */
@@ -107,23 +127,33 @@ static void draw_slots(Diagram *diagram, const Model *model, const TraceHEARTBEA
         diagram_label(diagram, (Point){free.x + 12, rect_center(bar).y}, style, "%s", text);
 }
 
-static void draw_sender(Diagram *diagram, const FigureInput *input, const TraceHEARTBEAT *message,
-                        Rect rect)
+static void draw_sender(Diagram *diagram, const Measures *measures, const FigureInput *input,
+                        const TraceHEARTBEAT *message, Rect rect)
 {
     char epoch[40] = "";
     if (figure_lists(input, "show", "epochs"))
         snprintf(epoch, sizeof(epoch), ", epoch %" PRIu64, message->epoch);
-    diagram_label(diagram, (Point){rect.x, rect.y + 28}, heading, "About the sender");
-    float x = draw_glyph(diagram, input->model, message->from, (Point){rect.x, rect.y + 76}, 0);
-    diagram_label(diagram, (Point){x, rect.y + 76},
-                  (TextStyle){.color = diagram->colors.text2, .width = rect_right(rect) - x},
+    bool is_compact = measures->is_compact;
+    Point title = {rect.x, rect.y + (is_compact ? 18 : 28)};
+    diagram_label(diagram, title, heading, "About the sender");
+    Point role = {rect.x, rect.y + (is_compact ? 53 : 76)};
+    role.x = draw_glyph(diagram, input->model, message->from, role, measures->glyph, 0);
+    Rect bar = {rect.x, rect.y + 112, rect.w, RANGE_HEIGHT};
+    if (is_compact) {
+        bar = (Rect){role.x - 8, role.y - RANGE_HEIGHT / 2, rect_right(rect) - role.x + 8,
+                     RANGE_HEIGHT};
+        role = (Point){title.x + diagram_text_width(diagram, heading, "About the sender") + 14,
+                       title.y};
+    }
+    diagram_label(diagram, role,
+                  (TextStyle){.color = diagram->colors.text2, .width = rect_right(rect) - role.x},
                   "%s%s",
-                  !(message->flags & FLAG_REPLICA) ? "primary"
-                  : epoch[0]                       ? "replica"
-                                                   : "replica, with its primary's slots",
+                  !(message->flags & FLAG_REPLICA)      ? "primary"
+                  : epoch[0] || figure_is_narrow(input) ? "replica"
+                                                        : "replica, with its primary's slots",
                   epoch);
-    draw_slots(diagram, input->model, message, (Rect){rect.x, rect.y + 112, rect.w, RANGE_HEIGHT});
-    draw_rule(diagram, rect);
+    draw_slots(diagram, input->model, message, bar);
+    draw_rule(diagram, measures, rect);
 }
 
 typedef struct Entry {
@@ -148,24 +178,26 @@ static uint32_t read_entries(const Model *model, TraceText rows, HostId wanted,
 }
 
 /* At the right of an entry: what it tells the receiver. Returns the x before it. */
-static float draw_verdict(Diagram *diagram, Entry entry, const char *receiver, Point right)
+static float draw_verdict(Diagram *diagram, Entry entry, const char *receiver, Point right,
+                          float room)
 {
     char text[48];
     FlagKind kind = entry.flags & FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
     if (entry.flags & (FLAG_FAIL | FLAG_PFAIL))
         snprintf(text, sizeof(text), "%s", entry.flags & FLAG_FAIL ? "FAIL" : "PFAIL");
     else snprintf(text, sizeof(text), "new to %s", receiver);
-    if (diagram_flag_width(diagram, kind, text) > 160) snprintf(text, sizeof(text), "new");
+    if (diagram_flag_width(diagram, kind, text) > fminf(room, 160) &&
+        !(entry.flags & (FLAG_FAIL | FLAG_PFAIL)))
+        snprintf(text, sizeof(text), "new");
     if (entry.is_new || entry.flags & (FLAG_FAIL | FLAG_PFAIL))
         return diagram_flag(diagram, entry.host, kind, text, right, ALIGN_RIGHT)->bounds.x;
-    TextStyle style = {
-        .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
+    TextStyle style = aside_style(diagram);
     diagram_label(diagram, right, style, "known");
     return right.x - diagram_text_width(diagram, style, "known");
 }
 
-static void draw_entry(Diagram *diagram, const Model *model, Entry entry, HostId receiver,
-                       bool is_marked, Rect row)
+static void draw_entry(Diagram *diagram, const Measures *measures, const Model *model, Entry entry,
+                       HostId receiver, bool is_marked, Rect row)
 {
     const Theme *colors = &diagram->colors;
     float y = rect_center(row).y;
@@ -175,9 +207,10 @@ static void draw_entry(Diagram *diagram, const Model *model, Entry entry, HostId
                   stroke_solid(colors->text, 2));
         diagram->background = colors->raised;
     }
-    float x = draw_glyph(diagram, model, entry.host, (Point){row.x + 2, y}, 1);
-    float right =
-        draw_verdict(diagram, entry, name_of(model, receiver), (Point){rect_right(row) - 2, y});
+    float x = draw_glyph(diagram, model, entry.host, (Point){row.x + 2, y}, measures->glyph, 1);
+    if (measures->has_footer) x -= 10;
+    float right = draw_verdict(diagram, entry, name_of(model, receiver),
+                               (Point){rect_right(row) - 2, y}, rect_right(row) - x - 84);
     TextStyle style = {.color = is_marked ? colors->text : colors->text2};
     diagram_label(diagram, (Point){x, y}, style, "%s",
                   entry.flags & FLAG_REPLICA ? "replica" : "primary");
@@ -191,26 +224,29 @@ static void draw_entry(Diagram *diagram, const Model *model, Entry entry, HostId
     diagram->background = colors->panel;
 }
 
-static void draw_gossip(Diagram *diagram, const Model *model, const Fact *fact,
-                        const TraceRecord *record, Rect rect)
+static void draw_gossip(Diagram *diagram, const Measures *measures, const Model *model,
+                        const Fact *fact, const TraceRecord *record, Rect rect)
 {
     Entry entries[ENTRIES_SHOWN];
     uint32_t count = read_entries(model, record->u.HEARTBEAT.gossip, fact->subject, entries);
-    Point at = {rect.x, rect.y + 28};
-    if (count == 0) diagram_label(diagram, at, heading, "No gossip about other nodes");
+    Point at = {rect.x, rect.y + measures->heading / 2 + 2};
+    if (count == 0)
+        diagram_label(diagram, at, heading,
+                      measures->has_footer ? "No gossip" : "No gossip about other nodes");
     else
         diagram_label(diagram, at, heading, "Gossip about %u node%s", count, count == 1 ? "" : "s");
+    if (measures->has_footer)
+        at.y = rect.y + measures->heading + ENTRIES_SHOWN * measures->entry + 16;
     if (count > ENTRIES_SHOWN)
-        diagram_label(diagram, (Point){rect_right(rect) - 2, at.y},
-                      (TextStyle){.size = TEXT_SIZE_SMALL,
-                                  .align = ALIGN_RIGHT,
-                                  .color = diagram->colors.text3},
-                      "3 shown, and %u more", count - ENTRIES_SHOWN);
+        diagram_label(diagram, (Point){rect_right(rect) - 2, at.y}, aside_style(diagram),
+                      measures->is_compact ? "%u not shown" : "3 shown, and %u more",
+                      count - ENTRIES_SHOWN);
     for (uint32_t i = 0; i < count && i < ENTRIES_SHOWN; i++) {
-        Rect row = {rect.x, rect.y + 52 + ENTRY_HEIGHT * (float)i, rect.w, ENTRY_HEIGHT};
+        Rect row = {rect.x, rect.y + measures->heading + measures->entry * (float)i, rect.w,
+                    measures->entry};
         bool is_marked =
             fact->is_news && fact->kind != FACT_SLOTS && entries[i].host == fact->subject;
-        draw_entry(diagram, model, entries[i], record->host, is_marked, row);
+        draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);
     }
 }
 
@@ -222,18 +258,25 @@ void heartbeat_draw(Diagram *diagram, const FigureInput *input, const Fact *fact
     if (!record) {
         draw_rect(&diagram->list, card, 22, colors->stage,
                   stroke_dashed(colors->ghost, 2.5f, 8, 7));
-        diagram_label(diagram, rect_center(card),
-                      (TextStyle){.align = ALIGN_CENTER, .color = colors->text3}, "%s",
-                      input->model->running > 1 ? "Waiting for a heartbeat"
-                                                : "No other node to send to");
+        paragraph_label(diagram, rect_center(card),
+                        (TextStyle){TEXT_SIZE_LABEL, .align = ALIGN_CENTER, .color = colors->text3,
+                                    .width = card.w - 32},
+                        input->model->running > 1 ? "Waiting for a heartbeat"
+                                                  : "No other node to send to");
         return;
     }
     draw_rect(&diagram->list, card, 22, colors->panel, stroke_solid(colors->text, 2.5f));
     diagram->background = colors->panel;
-    Rect rest = rect_inset(card, PADDING, 0);
-    draw_header(diagram, input->model, record, rect_take_top(&rest, HEADER_HEIGHT));
-    draw_sender(diagram, input, &record->u.HEARTBEAT, rect_take_top(&rest, SENDER_HEIGHT));
+    const Measures *measures = figure_is_portrait(input) ? &portrait
+                               : figure_is_narrow(input) ? &narrow
+                                                         : &wide;
+    Rect rest = rect_inset(card, measures->padding, 0);
+    draw_header(diagram, measures, input->model, record, rect_take_top(&rest, measures->header));
+    draw_sender(diagram, measures, input, &record->u.HEARTBEAT,
+                rect_take_top(&rest, measures->sender));
     if (!figure_lists(input, "hide", "entries"))
-        draw_gossip(diagram, input->model, fact, record, rest);
+        draw_gossip(diagram, measures, input->model, fact, record, rest);
+    if (measures->has_footer)
+        draw_size(diagram, record, (Point){rect_right(rest) - 2, rect_bottom(card) - 20});
     diagram->background = colors->stage;
 }

@@ -6,7 +6,9 @@
 #include <math.h>
 #include <string.h>
 
-#define BRICKS_WIDTH 24.0f
+#define BRICKS_WIDTH  24.0f
+#define BRICKS_HEIGHT 14.0f /* in a column */
+#define PITCH_MIN     60.0f
 
 static bool stands_before(const Model *model, HostId a, HostId b)
 {
@@ -18,7 +20,8 @@ static bool stands_before(const Model *model, HostId a, HostId b)
 
 static void add(Lineup *lineup, const Model *model, HostId host)
 {
-    if (lineup->count == LINEUP_MAX) {
+    float length = lineup->is_column ? lineup->row.h : lineup->row.w;
+    if (lineup->count == LINEUP_MAX || (float)(lineup->count + 1) * PITCH_MIN > length) {
         lineup->omitted++;
         return;
     }
@@ -30,7 +33,7 @@ static void add(Lineup *lineup, const Model *model, HostId host)
 
 Lineup lineup_of(const FigureInput *input, Rect row)
 {
-    Lineup lineup = {.row = row};
+    Lineup lineup = {.row = row, .is_column = figure_is_portrait(input)};
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < input->model->hosts.count; i++) {
             HostId host = (HostId)i;
@@ -39,14 +42,19 @@ Lineup lineup_of(const FigureInput *input, Rect row)
                 add(&lineup, input->model, host);
         }
     }
-    float width = row.w / fmaxf((float)lineup.count, 1);
-    lineup.node_size = fminf(NODE_SIZE, fmaxf(floorf(width - BRICKS_WIDTH - 12), 44));
+    float pitch = (lineup.is_column ? row.h : row.w) / fmaxf((float)lineup.count, 1);
+    float gap = lineup.is_column ? BRICKS_HEIGHT + 10 : BRICKS_WIDTH + 12;
+    lineup.node_size = fminf(NODE_SIZE, fmaxf(floorf(pitch - gap), 44));
     return lineup;
 }
 
 Rect lineup_cell(const Lineup *lineup, uint32_t index)
 {
-    return rect_column(lineup->row, index, lineup->count, 0);
+    Rect row = lineup->row;
+    if (!lineup->is_column) return rect_column(row, index, lineup->count, 0);
+    row.h /= (float)lineup->count;
+    row.y += row.h * (float)index;
+    return row;
 }
 
 void lineup_draw(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
@@ -59,8 +67,10 @@ void lineup_draw(Diagram *diagram, const FigureInput *input, const Lineup *lineu
         diagram_node(diagram, figure_node_look(model, host), rect_center(cell), lineup->node_size);
         if (i > 0 &&
             model->hosts.items[host].island != model->hosts.items[lineup->hosts[i - 1]].island)
-            diagram_partition(diagram,
-                              (Rect){cell.x - BRICKS_WIDTH / 2, cell.y, BRICKS_WIDTH, cell.h});
+            diagram_partition(
+                diagram, lineup->is_column
+                             ? (Rect){cell.x, cell.y - BRICKS_HEIGHT / 2, cell.w, BRICKS_HEIGHT}
+                             : (Rect){cell.x - BRICKS_WIDTH / 2, cell.y, BRICKS_WIDTH, cell.h});
     }
 }
 

@@ -1,4 +1,5 @@
 /* lineup.h -- the nodes of a figure in one row, with bricks where a partition divides them.
+ * In portrait the row is a column.
  *
  * The order is by zone, then by island, so nodes keep their places when the link between two zones
  * fails or heals. */
@@ -14,6 +15,7 @@ typedef struct Lineup {
     uint32_t count;
     uint32_t omitted; /* further nodes of the figure */
     Rect row;
+    bool is_column;
     float node_size;
 } Lineup;
 

@@ -6,6 +6,7 @@
 #include "viz/figures/gossip/fact.h"
 #include "viz/figures/gossip/heartbeat.h"
 #include "viz/scene/request.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -16,6 +17,8 @@
 #define RECORDS_MAX    1024u /* of one type; only the latest are examined */
 #define LIST_WIDTH_MAX 384.0f
 #define PITCH_MAX      56.0f
+#define PITCH_NARROW   72.0f /* at most, where a note may need a line of its own */
+#define STACKED_MAX    3u    /* in portrait, so many lists stand below each other */
 #define PADDING        5.0f
 #define ID_DIGITS      6
 /* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
@@ -205,6 +208,19 @@ static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
     draw_rect(&diagram->list, bar, 2, colors->text, STROKE_NONE);
 }
 
+static Paragraph wrap_note(const Lists *self, uint32_t list, uint32_t row, TextStyle style,
+                           float width)
+{
+    FigureText note = note_of(self, list, row);
+    bool is_harm = strcmp(note.chars, "FAIL") == 0 || strncmp(note.chars, "outdated", 8) == 0;
+    style.size = TEXT_SIZE_SMALL;
+    style.align = ALIGN_RIGHT;
+    style.weight = is_harm || self->entries[list][row].left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+    style.width = width;
+    if (is_harm) style.color = self->diagram->colors.danger_text;
+    return paragraph_wrap(self->diagram, style, note.chars);
+}
+
 static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -221,67 +237,104 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
                        .color = is_minor ? colors->text3 : colors->text,
                        .on = entry->state == ENTRY_NEW ? colors->raised : colors->panel,
                        .width = right - at.x};
-    float width = diagram_text_width(diagram, style, name);
+    TextStyle mono = {.is_mono = true, .color = style.color, .on = style.on};
+    char id[ID_DIGITS + 4] = "";
+    if (figure_lists(self->input, "show", "ids"))
+        snprintf(id, sizeof(id), "%.*s...", ID_DIGITS,
+                 self->state->nodes.items[node_at(self, row)].id);
+    float width = diagram_text_width(diagram, style, name), used = at.x + width + 6;
+    float id_x = fmaxf(used, rect.x + 56), id_right = id_x + diagram_text_width(diagram, mono, id);
+    if (id[0]) used = id_right + 8;
+
+    /* A note that does not fit beside the name stands below it, if there is room. */
+    Paragraph note = wrap_note(self, list, row, style, rect.w - 2);
+    bool is_beside = note.count == 1 && used + note.width <= right;
+    bool is_below =
+        !is_beside && note.lines[0][0] && !note.is_clipped && note.height + 26 <= rect.h;
+    if (is_below) at.y -= note.height / 2;
     diagram_text(diagram, at, style, name);
     if (entry->state == ENTRY_FORGOTTEN)
         draw_line(
             &diagram->list, (Point){at.x - 3, at.y}, (Point){at.x + width + 3, at.y},
             stroke_solid(diagram->list.items.items[diagram->list.items.count - 1].fill, 2.5f));
-    at.x += width + 6;
-    if (figure_lists(self->input, "show", "ids")) {
-        char id[ID_DIGITS + 4];
-        snprintf(id, sizeof(id), "%.*s...", ID_DIGITS,
-                 self->state->nodes.items[node_at(self, row)].id);
-        TextStyle mono = {.is_mono = true, .color = style.color, .on = style.on};
-        at.x = fmaxf(at.x, rect.x + 56);
-        width = diagram_text_width(diagram, mono, id);
-        if (at.x + width <= right) diagram_text(diagram, at, mono, id);
-        at.x += width + 8;
-    }
-    FigureText note = note_of(self, list, row);
-    bool is_harm = strcmp(note.chars, "FAIL") == 0 || strncmp(note.chars, "outdated", 8) == 0;
-    style.size = TEXT_SIZE_SMALL;
-    style.align = ALIGN_RIGHT;
-    style.weight = is_harm || entry->left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
-    if (is_harm) style.color = colors->danger_text;
-    if (note.chars[0] && at.x + diagram_text_width(diagram, style, note.chars) <= right)
-        diagram_text(diagram, (Point){right, at.y}, style, note.chars);
+    if (id_right <= right) diagram_text(diagram, (Point){id_x, at.y}, mono, id);
+    if (is_beside) paragraph_draw(diagram, &note, (Point){right, at.y});
+    note.style.align = ALIGN_LEFT;
+    if (is_below)
+        paragraph_draw(diagram, &note,
+                       (Point){fminf(at.x, rect_center(rect).x - note.width / 2),
+                               at.y + 13 + note.height / 2});
 }
 
 /* --- lists --- */
 
-static void draw_list(const Lists *self, uint32_t list, Rect column)
+/* In a narrow list, the subject's row is twice as high, for its note. */
+static void draw_table(const Lists *self, uint32_t list, Rect table)
 {
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
-    NodeLook look = figure_node_look(self->input->model, self->hosts[list]);
-    float size = self->count <= 4 ? NODE_SIZE : 56;
-    float pitch =
-        fminf(floorf((column.h - size - 8 - 2 * PADDING) / (float)self->count), PITCH_MAX);
-    Rect head = rect_take_top(&column, size + 8);
-    column.h = pitch * (float)self->count + 2 * PADDING;
-    diagram_node(diagram, look, (Point){rect_center(head).x, head.y + size / 2}, size);
-    if (figure_lists(self->input, "hide", "entries")) return;
-    Point at = {rect_center(head).x + diagram_node_width(diagram, look, size) / 2 + 6,
-                rect_bottom(head) - 20};
-    TextStyle style = {TEXT_SIZE_SMALL, .color = colors->text2};
-    char label[32] = "lists";
-    if (figure_lists(self->input, "show", "addresses"))
-        snprintf(label, sizeof(label), "at %s",
-                 heartbeat_ip_text(ip_of(self, self->state->hosts.items[look.host].addr)).chars);
-    if (!look.is_down && at.x + diagram_text_width(diagram, style, label) <= rect_right(head))
-        diagram_label(diagram, at, style, "%s", label);
-    diagram_object(diagram, OBJECT_SHAPE, look.host, "list");
-    if (look.is_down) {
-        draw_rect(&diagram->list, column, 10, colors->stage, stroke_dashed(colors->ghost, 2, 8, 7));
+    uint32_t tall = 0;
+    while (tall < self->count && (self->hosts[tall] != self->subject || table.w > 140)) tall++;
+    float rows = (float)(self->count + (tall < self->count));
+    float pitch = fminf(floorf((table.h - 2 * PADDING) / rows),
+                        figure_is_narrow(self->input) ? PITCH_NARROW : PITCH_MAX);
+    table.h = pitch * rows + 2 * PADDING;
+    diagram_object(diagram, OBJECT_SHAPE, self->hosts[list], "list");
+    if (figure_node_look(self->input->model, self->hosts[list]).is_down) {
+        draw_rect(&diagram->list, table, 10, colors->stage, stroke_dashed(colors->ghost, 2, 8, 7));
         return;
     }
-    draw_rect(&diagram->list, column, 10, colors->panel, stroke_solid(colors->line2, 1.5f));
-    Rect rest = rect_inset(column, PADDING, PADDING);
+    draw_rect(&diagram->list, table, 10, colors->panel, stroke_solid(colors->line2, 1.5f));
+    Rect rest = rect_inset(table, table.w < 80 ? 2 : PADDING, PADDING);
     for (uint32_t row = 0; row < self->count; row++) {
-        Rect rect = rect_inset(rect_take_top(&rest, pitch), 0, 2);
+        Rect rect = rect_inset(rect_take_top(&rest, row == tall ? 2 * pitch : pitch), 0, 2);
         if (self->entries[list][row].state != ENTRY_ABSENT) draw_entry(self, list, row, rect);
     }
+}
+
+/* What stands with the node of a list; may be "". */
+static FigureText caption_of(const Lists *self, NodeLook look)
+{
+    FigureText text = {"lists"};
+    if (figure_lists(self->input, "show", "addresses"))
+        snprintf(text.chars, sizeof(text.chars), "at %s",
+                 heartbeat_ip_text(ip_of(self, self->state->hosts.items[look.host].addr)).chars);
+    if (look.is_down || figure_lists(self->input, "hide", "entries")) text.chars[0] = '\0';
+    return text;
+}
+
+static void draw_column(const Lists *self, uint32_t list, Rect column)
+{
+    Diagram *diagram = self->diagram;
+    NodeLook look = figure_node_look(self->input->model, self->hosts[list]);
+    FigureText caption = caption_of(self, look);
+    TextStyle style = {TEXT_SIZE_SMALL, .color = diagram->colors.text2};
+    float size = self->count <= 4 ? NODE_SIZE : fminf(56, column.w - 6);
+    float half = diagram_node_width(diagram, look, size) / 2;
+    float beside = half + 6 + diagram_text_width(diagram, style, caption.chars);
+    Rect head = rect_take_top(&column, size + 8);
+    Point at = {rect_center(head).x, head.y + size / 2};
+    if (self->count <= 4 && half + beside <= head.w) at.x = fminf(at.x, rect_right(head) - beside);
+    diagram_node(diagram, look, at, size);
+    if (caption.chars[0] && at.x + beside <= rect_right(head) + 0.5f)
+        diagram_label(diagram, (Point){at.x + half + 6, rect_bottom(head) - 20}, style, "%s",
+                      caption.chars);
+    if (!figure_lists(self->input, "hide", "entries")) draw_table(self, list, column);
+}
+
+/* The node stands at the left of its list. */
+static void draw_row(const Lists *self, uint32_t list, Rect row)
+{
+    NodeLook look = figure_node_look(self->input->model, self->hosts[list]);
+    bool has_table = !figure_lists(self->input, "hide", "entries");
+    Point at = {has_table ? rect_center(rect_take_left(&row, 124)).x - 6 : rect_center(row).x,
+                row.y + 6 + NODE_SIZE / 2};
+    TextStyle style = {TEXT_SIZE_SMALL, .align = ALIGN_CENTER,
+                       .color = self->diagram->colors.text2};
+    diagram_node(self->diagram, look, at, NODE_SIZE);
+    diagram_label(self->diagram, (Point){at.x, at.y + NODE_SIZE / 2 + 20}, style, "%s",
+                  caption_of(self, look).chars);
+    if (has_table) draw_table(self, list, row);
 }
 
 void lists_draw(Diagram *diagram, const FigureInput *input)
@@ -293,17 +346,29 @@ void lists_draw(Diagram *diagram, const FigureInput *input)
     find_entries(&self);
 
     Rect rest = input->area;
-    console_draw(diagram, input, rect_take_top(&rest, CONSOLE_HEIGHT));
-    rect_take_top(&rest, self.count <= 4 ? 40 : 14);
+    bool is_portrait = figure_is_portrait(input), is_narrow = figure_is_narrow(input);
+    bool is_stacked = is_portrait && self.count <= STACKED_MAX;
+    float height = console_height(is_stacked ? 6 : is_portrait ? 4 : 3);
+    console_draw(diagram, input,
+                 is_portrait ? rect_take_bottom(&rest, height) : rect_take_top(&rest, height));
+    if (is_portrait) rest = rect_inset(rest, 0, 8);
+    else rect_take_top(&rest, self.count <= 4 ? 40 : 14);
     if (self.total > self.count)
         diagram_label(diagram, (Point){rest.x, rect_center(rect_take_bottom(&rest, 30)).y},
                       (TextStyle){TEXT_SIZE_SMALL, .color = diagram->colors.text2},
                       "%u of %u nodes shown", self.count, self.total);
-    float gap = self.count <= 4 ? 24 : 10;
+    if (is_stacked) {
+        for (uint32_t list = 0; list < self.count; list++) {
+            float pitch = (rest.h + 12) / STACKED_MAX;
+            draw_row(&self, list, (Rect){rest.x, rest.y + pitch * (float)list, rest.w, pitch - 12});
+        }
+        return;
+    }
+    float gap = is_narrow ? 4 : self.count <= 4 ? 24 : 10;
     float width = fminf(rest.w, (LIST_WIDTH_MAX + gap) * (float)self.count - gap);
     rest = rect_inset(rest, (rest.w - width) / 2, 0);
     for (uint32_t list = 0; list < self.count; list++)
-        draw_list(&self, list, rect_column(rest, list, self.count, gap));
+        draw_column(&self, list, rect_column(rest, list, self.count, gap));
 }
 
 Cue lists_cue(const FigureInput *input, const TraceRecord *record)

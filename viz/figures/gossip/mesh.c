@@ -4,6 +4,7 @@
 #include "sim/base/hash.h"
 #include "sim/trace/record.h"
 #include "viz/draw/contrast.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -15,6 +16,7 @@
 #define RECORDS_MAX  1024u /* of one type; only the latest are examined */
 #define COUNTS_WIDTH 250.0f
 #define NOTE_WIDTH   184.0f
+#define NOTE_WRAPPED 100.0f /* in a narrow area */
 #define LINE_HEIGHT  26.0f
 #define PI           3.14159265f
 
@@ -188,10 +190,18 @@ static Point direction_of(const Mesh *self, uint32_t place)
 
 static void place_nodes(Mesh *self)
 {
-    self->size = self->count <= LARGE_MAX ? fminf(72, floorf(self->rect.h / 5.5f)) : 48;
+    self->size = self->count <= LARGE_MAX
+                     ? fminf(figure_is_narrow(self->input) ? 60 : 72, floorf(self->rect.h / 5.5f))
+                     : 48;
     float height = self->rect.h / 2 - self->size / 2 - 14;
     float width = fminf(self->rect.w / 2 - self->size / 2 - NOTE_WIDTH, 1.35f * height);
     width = fmaxf(width, fminf(0.8f * height, self->rect.w / 2 - self->size));
+    if (figure_is_narrow(self->input)) {
+        bool has_notes =
+            !hides_flags(self) || shows_timers(self) || figure_lists(self->input, "show", "epochs");
+        float margin = has_notes ? NOTE_WRAPPED - FIGURE_BLEED : 8;
+        width = fminf(0.9f * height, self->rect.w / 2 - self->size / 2 - margin);
+    }
     Point center = rect_center(self->rect);
     for (uint32_t i = 0; i < self->count; i++) {
         Point way = direction_of(self, i);
@@ -346,17 +356,24 @@ static void draw_notes(const Mesh *self, uint32_t place)
     bool is_left = way.x < -0.01f;
     uint32_t most = self->count <= LARGE_MAX ? 2 : 1;
     uint32_t count = notes.count < most ? notes.count : most;
-    Point at = {is_left ? body.x - 12 : rect_right(body) + 12,
-                rect_center(body).y - LINE_HEIGHT * ((float)count - 1) / 2};
+    Point at = {is_left ? body.x - 12 : rect_right(body) + 12, rect_center(body).y};
     if (fabsf(way.y) > 0.9f) at.y += way.y * 16; /* past the line to the next node */
     TextStyle style = {.size = TEXT_SIZE_SMALL, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT};
     style.width = FIGURE_BLEED + (is_left ? at.x - self->rect.x : rect_right(self->rect) - at.x);
+    if (figure_is_narrow(self->input)) style.width = fminf(style.width, NOTE_WRAPPED + 4);
+    Paragraph wrapped[2];
+    float height = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (diagram_text_width(self->diagram, (TextStyle){.size = style.size}, notes.lines[i]) >
-            style.width)
-            continue;
-        diagram_label(self->diagram, at, style, "%s", notes.lines[i])->host = self->hosts[place];
-        at.y += LINE_HEIGHT;
+        wrapped[i] = paragraph_wrap(self->diagram, style, notes.lines[i]);
+        if (!wrapped[i].is_clipped) height += wrapped[i].height + 2;
+    }
+    at.y = fminf(fmaxf(at.y - height / 2, self->rect.y), rect_bottom(self->rect) - height);
+    for (uint32_t i = 0; i < count; i++) {
+        if (wrapped[i].is_clipped) continue;
+        float half = wrapped[i].height / 2 + 1;
+        diagram_object(self->diagram, OBJECT_LABEL, self->hosts[place], notes.lines[i]);
+        paragraph_draw(self->diagram, &wrapped[i], (Point){at.x, at.y + half});
+        at.y += 2 * half;
     }
 }
 
@@ -410,7 +427,8 @@ static Point draw_counts(const Mesh *self, Point at)
 static void draw_summary(const Mesh *self, Point at)
 {
     Diagram *diagram = self->diagram;
-    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .width = COUNTS_WIDTH};
+    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD,
+                       .width = figure_is_portrait(self->input) ? self->rect.w : COUNTS_WIDTH};
     uint32_t worst = most_suspected(self);
     if (self->total > self->count) {
         diagram_label(diagram, at, style, "%u of %u nodes shown", self->count, self->total);
@@ -422,6 +440,10 @@ static void draw_summary(const Mesh *self, Point at)
     }
     style.color = diagram->colors.danger_text;
     if (!all_refuse(self) || hides_flags(self) || self->input->is_question) return;
+    if (figure_is_portrait(self->input)) {
+        diagram_label(diagram, at, style, "Every node refuses requests");
+        return;
+    }
     diagram_label(diagram, at, style, "Every node");
     diagram_label(diagram, (Point){at.x, at.y + LINE_HEIGHT}, style, "refuses requests");
 }
@@ -429,7 +451,10 @@ static void draw_summary(const Mesh *self, Point at)
 void mesh_draw(Diagram *diagram, const FigureInput *input)
 {
     Mesh self = {.diagram = diagram, .input = input, .model = input->model, .rect = input->area};
-    Rect counts = rect_take_left(&self.rect, COUNTS_WIDTH);
+    bool is_portrait = figure_is_portrait(input);
+    Rect counts =
+        is_portrait ? rect_take_top(&self.rect, 96) : rect_take_left(&self.rect, COUNTS_WIDTH);
+    if (is_portrait) rect_take_bottom(&self.rect, 2 * LINE_HEIGHT + 8); /* for the summary */
     choose_nodes(&self);
     if (self.count == 0) return;
     place_nodes(&self);
@@ -449,11 +474,13 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
 
     Point at = {counts.x, fmaxf(rect_center(counts).y - 110, counts.y + 20)};
     at = draw_counts(&self, at);
+    if (is_portrait) at = (Point){rect_right(counts) - 140, counts.y + 22};
     if (has_met) {
         draw_legend(diagram, at, PAIR_MET, "MEET");
         at.y += 34;
     }
     if (has_cut) draw_legend(diagram, at, PAIR_CUT, "cut link");
     else if (has_new) draw_legend(diagram, at, PAIR_NEW, "new");
-    draw_summary(&self, (Point){at.x, at.y + 40});
+    draw_summary(&self, is_portrait ? (Point){counts.x, rect_bottom(self.rect) + 18}
+                                    : (Point){at.x, at.y + 40});
 }

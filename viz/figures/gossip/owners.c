@@ -1,7 +1,7 @@
 /* owners.c -- see owners.h.
  *
  * Each claim that some node believes is a card above its claimant, and an arrow leads to it from
- * each of these nodes. */
+ * each of these nodes. In portrait the cards stand at the right of the nodes. */
 #include "viz/figures/gossip/owners.h"
 
 #include "sim/trace/record.h"
@@ -13,17 +13,20 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CLAIM_WIDTH  280.0f /* at most */
-#define CLAIM_HEIGHT 116.0f
-#define CLAIM_GAP    24.0f
-#define ROW_HEIGHT   120.0f
-#define ZONE_HEIGHT  56.0f
+#define CLAIM_WIDTH   280.0f /* at most */
+#define CLAIM_HEIGHT  116.0f
+#define CLAIM_GAP     24.0f
+#define ROW_HEIGHT    120.0f
+#define ZONE_HEIGHT   56.0f
+#define ZONE_WIDTH    84.0f /* this and the next two: in portrait */
+#define COLUMN_WIDTH  96.0f
+#define CLAIM_UPRIGHT 150.0f
 
 typedef struct Claim {
     HostId owner;
     uint64_t epoch;     /* the highest that a believer knows */
     uint64_t believers; /* a bit for each place in the lineup */
-    float x;            /* of its claimant, or else of its first believer */
+    uint32_t place;     /* of its claimant, or else of its first believer */
 } Claim;
 
 typedef struct Claims {
@@ -52,9 +55,9 @@ static Claim *need_claim(Claims *claims, const Lineup *lineup, HostId owner, uin
     for (uint32_t i = 0; i < lineup->count; i++) {
         if (lineup->hosts[i] == owner) place = i;
     }
-    Claim claim = {.owner = owner, .x = rect_center(lineup_cell(lineup, place)).x};
+    Claim claim = {.owner = owner, .place = place};
     uint32_t at = claims->count++;
-    for (; at > 0 && claims->items[at - 1].x > claim.x; at--)
+    for (; at > 0 && claims->items[at - 1].place > claim.place; at--)
         claims->items[at] = claims->items[at - 1];
     claims->items[at] = claim;
     return &claims->items[at];
@@ -87,11 +90,13 @@ static void draw_claim(Diagram *diagram, const FigureInput *input, const Claim *
     snprintf(object->value, sizeof(object->value), "%s", epoch);
     draw_rect(&diagram->list, card, 13, diagram->colors.panel,
               stroke_solid(diagram_stroke(diagram, look.shard), 4));
-    TextStyle style = {34, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = diagram->colors.panel,
-                       .width = card.w - 12};
-    diagram_text(diagram, (Point){rect_center(card).x, card.y + 38}, style, look.name);
-    style.size = card.w < CLAIM_WIDTH ? TEXT_SIZE_SMALL : 28;
-    diagram_text(diagram, (Point){rect_center(card).x, card.y + 82}, style, epoch);
+    Point center = rect_center(card);
+    bool is_low = card.h < CLAIM_HEIGHT;
+    TextStyle style = {is_low ? 24 : 34, WEIGHT_BOLD, .align = ALIGN_CENTER,
+                       .on = diagram->colors.panel, .width = card.w - 12};
+    diagram_text(diagram, (Point){center.x, center.y - (is_low ? 13 : 20)}, style, look.name);
+    style.size = is_low || card.w < CLAIM_UPRIGHT ? TEXT_SIZE_SMALL : 28;
+    diagram_text(diagram, (Point){center.x, center.y + (is_low ? 13 : 24)}, style, epoch);
 }
 
 static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *claim, Rect card)
@@ -100,16 +105,42 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
     for (uint32_t i = 0; i < lineup->count; i++) {
         if (!bitset_has(&claim->believers, i)) continue;
         Point from = rect_center(lineup_cell(lineup, i));
-        from.y -= lineup->node_size / 2 + 6;
-        Point to = {card.x + card.w * (done++ + 0.5f) / count, rect_bottom(card) + 6};
-        Point path[] = {from, {from.x, lineup->row.y - 12}, {to.x, to.y + 28}, to};
+        float part = (done++ + 0.5f) / count, edge = lineup->node_size / 2 + 6;
+        Point to = {card.x + card.w * part, rect_bottom(card) + 6};
+        Point path[] = {
+            {from.x, from.y - edge}, {from.x, lineup->row.y - 12}, {to.x, to.y + 28}, to};
+        if (lineup->is_column) {
+            to = (Point){card.x - 6, card.y + card.h * part};
+            path[0] = (Point){from.x + edge, from.y};
+            path[1] = (Point){rect_right(lineup->row) + 12, from.y};
+            path[2] = (Point){to.x - 28, to.y};
+            path[3] = to;
+        }
         uint64_t id = ((uint64_t)lineup->hosts[i] + 1) << 16 | claim->owner;
         diagram_arrow(diagram, id, path, ARRAY_LENGTH(path), (ArrowStyle){0})->host =
             lineup->hosts[i];
     }
 }
 
-/* A bracket and a name below the nodes of each zone. */
+/* A line and a name below the nodes of a zone, or at their left. */
+static void draw_zone(Diagram *diagram, const Lineup *lineup, Rect first, Rect last,
+                      const char *name)
+{
+    Point from = {first.x + 24, rect_bottom(first)}, to = {rect_right(last) - 24, from.y};
+    Point at = {(from.x + to.x) / 2, from.y + 24};
+    TextStyle style = {24, WEIGHT_BOLD, .align = ALIGN_CENTER, .width = to.x - from.x + 40};
+    if (lineup->is_column) {
+        from = (Point){first.x, first.y + 16};
+        to = (Point){first.x, rect_bottom(last) - 16};
+        at = (Point){first.x - 10, (from.y + to.y) / 2};
+        style.align = ALIGN_RIGHT;
+        style.width = ZONE_WIDTH + FIGURE_BLEED - 10;
+    }
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name);
+    draw_line(&diagram->list, from, to, stroke_round(diagram->colors.text3, 2));
+    diagram_text(diagram, at, style, name);
+}
+
 static void draw_zones(Diagram *diagram, const Model *model, const Lineup *lineup)
 {
     const HostState *hosts = model->state.hosts.items;
@@ -119,15 +150,20 @@ static void draw_zones(Diagram *diagram, const Model *model, const Lineup *lineu
         if (!zone[0]) continue;
         char name[ZONE_NAME_SIZE];
         model_zone_name(zone, name);
-        float left = lineup_cell(lineup, first).x + 24, y = rect_bottom(lineup->row);
-        float right = rect_right(lineup_cell(lineup, end - 1)) - 24;
-        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name);
-        draw_line(&diagram->list, (Point){left, y}, (Point){right, y},
-                  stroke_round(diagram->colors.text3, 2));
-        diagram_text(
-            diagram, (Point){(left + right) / 2, y + 24},
-            (TextStyle){24, WEIGHT_BOLD, .align = ALIGN_CENTER, .width = right - left + 40}, name);
+        draw_zone(diagram, lineup, lineup_cell(lineup, first), lineup_cell(lineup, end - 1), name);
     }
+}
+
+static Rect claim_rect(const Lineup *lineup, Rect area, uint32_t index, uint32_t count)
+{
+    if (!lineup->is_column) {
+        Rect card =
+            rect_column((Rect){area.x, area.y + 8, area.w, CLAIM_HEIGHT}, index, count, CLAIM_GAP);
+        return rect_inset(card, fmaxf(card.w - CLAIM_WIDTH, 0) / 2, 0);
+    }
+    float pitch = area.h / (float)count, height = fminf(pitch - 6, CLAIM_UPRIGHT);
+    return (Rect){rect_right(area) - CLAIM_UPRIGHT,
+                  area.y + pitch * ((float)index + 0.5f) - height / 2, CLAIM_UPRIGHT, height};
 }
 
 void owners_draw(Diagram *diagram, const FigureInput *input)
@@ -137,13 +173,14 @@ void owners_draw(Diagram *diagram, const FigureInput *input)
     figure_number(input, "slot", SLOT_COUNT - 1, &slot);
     snprintf(title, sizeof(title), "Who owns slot %u, according to each node?", slot);
     Rect area = figure_title(diagram, input, title);
-    rect_take_bottom(&area, ZONE_HEIGHT);
-    Lineup lineup = lineup_of(input, rect_take_bottom(&area, ROW_HEIGHT));
+    bool is_portrait = figure_is_portrait(input);
+    rect_take_bottom(&area, is_portrait ? 24 : ZONE_HEIGHT);
+    if (is_portrait) rect_take_left(&area, ZONE_WIDTH);
+    Lineup lineup = lineup_of(input, is_portrait ? rect_take_left(&area, COLUMN_WIDTH)
+                                                 : rect_take_bottom(&area, ROW_HEIGHT));
     Claims claims = find_claims(input->model, &lineup, slot);
-    Rect cards = {area.x, area.y + 8, area.w, CLAIM_HEIGHT};
     for (uint32_t i = 0; i < claims.count; i++) {
-        Rect card = rect_column(cards, i, claims.count, CLAIM_GAP);
-        card = rect_inset(card, fmaxf(card.w - CLAIM_WIDTH, 0) / 2, 0);
+        Rect card = claim_rect(&lineup, area, i, claims.count);
         draw_claim(diagram, input, &claims.items[i], card);
         draw_believers(diagram, &lineup, &claims.items[i], card);
     }

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/lineup.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -15,13 +16,20 @@
 #define ROW_HEIGHT    76.0f /* at most */
 #define PADDING       20.0f
 #define REPORTERS_MAX 5u
+#define LABELS_NARROW 184.0f
+
+/* In portrait the table is transposed: a row for each node, and a column for each reporter. */
+#define TRUTH_WIDTH     104.0f
+#define NAMES_WIDTH     60.0f
+#define COLUMNS_MAX     3u
+#define OPERATOR_HEIGHT 80.0f
 
 static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, HostId *reporters)
 {
-    uint32_t count = 0;
+    uint32_t count = 0, most = lineup->is_column ? COLUMNS_MAX : REPORTERS_MAX;
     reporters[0] = figure_node_option(input, "observer");
     if (reporters[0] != HOST_NONE) return 1;
-    for (uint32_t i = 0; i < lineup->count && count < REPORTERS_MAX; i++) {
+    for (uint32_t i = 0; i < lineup->count && count < most; i++) {
         if (figure_is_voter(input->model, lineup->hosts[i])) reporters[count++] = lineup->hosts[i];
     }
     return count;
@@ -30,35 +38,55 @@ static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, H
 /* With `hide = "truth"`, the row keeps its place, and shows what an operator sees of it. */
 static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
-    diagram_label(diagram, (Point){input->area.x + PADDING, rect_center(lineup->row).y},
-                  (TextStyle){.size = 24, .weight = WEIGHT_BOLD}, "True state");
+    Point at = {input->area.x + PADDING, rect_center(lineup->row).y};
+    TextStyle style = {24, WEIGHT_BOLD, .width = LABELS_WIDTH};
+    if (lineup->is_column) {
+        at = (Point){rect_center(lineup->row).x, lineup->row.y - HEADER_HEIGHT / 2};
+        style.align = ALIGN_CENTER;
+        style.width = TRUTH_WIDTH;
+    }
+    paragraph_label(diagram, at, style, "True state");
     if (!figure_lists(input, "hide", "truth")) {
         lineup_draw(diagram, input, lineup);
         return;
     }
-    Rect cover = rect_inset(lineup->row, 8, PADDING);
+    Rect cover =
+        lineup->is_column ? rect_inset(lineup->row, 0, 8) : rect_inset(lineup->row, 8, PADDING);
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unknown");
     draw_rect(&diagram->list, cover, 13, COLOR_NONE, stroke_dashed(diagram->colors.text3, 2, 6, 5));
     diagram_text(diagram, rect_center(cover),
-                 (TextStyle){24, .align = ALIGN_CENTER, .color = diagram->colors.text2}, "unknown");
+                 (TextStyle){lineup->is_column ? TEXT_SIZE_SMALL : 24, .align = ALIGN_CENTER,
+                             .color = diagram->colors.text2},
+                 "unknown");
 }
 
-static void draw_header(Diagram *diagram, const FigureInput *input, const Lineup *lineup, Rect row)
+/* `screen` is the most that the laptop may take. */
+static void draw_operator(Diagram *diagram, const FigureInput *input, Rect screen)
 {
-    const Model *model = input->model;
-    for (uint32_t i = 0; i < model->hosts.count; i++) {
+    for (uint32_t i = 0; i < input->model->hosts.count; i++) {
         if (!figure_has_actor(input, (HostId)i) || !figure_is_client(input, (HostId)i)) continue;
-        ClientLook look = figure_client_look(model, (HostId)i);
-        float width = fminf(diagram_client_width(diagram, look), LABELS_WIDTH - 2 * PADDING);
-        diagram_client(diagram, look, (Rect){row.x + PADDING + 12, row.y + 14, width, 54});
-        break;
+        ClientLook look = figure_client_look(input->model, (HostId)i);
+        screen.w = fminf(diagram_client_width(diagram, look), screen.w);
+        diagram_client(diagram, look, screen);
+        return;
     }
+}
+
+/* `strip` is the row or column of the table that names the nodes. */
+static void draw_names(Diagram *diagram, const FigureInput *input, const Lineup *lineup, Rect strip)
+{
     for (uint32_t i = 0; i < lineup->count; i++) {
         Rect cell = lineup_cell(lineup, i);
+        Point at = {rect_center(cell).x, rect_bottom(strip) - 30};
         TextStyle style = {lineup->node_size < NODE_SIZE ? TEXT_SIZE_SMALL : 28, WEIGHT_BOLD,
                            .align = ALIGN_CENTER, .width = cell.w};
-        diagram_label(diagram, (Point){rect_center(cell).x, rect_bottom(row) - 30}, style, "%s",
-                      model->state.hosts.items[lineup->hosts[i]].name);
+        if (lineup->is_column) {
+            at = (Point){rect_center(strip).x, rect_center(cell).y};
+            style.size = 24;
+            style.width = strip.w;
+        }
+        diagram_label(diagram, at, style, "%s",
+                      input->model->state.hosts.items[lineup->hosts[i]].name);
     }
 }
 
@@ -89,6 +117,28 @@ static void draw_entry(Diagram *diagram, const TraceState *state, HostId reporte
         text);
 }
 
+/* `strip` is the reporter's row or column. */
+static void draw_entries(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
+                         HostId reporter, Rect strip)
+{
+    const TraceState *state = &input->model->state;
+    if (!state_runs_node(&state->hosts.items[reporter])) {
+        Point at = rect_center(strip);
+        if (!lineup->is_column) at.x = rect_center(lineup->row).x;
+        paragraph_label(diagram, at,
+                        (TextStyle){24, .align = ALIGN_CENTER, .color = diagram->colors.danger_text,
+                                    .width = strip.w - 8},
+                        "no reply");
+        return;
+    }
+    for (uint32_t i = 0; i < lineup->count; i++) {
+        Rect cell = lineup_cell(lineup, i);
+        draw_entry(diagram, state, reporter, lineup->hosts[i],
+                   lineup->is_column ? (Rect){strip.x, cell.y, strip.w, cell.h}
+                                     : (Rect){cell.x, strip.y, cell.w, strip.h});
+    }
+}
+
 static void draw_report(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
                         HostId reporter, Rect row)
 {
@@ -108,24 +158,65 @@ static void draw_report(Diagram *diagram, const FigureInput *input, const Lineup
                       (TextStyle){24, WEIGHT_BOLD, .width = LABELS_WIDTH - PADDING}, "%s reports",
                       state->hosts.items[reporter].name);
     }
-    if (!state_runs_node(&state->hosts.items[reporter])) {
-        diagram_label(diagram, (Point){rect_center(lineup->row).x, y},
-                      (TextStyle){24, .align = ALIGN_CENTER, .color = diagram->colors.danger_text},
-                      "no reply");
-        return;
+    draw_entries(diagram, input, lineup, reporter, row);
+}
+
+static void draw_panel(Diagram *diagram, Rect rect)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "reports");
+    diagram->background = diagram->colors.hull1;
+    draw_rect(&diagram->list, rect, 16, diagram->background, stroke_solid(diagram->colors.line, 1));
+}
+
+static void draw_column(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
+                        HostId reporter, Rect column)
+{
+    NodeLook look = figure_node_look(input->model, reporter);
+    Point at = {rect_center(column).x, column.y - 56};
+    TextStyle style = {24, WEIGHT_BOLD, .align = ALIGN_CENTER, .width = column.w};
+    if (figure_lists(input, "hide", "truth")) diagram_node(diagram, look, at, 44);
+    else diagram_label(diagram, (Point){at.x, at.y + 10}, style, "%s", look.name);
+    style.size = TEXT_SIZE_SMALL;
+    diagram_label(diagram, (Point){at.x, column.y - 18}, style, "reports");
+    draw_entries(diagram, input, lineup, reporter, column);
+}
+
+static void draw_transposed(Diagram *diagram, const FigureInput *input)
+{
+    Rect table = input->area, truth = rect_take_left(&table, TRUTH_WIDTH);
+    rect_take_left(&table, TABLE_GAP);
+    rect_take_bottom(&table, PADDING + 4); /* for the omitted nodes */
+    truth = (Rect){truth.x, table.y + OPERATOR_HEIGHT + HEADER_HEIGHT, truth.w,
+                   table.h - OPERATOR_HEIGHT - HEADER_HEIGHT};
+    Lineup lineup = lineup_of(input, truth);
+    HostId reporters[REPORTERS_MAX];
+    uint32_t count = find_reporters(input, &lineup, reporters);
+    draw_truth(diagram, input, &lineup);
+    lineup_draw_omitted(diagram, input, &lineup);
+    draw_panel(diagram, table);
+    for (uint32_t i = 0; i < lineup.count; i++) {
+        float y = lineup_cell(&lineup, i).y;
+        draw_line(&diagram->list, (Point){table.x + 10, y}, (Point){rect_right(table) - 10, y},
+                  stroke_solid(diagram->colors.line, 1));
     }
-    for (uint32_t i = 0; i < lineup->count; i++) {
-        Rect cell = lineup_cell(lineup, i);
-        draw_entry(diagram, state, reporter, lineup->hosts[i],
-                   (Rect){cell.x, row.y, cell.w, row.h});
-    }
+    draw_operator(diagram, input,
+                  (Rect){table.x + PADDING + 8, table.y + 14, table.w - 3 * PADDING, 46});
+    table = (Rect){table.x, truth.y, table.w, truth.h};
+    draw_names(diagram, input, &lineup, rect_take_left(&table, NAMES_WIDTH));
+    for (uint32_t i = 0; i < count; i++)
+        draw_column(diagram, input, &lineup, reporters[i], rect_column(table, i, count, 0));
 }
 
 void reports_draw(Diagram *diagram, const FigureInput *input)
 {
+    if (figure_is_portrait(input)) {
+        draw_transposed(diagram, input);
+        return;
+    }
+    float labels = figure_is_narrow(input) ? LABELS_NARROW : LABELS_WIDTH;
     Rect area = rect_inset(input->area, 0, PADDING);
-    Lineup lineup = lineup_of(
-        input, (Rect){area.x + LABELS_WIDTH, area.y, area.w - LABELS_WIDTH, TRUTH_HEIGHT});
+    Lineup lineup =
+        lineup_of(input, (Rect){area.x + labels, area.y, area.w - labels, TRUTH_HEIGHT});
     HostId reporters[REPORTERS_MAX];
     uint32_t count = find_reporters(input, &lineup, reporters);
     float room = area.h - TRUTH_HEIGHT - TABLE_GAP - HEADER_HEIGHT;
@@ -135,10 +226,10 @@ void reports_draw(Diagram *diagram, const FigureInput *input)
     draw_truth(diagram, input, &lineup);
     lineup_draw_omitted(diagram, input, &lineup);
 
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "reports");
-    diagram->background = diagram->colors.hull1;
-    draw_rect(&diagram->list, area, 16, diagram->background, stroke_solid(diagram->colors.line, 1));
-    draw_header(diagram, input, &lineup, rect_take_top(&area, HEADER_HEIGHT));
+    draw_panel(diagram, area);
+    draw_operator(diagram, input,
+                  (Rect){area.x + PADDING + 12, area.y + 14, labels - 2 * PADDING, 54});
+    draw_names(diagram, input, &lineup, rect_take_top(&area, HEADER_HEIGHT));
     for (uint32_t i = 0; i < count; i++)
         draw_report(diagram, input, &lineup, reporters[i], rect_take_top(&area, height));
 }

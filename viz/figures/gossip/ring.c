@@ -2,6 +2,7 @@
 #include "viz/figures/gossip/ring.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -10,6 +11,7 @@
 #define PLACES_MAX   12u
 #define LARGE_MAX    8u /* so many nodes have the full size, and all have notes */
 #define NOTE_WIDTH   96.0f
+#define NOTE_SMALL   68.0f /* beside a small ring */
 #define CURVE_POINTS 13u
 #define CENTER_CLEAR 0.62f /* of the radius: arrows keep so far from the count in the middle */
 #define BADGE_RADIUS 14.0f
@@ -18,7 +20,8 @@
 typedef struct Ring {
     const FigureInput *input;
     const Fact *fact;
-    Rect rect;
+    Rect rect; /* for the nodes and their notes */
+    bool is_small;
     Point center;
     float radius, size; /* of the circle; of a node */
     HostId hosts[PLACES_MAX];
@@ -97,6 +100,8 @@ typedef struct Curve {
     Point points[CURVE_POINTS];
     uint32_t count; /* 0: a node is not on the ring */
     Point middle;
+    bool is_straight; /* between neighbours */
+    bool has_room;    /* for a pill in its middle */
 } Curve;
 
 static Point on_curve(Point a, Point control, Point b, float t)
@@ -121,9 +126,10 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     way = away > 1 ? (Point){way.x / away, way.y / away}
                    : (Point){(b.y - a.y) / chord, (a.x - b.x) / chord};
     uint32_t apart = (first + ring->places - second) % ring->places;
-    bool is_straight = (apart == 1 || apart == ring->places - 1) && ring->places > 2;
-    if (!is_straight) away = CENTER_CLEAR * ring->radius;
-    else if (chord < 130 && has_pill) away -= 62; /* there is no room for it between the two */
+    curve.is_straight = (apart == 1 || apart == ring->places - 1) && ring->places > 2;
+    if (!curve.is_straight) away = CENTER_CLEAR * ring->radius;
+    else if (chord < 130 && has_pill && !ring->is_small)
+        away -= 62; /* there is no room for it between the two */
     curve.middle = point_at(ring, way, away);
     Point control = {2 * curve.middle.x - half.x, 2 * curve.middle.y - half.y};
     float low = 0, high = 1;
@@ -141,7 +147,9 @@ static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
     float best = -INFINITY;
     for (uint32_t i = 3; i + 3 < curve->count; i++) {
         Point at = curve->points[i];
-        float room = fmaxf(fabsf(at.x - ring->center.x) - 118, fabsf(at.y - ring->center.y) - 78);
+        float room = fmaxf(fabsf(at.x - ring->center.x) - (ring->is_small ? 104 : 118),
+                           fabsf(at.y - ring->center.y) - (ring->is_small ? 64 : 78));
+        if (ring->is_small && ring->fact->subject == HOST_NONE) room = INFINITY; /* no count */
         for (uint32_t place = 0; place < ring->count; place++) {
             Rect node = bounds_at(diagram, ring, place);
             Point center = rect_center(node);
@@ -153,6 +161,8 @@ static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
         best = room;
         curve->middle = at;
     }
+    bool meets_notes = curve->is_straight && ring->fact->subject != HOST_NONE;
+    curve->has_room = !ring->is_small || (best > 8 && !meets_notes);
 }
 
 static void draw_beam(Diagram *diagram, Rect card, Point to)
@@ -162,6 +172,12 @@ static void draw_beam(Diagram *diagram, Rect card, Point to)
                        {to.x - 26, to.y - 16},
                        {to.x - 26, to.y + 16},
                        {left, rect_bottom(card) - 3}};
+    if (to.y < card.y && to.x < left) { /* the card is below the ring */
+        corners[0] = (Point){card.x + 6, card.y + 10};
+        corners[1] = (Point){to.x - 14, to.y};
+        corners[2] = (Point){to.x + 14, to.y};
+        corners[3] = (Point){rect_right(card) - 6, card.y + 10};
+    }
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "beam");
     draw_polygon(&diagram->list, corners, ARRAY_LENGTH(corners),
                  color_alpha(diagram->colors.text, 0.06f), STROKE_NONE);
@@ -192,8 +208,10 @@ static void draw_opened(Diagram *diagram, const Ring *ring, const TraceRecord *h
     const Knowledge *knowledge = &ring->fact->hosts.items[heartbeat->host];
     bool is_source = ring->fact->is_news && knowledge->from == heartbeat->u.HEARTBEAT.from;
     uint64_t message = is_source ? knowledge->since.seq : heartbeat->seq;
-    diagram_arrow(diagram, message, curve->points, curve->count, (ArrowStyle){.width = 3.5f})
+    diagram_arrow(diagram, message, curve->points, curve->count,
+                  (ArrowStyle){.width = curve->has_room ? 3.5f : 5})
         ->host = heartbeat->u.HEARTBEAT.from;
+    if (!curve->has_room) return;
     diagram_pill(
         diagram,
         (PillLook){.message = heartbeat->seq,
@@ -283,11 +301,21 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
                        .weight = is_bold ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
                        .color = is_bold ? diagram->colors.text : diagram->colors.text2};
-    float room = is_left ? at.x - ring->rect.x : rect_right(ring->rect) + FIGURE_BLEED - at.x;
+    if (ring->is_small) at.x += is_left ? 5 : -5;
+    float room =
+        (is_left ? at.x - ring->rect.x : rect_right(ring->rect) - at.x) - (ring->is_small ? 5 : 0);
+    float lacking = diagram_text_width(diagram, style, note.word) - room;
+    if (ring->is_small && lacking > 0) { /* past the corner that has no badge */
+        at.x += is_left ? lacking : -lacking;
+        at.y += (height > 0.1f ? -1.0f : 1.0f) * (ring->size / 2 + 24);
+        room += lacking;
+    }
     char line[64];
     snprintf(line, sizeof(line), "%s%s%s", note.word, note.value[0] ? " " : "", note.value);
     bool is_one_line = diagram_text_width(diagram, style, line) <= room || !note.value[0];
     if (room < 50) return;
+    if (ring->is_small && !is_one_line && lacking <= 0)
+        at.y += height > 0.1f ? -12 : 10; /* clear of the badge */
     style.width = room;
     diagram_object(diagram, OBJECT_LABEL, ring->hosts[place], line);
     diagram_text(diagram, (Point){at.x, at.y - (is_one_line ? 0.0f : 11.0f)}, style,
@@ -309,8 +337,10 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     diagram_focus(diagram, knows || matters || ring->fact->subject == HOST_NONE);
     diagram_node(diagram, look, rect_center(bounds), ring->size);
     Point outward = direction_of(ring, place); /* no arrow arrives at that corner */
-    Point corner = {outward.x < 0 ? bounds.x + 3 : rect_right(bounds) - 3,
-                    outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - 3 : bounds.y + 3};
+    float inset = ring->is_small ? 0 : 3;
+    Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
+                    outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset
+                                                       : bounds.y + inset};
     if (is_counted) draw_badge(diagram, host, knows, corner);
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
@@ -331,8 +361,11 @@ static void draw_others(Diagram *diagram, const Ring *ring)
     }
     TextStyle style = {.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = colors->text2};
     at.x -= ring->size / 2 + 14;
-    diagram_label(diagram, (Point){at.x, at.y - (ring->others_down ? 30.0f : 8.0f)}, style,
-                  "%u more nodes", ring->others);
+    char text[32];
+    snprintf(text, sizeof(text), "%u more nodes", ring->others);
+    style.width = at.x - ring->rect.x;
+    float rise = paragraph_wrap(diagram, style, text).height / 2 + (ring->others_down ? 18 : -4);
+    paragraph_label(diagram, (Point){at.x, at.y - rise}, style, text);
     if (ring->others_down)
         diagram_label(diagram, (Point){at.x, at.y - 6}, style, "%u down", ring->others_down);
 }
@@ -347,29 +380,41 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     }
     if (listeners == 0) return;
     const char *name = ring->input->model->state.hosts.items[fact->subject].name;
-    bool has_two_lines = fact->kind == FACT_SUSPICION;
-    Point at = {ring->center.x, ring->center.y - (has_two_lines ? 30.0f : 18.0f)};
-    diagram_label(diagram, at,
-                  (TextStyle){.size = 40, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "%u of %u",
+    char text[OBJECT_TEXT_SIZE];
+    if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
+    else if (fact->kind == FACT_SLOTS) snprintf(text, sizeof(text), "know %s's slots", name);
+    else snprintf(text, sizeof(text), "know that %s is suspected", name);
+    TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, .align = ALIGN_CENTER,
+                       .color = diagram->colors.text2, .width = ring->is_small ? 124 : 170};
+    if (fact->kind == FACT_SUSPICION && !ring->is_small) style.width = 144;
+    Paragraph caption = paragraph_wrap(diagram, style, text);
+    float more = (float)caption.count - 1, size = ring->is_small ? 30 : 40;
+    Point at = {ring->center.x, ring->center.y - 18 - 12 * more};
+    diagram_label(diagram, at, (TextStyle){size, WEIGHT_BOLD, .align = ALIGN_CENTER}, "%u of %u",
                   knowing, listeners);
-    TextStyle style = {.align = ALIGN_CENTER, .color = diagram->colors.text2, .width = 170};
-    at.y += 38;
-    if (fact->kind == FACT_NODE) diagram_label(diagram, at, style, "know of %s", name);
-    else if (fact->kind == FACT_SLOTS) diagram_label(diagram, at, style, "know %s's slots", name);
-    else diagram_label(diagram, at, style, "know that %s", name);
-    if (has_two_lines) diagram_label(diagram, (Point){at.x, at.y + 26}, style, "is suspected");
+    paragraph_label(diagram, (Point){at.x, at.y + size - 2 + 13 * more}, style, text);
+}
+
+static void place_ring(Ring *ring)
+{
+    Rect *rect = &ring->rect;
+    float left = figure_is_portrait(ring->input) ? FIGURE_BLEED : 0;
+    ring->is_small = figure_is_narrow(ring->input);
+    if (ring->is_small) ring->size = ring->places <= LARGE_MAX ? 52 : 44;
+    else ring->size = ring->places <= LARGE_MAX ? 72 : 56;
+    *rect = (Rect){rect->x - left, rect->y, rect->w + left + FIGURE_BLEED, rect->h};
+    ring->center = rect_center(*rect);
+    float half = fminf(rect->h / 2 - 4, rect->w / 2 - (ring->is_small ? NOTE_SMALL : NOTE_WIDTH));
+    ring->radius = fmaxf(half - ring->size / 2, 60);
 }
 
 void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
                const TraceRecord *heartbeat, Rect card, Rect rect)
 {
-    Ring ring = {.input = input, .fact = fact, .rect = rect, .center = rect_center(rect)};
+    Ring ring = {.input = input, .fact = fact, .rect = rect};
     choose_nodes(&ring, heartbeat);
     if (ring.places == 0) return;
-    ring.size = ring.places <= LARGE_MAX ? 72 : 56;
-    ring.radius = fmaxf(
-        fminf(rect.h / 2 - 4, rect.w / 2 + FIGURE_BLEED / 2 - NOTE_WIDTH) - ring.size / 2, 60);
-    ring.center.x += FIGURE_BLEED / 2;
+    place_ring(&ring);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "ring");
     draw_disc(&diagram->list, ring.center, ring.radius, diagram->colors.panel, STROKE_NONE);
     Curve opened = {0};
