@@ -60,21 +60,17 @@ function buttonPart(slotscope: Slotscope): Part {
   return { root, update };
 }
 
-function labelled(kind: string, input: HTMLInputElement, fallback: string): Part {
+function labelled(kind: string, input: HTMLInputElement): Part {
   const root = element("label", kind),
     name = element("span", "");
   root.append(name, input);
-  const update = (item: Item): void => {
-    name.className = item.runs.length > 0 ? "" : "unseen";
-    setText(name, item.runs.map((run) => run.text).join("") || fallback);
-  };
-  return { root, update };
+  return { root, update: (item) => setText(name, item.runs.map((run) => run.text).join("")) };
 }
 
 function sliderPart(slotscope: Slotscope): Part {
   const input = Object.assign(element("input", ""), { type: "range" }),
     value = element("b", ""),
-    part = labelled("slider", input, "Value");
+    part = labelled("slider", input);
   value.setAttribute("aria-hidden", "true");
   part.root.append(value);
   input.addEventListener("input", () => slotscope._page_slide(input.valueAsNumber, 0));
@@ -91,7 +87,7 @@ function sliderPart(slotscope: Slotscope): Part {
 
 function fieldPart(slotscope: Slotscope): Part {
   const input = Object.assign(element("input", ""), { spellcheck: false, maxLength: FIELD_LENGTH_MAX }),
-    part = labelled("field", input, "Text");
+    part = labelled("field", input);
   input.autocomplete = input.autocapitalize = "off";
   input.addEventListener("input", () => withText(slotscope, input.value, (text) => slotscope._page_type(text)));
   const update = (item: Item): void => {

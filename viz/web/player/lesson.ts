@@ -25,13 +25,21 @@ const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
 const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
+const UPRIGHT_MIN = 1.1; // of the height to the width
 const MENU_GAP = 8;
 
-function chooseShape(slotscope: Slotscope, width: number, height: number, isLong: boolean): Shape {
-  if (height > width) return Shape.Portrait;
-  const wide = scaleToFit(frameOf(slotscope, Shape.Wide), width, height - HEADER - TEXT_BELOW);
-  const narrow = scaleToFit(frameOf(slotscope, Shape.Narrow), Math.min(width - COLUMN, width * 0.64), height - HEADER);
-  return isLong || narrow > wide * WIDE_PREFERENCE ? Shape.Narrow : Shape.Wide;
+/** The text stands below the figure, beside it, or below it in an upright window. */
+type Layout = "below" | "beside" | "upright";
+
+function chooseLayout(slotscope: Slotscope, width: number, height: number, isLong: boolean): [Layout, Shape] {
+  if (height > width * UPRIGHT_MIN) return ["upright", Shape.Portrait];
+  const [wide, narrow] = [frameOf(slotscope, Shape.Wide), frameOf(slotscope, Shape.Narrow)];
+  const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * 0.64), height - HEADER);
+  const above = scaleToFit(narrow, width, height - HEADER - TEXT_BELOW);
+  if (isLong) return height > width * 0.85 ? ["upright", Shape.Narrow] : ["beside", Shape.Narrow];
+  if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
+    return ["below", Shape.Wide];
+  return [above > beside ? "below" : "beside", Shape.Narrow];
 }
 
 export class LessonView implements View {
@@ -99,14 +107,14 @@ export class LessonView implements View {
   }
 
   private fit(): boolean {
-    const shape = chooseShape(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
-    const name = ["wide", "narrow", "portrait"][shape];
-    if (this.root.dataset.shape !== name) this.root.dataset.shape = name;
+    const [layout, shape] = chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
+    if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
     return this.figure.fit(shape);
   }
 
   private showText(facts: LessonFacts): void {
-    const isNavigation = (item: Item): boolean => item.kind === "back" || item.kind === "next";
+    const isNavigation = (item: Item): boolean =>
+      item.kind === "back" || item.kind === "next" || (item.kind === "button" && !facts.figure);
     const { beat } = this.session,
       screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
     this.isLong = facts.isLong;
