@@ -6,6 +6,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define CORNER        11.0f
 #define PADDING_LEFT  12.0f
@@ -103,6 +104,23 @@ static void draw_two_lines(Diagram *diagram, KeyLook look, Rect rect, TextStyle 
     diagram_text(diagram, (Point){center.x, center.y + 13}, value, look.value);
 }
 
+/* A name that is too long for a high card continues in a second line, after a colon. */
+static void draw_name(Diagram *diagram, const char *label, Rect rect, TextStyle style)
+{
+    Point center = rect_center(rect);
+    const char *colon = strchr(label, ':');
+    bool is_long = diagram_text_width(diagram, style, label) > rect.w - 12;
+    style.width = rect.w - 12;
+    if (!colon || !is_long || rect.h < KEY_HEIGHT_TWO_LINES) {
+        diagram_text(diagram, center, style, label);
+        return;
+    }
+    char first[OBJECT_TEXT_SIZE];
+    snprintf(first, sizeof(first), "%.*s", (int)(colon + 1 - label), label);
+    diagram_text(diagram, (Point){center.x, center.y - 12}, style, first);
+    diagram_text(diagram, (Point){center.x, center.y + 12}, style, colon + 1);
+}
+
 DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
 {
     DiagramObject *object = diagram_object(diagram, OBJECT_KEY, look.host, look.name);
@@ -117,9 +135,8 @@ DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
         draw_name_and_value(diagram, look, rect, style);
     } else {
         style.align = ALIGN_CENTER;
-        style.width = rect.w - 12;
         if (look.state == KEY_HIGHLIGHTED) style.weight = WEIGHT_BOLD;
-        diagram_text(diagram, center, style, label_of(look));
+        draw_name(diagram, label_of(look), rect, style);
     }
     if (look.state == KEY_LOST)
         draw_line(&diagram->list, (Point){rect.x + 8, center.y + 1},

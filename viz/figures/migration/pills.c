@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define PREFIX "CLUSTER " /* says the least about a command */
+
 static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *place, Point at,
                       bool follows)
 {
@@ -81,6 +83,9 @@ float migration_fit_request(const MigrationScene *scene, Exchange *exchange, uin
                             float width)
 {
     if (width_of(scene, exchange->request, number) > width) count_keys(exchange);
+    char *text = exchange->request;
+    if (width_of(scene, text, number) > width && strncmp(text, PREFIX, strlen(PREFIX)) == 0)
+        memmove(text, text + strlen(PREFIX), strlen(text + strlen(PREFIX)) + 1);
     shorten(scene, exchange->request, number, width);
     return fminf(width_of(scene, exchange->request, number), width);
 }

@@ -76,6 +76,7 @@ static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tal
                           Rect inside)
 {
     TextStyle style = {.weight = WEIGHT_BOLD, .on = diagram->colors.panel, .width = inside.w};
+    if (inside.w < CARD_WIDE - 2 * PADDING) style.size = TEXT_SIZE_SMALL;
     Rect lines = rect_take_bottom(&inside, boxes->filled < boxes->names.count ? 2 * LINE : LINE);
     rect_take_bottom(&inside, 8);
     draw_squares(diagram, inside, tally, server);
@@ -102,7 +103,17 @@ Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *
     diagram_card(diagram, look, card,
                  card.w >= CARD_WIDE && !boxes->hides_remainders ? remainder : "", "");
     rect_take_top(&card, CARD_HEADER - 10);
-    return rect_inset(card, PADDING, 10);
+    if (card.w >= CARD_WIDE || input->area.w >= FIGURE_AREA.w) return rect_inset(card, PADDING, 10);
+
+    /* A narrow card has its remainder in a second line. */
+    TextStyle style = {TEXT_SIZE_SMALL, .color = diagram->colors.text2,
+                       .on = diagram->colors.panel};
+    Rect line = rect_inset(rect_take_top(&card, 22), 18, 0);
+    if (diagram_text_width(diagram, style, remainder) > line.w + 8)
+        snprintf(remainder, sizeof(remainder), "rem. %u", server);
+    if (!boxes->hides_remainders && diagram_text_width(diagram, style, remainder) <= line.w + 8)
+        diagram_text(diagram, (Point){line.x, line.y + 13}, style, remainder);
+    return rect_inset(card, 8, 10);
 }
 
 static void draw_single(Diagram *diagram, const Boxes *boxes, Rect inside, Point from)
@@ -121,8 +132,17 @@ void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading)
     TextStyle style = {
         .size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = heading.w};
     Point at = rect_center(heading);
+    if (heading.w < 480) style.size = 24;
     diagram_label(diagram, (Point){at.x, at.y - 4}, style, "server = hash of the key mod %u",
                   servers);
+}
+
+Rect boxes_card(const Boxes *boxes, Rect area, uint32_t server, uint32_t columns, float gap)
+{
+    uint32_t rows = (boxes->names.count + columns - 1) / columns, row = server / columns;
+    area.h = (area.h - gap * (float)(rows - 1)) / (float)rows;
+    area.y += (area.h + gap) * (float)row;
+    return rect_column(area, server % columns, columns, gap);
 }
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress)
@@ -133,18 +153,26 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
     Point at = {rect_center(heading).x, heading.y + 22};
     Tally tally = {0};
     if (boxes->is_single) {
-        diagram_label(diagram, at, style, "hash of %s = %u = %u \xC3\x97 %u + %u",
-                      figure_text(boxes->keys.before).chars, hash, servers, hash / servers,
-                      hash % servers);
+        char start[96];
+        snprintf(start, sizeof(start), "hash of %s ", figure_text(boxes->keys.before).chars);
+        if (figure_is_portrait(input)) { /* two lines */
+            diagram_label(diagram, at, style, "%s", start);
+            start[0] = '\0';
+            at.y += rect_take_top(&area, 40).h;
+        }
+        diagram_label(diagram, at, style, "%s= %u = %u \xC3\x97 %u + %u", start, hash, servers,
+                      hash / servers, hash % servers);
         rect_take_top(&area, 44);
         area.h = fminf(area.h, 200);
     } else {
         boxes_draw_rule(diagram, servers, heading);
         tally = tally_of(boxes, progress);
     }
+    uint32_t columns = figure_is_portrait(input) && !boxes->is_single && servers > 2 ? 2 : servers;
+    float gap = area.w < FIGURE_AREA.w ? 8 : GAP;
     for (uint32_t i = 0; i < servers; i++) {
         Rect inside =
-            boxes_draw_server(diagram, input, boxes, i, rect_column(area, i, servers, GAP));
+            boxes_draw_server(diagram, input, boxes, i, boxes_card(boxes, area, i, columns, gap));
         if (!boxes->is_single) draw_contents(diagram, boxes, &tally, i, inside);
         else if (i == hash % boxes->filled)
             draw_single(diagram, boxes, inside, (Point){at.x, at.y + 24});

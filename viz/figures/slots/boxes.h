@@ -18,6 +18,8 @@ typedef struct Boxes {
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress);
 void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading);
+/* The place of a server in a grid of cards. */
+Rect boxes_card(const Boxes *boxes, Rect area, uint32_t server, uint32_t columns, float gap);
 /* The card of one server, without its keys. Returns the room for them. */
 Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
                        uint32_t server, Rect card);

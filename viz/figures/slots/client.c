@@ -8,15 +8,26 @@
 #include <math.h>
 #include <stdio.h>
 
-#define SAMPLES    8u /* requests that are shown at a time */
-#define WINDOW_MIN ((SimSpan)400 * SIM_MS)
-#define FALL       0.5f /* the part of the window in which a request is on its way */
-#define DOT        10.0f
-#define SCAN_MAX   400u /* requests of other clients that are skipped in search of one */
-#define FRAME_GAP  64u  /* slots: less than the width of a frame's line */
-#define STALE      "out of date"
+#define SAMPLES     8u /* requests that are shown at a time */
+#define WINDOW_MIN  ((SimSpan)400 * SIM_MS)
+#define FALL        0.5f /* the part of the window in which a request is on its way */
+#define DOT         10.0f
+#define SCAN_MAX    400u /* requests of other clients that are skipped in search of one */
+#define FRAME_GAP   64u  /* slots: less than the width of a frame's line */
+#define STALE       "out of date"
+#define POINTER_BAR 600.0f /* on a shorter map, that label has no pointer */
 
 /* --- the map --- */
+
+static bool meets_stale_part(const SlotRuns *stale, Rect bar, Rect place)
+{
+    for (uint32_t i = 0; i < stale->count; i++) {
+        SlotRun run = stale->items[i];
+        if (run.host != HOST_NONE && rect_meets(range_rect(bar, run.first, run.last), place))
+            return true;
+    }
+    return false;
+}
 
 /* Beside the widest stale part, on a run that has room for it. */
 static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRuns *runs,
@@ -31,11 +42,13 @@ static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRun
     if (widest.host == HOST_NONE) return;
     Rect frame = range_rect(bar, widest.first, widest.last);
     TextStyle style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
-    float width = diagram_text_width(diagram, style, "\xE2\x80\xB9 " STALE);
+    bool has_pointer = bar.w >= POINTER_BAR;
+    float width = diagram_text_width(diagram, style, has_pointer ? "\xE2\x80\xB9 " STALE : STALE);
     for (int side = 0; side < 3; side++) { /* inside, to the right, to the left */
         float x = side == 0   ? rect_center(frame).x - width / 2
                   : side == 1 ? rect_right(frame) + 10
                               : frame.x - 10 - width;
+        if (side > 0 && meets_stale_part(stale, bar, (Rect){x, bar.y, width, bar.h})) continue;
         for (uint32_t i = 0; i < runs->count && (side > 0 || frame.w > width + 12); i++) {
             SlotRun run = runs->items[i];
             Rect rect = range_rect(bar, run.first, run.last);
@@ -43,7 +56,8 @@ static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRun
             style.color = diagram_ink(diagram, slots_shard(model, run.host));
             style.on = diagram_fill(diagram, slots_shard(model, run.host));
             diagram_label(diagram, (Point){x, rect_center(bar).y}, style, "%s" STALE "%s",
-                          side == 1 ? "\xE2\x80\xB9 " : "", side == 2 ? " \xE2\x80\xBA" : "");
+                          has_pointer && side == 1 ? "\xE2\x80\xB9 " : "",
+                          has_pointer && side == 2 ? " \xE2\x80\xBA" : "");
             return;
         }
     }
@@ -124,12 +138,18 @@ static const Redirect *last_redirect(const FigureInput *input, HostId client, Si
 static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redirect *redirect)
 {
     const HostState *hosts = layout->input->model->state.hosts.items;
+    const char *kind = redirect->ask ? "ASK" : "MOVED", *to = hosts[redirect->to].name;
     char text[96];
-    snprintf(text, sizeof(text), "%.24s replies %s %u %.24s", hosts[redirect->by].name,
-             redirect->ask ? "ASK" : "MOVED", redirect->slot, hosts[redirect->to].name);
+    snprintf(text, sizeof(text), "%.24s replies %s %u %.24s", hosts[redirect->by].name, kind,
+             redirect->slot, to);
     float x = slots_x(layout->bar, redirect->slot);
     float top = rect_bottom(layout->map) + 5, bottom = layout->bar.y - 2, y = (top + bottom) / 2;
     PillLook look = {.kind = redirect->ask ? PILL_ASK : PILL_REPLY, .text = text};
+    float room = fmaxf(rect_right(layout->area) - x, x - layout->bar.x) - 32;
+    if (diagram_pill_width(diagram, look) > room)
+        snprintf(text, sizeof(text), "%s %u %.24s", kind, redirect->slot, to);
+    if (diagram_pill_width(diagram, look) > room)
+        snprintf(text, sizeof(text), "%s %.24s", kind, to);
     float width = diagram_pill_width(diagram, look);
     float side = x + 32 + width > rect_right(layout->area) ? -1 : 1;
     Point request[] = {{x - 10 * side, top}, {x - 10 * side, bottom}};
@@ -196,10 +216,12 @@ void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId clie
     Rect taken[SAMPLES + 1];
     uint32_t taken_count = 0;
     if (redirect) taken[taken_count++] = draw_redirect(diagram, layout, redirect);
-    diagram_label(
-        diagram, (Point){(layout->area.x + layout->bar.x - 32) / 2, layout->bar.y - 24},
-        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text3},
-        "requests");
+    if (!layout->is_portrait)
+        diagram_label(diagram, (Point){layout->label_x, layout->bar.y - 24},
+                      (TextStyle){.size = TEXT_SIZE_SMALL,
+                                  .align = ALIGN_CENTER,
+                                  .color = diagram->colors.text3},
+                      "requests");
     for (uint64_t i = SAMPLES; i-- > 0;) { /* the oldest first, so that it keeps its place */
         const ClientEvent *event =
             i <= now / step ? sample(input, client, (now / step - i) * step, step) : NULL;

@@ -18,7 +18,8 @@ typedef struct Funnels {
     uint32_t marked_count;
     Owners owners;
     Rect nodes[OWNERS_MAX];
-    float column; /* the width of each node's */
+    float column;  /* the width of each node's */
+    bool is_short; /* the bar is: names that do not fit on it stand below it */
 } Funnels;
 
 static float widest_node(const Diagram *diagram, const Funnels *self)
@@ -41,7 +42,7 @@ static void lay_out(Funnels *self, const Diagram *diagram)
             bitset_add(wanted, model->holder_host[self->marked[i]]);
     }
     slots_choose_owners(&self->owners, lookup->input, wanted, OWNERS_MAX);
-    float column = fmaxf(widest_node(diagram, self) + 14, COLUMN_MIN);
+    float column = fmaxf(widest_node(diagram, self) + 14, lookup->is_portrait ? 0 : COLUMN_MIN);
     if (column * (float)self->owners.count > lookup->area.w || self->owners.others > 0)
         slots_choose_owners(&self->owners, lookup->input, wanted,
                             (uint32_t)fminf((lookup->area.w - OTHERS) / column + 1, 6));
@@ -87,7 +88,9 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
 {
     char texts[2][8];
     float widths[2];
-    TextStyle style = {.weight = WEIGHT_BOLD,
+    bool is_portrait = self->lookup->is_portrait;
+    TextStyle style = {.size = is_portrait ? TEXT_SIZE_SMALL : 0,
+                       .weight = WEIGHT_BOLD,
                        .is_mono = true,
                        .color = diagram_ink(diagram, look.shard),
                        .on = diagram_fill(diagram, look.shard)};
@@ -95,8 +98,10 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
         snprintf(texts[end], sizeof(texts[end]), "%d", end == 0 ? look.first : look.last);
         widths[end] = diagram_text_width(diagram, style, texts[end]);
     }
-    for (uint32_t end = 0; end < 2 && rect.w >= LABELLED_MIN; end++) {
-        float x = end == 0 ? rect.x + 8 : rect_right(rect) - 8 - widths[1];
+    float inset = is_portrait ? 5 : 8;
+    float least = is_portrait ? widths[0] + widths[1] + 24 : LABELLED_MIN;
+    for (uint32_t end = 0; end < 2 && rect.w >= least; end++) {
+        float x = end == 0 ? rect.x + inset : rect_right(rect) - inset - widths[1];
         bool is_free = !is_leaving(self->lookup->input, end == 0 ? look.first : look.last);
         if (is_free && !is_marked(self, x, widths[end]))
             diagram_text(diagram, (Point){x, rect_center(rect).y - 2}, style, texts[end]);
@@ -118,15 +123,43 @@ static bool place_name(const Diagram *diagram, const Funnels *self, RangeLook *l
     return false;
 }
 
-static void draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
+/* Returns whether the name of the run is on it. */
+static bool draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
 {
     Rect rect = range_rect(self->lookup->bar, look.first, look.last);
     if (!place_name(diagram, self, &look, rect)) look.label = "";
     diagram_range(diagram, look, rect);
+    const DrawList *list = &diagram->list;
+    bool is_named = list->items.items[list->items.count - 1].kind == DRAW_TEXT;
     float name = diagram_text_width(diagram, (TextStyle){0}, look.label);
     bool has_room =
         !look.label[0] || (look.align == ALIGN_CENTER && rect.w >= LABELLED_MIN + name + 16);
     if (look.state == RANGE_OWNED && has_room) draw_ends(diagram, self, look, rect);
+    return is_named;
+}
+
+/* Adds the name to the run that has just been drawn, clear of marks and of the names in `taken`.
+ * Returns its place, which is empty if there is none. */
+static Rect draw_name_below(Diagram *diagram, const Funnels *self, RangeLook look,
+                            const Rect *taken, uint32_t count)
+{
+    static const float shifts[] = {0, 1, -1};
+    Rect bar = self->lookup->bar;
+    TextStyle style = {TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    float width = diagram_text_width(diagram, style, look.label);
+    for (size_t i = 0; i < ARRAY_LENGTH(shifts); i++) {
+        float x =
+            rect_center(range_rect(bar, look.first, look.last)).x + shifts[i] * (width / 2 + 12);
+        Rect place = {fmaxf(fminf(x - width / 2, rect_right(bar) - width), bar.x),
+                      rect_bottom(bar) + 4, width, 20};
+        bool is_free = !is_marked(self, place.x, width);
+        for (uint32_t k = 0; k < count; k++)
+            is_free = is_free && !rect_meets(rect_inset(place, -6, 0), taken[k]);
+        if (!is_free) continue;
+        diagram_text(diagram, rect_center(place), style, look.label);
+        return place;
+    }
+    return (Rect){0};
 }
 
 /* The node of a run that has most of its slots; else NULL. */
@@ -170,6 +203,8 @@ static void draw_owned(Diagram *diagram, const Funnels *self)
     const Model *model = self->lookup->input->model;
     SlotRuns runs;
     slots_runs(&runs, model->holder_host);
+    Rect names[OWNERS_MAX];
+    uint32_t below = 0;
     bool has_funnels = are_funnels_clear(self, &runs);
     for (uint32_t i = 0; i < runs.count; i++) {
         SlotRun run = runs.items[i];
@@ -181,7 +216,10 @@ static void draw_owned(Diagram *diagram, const Funnels *self)
                            range_rect(self->lookup->bar, run.first, run.last),
                            rect_inset(*node, 10, 0));
         else if (node) look.label = model->state.hosts.items[run.host].name;
-        draw_run(diagram, self, look);
+        bool is_named = draw_run(diagram, self, look);
+        if (is_named || !node || has_funnels || !self->is_short || below == OWNERS_MAX) continue;
+        names[below] = draw_name_below(diagram, self, look, names, below);
+        below += names[below].w > 0;
     }
     diagram_focus(diagram, true);
 }
@@ -210,7 +248,7 @@ static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
     draw_rect(&diagram->list, (Rect){x - 4, lookup->bar.y, 8, lookup->bar.h}, 0,
               diagram->colors.text, stroke_solid(diagram->background, 2.5f));
     if (!node || lookup->stage < STAGE_OWNER) return;
-    float y = top + (node->y - top) * 0.38f, to = rect_center(*node).x;
+    float y = top + (node->y - top) * (self->is_short ? 0.5f : 0.38f), to = rect_center(*node).x;
     Point points[] = {{x, top}, {x, y}, {to, y}, {to, node->y - 2}};
     diagram_arrow(diagram, 1 + index, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }
@@ -232,10 +270,36 @@ static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
 }
 
+static void draw_line_of_note(Diagram *diagram, HostId host, Point at, TextStyle style,
+                              const char *line)
+{
+    DiagramObject *label = diagram_label(diagram, at, style, "%s", line);
+    label->host = host;
+    label->id += host;
+}
+
+/* In portrait a note stands below its node, and has only its last two lines. */
+static bool draw_note_below(Diagram *diagram, const Funnels *self, uint32_t index,
+                            const char *const *lines, uint32_t count, uint32_t bold_line)
+{
+    Rect node = self->nodes[index];
+    TextStyle bold = {TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER};
+    TextStyle plain = {TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text2};
+    if (diagram_text_width(diagram, bold, lines[bold_line]) > self->column - 4) return false;
+    for (uint32_t line = count - 2; line < count; line++) {
+        Point at = {rect_center(node).x, rect_bottom(node) + (line + 1 < count ? 19.0f : 44.0f)};
+        draw_line_of_note(diagram, self->owners.hosts[index], at, line == bold_line ? bold : plain,
+                          lines[line]);
+    }
+    return true;
+}
+
 /* Lines beside a node, of which one is bold. Returns false if they do not fit. */
 static bool draw_note(Diagram *diagram, const Funnels *self, uint32_t index,
                       const char *const *lines, uint32_t count, uint32_t bold_line)
 {
+    if (self->lookup->is_portrait)
+        return draw_note_below(diagram, self, index, lines, count, bold_line);
     Rect node = self->nodes[index];
     float size = count > 2 ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, pitch = count > 2 ? 24 : 28;
     TextStyle bold = {size, .weight = WEIGHT_BOLD}, plain = {size, .color = diagram->colors.text2};
@@ -247,12 +311,9 @@ static bool draw_note(Diagram *diagram, const Funnels *self, uint32_t index,
     for (uint32_t line = 0; line < count; line++) {
         if (x + diagram_text_width(diagram, bold, lines[line]) > end) return false;
     }
-    for (uint32_t line = 0; line < count; line++) {
-        DiagramObject *label = diagram_label(diagram, (Point){x, y + pitch * (float)line},
-                                             line == bold_line ? bold : plain, "%s", lines[line]);
-        label->host = self->owners.hosts[index];
-        label->id += label->host;
-    }
+    for (uint32_t line = 0; line < count; line++)
+        draw_line_of_note(diagram, self->owners.hosts[index], (Point){x, y + pitch * (float)line},
+                          line == bold_line ? bold : plain, lines[line]);
     return true;
 }
 
@@ -269,6 +330,12 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
     if (slot == SLOT_COUNT) return;
     if (figure_lists(input, "show", "steps")) {
         Point at = {rect_right(self->nodes[index]) + 14, self->lookup->node_y};
+        if (self->lookup->is_portrait) {
+            Rect node = self->nodes[index], area = self->lookup->area;
+            float width = diagram_flag_width(diagram, FLAG_NOTICE, "can change");
+            at.x = fmaxf(fminf(rect_center(node).x - width / 2, rect_right(area) - width), area.x);
+            at.y = rect_bottom(node) + 28;
+        }
         diagram_flag(diagram, self->owners.hosts[index], FLAG_NOTICE, "can change", at, ALIGN_LEFT);
         return;
     }
@@ -282,7 +349,7 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
 static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index, uint32_t keys)
 {
     Rect node = self->nodes[index];
-    if ((self->column - node.w) / 2 >= 96) {
+    if (self->lookup->is_portrait || (self->column - node.w) / 2 >= 96) {
         CountText count = count_text(keys);
         draw_note(diagram, self, index, (const char *[]){count.chars, keys == 1 ? "key" : "keys"},
                   2, 0);
@@ -299,6 +366,7 @@ void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked
 {
     const Model *model = lookup->input->model;
     Funnels self = {.lookup = lookup, .marked = marked, .marked_count = count};
+    self.is_short = lookup->area.w < FIGURE_AREA.w;
     lay_out(&self, diagram);
     if (lookup->stage == STAGE_OWNER) {
         draw_owned(diagram, &self);

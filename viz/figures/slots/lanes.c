@@ -1,25 +1,12 @@
-/* lanes.c -- the layout of the lanes, and the ranges and keys in them; see lanes.h. */
+/* lanes.c -- the bar, the lanes, and the ranges and keys in them; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
-#include "viz/figures/slots/pins.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
 
-#define LEFT_COLUMN   144.0f
-#define RIGHT_COLUMN  102.0f
-#define CLIENT_ROOM   122.0f /* above the bar */
-#define CLIENT_LOW    98.0f
-#define CAPTION_ROOM  34.0f
-#define PITCH_MIN     42.0f
-#define PITCH_PINS    74.0f /* with room for keys */
-#define PITCH_MAX     92.0f
-#define PIN_ROW       (PIN_HEIGHT + 12)
-#define BAR_ALONE     56.0f  /* the height of a bar without lanes */
 #define HEIGHT_CLIENT 360.0f /* a lower figure leaves the client out */
-
-/* --- layout --- */
 
 /* The first client among the actors that has a slot map, preferring one that is sending. */
 static HostId client_of(const FigureInput *input)
@@ -35,83 +22,6 @@ static HostId client_of(const FigureInput *input)
         if (first == HOST_NONE) first = host;
     }
     return first;
-}
-
-static float left_column(const Diagram *diagram, const LaneLayout *layout, HostId client)
-{
-    const Model *model = layout->input->model;
-    float width = LEFT_COLUMN;
-    if (client != HOST_NONE)
-        width = fmaxf(width, diagram_client_width(diagram, figure_client_look(model, client)) + 40);
-    for (uint32_t i = 0; i < layout->owners.count; i++) {
-        NodeLook look = figure_node_look(model, layout->owners.hosts[i]);
-        width = fmaxf(width, diagram_node_width(diagram, look, 54) + 40);
-    }
-    return width;
-}
-
-static void lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, const Pins *pins)
-{
-    const Model *model = layout->input->model;
-    Rect area = layout->area;
-    uint64_t wanted[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t i = 0; i < pins->count; i++) {
-        HostId owner = model->holder_host[pins->items[i].slot];
-        if (owner != HOST_NONE) bitset_add(wanted, owner);
-    }
-    bool is_tight = pins->count > 0 || area.h < FIGURE_AREA.h;
-    float above = client == HOST_NONE ? 8 : is_tight ? CLIENT_LOW : CLIENT_ROOM;
-    float bar_height = is_tight ? 38 : 44;
-    float room = area.h - above - bar_height - 8 - CAPTION_ROOM;
-    float pin_row = pins->count > 0 ? PIN_ROW : 0;
-    slots_choose_owners(&layout->owners, layout->input, wanted,
-                        (uint32_t)fmaxf((room - pin_row) / PITCH_MIN, 2));
-    layout->count = layout->owners.count + (layout->owners.others > 0);
-    float count = fmaxf((float)layout->count, 1);
-    layout->has_pin_row = pins->count > 0 && room / count >= PITCH_PINS;
-    if (layout->has_pin_row) pin_row = 0;
-    layout->pitch = floorf(fminf((room - pin_row) / count, PITCH_MAX));
-
-    float top = area.y + floorf((room - pin_row - layout->pitch * count) / 2);
-    float left = left_column(diagram, layout, client);
-    layout->bar = (Rect){area.x + left, top + above, area.w - left - RIGHT_COLUMN, bar_height};
-    layout->map = (Rect){layout->bar.x, top + 10, layout->bar.w, client == HOST_NONE ? 0 : 24};
-    float height = layout->has_pin_row ? 30 : fminf(RANGE_HEIGHT, layout->pitch - 12);
-    float bottom = rect_bottom(layout->bar) + 8 + pin_row + layout->pitch;
-    layout->first = (Rect){layout->bar.x, bottom - height - (layout->has_pin_row ? 0.0f : 2.0f),
-                           layout->bar.w, height};
-    layout->caption_y = bottom + layout->pitch * (count - 1) + 22;
-}
-
-/* Only the bar, and the client's map above it. */
-static void lay_out_bars(LaneLayout *layout, const Diagram *diagram, HostId client)
-{
-    Rect area = layout->area;
-    float above = client == HOST_NONE ? 0 : fminf(2 * CLIENT_ROOM, area.h - BAR_ALONE - 16);
-    float top = area.y + floorf((area.h - above - BAR_ALONE) / 2);
-    float left = left_column(diagram, layout, client);
-    float width = area.w - left - (client == HOST_NONE ? 0 : RIGHT_COLUMN);
-    layout->bar = (Rect){area.x + left, top + above, width, BAR_ALONE};
-    layout->map = (Rect){layout->bar.x, top + 10, width, client == HOST_NONE ? 0 : 24};
-}
-
-static Rect strip_at(const LaneLayout *layout, uint32_t lane)
-{
-    Rect strip = layout->first;
-    strip.y += layout->pitch * (float)lane;
-    return strip;
-}
-
-static uint32_t lane_of(const LaneLayout *layout, HostId host)
-{
-    uint32_t lane = 0;
-    while (lane < layout->owners.count && layout->owners.hosts[lane] != host) lane++;
-    return lane;
-}
-
-Rect lane_strip(const LaneLayout *layout, HostId host)
-{
-    return strip_at(layout, lane_of(layout, host));
 }
 
 /* --- the bar --- */
@@ -152,8 +62,15 @@ static void draw_row_labels(Diagram *diagram, const LaneLayout *layout, Rect row
                             const char *right)
 {
     float y = rect_center(row).y;
-    diagram_label(diagram, (Point){(layout->area.x + row.x - 32) / 2, y},
-                  (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "%s", left);
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    if (row.x == layout->area.x) { /* there is no column for it */
+        diagram_label(diagram, (Point){rect_center(row).x, rect_bottom(row) + 24}, style, "%s",
+                      left);
+        return;
+    }
+    if (layout->is_portrait) style.size = TEXT_SIZE_SMALL;
+    diagram_label(diagram, (Point){layout->label_x, y}, style, "%s", left);
+    if (layout->is_portrait) return;
     diagram_label(diagram, (Point){rect_right(layout->area), y},
                   (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2}, "%s", right);
 }
@@ -162,38 +79,80 @@ static void draw_client(Diagram *diagram, const LaneLayout *layout, HostId clien
 {
     const Model *model = layout->input->model;
     Rect screen = {layout->area.x + 12, layout->map.y - 8, layout->map.x - layout->area.x - 56, 42};
-    diagram_client(diagram, figure_client_look(model, client), screen);
-    draw_row_labels(diagram, layout, layout->map, "", "its map");
-    slots_draw_client_map(diagram, model, &model->state.hosts.items[client].client_map,
-                          layout->map);
+    ClientLook look = figure_client_look(model, client);
+    if (layout->is_portrait)
+        screen = (Rect){layout->area.x + 12, layout->map.y - 64,
+                        diagram_client_width(diagram, look), 42};
+    diagram_client(diagram, look, screen);
+    if (!layout->is_portrait) draw_row_labels(diagram, layout, layout->map, "", "its map");
+    MapCounts counts = slots_draw_client_map(
+        diagram, model, &model->state.hosts.items[client].client_map, layout->map);
+    if (layout->is_portrait) { /* the map is too short for a label on it */
+        Point at = {rect_right(screen) + 28, layout->map.y - 24};
+        TextStyle style = {.color = diagram->colors.text2};
+        const char *note = "its map, partly out of date";
+        if (counts.stale == 0 ||
+            at.x + diagram_text_width(diagram, style, note) > rect_right(layout->area))
+            note = "its map";
+        diagram_label(diagram, at, style, "%s", note);
+    }
     slots_draw_requests(diagram, layout, client);
 }
 
 /* --- lanes --- */
 
+static float node_size(const LaneLayout *layout)
+{
+    return fminf(54, layout->pitch - (layout->is_portrait ? 38.0f : 6.0f));
+}
+
+/* At the right end of the lane, or in portrait below its node. */
+static void draw_count(Diagram *diagram, const LaneLayout *layout, uint32_t lane, HostId host,
+                       uint32_t slots)
+{
+    const FigureInput *input = layout->input;
+    Point at = {rect_right(layout->area), rect_center(lane_strip_at(layout, lane)).y};
+    TextStyle style = {.size = 26, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT};
+    if (layout->is_portrait) {
+        at = (Point){layout->label_x, at.y + node_size(layout) / 2 + 14};
+        style = (TextStyle){TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER};
+    }
+    if (input->names_node && host != HOST_NONE && !bitset_has(input->named, host))
+        style.color = diagram->colors.text2;
+    DiagramObject *label = diagram_label(diagram, at, style, "%s", count_text(slots).chars);
+    label->host = host;
+    label->id += lane;
+    if (!layout->is_portrait || (layout->pitch < 104 && lane + 1 < layout->count)) return;
+    style = (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text2};
+    diagram_label(diagram, (Point){at.x, at.y + 22}, style, "slots")->id += lane;
+}
+
+static void draw_others(Diagram *diagram, const LaneLayout *layout, Point center)
+{
+    TextStyle style = {.align = ALIGN_CENTER, .color = diagram->colors.text2};
+    uint32_t count = layout->owners.others;
+    const char *word = count == 1 ? "other" : "others";
+    if (!layout->is_portrait) {
+        diagram_label(diagram, center, style, "%u %s", count, word);
+        return;
+    }
+    style.size = TEXT_SIZE_SMALL;
+    diagram_label(diagram, (Point){center.x, center.y - 11}, style, "%u", count);
+    diagram_label(diagram, (Point){center.x, center.y + 11}, style, "%s", word);
+}
+
 static void draw_lane(Diagram *diagram, const LaneLayout *layout, uint32_t lane, uint32_t slots)
 {
     const FigureInput *input = layout->input;
-    Rect strip = strip_at(layout, lane);
-    Point center = {(layout->area.x + strip.x - 32) / 2, rect_center(strip).y};
+    Rect strip = lane_strip_at(layout, lane);
+    Point center = {layout->label_x, rect_center(strip).y};
     HostId host = lane < layout->owners.count ? layout->owners.hosts[lane] : HOST_NONE;
     diagram_object(diagram, OBJECT_SHAPE, host, "lane");
-    draw_line(&diagram->list, (Point){strip.x - 16, center.y}, (Point){rect_right(strip), center.y},
-              stroke_solid(diagram->colors.line, 2));
-    if (host == HOST_NONE)
-        diagram_label(diagram, center,
-                      (TextStyle){.align = ALIGN_CENTER, .color = diagram->colors.text2},
-                      layout->owners.others == 1 ? "%u other" : "%u others", layout->owners.others);
-    else
-        diagram_node(diagram, figure_node_look(input->model, host), center,
-                     fminf(54, layout->pitch - 6));
-    TextStyle style = {.size = 26, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT};
-    if (input->names_node && host != HOST_NONE && !bitset_has(input->named, host))
-        style.color = diagram->colors.text2;
-    DiagramObject *label = diagram_label(diagram, (Point){rect_right(layout->area), center.y},
-                                         style, "%s", count_text(slots).chars);
-    label->host = host;
-    label->id += lane;
+    draw_line(&diagram->list, (Point){strip.x - (layout->is_portrait ? 0.0f : 16.0f), center.y},
+              (Point){rect_right(strip), center.y}, stroke_solid(diagram->colors.line, 2));
+    if (host == HOST_NONE) draw_others(diagram, layout, center);
+    else diagram_node(diagram, figure_node_look(input->model, host), center, node_size(layout));
+    draw_count(diagram, layout, lane, host, slots);
 }
 
 /* The numbers of a run stand in the part of it that is not about to move. */
@@ -222,9 +181,19 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
                        .align = ALIGN_CENTER,
                        .color = diagram_ink(diagram, look.shard),
                        .on = diagram_fill(diagram, look.shard)};
-    if (look.state == RANGE_OWNED && diagram_text_width(diagram, style, range->name) + 12 < room.w)
-        diagram_text(diagram, (Point){rect_center(room).x, rect_center(room).y - 2}, style,
-                     range->name);
+    float width = diagram_text_width(diagram, style, range->name);
+    Point at = {rect_center(room).x, rect_center(room).y - 2};
+    if (look.state != RANGE_OWNED) return;
+    if (width + 12 >= room.w) { /* in portrait they may stand above most of a node's slots */
+        bool is_main = 2 * (run.last - run.first + 1) > layout->owners.slots[run.host];
+        if (!layout->is_portrait || layout->has_pin_row || operation || !is_main ||
+            !has_lane(&layout->owners, run.host))
+            return;
+        at.x = fmaxf(fminf(at.x, rect_right(strip) - width / 2), strip.x + width / 2);
+        at.y = strip.y - 16;
+        style.color = style.on = COLOR_NONE;
+    }
+    diagram_text(diagram, at, style, range->name);
 }
 
 /* As many digits as fit, with an ellipsis in the middle. */
@@ -274,7 +243,9 @@ static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
     if (figure_lists(layout->input, "show", "bitmap")) {
         for (uint32_t i = 0; i < layout->owners.count; i++)
             draw_bitmap(diagram, layout, layout->owners.hosts[i]);
-        diagram_label(diagram, (Point){rect_center(layout->bar).x, layout->caption_y + 2},
+        diagram_label(diagram,
+                      (Point){rect_center(layout->is_portrait ? layout->area : layout->bar).x,
+                              layout->caption_y + 2},
                       (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER},
                       "Each row is 16,384 bits, or 2,048 bytes");
         return;
@@ -298,14 +269,18 @@ static void draw_keys(Diagram *diagram, const LaneLayout *layout, Pins *pins)
     }
     for (uint32_t lane = 0; lane < layout->count; lane++) {
         Pins here = {0};
-        Rect strip = strip_at(layout, lane);
+        Rect strip = lane_strip_at(layout, lane);
         float gaps[MOVES_MAX];
         for (uint32_t i = 0; i < pins->count; i++) {
             if (lane_of(layout, input->model->holder_host[pins->items[i].slot]) == lane)
                 here.items[here.count++] = pins->items[i];
         }
         uint32_t gap_count = moves_crossings(layout, strip, gaps);
-        pins_place(&here, diagram, strip, strip.y - PIN_HEIGHT - 8, gaps, gap_count);
+        if (layout->is_portrait && lane + 1 == layout->count) /* the arrows leave no room above */
+            pins_place(&here, diagram, strip, rect_bottom(strip) + 12, NULL, 0);
+        else pins_place(&here, diagram, strip, strip.y - PIN_HEIGHT - 8, gaps, gap_count);
+        if (layout->is_portrait && !pins_are_placed(&here)) /* then arrows pass behind them */
+            pins_place(&here, diagram, strip, here.items[0].card.y, NULL, 0);
         pins_draw(diagram, input, &here, strip);
     }
 }
@@ -314,9 +289,9 @@ void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area)
 {
     const Model *model = input->model;
     HostId client = area.h >= HEIGHT_CLIENT ? client_of(input) : HOST_NONE;
-    LaneLayout layout = {.input = input, .area = area};
+    LaneLayout layout = {.input = input, .area = area, .is_portrait = figure_is_portrait(input)};
     if (figure_lists(input, "hide", "nodes")) {
-        lay_out_bars(&layout, diagram, client);
+        lanes_lay_out_bars(&layout, diagram, client);
         draw_row_labels(diagram, &layout, layout.bar, "owners", "");
         slots_draw_owner_bar(diagram, input, NULL, layout.bar);
         if (client != HOST_NONE) draw_client(diagram, &layout, client);
@@ -324,7 +299,7 @@ void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area)
     }
     Pins pins;
     pins_read(&pins, input);
-    lay_out(&layout, diagram, client, &pins);
+    lanes_lay_out(&layout, diagram, client, &pins);
     if (slots_operation(input) && !diagram->palette.all_have_hues) {
         shard_pin(&diagram->palette, slots_shard(model, model->migration.target));
         shard_pin(&diagram->palette, slots_shard(model, model->migration.source));

@@ -4,6 +4,7 @@
 #define SLOTS_LANES_H
 
 #include "viz/figures/slots/owners.h"
+#include "viz/figures/slots/pins.h"
 
 #define MOVES_MAX 8u
 
@@ -18,13 +19,23 @@ typedef struct LaneLayout {
     float pitch;      /* from one lane to the next */
     float caption_y;  /* below the lanes */
     bool has_pin_row; /* each lane has room for keys above its strip */
+    bool is_portrait; /* the client stands above its map, and each count below its node */
+    float label_x;    /* the middle of the column at the left */
 } LaneLayout;
+
+/* --- lane_layout.c --- */
+
+/* Both complete a layout that has its input and area. The second has only the bar and the map. */
+void lanes_lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, const Pins *pins);
+void lanes_lay_out_bars(LaneLayout *layout, const Diagram *diagram, HostId client);
+uint32_t lane_of(const LaneLayout *layout, HostId host); /* that of the others, if it has none */
+/* The strip of all slots in a lane, and in the lane of a host. */
+Rect lane_strip_at(const LaneLayout *layout, uint32_t lane);
+Rect lane_strip(const LaneLayout *layout, HostId host);
 
 /* --- lanes.c --- */
 
 void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area);
-/* The strip of all slots in the lane of a host. */
-Rect lane_strip(const LaneLayout *layout, HostId host);
 /* A bar of all slots with the names of their owners. Those of `owners` are in focus; NULL: all. */
 void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owners *owners,
                           Rect bar);

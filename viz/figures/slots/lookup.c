@@ -9,6 +9,7 @@
 
 #define HEIGHT_MAX  560.0f
 #define LIFT_ROOM   200.0f /* above the pins, for a path and for longer stems */
+#define NOTE_HEIGHT 56.0f  /* below the nodes of a portrait figure */
 #define CHANGES_MAX 256u   /* of watched keys that are examined */
 
 Stage slots_stage(const FigureInput *input)
@@ -22,10 +23,14 @@ Stage slots_stage(const FigureInput *input)
 
 static Lookup lay_out(const FigureInput *input, Rect area)
 {
-    area = rect_inset(area, 0, fmaxf(area.h - HEIGHT_MAX, 0) / 2);
+    bool is_portrait = figure_is_portrait(input);
+    area =
+        rect_inset(area, 0, fmaxf(area.h - (is_portrait ? FIGURE_PORTRAIT.h : HEIGHT_MAX), 0) / 2);
     float scale = fminf(area.h / FIGURE_AREA.h, 1);
-    Lookup lookup = {.input = input, .stage = slots_stage(input), .area = area};
-    lookup.node_size = roundf(fmaxf(NODE_SIZE * scale, 50));
+    Lookup lookup = {
+        .input = input, .stage = slots_stage(input), .area = area, .is_portrait = is_portrait};
+    lookup.node_size = is_portrait ? 60 : roundf(fmaxf(NODE_SIZE * scale, 50));
+    if (is_portrait) rect_take_bottom(&area, NOTE_HEIGHT);
     lookup.node_y = rect_bottom(area) - lookup.node_size / 2;
     rect_take_bottom(&area, lookup.node_size + roundf(60 * scale * scale));
     lookup.bar = rect_take_bottom(&area, roundf(fmaxf(50 * scale, RANGE_HEIGHT)));
@@ -139,18 +144,29 @@ static void draw_paths(Diagram *diagram, Lookup *lookup, Pins *pins)
     }
     for (uint32_t i = 0; i < count && lookup->stage == STAGE_OWNER; i++)
         shard_pin(&diagram->palette, slots_shard(model, model->holder_host[marked[i]]));
+    Pins row = *pins;
+    pins_place(&row, diagram, lookup->bar, lookup->pin_y, NULL, 0);
+    bool has_room = lookup->path_count == 1 && lookup->top.h >= LIFT_ROOM;
+    bool is_stacked = lookup->is_portrait
+                          ? pins->count > 1
+                          : has_room && lookup->area.w < FIGURE_AREA.w && !pins_are_placed(&row);
+    if (is_stacked) {
+        pins_stack(pins, diagram, lookup->bar, lookup->pin_y);
+        rect_take_bottom(&lookup->top, (PIN_ROWS - 1) * PIN_PITCH + 8);
+    } else {
+        *pins = row;
+    }
     slots_draw_paths(diagram, lookup);
-    pins_place(pins, diagram, lookup->bar, lookup->pin_y, NULL, 0);
-    if (lookup->path_count == 1 && pins_are_displaced(pins, lookup->bar) &&
-        lookup->top.h >= LIFT_ROOM) {
+    bool has_drop = lookup->path_count == 1 && !is_stacked;
+    if (has_drop && has_room && pins_are_displaced(pins, lookup->bar)) {
         lookup->pin_y -= PIN_HEIGHT;
         for (uint32_t i = 0; i < pins->count; i++) pins->items[i].card.y = lookup->pin_y;
     }
     for (uint32_t i = 0; i < pins->count; i++) {
         Pin *pin = &pins->items[i];
         if (!pin->is_highlighted) continue;
-        if (lookup->path_count == 1) draw_drop(diagram, lookup, pin);
-        for (uint32_t k = 0; lookup->path_count > 1 && k < lookup->path_count; k++) {
+        if (has_drop) draw_drop(diagram, lookup, pin);
+        for (uint32_t k = 0; !has_drop && k < lookup->path_count; k++) {
             if (lookup->paths[k].key.chars == pin->key.chars)
                 pin->origin = rect_center(lookup->paths[k].slot_box);
         }

@@ -26,7 +26,8 @@ typedef struct Lookup {
     Rect area;
     Rect top; /* above the pins */
     Rect bar;
-    float pin_y, node_y, node_size;
+    float pin_y, node_y, node_size; /* pin_y: of the lowest row of pins */
+    bool is_portrait;
     Path paths[PATHS_MAX];
     uint32_t path_count;
     bool has_subject; /* the sentence names some of the keys, but not all */
@@ -41,6 +42,25 @@ Stage slots_stage(const FigureInput *input);
 bool slots_find_range(const FigureInput *input, TraceText *name);
 /* How much of the first beat of the scene has passed, from 0 to 1. */
 float slots_beat_progress(const FigureInput *input);
+
+/* --- rows.c --- */
+
+#define PATH_ROW_MAX 72.0f
+
+typedef enum PathForm {
+    PATH_WIDE,  /* a row with labelled arrows */
+    PATH_TABLE, /* a row of a portrait figure: the headings name the operations */
+    PATH_CHAIN  /* the only path of a portrait figure, which runs downwards */
+} PathForm;
+
+typedef struct PathRow { /* the parts of one path */
+    PathForm form;
+    Rect key, first_arrow, hash, second_arrow, slot;
+    Point bits; /* their middle */
+    float size; /* of its numbers */
+} PathRow;
+
+PathRow slots_path_row(const Lookup *lookup, uint32_t index);
 
 /* --- path.c --- */
 

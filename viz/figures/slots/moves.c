@@ -161,7 +161,8 @@ static void draw_captions(Diagram *diagram, const LaneLayout *layout, const Piec
     for (uint32_t i = 0; all_fit && i < pieces->count; i++) {
         write_caption(operation, &pieces->items[i], texts[i], sizeof(texts[i]));
         float width = diagram_text_width(diagram, caption_style(diagram, true), texts[i]) + 12;
-        float x = fmaxf(rect_center(pieces->items[i].to).x - width / 2, layout->bar.x - 36);
+        float x = fmaxf(rect_center(pieces->items[i].to).x - width / 2,
+                        layout->bar.x - (layout->is_portrait ? 8.0f : 36.0f));
         places[i] = (Rect){fminf(x, rect_right(layout->bar) + 16 - width), 0, width, 1};
         for (uint32_t k = 0; k < i; k++) all_fit = all_fit && !rect_meets(places[i], places[k]);
     }
@@ -188,8 +189,11 @@ static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
         draw_pending(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
                      open->target);
         if (operation || i > 0) continue;
-        diagram_label(diagram, (Point){slots_x(layout->bar, open->slot), layout->caption_y},
-                      caption_style(diagram, true), "slot %u", open->slot);
+        float x = slots_x(layout->bar, open->slot);
+        if (layout->is_portrait)
+            x = fmaxf(fminf(x, rect_right(layout->bar) - 48), layout->bar.x + 48);
+        diagram_label(diagram, (Point){x, layout->caption_y}, caption_style(diagram, true),
+                      "slot %u", open->slot);
     }
 }
 

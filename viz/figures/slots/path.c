@@ -7,41 +7,12 @@
 #include <math.h>
 #include <stdio.h>
 
-#define HEADING     40.0f
-#define ROW_MAX     72.0f
-#define ROW_GAP     8.0f
-#define ZOOM_SLOTS  7u
+#define ZOOM_SLOTS  7u     /* at most */
+#define ZOOM_WIDTH  148.0f /* of a slot, at least */
 #define ZOOM_HEIGHT 50.0f
 
-typedef struct Row { /* the columns of one path */
-    Rect key, first_arrow, hash, second_arrow, slot;
-    float size; /* of its numbers */
-} Row;
-
-static Row row_of(const Lookup *lookup, uint32_t index)
-{
-    Rect rest = lookup->top;
-    float count = (float)lookup->path_count, unit = rest.w / 100;
-    rect_take_top(&rest, HEADING);
-    float height = floorf(fmaxf(fminf((rest.h - 4) / count - ROW_GAP, ROW_MAX), 26));
-    if (lookup->stage < STAGE_SLOT) { /* without the bar, what there is stands in the middle */
-        float room = lookup->bar.y - rest.y - (height + ROW_GAP) * count;
-        bool has_bits = figure_lists(lookup->input, "show", "bits");
-        rest.x += unit * (lookup->stage == STAGE_KEY ? 36.5f : has_bits ? 8.5f : 21.5f);
-        rest.y += floorf(room * 0.4f);
-    }
-    rest = (Rect){rest.x, rest.y + (height + ROW_GAP) * (float)index, rest.w, height};
-    Row row = {.size = roundf(fmaxf(fminf(height * 0.64f, unit * 4), TEXT_SIZE_SMALL))};
-    row.key = rect_take_left(&rest, 27 * unit);
-    row.first_arrow = rect_inset(rect_take_left(&rest, 15 * unit), unit, 0);
-    row.hash = rect_take_left(&rest, 15 * unit);
-    row.second_arrow = rect_inset(rect_take_left(&rest, 26 * unit), unit, 0);
-    row.slot = rest;
-    return row;
-}
-
 /* The hash tag is underlined, and the rest of such a key is pale. */
-static void draw_key(Diagram *diagram, TraceText key, Row row)
+static void draw_key(Diagram *diagram, TraceText key, PathRow row)
 {
     const Theme *colors = &diagram->colors;
     FigureText name = figure_text(key);
@@ -50,11 +21,16 @@ static void draw_key(Diagram *diagram, TraceText key, Row row)
     object->id = OBJECT_KEY; /* its row stays when the key changes, and is not the pin */
     symbol_key(diagram, rect_inset(row.key, 1.5f, 1.5f), row.key.h / 4, colors->well,
                stroke_solid(colors->text, 3));
-    TextStyle style = {
-        .size = row.size * 0.85f, .weight = WEIGHT_SEMIBOLD, .is_mono = true, .on = colors->well};
-    float room = row.key.w - 40, width = diagram_text_width(diagram, style, name.chars);
+    TextStyle style = {.size = row.size * (row.form == PATH_TABLE ? 1 : 0.85f),
+                       .weight = WEIGHT_SEMIBOLD,
+                       .is_mono = true,
+                       .on = colors->well};
+    float inset = row.form == PATH_TABLE || row.key.w < 220 ? 8 : 20;
+    float room = row.key.w - 2 * inset, width = diagram_text_width(diagram, style, name.chars);
     style.size = floorf(fmaxf(style.size * fminf(room / fmaxf(width, 1), 1), TEXT_SIZE_SMALL));
-    Point at = {row.key.x + 20, rect_center(row.key).y};
+    Point at = {row.key.x + inset, rect_center(row.key).y};
+    if (row.form == PATH_CHAIN)
+        at.x += fmaxf(room - diagram_text_width(diagram, style, name.chars), 0) / 2;
     if (part.size == key.size || key.size >= sizeof(name.chars) ||
         diagram_text_width(diagram, style, name.chars) > room + 1) {
         style.width = room;
@@ -75,27 +51,46 @@ static void draw_key(Diagram *diagram, TraceText key, Row row)
     }
 }
 
-static void draw_step(Diagram *diagram, Rect cell, uint64_t id, const char *label)
+static const char *hash_name(const Lookup *lookup)
 {
-    float y = rect_center(cell).y + (cell.h < ROW_MAX - 12 ? 8.0f : 0.0f);
-    Point points[] = {{cell.x, y}, {rect_right(cell), y}};
-    diagram_arrow(diagram, 0, points, 2, (ArrowStyle){0})->id += id;
-    TextStyle style = {.is_mono = true, .align = ALIGN_CENTER};
+    return figure_lists(lookup->input, "hide", "crc16") ? "hash" : "CRC16";
+}
+
+static CountText division_name(const Lookup *lookup)
+{
+    CountText text;
+    snprintf(text.chars, sizeof(text.chars), "mod %u",
+             lookup->servers ? lookup->servers : SLOT_COUNT);
+    return text;
+}
+
+static void draw_step(Diagram *diagram, PathForm form, Rect cell, uint64_t id, const char *label)
+{
+    Point center = rect_center(cell);
+    float y = center.y + (form == PATH_WIDE && cell.h < PATH_ROW_MAX - 12 ? 8.0f : 0.0f);
+    Point across[] = {{cell.x, y}, {rect_right(cell), y}};
+    Point down[] = {{center.x, cell.y}, {center.x, rect_bottom(cell)}};
+    diagram_arrow(diagram, 0, form == PATH_CHAIN ? down : across, 2, (ArrowStyle){0})->id += id;
+    TextStyle style = {.is_mono = true};
+    if (form == PATH_CHAIN)
+        diagram_label(diagram, (Point){center.x + 16, y - 4}, style, "%s", label);
+    if (form != PATH_WIDE) return;
+    style.align = ALIGN_CENTER;
     if (diagram_text_width(diagram, style, label) > cell.w - 16) style.size = TEXT_SIZE_SMALL;
     diagram_label(diagram, (Point){rect_center(cell).x - 6, y - 20}, style, "%s", label);
 }
 
 /* The remainder by 16,384 is what is left of the 16 bits without the first two. */
-static void draw_bits(Diagram *diagram, const Lookup *lookup, Rect cell, uint16_t hash)
+static void draw_bits(Diagram *diagram, const Lookup *lookup, PathRow row, uint16_t hash)
 {
     char bits[17] = {0};
     for (uint32_t i = 0; i < 16; i++) bits[i] = hash >> (15 - i) & 1 ? '1' : '0';
     TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = true, .color = diagram->colors.text3};
-    float y = rect_center(cell).y;
-    if (lookup->stage < STAGE_SLOT) style.size = fmaxf(floorf(cell.w / 10), TEXT_SIZE_SMALL);
-    else y += cell.h < ROW_MAX - 12 ? -12.0f : 22.0f; /* clear of the arrow */
+    float y = row.bits.y;
+    if (lookup->stage < STAGE_SLOT)
+        style.size = fmaxf(floorf(row.second_arrow.w / 10), TEXT_SIZE_SMALL);
     float digit = diagram_text_width(diagram, style, "0");
-    Point at = {rect_center(cell).x - 8 * digit - 10, y};
+    Point at = {row.bits.x - 8 * digit - 10, y};
     diagram_label(diagram, at, style, "%.2s", bits);
     draw_line(&diagram->list, (Point){at.x - 3, y}, (Point){at.x + 2 * digit + 3, y},
               stroke_solid(style.color, 2));
@@ -119,7 +114,7 @@ static void draw_slot(Diagram *diagram, const Lookup *lookup, uint16_t slot, Rec
                  range->name);
 }
 
-static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row row)
+static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, PathRow row)
 {
     const Path *path = &lookup->paths[index];
     bool has_bits = figure_lists(lookup->input, "show", "bits") && !path->is_asked;
@@ -128,16 +123,14 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row
     diagram_focus(diagram, !path->is_dimmed);
     draw_key(diagram, path->key, row);
     if (lookup->stage < STAGE_HASH) return;
-    draw_step(diagram, row.first_arrow, 1 + 2 * index,
-              figure_lists(lookup->input, "hide", "crc16") ? "hash" : "CRC16");
+    draw_step(diagram, row.form, row.first_arrow, 1 + 2 * index, hash_name(lookup));
     if (path->is_asked) diagram_label(diagram, rect_center(row.hash), number, "?");
     else diagram_label(diagram, rect_center(row.hash), number, "%u", key_hash(path->key));
-    if (has_bits) draw_bits(diagram, lookup, row.second_arrow, key_hash(path->key));
+    if (has_bits) draw_bits(diagram, lookup, row, key_hash(path->key));
     if (lookup->stage < STAGE_SLOT) return;
-    char division[16];
-    snprintf(division, sizeof(division), "mod %u", lookup->servers ? lookup->servers : SLOT_COUNT);
-    draw_step(diagram, row.second_arrow, 2 + 2 * index,
-              has_bits && row.key.h < ROW_MAX - 12 ? "" : division);
+    bool is_crowded = has_bits && row.form == PATH_WIDE && row.key.h < PATH_ROW_MAX - 12;
+    draw_step(diagram, row.form, row.second_arrow, 2 + 2 * index,
+              is_crowded ? "" : division_name(lookup).chars);
     if (lookup->servers && !path->is_asked) {
         diagram_label(diagram, rect_center(row.slot), number, "%u",
                       key_hash(path->key) % lookup->servers);
@@ -153,32 +146,55 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Row
     diagram_text(diagram, rect_center(row.slot), number, "?");
 }
 
-static void draw_headings(Diagram *diagram, const Lookup *lookup)
+/* Above its column, or beside its part of a chain. In a table, the operation stands below it. */
+static void draw_heading(Diagram *diagram, const Lookup *lookup, PathRow row, Rect part,
+                         const char *heading, const char *operation)
 {
-    Row row = row_of(lookup, 0);
-    float y = row.key.y - 20;
-    TextStyle style = {.color = diagram->colors.text2};
-    diagram_label(diagram, (Point){row.key.x, y}, style, "Key");
-    style.align = ALIGN_CENTER;
-    if (lookup->stage >= STAGE_HASH)
-        diagram_label(diagram, (Point){rect_center(row.hash).x, y}, style, "Hash");
-    if (lookup->stage >= STAGE_SLOT)
-        diagram_label(diagram, (Point){rect_center(row.slot).x, y}, style, "%s",
-                      lookup->servers ? "Remainder" : "Slot");
-    if (lookup->stage >= STAGE_HASH && figure_lists(lookup->input, "show", "bits"))
-        diagram_label(diagram, (Point){rect_center(row.second_arrow).x, y}, style, "Last 14 bits");
+    bool is_key = part.x == row.key.x && part.y == row.key.y;
+    TextStyle style = {.align = is_key ? ALIGN_LEFT : ALIGN_CENTER, .color = diagram->colors.text2};
+    Point at = {is_key ? part.x : rect_center(part).x, part.y - 20};
+    if (row.form == PATH_CHAIN) {
+        at = (Point){lookup->top.x, rect_center(part).y};
+        style.align = ALIGN_LEFT;
+    }
+    if (row.form == PATH_TABLE && operation) {
+        TextStyle code = {.size = TEXT_SIZE_SMALL, .is_mono = true, .align = ALIGN_CENTER};
+        diagram_label(diagram, (Point){at.x, at.y + 2}, code, "%s", operation);
+        at.y -= 26;
+    }
+    diagram_label(diagram, at, style, "%s", heading);
 }
 
-/* A bracket below the whole of the arithmetic. */
+static void draw_headings(Diagram *diagram, const Lookup *lookup)
+{
+    PathRow row = slots_path_row(lookup, 0);
+    bool names_hash = !figure_lists(lookup->input, "hide", "crc16");
+    draw_heading(diagram, lookup, row, row.key, "Key", NULL);
+    if (lookup->stage < STAGE_HASH) return;
+    draw_heading(diagram, lookup, row, row.hash, "Hash", names_hash ? hash_name(lookup) : NULL);
+    if (lookup->stage >= STAGE_SLOT)
+        draw_heading(diagram, lookup, row, row.slot, lookup->servers ? "Remainder" : "Slot",
+                     division_name(lookup).chars);
+    if (row.form == PATH_WIDE && figure_lists(lookup->input, "show", "bits"))
+        draw_heading(diagram, lookup, row, row.second_arrow, "Last 14 bits", NULL);
+}
+
+/* A bracket along the whole of the arithmetic. */
 static void draw_fixed(Diagram *diagram, const Lookup *lookup)
 {
-    Row row = row_of(lookup, lookup->path_count - 1);
-    float y = rect_bottom(row.key) + 24, left = row.first_arrow.x;
-    float right = rect_right(row.second_arrow);
-    Point points[] = {{left, y - 14}, {left, y}, {right, y}, {right, y - 14}};
+    PathRow row = slots_path_row(lookup, lookup->path_count - 1);
+    float y = rect_bottom(row.key) + 24, left = row.first_arrow.x, top = row.first_arrow.y + 4;
+    float right = rect_right(row.second_arrow), bottom = rect_bottom(row.second_arrow) - 4;
+    Point below[] = {{left, y - 14}, {left, y}, {right, y}, {right, y - 14}};
+    Point beside[] = {
+        {right - 2, top}, {right + 12, top}, {right + 12, bottom}, {right - 2, bottom}};
+    bool is_beside = row.form == PATH_CHAIN;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "bracket");
-    draw_polyline(&diagram->list, points, 4, stroke_solid(diagram->colors.text2, 2));
-    diagram_flag(diagram, HOST_NONE, FLAG_NOTICE, "never changes", (Point){(left + right) / 2, y},
+    draw_polyline(&diagram->list, is_beside ? beside : below, 4,
+                  stroke_solid(diagram->colors.text2, 2));
+    diagram_flag(diagram, HOST_NONE, FLAG_NOTICE, "never changes",
+                 is_beside ? (Point){right - 4, rect_center(row.hash).y}
+                           : (Point){(left + right) / 2, y},
                  ALIGN_CENTER);
 }
 
@@ -187,7 +203,7 @@ void slots_draw_paths(Diagram *diagram, Lookup *lookup)
     if (lookup->path_count == 0) return;
     draw_headings(diagram, lookup);
     for (uint32_t i = 0; i < lookup->path_count; i++) {
-        Row row = row_of(lookup, i);
+        PathRow row = slots_path_row(lookup, i);
         lookup->paths[i].key_box = row.key;
         lookup->paths[i].slot_box = row.slot;
         draw_row(diagram, lookup, i, row);
@@ -225,9 +241,12 @@ static void draw_pile(Diagram *diagram, const Lookup *lookup, const Pins *pins, 
 void slots_draw_zoom(Diagram *diagram, const Lookup *lookup, const Pins *pins, uint16_t slot)
 {
     const Model *model = lookup->input->model;
-    uint32_t first = slot < ZOOM_SLOTS / 2 ? 0 : slot - ZOOM_SLOTS / 2;
-    if (first + ZOOM_SLOTS > SLOT_COUNT) first = SLOT_COUNT - ZOOM_SLOTS;
+    uint32_t count = ZOOM_SLOTS;
+    while (count > 3 && (float)count * ZOOM_WIDTH > lookup->area.w + 4) count -= 2;
+    uint32_t first = slot < count / 2 ? 0 : slot - count / 2;
+    if (first + count > SLOT_COUNT) first = SLOT_COUNT - count;
     Rect strip = {lookup->area.x, lookup->pin_y - 36 - ZOOM_HEIGHT, lookup->area.w, ZOOM_HEIGHT};
+    if (lookup->is_portrait) strip.y -= 72;
     Rect mark = range_rect(lookup->bar, slot, slot);
     HostId owner = lookup->stage == STAGE_OWNER ? model->holder_host[slot] : HOST_NONE;
     Point lens[] = {{strip.x, rect_bottom(strip)},
@@ -238,8 +257,8 @@ void slots_draw_zoom(Diagram *diagram, const Lookup *lookup, const Pins *pins, u
     draw_polygon(&diagram->list, lens, ARRAY_LENGTH(lens),
                  color_alpha(diagram_stroke(diagram, slots_shard(model, owner)), 0.16f),
                  STROKE_NONE);
-    for (uint32_t i = 0; i < ZOOM_SLOTS; i++) {
-        Rect cell = rect_column(strip, i, ZOOM_SLOTS, 4);
+    for (uint32_t i = 0; i < count; i++) {
+        Rect cell = rect_column(strip, i, count, 4);
         diagram_focus(diagram, first + i == slot);
         draw_slot(diagram, lookup, (uint16_t)(first + i), cell, 28);
         diagram_focus(diagram, true);

@@ -120,6 +120,69 @@ void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const flo
     spread_between(pins, bar, gaps, gap_count);
 }
 
+static bool spans(Rect card, float x)
+{
+    return card.w > 0 && x > card.x - 4 && x < rect_right(card) + 4;
+}
+
+/* What is bad about a place for a card: stems that pass behind cards, and height. */
+static float cost_of(const Pins *pins, const Pin *pin, Rect card, uint32_t row, Rect bar)
+{
+    float foot = slots_x(bar, pin->slot);
+    float cost = (float)row * 2 + fabsf(rect_center(card).x - foot) / card.w;
+    for (const Pin *other = pins->items; other < pins->items + pins->count; other++) {
+        bool is_placed = other->card.w > 0, is_above = !is_placed || other->card.y < card.y;
+        if (is_placed && rect_meets(rect_inset(card, -SPACING / 2, 0), other->card))
+            return INFINITY;
+        if (other->slot == pin->slot) continue;
+        if (is_above && row + 1 < PIN_ROWS && spans(card, slots_x(bar, other->slot)))
+            cost += is_placed ? 10 : 6;
+        if (!is_above && spans(other->card, foot)) cost += 10;
+    }
+    return cost;
+}
+
+static void stack_pin(const Pins *pins, Pin *pin, float width, Rect bar, float y)
+{
+    static const float shares[] = {0.5f, 0, 1, 0.25f, 0.75f}; /* of the card, left of its stem */
+    float least = INFINITY;
+    Rect best = {0, y, 0, PIN_HEIGHT};
+    for (uint32_t row = 0; row < PIN_ROWS; row++) {
+        for (size_t i = 0; i < ARRAY_LENGTH(shares); i++) {
+            float x = slots_x(bar, pin->slot) - STEM_INSET - (width - 2 * STEM_INSET) * shares[i];
+            Rect card = {roundf(fmaxf(fminf(x, rect_right(bar) - width), bar.x)),
+                         y - PIN_PITCH * (float)row, width, PIN_HEIGHT};
+            float cost = cost_of(pins, pin, card, row, bar);
+            if (cost >= least) continue;
+            least = cost;
+            best = card;
+        }
+    }
+    pin->card = best;
+}
+
+/* Each card in turn takes its best place, and then again, when the others have theirs. Of many, the
+ * highlighted ones choose first, so that they find one. */
+void pins_stack(Pins *pins, const Diagram *diagram, Rect bar, float y)
+{
+    for (uint32_t i = 0; i < pins->count; i++) pins->items[i].card = (Rect){0, y, 0, PIN_HEIGHT};
+    for (uint32_t pass = pins->count > PIN_ROWS * 2 ? 0 : 1; pass < 3; pass++) {
+        for (Pin *pin = pins->items; pin < pins->items + pins->count; pin++) {
+            if (pass == 0 && !pin->is_highlighted) continue;
+            pin->card.w = 0;
+            stack_pin(pins, pin, pin_width(diagram, pin), bar, y);
+        }
+    }
+}
+
+bool pins_are_placed(const Pins *pins)
+{
+    for (uint32_t i = 0; i < pins->count; i++) {
+        if (pins->items[i].card.w <= 0) return false;
+    }
+    return true;
+}
+
 bool pins_are_displaced(const Pins *pins, Rect bar)
 {
     for (const Pin *pin = pins->items; pin < pins->items + pins->count; pin++) {
@@ -168,8 +231,8 @@ static void draw_stem(Diagram *diagram, const Pin *pin, Rect bar)
 
 void pins_draw(Diagram *diagram, const FigureInput *input, const Pins *pins, Rect bar)
 {
+    for (uint32_t i = 0; i < pins->count; i++) draw_stem(diagram, &pins->items[i], bar);
     for (uint32_t i = 0; i < pins->count; i++) {
-        draw_stem(diagram, &pins->items[i], bar);
         if (pins->items[i].card.w > 0) pin_draw_card(diagram, input, &pins->items[i]);
     }
 }

@@ -6,6 +6,8 @@
 
 #define PINS_MAX   64u
 #define PIN_HEIGHT 32.0f
+#define PIN_ROWS   3u /* of a stack */
+#define PIN_PITCH  38.0f
 
 typedef struct Pin {
     TraceText key;
@@ -26,6 +28,9 @@ void pins_read(Pins *pins, const FigureInput *input);
  * others allow. No card covers one of the x coordinates in `gaps`, which ascend. */
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count);
+/* Instead, for a short bar: each card stands above its slot, in one of PIN_ROWS rows from `y` up. */
+void pins_stack(Pins *pins, const Diagram *diagram, Rect bar, float y);
+bool pins_are_placed(const Pins *pins); /* all have a card */
 /* Whether a card stands well beside its slot, so that its stem needs more height. */
 bool pins_are_displaced(const Pins *pins, Rect bar);
 void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin);

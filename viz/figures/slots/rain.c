@@ -42,7 +42,7 @@ static void count_keys(Rain *rain, const Model *model, uint32_t keys[HOSTS_MAX])
 
 static Rect pile_rect(const Rain *rain, uint32_t pile)
 {
-    Rect rect = rect_column(rain->field, pile, PILES, 2);
+    Rect rect = rect_column(rain->field, pile, PILES, rain->field.w < 4 * PILES ? 1 : 2);
     return rect_take_bottom(&rect, fmaxf((float)rain->piles[pile] * rain->pile_unit, 2));
 }
 
@@ -80,6 +80,7 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
 {
     Rect area = lookup->area;
     Rain rain = {.field = {area.x, area.y + HEADING, area.w, lookup->bar.y - 3 - area.y - HEADING}};
+    if (lookup->is_portrait) rect_take_top(&rain.field, HEADING);
     FigureText text = figure_text(name);
     KeyRange range;
     if (!key_range_read(&range, name)) return;
@@ -97,10 +98,12 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     snprintf(label, sizeof(label), "%.24s%" PRIu64 "%.24s to %.24s%" PRIu64 "%.24s", before.chars,
              range.low, after.chars, before.chars, range.low + range.count - 1, after.chars);
     KeyLook look = {.host = HOST_NONE, .name = text.chars, .label = label, .is_stack = true};
-    Rect card = {area.x, area.y + 8, fminf(diagram_key_width(diagram, look), area.w / 2),
-                 KEY_HEIGHT};
+    float most = lookup->is_portrait ? area.w - 5 : area.w / 2;
+    Rect card = {area.x, area.y + 8, fminf(diagram_key_width(diagram, look), most), KEY_HEIGHT};
     diagram_key(diagram, look, card);
-    diagram_label(diagram, (Point){rect_right(card) + 24, rect_center(card).y + 2},
+    diagram_label(diagram,
+                  lookup->is_portrait ? (Point){card.x, rect_bottom(card) + 28}
+                                      : (Point){rect_right(card) + 24, rect_center(card).y + 2},
                   (TextStyle){.color = diagram->colors.text2}, "%s keys, by slot",
                   count_text(range.count).chars);
 }

@@ -11,11 +11,13 @@
 #include <math.h>
 
 #define SERVERS_MAX 6u
+#define COLUMNS_MAX 4u /* in portrait; more servers take two rows */
 #define KEYS_MAX    6u
 #define PATH_HEIGHT 124.0f
 #define DROP_HEIGHT 36.0f
 #define GAP         48.0f
 #define ROW_PITCH   44.0f
+#define HIGH_PITCH  66.0f /* in portrait, where a name may need two lines */
 
 typedef struct Remainders {
     Diagram *diagram;
@@ -50,7 +52,8 @@ static uint32_t server_of(const Remainders *self, TraceText key)
 static Rect cell_of(const Remainders *self, uint32_t server, uint32_t row)
 {
     Rect inside = self->insides[server];
-    return (Rect){inside.x, inside.y + self->pitch * (float)row, inside.w, self->pitch - 6};
+    return (Rect){inside.x, inside.y + self->pitch * (float)row, inside.w,
+                  self->pitch - (self->pitch < 34 ? 2.0f : 6.0f)};
 }
 
 static KeyState state_on(const Remainders *self, TraceText key, uint32_t server)
@@ -62,10 +65,9 @@ static KeyState state_on(const Remainders *self, TraceText key, uint32_t server)
 /* From the key to the empty place where clients look for it. */
 static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
 {
-    float y = rect_center(from).y;
     bool goes_right = from.x < to.x;
-    Point points[] = {{goes_right ? rect_right(from) + 4 : from.x - 4, y},
-                      {goes_right ? to.x - 4 : rect_right(to) + 4, y}};
+    Point points[] = {{goes_right ? rect_right(from) + 4 : from.x - 4, rect_center(from).y},
+                      {goes_right ? to.x - 4 : rect_right(to) + 4, rect_center(to).y}};
     ArrowStyle style = {.color = self->diagram->colors.danger_text};
     diagram_arrow(self->diagram, 1 + row, points, 2, style);
 }
@@ -77,6 +79,7 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
     FigureText name = figure_text(pin->key);
     uint32_t count = self->boxes.names.count, right = server_of(self, pin->key);
     KeyLook look = {.name = name.chars, .on = diagram->colors.panel};
+    if (diagram_key_width(diagram, look) > self->insides[0].w + 16) look.size = TEXT_SIZE_SMALL;
     bool is_missed =
         is_subject && !self->input->is_question && !state_on(self, pin->key, right).exists;
     for (uint32_t server = 0; server < count; server++) {
@@ -104,13 +107,16 @@ static void draw_path(const Remainders *self, TraceText key, Rect top, Rect card
 {
     uint32_t count = self->boxes.names.count;
     Lookup lookup = {.input = self->input, .servers = count, .top = top, .bar = cards};
+    lookup.is_portrait = figure_is_portrait(self->input);
     lookup.stage = self->boxes.hides_remainders ? slots_stage(self->input) : STAGE_SLOT;
     lookup.paths[lookup.path_count++] = (Path){.key = key, .is_asked = self->input->is_question};
     slots_draw_paths(self->diagram, &lookup);
     if (self->input->is_question || self->boxes.hides_remainders) return;
     Rect box = lookup.paths[0].slot_box;
     float from = rect_center(box).x, y = cards.y - DROP_HEIGHT + 8;
-    float to = rect_center(self->insides[server_of(self, key)]).x;
+    Rect inside = self->insides[server_of(self, key)];
+    float to = rect_center(inside).x;
+    if (inside.y > self->insides[0].y) return; /* it would cross a server of the first row */
     Point points[] = {{from, rect_bottom(box) - 8}, {from, y}, {to, y}, {to, cards.y - 3}};
     diagram_arrow(self->diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }
@@ -124,13 +130,18 @@ static void draw_keys(Remainders *self, Rect area)
     for (uint32_t i = 0; i < pins.count && !named; i++) {
         if (pins.items[i].is_highlighted) named = &pins.items[i];
     }
+    uint32_t count = self->boxes.names.count;
+    bool is_portrait = figure_is_portrait(self->input);
+    uint32_t columns = is_portrait && count > COLUMNS_MAX ? (count + 1) / 2 : count;
     Rect top = rect_take_top(&area, PATH_HEIGHT);
     rect_take_top(&area, DROP_HEIGHT);
-    uint32_t count = self->boxes.names.count;
+    float gap = is_portrait ? 16 : area.w < FIGURE_AREA.w ? 28 : GAP;
+    if (is_portrait) area = rect_inset(area, -10, 0);
     for (uint32_t i = 0; i < count; i++)
         self->insides[i] = boxes_draw_server(self->diagram, self->input, &self->boxes, i,
-                                             rect_column(area, i, count, GAP));
-    self->pitch = fminf(ROW_PITCH, (self->insides[0].h + 2) / fmaxf((float)pins.count, 1));
+                                             boxes_card(&self->boxes, area, i, columns, gap));
+    self->pitch = fminf(is_portrait ? HIGH_PITCH : ROW_PITCH,
+                        (self->insides[0].h + 2) / fmaxf((float)pins.count, 1));
     for (uint32_t i = 0; i < pins.count; i++)
         draw_key(self, &pins.items[i], i, !named || pins.items[i].is_highlighted);
     if (named) draw_path(self, named->key, top, area);
