@@ -64,6 +64,11 @@ void canvas_source(const Canvas *canvas, Color color)
                           (color & 0xFF) / 255.0);
 }
 
+void canvas_box_path(const Canvas *canvas, Box box)
+{
+    cairo_rectangle(canvas->cairo, box.left, box.top, box.right - box.left, box.bottom - box.top);
+}
+
 /* ---- blending: red and blue in one word, green in another ---- */
 
 #define RED_BLUE 0x00FF00FFu
@@ -126,6 +131,13 @@ void canvas_fill_box(Canvas *canvas, Box box, Color color)
 {
     Box inside = box_intersect(box, canvas->clip);
     if (box_is_empty(inside) || alpha_of(color) == 0) return;
+    if (canvas_is_vector(canvas)) {
+        canvas_source(canvas, color);
+        cairo_new_path(canvas->cairo);
+        canvas_box_path(canvas, inside);
+        cairo_fill(canvas->cairo);
+        return;
+    }
     uint32_t rgb = rgb_of(color);
     uint32_t weight = weight_of(alpha_of(color));
     if (weight == 256) {

@@ -1,7 +1,8 @@
 /* canvas.h -- the pixels being painted, with the clip; what all files of the painter share.
  *
  * Cairo and our own loops write to the same XRGB8888 memory. Device px are integers; a logical
- * length times `scale` is a device length. */
+ * length times `scale` is a device length. A vector canvas has no memory: everything on it is a cairo
+ * path, and its device px are so small that rounding to them does not show. */
 #ifndef SDL_CANVAS_H
 #define SDL_CANVAS_H
 
@@ -16,13 +17,18 @@ typedef struct Box {
 } Box;
 
 typedef struct Canvas {
-    uint32_t *pixels;
+    uint32_t *pixels; /* NULL: a vector canvas */
     int width, height;
     int stride; /* in pixels */
     float scale;
     Box clip;
     cairo_t *cairo;
 } Canvas;
+
+static inline bool canvas_is_vector(const Canvas *canvas)
+{
+    return canvas->pixels == NULL;
+}
 
 /* A logical length or position in device px, rounded. */
 int canvas_snap(const Canvas *canvas, float value);
@@ -39,8 +45,14 @@ bool box_is_empty(Box box);
 /* Sets cairo's source. */
 void canvas_source(const Canvas *canvas, Color color);
 
+/* Adds the box to cairo's path. */
+void canvas_box_path(const Canvas *canvas, Box box);
+
 /* Fills the box with a colour. */
 void canvas_fill_box(Canvas *canvas, Box box, Color color);
+
+/* The rest is not for a vector canvas. */
+
 /* Paints the mask with its origin at device px (x, y) in a colour. */
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color);
 /* The same with its middle column and row repeated: the origin of its top left quarter is at the top

@@ -296,3 +296,12 @@ const Mask *font_mask(FontSet *fonts, FontFace face, float size, const char *cha
     }
     return mask;
 }
+
+void font_show(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count,
+               cairo_t *cairo)
+{
+    TextKey key;
+    if (size < 1) return; /* cairo fails for good on a scale of 0 */
+    key_init(&key, face, 0, chars, count);
+    shaper_show(shaper_of(fonts), face, size, key.chars, cairo);
+}

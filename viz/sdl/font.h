@@ -10,6 +10,8 @@
 #include "viz/draw/draw.h"
 #include "viz/sdl/mask.h"
 
+#include <cairo.h>
+
 typedef struct FontSet FontSet; /* opaque; font.c */
 
 /* NULL and *err when neither the fonts nor their replacements are there. */
@@ -22,5 +24,8 @@ void font_set_begin_frame(FontSet *fonts);
 float font_width(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
 /* Coverage of the text at `size` device px; its baseline is painted from a whole px on. */
 const Mask *font_mask(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
+/* The same as glyphs in cairo's source, from the origin of its coordinates. */
+void font_show(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count,
+               cairo_t *cairo);
 
 #endif

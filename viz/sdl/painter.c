@@ -1,7 +1,7 @@
 /* painter.c -- from a draw list to pixels: owns the surface, walks the items, keeps the clip.
  *
- * Always holds: canvas.pixels are the surface's; the clip lies inside the surface; cairo's clip and
- * canvas.clip are the same box. */
+ * Always holds: canvas.pixels are the surface's, except while a vector page is painted; the clip lies
+ * inside the canvas; cairo's clip and canvas.clip are the same box. */
 #include "viz/sdl/painter.h"
 
 #include "sim/base/assert.h"
@@ -13,11 +13,13 @@
 #include "viz/sdl/shape.h"
 #include "viz/sdl/shaper.h"
 #include "viz/sdl/tile.h"
+#include "viz/sdl/vector.h"
 
 #include <SDL.h>
 
 #define CLIP_DEPTH_MAX 32u
 #define FRAME_PX_MAX   16384 /* a side; cairo's limit is 32767 */
+#define VECTOR_PARTS   32    /* of a px: the device px of a vector canvas */
 
 struct Painter {
     SDL_Surface *surface; /* XRGB8888 */
@@ -124,7 +126,7 @@ static void set_clip(Painter *painter, Box box)
     canvas->clip = box;
     cairo_reset_clip(canvas->cairo);
     cairo_new_path(canvas->cairo);
-    cairo_rectangle(canvas->cairo, box.left, box.top, box.right - box.left, box.bottom - box.top);
+    canvas_box_path(canvas, box);
     cairo_clip(canvas->cairo);
 }
 
@@ -150,10 +152,24 @@ static void paint_text(Painter *painter, const DrawItem *item, const char *chars
         float width = font_width(painter->fonts, item->face, item->size, chars, item->count);
         x -= item->align == ALIGN_CENTER ? width / 2 : width;
     }
-    const Mask *mask =
-        font_mask(painter->fonts, item->face, item->size * canvas->scale, chars, item->count);
-    canvas_mask(canvas, mask, canvas_snap(canvas, x), canvas_snap(canvas, item->rect.y),
-                item->fill);
+    int left = canvas_snap(canvas, x), baseline = canvas_snap(canvas, item->rect.y);
+    float size = item->size * canvas->scale;
+    if (canvas_is_vector(canvas)) {
+        cairo_save(canvas->cairo);
+        cairo_translate(canvas->cairo, left, baseline);
+        canvas_source(canvas, item->fill);
+        font_show(painter->fonts, item->face, size, chars, item->count, canvas->cairo);
+        cairo_restore(canvas->cairo);
+        return;
+    }
+    const Mask *mask = font_mask(painter->fonts, item->face, size, chars, item->count);
+    canvas_mask(canvas, mask, left, baseline, item->fill);
+}
+
+static void paint_cells(Canvas *canvas, const DrawItem *item, const Color *colors)
+{
+    if (canvas_is_vector(canvas)) vector_cells(canvas, item, colors);
+    else canvas_cells(canvas, item, colors);
 }
 
 static void paint_item(Painter *painter, const DrawList *list, const DrawItem *item)
@@ -170,7 +186,7 @@ static void paint_item(Painter *painter, const DrawList *list, const DrawItem *i
     case DRAW_POLYGON: shape_polygon(canvas, item, points); break;
     case DRAW_TEXT: paint_text(painter, item, list->chars.items + item->first); break;
     case DRAW_PATTERN: tile_paint(canvas, painter->tiles, item); break;
-    case DRAW_CELLS: canvas_cells(canvas, item, list->colors.items + item->first); break;
+    case DRAW_CELLS: paint_cells(canvas, item, list->colors.items + item->first); break;
     case DRAW_CLIP: push_clip(painter, item->rect); break;
     case DRAW_UNCLIP: pop_clip(painter); break;
     }
@@ -182,21 +198,40 @@ static bool repeats_background(const DrawItem *item, Color background)
     return item->kind == DRAW_RECT && item->fill == background && (item->stroke.color & 0xFF) == 0;
 }
 
-void painter_paint(Painter *painter, const DrawList *list, Color background)
+static void paint_list(Painter *painter, const DrawList *list, Color background)
 {
     Canvas *canvas = &painter->canvas;
     Box all = {0, 0, canvas->width, canvas->height};
     font_set_begin_frame(painter->fonts);
     shape_cache_begin_frame(painter->shapes);
     set_clip(painter, all);
-    cairo_surface_flush(painter->target);
     canvas_fill_box(canvas, all, background | 0xFF);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
         if (i > 0 || !repeats_background(item, background | 0xFF)) paint_item(painter, list, item);
     }
     SIM_ASSERT(painter->clip_count == 0); /* every draw_clip has its draw_unclip */
+}
+
+void painter_paint(Painter *painter, const DrawList *list, Color background)
+{
     cairo_surface_flush(painter->target);
+    paint_list(painter, list, background);
+    cairo_surface_flush(painter->target);
+}
+
+void painter_paint_vector(Painter *painter, const DrawList *list, Color background, cairo_t *cairo)
+{
+    Canvas pixels = painter->canvas;
+    painter->canvas = (Canvas){.width = pixels.width * VECTOR_PARTS,
+                               .height = pixels.height * VECTOR_PARTS,
+                               .scale = pixels.scale * VECTOR_PARTS,
+                               .cairo = cairo};
+    cairo_save(cairo);
+    cairo_scale(cairo, 1.0 / VECTOR_PARTS, 1.0 / VECTOR_PARTS);
+    paint_list(painter, list, background);
+    cairo_restore(cairo);
+    painter->canvas = pixels;
 }
 
 const uint32_t *painter_pixels(const Painter *painter, int *width, int *height, int *pitch)

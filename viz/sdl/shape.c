@@ -165,8 +165,9 @@ static void sprite_paint(Canvas *canvas, ShapeCache *cache, const Outline *whole
     else canvas_mask_stretched(canvas, mask, origins, color);
 }
 
-static bool fits_sprite(const Outline *outline, double stroke)
+static bool fits_sprite(const Canvas *canvas, const Outline *outline, double stroke)
 {
+    if (canvas_is_vector(canvas)) return false;
     Outline small = shortened(outline, stroke);
     double width = small.right - small.left;
     double height = small.bottom - small.top;
@@ -183,7 +184,7 @@ static bool is_outside(const Canvas *canvas, const Outline *outline, double marg
 
 static void outline_fill(Canvas *canvas, ShapeCache *cache, const Outline *outline, Color color)
 {
-    if (fits_sprite(outline, 0)) {
+    if (fits_sprite(canvas, outline, 0)) {
         sprite_paint(canvas, cache, outline, 0, color);
         return;
     }
@@ -196,7 +197,7 @@ static void outline_stroke(Canvas *canvas, ShapeCache *cache, const Outline *out
                            const Stroke *stroke)
 {
     double width = (double)canvas_stroke_width(canvas, stroke->width);
-    if (stroke->dash.on <= 0 && fits_sprite(outline, width)) {
+    if (stroke->dash.on <= 0 && fits_sprite(canvas, outline, width)) {
         sprite_paint(canvas, cache, outline, width, stroke->color);
         return;
     }
@@ -343,7 +344,8 @@ static Point to_device(const Canvas *canvas, Point at)
 
 static bool is_thin(const Canvas *canvas, const Stroke *stroke)
 {
-    return stroke->dash.on <= 0 && canvas_stroke_width(canvas, stroke->width) <= THIN_WIDTH_MAX;
+    return !canvas_is_vector(canvas) && stroke->dash.on <= 0 &&
+           canvas_stroke_width(canvas, stroke->width) <= THIN_WIDTH_MAX;
 }
 
 #define THIN_POINTS_MAX 1024u

@@ -2,7 +2,7 @@
  *
  * Small discs and rounded rects without dashes come from cached masks: a thousand tiles are then a
  * thousand small copies. Thin lines and curves without dashes are our own
- * (thin.h). Everything else is a cairo path. */
+ * (thin.h). Everything else is a cairo path, as is everything on a vector canvas. */
 #ifndef SDL_SHAPE_H
 #define SDL_SHAPE_H
 

@@ -44,7 +44,8 @@ struct Shaper {
     PangoFontMap *map;
     PangoContext *context;
     PangoFontDescription *fonts[FONT_FACE_COUNT];
-    ARRAY_OF(Stretch) stretches; /* of the last text, from left to right */
+    char *text;                  /* the last one, as valid UTF-8 */
+    ARRAY_OF(Stretch) stretches; /* of that text, from left to right */
     uint32_t prepared;           /* how many steps of shaper_prepare are done */
 };
 
@@ -92,6 +93,8 @@ static void clear(Shaper *shaper)
         pango_item_free(shaper->stretches.items[i].item);
     }
     array_clear(&shaper->stretches);
+    g_free(shaper->text);
+    shaper->text = NULL;
 }
 
 void shaper_destroy(Shaper *shaper)
@@ -122,6 +125,7 @@ static void lay_out(Shaper *shaper, FontFace face, const char *chars)
     char *valid = g_utf8_make_valid(chars, -1); /* a key may hold any bytes */
     int size = (int)strlen(valid);
     clear(shaper);
+    shaper->text = valid;
     pango_context_set_font_description(shaper->context, shaper->fonts[face]);
     GList *items = pango_itemize_with_base_dir(
         shaper->context, is_leftward ? PANGO_DIRECTION_RTL : PANGO_DIRECTION_LTR, valid, 0, size,
@@ -131,7 +135,6 @@ static void lay_out(Shaper *shaper, FontFace face, const char *chars)
         shape(shaper, next->data, valid, size);
     g_list_free(items);
     g_list_free(seen);
-    g_free(valid);
 }
 
 float shaper_width(Shaper *shaper, FontFace face, const char *chars)
@@ -159,6 +162,27 @@ void shaper_prepare(Shaper *shaper)
     }
 }
 
+static void show_stretches(const Shaper *shaper, double scale, cairo_t *cairo)
+{
+    double x = 0;
+    cairo_save(cairo);
+    cairo_scale(cairo, scale, scale);
+    for (uint32_t i = 0; i < shaper->stretches.count; i++) {
+        const Stretch *stretch = &shaper->stretches.items[i];
+        PangoGlyphItem glyphs = {.item = stretch->item, .glyphs = stretch->glyphs};
+        cairo_move_to(cairo, x / PANGO_SCALE, 0);
+        pango_cairo_show_glyph_item(cairo, shaper->text, &glyphs);
+        x += stretch->width;
+    }
+    cairo_restore(cairo);
+}
+
+void shaper_show(Shaper *shaper, FontFace face, float size, const char *chars, cairo_t *cairo)
+{
+    lay_out(shaper, face, chars);
+    show_stretches(shaper, (double)size / LAYOUT_PX, cairo);
+}
+
 /* ---- masks ---- */
 
 /* A place that surely has room for the text: marks may stand above and below a line. */
@@ -181,14 +205,7 @@ static cairo_surface_t *paint(const Shaper *shaper, const Mask *paper, double sc
     cairo_t *cairo = cairo_create(surface);
     cairo_set_source_rgb(cairo, grey, grey, grey);
     cairo_translate(cairo, -paper->left, -paper->top);
-    cairo_scale(cairo, scale, scale);
-    double x = 0;
-    for (uint32_t i = 0; i < shaper->stretches.count; i++) {
-        const Stretch *stretch = &shaper->stretches.items[i];
-        cairo_move_to(cairo, x / PANGO_SCALE, 0);
-        pango_cairo_show_glyph_string(cairo, stretch->item->analysis.font, stretch->glyphs);
-        x += stretch->width;
-    }
+    show_stretches(shaper, scale, cairo);
     cairo_destroy(cairo);
     cairo_surface_flush(surface);
     return surface;

@@ -62,25 +62,33 @@ static int tile_size(double period, int *count)
     return size < 1 ? 1 : size;
 }
 
-/* Lines at 45 (direction -1) or 135 degrees (+1); `step` is their distance along x. */
-static void tile_lines(cairo_t *cairo, int size, double step, double width, int direction)
+/* An area that begins at cairo's origin, in squares of `step` px. */
+typedef struct Grid {
+    int columns, rows;
+    double step;
+} Grid;
+
+/* Lines at 45 (direction -1) or 135 degrees (+1), one step apart along x. */
+static void tile_lines(cairo_t *cairo, Grid grid, double width, int direction)
 {
+    /* They reach beyond the area on all sides, so that corners are covered as the middle is. */
+    int top = -2, bottom = grid.rows + 2;
+    int first = direction < 0 ? -2 : -bottom, last = grid.columns + (direction < 0 ? bottom : 2);
     cairo_set_line_width(cairo, width);
-    for (double x = -size - 2 * step; x <= 2 * size + 2 * step; x += step) {
-        /* Longer than the tile on both sides, so that corners are covered as in the middle. */
-        cairo_move_to(cairo, x + direction * -size, -size);
-        cairo_line_to(cairo, x + direction * 2 * size, 2 * size);
+    for (int x = first; x <= last; x++) {
+        cairo_move_to(cairo, (x + direction * top) * grid.step, top * grid.step);
+        cairo_line_to(cairo, (x + direction * bottom) * grid.step, bottom * grid.step);
     }
     cairo_stroke(cairo);
 }
 
-/* Dots in the middle of squares of `step`; every second row shifted by half a step if asked for. */
-static void tile_dots(cairo_t *cairo, int size, double step, double radius, bool is_shifted)
+/* Dots in the middle of the squares; every second row shifted by half a step if asked for. */
+static void tile_dots(cairo_t *cairo, Grid grid, double radius, bool is_shifted)
 {
-    int rows = (int)lround(size / step);
-    for (int row = 0; row < rows; row++) {
+    double step = grid.step;
+    for (int row = 0; row < grid.rows; row++) {
         double shift = is_shifted && row % 2 == 1 ? step / 2 : 0;
-        for (int column = -1; column <= rows; column++) {
+        for (int column = -1; column <= grid.columns; column++) {
             cairo_new_sub_path(cairo);
             cairo_arc(cairo, (column + 0.5) * step + shift, (row + 0.5) * step, radius, 0, 2 * PI);
         }
@@ -89,12 +97,12 @@ static void tile_dots(cairo_t *cairo, int size, double step, double radius, bool
 }
 
 /* An x in the middle of each square, half as wide as it. */
-static void tile_crosses(cairo_t *cairo, int size, double step, double width)
+static void tile_crosses(cairo_t *cairo, Grid grid, double width)
 {
-    int rows = (int)lround(size / step);
+    double step = grid.step;
     cairo_set_line_width(cairo, width);
-    for (int row = 0; row < rows; row++) {
-        for (int column = 0; column < rows; column++) {
+    for (int row = 0; row < grid.rows; row++) {
+        for (int column = 0; column < grid.columns; column++) {
             double x = (column + 0.5) * step, y = (row + 0.5) * step, arm = step / 4;
             cairo_move_to(cairo, x - arm, y - arm);
             cairo_line_to(cairo, x + arm, y + arm);
@@ -105,27 +113,33 @@ static void tile_crosses(cairo_t *cairo, int size, double step, double width)
     cairo_stroke(cairo);
 }
 
-static void tile_render(cairo_t *cairo, const Tile *tile, int size, double step)
+static void tile_render(cairo_t *cairo, const Tile *tile, Grid grid)
 {
     double weight = (double)tile->weight;
+    canvas_source(&(Canvas){.cairo = cairo}, tile->color);
     switch (tile->pattern) {
     case PATTERN_NONE: break;
-    case PATTERN_HATCH: tile_lines(cairo, size, step, weight, -1); break;
+    case PATTERN_HATCH: tile_lines(cairo, grid, weight, -1); break;
     case PATTERN_CROSS_HATCH:
-        tile_lines(cairo, size, step, weight, -1);
-        tile_lines(cairo, size, step, weight, 1);
+        tile_lines(cairo, grid, weight, -1);
+        tile_lines(cairo, grid, weight, 1);
         break;
-    case PATTERN_DOTS: tile_dots(cairo, size, step, weight, false); break;
-    case PATTERN_DOTS_SHIFTED: tile_dots(cairo, size, step, weight, true); break;
-    case PATTERN_CROSSES: tile_crosses(cairo, size, step, weight); break;
+    case PATTERN_DOTS: tile_dots(cairo, grid, weight, false); break;
+    case PATTERN_DOTS_SHIFTED: tile_dots(cairo, grid, weight, true); break;
+    case PATTERN_CROSSES: tile_crosses(cairo, grid, weight); break;
     }
+}
+
+/* The period of a hatch is across its lines; along x it is longer. */
+static double tile_step(const Tile *tile)
+{
+    bool has_lines = tile->pattern == PATTERN_HATCH || tile->pattern == PATTERN_CROSS_HATCH;
+    return (double)tile->period * (has_lines ? sqrt(2.0) : 1.0);
 }
 
 static cairo_surface_t *tile_create(const Tile *tile)
 {
-    bool has_lines = tile->pattern == PATTERN_HATCH || tile->pattern == PATTERN_CROSS_HATCH;
-    /* The period of a hatch is across its lines; along x it is longer. */
-    double step = (double)tile->period * (has_lines ? sqrt(2.0) : 1.0);
+    double step = tile_step(tile);
     int count = 1;
     int size = 0;
     if (tile->pattern ==
@@ -138,19 +152,13 @@ static cairo_surface_t *tile_create(const Tile *tile)
 
     cairo_surface_t *surface = cairo_image_surface_create(CAIRO_FORMAT_ARGB32, size, size);
     cairo_t *cairo = cairo_create(surface);
-    Canvas canvas = {.cairo = cairo, .scale = 1};
-    canvas_source(&canvas, tile->color);
-    tile_render(cairo, tile, size, (double)size / count);
+    tile_render(cairo, tile, (Grid){count, count, (double)size / count});
     cairo_destroy(cairo);
     return surface;
 }
 
-static cairo_surface_t *tile_find(TileSet *tiles, const Canvas *canvas, const DrawItem *item)
+static cairo_surface_t *tile_find(TileSet *tiles, Tile wanted)
 {
-    Tile wanted = {.pattern = item->pattern,
-                   .period = item->period * canvas->scale,
-                   .weight = item->weight * canvas->scale,
-                   .color = item->fill};
     for (uint32_t i = 0; i < tiles->tiles.count; i++) {
         const Tile *tile = &tiles->tiles.items[i];
         bool is_same = tile->pattern == wanted.pattern && tile->period == wanted.period &&
@@ -163,17 +171,44 @@ static cairo_surface_t *tile_find(TileSet *tiles, const Canvas *canvas, const Dr
     return wanted.surface;
 }
 
+/* Fills cairo's path, which lies in the box, with the marks themselves. Viewers would rasterise a
+ * repeated tile, and show its seams. */
+static void fill_with_marks(cairo_t *cairo, const Tile *tile, Box box)
+{
+    double step = tile_step(tile);
+    double left = floor(box.left / step) * step;
+    double top = floor(box.top / (2 * step)) * 2 * step; /* an even row, which is not shifted */
+    cairo_save(cairo);
+    cairo_clip(cairo);
+    cairo_translate(cairo, left, top);
+    cairo_set_dash(cairo, NULL, 0, 0);
+    cairo_set_line_cap(cairo, CAIRO_LINE_CAP_BUTT);
+    tile_render(
+        cairo, tile,
+        (Grid){(int)ceil((box.right - left) / step), (int)ceil((box.bottom - top) / step), step});
+    cairo_restore(cairo);
+}
+
 void tile_paint(Canvas *canvas, TileSet *tiles, const DrawItem *item)
 {
     if (item->period * canvas->scale < 1 || (item->fill & 0xFF) == 0) return;
     Box box = canvas_box(canvas, item->rect);
-    if (box_is_empty(box_intersect(box, canvas->clip))) return;
+    Box visible = box_intersect(box, canvas->clip);
+    if (box_is_empty(visible)) return;
     cairo_t *cairo = canvas->cairo;
-    cairo_set_source_surface(cairo, tile_find(tiles, canvas, item), 0, 0);
-    cairo_pattern_set_extend(cairo_get_source(cairo), CAIRO_EXTEND_REPEAT);
-    cairo_pattern_set_filter(cairo_get_source(cairo), CAIRO_FILTER_NEAREST);
+    Tile tile = {.pattern = item->pattern,
+                 .period = item->period * canvas->scale,
+                 .weight = item->weight * canvas->scale,
+                 .color = item->fill};
     double radius = (double)(item->radius * canvas->scale);
     outline_path(cairo,
                  &(Outline){box.left, box.top, box.right, box.bottom, radius < 0 ? 0 : radius});
+    if (canvas_is_vector(canvas)) {
+        fill_with_marks(cairo, &tile, visible);
+        return;
+    }
+    cairo_set_source_surface(cairo, tile_find(tiles, tile), 0, 0);
+    cairo_pattern_set_extend(cairo_get_source(cairo), CAIRO_EXTEND_REPEAT);
+    cairo_pattern_set_filter(cairo_get_source(cairo), CAIRO_FILTER_NEAREST);
     cairo_fill(cairo);
 }

@@ -1,0 +1,86 @@
+/* document.c -- see document.h. cairo writes into memory, and the file is written at once. */
+#include "viz/sdl/document.h"
+
+#include "sim/base/bytes.h"
+#include "sim/base/mem.h"
+#include "viz/os/output.h"
+#include "viz/sdl/vector.h"
+
+#include <cairo-pdf.h>
+#include <cairo-svg.h>
+#include <glib.h>
+
+#define POINTS_PER_PX 0.75
+
+struct Document {
+    Painter *painter;
+    cairo_surface_t *surface;
+    cairo_t *cairo;
+    ByteWriter bytes;
+};
+
+typedef cairo_surface_t *SurfaceCreator(cairo_write_func_t write, void *state, double width,
+                                        double height);
+
+static cairo_status_t append(void *bytes, const unsigned char *data, unsigned int size)
+{
+    bytes_put_raw(bytes, data, size);
+    return CAIRO_STATUS_SUCCESS;
+}
+
+static Document *create(Painter *painter, SurfaceCreator *create_surface, double units_per_px)
+{
+    int width, height, pitch;
+    Document *document = mem_alloc(NULL, sizeof(*document));
+    painter_pixels(painter, &width, &height, &pitch);
+    document->painter = painter;
+    document->surface =
+        create_surface(append, &document->bytes, width * units_per_px, height * units_per_px);
+    document->cairo = cairo_create(document->surface);
+    cairo_scale(document->cairo, units_per_px, units_per_px);
+    return document;
+}
+
+Document *document_create_pdf(Painter *painter)
+{
+    return create(painter, cairo_pdf_surface_create_for_stream, POINTS_PER_PX);
+}
+
+Document *document_create_svg(Painter *painter)
+{
+    Document *document = create(painter, cairo_svg_surface_create_for_stream, 1);
+    cairo_svg_surface_set_document_unit(document->surface, CAIRO_SVG_UNIT_PX);
+    return document;
+}
+
+void document_destroy(Document *document)
+{
+    if (document == NULL) return;
+    cairo_destroy(document->cairo);
+    cairo_surface_destroy(document->surface);
+    bytes_deinit(&document->bytes);
+    mem_free(NULL, document, sizeof(*document));
+}
+
+void document_set_title(Document *pdf, const char *title)
+{
+    char *valid = g_utf8_make_valid(title, -1);
+    cairo_pdf_surface_set_metadata(pdf->surface, CAIRO_PDF_METADATA_TITLE, valid);
+    g_free(valid);
+}
+
+void document_add_page(Document *document, const DrawList *list, Color background)
+{
+    painter_paint_vector(document->painter, list, background, document->cairo);
+    cairo_show_page(document->cairo);
+}
+
+bool document_save(Document *document, const char *path, Error *err)
+{
+    cairo_status_t status = cairo_status(document->cairo);
+    cairo_surface_finish(document->surface);
+    if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(document->surface);
+    if (status != CAIRO_STATUS_SUCCESS)
+        return error_set(err, "%s cannot be written: %s", path, cairo_status_to_string(status));
+    return file_write(path, document->bytes.bytes, document->bytes.size, err);
+}
