@@ -113,6 +113,13 @@ cli-docs: packages
 	@$(MAKE) $(SUB) programs
 	.ci/cli_docs.py $(OUT)
 
+# The film at the top of the README: the beats of lesson 13 in which a client follows ASK. Needs ffmpeg.
+.PHONY: readme-gif
+readme-gif: packages
+	@$(MAKE) $(SUB) programs
+	$(OUT)/slotscope render scenarios/lessons/13-a-slot-moves.lua --beat 9..10 --size 960x540 -o $(OUT)/migration.gif
+	cp $(OUT)/migration.gif docs/pictures/migration.gif
+
 .PHONY: pictures
 pictures: packages
 	@$(MAKE) $(SUB) programs

@@ -32,6 +32,7 @@ Maintainer: the Slotscope authors <slotscope@localhost>
 Installed-Size: $(du -sk --apparent-size "$root/usr" | cut -f1)
 Depends: $libraries, $fonts
 Recommends: man-db
+Suggests: ffmpeg
 Section: education
 Priority: optional
 Description: flight simulator for Redis Cluster

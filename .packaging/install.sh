@@ -79,7 +79,7 @@ put_all() {
     for file in scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
     put 644 lua/api/slotscope.d.lua share/slotscope/lua/slotscope.d.lua
     for page in $(find docs -name '*.md' | sort); do put_page "${page#docs/}"; done
-    for file in docs/pictures/*.png docs/notices/*.txt; do put 644 "$file" "share/doc/slotscope/${file#docs/}"; done
+    for file in docs/pictures/*.png docs/pictures/*.gif docs/notices/*.txt; do put 644 "$file" "share/doc/slotscope/${file#docs/}"; done
     # The notices of the player begin with the license and with the notices of the programs.
     if [ -f "$out/web/notices.txt" ]; then
         cp "$out/web/notices.txt" "$work/page"

@@ -1,9 +1,10 @@
 /* main.c -- slotscope-view: opens what the command line names, and shows it in a window
- * (viz/app/loop.h) or draws it as images (viz/app/render.h). */
+ * (viz/app/loop.h) or exports it (viz/app/render.h). */
 #include "viz/app/exam.h"
 #include "viz/app/loop.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
+#include "viz/os/report.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -76,16 +77,33 @@ static bool show_beat(App *app, const Options *options, Error *err)
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
         return error_set(err, "--beat: %s has no beats; use %s with a virtual time instead",
                          options->file, options->render ? "--at" : "--from");
-    if (screen->beat < screen->beats.count || options->beat == CLI_END_CARD) return true;
+    if (options->last_beat > options->beat) lesson_complete(app);
+    if (options->beat == CLI_END_CARD ||
+        (options->last_beat <= screen->beats.count && screen->beats.count > 0))
+        return true;
     if (screen->failure) return error_set(err, "%s", screen->failure);
-    return error_set(err, "--beat %u: %s has %u beat%s", options->beat, options->file,
+    return error_set(err, "--beat %u: %s has %u beat%s", options->last_beat, options->file,
                      screen->beats.count, screen->beats.count == 1 ? "" : "s");
+}
+
+/* Without a choice of beats or times, a lesson is exported in lesson mode. */
+static int render_run(App *app, const Options *options)
+{
+    if (options->has_fork) return render_futures(app, options);
+    if (!options->has_beat && !options->wants_dashboard) lesson_show(app, 0);
+    return options->pictures.format >= RENDER_MP4 ? render_film(app, options)
+                                                  : render_slides(app, options);
 }
 
 static int run(Options *options)
 {
     static App app;
     Error err = {{0}};
+    if (options->pictures.is_misnamed)
+        report_print(stderr,
+                     "slotscope-view: -o %s: the ending is none of " RENDER_ENDINGS
+                     ", so the format is PNG\n",
+                     options->pictures.output);
     if (options->plot) return plot_pictures(options);
     if (options->exam) return options->render ? render_exam(options) : view_exam(options);
     if (!options->file) return view_start(options);
@@ -95,10 +113,8 @@ static int run(Options *options)
     if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
     app.log = stdout;
     int status = options->has_beat && !show_beat(&app, options, &err) ? loop_refuse(err.text)
-                 : !options->render                                   ? view_run(&app, options)
-                 : options->has_beat                                  ? render_beats(&app, options)
-                 : options->has_fork ? render_futures(&app, options)
-                                     : render_pictures(&app, options);
+                 : options->render                                    ? render_run(&app, options)
+                                                                      : view_run(&app, options);
     app_close(&app);
     return status;
 }

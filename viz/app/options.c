@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
 void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name)
@@ -55,7 +56,7 @@ static bool check_outputs(const Options *o, Error *err)
     for (uint32_t i = 0; i < o->rdb_count; i++) output_protect(o->rdb[i]);
     bool ok = output_check_stdout(err) && (!o->record || output_check(o->record, err));
     uint32_t count = o->plot || o->render;
-    if (o->render && !o->plot && !o->exam && !o->has_beat)
+    if (o->render && !o->plot && !o->exam && o->pictures.times && o->pictures.format < RENDER_PDF)
         count = options_picture_count(o->pictures.times);
     for (uint32_t i = 0; ok && i < count; i++) {
         options_picture_name(o->pictures.output, i, count, &name);
@@ -146,34 +147,92 @@ static bool read_files(CommandLine *line, Options *o, Error *err)
     return find_file(line, o->file, &o->file, err);
 }
 
+/* --beat A..B. */
+static bool read_beat_range(const char *text, Options *o, Error *err)
+{
+    char first[16];
+    const char *dots = strstr(text, "..");
+    uint64_t from = 0, to = 0;
+    snprintf(first, sizeof(first), "%.*s", (int)(dots - text), text);
+    if (!options_number(first, CLI_END_CARD - 1, &from) ||
+        !options_number(dots + 2, CLI_END_CARD - 1, &to) || from == 0 || from > to)
+        return error_set(err, "--beat %s: expected a range of beats from 1, such as 3..7", text);
+    o->beat = (uint32_t)from;
+    o->last_beat = (uint32_t)to;
+    return true;
+}
+
 static bool read_beat(const CommandLine *line, Options *o, Error *err)
 {
     static const struct {
         OptionId id;
         const char *name;
-    } dashboard[] = {{OPTION_AT, "--at"},     {OPTION_FROM, "--from"}, {OPTION_SELECT, "--select"},
-                     {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"}, {OPTION_TAB, "--tab"},
-                     {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}};
+    } dashboard[] = {{OPTION_AT, "--at"},     {OPTION_FROM, "--from"},  {OPTION_SELECT, "--select"},
+                     {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"},  {OPTION_TAB, "--tab"},
+                     {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}, {OPTION_UNTIL, "--until"}};
     o->has_beat = line->values[OPTION_BEAT].given;
     o->wants_dashboard = is_command(line, "serve") || is_command(line, "fork");
     for (size_t i = 0; i < ARRAY_LENGTH(dashboard); i++) {
         if (!line->values[dashboard[i].id].given) continue;
+        if (dashboard[i].id == OPTION_UNTIL && !o->render) continue;
         o->wants_dashboard = true;
         if (o->has_beat)
             return error_set(err, "--beat cannot be combined with %s, which shows the dashboard",
                              dashboard[i].name);
     }
-    return cli_beat(line, o->render, &o->beat, err);
+    const char *text = line->values[OPTION_BEAT].text;
+    if (o->has_beat && o->render && strstr(text, "..")) return read_beat_range(text, o, err);
+    if (!cli_beat(line, o->render, &o->beat, err)) return false;
+    o->last_beat = o->beat;
+    return true;
+}
+
+static bool is_folder(const char *path)
+{
+    struct stat about;
+    return path && stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+}
+
+/* The ending of -o chooses the format of a run or a folder. Any other name is a PNG image, provided
+ * that it is clear what to draw. */
+static bool read_format(const CommandLine *line, Options *o, Error *err)
+{
+    static const char *const endings[] = {
+        [RENDER_PNG] = ".png", [RENDER_SVG] = ".svg",   [RENDER_PDF] = ".pdf",
+        [RENDER_MP4] = ".mp4", [RENDER_WEBM] = ".webm", [RENDER_GIF] = ".gif"};
+    RenderOptions *pictures = &o->pictures;
+    if (!o->render || o->plot || o->exam || o->has_fork || !pictures->output) return true;
+    const char *output = pictures->output, *dot = strrchr(text_file_name(output), '.');
+    size_t found = 0;
+    while (found < ARRAY_LENGTH(endings) && !(dot && strcasecmp(dot, endings[found]) == 0)) found++;
+    if (found < ARRAY_LENGTH(endings)) pictures->format = (RenderFormat)found;
+    else if (pictures->times || o->has_beat || is_folder(o->file))
+        pictures->is_misnamed = dot != NULL;
+    else
+        return error_set(err, "-o %s: the ending chooses the format; expected " RENDER_ENDINGS,
+                         output);
+
+    bool has_span = line->values[OPTION_FROM].given || line->values[OPTION_UNTIL].given;
+    if (pictures->format >= RENDER_MP4 && is_folder(o->file))
+        return error_set(err,
+                         "-o %s: the folder %s is a single picture; expected .png, .svg or .pdf",
+                         output, o->file);
+    if (pictures->format >= RENDER_MP4 && pictures->times)
+        return error_set(err, "--at draws still images; for the film %s, use --from and --until",
+                         output);
+    if (has_span && pictures->times && is_command(line, "render"))
+        return error_set(err, "--at cannot be combined with --from or --until");
+    return true;
 }
 
 static bool check_combination(const CommandLine *line, Options *o, Error *err)
 {
-    struct stat about;
-    if (!o->pictures.times && o->file && stat(o->file, &about) == 0 && S_ISDIR(about.st_mode))
+    if (!o->pictures.times && is_folder(o->file))
         o->pictures.times = "end"; /* a folder becomes one image */
     if ((o->render || o->plot) && !o->pictures.output)
-        return error_set(err, "option -o FILE is required: the PNG image to write");
-    if (o->render && !o->exam && !o->pictures.times && !o->has_beat)
+        return error_set(err, "option -o FILE is required: the file to write");
+    if (o->render && !o->exam && !o->pictures.times && !o->has_beat &&
+        o->pictures.format == RENDER_PNG)
         return error_set(err,
                          "option --at T[,T...] is required, as in --at 12.5,end; for a lesson, "
                          "--beat N or --beat all");
@@ -213,6 +272,7 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
                              .title = v[OPTION_TITLE].text},
                    .width = 1920, /* for the commands without --size */
                    .height = 1080,
+                   .has_size = v[OPTION_SIZE].given,
                    .from = v[OPTION_FROM].number,
                    .has_from = v[OPTION_FROM].given,
                    .port = (uint16_t)v[OPTION_PORT].number,
@@ -224,5 +284,6 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
     for (uint32_t i = 0; i < line->settings.count; i++)
         o->app.source.settings[i] = line->settings.items[i];
     return read_size(line, o, err) && read_branch(line, o, err) && read_files(line, o, err) &&
-           read_beat(line, o, err) && check_combination(line, o, err) && check_outputs(o, err);
+           read_beat(line, o, err) && read_format(line, o, err) &&
+           check_combination(line, o, err) && check_outputs(o, err);
 }

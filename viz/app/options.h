@@ -5,9 +5,22 @@
 #include "viz/app/app.h"
 #include "viz/os/commands.h"
 
+/* Films come last. */
+typedef enum RenderFormat {
+    RENDER_PNG,
+    RENDER_SVG,
+    RENDER_PDF,
+    RENDER_MP4,
+    RENDER_WEBM,
+    RENDER_GIF
+} RenderFormat;
+#define RENDER_ENDINGS ".png, .svg, .pdf, .mp4, .webm or .gif"
+
 typedef struct RenderOptions {
     const char *times;  /* "12.5,14": seconds or durations; "end" */
-    const char *output; /* PNG; with several times "-1", "-2" go before the dot */
+    const char *output; /* for several images, "-1", "-2" go before the dot */
+    RenderFormat format;
+    bool is_misnamed; /* a PNG image whose name has another ending */
 } RenderOptions;
 #define PLOT_FILES_MAX 4
 typedef struct PlotOptions {
@@ -25,11 +38,13 @@ typedef struct Options {
     RenderOptions pictures;
     PlotOptions plots;
     int width, height;
+    bool has_size;
     float scale; /* 0: as the size suggests */
     SimTime from;
     bool has_from;
     bool has_beat;
     uint32_t beat;                  /* from 1; 0: all of them; or CLI_END_CARD */
+    uint32_t last_beat;             /* of a range; else the same */
     bool wants_dashboard;           /* an option is given that only the dashboard has */
     uint16_t port;                  /* of the first node, for real clients; 0: there are none */
     const char *address;            /* where they come from */
@@ -38,7 +53,7 @@ typedef struct Options {
     uint32_t rdb_count;
     FutureChange fork; /* beside the run, one with this change; at 0: none */
     bool has_fork;
-    SimTime until; /* of both; SIM_TIME_MAX: until their scripts have ended */
+    SimTime until; /* of both, or of an export; SIM_TIME_MAX: until their scripts have ended */
 } Options;
 /* Parses the arguments into *line and, unless it asks for help, fills *options, which borrows from
  * it. Call command_line_deinit in either case. */

@@ -31,7 +31,7 @@
 #define DO      OPTION(DO, TEXT, "--do", "LUA", "run this code in the second branch: 'c.n1:kill()'")
 #define BIND    OPTION(BIND, TEXT, "--bind", "IP", "the address to listen on", .fallback = "127.0.0.1")
 #define AT_BEAT OPTION(BEAT, TEXT, "--beat", "N", "start at this beat of a lesson")
-#define BEATS   OPTION(BEAT, TEXT, "--beat", "N", "the beat of a lesson to draw; all; or end, for the end card")
+#define BEATS   OPTION(BEAT, TEXT, "--beat", "N", "a beat of a lesson; A..B; all; or end, for the end card")
 #define TIMES   OPTION(AT, TEXT, "--at", "T[,T...]", "the virtual times to draw, such as 12.5,800ms,end")
 #define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the PNG image to write", MORE)
 #define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))

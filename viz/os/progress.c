@@ -51,16 +51,34 @@ void progress_show(Progress *progress, const char *format, ...)
     progress->due = progress_clock() + INTERVAL;
 }
 
+typedef struct TimeLeft {
+    char chars[48];
+} TimeLeft;
+
+static TimeLeft time_left(const Progress *progress, uint64_t done, uint64_t total)
+{
+    TimeLeft left = {""};
+    if (done > 0 && done <= total) {
+        double each = (progress_clock() - progress->begun) / (double)done;
+        snprintf(left.chars, sizeof(left.chars), ", about %.0f s left",
+                 each * (double)(total - done));
+    }
+    return left;
+}
+
 void progress_count(Progress *progress, uint64_t done, uint64_t total, const char *unit,
                     const char *detail)
 {
-    char left[48] = "";
-    if (done > 0 && done <= total) {
-        double each = (progress_clock() - progress->begun) / (double)done;
-        snprintf(left, sizeof(left), ", about %.0f s left", each * (double)(total - done));
-    }
     progress_show(progress, "%" PRIu64 " of %" PRIu64 " %s%s%s%s", done, total, unit,
-                  *detail ? ", " : "", detail, left);
+                  *detail ? ", " : "", detail, time_left(progress, done, total).chars);
+}
+
+void progress_bar(Progress *progress, uint64_t done, uint64_t total, const char *subject)
+{
+    static const char full[] = "####################", empty[] = "--------------------";
+    int percent = done < total ? (int)(done * 100 / total) : 100, filled = percent / 5;
+    progress_show(progress, "[%.*s%s] %d%% of %s%s", filled, full, empty + filled, percent, subject,
+                  time_left(progress, done, total).chars);
 }
 
 void progress_clear(Progress *progress)

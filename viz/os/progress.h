@@ -23,6 +23,8 @@ void progress_show(Progress *progress, const char *format, ...)
 /* "12 of 40 runs, about 9 s left"; `unit` is a plural, and `detail` may be "". */
 void progress_count(Progress *progress, uint64_t done, uint64_t total, const char *unit,
                     const char *detail);
+/* "[######--------------] 30% of walk.mp4, about 9 s left". */
+void progress_bar(Progress *progress, uint64_t done, uint64_t total, const char *subject);
 /* Erases the line: before other output, and at the end. */
 void progress_clear(Progress *progress);
 

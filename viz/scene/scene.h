@@ -47,6 +47,7 @@ typedef struct UiState {
     ThemeName theme;
     bool projector; /* big type, docks hidden (also when the window is small) */
     bool is_bare;   /* the stage alone: whoever shows the picture has the other panels beside it */
+    bool is_export; /* a slide or a film: it has no hints of keys, and no play button */
     Lens lens;
     HostId selected; /* HOST_NONE */
     HostId hovered;

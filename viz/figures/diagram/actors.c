@@ -62,6 +62,7 @@ static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
     TextStyle style = diagram_card_text(diagram, look);
     style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * (strlen(look.name) > 2 ? 0.33f : 0.37f)));
     if (size < SMALL_NODE) style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * 0.5f));
+    if (look.name_size > 0) style.size = look.name_size;
     style.weight = WEIGHT_BOLD;
     style.align = ALIGN_CENTER;
     style.width = fmaxf(size, NODE_SIZE) * 2 - 20;

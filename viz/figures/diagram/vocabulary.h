@@ -21,6 +21,7 @@ typedef struct NodeLook {
     uint16_t shard;
     NodeRole role;
     bool is_down, is_frozen;
+    float name_size; /* 0: it suits the size of the node */
 } NodeLook;
 
 /* A closed node. A long name makes it wider, up to twice its size; node_width is the result. */

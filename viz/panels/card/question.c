@@ -185,6 +185,7 @@ static void draw_choice(const Ui *draw, Rect rect, const CardQuestion *question,
 static const char *question_label(const CardQuestion *question, const UiState *ui)
 {
     if (ui->hands_at > 0) return "Show of hands: type the count for each choice, then Enter";
+    if (question->is_open && ui->is_export) return "Predict";
     if (question->is_open) return "Predict: press a number or click. A: show of hands, Space: skip";
     if (ui->question_void) return "Not graded: you changed the run";
     if (!question->is_told)

@@ -156,7 +156,7 @@ Rect scene_dock_rect(const UiState *ui, const Layout *layout)
 
 Rect scene_dock_opener(const UiState *ui, const Layout *layout)
 {
-    if (layout->full || ui->dock_over || ui->is_bare) return (Rect){0};
+    if (layout->full || ui->dock_over || ui->is_bare || ui->is_export) return (Rect){0};
     return (Rect){layout->card.x - 8, layout->timeline.y + 3, 66, 20};
 }
 

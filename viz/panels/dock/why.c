@@ -133,7 +133,8 @@ void dock_why(const Scene *scene, Rect rect)
     const UiState *ui = scene->ui;
     Rect bar = dock_take_bottom_bar(&rect);
     if (!ui->tabs || ui->dock_follows) { /* any click opens the whole tab */
-        dock_button(scene, &bar, "Diagnose the cluster", CONTROL_NORMAL, ACTION_NONE);
+        if (!ui->is_export)
+            dock_button(scene, &bar, "Diagnose the cluster", CONTROL_NORMAL, ACTION_NONE);
         dock_chain(scene, rect);
         return;
     }

@@ -29,6 +29,8 @@ void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
     Diagram *page = &screen->page;
     const Theme *colors = &page->colors;
     TextStyle style = label_style;
+    hit_add(&screen->hits, rect, action, 0);
+    if (screen->is_export) return;
     style.color = kind == BUTTON_FILLED     ? colors->ink
                   : kind == BUTTON_DISABLED ? colors->text3
                                             : colors->text;
@@ -46,7 +48,6 @@ void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
         center.x -= CHEVRON / 2;
     }
     diagram_text(page, center, style, label);
-    hit_add(&screen->hits, rect, action, 0);
 }
 
 void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on)

@@ -153,8 +153,9 @@ void header_draw(LessonScreen *screen)
     } else if (has_beat) {
         describe_time(screen, note, sizeof(note));
     }
-    diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, note);
-    draw_dashboard_key(screen);
+    float right = screen->is_export ? MARGIN + CONTENT_WIDTH : CLOCK_RIGHT;
+    diagram_text(&screen->page, (Point){right, MIDDLE}, style, note);
+    if (!screen->is_export) draw_dashboard_key(screen);
 }
 
 Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock)

@@ -207,12 +207,13 @@ static float draw_texts(const Card *card, TraceText above, TraceText text, float
                   colors->text};
     Prose small = {TEXT_SIZE_LABEL, 32, CONTENT_WIDTH, FONT_SANS_MEDIUM, colors->text2};
     uint32_t lines = prose_lines(screen, main, text);
-    float top = bottom - (float)lines * main.line;
-    prose_draw(screen, main, (Point){MARGIN, top}, text);
-    if (card->has_verdict && lines > 1) return top;
-    if (prose_lines(screen, small, above) > 1) small.size = TEXT_SIZE_SMALL;
-    top -= (float)prose_lines(screen, small, above) * small.line + 2;
-    prose_draw(screen, small, (Point){MARGIN, top}, above);
+    float main_top = bottom - (float)lines * main.line, top = main_top;
+    if (!card->has_verdict || lines <= 1) {
+        if (prose_lines(screen, small, above) > 1) small.size = TEXT_SIZE_SMALL;
+        top -= (float)prose_lines(screen, small, above) * small.line + 2;
+        prose_draw(screen, small, (Point){MARGIN, top}, above);
+    }
+    prose_draw(screen, main, (Point){MARGIN, main_top}, text);
     return top;
 }
 
@@ -264,16 +265,16 @@ float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_en
     Card card = card_of(screen, beat, has_motion_ended);
     Rect rects[CHOICES_MAX] = {{0}};
     float bottom = place_choices(&card, rects) - 8;
-    for (uint32_t i = 0; i < card.question.count; i++) draw_choice(&card, i, rects[i]);
-    button_draw(screen, (Rect){1120, CHOICES_TOP + 2, 120, BUTTON_HEIGHT},
-                !card.is_open && has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED,
-                next_label(&card), LESSON_NEXT);
-
     Text text = {0};
     write_response(&card, has_motion_ended, &text);
     TraceText above = text.size > 0 ? card.question.text : premise_of(screen);
     TraceText main = text.size > 0 ? (TraceText){text.chars, text.size} : card.question.text;
     float top = draw_texts(&card, above, main, bottom);
     text_deinit(&text);
+
+    for (uint32_t i = 0; i < card.question.count; i++) draw_choice(&card, i, rects[i]);
+    button_draw(screen, (Rect){1120, CHOICES_TOP + 2, 120, BUTTON_HEIGHT},
+                !card.is_open && has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED,
+                next_label(&card), LESSON_NEXT);
     return top;
 }

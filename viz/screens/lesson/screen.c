@@ -132,8 +132,9 @@ static Transform then(Transform first, Transform second)
     return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
 }
 
-/* The sentence fades in; buttons and header stay. */
-static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window)
+/* Copies the objects that begin in a range of items. The sentence fades in; buttons and header stay. */
+static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window,
+                      uint32_t from, uint32_t to)
 {
     const Diagram *page = &screen->page;
     bool is_sentence = screen->beat < screen->beats.count &&
@@ -141,6 +142,7 @@ static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_w
     float alpha = is_sentence ? fminf((float)screen->elapsed / TEXT_FADE_MS, 1) : 1;
     for (uint32_t i = 0; i < page->objects.count; i++) {
         const DiagramObject *object = &page->objects.items[i];
+        if (object->first < from || object->first >= to) continue;
         bool is_text = object->bounds.y > FIGURE_AREA.y && object->kind != OBJECT_SHAPE;
         draw_copy(list, &page->list, object->first, object->count, to_window, is_text ? alpha : 1);
     }
@@ -188,14 +190,16 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
         begin_page(screen);
         end_card_draw(screen);
     }
+    uint32_t header = screen->page.list.items.count;
     header_draw(screen);
     diagram_finish(&screen->page);
     screen->to_room = to_room;
     draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
+    copy_page(list, screen, to_window, header, UINT32_MAX); /* in reading order, for a PDF */
     if (to_room.scale > 0.2f)
         draw_copy(list, &screen->figure, 0, screen->figure.items.count, then(to_room, to_window),
                   1);
-    copy_page(list, screen, to_window);
+    copy_page(list, screen, to_window, 0, header);
     for (uint32_t i = 0; i < screen->hits.items.count; i++)
         screen->hits.items.items[i].rect =
             transform_rect(to_window, screen->hits.items.items[i].rect);

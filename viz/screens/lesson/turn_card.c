@@ -192,10 +192,12 @@ void exercise_card_result(LessonScreen *screen, Text *out)
     TryVerdict verdict = {card->reason, false};
     if (turn->answers[turn->card] == 0 || right == UINT32_MAX) return;
     TraceText label = turn->turn.choices.items[right].label;
-    text_append(
-        out, "**%s** %.*s%s\n",
-        is_correct(turn, turn->card) ? "Correct:" : "Not quite. The answer is:", (int)label.size,
-        label.chars, label.size > 0 && label.chars[label.size - 1] == '.' ? "" : ".");
+    text_append(out, "**%s** %.*s%s\n",
+                screen->is_export              ? "Answer:"
+                : is_correct(turn, turn->card) ? "Correct:"
+                                               : "Not quite. The answer is:",
+                (int)label.size, label.chars,
+                label.size > 0 && label.chars[label.size - 1] == '.' ? "" : ".");
     if (turn->message.size > 0) verdict.text = trace_text(turn->message.chars);
     else turn_verdict(screen, &verdict);
     text_append_bytes(out, verdict.text.chars, verdict.text.size);

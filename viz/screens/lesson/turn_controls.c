@@ -112,7 +112,7 @@ static void draw_field(LessonScreen *screen, Rect rect)
     diagram_text(page, at, style, turn->field.chars + skipped);
     if (has_focus)
         draw_rect(&page->list, (Rect){cursor, at.y - 14, 2, 28}, 0, page->colors.text, STROKE_NONE);
-    if (turn->field.size == 0)
+    if (turn->field.size == 0 && !screen->is_export)
         diagram_text(page, (Point){at.x + 8, at.y},
                      (TextStyle){.color = page->colors.text3, .on = style.on},
                      turn->turn.kind == TURN_EXERCISE ? "Type your answer" : "Type here");
@@ -215,6 +215,7 @@ static void draw_row(LessonScreen *screen, Rect row)
         draw_case(screen, row);
         return;
     }
+    if (kind == TURN_EXERCISE && screen->is_export) return;
     take_button(screen, &row, BUTTON_OUTLINED,
                 kind == TURN_EXERCISE ? TURN_ANSWER_LABEL : TURN_SOLVE_LABEL, TURN_SOLVE);
     if (kind == TURN_EXERCISE)
@@ -264,7 +265,8 @@ void controls_result(LessonScreen *screen, Text *out)
                     (int)verdict.text.size, verdict.text.chars);
         if (!verdict.has_won) add_hint(screen, out);
     } else if (turn->turn.kind == TURN_CHALLENGE && turn->verdict == 0) {
-        text_append(out, "%s, then press Run.", moves_instruction(&turn->turn).chars);
+        text_append(out, "%s%s.", moves_instruction(&turn->turn).chars,
+                    screen->is_export ? "" : ", then press Run");
     }
     text_append_bytes(out, text.chars, text.size);
 }

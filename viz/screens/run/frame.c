@@ -26,7 +26,7 @@ static void build_lanes(Lanes *lanes, const Model *model, const UiState *ui, con
     LaneOptions options = {.from = ui->view_from,
                            .to = ui->view_to > ui->view_from ? ui->view_to : ui->view_from + 1,
                            .until = scene_told_to(model, ui),
-                           .bins = (uint32_t)((right - left) / BIN_PX) + 1,
+                           .bins = right > left ? (uint32_t)((right - left) / BIN_PX) + 1 : 1,
                            .slot = -1,
                            .max_lanes = SCENE_LANES};
     /* An operation in steps needs the row in which the density of events is otherwise. */

@@ -175,6 +175,7 @@ static void draw_hints(const Strip *strip, float x, float right)
                  {HEADER_KEY_THEME, "F10", next_theme[strip->state->theme]},
                  {HEADER_KEY_SIZE, "F9", "size"}};
     const Ui *ui = &strip->ui;
+    if (strip->state->is_export) return;
     for (uint32_t i = strip->state->other_view ? 0 : 1; i < ARRAY_LENGTH(hints); i++) {
         float name = label_width(ui, TYPE_LABEL, hints[i].name) + HINT_SPACE;
         float width = name + label_width(ui, TYPE_LABEL, hints[i].what);
@@ -231,10 +232,12 @@ static void draw_speed(const Strip *strip, float x)
     bool stands = strip->state->paused || strip->state->question_open;
     float side = strip->layout->full ? 32 : 28;
     Rect button = {x, strip->layout->header.h / 2 - side / 2, side, side};
+    if (strip->state->is_export && stands) return;
     /* The sign says what a click does; the word beside it, what is. */
-    control_icon_button(&strip->ui, button, stands ? ICON_PLAY : ICON_PAUSE,
-                        strip->state->question_open ? CONTROL_DISABLED : CONTROL_NORMAL,
-                        (Action){ACTION_HEADER_KEY, ' '});
+    if (!strip->state->is_export)
+        control_icon_button(&strip->ui, button, stands ? ICON_PLAY : ICON_PAUSE,
+                            strip->state->question_open ? CONTROL_DISABLED : CONTROL_NORMAL,
+                            (Action){ACTION_HEADER_KEY, ' '});
     if (strip->state->is_reading) snprintf(speed, sizeof(speed), "reading");
     else if (strip->state->slow_factor > 0)
         snprintf(speed, sizeof(speed), "×1/%" PRIu32, strip->state->slow_factor);

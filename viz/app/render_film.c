@@ -1,0 +1,230 @@
+/* render_film.c -- a film of a lesson's beats, or of the dashboard between two times.
+ *
+ * The run is played once without painting, which gives the length of the film, and once more for its
+ * frames. A GIF has a pass between these, for samples of its colours. */
+#include "viz/app/render.h"
+
+#include "sim/base/hash.h"
+#include "viz/app/render_shots.h"
+#include "viz/app/render_subtitles.h"
+#include "viz/os/ffmpeg.h"
+#include "viz/os/interrupt.h"
+#include "viz/os/progress.h"
+#include "viz/os/report.h"
+
+#include <string.h>
+
+#define LENGTH_MINUTES_MAX 30u
+#define LENGTH_MS_MAX      (LENGTH_MINUTES_MAX * 60000u)
+#define SAMPLE_COUNT       40u
+#define LAST_FRAME_MS      1000u
+
+typedef enum FilmPass { PASS_MEASURE, PASS_SAMPLE, PASS_WRITE } FilmPass;
+
+typedef struct Recorder {
+    App *app;
+    const Options *options;
+    Painter *painter;
+    BeatRange beats; /* of a lesson */
+    Moments moments; /* of the dashboard */
+
+    FilmPass pass;
+    uint32_t ms, length_ms; /* of this pass so far, and of the first pass */
+    uint32_t next_sample_ms, sent_ms;
+    uint64_t painted; /* a hash of the draw list that the painter's pixels show */
+    Text cue;
+    Subtitles subtitles;
+    Ffmpeg ffmpeg;
+    Progress progress;
+    Error err;
+} Recorder;
+
+/* --- frames --- */
+
+static uint64_t hash_list(const DrawList *list)
+{
+    uint64_t hash = hash_bytes(HASH_START, list->items.items, list->items.count * sizeof(DrawItem));
+    hash = hash_bytes(hash, list->points.items, list->points.count * sizeof(Point));
+    hash = hash_bytes(hash, list->chars.items, list->chars.count);
+    return hash_bytes(hash, list->colors.items, list->colors.count * sizeof(Color));
+}
+
+/* Returns whether the present frame differs from the last one. */
+static bool paint(Recorder *recorder)
+{
+    App *app = recorder->app;
+    render_frame(app, recorder->painter);
+    uint64_t hash = hash_list(&app->list);
+    if (hash == recorder->painted) return false;
+    recorder->painted = hash;
+    painter_paint(recorder->painter, &app->list, theme_get(app->ui.theme)->stage);
+    return true;
+}
+
+static const uint32_t *pixels_of(const Recorder *recorder)
+{
+    int width, height, pitch;
+    return painter_pixels(recorder->painter, &width, &height, &pitch);
+}
+
+static bool send(Recorder *recorder, uint32_t ms)
+{
+    recorder->sent_ms = ms;
+    return ffmpeg_add_frame(&recorder->ffmpeg, pixels_of(recorder), ms, &recorder->err);
+}
+
+/* Shows the present frame and recorder->cue for at least this long. */
+static bool show(Recorder *recorder, uint32_t ms)
+{
+    uint32_t begin = recorder->ms;
+    recorder->ms += (ms + FFMPEG_FRAME_MS - 1) / FFMPEG_FRAME_MS * FFMPEG_FRAME_MS;
+    if (interrupt_signal) return false;
+    if (recorder->ms > LENGTH_MS_MAX)
+        return error_set(&recorder->err,
+                         "the film would be longer than %u minutes; choose a part with %s",
+                         LENGTH_MINUTES_MAX,
+                         recorder->app->lesson.is_shown ? "--beat A..B" : "--from and --until");
+    if (recorder->pass == PASS_MEASURE) return true;
+    if (recorder->pass == PASS_SAMPLE) {
+        if (recorder->ms <= recorder->next_sample_ms) return true;
+        recorder->next_sample_ms = recorder->ms + recorder->length_ms / SAMPLE_COUNT;
+        return !paint(recorder) ||
+               ffmpeg_add_sample(&recorder->ffmpeg, pixels_of(recorder), &recorder->err);
+    }
+    progress_bar(&recorder->progress, begin, recorder->length_ms,
+                 text_file_name(recorder->options->pictures.output));
+    subtitles_show(&recorder->subtitles, text_chars(&recorder->cue), begin);
+    return !paint(recorder) || send(recorder, begin);
+}
+
+/* --- a lesson --- */
+
+static void read_lesson(Recorder *recorder)
+{
+    text_clear(&recorder->cue);
+    subtitles_of_lesson(&recorder->app->lesson.screen, &recorder->cue);
+}
+
+/* The motion, and then the time to read. */
+static bool play_shot(void *state)
+{
+    Recorder *recorder = state;
+    LessonScreen *screen = &recorder->app->lesson.screen;
+    while (!lesson_screen_has_ended(screen)) {
+        if (recorder->pass == PASS_WRITE) read_lesson(recorder);
+        if (!show(recorder, FFMPEG_FRAME_MS)) return false;
+        lesson_screen_pass_time(screen, FFMPEG_FRAME_MS);
+    }
+    lesson_screen_finish(screen);
+    read_lesson(recorder);
+    return show(recorder, subtitles_reading_ms(&recorder->cue));
+}
+
+/* --- the dashboard --- */
+
+static void read_dashboard(Recorder *recorder)
+{
+    text_clear(&recorder->cue);
+    moments_describe(&recorder->moments, recorder->app, &recorder->cue);
+    recorder->app->ui.message[0] = '\0'; /* such as the end of a trace */
+}
+
+/* As the window plays it: the director slows down for rare messages, and waits for the reader. */
+static bool play_dashboard(Recorder *recorder)
+{
+    App *app = recorder->app;
+    SimTime until = recorder->moments.until;
+    array_clear(&app->answers);
+    app->seen_to = app->read_seq = app->told_seq = 0;
+    app->ended = true;
+    play_jump(app, recorder->moments.from);
+    director_set_pace(app);
+    while (app->time < until || app->ui.is_reading || app->ui.question_open) {
+        app->ui.paused = false;
+        read_dashboard(recorder);
+        if (!show(recorder, app->ui.question_open ? 2 * subtitles_reading_ms(&recorder->cue)
+                                                  : FFMPEG_FRAME_MS))
+            return false;
+        play_pass_over(app); /* a question stays long enough for its choices too */
+        app->span_max = until - app->time;
+        play_advance(app, FFMPEG_FRAME_MS);
+    }
+    read_dashboard(recorder);
+    return show(recorder, play_is_read(app) ? LAST_FRAME_MS : subtitles_reading_ms(&recorder->cue));
+}
+
+/* --- the passes --- */
+
+static bool play(Recorder *recorder, FilmPass pass)
+{
+    recorder->pass = pass;
+    recorder->ms = 0;
+    recorder->painted = 0;
+    recorder->progress = progress_begin();
+    if (!recorder->app->lesson.is_shown) return play_dashboard(recorder);
+    return shots_walk(recorder->app, recorder->beats, play_shot, recorder);
+}
+
+static bool measure(Recorder *recorder)
+{
+    App *app = recorder->app;
+    Error *err = &recorder->err;
+    bool ok;
+    if (app->lesson.is_shown) {
+        recorder->beats = shots_range(app, recorder->options);
+        ok = shots_check_script(app, recorder->options, err);
+    } else {
+        ok = moments_find(&recorder->moments, app, recorder->options,
+                          (SimSpan)LENGTH_MS_MAX * SIM_MS, err) &&
+             render_check_script(app, recorder->moments.until, err);
+    }
+    ok = ok && play(recorder, PASS_MEASURE);
+    recorder->length_ms = recorder->ms;
+    if (ok) render_frame(app, recorder->painter);
+    return ok && render_check_names(app, err);
+}
+
+static bool write_film(Recorder *recorder, const char *subtitles_name)
+{
+    const Options *options = recorder->options;
+    RenderFormat ending = options->pictures.format;
+    FilmFormat format = ending == RENDER_MP4    ? FILM_MP4
+                        : ending == RENDER_WEBM ? FILM_WEBM
+                                                : FILM_GIF;
+    Error *err = &recorder->err;
+    interrupt_catch();
+    if (!ffmpeg_open(&recorder->ffmpeg, options->pictures.output, format, options->width,
+                     options->height, err) ||
+        (format == FILM_GIF && !play(recorder, PASS_SAMPLE)) || !play(recorder, PASS_WRITE))
+        return false;
+    uint32_t last_ms = recorder->ms - FFMPEG_FRAME_MS;
+    if (recorder->sent_ms < last_ms && !send(recorder, last_ms)) return false;
+    const Text *vtt = &recorder->subtitles.vtt;
+    subtitles_show(&recorder->subtitles, "", recorder->ms);
+    return !interrupt_signal && ffmpeg_finish(&recorder->ffmpeg, err) &&
+           file_write(subtitles_name, vtt->chars, vtt->size, err);
+}
+
+int render_film(App *app, const Options *options)
+{
+    const char *output = options->pictures.output;
+    Recorder recorder = {.app = app, .options = options};
+    Text vtt = {0};
+    text_append(&vtt, "%.*s.vtt", (int)(strrchr(output, '.') - output), output);
+    recorder.painter = render_begin(app, options, &recorder.err);
+    bool ok = recorder.painter && output_check_own(vtt.chars, subtitles_are_own, &recorder.err) &&
+              measure(&recorder) && write_film(&recorder, vtt.chars);
+    ffmpeg_close(&recorder.ffmpeg);
+    progress_clear(&recorder.progress);
+    if (ok)
+        report_print(stdout, "%s  %.2f s\n%s  subtitles\n", output, recorder.ms / 1000.0,
+                     vtt.chars);
+    else if (interrupt_signal) error_set(&recorder.err, "interrupted; %s was not written", output);
+    text_deinit(&vtt);
+    text_deinit(&recorder.cue);
+    subtitles_deinit(&recorder.subtitles);
+    moments_deinit(&recorder.moments);
+    painter_destroy(recorder.painter);
+    int status = ok ? 0 : render_fail(&recorder.err);
+    return !ok && interrupt_signal ? 128 + interrupt_signal : status;
+}

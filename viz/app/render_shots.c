@@ -1,0 +1,225 @@
+/* render_shots.c -- see render_shots.h. */
+#include "viz/app/render_shots.h"
+
+#include "sim/base/duration.h"
+#include "sim/trace/record.h"
+#include "viz/panels/dock/tabs.h"
+#include "viz/scene/markup.h"
+
+#include <stdlib.h>
+
+#define REPEAT_SPAN ((SimSpan)2 * SIM_SEC) /* in which other nodes come to the same opinion */
+#define EVENT_STAYS ((SimSpan)5 * SIM_SEC)
+#define SETTLE_SPAN                                                                                \
+    ((SimSpan)500 * SIM_MS) /* after an event, the stage has finished its transition */
+
+/* --- a lesson --- */
+
+BeatRange shots_range(App *app, const Options *options)
+{
+    lesson_complete(app); /* the progress bar counts all beats */
+    uint32_t count = app->lesson.screen.beats.count;
+    RenderFormat format = options->pictures.format;
+    bool has_end_card = (format != RENDER_PNG && format != RENDER_SVG) || count == 0;
+    if (options->beat == CLI_END_CARD) return (BeatRange){count, count};
+    if (options->beat > 0) return (BeatRange){options->beat - 1, options->last_beat - 1};
+    return (BeatRange){0, has_end_card ? count : count - 1};
+}
+
+bool shots_check_script(const App *app, const Options *options, Error *err)
+{
+    const char *failure = app->lesson.screen.failure;
+    bool needs_end = options->beat == 0 || options->beat == CLI_END_CARD;
+    return !failure || !needs_end || error_set(err, "%s", failure);
+}
+
+static void act(App *app, TurnCommand command, uint32_t index)
+{
+    turn_act(app, command, index);
+    turn_complete(app);
+}
+
+static bool walk_cases(App *app, ShotVisitor *visit, void *state)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    for (uint32_t i = 0; i < turn->turn.cards.count; i++) {
+        if (i > 0) act(app, TURN_GO_TO_CARD, i);
+        if (!app->source.script) text_clear(&turn->message); /* that a trace cannot play the case */
+        if (!visit(state)) return false;
+        act(app, TURN_PICK, turn_find_choice(&turn->turn, turn->turn.cards.items[i].answer));
+        if (turn->verdict > 0) act(app, TURN_REPLAY, 0);
+        if (!visit(state)) return false;
+    }
+    return true;
+}
+
+/* A trace has the solution of a turn, but cannot try it. */
+static void name_solution(TurnScreen *turn)
+{
+    uint32_t choice = turn_find_choice(&turn->turn, turn->turn.solution);
+    text_clear(&turn->message);
+    if (turn->turn.kind == TURN_CHALLENGE) return; /* its moves are numbered */
+    text_append(&turn->message, "**A solution:** ");
+    markup_escape(choice == UINT32_MAX ? turn->field.chars
+                                       : figure_text(turn->turn.choices.items[choice].label).chars,
+                  &turn->message);
+}
+
+static bool walk_turn(App *app, ShotVisitor *visit, void *state)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    turn_complete(app);
+    turn->focus = FIELD_UNFOCUSED;
+    if (turn->turn.kind == TURN_CARDS) return walk_cases(app, visit, state);
+    if (!visit(state)) return false;
+    if (turn->turn.solution.size == 0) return true;
+    act(app, TURN_SOLVE, 0);
+    if (!app->source.script && turn->turn.kind != TURN_EXERCISE) name_solution(turn);
+    return visit(state);
+}
+
+bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    bool ok = true;
+    array_clear(&screen->predictions);
+    for (uint32_t beat = range.first; ok && beat <= range.last; beat++) {
+        lesson_go_to(app, beat);
+        ok = lesson_screen_has_turn(screen) ? walk_turn(app, visit, state) : visit(state);
+        if (!ok || beat >= screen->beats.count || !lesson_screen_shot(screen).is_open) continue;
+        lesson_answer(app, CHOICE_SKIPPED);
+        ok = visit(state);
+    }
+    return ok;
+}
+
+/* --- the dashboard --- */
+
+static TraceRecord record_at(const App *app, uint64_t seq)
+{
+    TraceRecord record;
+    trace_get(app->source.trace, seq, &record);
+    return record;
+}
+
+static SimTime time_of(const Moments *moments, const App *app, uint32_t index)
+{
+    return record_at(app, moments->records.items[index]).time;
+}
+
+static int compare_numbers(const void *left, const void *right)
+{
+    uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
+    return (a > b) - (a < b);
+}
+
+static void find_narration(const App *app, uint64_t last, RecordNumbers *found)
+{
+    static const TraceType types[] = {TRACE_SAY, TRACE_PREDICT, TRACE_OUTCOME};
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        Records records = records_between(&app->index.records, (int)types[i], 0, last);
+        for (uint32_t k = 0; k < records.count; k++) array_push(NULL, found, records.seqs[k]);
+    }
+    if (found->count > 0) qsort(found->items, found->count, sizeof(*found->items), compare_numbers);
+}
+
+static bool is_opinion(TraceType type)
+{
+    return type == TRACE_SUSPECTED || type == TRACE_FAILED || type == TRACE_CLEARED ||
+           type == TRACE_SELF_STATE || type == TRACE_VOTE_GRANTED;
+}
+
+/* Of the events at which the dashboard stops, the first of each instant, without repeated opinions. */
+static void find_events(App *app, uint64_t last, RecordNumbers *found)
+{
+    SimTime repeats_until[TRACE_TYPE_COUNT] = {0}, previous = SIM_TIME_NEVER;
+    for (uint64_t seq = 0; (seq = model_interesting(&app->model, seq, 1)) != 0 && seq <= last;) {
+        TraceRecord record = record_at(app, seq);
+        bool is_repeat = is_opinion(record.type) && record.time < repeats_until[record.type];
+        repeats_until[record.type] = record.time + REPEAT_SPAN;
+        if (is_repeat || record.time == previous) continue;
+        previous = record.time;
+        array_push(NULL, found, seq);
+    }
+}
+
+static bool run_span(Moments *moments, App *app, const Options *options, SimSpan span_max,
+                     Error *err)
+{
+    Source *source = &app->source;
+    SimTime from = options->from, until = options->until;
+    if (from >= until)
+        return error_set(err, "--from must be earlier than --until, whose default is the end");
+    if (until == SIM_TIME_MAX || until - from <= span_max) {
+        if (until == SIM_TIME_MAX && span_max < SIM_TIME_MAX - from)
+            source_run_script(source, from + span_max + 1);
+        else source_reach(source, until);
+        if (until > source_end(source)) until = source_end(source);
+    }
+    if (from > until)
+        return error_set(err, "--from is after the end of the run, at %.3f s", (double)until / 1e9);
+    if (until - from > span_max)
+        return error_set(err,
+                         "a film covers at most %s of a run; choose a part with --from and --until",
+                         duration_text(span_max, DURATION_ELAPSED).chars);
+    moments->from = from;
+    moments->until = until;
+    return true;
+}
+
+bool moments_find(Moments *moments, App *app, const Options *options, SimSpan span_max, Error *err)
+{
+    *moments = (Moments){0};
+    if (!run_span(moments, app, options, span_max, err)) return false;
+    run_index_update(&app->index, app->source.trace);
+    uint64_t last = trace_last_at(app->source.trace, moments->until);
+    RecordNumbers *records = &moments->records;
+    find_narration(app, last, records);
+    moments->is_narrated = records->count > 0;
+    if (!moments->is_narrated) find_events(app, last, records);
+    uint32_t first = 0;
+    while (first < records->count && time_of(moments, app, first) < moments->from) first++;
+    bool begins_with_one = first < records->count && time_of(moments, app, first) == moments->from;
+    if (moments->is_narrated && first > 0 && !begins_with_one) first--;
+    for (uint32_t i = first; i < records->count; i++) records->items[i - first] = records->items[i];
+    records->count -= first;
+    return true;
+}
+
+void moments_deinit(Moments *moments)
+{
+    array_deinit(NULL, &moments->records);
+}
+
+/* A moment is shown a little later, with its first effects, but before the next moment or step. */
+void moments_show(const Moments *moments, App *app, uint32_t index)
+{
+    TraceRecord record = record_at(app, moments->records.items[index]), next;
+    SimTime time = record.time + SETTLE_SPAN;
+    if (time < moments->from) time = moments->from;
+    if (time > moments->until) time = moments->until;
+    uint64_t limit =
+        index + 1 < moments->records.count ? moments->records.items[index + 1] : UINT64_MAX;
+    Records steps = records_between(&app->index.records, TRACE_STEP, record.seq, limit);
+    if (steps.count > 0) limit = steps.seqs[0];
+    next = limit == UINT64_MAX ? (TraceRecord){.time = SIM_TIME_NEVER} : record_at(app, limit);
+    if (record.type == TRACE_PREDICT) play_go_to_record(app, record.seq);
+    else if (next.time == record.time) play_go_to_record(app, limit - 1);
+    else play_jump(app, time < next.time ? time : next.time - 1);
+}
+
+void moments_describe(const Moments *moments, const App *app, Text *out)
+{
+    uint32_t count = array_until(&moments->records, app->model.state.seq);
+    if (count == 0) return;
+    TraceRecord record = record_at(app, moments->records.items[count - 1]);
+    if (record.type == TRACE_SAY) markup_plain(record.u.SAY.text, out);
+    if (record.type == TRACE_PREDICT) markup_plain(record.u.PREDICT.question, out);
+    if (moments->is_narrated || app->model.time - record.time > EVENT_STAYS) return;
+    Text event = {0};
+    dock_event_text(&record, &app->model.state, &app->index, &event);
+    text_append(out, "At ");
+    text_append_time(out, record.time);
+    text_append(out, " s, %s", text_chars(&event));
+    text_deinit(&event);
+}

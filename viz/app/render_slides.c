@@ -1,0 +1,177 @@
+/* render_slides.c -- still frames of a run: numbered PNG or SVG files, or the pages of one PDF. */
+#include "viz/app/render.h"
+
+#include "viz/app/render_shots.h"
+#include "viz/os/progress.h"
+#include "viz/os/report.h"
+
+#include <math.h>
+#include <string.h>
+
+#define MOMENTS_MAX 300u
+
+typedef struct Slides {
+    App *app;
+    const Options *options;
+    Painter *painter;
+    Document *pdf; /* NULL: each frame is a file */
+    uint32_t page_count;
+    Progress progress;
+    Error err;
+} Slides;
+
+/* Adds the present frame, as the one with this index of `count`. */
+static bool add(Slides *slides, uint32_t index, uint32_t count)
+{
+    App *app = slides->app;
+    const LessonScreen *screen = &app->lesson.screen;
+    Color background = theme_get(app->ui.theme)->stage;
+    render_frame(app, slides->painter);
+    if (slides->pdf) {
+        document_add_page(slides->pdf, &app->list, background);
+        progress_show(&slides->progress, "%u slides", ++slides->page_count);
+        return true;
+    }
+    Text name = {0};
+    options_picture_name(slides->options->pictures.output, index, count, &name);
+    bool ok = render_save(slides->painter, &app->list, background, slides->options, name.chars,
+                          &slides->err);
+    if (ok && !app->lesson.is_shown)
+        report_print(stdout, "%s  t = %.6f s\n", name.chars, (double)app->time / 1e9);
+    else if (ok && screen->beat == screen->beats.count)
+        report_print(stdout, "%s  end card\n", name.chars);
+    else if (ok) report_print(stdout, "%s  beat %u\n", name.chars, screen->beat + 1);
+    text_deinit(&name);
+    return ok;
+}
+
+/* --- a lesson --- */
+
+static bool add_shot(void *state)
+{
+    Slides *slides = state;
+    lesson_screen_finish(&slides->app->lesson.screen);
+    return add(slides, 0, 1);
+}
+
+/* An image shows the final frame of a beat, and has the number of that beat. */
+static bool add_beats(Slides *slides)
+{
+    App *app = slides->app;
+    BeatRange range = shots_range(app, slides->options);
+    if (slides->pdf)
+        return shots_check_script(app, slides->options, &slides->err) &&
+               shots_walk(app, range, add_shot, slides);
+    bool has_beats = app->lesson.screen.beats.count > 0 || slides->options->beat == CLI_END_CARD;
+    for (uint32_t beat = range.first; has_beats && beat <= range.last; beat++) {
+        lesson_go_to(app, beat);
+        lesson_finish_beat(app);
+        if (!add(slides, beat, range.last - range.first + 1)) return false;
+    }
+    return shots_check_script(app, slides->options, &slides->err);
+}
+
+/* --- the dashboard --- */
+
+static bool add_time(Slides *slides, SimTime time, uint32_t index, uint32_t count)
+{
+    if (!render_check_script(slides->app, time, &slides->err)) return false;
+    play_jump(slides->app, time);
+    render_frame(slides->app, slides->painter);
+    return render_check_names(slides->app, &slides->err) && add(slides, index, count);
+}
+
+static bool add_times(Slides *slides)
+{
+    const char *times = slides->options->pictures.times;
+    uint32_t count = options_picture_count(times);
+    bool ok = count > 0 || error_set(&slides->err,
+                                     "--at requires one or more times, as in --at 12.5,14.25s,end");
+    Text word = {0};
+    for (uint32_t i = 0; i < count && ok; i++) {
+        SimTime time = 0;
+        times += strspn(times, ",");
+        text_clear(&word);
+        text_append_bytes(&word, times, (uint32_t)strcspn(times, ","));
+        times += word.size;
+        ok = text_parse_time(text_chars(&word), &time, &slides->err) &&
+             add_time(slides, source_reach(&slides->app->source, time), i, count);
+    }
+    text_deinit(&word);
+    return ok;
+}
+
+/* The message line names an event, since the card has no sentence for it. */
+static bool add_moment(Slides *slides, const Moments *moments, uint32_t index)
+{
+    Text text = {0};
+    moments_show(moments, slides->app, index);
+    if (!moments->is_narrated) moments_describe(moments, slides->app, &text);
+    app_message(slides->app, "%s", text_chars(&text));
+    text_deinit(&text);
+    return add(slides, index, moments->records.count);
+}
+
+static bool add_moments(Slides *slides)
+{
+    App *app = slides->app;
+    Moments moments;
+    bool ok = moments_find(&moments, app, slides->options, SIM_TIME_MAX, &slides->err) &&
+              render_check_script(app, moments.until, &slides->err);
+    uint32_t count = moments.records.count;
+    if (ok && count > MOMENTS_MAX)
+        ok = error_set(&slides->err,
+                       "%s would need %u slides, and the limit is %u; choose times with --at, or a "
+                       "part with --from and --until",
+                       slides->options->file, count, MOMENTS_MAX);
+    if (ok && count == 0) ok = add_time(slides, moments.until, 0, 1);
+    for (uint32_t i = 0; ok && i < count; i++) ok = add_moment(slides, &moments, i);
+    moments_deinit(&moments);
+    return ok && render_check_names(app, &slides->err);
+}
+
+/* An SVG is only the figure of a beat, or the stage of the dashboard. Without --size it has no
+ * empty margin. */
+static void keep_figure_only(App *app, Options *options)
+{
+    if (!app->lesson.is_shown) {
+        app->ui.is_bare = !options->app.has_tab;
+        if (app->ui.is_bare && !options->has_size) {
+            options->width = (int)LESSON_GRID.w;
+            options->height = (int)LESSON_GRID.h;
+        }
+    } else if (options->beat != CLI_END_CARD) {
+        lesson_set_bare(app, FIGURE_AREA);
+        if (!options->has_size) {
+            options->width = (int)ceilf(figure_frame(FIGURE_AREA).w);
+            options->height = (int)ceilf(figure_frame(FIGURE_AREA).h);
+        }
+    }
+}
+
+int render_slides(App *app, const Options *given)
+{
+    Options options = *given;
+    const char *output = options.pictures.output;
+    Slides slides = {.app = app, .options = &options, .progress = progress_begin()};
+    if (options.pictures.format == RENDER_SVG) keep_figure_only(app, &options);
+    slides.painter = render_begin(app, &options, &slides.err);
+    if (!slides.painter) return render_fail(&slides.err);
+    if (options.pictures.format == RENDER_PDF) slides.pdf = document_create_pdf(slides.painter);
+    app->ui.paused = true;
+    bool ok = app->lesson.is_shown     ? add_beats(&slides)
+              : options.pictures.times ? add_times(&slides)
+                                       : add_moments(&slides);
+    progress_clear(&slides.progress);
+    if (ok && slides.pdf) {
+        lesson_bind_screen(app);
+        document_set_title(slides.pdf, lesson_screen_title(&app->lesson.screen).chars);
+        ok = document_save(slides.pdf, output, &slides.err);
+        if (ok)
+            report_print(stdout, "%s  %u slide%s\n", output, slides.page_count,
+                         slides.page_count == 1 ? "" : "s");
+    }
+    document_destroy(slides.pdf);
+    painter_destroy(slides.painter);
+    return ok ? 0 : render_fail(&slides.err);
+}

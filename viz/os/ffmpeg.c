@@ -1,0 +1,269 @@
+/* ffmpeg.c -- see ffmpeg.h. The pipe carries uncompressed frames in Matroska (RFC 9559), because
+ * plain raw video has no timestamps. */
+#include "viz/os/ffmpeg.h"
+
+#include "sim/base/array.h"
+#include "sim/base/assert.h"
+#include "sim/base/bytes.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <spawn.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+extern char **environ;
+
+/* --- the process --- */
+
+#define ARGUMENTS_MAX 48u
+#define SAMPLES_MS    (FFMPEG_SAMPLES_MAX * FFMPEG_FRAME_MS)
+_Static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
+
+#define READ_PIPE "ffmpeg -nostdin -v error -y -f matroska -i pipe:0 "
+/* A constant frame rate and a named colour space are what all players agree on. */
+#define VIDEO                                                                                      \
+    "-vf crop=trunc(iw/2)*2:trunc(ih/2)*2:0:0,scale=out_color_matrix=bt709,format=yuv420p,fps=25 " \
+    "-colorspace bt709 -color_primaries bt709 -color_trc bt709 -color_range tv "
+
+/* Split at spaces; the name of the file follows. */
+static const char *const commands[] = {
+    [FILM_MP4] =
+        READ_PIPE VIDEO "-c:v libx264 -preset veryfast -crf 20 -movflags +faststart -f mp4",
+    [FILM_WEBM] =
+        READ_PIPE VIDEO "-c:v libvpx-vp9 -deadline realtime -cpu-used 8 -crf 30 -b:v 0 -f webm",
+    [FILM_GIF] = READ_PIPE "-filter_complex split[a][b];[a]trim=end=4,palettegen[colors];"
+                           "[b]trim=start=4,setpts=PTS-STARTPTS[film];"
+                           "[film][colors]paletteuse=dither=none:diff_mode=rectangle "
+                           "-final_delay 4 -f gif",
+};
+
+/* Returns 0 or an errno value. */
+static int spawn(Ffmpeg *ffmpeg, int input)
+{
+    Text words = {0}, path = {0};
+    char *arguments[ARGUMENTS_MAX] = {0}, *rest;
+    uint32_t count = 0;
+    text_append(&words, "%s", commands[ffmpeg->format]);
+    for (char *word = strtok_r(words.chars, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
+        SIM_ASSERT(count + 2 < ARGUMENTS_MAX);
+        arguments[count++] = word;
+    }
+    text_append(&path, "file:%s",
+                text_chars(&ffmpeg->file.temporary)); /* never a URL or an option */
+    arguments[count] = path.chars;
+
+    posix_spawn_file_actions_t actions;
+    posix_spawn_file_actions_init(&actions);
+    posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
+    posix_spawn_file_actions_adddup2(&actions, fileno(ffmpeg->messages), STDOUT_FILENO);
+    posix_spawn_file_actions_adddup2(&actions, fileno(ffmpeg->messages), STDERR_FILENO);
+    int number = posix_spawnp(&ffmpeg->process, "ffmpeg", &actions, NULL, arguments, environ);
+    if (number != 0) ffmpeg->process = 0;
+    posix_spawn_file_actions_destroy(&actions);
+    text_deinit(&words);
+    text_deinit(&path);
+    return number;
+}
+
+/* Returns 0 or an errno value. */
+static int start(Ffmpeg *ffmpeg)
+{
+    int ends[2];
+    signal(SIGPIPE, SIG_IGN); /* a write fails instead when the program has ended */
+    ffmpeg->messages = tmpfile();
+    if (!ffmpeg->messages || pipe(ends) != 0) return errno;
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC); /* or it would never see the end of its input */
+    ffmpeg->input = fdopen(ends[1], "wb");
+    int number = ffmpeg->input ? spawn(ffmpeg, ends[0]) : errno;
+    if (!ffmpeg->input) close(ends[1]);
+    close(ends[0]);
+    return number;
+}
+
+/* Ends the input, and returns the status as waitpid gives it. A signal ends the program too. */
+static int wait_for_exit(Ffmpeg *ffmpeg)
+{
+    int status = 0;
+    if (ffmpeg->input) fclose(ffmpeg->input);
+    ffmpeg->input = NULL;
+    while (ffmpeg->process > 0 && waitpid(ffmpeg->process, &status, 0) < 0 && errno == EINTR)
+        kill(ffmpeg->process, SIGKILL);
+    ffmpeg->process = 0;
+    return status;
+}
+
+/* The first message names the cause; later ones are its effects. */
+static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
+{
+    char cause[200] = "";
+    rewind(ffmpeg->messages);
+    if (fgets(cause, sizeof(cause), ffmpeg->messages)) cause[strcspn(cause, "\r\n")] = '\0';
+    else if (WIFSIGNALED(status)) snprintf(cause, sizeof(cause), "%s", strsignal(WTERMSIG(status)));
+    else snprintf(cause, sizeof(cause), "it ended early, with status %d", WEXITSTATUS(status));
+    return error_set(err, "ffmpeg could not write %s: %s", ffmpeg->file.name, cause);
+}
+
+/* --- Matroska --- */
+
+enum {
+    ID_EBML = 0x1A45DFA3,
+    ID_DOC_TYPE = 0x4282,
+    ID_SEGMENT = 0x18538067,
+    ID_INFO = 0x1549A966,
+    ID_TIMESTAMP_SCALE = 0x2AD7B1,
+    ID_TRACKS = 0x1654AE6B,
+    ID_TRACK_ENTRY = 0xAE,
+    ID_TRACK_NUMBER = 0xD7,
+    ID_TRACK_TYPE = 0x83,
+    ID_DEFAULT_DURATION = 0x23E383,
+    ID_CODEC = 0x86,
+    ID_VIDEO = 0xE0,
+    ID_PIXEL_WIDTH = 0xB0,
+    ID_PIXEL_HEIGHT = 0xBA,
+    ID_FOURCC = 0x2EB524,
+    ID_CLUSTER = 0x1F43B675,
+    ID_TIMESTAMP = 0xE7,
+    ID_SIMPLE_BLOCK = 0xA3
+};
+
+#define SIZE_UNKNOWN UINT64_C(0x00FFFFFFFFFFFFFF)
+#define NS_PER_MS    1000000u
+
+static void put_big_endian(ByteWriter *out, uint64_t value, int size)
+{
+    while (size-- > 0) bytes_put_u8(out, (uint8_t)(value >> (8 * size)));
+}
+
+static void put_head(ByteWriter *out, uint32_t id, uint64_t size)
+{
+    put_big_endian(out, id, 1 + (id > 0xFF) + (id > 0xFFFF) + (id > 0xFFFFFF));
+    bytes_put_u8(out, 1); /* seven bytes follow */
+    put_big_endian(out, size, 7);
+}
+
+static void put_bytes(ByteWriter *out, uint32_t id, const void *bytes, size_t size)
+{
+    put_head(out, id, size);
+    bytes_put_raw(out, bytes, size);
+}
+
+static void put_number(ByteWriter *out, uint32_t id, uint32_t value)
+{
+    put_head(out, id, sizeof(value));
+    put_big_endian(out, value, sizeof(value));
+}
+
+/* Moves the children into an element. */
+static void put_parent(ByteWriter *out, uint32_t id, ByteWriter *children)
+{
+    put_bytes(out, id, children->bytes, children->size);
+    bytes_deinit(children);
+    *children = (ByteWriter){0};
+}
+
+static void put_header(ByteWriter *out, uint32_t width, uint32_t height)
+{
+    static const char doc_type[] = "matroska", codec[] = "V_UNCOMPRESSED";
+    const uint32_t one = 1;
+    bool is_little_endian = *(const uint8_t *)&one == 1;
+    ByteWriter part = {0}, track = {0};
+    put_bytes(&part, ID_DOC_TYPE, doc_type, strlen(doc_type));
+    put_parent(out, ID_EBML, &part);
+    put_head(out, ID_SEGMENT, SIZE_UNKNOWN);
+    put_number(&part, ID_TIMESTAMP_SCALE, NS_PER_MS);
+    put_parent(out, ID_INFO, &part);
+    put_number(&track, ID_TRACK_NUMBER, 1);
+    put_number(&track, ID_TRACK_TYPE, 1); /* video */
+    put_number(&track, ID_DEFAULT_DURATION, FFMPEG_FRAME_MS * NS_PER_MS);
+    put_bytes(&track, ID_CODEC, codec, strlen(codec));
+    put_number(&part, ID_PIXEL_WIDTH, width);
+    put_number(&part, ID_PIXEL_HEIGHT, height);
+    put_bytes(&part, ID_FOURCC, is_little_endian ? "BGR\0" : "\0RGB", 4);
+    put_parent(&track, ID_VIDEO, &part);
+    put_parent(&part, ID_TRACK_ENTRY, &track);
+    put_parent(out, ID_TRACKS, &part);
+}
+
+/* Writes and releases `head`, and then writes the pixels, if there are any. */
+static bool send(Ffmpeg *ffmpeg, ByteWriter *head, const uint32_t *pixels, size_t size, Error *err)
+{
+    bool ok = fwrite(head->bytes, 1, head->size, ffmpeg->input) == head->size &&
+              (size == 0 || fwrite(pixels, 1, size, ffmpeg->input) == size) &&
+              fflush(ffmpeg->input) == 0;
+    if (!ok && errno == EINTR) kill(ffmpeg->process, SIGKILL);
+    bytes_deinit(head);
+    return ok || refuse(ffmpeg, wait_for_exit(ffmpeg), err);
+}
+
+static bool send_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err)
+{
+    static const uint8_t block[] = {0x81, 0, 0, 0x80}; /* track 1, the cluster's time, a keyframe */
+    size_t size = (size_t)ffmpeg->width * ffmpeg->height * sizeof(*pixels);
+    ByteWriter head = {0}, cluster = {0};
+    put_number(&cluster, ID_TIMESTAMP, ms);
+    put_head(&cluster, ID_SIMPLE_BLOCK, sizeof(block) + size);
+    bytes_put_raw(&cluster, block, sizeof(block));
+    put_head(&head, ID_CLUSTER, cluster.size + size);
+    bytes_put_raw(&head, cluster.bytes, cluster.size);
+    bytes_deinit(&cluster);
+    return send(ffmpeg, &head, pixels, size, err);
+}
+
+/* --- a film --- */
+
+bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width, int height,
+                 Error *err)
+{
+    struct stat about;
+    *ffmpeg = (Ffmpeg){.format = format, .width = (uint32_t)width, .height = (uint32_t)height};
+    bool is_special = stat(name, &about) == 0 && !S_ISREG(about.st_mode);
+    if (!is_special && !outfile_open(&ffmpeg->file, name, err)) return false;
+    if (ffmpeg->file.temporary.size == 0)
+        return error_set(
+            err, "a film cannot be written to %s, which is not a plain file; choose another name",
+            name);
+    int number = start(ffmpeg);
+    if (number == ENOENT)
+        return error_set(err,
+                         "%s needs ffmpeg, which is not installed; install it with `sudo apt-get "
+                         "install ffmpeg`",
+                         name);
+    if (number != 0) return error_set(err, "ffmpeg cannot be started: %s", strerror(number));
+    ByteWriter header = {0};
+    put_header(&header, ffmpeg->width, ffmpeg->height);
+    return send(ffmpeg, &header, NULL, 0, err);
+}
+
+bool ffmpeg_add_sample(Ffmpeg *ffmpeg, const uint32_t *pixels, Error *err)
+{
+    SIM_ASSERT(ffmpeg->format == FILM_GIF);
+    if (ffmpeg->sample_count == FFMPEG_SAMPLES_MAX) return true;
+    return send_frame(ffmpeg, pixels, ffmpeg->sample_count++ * FFMPEG_FRAME_MS, err);
+}
+
+bool ffmpeg_add_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err)
+{
+    return send_frame(ffmpeg, pixels, ms + (ffmpeg->format == FILM_GIF ? SAMPLES_MS : 0), err);
+}
+
+bool ffmpeg_finish(Ffmpeg *ffmpeg, Error *err)
+{
+    struct stat about;
+    int status = wait_for_exit(ffmpeg);
+    bool is_written = stat(text_chars(&ffmpeg->file.temporary), &about) == 0 && about.st_size > 0;
+    return status == 0 && is_written ? outfile_finish(&ffmpeg->file, err)
+                                     : refuse(ffmpeg, status, err);
+}
+
+void ffmpeg_close(Ffmpeg *ffmpeg)
+{
+    if (ffmpeg->process > 0) kill(ffmpeg->process, SIGKILL);
+    wait_for_exit(ffmpeg);
+    if (ffmpeg->messages) fclose(ffmpeg->messages);
+    ffmpeg->messages = NULL;
+    outfile_abandon(&ffmpeg->file);
+}
