@@ -19,7 +19,7 @@ end
 claim("Mia's cart lives on the primary *%s*. Its replica *%s* holds a copy.", function(primary, replica)
   return primary == the_cluster:owner(slot_of "cart:mia") and replica:primary() == primary and replica:offset() == primary:offset()
 end)
-claim("Let's draw time from left to right", function() -- the previous beat: MOVED before READONLY, and the value after it
+claim("Let's draw a timeline", function() -- the previous beat: MOVED before READONLY, and the value after it
   return last("GET", 1).reply:find "^%-MOVED" and last "GET".reply:find "mug" and last "GET".node == find "n4"
 end)
 claim("A later read that still returns the old value", function()
