@@ -1,6 +1,8 @@
 /* test_figure_sequence.c -- the sequence figure: values, stale reads, cuts, bulk traffic and breaks. */
 #include "tests/viz/figure_bench.h"
 
+#include "viz/ui/rect.h"
+
 #include <CUnit/CUnit.h>
 
 #include <string.h>
@@ -75,10 +77,36 @@ static void bulk_traffic_shows_the_gap_between_two_primaries(void)
     bench_close(&bench);
 }
 
+/* Labels that do not fit turn a sequence into dots, and that overlaps nothing. */
+static void a_narrow_area_keeps_the_messages_in_order_downwards(void)
+{
+    static const char *const texts[] = {"MOVED 1191 n5", "SET cart:mia jam", "OK"};
+    const Rect areas[] = {FIGURE_PORTRAIT, FIGURE_NARROW};
+    for (size_t i = 0; i < ARRAY_LENGTH(areas); i++) {
+        Bench bench;
+        bench_open(&bench,
+                   SHOP "local web = c:client { name = 'web', rate = 0 } web:get 'cart:mia'\n"
+                        "n4:call 'CLUSTER FAILOVER' wait '1s'\n"
+                        "figure { 'sequence', n1, web, n4 } beat 'a' web:set('cart:mia', 'jam')");
+        lesson_set_bare(&bench.app, areas[i]);
+
+        const Diagram *still = still_of_beat(&bench, 1);
+        const DiagramObject *pill = diagram_find(still, OBJECT_PILL, HOST_NONE, "SET cart:mia jam");
+        CU_ASSERT_PTR_NOT_NULL_FATAL(pill);
+        CU_ASSERT_EQUAL_FATAL(still_count(still, OBJECT_PILL), 1 + ARRAY_LENGTH(texts));
+        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++, pill++) {
+            CU_ASSERT_STRING_EQUAL(pill[1].name, texts[k]);
+            CU_ASSERT(rect_bottom(pill->bounds) <= pill[1].bounds.y);
+        }
+        bench_close(&bench);
+    }
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
     CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
+    CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);
 }

@@ -38,19 +38,22 @@ static void draw_thread(const Sequence *self, Transfer flight, float x, Color co
     to.x += x - sequence_x(self, flight.sent) + SLANT;
     ArrowStyle style = {.color = color, .width = 2};
     if (!cut) {
-        if (has_arrived) arrow_draw(&diagram->list, (Point[]){from, to}, 2, style, 1);
+        if (has_arrived)
+            arrow_draw(&diagram->list,
+                       (Point[]){sequence_point(self, from), sequence_point(self, to)}, 2, style,
+                       1);
         return;
     }
     Point stop = {x + SLANT / 2, sequence_stop_y(self, cut, flight.from, flight.to)};
     if (has_arrived) {
         to.x = sequence_x(self, flight.arrived);
-        draw_line(&diagram->list, (Point){stop.x, stop.y + side * WALL_HEIGHT}, to,
-                  stroke_solid(color, 2));
+        sequence_draw_line(self, (Point){stop.x, stop.y + side * WALL_HEIGHT}, to,
+                           stroke_solid(color, 2));
     } else {
         stop.y -= side * 8;
     }
-    draw_line(&diagram->list, from, stop, stroke_solid(color, 2));
-    if (!has_arrived) symbol_error(diagram, stop, 7);
+    sequence_draw_line(self, from, stop, stroke_solid(color, 2));
+    if (!has_arrived) symbol_error(diagram, sequence_point(self, stop), 7);
 }
 
 /* --- requests --- */
@@ -137,13 +140,13 @@ static void draw_requests(const Sequence *self, uint32_t client)
     for (uint32_t i = 0; i < COLUMNS_MAX; i++) {
         const Dot *dot = &dots[i];
         if (!dot->is_set) continue;
-        Point center = {column_x(self, i), track->y};
+        Point center = sequence_point(self, (Point){column_x(self, i), track->y});
         uint32_t node = target_of(self, client, dot);
         diagram_object(diagram, OBJECT_SHAPE, track->host, "request")->state = dot->end;
         if (node != TRACK_NONE && !figure_lists(self->input, "show", "writes")) {
             bool is_cut = sequence_cut(self, client, node, dot->sent);
             Transfer flight = {client, node, dot->sent, is_cut ? INSTANT_NEVER : dot->sent, {0}};
-            draw_thread(self, flight, center.x, diagram->colors.text3);
+            draw_thread(self, flight, column_x(self, i), diagram->colors.text3);
         }
         if (!dot->has_ended || dot->end == CLIENT_REDIRECT)
             draw_disc(&diagram->list, center, DOT_RADIUS - 1, diagram->background,
@@ -206,10 +209,15 @@ void sequence_draw_writes(const Sequence *self, const Track *track)
     Period period;
     for (uint32_t next = 0; take_period(self, track, &next, &period);) {
         float left = sequence_x(self, period.first), right = sequence_x(self, period.last);
-        Rect rect = {left, track->y - BAND_HEIGHT / 2, fmaxf(right - left, 4), BAND_HEIGHT};
+        Rect rect = {left, track->y - track->breadth / 2, fmaxf(right - left, 4), track->breadth};
         const char *text = "acknowledges writes";
         diagram_object(diagram, OBJECT_SHAPE, track->host, "writes");
-        draw_rect(&diagram->list, rect, 2, style.on, STROKE_NONE);
+        draw_rect(&diagram->list, sequence_rect(self, rect), 2, style.on, STROKE_NONE);
+        if (self->has_columns) {
+            if (!sequence_label_column(self, rect, style, text))
+                sequence_label_column(self, rect, style, "writes");
+            continue;
+        }
         if (diagram_text_width(diagram, style, text) + 16 > rect.w) text = "writes";
         if (diagram_text_width(diagram, style, text) + 16 <= rect.w)
             diagram_text(diagram, rect_center(rect), style, text);

@@ -306,6 +306,9 @@ static void read_calls(Sequence *self)
         is_read = is_read && trace_text_equal(found[i].key, self->tracks[call->node].key);
         place_flights(self, call);
         find_confirmation(self, call);
+        /* One record ends a redirected request and sends the next. Columns need room for two pills there. */
+        if (self->has_columns && i > 0 && call[-1].ended.order == call->sent.order)
+            call->sent.order++;
         call->is_compact =
             !call->is_held && (self->detail == DETAIL_COMPACT || (is_read && self->call_count > 3));
     }

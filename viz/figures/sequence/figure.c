@@ -21,12 +21,21 @@ static TraceText key_of(const Sequence *self, HostId host)
     return first;
 }
 
-static void place_tracks(Sequence *self, Rect area)
+static void choose_tracks(Sequence *self)
 {
-    const FigureInput *input = self->input;
     HostId hosts[TRACKS_MAX];
+    self->track_count = figure_actors(self->input, hosts, TRACKS_MAX);
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        Track *track = &self->tracks[i];
+        *track = (Track){.host = hosts[i], .is_client = figure_is_client(self->input, hosts[i])};
+        if (!track->is_client) track->key = key_of(self, hosts[i]);
+    }
+}
+
+static void place_rows(Sequence *self, Rect area)
+{
+    const Model *model = self->input->model;
     float width = 112;
-    self->track_count = figure_actors(input, hosts, TRACKS_MAX);
     float gaps = fmaxf((float)self->track_count - 1, 1), margin = gaps > 2 ? 36 : 50;
     rect_take_top(&area, 40);
     rect_take_bottom(&area, 30);
@@ -34,17 +43,15 @@ static void place_tracks(Sequence *self, Rect area)
     area = rect_inset(area, 0, (area.h - 2 * margin - gaps * self->pitch) / 2);
     for (uint32_t i = 0; i < self->track_count; i++) {
         Track *track = &self->tracks[i];
-        *track = (Track){.host = hosts[i],
-                         .is_client = figure_is_client(input, hosts[i]),
-                         .y = area.y + margin - 4 + (float)i * self->pitch};
+        track->y = area.y + margin - 4 + (float)i * self->pitch;
+        track->breadth = BAND_HEIGHT;
         if (track->is_client) {
-            ClientLook look = figure_client_look(input->model, hosts[i]);
+            ClientLook look = figure_client_look(model, track->host);
             width = fmaxf(width, diagram_client_width(self->diagram, look) + 8);
             continue;
         }
-        NodeLook look = figure_node_look(input->model, hosts[i]);
+        NodeLook look = figure_node_look(model, track->host);
         width = fmaxf(width, diagram_node_width(self->diagram, look, NODE_SIZE));
-        track->key = key_of(self, hosts[i]);
     }
     rect_take_left(&area, width + 18);
     self->plot = area;
@@ -63,6 +70,17 @@ static Moment start_of(Sequence *self)
     return start;
 }
 
+/* A compact pill is cut rather than given up, as long as enough of it remains. */
+static bool pills_fit_columns(const Sequence *self)
+{
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        const Call *call = &self->calls[i];
+        float least = call->is_compact ? PILL_ROOM_MIN : sequence_call_widths(self, call).request;
+        if (!call->is_held && sequence_pill_room(self, call) < least) return false;
+    }
+    return true;
+}
+
 static bool fits(Sequence *self, Moment start, Detail detail)
 {
     self->start = start;
@@ -71,6 +89,7 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     bool is_few = self->call_count <= CALLS_MAX;
     for (uint32_t i = 0; i < self->track_count; i++)
         is_few = is_few && self->tracks[i].values.count <= 1 + CHANGES_MAX;
+    if (self->has_columns && !pills_fit_columns(self)) return false;
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
 }
 
@@ -111,12 +130,18 @@ static void release(Sequence *self)
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     const Model *model = input->model;
+    Notes notes = {0};
     Sequence self = {.diagram = diagram,
                      .input = input,
+                     .has_columns = figure_is_narrow(input),
+                     .notes = &notes,
                      .end = input->end,
                      .now = {model->time, 2 * model->state.seq + 1}};
     if (self.end.seq < model->state.seq) self.end = (Moment){model->state.seq, model->time};
-    place_tracks(&self, figure_title(diagram, input, NULL));
+    Rect area = figure_title(diagram, input, NULL);
+    choose_tracks(&self);
+    if (self.has_columns) sequence_place_columns(&self, area);
+    else place_rows(&self, area);
     sequence_read_roles(&self);
     choose_detail(&self);
 
@@ -127,6 +152,8 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
     if (self.detail == DETAIL_BULK) sequence_draw_bulk(&self);
     sequence_draw_lanes(&self);
     if (self.detail != DETAIL_BULK) sequence_draw_messages(&self);
+    sequence_draw_notes(&self);
+    array_deinit(NULL, &notes);
     release(&self);
 }
 
@@ -135,7 +162,8 @@ void sequence_figure_draw_traffic(Diagram *diagram, const FigureInput *input,
 {
     Sequence self = {
         .diagram = diagram, .input = input, .end = input->end, .detail = DETAIL_TRAFFIC};
-    place_tracks(&self, input->area);
+    choose_tracks(&self);
+    place_rows(&self, input->area);
     sequence_read_roles(&self);
     sequence_draw_traffic(&self, traffic);
     release(&self);

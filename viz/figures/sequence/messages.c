@@ -22,6 +22,13 @@ static float x_at(Point from, Point to, float y)
 
 /* --- arrows --- */
 
+static void draw_arrow(const Sequence *self, uint64_t message, Point *path, uint32_t count,
+                       ArrowStyle style)
+{
+    for (uint32_t i = 0; i < count; i++) path[i] = sequence_point(self, path[i]);
+    diagram_arrow(self->diagram, message, path, count, style);
+}
+
 /* The path of a message as far as it has come. It waits at a cut until it arrives after all. */
 static void draw_flight(const Sequence *self, Transfer flight, Point from, Point to,
                         ArrowStyle style)
@@ -31,18 +38,22 @@ static void draw_flight(const Sequence *self, Transfer flight, Point from, Point
     uint64_t message = flight.sent.order * TRACKS_MAX + flight.to;
     bool has_arrived = sequence_has_passed(self, flight.arrived);
     if (cut) {
-        Point stop = {from.x + STOP_WIDTH, sequence_stop_y(self, cut, flight.from, flight.to)};
+        float delay = self->has_columns ? STOP_WIDTH / 2 : STOP_WIDTH,
+              half = self->has_columns ? 20 : 40;
+        Point stop = {from.x + delay, sequence_stop_y(self, cut, flight.from, flight.to)};
         float side = flight.to > flight.from ? 1 : -1;
         if (sequence_wall_below(self, cut) == TRACK_NONE)
-            diagram_partition(diagram, (Rect){stop.x - 40, stop.y + (side - 1) * WALL_HEIGHT / 2,
-                                              80, WALL_HEIGHT});
+            diagram_partition(
+                diagram,
+                sequence_rect(self, (Rect){stop.x - half, stop.y + (side - 1) * WALL_HEIGHT / 2,
+                                           2 * half, WALL_HEIGHT}));
         stop.y -= 11 * side;
         style.has_no_head = !has_arrived;
-        Point path[] = {from, stop, {fmaxf(stop.x, to.x - STOP_WIDTH), stop.y}, to};
-        diagram_arrow(diagram, message, path, has_arrived ? 4 : 2, style);
+        Point path[] = {from, stop, {fmaxf(stop.x, to.x - delay), stop.y}, to};
+        draw_arrow(self, message, path, has_arrived ? 4 : 2, style);
         if (has_arrived) return;
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stopped");
-        symbol_error(diagram, stop, 11);
+        symbol_error(diagram, sequence_point(self, stop), 11);
         return;
     }
     if (!has_arrived) {
@@ -51,7 +62,7 @@ static void draw_flight(const Sequence *self, Transfer flight, Point from, Point
         float part = fminf(fmaxf((now - from.x) / fmaxf(to.x - from.x, 1), 0.05f), 1);
         to = (Point){from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
     }
-    diagram_arrow(diagram, message, (Point[]){from, to}, 2, style);
+    draw_arrow(self, message, (Point[]){from, to}, 2, style);
 }
 
 static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed, const char *label)
@@ -65,9 +76,14 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     Color color = diagram_stroke(diagram, shard);
     draw_flight(self, flight, from, to,
                 (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
-    if (!label || !sequence_has_passed(self, flight.arrived) || to.x - from.x < 200 ||
+    if (!label || !sequence_has_passed(self, flight.arrived) ||
+        to.x - from.x < (self->has_columns ? 60 : 200) ||
         sequence_cut(self, flight.from, flight.to, flight.sent))
         return;
+    if (self->has_columns) {
+        sequence_note(self, from, to, (TextStyle){.color = diagram->colors.text2}, label);
+        return;
+    }
     bool is_crowded = false; /* by a request that waits between the two lanes */
     for (uint32_t i = 0; i < self->call_count && !is_dashed && flight.to > flight.from + 1; i++)
         is_crowded = is_crowded || self->calls[i].is_held;
@@ -90,12 +106,16 @@ static void draw_link(const Sequence *self, const SlowLink *link)
     Point lower = sequence_port(self, link->lower, link->upper, link->at);
     Point middle = {upper.x, (upper.y + lower.y) / 2};
     ArrowStyle style = {.color = diagram->colors.text2, .width = 2, .is_dashed = true};
-    diagram_arrow(diagram, link->at.order * TRACKS_MAX, (Point[]){middle, upper}, 2, style);
-    diagram_arrow(diagram, link->at.order * TRACKS_MAX + 1, (Point[]){middle, lower}, 2, style);
-    diagram_label(diagram, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
-                  (TextStyle){.color = diagram->colors.text2}, "%s %s",
-                  rounded_span_text(link->latency).chars,
-                  link->is_one_way ? "one way" : "each way");
+    draw_arrow(self, link->at.order * TRACKS_MAX, (Point[]){middle, upper}, 2, style);
+    draw_arrow(self, link->at.order * TRACKS_MAX + 1, (Point[]){middle, lower}, 2, style);
+    char text[OBJECT_TEXT_SIZE];
+    TextStyle plain = {.color = diagram->colors.text2};
+    snprintf(text, sizeof(text), "%s %s", rounded_span_text(link->latency).chars,
+             link->is_one_way ? "one way" : "each way");
+    if (self->has_columns) sequence_note(self, upper, lower, plain, text);
+    else
+        diagram_label(diagram, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
+                      plain, "%s", text);
 }
 
 /* --- calls --- */
@@ -106,10 +126,17 @@ static bool shows_stale(const Sequence *self, const Call *call)
            !figure_lists(self->input, "hide", "stale");
 }
 
-static PillLook request_pill(const Call *call)
+static float pill_size(const Sequence *self)
 {
-    return (PillLook){
-        .message = call->sent.order, .text = call->exchange.request, .width = PILL_WIDTH_MAX};
+    return self->has_columns ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL;
+}
+
+static PillLook request_pill(const Sequence *self, const Call *call)
+{
+    return (PillLook){.message = call->sent.order,
+                      .text = call->exchange.request,
+                      .size = pill_size(self),
+                      .width = PILL_WIDTH_MAX};
 }
 
 /* `text` has room for COMPACT_SIZE bytes. */
@@ -129,13 +156,14 @@ static PillLook reply_pill(const Sequence *self, const Call *call, char *text)
                               : has_failed     ? PILL_ERROR
                                                : PILL_REPLY,
                       .text = text,
+                      .size = pill_size(self),
                       .width = has_key ? 1.5f * PILL_WIDTH_MAX : PILL_WIDTH_MAX};
 }
 
 CallWidths sequence_call_widths(const Sequence *self, const Call *call)
 {
     char text[COMPACT_SIZE];
-    return (CallWidths){diagram_pill_width(self->diagram, request_pill(call)),
+    return (CallWidths){diagram_pill_width(self->diagram, request_pill(self, call)),
                         diagram_pill_width(self->diagram, reply_pill(self, call, text))};
 }
 
@@ -143,6 +171,22 @@ typedef struct CallPath {
     Point sent, arrived, replied, ended;
     float label_y;
 } CallPath;
+
+/* The pill that stands for a compact call at present. `text` has room for COMPACT_SIZE bytes. */
+static PillLook compact_pill(const Sequence *self, const Call *call, char *text)
+{
+    PillLook look = reply_pill(self, call, text);
+    if (shows_stale(self, call)) look.kind = PILL_ERROR;
+    if (!sequence_has_passed(self, call->ended)) {
+        look = request_pill(self, call);
+        snprintf(text, COMPACT_SIZE, "%s",
+                 figure_text(request_word(call->exchange.command, 0)).chars);
+        look.text = text;
+    }
+    look.align = ALIGN_CENTER;
+    if (self->has_columns) look.width = sequence_pill_room(self, call);
+    return look;
+}
 
 static CallPath path_of(const Sequence *self, const Call *call)
 {
@@ -152,7 +196,17 @@ static CallPath path_of(const Sequence *self, const Call *call)
                      sequence_port(self, call->node, call->client, call->replied),
                      sequence_port(self, call->client, call->node, call->ended),
                      self->tracks[call->client].y + side * fminf(56, self->pitch / 2 - 7)};
-    if (call->is_compact) path.sent.y = path.ended.y += side * PILL_HEIGHT / 2;
+    if (call->is_compact && self->has_columns) { /* both arrows meet the end of the pill */
+        char text[COMPACT_SIZE];
+        float width = diagram_pill_width(self->diagram, compact_pill(self, call, text));
+        float x =
+            (path.arrived.x + (call->exchange.has_reply ? path.replied.x : path.arrived.x)) / 2;
+        path.label_y = sequence_pill_y(self, call, width);
+        path.sent = (Point){x - 10, path.label_y + side * (width / 2 - 2)};
+        path.ended = (Point){x + 10, path.sent.y};
+    } else if (call->is_compact) {
+        path.sent.y = path.ended.y += side * PILL_HEIGHT / 2;
+    }
     return path;
 }
 
@@ -166,12 +220,17 @@ static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
     Instant until = has_ended ? call->ended : self->now;
     float y = self->tracks[call->client].y, right = fmaxf(sequence_x(self, until), path.sent.x + 8);
     diagram_object(diagram, OBJECT_SHAPE, self->tracks[call->client].host, "waiting");
-    draw_rect(&diagram->list, (Rect){path.sent.x, y - 4, right - path.sent.x, 8}, 4,
+    draw_rect(&diagram->list,
+              sequence_rect(self, (Rect){path.sent.x, y - 4, right - path.sent.x, 8}), 4,
               diagram->colors.text2, STROKE_NONE);
-    if (!has_ended || right - path.sent.x < WAIT_LABEL_MIN) return;
+    if (!has_ended) return;
+    char text[OBJECT_TEXT_SIZE];
+    snprintf(text, sizeof(text), "waits %s", rounded_span_text(until.time - call->sent.time).chars);
+    TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_CENTER};
     Point at = {(path.sent.x + right) / 2, y + (call->node > call->client ? -24.0f : 24.0f)};
-    diagram_label(diagram, at, (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER},
-                  "waits %s", rounded_span_text(until.time - call->sent.time).chars);
+    if (self->has_columns)
+        sequence_note(self, (Point){path.sent.x, y}, (Point){right, y}, style, text);
+    else if (right - path.sent.x >= WAIT_LABEL_MIN) diagram_label(diagram, at, style, "%s", text);
 }
 
 static void draw_call_arrows(const Sequence *self, const Call *call)
@@ -188,14 +247,19 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
         draw_transfer(self, call->confirmation, true, "confirmation");
     if (!call->exchange.has_reply || !sequence_has_passed(self, call->ended)) return;
     style.is_dashed = call->exchange.is_ask;
-    diagram_arrow(self->diagram, call->ended.order * TRACKS_MAX + call->client,
-                  (Point[]){path.replied, path.ended}, 2, style);
+    draw_arrow(self, call->ended.order * TRACKS_MAX + call->client,
+               (Point[]){path.replied, path.ended}, 2, style);
 }
 
 /* The word stands on the side of the reply that no copy crosses. */
 static void draw_stale(const Sequence *self, const Call *call, CallPath path)
 {
     Diagram *diagram = self->diagram;
+    TextStyle style = {.weight = WEIGHT_BOLD, .color = diagram->colors.danger_text};
+    if (self->has_columns) {
+        sequence_note(self, path.replied, path.ended, style, "stale");
+        return;
+    }
     float y = call->is_compact ? (path.ended.y + path.replied.y) / 2
                                : 2 * self->tracks[call->client].y - path.label_y;
     bool is_left = false;
@@ -208,29 +272,38 @@ static void draw_stale(const Sequence *self, const Call *call, CallPath path)
     bool is_crowded = call > self->calls && call[-1].is_stale &&
                       path.sent.x - sequence_x(self, call[-1].ended) < 150;
     if (is_left && is_crowded) y += 28;
-    TextStyle style = {.weight = WEIGHT_BOLD,
-                       .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
-                       .color = diagram->colors.danger_text};
+    style.align = is_left ? ALIGN_RIGHT : ALIGN_LEFT;
     diagram_label(diagram, (Point){is_left ? path.sent.x - 6 : path.ended.x + 6, y}, style,
                   "stale");
+}
+
+static void draw_column_pill(const Sequence *self, const Call *call, PillLook look, float x)
+{
+    look.align = ALIGN_CENTER;
+    look.width = sequence_pill_room(self, call);
+    float y = sequence_pill_y(self, call, diagram_pill_width(self->diagram, look));
+    diagram_pill(self->diagram, look, sequence_point(self, (Point){x, y}));
 }
 
 static void draw_call_labels(const Sequence *self, const Call *call)
 {
     char text[COMPACT_SIZE];
     CallPath path = path_of(self, call);
-    PillLook request = request_pill(call), reply = reply_pill(self, call, text);
+    PillLook request = request_pill(self, call), reply = reply_pill(self, call, text);
     bool has_ended = sequence_has_passed(self, call->ended);
     if (shows_stale(self, call)) {
         reply.kind = PILL_ERROR;
         draw_stale(self, call, path);
     }
     if (call->is_compact) {
-        FigureText command = figure_text(request_word(call->exchange.command, 0));
-        request.text = command.chars;
-        request.align = reply.align = ALIGN_CENTER;
-        diagram_pill(self->diagram, has_ended ? reply : request,
-                     (Point){path.arrived.x + 4, self->tracks[call->client].y});
+        Point at = {path.arrived.x + 4, self->tracks[call->client].y};
+        if (self->has_columns) at = (Point){(path.sent.x + path.ended.x) / 2, path.label_y};
+        diagram_pill(self->diagram, compact_pill(self, call, text), sequence_point(self, at));
+        return;
+    }
+    if (self->has_columns) {
+        draw_column_pill(self, call, request, path.sent.x - PILL_HEIGHT / 2 - 4);
+        if (has_ended) draw_column_pill(self, call, reply, path.ended.x + PILL_HEIGHT / 2 + 6);
         return;
     }
     float half = (path.arrived.y > path.sent.y ? 1.0f : -1.0f) * PILL_HEIGHT / 2;

@@ -18,6 +18,16 @@
 #define PX_PER_NS_MAX (150.0 / SIM_MS)
 #define IDLE_FACTOR   4u /* a break is so many times longer than all that is drawn to scale */
 
+/* In columns, labels take their height, and all pills share one row. */
+#define COLUMN_ROW    1u
+#define COLUMN_FLIGHT 10.0f
+#define COLUMN_TURN   14.0f
+#define COLUMN_GAP    6.0f
+#define COLUMN_PILL   (PILL_HEIGHT + 4)
+#define COLUMN_BREAK  44.0f
+#define COLUMN_HELD   70.0f
+#define COLUMN_TEXT   32.0f
+
 /* Keeps the anchors sorted; equal ones stay in the order of their addition. */
 static void add(Sequence *self, Anchor anchor)
 {
@@ -75,6 +85,37 @@ static void add_call(Sequence *self, const Call *call)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
 
+/* The pill of a request stands above its arrow, and that of a reply below. */
+static void add_column_call(Sequence *self, const Call *call)
+{
+    Anchor sent = plain(call->sent, COLUMN_GAP, 1), ended = plain(call->ended, COLUMN_FLIGHT, -1);
+    Anchor arrived = plain(call->arrived, COLUMN_FLIGHT, 0);
+    Anchor replied = plain(call->replied, COLUMN_TURN, 0);
+    sent.has_tick = true;
+    ended.has_tick = call->is_held;
+    if (call->is_compact) {
+        arrived.row = COLUMN_ROW;
+        arrived.left = (PILL_HEIGHT - COLUMN_TURN) / 2;
+        ended.row = COLUMN_ROW;
+        ended.left = -COLUMN_GAP;
+        ended.right = PILL_HEIGHT / 2 - COLUMN_FLIGHT - COLUMN_TURN / 2;
+    } else {
+        sent.row = ended.row = COLUMN_ROW;
+        sent.left = ended.right = COLUMN_PILL;
+    }
+    if (call->is_held) {
+        sent.right = COLUMN_HELD;
+        replied.row = COLUMN_ROW;
+        if (call->arrived.time == call->replied.time) arrived.row = COLUMN_ROW; /* after a cut */
+    }
+    add(self, sent);
+    add(self, arrived);
+    if (call->exchange.has_reply) add(self, replied);
+    add(self, ended);
+    if (call->confirmation.from != TRACK_NONE)
+        add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
+}
+
 static void add_track(Sequence *self, uint32_t index)
 {
     const Track *track = &self->tracks[index];
@@ -84,20 +125,32 @@ static void add_track(Sequence *self, uint32_t index)
         Anchor anchor = plain(value->at, 0, 0);
         anchor.row = 2 * index;
         anchor.right =
-            sequence_band_width(self, i + 1 == track->values.count ? track : NULL, value);
+            self->has_columns
+                ? COLUMN_TEXT
+                : sequence_band_width(self, i + 1 == track->values.count ? track : NULL, value);
         anchor.has_tick = value->change != KEY_STORED;
         add(self, anchor);
     }
     for (uint32_t i = 0; i < track->roles.count && track->key.size == 0; i++) {
         Anchor anchor = plain(track->roles.items[i].at, 0, 0);
         anchor.has_tick = true;
+        if (self->has_columns) { /* the previous role keeps the room for its word */
+            const RoleChange *role = &track->roles.items[i];
+            bool is_new = i == 0 || role->is_down != role[-1].is_down ||
+                          role->is_replica != role[-1].is_replica;
+            anchor.row = is_new ? 2 * index : TRACK_NONE;
+            anchor.right = is_new ? COLUMN_TEXT : 0;
+        }
         if (anchor.at.order > 2 * self->start.seq) add(self, anchor);
     }
 }
 
 static void add_events(Sequence *self)
 {
-    for (uint32_t i = 0; i < self->call_count; i++) add_call(self, &self->calls[i]);
+    for (uint32_t i = 0; i < self->call_count; i++) {
+        if (self->has_columns) add_column_call(self, &self->calls[i]);
+        else add_call(self, &self->calls[i]);
+    }
     for (uint32_t i = 0; i < self->copies.count; i++) {
         const Transfer *copy = &self->copies.items[i];
         if (copy->arrived.time == SIM_TIME_NEVER) continue;
@@ -108,9 +161,10 @@ static void add_events(Sequence *self)
     for (uint32_t i = 0; i < self->links.count; i++) {
         const SlowLink *link = &self->links.items[i];
         Anchor anchor = plain(link->at, LABEL_GAP, 0);
-        anchor.row = 2 * link->lower - 1;
-        anchor.right = LINK_WIDTH;
+        anchor.row = self->has_columns ? COLUMN_ROW : 2 * link->lower - 1;
+        anchor.right = self->has_columns ? COLUMN_PILL : LINK_WIDTH;
         add(self, anchor);
+        if (self->has_columns) continue;
         anchor.row = 2 * link->upper + 1;
         anchor.gap = anchor.right = 0;
         if (link->lower > link->upper + 1) add(self, anchor);
@@ -161,7 +215,8 @@ static float reserve_first_labels(const Sequence *self, float *free_from)
     for (uint32_t i = 0; i < self->track_count; i++) {
         const Track *track = &self->tracks[i];
         if (track->is_client) continue;
-        float width = sequence_band_width(self, track, &track->values.items[0]);
+        float width = self->has_columns ? COLUMN_TEXT + LABEL_GAP
+                                        : sequence_band_width(self, track, &track->values.items[0]);
         free_from[2 * (size_t)i] += width;
         widest = fmaxf(widest, width);
     }
@@ -169,7 +224,7 @@ static float reserve_first_labels(const Sequence *self, float *free_from)
         const Call *call = &self->calls[i];
         crosses = crosses || call->node > call->client + 1 || call->client > call->node + 1;
     }
-    return self->plot.x + (crosses ? widest : MARGIN);
+    return self->plot.x + (crosses ? widest : self->has_columns ? COLUMN_GAP : MARGIN);
 }
 
 /* Sets the x of all anchors, and returns the right end of the rightmost label. */
@@ -177,12 +232,22 @@ static float place(Sequence *self, double px_per_ns)
 {
     float free_from[2 * TRACKS_MAX];
     float x = reserve_first_labels(self, free_from), right = x;
+    float spread = (float)(px_per_ns / PX_PER_NS_MAX); /* spare height separates the calls */
+    float label_gap = self->has_columns ? COLUMN_GAP + 16 * spread : LABEL_GAP;
+    if (self->has_columns) /* among many columns, pills would cover the first labels */
+        free_from[COLUMN_ROW] = self->plot.x + (self->track_count > 3 ? COLUMN_TEXT : 0);
     for (uint32_t i = 0; i < self->anchors.count; i++) {
         Anchor *anchor = &self->anchors.items[i];
-        if (anchor->follows_break) x = fmaxf(x, right - BREAK_WIDTH / 3) + BREAK_WIDTH;
-        else if (i > 0) x += fmaxf(anchor->gap, (float)((double)span_before(self, i) * px_per_ns));
+        if (anchor->follows_break && self->has_columns) {
+            anchor->break_x = right + COLUMN_BREAK / 2;
+            x = free_from[COLUMN_ROW] = right + COLUMN_BREAK;
+        } else if (anchor->follows_break) {
+            x = fmaxf(x, right - BREAK_WIDTH / 3) + BREAK_WIDTH;
+        } else if (i > 0) {
+            x += fmaxf(anchor->gap, (float)((double)span_before(self, i) * px_per_ns));
+        }
         if (anchor->row != TRACK_NONE) {
-            x = fmaxf(x, free_from[anchor->row] + LABEL_GAP + anchor->left);
+            x = fmaxf(x, free_from[anchor->row] + label_gap + anchor->left);
             free_from[anchor->row] = x + anchor->right;
         }
         for (uint32_t k = i;

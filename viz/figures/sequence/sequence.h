@@ -2,10 +2,16 @@
  *
  *   events.c    what happens to the actors, from the trace
  *   scale.c     the x of each moment
- *   lanes.c     actors, their values or roles, and the time axis
+ *   lanes.c     actors, and their values or roles
+ *   axis.c      the time axis
  *   messages.c  single requests, replies and copies
  *   bulk.c      many of them, and the periods in which nodes acknowledge writes
+ *   columns.c   the form for narrow areas, in which time runs downwards
+ *   notes.c     its labels of arrows and periods
  *   traffic.c   the dashboard's form, with all messages of the cluster bus
+ *
+ * In both forms, x is the direction of time and y leads across the lanes. sequence_point and
+ * sequence_rect turn this into a place of the figure.
  *
  * Events are collected up to the end of the beat, so that the scale is the same in all its stills.
  * Only those up to `now` are drawn. */
@@ -15,11 +21,12 @@
 #include "viz/figures/sequence/figure.h"
 #include "viz/scene/exchanges.h"
 
-#define TRACKS_MAX  5u
-#define TRACK_NONE  UINT32_MAX
-#define CALLS_MAX   8u /* more requests are bulk traffic */
-#define BAND_HEIGHT 42.0f
-#define WALL_HEIGHT 26.0f
+#define TRACKS_MAX    5u
+#define TRACK_NONE    UINT32_MAX
+#define CALLS_MAX     8u /* more requests are bulk traffic */
+#define BAND_HEIGHT   42.0f
+#define WALL_HEIGHT   26.0f
+#define PILL_ROOM_MIN 130.0f /* between columns; less shows nothing of a message */
 
 /* A point of the time axis. `order` sorts those of equal time: twice the number of a record, or an
  * odd number for a moment between two records. */
@@ -56,7 +63,7 @@ typedef struct RoleChange {
 typedef struct Track { /* the lane of an actor */
     HostId host;
     bool is_client;
-    float y;
+    float y, breadth;             /* the middle of the lane, and the width of its bands */
     TraceText key;                /* whose value it shows; empty: it shows its role */
     ARRAY_OF(ValueChange) values; /* the first is the value at the start */
     ARRAY_OF(RoleChange) roles;   /* of the whole run; before the first it is a primary */
@@ -94,7 +101,16 @@ typedef struct Anchor { /* an instant that has a place of its own */
     bool has_tick;
     bool follows_break; /* the time since the previous one is left out */
     float x;
+    float break_x; /* of the break before it, between columns */
 } Anchor;
+
+typedef struct Note {
+    Point from, to; /* the line that it is about, in the figure */
+    TextStyle style;
+    char text[OBJECT_TEXT_SIZE];
+} Note;
+
+typedef ARRAY_OF(Note) Notes;
 
 typedef enum Detail { DETAIL_FULL, DETAIL_COMPACT, DETAIL_BULK, DETAIL_TRAFFIC } Detail;
 
@@ -104,7 +120,10 @@ typedef struct Sequence {
     Track tracks[TRACKS_MAX];
     uint32_t track_count;
     Rect plot;   /* between the actors and the right edge, above the axis */
-    float pitch; /* between two lanes */
+    float pitch; /* between two lanes, unless they are columns */
+    bool has_columns;
+    Rect heads;   /* above the columns, in the figure */
+    Notes *notes; /* of the columns, until all else is drawn */
     Detail detail;
     bool hides_backstage;
     Moment start, end;
@@ -119,6 +138,16 @@ typedef struct Sequence {
 static inline bool sequence_has_passed(const Sequence *self, Instant instant)
 {
     return !instant_is_before(self->now, instant);
+}
+
+static inline Point sequence_point(const Sequence *self, Point at)
+{
+    return self->has_columns ? (Point){at.y, at.x} : at;
+}
+
+static inline Rect sequence_rect(const Sequence *self, Rect rect)
+{
+    return self->has_columns ? (Rect){rect.y, rect.x, rect.h, rect.w} : rect;
 }
 
 /* --- events.c --- */
@@ -142,8 +171,7 @@ float sequence_x(const Sequence *self, Instant instant);
 /* --- lanes.c --- */
 
 void sequence_draw_lanes(const Sequence *self);
-void sequence_draw_axis(const Sequence *self);
-void sequence_draw_time_arrow(const Sequence *self); /* the axis without its ticks */
+void sequence_draw_line(const Sequence *self, Point from, Point to, Stroke stroke);
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
 /* Where a message leaves or meets a lane, on the side of another one. */
 Point sequence_port(const Sequence *self, uint32_t track, uint32_t other, Instant instant);
@@ -152,6 +180,26 @@ float sequence_stop_y(const Sequence *self, const Fault *cut, uint32_t from, uin
 /* Shades a period across all lanes, and labels it above them. */
 void sequence_draw_period(const Sequence *self, float left, float right, FlagKind kind,
                           const char *label);
+
+/* --- axis.c --- */
+
+void sequence_draw_axis(const Sequence *self);
+void sequence_draw_time_arrow(const Sequence *self); /* the axis without its ticks */
+
+/* --- columns.c --- */
+
+void sequence_place_columns(Sequence *self, Rect area);
+void sequence_draw_head(const Sequence *self, const Track *track);
+/* Writes at the top of a band. False: there is no room. Only a value is ever cut. */
+bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, const char *text);
+float sequence_pill_room(const Sequence *self, const Call *call); /* the greatest width */
+float sequence_pill_y(const Sequence *self, const Call *call, float width);
+
+/* --- notes.c --- */
+
+/* Asks for a label near a line. With style.on, it gets a background of that colour. */
+void sequence_note(const Sequence *self, Point from, Point to, TextStyle style, const char *text);
+void sequence_draw_notes(const Sequence *self);
 
 /* --- messages.c --- */
 

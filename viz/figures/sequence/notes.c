@@ -1,0 +1,157 @@
+/* notes.c -- the labels of arrows and periods; see sequence.h.
+ *
+ * Columns leave no fixed place for them. Each goes to the free place that is nearest to its
+ * subject, after all else has been drawn. */
+#include "viz/figures/sequence/sequence.h"
+
+#include "viz/figures/diagram/paragraph.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define STEP  4.0f   /* between the places that are tried */
+#define REACH 240.0f /* of these, around the subject */
+
+/* What it costs to cover something, in px of distance from the subject. */
+#define COST_LINE_BREAK 8.0f
+#define COST_BACKGROUND 30.0f /* a lane, a waiting bar or a brick */
+#define COST_ARROW      200.0f
+#define COST_LABEL      2000.0f
+
+typedef struct Obstacle {
+    Point from, to; /* the ends of a line, or opposite corners of a box */
+    bool is_line;
+    float cost;
+} Obstacle;
+
+typedef ARRAY_OF(Obstacle) Obstacles;
+
+typedef struct Spot {
+    Paragraph text;
+    Rect box;
+    float cost;
+    bool covers;
+} Spot;
+
+void sequence_note(const Sequence *self, Point from, Point to, TextStyle style, const char *text)
+{
+    Note note = {sequence_point(self, from), sequence_point(self, to), style, {0}};
+    snprintf(note.text, sizeof(note.text), "%s", text);
+    array_push(NULL, self->notes, note);
+}
+
+static void add_item(const Diagram *diagram, const DiagramObject *object, const DrawItem *item,
+                     Obstacles *obstacles)
+{
+    bool is_background = object->kind == OBJECT_PARTITION || strcmp(object->name, "lane") == 0 ||
+                         strcmp(object->name, "waiting") == 0;
+    Rect box = diagram_item_bounds(&diagram->list, item, diagram->metrics);
+    if (item->kind != DRAW_LINE) {
+        Obstacle solid = {{box.x, box.y},
+                          {rect_right(box), rect_bottom(box)},
+                          false,
+                          is_background ? COST_BACKGROUND : COST_LABEL};
+        array_push(NULL, obstacles, solid);
+        return;
+    }
+    const Point *points = diagram->list.points.items + item->first;
+    for (uint32_t i = 1; i < item->count; i++) {
+        Obstacle line = {points[i - 1], points[i], true,
+                         is_background ? COST_BACKGROUND : COST_ARROW};
+        array_push(NULL, obstacles, line);
+    }
+}
+
+static void find_obstacles(const Diagram *diagram, Obstacles *obstacles)
+{
+    array_clear(obstacles);
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *object = &diagram->objects.items[i];
+        uint32_t end = i + 1 < diagram->objects.count ? object[1].first : diagram->list.items.count;
+        for (uint32_t k = object->first; k < end && strcmp(object->name, "period") != 0; k++)
+            add_item(diagram, object, &diagram->list.items.items[k], obstacles);
+    }
+}
+
+static Rect box_between(Point a, Point b)
+{
+    return (Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)};
+}
+
+/* The distance from a box to the line through two points; negative if the line passes through it. */
+static float clearance(Rect box, Point a, Point b)
+{
+    Point center = rect_center(box);
+    float dx = b.x - a.x, dy = b.y - a.y;
+    float away = fabsf(dx * (center.y - a.y) - dy * (center.x - a.x));
+    return (away - (fabsf(dx) * box.h + fabsf(dy) * box.w) / 2) / fmaxf(hypotf(dx, dy), 1);
+}
+
+static float covering_cost(const Obstacles *obstacles, Rect box)
+{
+    float cost = 0;
+    for (uint32_t i = 0; i < obstacles->count; i++) {
+        const Obstacle *item = &obstacles->items[i];
+        if (rect_meets(box, box_between(item->from, item->to)) &&
+            (!item->is_line || clearance(box, item->from, item->to) < 0))
+            cost += item->cost;
+    }
+    return cost;
+}
+
+static void try_places(const Sequence *self, const Note *note, const Obstacles *obstacles,
+                       const Paragraph *text, Spot *best)
+{
+    Rect plot = sequence_rect(self, self->plot), box = {0, 0, text->width + 6, text->height + 4};
+    Point middle = point_between(note->from, note->to, 0.5f);
+    float top = fmaxf(plot.y, middle.y - box.h / 2 - REACH);
+    float bottom = fminf(rect_bottom(plot), middle.y + box.h / 2 + REACH);
+    for (uint32_t row = 0; top + STEP * (float)row + box.h <= bottom; row++) {
+        for (uint32_t column = 0; 2 + STEP * (float)column + box.w <= plot.w; column++) {
+            box.x = plot.x + 2 + STEP * (float)column;
+            box.y = top + STEP * (float)row;
+            float cost = COST_LINE_BREAK * (float)text->count +
+                         fmaxf(clearance(box, note->from, note->to), 0) +
+                         point_distance(rect_center(box), middle) / 4;
+            if (cost >= best->cost) continue;
+            float covering = covering_cost(obstacles, box);
+            if (cost + covering < best->cost)
+                *best = (Spot){*text, box, cost + covering, covering > 0};
+        }
+    }
+}
+
+static void draw_note(const Sequence *self, const Note *note, const Obstacles *obstacles)
+{
+    Diagram *diagram = self->diagram;
+    TextStyle style = note->style;
+    Spot best = {.cost = INFINITY};
+    style.size = TEXT_SIZE_SMALL;
+    style.align = ALIGN_CENTER;
+    style.width = self->plot.h - 12;
+    for (;;) { /* with ever more lines, until a word does not fit */
+        Paragraph text = paragraph_wrap(diagram, style, note->text);
+        if (text.is_clipped || style.width < 1) break;
+        try_places(self, note, obstacles, &text, &best);
+        style.width = text.width - 1;
+    }
+    if (best.text.count == 0) return;
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, note->text);
+    if (best.covers || style.on)
+        draw_rect(&diagram->list, best.box, 6, style.on ? style.on : diagram->background,
+                  STROKE_NONE);
+    paragraph_draw(diagram, &best.text, rect_center(best.box));
+}
+
+/* The later ones are the shorter ones, and have to be nearer to their subjects. */
+void sequence_draw_notes(const Sequence *self)
+{
+    Obstacles obstacles = {0};
+    for (uint32_t i = self->notes->count; i-- > 0;) {
+        find_obstacles(self->diagram, &obstacles);
+        draw_note(self, &self->notes->items[i], &obstacles);
+    }
+    array_deinit(NULL, &obstacles);
+}
