@@ -2,151 +2,23 @@
 #include "viz/figures/gossip/mesh.h"
 
 #include "sim/base/hash.h"
-#include "sim/trace/record.h"
 #include "viz/draw/contrast.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/gossip/mesh_facts.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 
-#define PLACES_MAX   12u
-#define LARGE_MAX    8u    /* so many nodes have the full size, and two notes each */
-#define RECORDS_MAX  1024u /* of one type; only the latest are examined */
+#define LARGE_MAX    8u /* so many nodes have the full size, and two notes each */
 #define COUNTS_WIDTH 250.0f
 #define NOTE_WIDTH   184.0f
 #define NOTE_WRAPPED 100.0f /* in a narrow area */
 #define LINE_HEIGHT  26.0f
 #define PI           3.14159265f
 
-typedef struct Mesh {
-    Diagram *diagram;
-    const FigureInput *input;
-    const Model *model;
-    Rect rect;
-    float size;               /* of a node */
-    HostId hosts[PLACES_MAX]; /* the rest is by place */
-    Rect bodies[PLACES_MAX];
-    uint32_t count, total; /* nodes with a place; all */
-    bool is_new[PLACES_MAX][PLACES_MAX], suspects[PLACES_MAX][PLACES_MAX];
-    bool meets[PLACES_MAX][PLACES_MAX]; /* the operator has told the first to meet the second */
-} Mesh;
-
-/* --- facts --- */
-
-static const HostState *process_of(const Mesh *self, HostId host)
-{
-    return &self->model->state.hosts.items[host];
-}
-
-static bool is_node(const Mesh *self, uint32_t host)
-{
-    return figure_has_actor(self->input, (HostId)host) &&
-           !figure_is_client(self->input, (HostId)host);
-}
-
-static bool is_alive(const Mesh *self, HostId host)
-{
-    ProcessStatus status = process_of(self, host)->status;
-    return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
-}
-
-static Belief belief_of(const Mesh *self, HostId host, HostId peer)
-{
-    const TraceState *state = &self->model->state;
-    NodeId node = process_of(self, peer)->node;
-    return node < state->nodes.count ? *state_belief(state, host, node) : belief_blank();
-}
-
-static bool is_cut(const Mesh *self, HostId a, HostId b)
-{
-    return is_alive(self, a) && is_alive(self, b) && !model_reachable(self->model, a, b);
-}
-
-/* Each node of a pair opens one. A cut link has none, even before its nodes notice. */
-static uint32_t connections(const Mesh *self, HostId a, HostId b)
-{
-    if (!is_alive(self, a) || !is_alive(self, b) || is_cut(self, a, b)) return 0;
-    return (uint32_t)belief_of(self, a, b).up + (uint32_t)belief_of(self, b, a).up;
-}
-
-static uint32_t place_of(const Mesh *self, HostId host)
-{
-    uint32_t place = 0;
-    while (place < self->count && self->hosts[place] != host) place++;
-    return place;
-}
-
-/* The places of a record's host and of a node; false if one of them has none. */
-static bool find_places(const Mesh *self, HostId host, NodeId peer, uint32_t *a, uint32_t *b)
-{
-    *a = place_of(self, host);
-    *b = place_of(self, figure_host_of(self->model, peer));
-    return *a < self->count && *b < self->count && process_of(self, self->hosts[*b])->node == peer;
-}
-
-static void find_new_pairs(Mesh *self)
-{
-    TraceRecord record;
-    Records records = figure_records(self->input, TRACE_PEER_UP, self->input->begin.seq);
-    for (uint32_t i = 0, a, b; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
-        if (record.u.PEER_UP.up && find_places(self, record.host, record.u.PEER_UP.peer, &a, &b))
-            self->is_new[a][b] = self->is_new[b][a] = true;
-    }
-}
-
-/* A MEET is the operator's command to its node, which then starts a handshake with an address. */
-static void find_meetings(Mesh *self)
-{
-    TraceRecord record, call;
-    Records records = figure_records(self->input, TRACE_HANDSHAKE_ADDED, self->input->scene.seq);
-    for (uint32_t i = 0; i < RECORDS_MAX && records_take_first(&records, &record); i++) {
-        uint32_t a = place_of(self, record.host);
-        if (a == self->count || record.cause == 0 || !figure_shows_record(self->input, record.seq))
-            continue;
-        trace_get(self->model->trace, record.cause, &call);
-        for (uint32_t b = 0; b < self->count && call.type == TRACE_CALL_SENT; b++)
-            self->meets[a][b] |=
-                process_of(self, self->hosts[b])->addr == record.u.HANDSHAKE_ADDED.addr;
-    }
-}
-
-/* FAIL replaces PFAIL, and also reaches nodes that have no suspicion. The records tell them apart. */
-static void find_suspicions(Mesh *self)
-{
-    uint64_t cleared[PLACES_MAX][PLACES_MAX] = {{0}};
-    TraceRecord record;
-    uint32_t a, b;
-    Records records = figure_records(self->input, TRACE_CLEARED, 0);
-    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
-        if (find_places(self, record.host, record.u.CLEARED.peer, &a, &b) && !cleared[a][b])
-            cleared[a][b] = record.seq;
-    }
-    records = figure_records(self->input, TRACE_SUSPECTED, 0);
-    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
-        if (find_places(self, record.host, record.u.SUSPECTED.peer, &a, &b) &&
-            record.seq > cleared[a][b] &&
-            belief_of(self, self->hosts[a], self->hosts[b]).flags & (FLAG_PFAIL | FLAG_FAIL))
-            self->suspects[a][b] = true;
-    }
-}
-
-static uint32_t suspected_by(const Mesh *self, uint32_t place)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < self->count; i++) count += self->suspects[i][place];
-    return count;
-}
-
-static uint32_t most_suspected(const Mesh *self)
-{
-    uint32_t most = 0;
-    for (uint32_t i = 1; i < self->count; i++) {
-        if (suspected_by(self, i) > suspected_by(self, most)) most = i;
-    }
-    return most;
-}
+/* --- options --- */
 
 static bool hides_flags(const Mesh *self)
 {
@@ -164,22 +36,6 @@ static bool all_refuse(const Mesh *self)
 }
 
 /* --- layout --- */
-
-/* With more nodes than places, those that the sentence names come first. */
-static void choose_nodes(Mesh *self)
-{
-    uint32_t hosts = self->model->hosts.count, named = 0;
-    for (uint32_t host = 0; host < hosts; host++) {
-        self->total += is_node(self, host);
-        named += is_node(self, host) && bitset_has(self->input->named, host);
-    }
-    for (uint32_t host = 0; host < hosts && self->count < PLACES_MAX; host++) {
-        if (!is_node(self, host)) continue;
-        if (bitset_has(self->input->named, host)) named--;
-        else if (self->count + named >= PLACES_MAX) continue;
-        self->hosts[self->count++] = (HostId)host;
-    }
-}
 
 /* Clockwise; the first two places are at either side of the top. */
 static Point direction_of(const Mesh *self, uint32_t place)
@@ -216,9 +72,9 @@ static void place_nodes(Mesh *self)
 
 static PairState state_of(const Mesh *self, uint32_t a, uint32_t b)
 {
-    if (is_cut(self, self->hosts[a], self->hosts[b])) return PAIR_CUT;
+    if (mesh_is_cut(self, self->hosts[a], self->hosts[b])) return PAIR_CUT;
     if (self->meets[a][b] || self->meets[b][a]) return PAIR_MET;
-    if (connections(self, self->hosts[a], self->hosts[b]) == 0) return PAIR_NONE;
+    if (mesh_connections(self, self->hosts[a], self->hosts[b]) == 0) return PAIR_NONE;
     return self->is_new[a][b] ? PAIR_NEW : PAIR_CONNECTED;
 }
 
@@ -288,8 +144,8 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     if (state == PAIR_CONNECTED && self->count > LARGE_MAX) style.width = 1.5f;
     DiagramObject *line = diagram_arrow(diagram, pair, ends, 2, style);
     line->state = state;
-    snprintf(line->name, sizeof(line->name), "%s %s", process_of(self, self->hosts[a])->name,
-             process_of(self, self->hosts[b])->name);
+    snprintf(line->name, sizeof(line->name), "%s %s", mesh_process_of(self, self->hosts[a])->name,
+             mesh_process_of(self, self->hosts[b])->name);
     if (state != PAIR_CUT) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cut");
     draw_cross(diagram, cross_point(self, a, b, ends));
@@ -324,7 +180,7 @@ static Notes notes_of(const Mesh *self, uint32_t place)
 {
     Notes notes = {0};
     HostId host = self->hosts[place], suspect = HOST_NONE;
-    const HostState *process = process_of(self, host);
+    const HostState *process = mesh_process_of(self, host);
     uint32_t suspects = 0;
     if (!state_runs_node(process)) return notes;
     for (uint32_t i = 0; i < self->count; i++) {
@@ -332,10 +188,11 @@ static Notes notes_of(const Mesh *self, uint32_t place)
         if (self->suspects[place][i]) suspect = self->hosts[i];
     }
     if (suspects > 0 && shows_timers(self)) {
-        if (suspects == 1) ADD_NOTE(notes, "no reply from %s", process_of(self, suspect)->name);
+        if (suspects == 1)
+            ADD_NOTE(notes, "no reply from %s", mesh_process_of(self, suspect)->name);
         else ADD_NOTE(notes, "%u nodes silent", suspects);
         ADD_NOTE(notes, "for %.3g s", (double)process->node_timeout_ms / 1000);
-    } else if (suspects == 1) ADD_NOTE(notes, "suspects %s", process_of(self, suspect)->name);
+    } else if (suspects == 1) ADD_NOTE(notes, "suspects %s", mesh_process_of(self, suspect)->name);
     else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
     if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
         ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);
@@ -382,8 +239,9 @@ static void draw_flag(const Mesh *self, uint32_t place)
 {
     HostId host = self->hosts[place];
     bool has_failed = self->model->hosts.items[host].worst_flag == FLAG_FAIL;
-    uint32_t count = suspected_by(self, place);
-    if (!has_failed && (count == 0 || count < suspected_by(self, most_suspected(self)))) return;
+    uint32_t count = mesh_suspected_by(self, place);
+    if (!has_failed && (count == 0 || count < mesh_suspected_by(self, mesh_most_suspected(self))))
+        return;
     Rect body = self->bodies[place];
     float outward = self->count > LARGE_MAX ? 10 : 4; /* past the name */
     Point at = {rect_center(body).x, body.y - outward};
@@ -410,8 +268,9 @@ static Point draw_counts(const Mesh *self, Point at)
     Diagram *diagram = self->diagram;
     uint32_t pairs = 0, sum = 0, hosts = self->model->hosts.count;
     for (uint32_t a = 0; a < hosts; a++) {
-        for (uint32_t b = a + 1; b < hosts && is_node(self, a); b++) {
-            uint32_t count = is_node(self, b) ? connections(self, (HostId)a, (HostId)b) : 0;
+        for (uint32_t b = a + 1; b < hosts && mesh_is_node(self, a); b++) {
+            uint32_t count =
+                mesh_is_node(self, b) ? mesh_connections(self, (HostId)a, (HostId)b) : 0;
             pairs += count > 0;
             sum += count;
         }
@@ -429,13 +288,14 @@ static void draw_summary(const Mesh *self, Point at)
     Diagram *diagram = self->diagram;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD,
                        .width = figure_is_portrait(self->input) ? self->rect.w : COUNTS_WIDTH};
-    uint32_t worst = most_suspected(self);
+    uint32_t worst = mesh_most_suspected(self);
     if (self->total > self->count) {
         diagram_label(diagram, at, style, "%u of %u nodes shown", self->count, self->total);
         at.y += LINE_HEIGHT + 6;
-    } else if (suspected_by(self, worst) > 1 && !hides_flags(self)) {
+    } else if (mesh_suspected_by(self, worst) > 1 && !hides_flags(self)) {
         diagram_label(diagram, at, style, "%s is suspected by %u",
-                      process_of(self, self->hosts[worst])->name, suspected_by(self, worst));
+                      mesh_process_of(self, self->hosts[worst])->name,
+                      mesh_suspected_by(self, worst));
         at.y += LINE_HEIGHT + 6;
     }
     style.color = diagram->colors.danger_text;
@@ -455,12 +315,12 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
     Rect counts =
         is_portrait ? rect_take_top(&self.rect, 96) : rect_take_left(&self.rect, COUNTS_WIDTH);
     if (is_portrait) rect_take_bottom(&self.rect, 2 * LINE_HEIGHT + 8); /* for the summary */
-    choose_nodes(&self);
+    mesh_choose_nodes(&self);
     if (self.count == 0) return;
     place_nodes(&self);
-    find_new_pairs(&self);
-    find_meetings(&self);
-    if (!hides_flags(&self) || shows_timers(&self)) find_suspicions(&self);
+    mesh_find_new_pairs(&self);
+    mesh_find_meetings(&self);
+    if (!hides_flags(&self) || shows_timers(&self)) mesh_find_suspicions(&self);
 
     draw_pairs(&self, PAIR_CONNECTED);
     bool has_met = draw_pairs(&self, PAIR_MET);

@@ -1,0 +1,134 @@
+/* mesh_facts.c -- see mesh_facts.h. */
+#include "viz/figures/gossip/mesh_facts.h"
+
+#include "sim/trace/record.h"
+
+#define RECORDS_MAX 1024u /* of one type; only the latest are examined */
+
+const HostState *mesh_process_of(const Mesh *self, HostId host)
+{
+    return &self->model->state.hosts.items[host];
+}
+
+bool mesh_is_node(const Mesh *self, uint32_t host)
+{
+    return figure_has_actor(self->input, (HostId)host) &&
+           !figure_is_client(self->input, (HostId)host);
+}
+
+static bool is_alive(const Mesh *self, HostId host)
+{
+    ProcessStatus status = mesh_process_of(self, host)->status;
+    return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+}
+
+static Belief belief_of(const Mesh *self, HostId host, HostId peer)
+{
+    const TraceState *state = &self->model->state;
+    NodeId node = mesh_process_of(self, peer)->node;
+    return node < state->nodes.count ? *state_belief(state, host, node) : belief_blank();
+}
+
+bool mesh_is_cut(const Mesh *self, HostId a, HostId b)
+{
+    return is_alive(self, a) && is_alive(self, b) && !model_reachable(self->model, a, b);
+}
+
+uint32_t mesh_connections(const Mesh *self, HostId a, HostId b)
+{
+    if (!is_alive(self, a) || !is_alive(self, b) || mesh_is_cut(self, a, b)) return 0;
+    return (uint32_t)belief_of(self, a, b).up + (uint32_t)belief_of(self, b, a).up;
+}
+
+static uint32_t place_of(const Mesh *self, HostId host)
+{
+    uint32_t place = 0;
+    while (place < self->count && self->hosts[place] != host) place++;
+    return place;
+}
+
+/* The places of a record's host and of a node; false if one of them has none. */
+static bool find_places(const Mesh *self, HostId host, NodeId peer, uint32_t *a, uint32_t *b)
+{
+    *a = place_of(self, host);
+    *b = place_of(self, figure_host_of(self->model, peer));
+    return *a < self->count && *b < self->count &&
+           mesh_process_of(self, self->hosts[*b])->node == peer;
+}
+
+void mesh_find_new_pairs(Mesh *self)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_PEER_UP, self->input->begin.seq);
+    for (uint32_t i = 0, a, b; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (record.u.PEER_UP.up && find_places(self, record.host, record.u.PEER_UP.peer, &a, &b))
+            self->is_new[a][b] = self->is_new[b][a] = true;
+    }
+}
+
+/* A MEET is the operator's command to its node, which then starts a handshake with an address. */
+void mesh_find_meetings(Mesh *self)
+{
+    TraceRecord record, call;
+    Records records = figure_records(self->input, TRACE_HANDSHAKE_ADDED, self->input->scene.seq);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_first(&records, &record); i++) {
+        uint32_t a = place_of(self, record.host);
+        if (a == self->count || record.cause == 0 || !figure_shows_record(self->input, record.seq))
+            continue;
+        trace_get(self->model->trace, record.cause, &call);
+        for (uint32_t b = 0; b < self->count && call.type == TRACE_CALL_SENT; b++)
+            self->meets[a][b] |=
+                mesh_process_of(self, self->hosts[b])->addr == record.u.HANDSHAKE_ADDED.addr;
+    }
+}
+
+/* FAIL replaces PFAIL, and also reaches nodes that have no suspicion. The records tell them apart. */
+void mesh_find_suspicions(Mesh *self)
+{
+    uint64_t cleared[MESH_PLACES_MAX][MESH_PLACES_MAX] = {{0}};
+    TraceRecord record;
+    uint32_t a, b;
+    Records records = figure_records(self->input, TRACE_CLEARED, 0);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (find_places(self, record.host, record.u.CLEARED.peer, &a, &b) && !cleared[a][b])
+            cleared[a][b] = record.seq;
+    }
+    records = figure_records(self->input, TRACE_SUSPECTED, 0);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        if (find_places(self, record.host, record.u.SUSPECTED.peer, &a, &b) &&
+            record.seq > cleared[a][b] &&
+            belief_of(self, self->hosts[a], self->hosts[b]).flags & (FLAG_PFAIL | FLAG_FAIL))
+            self->suspects[a][b] = true;
+    }
+}
+
+uint32_t mesh_suspected_by(const Mesh *self, uint32_t place)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->count; i++) count += self->suspects[i][place];
+    return count;
+}
+
+uint32_t mesh_most_suspected(const Mesh *self)
+{
+    uint32_t most = 0;
+    for (uint32_t i = 1; i < self->count; i++) {
+        if (mesh_suspected_by(self, i) > mesh_suspected_by(self, most)) most = i;
+    }
+    return most;
+}
+
+void mesh_choose_nodes(Mesh *self)
+{
+    uint32_t hosts = self->model->hosts.count, named = 0;
+    for (uint32_t host = 0; host < hosts; host++) {
+        self->total += mesh_is_node(self, host);
+        named += mesh_is_node(self, host) && bitset_has(self->input->named, host);
+    }
+    for (uint32_t host = 0; host < hosts && self->count < MESH_PLACES_MAX; host++) {
+        if (!mesh_is_node(self, host)) continue;
+        if (bitset_has(self->input->named, host)) named--;
+        else if (self->count + named >= MESH_PLACES_MAX) continue;
+        self->hosts[self->count++] = (HostId)host;
+    }
+}
