@@ -203,6 +203,24 @@ static void a_lesson_needs_only_a_key(void)
     bench_close(&bench);
 }
 
+/* With only its first key, the MGET would not explain the reply. */
+static void small_areas_shorten_requests_and_steps(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               CLUSTER HALF_MOVED "local shop = c:client { rate = 0 }\n"
+                                  "shop:connect(c.n1):call('MGET', key(1), key(12)) wait '1s'");
+    const Diagram *still = still_in(&bench, FIGURE_MIGRATION, 1500 * SIM_MS, FIGURE_NARROW);
+    CU_ASSERT_TRUE(still_has_text(still, "TRYAGAIN") && still_has_text(still, "MGET 2 keys"));
+
+    still = still_in(&bench, FIGURE_MIGRATION, 1500 * SIM_MS, FIGURE_PORTRAIT);
+    CU_ASSERT_TRUE(still_has_text(still, "MGET") && !still_has_text(still, "MGET {"));
+    CU_ASSERT_EQUAL(state_of(still, OBJECT_SHAPE, HOST_NONE, "NODE"), AHEAD);
+    CU_ASSERT_FALSE(still_has_text(still, "NODE"));
+    CU_ASSERT_TRUE(still_has_text(still, "MIGRATE"));
+    bench_close(&bench);
+}
+
 void test_figure_migration_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_migration", NULL, NULL);
@@ -216,4 +234,5 @@ void test_figure_migration_suite(void)
     CU_ADD_TEST(suite, an_atomic_migration_copies_and_then_switches);
     CU_ADD_TEST(suite, a_killed_operator_is_down);
     CU_ADD_TEST(suite, a_lesson_needs_only_a_key);
+    CU_ADD_TEST(suite, small_areas_shorten_requests_and_steps);
 }

@@ -19,7 +19,7 @@ static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
 {
     const MigrationLayout *layout = &scene->layout;
     Point at = place->reply_pill;
-    if (layout->is_portrait && !layout->is_shared) at = (Point){at.x + 10, place->reply[1].y};
+    if (layout->is_portrait && !layout->is_shared) at = (Point){at.x + 3, place->reply[1].y};
     if (layout->is_shared) at.x = layout->pills_end - 44;
     bool is_down = figure_node_look(scene->input->model, exchange->node).is_down;
     if (exchange->has_reply || (exchange->ended == 0 && !is_down)) return;
@@ -248,6 +248,7 @@ static void draw_operator_below(const MigrationScene *scene)
     Rect screen = draw_laptop(scene, (Point){rect_center(layout->frame).x, y}, CLIENT_HEIGHT);
     if (commands->count == 0 || scene->traffic.is_operator_down) return;
     Exchange command = abridged(scene, commands->items[commands->count - 1]);
+    migration_fit_request(scene, &command, 0, layout->middle.w + 16);
     bool is_left = command.node == scene->migration.hosts[SIDE_SOURCE];
     Point way[] = {{is_left ? screen.x - 8 : rect_right(screen) + 8, y},
                    {is_left ? layout->middle.x - 12 : rect_right(layout->middle) + 12, y}};

@@ -124,7 +124,7 @@ void migration_draw_steps(const MigrationScene *scene)
         total += widths[i];
     }
     float joint = fminf(is_short ? 12 : JOINT_WIDTH, (row.w - total) / (STEPS - 1));
-    float x = row.x + (row.w - total - joint * (STEPS - 1)) / (is_short ? 1 : 2);
+    float x = row.x + (row.w - total - joint * (STEPS - 1)) / (is_short ? 1.0f : 2.0f);
     for (uint32_t i = 0; i < STEPS; i++) {
         StepState state = steps[i].state;
         bool is_known = state != STEP_AHEAD || !figure_lists(scene->input, "hide", "plan");

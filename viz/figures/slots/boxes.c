@@ -153,22 +153,16 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
     Point at = {rect_center(heading).x, heading.y + 22};
     Tally tally = {0};
     if (boxes->is_single) {
-        char start[96];
-        snprintf(start, sizeof(start), "hash of %s ", figure_text(boxes->keys.before).chars);
-        if (figure_is_portrait(input)) { /* two lines */
-            diagram_label(diagram, at, style, "%s", start);
-            start[0] = '\0';
-            at.y += rect_take_top(&area, 40).h;
-        }
-        diagram_label(diagram, at, style, "%s= %u = %u \xC3\x97 %u + %u", start, hash, servers,
-                      hash / servers, hash % servers);
+        diagram_label(diagram, at, style, "hash of %s = %u = %u \xC3\x97 %u + %u",
+                      figure_text(boxes->keys.before).chars, hash, servers, hash / servers,
+                      hash % servers);
         rect_take_top(&area, 44);
         area.h = fminf(area.h, 200);
     } else {
         boxes_draw_rule(diagram, servers, heading);
         tally = tally_of(boxes, progress);
     }
-    uint32_t columns = figure_is_portrait(input) && !boxes->is_single && servers > 2 ? 2 : servers;
+    uint32_t columns = figure_is_portrait(input) && servers > 2 ? 2 : servers;
     float gap = area.w < FIGURE_AREA.w ? 8 : GAP;
     for (uint32_t i = 0; i < servers; i++) {
         Rect inside =

@@ -8,14 +8,13 @@
 #include <math.h>
 #include <stdio.h>
 
-#define SAMPLES     8u /* requests that are shown at a time */
-#define WINDOW_MIN  ((SimSpan)400 * SIM_MS)
-#define FALL        0.5f /* the part of the window in which a request is on its way */
-#define DOT         10.0f
-#define SCAN_MAX    400u /* requests of other clients that are skipped in search of one */
-#define FRAME_GAP   64u  /* slots: less than the width of a frame's line */
-#define STALE       "out of date"
-#define POINTER_BAR 600.0f /* on a shorter map, that label has no pointer */
+#define SAMPLES    8u /* requests that are shown at a time */
+#define WINDOW_MIN ((SimSpan)400 * SIM_MS)
+#define FALL       0.5f /* the part of the window in which a request is on its way */
+#define DOT        10.0f
+#define SCAN_MAX   400u   /* requests of other clients that are skipped in search of one */
+#define FRAME_GAP  64u    /* slots: less than the width of a frame's line */
+#define SHORT_MAP  600.0f /* px: it has a shorter label */
 
 /* --- the map --- */
 
@@ -42,8 +41,9 @@ static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRun
     if (widest.host == HOST_NONE) return;
     Rect frame = range_rect(bar, widest.first, widest.last);
     TextStyle style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
-    bool has_pointer = bar.w >= POINTER_BAR;
-    float width = diagram_text_width(diagram, style, has_pointer ? "\xE2\x80\xB9 " STALE : STALE);
+    const char *label = bar.w < SHORT_MAP ? "outdated" : "out of date";
+    float width = diagram_text_width(diagram, style, label) +
+                  diagram_text_width(diagram, style, "\xE2\x80\xB9 ");
     for (int side = 0; side < 3; side++) { /* inside, to the right, to the left */
         float x = side == 0   ? rect_center(frame).x - width / 2
                   : side == 1 ? rect_right(frame) + 10
@@ -55,9 +55,9 @@ static void draw_stale_label(Diagram *diagram, const Model *model, const SlotRun
             if (run.host == HOST_NONE || x < rect.x || x + width > rect_right(rect)) continue;
             style.color = diagram_ink(diagram, slots_shard(model, run.host));
             style.on = diagram_fill(diagram, slots_shard(model, run.host));
-            diagram_label(diagram, (Point){x, rect_center(bar).y}, style, "%s" STALE "%s",
-                          has_pointer && side == 1 ? "\xE2\x80\xB9 " : "",
-                          has_pointer && side == 2 ? " \xE2\x80\xBA" : "");
+            diagram_label(diagram, (Point){x, rect_center(bar).y}, style, "%s%s%s",
+                          side == 1 ? "\xE2\x80\xB9 " : "", label,
+                          side == 2 ? " \xE2\x80\xBA" : "");
             return;
         }
     }

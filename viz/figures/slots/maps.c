@@ -11,7 +11,6 @@
 #define CLIENTS_MAX 3u
 #define PITCH_MAX   124.0f
 #define BAR_HEIGHT  44.0f
-#define LAPTOP_ROW  64.0f
 
 typedef struct MapRow {
     HostId host; /* HOST_NONE: the script supplies the map */
@@ -57,9 +56,6 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
 {
     const Model *model = input->model;
     Rect screen = {input->area.x + 12, bar.y - 6, bar.x - input->area.x - 52, 46};
-    bool is_portrait = figure_is_portrait(input);
-    if (is_portrait)
-        screen = (Rect){screen.x, bar.y - 62, diagram_client_width(diagram, look_of(map)), 42};
     diagram_client(diagram, look_of(map), screen);
     MapCounts counts = slots_draw_client_map(
         diagram, model,
@@ -75,10 +71,6 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
         diagram_label(diagram, at, style, "knows %s slot%s", count_text(counts.known).chars,
                       counts.known == 1 ? "" : "s");
     style = (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .width = bar.w - 270};
-    if (is_portrait) { /* beside the laptop */
-        style.width = bar.w - screen.w - 36;
-        at.y = bar.y - 24;
-    }
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
 
@@ -94,12 +86,7 @@ void slots_picture_maps(Diagram *diagram, const FigureInput *input, TraceText ro
         left = fmaxf(left, diagram_client_width(diagram, look_of(&maps[count])) + 52);
     }
     if (count == 0) return;
-    float above = 0;
-    if (figure_is_portrait(input)) { /* each label stands above its bar */
-        left = 0;
-        above = rect_take_top(&area, LAPTOP_ROW).h;
-    }
-    float pitch = floorf(fminf((area.h - BAR_HEIGHT - 16) / (float)count, PITCH_MAX + above));
+    float pitch = floorf(fminf((area.h - BAR_HEIGHT - 16) / (float)count, PITCH_MAX));
     float y = area.y + floorf((area.h - BAR_HEIGHT - pitch * (float)count) / 2);
     for (uint32_t i = 0; i < count; i++) {
         draw_row(diagram, input, &maps[i],
@@ -107,9 +94,7 @@ void slots_picture_maps(Diagram *diagram, const FigureInput *input, TraceText ro
         array_deinit(NULL, &maps[i].supplied);
     }
     Rect bar = {area.x + left, y + pitch * (float)count, area.w - left, BAR_HEIGHT};
-    diagram_label(diagram,
-                  above > 0 ? (Point){rect_center(bar).x, bar.y - 20}
-                            : (Point){area.x + (left - 28) / 2, rect_center(bar).y},
+    diagram_label(diagram, (Point){area.x + (left - 28) / 2, rect_center(bar).y},
                   (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "owners");
     slots_draw_owner_bar(diagram, input, NULL, bar);
 }
