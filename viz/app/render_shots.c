@@ -194,7 +194,7 @@ void moments_deinit(Moments *moments)
 /* A moment is shown a little later, with its first effects, but before the next moment or step. */
 void moments_show(const Moments *moments, App *app, uint32_t index)
 {
-    TraceRecord record = record_at(app, moments->records.items[index]), next;
+    TraceRecord record = record_at(app, moments->records.items[index]);
     SimTime time = record.time + SETTLE_SPAN;
     if (time < moments->from) time = moments->from;
     if (time > moments->until) time = moments->until;
@@ -202,10 +202,10 @@ void moments_show(const Moments *moments, App *app, uint32_t index)
         index + 1 < moments->records.count ? moments->records.items[index + 1] : UINT64_MAX;
     Records steps = records_between(&app->index.records, TRACE_STEP, record.seq, limit);
     if (steps.count > 0) limit = steps.seqs[0];
-    next = limit == UINT64_MAX ? (TraceRecord){.time = SIM_TIME_NEVER} : record_at(app, limit);
+    SimTime next = limit == UINT64_MAX ? SIM_TIME_NEVER : record_at(app, limit).time;
     if (record.type == TRACE_PREDICT) play_go_to_record(app, record.seq);
-    else if (next.time == record.time) play_go_to_record(app, limit - 1);
-    else play_jump(app, time < next.time ? time : next.time - 1);
+    else if (next == record.time) play_go_to_record(app, limit - 1);
+    else play_jump(app, time < next ? time : next - 1);
 }
 
 void moments_describe(const Moments *moments, const App *app, Text *out)
