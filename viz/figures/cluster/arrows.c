@@ -3,6 +3,9 @@
 
 #include "viz/scene/request.h"
 
+#include <stdio.h>
+#include <string.h>
+
 static const ClientBox *client_of(const Cluster *self, const Request *request)
 {
     const ClientBox *client = self->clients;
@@ -45,24 +48,60 @@ static void draw_arrows(const Cluster *self, const Request *request)
     diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
 }
 
+/* In a row, it may stand on an arrow. */
+static void draw_missing_reply(Diagram *diagram, const Request *request, Point at, bool is_in_row)
+{
+    const char *text = request->exchange.is_refused ? "refused" : "no reply";
+    TextStyle style = {
+        .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .color = diagram->colors.danger_text};
+    float width = diagram_text_width(diagram, style, text) + 8;
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text);
+    if (is_in_row)
+        draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 14, width, 28}, 6,
+                  diagram->background, STROKE_NONE);
+    diagram_text(diagram, at, style, text);
+}
+
 static void draw_pills(const Cluster *self, const Request *request)
 {
     Diagram *diagram = self->diagram;
     for (LaneKind lane = LANE_REQUEST; lane <= LANE_REPLY; lane++) {
-        Point at = {request->x, cluster_lane_y(self, client_of(self, request), lane)};
+        const ClientBox *client = client_of(self, request);
+        bool has_rows = self->sides[client->side].pill_rows > 0;
+        Point at = has_rows ? cluster_pill_in_row(self, client, request, lane)
+                            : (Point){request->x, cluster_lane_y(self, client, lane)};
         PillLook look = cluster_pill_look(request, lane);
         if (look.kind == PILL_REPLY && cluster_reply_is_stale(self, &request->exchange))
             look.kind = PILL_ERROR;
         look.width = request->width;
         if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
         if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);
-        else
-            diagram_label(diagram, at,
-                          (TextStyle){.weight = WEIGHT_SEMIBOLD,
-                                      .align = ALIGN_CENTER,
-                                      .color = diagram->colors.danger_text},
-                          request->exchange.is_refused ? "refused" : "no reply");
+        else draw_missing_reply(diagram, request, at, has_rows);
     }
+}
+
+static bool says(TraceText sentence, const char *words)
+{
+    size_t size = strlen(words);
+    for (size_t at = 0; at + size <= sentence.size; at++) {
+        if (memcmp(sentence.chars + at, words, size) == 0) return true;
+    }
+    return false;
+}
+
+/* A compact area seldom has room to cross the bar at the slot. If the sentence names the slot, its
+ * number then stands below the bar. */
+static void draw_named_slot(const Cluster *self, const Side *side, const Request *request)
+{
+    char text[24];
+    TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true};
+    snprintf(text, sizeof(text), "slot %d", request_key_slot(request->exchange.key));
+    float x = request->descent.x + LANE_DISTANCE, below = rect_bottom(side->bar);
+    float width = diagram_text_width(self->diagram, style, text);
+    if (x + width > rect_right(side->bar)) x -= 2 * LANE_DISTANCE + width;
+    if (self->is_compact && self->has_bar && !request->descent.is_bent &&
+        side->rows.y[0] - below >= 2 * NOTE_HEIGHT && says(self->input->sentence, text))
+        diagram_label(self->diagram, (Point){x, below + 20}, style, "%s", text);
 }
 
 /* The number of the slot, on the outside of the only descent. */
@@ -75,13 +114,15 @@ static void draw_slot_label(const Cluster *self, const Side *side)
         if (slot >= 0 && slot != request_key_slot(request->exchange.key)) return;
     }
     if (!request->descent.is_at_slot || request->is_aside || request->descent.is_blocked ||
-        self->side_count > 1)
+        self->side_count > 1 || side->pill_rows > 0) {
+        draw_named_slot(self, side, request);
         return;
+    }
     bool is_left = request->descent.x < client_of(self, request)->screen.x;
     TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true,
                        .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
                        .color = self->diagram->colors.text2};
-    Point at = {request->descent.x + (is_left ? -14.0f : 14.0f), self->bar_y - 20};
+    Point at = {request->descent.x + (is_left ? -14.0f : 14.0f), side->bar.y - 20};
     float room = is_left ? at.x - side->rect.x : rect_right(side->rect) - at.x;
     if (room >= diagram_text_width(self->diagram, style, "slot 16383"))
         diagram_label(self->diagram, at, style, "slot %d", request_key_slot(request->exchange.key));

@@ -29,7 +29,7 @@ float cluster_ballots_height(const Cluster *self)
 
 float cluster_ballots_width(const Cluster *self)
 {
-    return has_ballots(self) && self->zone_count > 0 ? 148.0f : 0;
+    return has_ballots(self) && self->zone_count > 0 && !self->is_portrait ? 148.0f : 0;
 }
 
 static void count(const Cluster *self, HostId host, Tally *tally)
@@ -105,9 +105,13 @@ static void draw_zone_ballot(const Cluster *self, uint32_t row)
         snprintf(text, sizeof(text), "%u of %u up", tally.running, tally.voters);
     else if (tally.voters > 0)
         snprintf(text, sizeof(text), "%u voter%s", tally.voters, tally.voters == 1 ? "" : "s");
-    Rect box = {rect_right(self->sides[0].bar) + 20,
-                self->row_y[row] + (self->row_height[row] - BALLOT_HEIGHT) / 2,
+    const Side *side = &self->sides[0];
+    float middle = side->rows.y[row] + side->rows.height[row] / 2;
+    Rect box = {rect_right(side->bar) + 20, middle - BALLOT_HEIGHT / 2,
                 cluster_ballots_width(self) - 20, BALLOT_HEIGHT};
+    if (self->is_portrait) /* below the name of the zone */
+        box =
+            (Rect){side->rect.x + 8, middle + 12, cluster_zone_label_width(self) + 8, FLAG_HEIGHT};
     snprintf(name, sizeof(name), "ballot %u", row);
     draw_ballot(self->diagram, name, tally, text, box);
 }
@@ -116,11 +120,11 @@ static void draw_tally(const Cluster *self)
 {
     Tally tally = tally_of(self, NULL);
     uint32_t quorum = tally.voters / 2 + 1;
-    TextStyle style = {26, WEIGHT_BOLD, .align = ALIGN_CENTER};
+    TextStyle style = {self->is_portrait ? 24 : 26, WEIGHT_BOLD, .align = ALIGN_CENTER};
     if (tally.voters == 0 || self->input->is_question) return;
     if (tally.running < quorum) style.color = self->diagram->colors.danger_text;
-    Point at = {rect_center(self->sides[0].bar).x,
-                self->bottom + cluster_ballots_height(self) - TALLY_HEIGHT / 2 + 5};
+    Point at = {rect_center(self->is_portrait ? self->area : self->sides[0].bar).x,
+                self->sides[0].rows.bottom + cluster_ballots_height(self) - TALLY_HEIGHT / 2 + 5};
     diagram_label(self->diagram, at, style, "%u of %u can vote. The quorum is %u.", tally.running,
                   tally.voters, quorum);
 }

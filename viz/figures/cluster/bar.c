@@ -189,7 +189,7 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
         const ClientBox *client = &self->clients[i];
         if (&self->sides[client->side] == side && client->has_neighbours) return false;
     }
-    return plate->y >= self->area.y &&
+    return plate->y >= side->rect.y &&
            !(self->client_count > 0 && is_above_descent(self, plate->x, rect_right(*plate)));
 }
 
@@ -223,7 +223,7 @@ static void draw_small_labels(const Cluster *self, const Side *side, const Bar *
     Diagram *diagram = self->diagram;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
     float y = side->bar.y - 16, free = side->bar.x;
-    if (side->request_count > 0 || y - 10 < self->area.y) return;
+    if (side->request_count > 0 || y - 10 < side->rect.y) return;
     diagram_focus(diagram, true);
     for (const SlotRun *run = bar->runs; run < bar->runs + bar->count; run++) {
         Rect rect = range_rect(side->bar, run->first, run->last);

@@ -16,13 +16,14 @@
 #define NAME_WIDTH_MAX 420.0f
 
 static const struct {
-    float text_size, height, inset, foot;
+    float text_size, height, inset, foot, least_width;
 } forms[] = {
-    [KEYS_LARGE] = {TEXT_SIZE_LABEL, KEY_HEIGHT, INSET + 4, 16},
-    [KEYS_SMALL] = {TEXT_SIZE_SMALL, 32, INSET, 14},
-    [KEYS_TWO_LINES] = {TEXT_SIZE_SMALL, KEY_HEIGHT_TWO_LINES, INSET, 14},
-    [KEYS_NAMES] = {TEXT_SIZE_SMALL, 32, INSET, 14},
-    [KEYS_CUT] = {TEXT_SIZE_SMALL, 32, INSET, 14},
+    [KEYS_LARGE] = {TEXT_SIZE_LABEL, KEY_HEIGHT, INSET + 4, 16, CARD_WIDTH_MIN},
+    [KEYS_SMALL] = {TEXT_SIZE_SMALL, 32, INSET, 14, CARD_WIDTH_MIN},
+    [KEYS_TWO_LINES] = {TEXT_SIZE_SMALL, KEY_HEIGHT_TWO_LINES, INSET, 14, CARD_WIDTH_MIN},
+    [KEYS_TIGHT] = {TEXT_SIZE_SMALL, KEY_HEIGHT_TWO_LINES, 5, 14, 120},
+    [KEYS_NAMES] = {TEXT_SIZE_SMALL, 32, INSET, 14, CARD_WIDTH_MIN},
+    [KEYS_CUT] = {TEXT_SIZE_SMALL, 32, INSET, 14, CARD_WIDTH_MIN},
 };
 
 static KeyState state_at(const Cluster *self, uint32_t key, HostId host, uint64_t seq)
@@ -113,7 +114,7 @@ static float card_width(const Cluster *self, const Column *column, uint32_t per_
         float width = key_width(self, key, self->key_form <= KEYS_SMALL ? &longest : NULL);
         cell = fmaxf(cell, fminf(width, NAME_WIDTH_MAX));
     }
-    return fmaxf(CARD_WIDTH_MIN,
+    return fmaxf(forms[self->key_form].least_width,
                  (float)per_row * (cell + CELL_GAP) - CELL_GAP + 2 * forms[self->key_form].inset);
 }
 
@@ -235,8 +236,7 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     FigureText name = figure_text(self->keys[key]), value = figure_text(state.value);
     look.name = name.chars;
     look.label = is_unused ? "" : name.chars;
-    bool has_room =
-        self->key_form <= KEYS_TWO_LINES || key_width(self, key, &state.value) <= rect.w;
+    bool has_room = self->key_form <= KEYS_TIGHT || key_width(self, key, &state.value) <= rect.w;
     if (look.state != KEY_ABSENT && has_room) look.value = value.chars;
     bool was_in_focus = diagram_focus(self->diagram, self->diagram->in_focus ||
                                                          figure_names(self->input, name.chars));

@@ -1,11 +1,13 @@
 /* cluster.h -- what the files of the cluster figure share.
  *
  * The figure has one *side* for each island and cluster. A side has clients, a slot bar, and a
- * column for each shard, with its primary in the first row and its other nodes in the second.
+ * column for each shard, with its primary in the first row and its other nodes in the second. In a
+ * portrait area the sides are *vertical*: they stand below each other.
  *
  *   members.c   which nodes and clients are drawn, on which side and in which column
  *   writes.c    writes that exist on one side of a cut only
- *   layout.c    which nodes are open, and the heights of the rows
+ *   layout.c    which nodes are open, and how large they are
+ *   rows.c      the heights of sides and rows
  *   columns.c   the widths of sides and columns, and the places of what is in them
  *   cards.c     the watched keys of open nodes
  *   runs.c      the owners of a side's slots, and which ranges have funnels
@@ -16,6 +18,7 @@
  *   operator.c  which commands of the operator are drawn
  *   routes.c    the path from a client to a node
  *   requests.c  single requests and their replies, and the places of the clients
+ *   pill_rows.c the places of their pills where the lanes are too short
  *   arrows.c    their arrows and pills
  *   traffic.c   bulk traffic
  *   figure.c    the order of all this, and the cues */
@@ -36,6 +39,7 @@
 #define NODE_SIZE_LEAST     44.0f
 #define SCREEN_HEIGHT       54.0f
 #define NOTE_HEIGHT         28.0f
+#define FIELD_HEIGHT_MIN    52.0f
 #define BAND_WIDTH          48.0f /* of a funnel that runs down through zones */
 
 /* Acknowledged writes that a cut keeps from a replica. */
@@ -43,6 +47,7 @@ typedef struct IsolatedWrites {
     uint64_t count;
     bool is_expected; /* there are some by the end of the beat, and they get a field */
     bool is_lost;
+    bool is_detached; /* the field stands below all nodes of the side */
     Rect rect;
 } IsolatedWrites;
 
@@ -67,7 +72,7 @@ typedef struct Column {
 
 /* The points of an arrow from a client to a node. */
 typedef struct Route {
-    Point points[6];
+    Point points[10];
     uint32_t count;
 } Route;
 
@@ -80,6 +85,8 @@ typedef struct Descent {
     bool is_blocked;      /* the network stops them */
     bool is_behind;       /* they pass behind the bar, since the range there is another node's */
     bool is_bent;         /* below the bar, they cross over to `entry` */
+    bool is_across;   /* they run along the margin to another vertical side, and there to `entry` */
+    bool ends_at_bar; /* of that side */
     float entry;
 } Descent;
 
@@ -92,11 +99,19 @@ typedef struct Request {
     bool is_aside; /* its pills stand beside the arrows */
 } Request;
 
+typedef struct Rows {
+    float top, bottom; /* of the clients; of the room for nodes and notes */
+    float y[CLUSTER_ZONES_MAX], height[CLUSTER_ZONES_MAX];
+} Rows;
+
 typedef struct Side {
     uint16_t island;
     uint32_t group;
     uint32_t hidden, hidden_down; /* nodes in its stack */
     Rect rect, bar, stack;
+    Rows rows;
+    bool has_caption;
+    uint32_t pill_rows; /* between its clients and its bar; 0: pills stand on the lanes */
     Request requests[CLUSTER_SHOWN_MAX];
     uint32_t request_count;
 } Side;
@@ -109,14 +124,22 @@ typedef struct ClientBox {
     Rect screen;
 } ClientBox;
 
-typedef enum KeyForm { KEYS_LARGE, KEYS_SMALL, KEYS_TWO_LINES, KEYS_NAMES, KEYS_CUT } KeyForm;
+typedef enum KeyForm {
+    KEYS_LARGE,
+    KEYS_SMALL,
+    KEYS_TWO_LINES,
+    KEYS_TIGHT,
+    KEYS_NAMES,
+    KEYS_CUT
+} KeyForm;
 
 typedef struct Cluster {
     Diagram *diagram;
     const FigureInput *input;
     const Model *model;
     Rect area;
-    bool is_overview;
+    bool is_overview, is_portrait;
+    bool is_compact; /* it is short of width, but not of height */
 
     uint8_t group_of[HOSTS_MAX]; /* nodes of one group share a bar */
     Side sides[CLUSTER_SIDES_MAX];
@@ -133,9 +156,8 @@ typedef struct Cluster {
     KeyForm key_form;
     uint32_t key_rows;
     float node_size, partition_width;
-    float top, bar_y, bottom; /* of the clients; of the bar; of the room for nodes and notes */
     uint32_t row_count;
-    float row_y[CLUSTER_ZONES_MAX], row_height[CLUSTER_ZONES_MAX];
+    uint32_t wanted_pill_rows[CLUSTER_SIDES_MAX]; /* by the requests, for the next layout */
 } Cluster;
 
 static inline bool cluster_hides(const Cluster *self, const char *part)
@@ -158,10 +180,20 @@ static inline uint32_t cluster_side_of(const Cluster *self, const NodeBox *node)
     return self->columns[node->column].side;
 }
 
+static inline const Side *cluster_side(const Cluster *self, const NodeBox *node)
+{
+    return &self->sides[cluster_side_of(self, node)];
+}
+
+static inline bool cluster_is_vertical(const Cluster *self)
+{
+    return self->is_portrait && !self->is_overview && self->side_count > 1;
+}
+
 /* --- members.c --- */
 
 /* Fills in sides, columns, nodes and clients, with at most `limit` nodes. */
-void cluster_find_members(Cluster *self, uint32_t limit);
+void cluster_find_members(Cluster *self, uint32_t limit, uint32_t most_sides);
 const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL: not drawn */
 HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE: it is no replica */
 
@@ -182,7 +214,14 @@ void cluster_draw_writes(const Cluster *self);
 
 /* --- layout.c --- */
 
-void cluster_lay_out(Cluster *self);
+bool cluster_lay_out(Cluster *self); /* false: even the smallest style does not fit */
+
+/* --- rows.c --- */
+
+bool cluster_place_rows(Cluster *self); /* false: they do not fit */
+/* Where sides are small, a card with no node above or below it stands beside all rows. So do
+ * all nodes of a vertical side that needs only one row. */
+bool cluster_spans_rows(const Cluster *self, const NodeBox *node);
 
 /* --- columns.c --- */
 
@@ -240,8 +279,7 @@ void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room);
 
 /* --- network.c --- */
 
-#define ZONE_LABEL_WIDTH 132.0f
-
+float cluster_zone_label_width(const Cluster *self); /* 0 unless zones are rows */
 void cluster_draw_backgrounds(const Cluster *self);
 void cluster_draw_cuts(const Cluster *self);
 
@@ -261,13 +299,28 @@ Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, cons
 Descent cluster_leftmost_descent(const Cluster *self, Descent descent, int slot);
 /* Shortens a descent to what a request reaches when the network blocks it. */
 Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent);
+/* Leads the descent of a request that is not blocked to its node, if that is on another vertical
+ * side. */
+Descent cluster_open_descent(const Cluster *self, const ClientBox *client, const NodeBox *node,
+                             Descent descent);
 Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane);
 
 /* --- requests.c --- */
 
-/* Places the clients, and fills in the requests of each side. */
-void cluster_plan_requests(Cluster *self);
+/* Places the clients, and fills in the requests of each side. Returns false if it has raised
+ * `wanted_pill_rows`. */
+bool cluster_plan_requests(Cluster *self);
 PillLook cluster_pill_look(const Request *request, LaneKind lane);
+
+/* --- pill_rows.c --- */
+
+#define PILL_MARGIN 6.0f /* between a pill and the edge of its side */
+
+/* From the top of the clients to the bar; 0 if the side has no such rows. */
+float cluster_pill_rows_height(const Cluster *self, uint32_t side);
+/* The centre of a pill. `request` is one of those of the client's side. */
+Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
+                          LaneKind lane);
 
 /* --- arrows.c --- */
 

@@ -3,13 +3,16 @@
 
 #include <math.h>
 
-#define NODE_GAP      14.0f
-#define CARD_WIDTH    320.0f
-#define WRITES_WIDTH  280.0f
-#define WRITES_GAP    44.0f /* for the arrow from their node */
-#define NOTES_WIDTH   190.0f
-#define STACK_WIDTH   176.0f
-#define REQUEST_WIDTH 410.0f /* of a client with a request beside it */
+#define NODE_GAP        14.0f
+#define CARD_WIDTH      320.0f
+#define WRITES_WIDTH    280.0f
+#define WRITES_GAP      44.0f /* for the arrow from their node */
+#define NOTES_WIDTH     190.0f
+#define STACK_WIDTH     176.0f
+#define PORTRAIT_WRITES 190.0f /* the three widths in a portrait area */
+#define PORTRAIT_NOTES  130.0f
+#define PORTRAIT_STACK  150.0f
+#define REQUEST_WIDTH   410.0f /* of a client with a request beside it */
 
 /* --- widths --- */
 
@@ -39,13 +42,15 @@ static float widest_row(const Cluster *self, const Column *column, float card)
 static bool has_writes_below(const Cluster *self, const Column *column)
 {
     const Column *next = column + 1;
-    return column->count == 1 && self->nodes[column->first].writes.is_expected &&
+    return !self->is_portrait && column->count == 1 &&
+           self->nodes[column->first].writes.is_expected &&
            (next == self->columns + self->column_count || next->kind != COLUMN_WRITES);
 }
 
 static float least_width(const Cluster *self, const Column *column, float margin)
 {
-    if (column->kind == COLUMN_STACK) return STACK_WIDTH;
+    if (column->kind == COLUMN_STACK) return self->is_portrait ? PORTRAIT_STACK : STACK_WIDTH;
+    if (column->kind == COLUMN_WRITES && self->is_portrait) return PORTRAIT_WRITES;
     if (column->kind == COLUMN_WRITES)
         return WRITES_WIDTH + (self->side_count == 1 ? WRITES_GAP + 16 : 0);
     float width = widest_row(self, column, cluster_card_width(self, column, 1)) + margin;
@@ -53,7 +58,8 @@ static float least_width(const Cluster *self, const Column *column, float margin
         HostId host = self->nodes[i].look.host;
         const Contest *contest = &self->model->contest;
         bool is_contested = contest->total > 0 && (host == contest->a || host == contest->b);
-        if (is_contested && self->node_size > NODE_SIZE_LEAST) width = fmaxf(width, NOTES_WIDTH);
+        if (is_contested && self->node_size > NODE_SIZE_LEAST)
+            width = fmaxf(width, self->is_portrait ? PORTRAIT_NOTES : NOTES_WIDTH);
     }
     return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
 }
@@ -61,7 +67,7 @@ static float least_width(const Cluster *self, const Column *column, float margin
 /* A side has room for longer values, so that the partition stays where it is when they change. */
 static float reserved_width(const Cluster *self, const Column *column, float margin)
 {
-    if (column->kind != COLUMN_SHARD) return column->width;
+    if (column->kind != COLUMN_SHARD || self->is_compact) return column->width;
     return fmaxf(column->width,
                  widest_row(self, column, cluster_card_reserve(self, column)) + margin);
 }
@@ -96,6 +102,7 @@ static void place_single_shard(Cluster *self, Column *shard, Column *writes)
     float usual = fmaxf(widest_row(self, shard, CARD_WIDTH), NOTES_WIDTH);
     float around = 2 * fminf(middle - bar.x, rect_right(bar) - middle);
     float beside = writes ? writes->width : 0;
+    if (cluster_is_vertical(self) && self->has_bar) usual = fminf(usual, bar.w - PORTRAIT_WRITES);
     shard->width = fminf(fmaxf(shard->width, fmaxf(usual, writes ? 0 : around)), bar.w - beside);
     shard->x =
         fmaxf(fminf(middle - shard->width / 2, rect_right(bar) - beside - shard->width), bar.x);
@@ -125,14 +132,33 @@ static void place_columns(Cluster *self, uint32_t side)
     }
 }
 
+static bool place_vertical_sides(Cluster *self, float margin)
+{
+    float widths[CLUSTER_SIDES_MAX] = {0};
+    bool fits = true;
+    for (Column *column = self->columns; column < self->columns + self->column_count; column++) {
+        column->width = least_width(self, column, margin);
+        widths[column->side] += column->width;
+    }
+    for (uint32_t i = 0; i < self->side_count; i++) {
+        self->sides[i].rect = rect_inset(self->area, -FIGURE_BLEED, 0);
+        self->sides[i].bar = (Rect){self->area.x, 0, self->area.w, RANGE_HEIGHT};
+        place_columns(self, i);
+        fits = fits && widths[i] <= self->area.w;
+    }
+    return fits;
+}
+
 bool cluster_place_sides(Cluster *self, float margin)
 {
+    if (cluster_is_vertical(self)) return place_vertical_sides(self, margin);
     uint32_t count = self->side_count;
     float widths[CLUSTER_SIDES_MAX] = {0}, clients[CLUSTER_SIDES_MAX] = {0};
-    float padding = count == 1 ? FIGURE_BLEED : count <= 3 ? 20.0f : 6.0f;
-    self->partition_width = count <= 3 ? PARTITION_WIDTH : count <= 6 ? 28.0f : 14.0f;
-    float gap = self->partition_width + (count <= 3 ? 16.0f : 4.0f);
-    float labels = self->zone_count > 0 ? ZONE_LABEL_WIDTH : 0;
+    bool is_roomy = count <= 3 && !self->is_compact;
+    float padding = count == 1 ? FIGURE_BLEED : is_roomy ? 20.0f : count <= 3 ? 12.0f : 6.0f;
+    self->partition_width = is_roomy ? PARTITION_WIDTH : count <= 6 ? 28.0f : 14.0f;
+    float gap = self->partition_width + (is_roomy ? 16.0f : 4.0f);
+    float labels = cluster_zone_label_width(self);
     float margins = 2 * padding + labels + cluster_ballots_width(self);
     for (uint32_t i = 0; i < self->column_count; i++) {
         Column *column = &self->columns[i];
@@ -144,7 +170,7 @@ bool cluster_place_sides(Cluster *self, float margin)
             diagram_client_width(self->diagram, self->clients[i].look) + 30;
     for (uint32_t i = 0; i < count; i++) {
         if (clients[i] > 0 && count == 2 && self->key_count > 0)
-            clients[i] = fmaxf(clients[i], REQUEST_WIDTH);
+            clients[i] = fmaxf(clients[i], self->is_compact ? WRITES_WIDTH : REQUEST_WIDTH);
         widths[i] = fmaxf(widths[i], fminf(clients[i], self->area.w / (float)count)) + margins;
     }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
@@ -206,8 +232,10 @@ static float shift_from_funnel(const Cluster *self, const Column *column, uint32
 
 static void place_nodes(Cluster *self, const Column *column)
 {
+    const Rows *rows = &self->sides[column->side].rows;
     float least = cluster_card_width(self, column, column->keys_per_row);
     float card = fmaxf(CARD_WIDTH, least + (column->keys_per_row > 2 ? 60.0f : 0.0f));
+    if (self->key_form == KEYS_TIGHT) card = fmaxf(least, NARROW_CARD);
     while (card > least && widest_row(self, column, card) > column->width)
         card = fmaxf(card - 4, least);
     for (uint32_t row = 0; row < self->row_count; row++) {
@@ -217,8 +245,11 @@ static void place_nodes(Cluster *self, const Column *column)
         for (uint32_t i = column->first; i < column->first + column->count; i++) {
             NodeBox *node = &self->nodes[i];
             if (node->row != row) continue;
-            float height = node->is_open ? self->row_height[row] : self->node_size;
-            float y = self->row_y[row] + (row == 0 ? 0 : (self->row_height[row] - height) / 2);
+            float height =
+                node->is_open ? cluster_card_height(self, self->key_rows) : self->node_size;
+            float y = row == 0 || cluster_spans_rows(self, node)
+                          ? rows->y[0]
+                          : rows->y[row] + (rows->height[row] - height) / 2;
             node->rect = (Rect){roundf(x), y, node_width(self, node, card), height};
             x += node->rect.w + NODE_GAP;
         }
@@ -226,23 +257,38 @@ static void place_nodes(Cluster *self, const Column *column)
     if (!has_writes_below(self, column)) return;
     NodeBox *node = &self->nodes[column->first];
     float y = rect_bottom(node->rect) + NOTE_HEIGHT + 14;
-    if (!node->is_open && self->bottom - y > 96) y += FLAG_HEIGHT;
+    if (!node->is_open && rows->bottom - y > 96) y += FLAG_HEIGHT;
     float width = fminf(column->width, fmaxf(card, WRITES_WIDTH));
-    node->writes.rect = (Rect){column->x + (column->width - width) / 2, y, width,
-                               fminf(self->bottom - y - 2, node->writes.count == 1 ? 52 : 140)};
+    node->writes.rect =
+        (Rect){column->x + (column->width - width) / 2, y, width,
+               fminf(rows->bottom - y - 2, node->writes.count == 1 ? FIELD_HEIGHT_MIN : 140)};
+}
+
+/* As nearly below their nodes as the side allows. rows.c has set their heights. */
+static void place_detached_fields(Cluster *self, const Column *column)
+{
+    for (uint32_t i = column->first; i < column->first + column->count; i++) {
+        IsolatedWrites *writes = &self->nodes[i].writes;
+        if (!writes->is_detached) continue;
+        float x = rect_center(self->nodes[i].rect).x - CARD_WIDTH / 2;
+        writes->rect.x = fmaxf(fminf(x, rect_right(self->area) - CARD_WIDTH), self->area.x);
+        writes->rect.w = CARD_WIDTH;
+        if (writes->count == 1) writes->rect.h = FIELD_HEIGHT_MIN;
+    }
 }
 
 void cluster_place_contents(Cluster *self)
 {
-    for (uint32_t i = 0; i < self->side_count; i++) self->sides[i].bar.y = self->bar_y;
     for (uint32_t i = 0; i < self->column_count; i++) {
         const Column *column = &self->columns[i];
+        const Rows *rows = &self->sides[column->side].rows;
         float middle = column->x + column->width / 2;
         if (column->kind == COLUMN_SHARD) {
             place_nodes(self, column);
+            place_detached_fields(self, column);
         } else if (column->kind == COLUMN_STACK) {
-            self->sides[column->side].stack = (Rect){middle - self->node_size / 2, self->row_y[0],
-                                                     self->node_size, self->node_size};
+            self->sides[column->side].stack =
+                (Rect){middle - self->node_size / 2, rows->y[0], self->node_size, self->node_size};
         } else {
             NodeBox *node = &self->nodes[column->first];
             float right = 0;
@@ -250,10 +296,10 @@ void cluster_place_contents(Cluster *self)
                 if (self->nodes[k].column == node->column)
                     right = fmaxf(right, rect_right(self->nodes[k].rect));
             }
-            float height =
-                      node->writes.count == 1 ? 52 : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
+            float height = node->writes.count == 1 ? FIELD_HEIGHT_MIN
+                                                   : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
                   width = fminf(column->width - 16, 280);
-            float y = fminf(rect_center(node->rect).y - height / 2, self->bottom - height);
+            float y = fminf(rect_center(node->rect).y - height / 2, rows->bottom - height);
             float x = fminf(column->x + fminf(column->width - width - 8, WRITES_GAP), right + 80);
             node->writes.rect = (Rect){x, y, width, height};
         }

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/cluster.h"
+#include "viz/figures/diagram/paragraph.h"
 
 #define TITLE_HEIGHT 44.0f
 
@@ -16,28 +17,67 @@ static void find_keys(Cluster *self)
 static void draw_nodes_and_slots(const Cluster *self)
 {
     cluster_draw_backgrounds(self);
-    for (uint32_t i = 0; i < self->side_count && self->has_bar; i++) {
+    for (uint32_t i = 0; i < self->side_count && self->has_bar; i++)
         cluster_draw_arrows_behind(self, &self->sides[i]);
+    for (uint32_t i = 0; i < self->side_count && self->has_bar; i++)
         cluster_draw_bar(self, &self->sides[i]);
-    }
     cluster_draw_nodes(self);
     cluster_draw_cuts(self);
 }
 
+static void draw_title(Cluster *self)
+{
+    TraceText title;
+    if (!figure_option(self->input, "title", 0, &title)) return;
+    FigureText text = figure_text(title);
+    TextStyle style = {.size = 28, .weight = WEIGHT_BOLD};
+    if (diagram_text_width(self->diagram, style, text.chars) > self->area.w)
+        style.size = TEXT_SIZE_LABEL;
+    style.width = self->area.w;
+    Paragraph lines = paragraph_wrap(self->diagram, style, text.chars);
+    Rect room = rect_take_top(&self->area, lines.count > 1 ? lines.height + 12 : TITLE_HEIGHT);
+    diagram_object(self->diagram, OBJECT_LABEL, HOST_NONE, text.chars);
+    paragraph_draw(self->diagram, &lines, (Point){room.x, rect_center(room).y - 2});
+}
+
+static bool has_card(const Cluster *self)
+{
+    for (uint32_t i = 0; i < self->node_count; i++) {
+        if (self->nodes[i].is_open) return true;
+    }
+    return false;
+}
+
+/* Requests get the rows that they want for their pills, unless that costs a node or all cards. */
+static void lay_out_with_requests(Cluster *self)
+{
+    cluster_lay_out(self);
+    if (cluster_plan_requests(self)) return;
+    Cluster higher = *self;
+    if (!cluster_lay_out(&higher) || higher.node_count < self->node_count ||
+        higher.has_fields != self->has_fields || has_card(&higher) != has_card(self))
+        return;
+    *self = higher;
+    cluster_plan_requests(self);
+}
+
+static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
+{
+    return (Cluster){.diagram = diagram,
+                     .input = input,
+                     .model = input->model,
+                     .area = area,
+                     .is_portrait = figure_is_portrait(input),
+                     .is_compact = figure_is_narrow(input) && input->area.h >= FIGURE_AREA.h};
+}
+
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    Cluster self = {.diagram = diagram, .input = input, .model = input->model, .area = input->area};
-    TraceText title;
-    if (figure_option(input, "title", 0, &title)) {
-        Rect line = rect_take_top(&self.area, TITLE_HEIGHT);
-        diagram_label(diagram, (Point){line.x, line.y + 20},
-                      (TextStyle){28, WEIGHT_BOLD, .width = line.w}, "%s",
-                      figure_text(title).chars);
-    }
+    Cluster self = cluster_of(diagram, input, input->area);
+    draw_title(&self);
     find_keys(&self);
-    cluster_lay_out(&self);
+    lay_out_with_requests(&self);
     if (self.side_count == 0) return;
-    cluster_plan_requests(&self);
     draw_nodes_and_slots(&self);
     cluster_draw_writes(&self);
     cluster_draw_ballots(&self);
@@ -50,11 +90,8 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
 
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect)
 {
-    Cluster self = {.diagram = diagram,
-                    .input = input,
-                    .model = input->model,
-                    .area = rect,
-                    .is_overview = true};
+    Cluster self = cluster_of(diagram, input, rect);
+    self.is_overview = true;
     Color background = diagram->background;
     cluster_lay_out(&self);
     if (self.side_count > 0) draw_nodes_and_slots(&self);

@@ -1,4 +1,4 @@
-/* layout.c -- which nodes are open, and the heights of the rows; see cluster.h.
+/* layout.c -- which nodes are open, and how large they are; see cluster.h.
  *
  * The layout tries a list of styles, from the most detailed one, and takes the first that fits. If
  * none does, it leaves out the fields of isolated writes, and then moves nodes into the stack. */
@@ -6,52 +6,58 @@
 
 #include "sim/trace/record.h"
 
-#include <math.h>
 #include <string.h>
 
-#define CLIENT_ROW      112.0f
-#define LOW_LANES       46.0f  /* more, for two lanes below the clients */
-#define LOW_LANES_AREA  440.0f /* the least height that has room for them */
-#define CAPTION_HEIGHT  42.0f
-#define FUNNEL_MIN      24.0f
-#define ROW_GAP_MIN     30.0f
-#define ROW_GAP_MAX     88.0f
-#define ZONE_PADDING    28.0f /* at least, between the nodes of two zones */
-#define OVERVIEW_MARGIN 56.0f /* of a column: room for the arrows of the caller */
+#define LOW_LANES_AREA  440.0f /* the least height that has room for lanes below the clients */
+#define OVERVIEW_MARGIN 56.0f  /* of a column: room for the arrows of the caller */
 
 typedef enum Opening {
     OPEN_ALL,
     OPEN_PRIMARIES,
     OPEN_SHARDS,    /* from here on, nodes without keys stay closed */
     OPEN_CONCERNED, /* the shards that the sentence or the motion is about */
+    OPEN_ONE_SHARD, /* the main one of them */
     OPEN_WITH_KEYS, /* primaries only */
+    OPEN_ONE_PRIMARY,
     OPEN_TWO,
     OPEN_NONE
 } Opening;
+
+typedef enum AreaKind { AREA_ANY, AREA_LANDSCAPE, AREA_COMPACT, AREA_PORTRAIT } AreaKind;
 
 typedef struct Style {
     Opening opening;
     KeyForm first_form, last_form;
     float node_size;
-    float margin; /* of a column: room for flags and notes */
+    float margin;  /* of a column: room for flags and notes */
+    AreaKind area; /* in which it is tried */
 } Style;
 
 static const Style styles[] = {
-    {OPEN_ALL, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
-    {OPEN_SHARDS, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
-    {OPEN_SHARDS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
-    {OPEN_CONCERNED, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
-    {OPEN_WITH_KEYS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0},
-    {OPEN_ALL, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0},
-    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_CUT, 56, 0},
-    {OPEN_TWO, KEYS_LARGE, KEYS_CUT, 56, 0},
-    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, 88, 150},
-    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE, 8},
-    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, 56, 0},
-    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE_LEAST, 0},
+    {OPEN_ALL, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0, AREA_LANDSCAPE},
+    {OPEN_ALL, KEYS_LARGE, KEYS_TIGHT, 56, 0, AREA_PORTRAIT},
+    {OPEN_SHARDS, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0, AREA_LANDSCAPE},
+    {OPEN_SHARDS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0, AREA_ANY},
+    {OPEN_SHARDS, KEYS_SMALL, KEYS_TIGHT, NODE_SIZE_LEAST, 0, AREA_COMPACT},
+    {OPEN_CONCERNED, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0, AREA_ANY},
+    {OPEN_CONCERNED, KEYS_SMALL, KEYS_TIGHT, 56, 0, AREA_COMPACT},
+    {OPEN_CONCERNED, KEYS_SMALL, KEYS_TIGHT, NODE_SIZE_LEAST, 0, AREA_COMPACT},
+    {OPEN_PRIMARIES, KEYS_LARGE, KEYS_TWO_LINES, NODE_SIZE, 0, AREA_ANY},
+    {OPEN_PRIMARIES, KEYS_SMALL, KEYS_TWO_LINES, 56, 0, AREA_ANY},
+    {OPEN_WITH_KEYS, KEYS_SMALL, KEYS_TWO_LINES, 56, 0, AREA_ANY},
+    {OPEN_WITH_KEYS, KEYS_SMALL, KEYS_TIGHT, NODE_SIZE_LEAST, 0, AREA_COMPACT},
+    {OPEN_ONE_SHARD, KEYS_SMALL, KEYS_TIGHT, 56, 0, AREA_PORTRAIT},
+    {OPEN_ONE_SHARD, KEYS_SMALL, KEYS_NAMES, NODE_SIZE_LEAST, 0, AREA_PORTRAIT},
+    {OPEN_ONE_PRIMARY, KEYS_SMALL, KEYS_TIGHT, NODE_SIZE_LEAST, 0, AREA_PORTRAIT},
+    {OPEN_ALL, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0, AREA_ANY},
+    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_NAMES, NODE_SIZE, 0, AREA_ANY},
+    {OPEN_PRIMARIES, KEYS_NAMES, KEYS_CUT, 56, 0, AREA_ANY},
+    {OPEN_TWO, KEYS_LARGE, KEYS_CUT, 56, 0, AREA_ANY},
+    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, 88, 150, AREA_ANY},
+    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE, 8, AREA_LANDSCAPE},
+    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE, 50, AREA_PORTRAIT},
+    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, 56, 0, AREA_ANY},
+    {OPEN_NONE, KEYS_LARGE, KEYS_LARGE, NODE_SIZE_LEAST, 0, AREA_ANY},
 };
 
 /* --- rows and open nodes --- */
@@ -92,6 +98,23 @@ static bool is_concerned(const Cluster *self, const Column *column)
     return cluster_has_key_in_play(self, column);
 }
 
+/* Of the shards with keys, the one in which most is happening. */
+static uint16_t main_shard(const Cluster *self)
+{
+    uint16_t best = SHARD_NONE;
+    int most = -1;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        const Column *column = &self->columns[i];
+        int weight = cluster_has_key_in_play(self, column) + is_concerned(self, column);
+        for (uint32_t k = 0; k < column->count; k++)
+            weight += self->nodes[column->first + k].look.is_down;
+        if (column->keys == 0 || weight <= most) continue;
+        best = self->nodes[column->first].look.shard;
+        most = weight;
+    }
+    return best;
+}
+
 /* Columns with keys are open, and all are if most have keys. Returns false if none is. */
 static bool open_nodes(Cluster *self, Opening opening)
 {
@@ -102,9 +125,10 @@ static bool open_nodes(Cluster *self, Opening opening)
         with_keys += self->columns[i].keys != 0;
     }
     bool opens_empty = self->node_count == 1 || (2 * with_keys > shards && opening < OPEN_SHARDS);
-    bool opens_replicas =
-        opening == OPEN_ALL || opening == OPEN_SHARDS || opening == OPEN_CONCERNED;
-    if (opening == OPEN_CONCERNED && (self->row_count == 1 || !self->input->beats)) return false;
+    bool opens_replicas = opening != OPEN_PRIMARIES && opening < OPEN_WITH_KEYS;
+    if (opening == OPEN_CONCERNED &&
+        ((self->row_count == 1 && !self->is_portrait) || !self->input->beats))
+        return false;
     for (uint32_t i = 0; i < self->node_count; i++) self->nodes[i].is_open = false;
     for (uint32_t turn = 0; turn < 2 && opening != OPEN_NONE; turn++) {
         for (uint32_t i = 0; i < self->node_count; i++) {
@@ -115,71 +139,14 @@ static bool open_nodes(Cluster *self, Opening opening)
                 continue;
             if (opening == OPEN_CONCERNED && !is_concerned(self, &self->columns[node->column]))
                 continue;
+            if ((opening == OPEN_ONE_SHARD || opening == OPEN_ONE_PRIMARY) &&
+                node->look.shard != main_shard(self))
+                continue;
             node->is_open = true;
             opened++;
         }
     }
     return opened > 0;
-}
-
-/* --- heights --- */
-
-/* Moves up to `most` px from the spare height into *length, which occurs `times` times. */
-static void grow(float *length, float most, float times, float *spare)
-{
-    float more = times > 0 ? floorf(fmaxf(fminf(most - *length, *spare / times), 0)) : 0;
-    *length += more;
-    *spare -= more * times;
-}
-
-static bool place_rows(Cluster *self)
-{
-    Rect room = self->area;
-    bool has_zones = self->zone_count > 0, has_card = false;
-    if ((self->side_count > 1 && !self->is_overview) ||
-        self->omitted_nodes + self->omitted_clients > 0)
-        rect_take_bottom(&room, CAPTION_HEIGHT);
-    else if (self->side_count > 1) rect_take_bottom(&room, 12);
-    rect_take_bottom(&room, cluster_ballots_height(self));
-    float above = self->side_count > 1 && !self->has_client_row ? 18.0f : 0.0f;
-    if (self->has_client_row) above = CLIENT_ROW + (self->has_low_lanes ? LOW_LANES : 0);
-    float bar = self->has_bar ? RANGE_HEIGHT : 0, funnel = FUNNEL_MIN,
-          notes = has_zones ? ZONE_PADDING / 2 : 0;
-    float gap = has_zones ? ZONE_PADDING : ROW_GAP_MIN, gaps = (float)(self->row_count - 1);
-    if (self->model->contest.total > 0 && self->key_count == 0 &&
-        self->node_size > NODE_SIZE_LEAST && !self->is_overview && !has_zones)
-        gap = FLAG_HEIGHT + NOTE_HEIGHT + 10; /* "two owners", and the epoch */
-    float spare = room.h - above - bar - funnel - gap * gaps - notes;
-    for (uint32_t row = 0; row < self->row_count; row++) {
-        self->row_height[row] = self->node_size;
-        for (uint32_t i = 0; i < self->node_count; i++) {
-            if (self->nodes[i].row != row || !self->nodes[i].is_open) continue;
-            self->row_height[row] = cluster_card_height(self, self->key_rows);
-            has_card = true;
-        }
-        spare -= self->row_height[row];
-    }
-    bool fits = spare >= (self->node_size > NODE_SIZE ? 130.0f : 0.0f);
-    if (has_zones) {
-        grow(&gap, 58, gaps + 1, &spare);
-        funnel += (gap - ZONE_PADDING) / 2;
-        notes = gap / 2;
-    } else {
-        grow(&gap, 2 * NOTE_HEIGHT + 10, gaps, &spare);
-        grow(&funnel, has_card ? 30 : 40, 1, &spare);
-        grow(&notes, self->is_overview ? 0 : NOTE_HEIGHT + 6, 1, &spare);
-        grow(&gap, ROW_GAP_MAX, gaps, &spare);
-        grow(&funnel, 64, 1, &spare);
-    }
-    self->top = room.y + (self->is_overview ? 0 : floorf(fmaxf(spare, 0) / 2));
-    self->bar_y = self->top + above;
-    self->bottom = rect_bottom(room);
-    float y = self->bar_y + bar + funnel;
-    for (uint32_t row = 0; row < self->row_count; row++) {
-        self->row_y[row] = y;
-        y += self->row_height[row] + gap;
-    }
-    return fits;
 }
 
 /* --- styles --- */
@@ -188,7 +155,7 @@ static bool try_form(Cluster *self, float margin)
 {
     bool fits = cluster_place_sides(self, margin);
     self->key_rows = cluster_arrange_keys(self);
-    while (!place_rows(self)) {
+    while (!cluster_place_rows(self)) {
         if (self->key_form != KEYS_CUT || self->key_rows == 1) return false;
         self->key_rows--;
     }
@@ -211,7 +178,34 @@ static bool needs_low_lanes(const Cluster *self)
         has_neighbours = has_neighbours || self->clients[i].has_neighbours;
         has_requests = has_requests || self->clients[i].look.host == HOST_NONE;
     }
-    return has_neighbours && has_requests && self->area.h >= LOW_LANES_AREA;
+    return has_neighbours && has_requests && self->area.h >= LOW_LANES_AREA &&
+           !cluster_is_vertical(self);
+}
+
+/* The lanes of a portrait area, and those of a compact one with several sides, are too short for
+ * most pills. Vertical sides have no height to spare, so they get rows only for a request. */
+static bool expects_pill_rows(const Cluster *self)
+{
+    if (self->is_portrait) return self->side_count == 1;
+    return self->is_compact && self->side_count > 1 && self->key_count > 0;
+}
+
+static void set_pill_rows(Cluster *self, bool needs_rows)
+{
+    for (uint32_t i = 0; i < self->side_count; i++)
+        self->sides[i].pill_rows = self->wanted_pill_rows[i];
+    for (uint32_t i = 0; i < self->client_count && needs_rows; i++) {
+        Side *side = &self->sides[self->clients[i].side];
+        if (side->pill_rows == 0 && (!self->clients[i].has_neighbours || self->has_low_lanes))
+            side->pill_rows = 2;
+    }
+}
+
+static bool suits_area(const Cluster *self, const Style *style)
+{
+    if (self->is_overview && style->node_size > (self->is_portrait ? 56 : NODE_SIZE)) return false;
+    if (style->area == AREA_COMPACT) return self->is_compact;
+    return style->area == AREA_ANY || self->is_portrait == (style->area == AREA_PORTRAIT);
 }
 
 static bool try_styles(Cluster *self)
@@ -224,32 +218,42 @@ static bool try_styles(Cluster *self)
     self->has_low_lanes = needs_low_lanes(self);
     for (size_t i = 0; i < ARRAY_LENGTH(styles); i++) {
         const Style *style = &styles[i];
+        if (!suits_area(self, style)) continue;
         if (!open_nodes(self, style->opening) && style->opening != OPEN_NONE) continue;
-        if (self->is_overview && style->node_size > NODE_SIZE) continue;
         self->node_size = style->node_size;
         float margin = self->is_overview && style->node_size > NODE_SIZE_LEAST ? OVERVIEW_MARGIN
                                                                                : style->margin;
-        for (self->key_form = style->first_form; self->key_form <= style->last_form;
-             self->key_form++) {
-            if (try_form(self, margin)) return true;
+        /* Cards are worth more than rows that no request has asked for yet. */
+        for (int turn = !expects_pill_rows(self); turn < 2; turn++) {
+            set_pill_rows(self, turn == 0);
+            for (self->key_form = style->first_form; self->key_form <= style->last_form;
+                 self->key_form++) {
+                if (try_form(self, margin)) return true;
+            }
         }
     }
     return false;
 }
 
-void cluster_lay_out(Cluster *self)
+bool cluster_lay_out(Cluster *self)
 {
-    static const uint32_t limits[] = {CLUSTER_NODES_MAX, CLUSTER_NODES_MAX, 8, 4};
-    for (size_t i = 0; i < ARRAY_LENGTH(limits); i++) {
+    static const struct {
+        uint32_t nodes, vertical_sides;
+    } limits[] = {{CLUSTER_NODES_MAX, 4}, {CLUSTER_NODES_MAX, 4}, {8, 3}, {4, 3}, {4, 2}};
+    bool fits = false;
+    for (size_t i = 0; i < ARRAY_LENGTH(limits) && !fits; i++) {
         self->has_fields = i == 0;
-        cluster_find_members(self, limits[i]);
-        if (self->side_count == 0) return;
+        cluster_find_members(self, limits[i].nodes,
+                             self->is_portrait && !self->is_overview ? limits[i].vertical_sides
+                                                                     : CLUSTER_SIDES_MAX);
+        if (self->side_count == 0) return true;
         self->has_bar = false;
         for (uint32_t k = 0; k < self->node_count && !cluster_hides(self, "slots"); k++) {
             if (state_in_cluster(cluster_process(self, self->nodes[k].look.host)))
                 self->has_bar = true;
         }
-        if (try_styles(self)) break;
+        fits = try_styles(self);
     }
     cluster_place_contents(self);
+    return fits;
 }

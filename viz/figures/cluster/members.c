@@ -91,7 +91,7 @@ static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t 
             return &self->sides[i];
     }
     if (self->side_count >= most || group >= GROUPS_MAX) return NULL;
-    self->sides[self->side_count] = (Side){.island = island, .group = group};
+    self->sides[self->side_count] = (Side){.island = island, .group = group, .has_caption = true};
     return &self->sides[self->side_count++];
 }
 
@@ -197,7 +197,8 @@ static bool leads_before(const Cluster *self, const NodeBox *a, const NodeBox *b
     return cluster_facts(self, a->look.host)->epoch > cluster_facts(self, b->look.host)->epoch;
 }
 
-static void add_column(Cluster *self, Column column)
+/* `is_alone`: its side has no other column. */
+static void add_column(Cluster *self, Column column, bool is_alone)
 {
     NodeBox *leader = NULL;
     for (uint32_t i = column.first; i < column.first + column.count; i++) {
@@ -210,10 +211,14 @@ static void add_column(Cluster *self, Column column)
     column.keys = cluster_column_keys(self, &column);
     self->columns[self->column_count++] = column;
 
-    /* Isolated writes take the place of the replica that is on another side, or a column. */
+    /* Isolated writes take the place of the replica that is on another side, or a column. A
+     * portrait area has room for that column only beside a single node. */
     for (uint32_t i = column.first; i < column.first + column.count; i++) {
-        if (!self->nodes[i].writes.is_expected ||
-            (column.count == 1 && leader && self->side_count > 1))
+        IsolatedWrites *writes = &self->nodes[i].writes;
+        if (!writes->is_expected) continue;
+        writes->is_detached = self->is_portrait && !(is_alone && column.count == 1);
+        if (self->is_portrait ? writes->is_detached
+                              : column.count == 1 && leader && self->side_count > 1)
             continue;
         self->columns[self->column_count++] = (Column){COLUMN_WRITES, column.side, .first = i};
     }
@@ -236,10 +241,12 @@ static void add_nodes(Cluster *self, uint32_t index, const uint64_t *chosen)
                                     .writes = cluster_isolated_writes(self, host)};
         if (!self->has_fields) self->nodes[at].writes.is_expected = false;
     }
-    for (uint32_t end = first; first < self->node_count; first = end) {
+    for (uint32_t end = first, total = self->node_count - first + side->hidden;
+         first < self->node_count; first = end) {
         uint32_t key = column_key(self, self->nodes[first].look.host);
         while (end < self->node_count && column_key(self, self->nodes[end].look.host) == key) end++;
-        add_column(self, (Column){COLUMN_SHARD, index, .first = first, .count = end - first});
+        add_column(self, (Column){COLUMN_SHARD, index, .first = first, .count = end - first},
+                   end - first == total);
     }
     if (side->hidden > 0)
         self->columns[self->column_count++] = (Column){COLUMN_STACK, .side = index};
@@ -311,14 +318,14 @@ static void find_clients(Cluster *self, uint32_t most_sides)
     }
 }
 
-void cluster_find_members(Cluster *self, uint32_t limit)
+void cluster_find_members(Cluster *self, uint32_t limit, uint32_t most_sides)
 {
     uint64_t chosen[BITSET_WORDS_HOSTS] = {0};
     self->side_count = self->column_count = self->node_count = self->client_count = 0;
     self->omitted_nodes = self->omitted_clients = 0;
     find_groups(self);
     bool has_stack = needs_stack(self, limit);
-    uint32_t most_sides = has_stack ? STACKED_SIDES_MAX : CLUSTER_SIDES_MAX;
+    if (has_stack && most_sides > STACKED_SIDES_MAX) most_sides = STACKED_SIDES_MAX;
     if (has_stack) choose_in_focus(self, limit, chosen);
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;

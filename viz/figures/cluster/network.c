@@ -4,8 +4,10 @@
 #include <math.h>
 #include <stdio.h>
 
-#define RADIUS   16.0f
-#define CUTS_MAX 3u /* drawn between nodes that are not primary and replica */
+#define ZONE_LABEL_WIDTH 132.0f
+#define ZONE_LABEL_LEAST 96.0f
+#define RADIUS           16.0f
+#define CUTS_MAX         3u /* drawn between nodes that are not primary and replica */
 
 /* --- islands --- */
 
@@ -34,13 +36,19 @@ static void quorum_text(const Cluster *self, const Side *side, TextStyle style,
     text[0] = '\0';
 }
 
+static Point caption_place(const Cluster *self, const Side *side)
+{
+    return (Point){side->bar.x,
+                   rect_bottom(side->rect) - (cluster_is_vertical(self) ? 17.0f : 20.0f)};
+}
+
 static void draw_caption(const Cluster *self, const Side *side)
 {
     Diagram *diagram = self->diagram;
     const Model *model = self->model;
     const Island *island = &model->islands.items[side->island];
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .color = diagram->colors.text2};
-    Point at = {side->bar.x, rect_bottom(side->rect) - 20};
+    Point at = caption_place(self, side);
     char text[OBJECT_TEXT_SIZE] = "", name[ISLAND_NAME_SIZE];
     bool is_observed =
         island->observer != HOST_NONE && self->group_of[island->observer] == side->group;
@@ -100,7 +108,7 @@ static void draw_partition(const Cluster *self, uint32_t left)
     Rect side = self->sides[left].rect;
     float middle = (rect_right(side) + self->sides[left + 1].rect.x) / 2;
     Rect rect = {middle - self->partition_width / 2, side.y, self->partition_width, side.h};
-    if (client_crosses(self)) rect_take_top(&rect, self->bar_y - side.y - 8);
+    if (client_crosses(self)) rect_take_top(&rect, self->sides[left].bar.y - side.y - 8);
     bool rightwards = can_send(self, left, left + 1), leftwards = can_send(self, left + 1, left);
     if (rightwards == leftwards) {
         diagram_partition(diagram, rect);
@@ -113,7 +121,49 @@ static void draw_partition(const Cluster *self, uint32_t left)
     diagram_arrow(diagram, 0, open, 2, (ArrowStyle){.width = 4});
 }
 
+/* The same below a vertical side. The gaps are at the ends of the bricks. */
+static void draw_level_partition(const Cluster *self, uint32_t upper)
+{
+    Rect side = self->sides[upper].rect;
+    float middle = (rect_bottom(side) + self->sides[upper + 1].rect.y) / 2;
+    Rect rect = {side.x, middle - self->partition_width / 2, side.w, self->partition_width};
+    if (client_crosses(self)) rect_take_right(&rect, 2 * FIGURE_BLEED);
+    bool downwards = can_send(self, upper, upper + 1), upwards = can_send(self, upper + 1, upper);
+    if (downwards == upwards) {
+        diagram_partition(self->diagram, rect);
+        return;
+    }
+    float x = rect_take_left(&rect, 2 * FIGURE_BLEED).x + 10,
+          reach = (downwards ? 1.0f : -1.0f) * (rect.h / 2 + 8);
+    diagram_partition(self->diagram, rect);
+    Point open[] = {{x, middle - reach}, {x, middle + reach}};
+    diagram_arrow(self->diagram, 0, open, 2, (ArrowStyle){.width = 4});
+}
+
 /* --- zones --- */
+
+static void zone_name(const Cluster *self, uint32_t row, char name[ZONE_NAME_SIZE])
+{
+    if (self->zones[row][0]) model_zone_name(self->zones[row], name);
+    else snprintf(name, ZONE_NAME_SIZE, "no zone");
+}
+
+static TextStyle zone_style(const Cluster *self)
+{
+    return (TextStyle){.size = self->is_portrait ? TEXT_SIZE_LABEL : 24, .weight = WEIGHT_BOLD};
+}
+
+float cluster_zone_label_width(const Cluster *self)
+{
+    float width = 0;
+    for (uint32_t row = 0; row < self->zone_count; row++) {
+        char name[ZONE_NAME_SIZE];
+        zone_name(self, row, name);
+        float own = diagram_text_width(self->diagram, zone_style(self), name) + 8;
+        width = fmaxf(width, self->is_portrait ? fmaxf(own, ZONE_LABEL_LEAST) : ZONE_LABEL_WIDTH);
+    }
+    return fminf(width, ZONE_LABEL_WIDTH);
+}
 
 static bool is_zone_down(const Cluster *self, uint32_t row)
 {
@@ -127,18 +177,21 @@ static void draw_zone(const Cluster *self, uint32_t row)
 {
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
-    float padding = (self->row_y[1] - self->row_y[0] - self->row_height[0]) / 2 - 3;
-    Rect rect = {self->sides[0].rect.x, self->row_y[row] - padding, self->sides[0].rect.w,
-                 self->row_height[row] + 2 * padding};
+    const Rows *rows = &self->sides[0].rows;
+    float padding = (rows->y[1] - rows->y[0] - rows->height[0]) / 2 - 3;
+    Rect rect = {self->sides[0].rect.x, rows->y[row] - padding, self->sides[0].rect.w,
+                 rows->height[row] + 2 * padding};
     bool is_down = is_zone_down(self, row);
-    char name[ZONE_NAME_SIZE] = "no zone";
-    if (self->zones[row][0]) model_zone_name(self->zones[row], name);
+    char name[ZONE_NAME_SIZE];
+    zone_name(self, row, name);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
     draw_rect(&diagram->list, rect, RADIUS, is_down ? COLOR_NONE : colors->hull1,
               stroke_solid(is_down ? colors->danger_text : colors->line, is_down ? 2 : 1));
-    TextStyle style = {24, WEIGHT_BOLD, .color = is_down ? colors->danger_text : colors->text,
-                       .width = ZONE_LABEL_WIDTH - 8};
+    TextStyle style = zone_style(self);
+    style.color = is_down ? colors->danger_text : colors->text;
+    style.width = cluster_zone_label_width(self) - 8;
     Point at = {rect.x + 20, rect_center(rect).y - (is_down ? 13.0f : 0.0f)};
+    if (self->is_portrait && cluster_ballots_height(self) > 0) at.y -= is_down ? 20 : 12;
     diagram_label(diagram, at, style, "%s", name);
     if (is_down)
         diagram_label(diagram, (Point){at.x, at.y + 28}, (TextStyle){.color = colors->danger_text},
@@ -157,8 +210,8 @@ static void draw_omitted(const Cluster *self)
     const Side *last = &self->sides[self->side_count - 1];
     TextStyle style = {
         .size = TEXT_SIZE_SMALL, .color = self->diagram->colors.text2, .width = last->bar.w};
-    diagram_label(self->diagram, (Point){last->bar.x, rect_bottom(last->rect) - 20}, style,
-                  "Not shown:%s%s", nodes, clients);
+    diagram_label(self->diagram, caption_place(self, last), style, "Not shown:%s%s", nodes,
+                  clients);
 }
 
 void cluster_draw_backgrounds(const Cluster *self)
@@ -172,9 +225,12 @@ void cluster_draw_backgrounds(const Cluster *self)
         diagram->background = diagram->colors.hull1;
         draw_rect(&diagram->list, side->rect, RADIUS, diagram->background,
                   stroke_solid(diagram->colors.line, 1));
-        if (!self->is_overview && has_nodes(self, i) && !(omits && i + 1 == self->side_count))
+        if (!self->is_overview && side->has_caption && has_nodes(self, i) &&
+            !(omits && i + 1 == self->side_count))
             draw_caption(self, side);
-        if (i + 1 < self->side_count && side->island != side[1].island) draw_partition(self, i);
+        if (i + 1 == self->side_count || side->island == side[1].island) continue;
+        if (cluster_is_vertical(self)) draw_level_partition(self, i);
+        else draw_partition(self, i);
     }
     if (omits) draw_omitted(self);
 }
@@ -195,12 +251,14 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
 {
     const NodeBox *ends[] = {from, to};
     uint32_t row = from->row < to->row ? from->row : to->row;
-    if (row > 0 && row + 1 == self->row_count) row--;
-    float below = self->row_y[row] + self->row_height[row];
-    float room =
-        self->row_count > 1 ? self->row_y[row + 1] - below : fminf(self->bottom - below, 100);
+    const Rows *rows = &cluster_side(self, from)->rows;
+    bool has_gap = self->row_count > 1 && rows->height[0] > 0 && rows->height[1] > 0;
+    if (!has_gap) row = 0;
+    else if (row + 1 == self->row_count) row--;
+    float below = rows->y[row] + rows->height[row];
+    float room = has_gap ? rows->y[row + 1] - below : fminf(rows->bottom - below, 100);
     float part = from->row != to->row ? 0.5f : from->row == row ? 0.3f : 0.7f;
-    if (self->row_count == 1) part = 0.6f; /* below the notes */
+    if (!has_gap) part = 0.6f; /* below the notes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
     Point points[4];
@@ -258,8 +316,9 @@ void cluster_draw_cuts(const Cluster *self)
     if (count <= CUTS_MAX || self->is_overview) return;
     TextStyle style = {
         .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = self->diagram->colors.text2};
-    Point at = {rect_right(self->area), self->bottom - 10};
-    if (self->row_y[self->row_count - 1] + self->row_height[self->row_count - 1] > at.y - 12)
+    const Rows *rows = &self->sides[self->side_count - 1].rows;
+    Point at = {rect_right(self->area), rows->bottom - 10};
+    if (rows->y[self->row_count - 1] + rows->height[self->row_count - 1] > at.y - 12)
         at.y = self->area.y + 10;
     diagram_label(self->diagram, at, style, "%u more cut link%s", count - CUTS_MAX,
                   count == CUTS_MAX + 1 ? "" : "s");

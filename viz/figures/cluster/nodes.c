@@ -86,7 +86,7 @@ static bool refuses_requests(const Cluster *self, const NodeBox *node)
 }
 
 /* "port 16379 closed", if a firewall drops what some host sends to that port. */
-static Note firewall_note(const Cluster *self, const NodeBox *node)
+static Note firewall_note(const Cluster *self, const NodeBox *node, const char *prefix)
 {
     const TraceState *state = &self->model->state;
     const AddrState *addr = &state->addrs.items[cluster_process(self, node->look.host)->addr];
@@ -95,7 +95,7 @@ static Note firewall_note(const Cluster *self, const NodeBox *node)
          i++) {
         const NetRuleState *rule = &state->rules.items[i];
         if (rule->port != PORT_ANY && bitset_has(rule->to, node->look.host))
-            snprintf(note.text, sizeof(note.text), "port %d closed",
+            snprintf(note.text, sizeof(note.text), "%s%d closed", prefix,
                      rule->port == PORT_BUS ? addr->bus_port : addr->port);
     }
     return note;
@@ -125,7 +125,8 @@ static float note_width(const Cluster *self, Note note)
 static Rect note_room(const Cluster *self, const NodeBox *node)
 {
     const Column *column = &self->columns[node->column];
-    float width = column->width - 4, bottom = self->bottom, top = rect_bottom(node->rect) + 4;
+    float width = column->width - 4, bottom = cluster_side(self, node)->rows.bottom,
+          top = rect_bottom(node->rect) + 4;
     for (uint32_t i = column->first; i < column->first + column->count; i++) {
         const NodeBox *other = &self->nodes[i];
         if (other->row > node->row) bottom = fminf(bottom, other->rect.y);
@@ -171,7 +172,8 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     if (is_one_of_two_owners(self->model, node->look.host))
         add_two_owners(self, &notes, room, &epoch);
     add_note(self, &notes, room, epoch);
-    add_note(self, &notes, room, firewall_note(self, node));
+    if (!add_note(self, &notes, room, firewall_note(self, node, "port ")))
+        add_note(self, &notes, room, firewall_note(self, node, ""));
     if (has_refusal && refuses_requests(self, node) &&
         !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
         add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
@@ -206,7 +208,7 @@ static bool place_common_refusal(const Cluster *self, Point *at)
     }
     if (self->zone_count > 0 || self->sides[0].hidden > 0) bottom += NOTE_HEIGHT;
     *at = (Point){rect_center(self->sides[0].bar).x, bottom + 6 + NOTE_HEIGHT / 2};
-    return refusing > 1 && bottom + NOTE_HEIGHT <= self->bottom;
+    return refusing > 1 && bottom + NOTE_HEIGHT <= self->sides[0].rows.bottom;
 }
 
 static Notes notes_of(const Cluster *self, const NodeBox *node)
@@ -359,7 +361,8 @@ static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
     rect->x = node->is_open ? node->rect.x + 12 : rect_center(node->rect).x - rect->w / 2;
     rect->y = node->rect.y - (node->is_open ? 36.0f : 50.0f);
     const NodeBox *above = &self->nodes[column->first + (node == &self->nodes[column->first])];
-    return column->count == 2 && rect->w <= column->width &&
+    return column->count == 2 &&
+           rect->w <= column->width + (self->is_portrait ? FIGURE_BLEED : 0) &&
            rect->y >= rect_bottom(above->rect) + notes_of(self, above).height + 4;
 }
 
@@ -429,21 +432,28 @@ static uint16_t flag_of(const Cluster *self, HostId host)
     return flag & FLAG_FAIL ? FLAG_FAIL : flag;
 }
 
-/* A flag stands at the top right corner, or on the top edge if it would cover a neighbour. */
+static bool is_free_for_flag(const Cluster *self, const NodeBox *node, Rect flag)
+{
+    const Side *side = cluster_side(self, node);
+    for (const NodeBox *other = self->nodes; other < self->nodes + self->node_count; other++) {
+        if (other != node && rect_meets(rect_inset(other->rect, -10, 0), flag)) return false;
+        if (other->writes.is_expected && rect_meets(other->writes.rect, flag)) return false;
+    }
+    return rect_right(flag) <= rect_right(side->rect) && !rect_meets(side->stack, flag);
+}
+
+/* A flag stands at the top right corner, or on the top edge if it would cover a neighbour. There it
+ * leaves the badge of a crashed node visible if it can. */
 static Point flag_place(const Cluster *self, const NodeBox *node, float width)
 {
     Rect rect = node->rect;
     if (node->is_open) return (Point){rect_right(rect) - width + 8, rect.y - 4};
     Rect flag = {rect_right(rect) - 12, rect.y - 13, width, FLAG_HEIGHT};
-    bool is_free = rect_right(flag) <= rect_right(self->sides[cluster_side_of(self, node)].rect);
-    for (uint32_t i = 0; i < self->node_count; i++) {
-        if (&self->nodes[i] != node && rect_meets(rect_inset(self->nodes[i].rect, -10, 0), flag))
-            is_free = false;
-        if (self->nodes[i].writes.is_expected && rect_meets(self->nodes[i].writes.rect, flag))
-            is_free = false;
-    }
-    return is_free ? (Point){flag.x, rect.y + 4}
-                   : (Point){rect_center(rect).x - width / 2, rect.y - 8};
+    if (is_free_for_flag(self, node, flag)) return (Point){flag.x, rect.y + 4};
+    flag.x = rect.x + 22;
+    if (!node->look.is_down || !is_free_for_flag(self, node, rect_inset(flag, -4, 0)))
+        flag.x = rect_center(rect).x - width / 2;
+    return (Point){flag.x, rect.y - 8};
 }
 
 void cluster_draw_flags(const Cluster *self)

@@ -100,7 +100,9 @@ static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after,
     uint32_t count = 0;
     for (uint32_t i = 0; i < self->client_count; i++) {
         ClientBox *client = &self->clients[i];
-        if (client->side != side || (client->has_neighbours && !self->has_low_lanes)) continue;
+        if (client->side != side ||
+            (client->has_neighbours && !self->has_low_lanes && !cluster_is_vertical(self)))
+            continue;
         if (client->look.host != HOST_NONE && !sends_few(self, client->look.host, after, until))
             continue;
         read_conversation(self, &found[count], client, after, until);
@@ -180,6 +182,7 @@ static void make_requests(const Cluster *self, const Conversation *conversation,
         if (plan.is_leftmost) descent = cluster_leftmost_descent(self, descent, slot);
         if (is_blocked(self, exchange))
             descent = cluster_blocked_descent(self, conversation->client, descent);
+        else descent = cluster_open_descent(self, conversation->client, descent.node, descent);
         request->descent = descent;
     }
 }
@@ -308,6 +311,48 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
     return lacking[best];
 }
 
+/* Asks the next layout for rows of pills. */
+static void want_rows(Cluster *self, uint32_t side, uint32_t rows)
+{
+    if (self->is_compact && rows > self->sides[side].pill_rows) self->wanted_pill_rows[side] = rows;
+}
+
+/* Whether a conversation has two requests whose arrows are far enough apart to be drawn together. */
+static bool is_distinct_pair(const Cluster *self, const Conversation *conversation, Plan plan)
+{
+    Request pair[2];
+    if (conversation->count != 2 || self->side_count > 1) return false;
+    make_requests(self, conversation, 0, 2, plan, pair);
+    return fabsf(pair[0].descent.x - pair[1].descent.x) >= 4 * LANE_DISTANCE;
+}
+
+/* With rows, clients stand in the middle. One that is alone moves above its last descent if that is
+ * too near for a lane. */
+static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *conversations,
+                      uint32_t count)
+{
+    const Side *side = &self->sides[index];
+    Plan plan = {.text_size = TEXT_SIZE_LABEL};
+    float middle = rect_center(side->bar).x;
+    Request last = {.descent.x = middle};
+    if (count == 1 && is_distinct_pair(self, conversations, plan)) {
+        want_rows(self, index, 4);
+        plan.is_together = side->pill_rows >= 4;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t k = 0; k < conversations[i].count; k++) {
+            make_requests(self, &conversations[i], k, 1, plan, &last);
+            if (last.width > side->bar.w) plan.text_size = TEXT_SIZE_SMALL;
+        }
+    }
+    if (count == 1 && !plan.is_together && !conversations->client->has_neighbours) {
+        float beyond = fabsf(last.descent.x - middle) - conversations->client->screen.w / 2;
+        if (beyond > -LANE_DISTANCE && beyond < SHORTEST_LANE) middle = last.descent.x;
+    }
+    place_clients(self, index, middle);
+    return plan;
+}
+
 /* The first plan that is good enough, or else the best. */
 static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversations, uint32_t count)
 {
@@ -316,6 +361,11 @@ static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversation
                                  {false, TEXT_SIZE_LABEL, true},  {false, TEXT_SIZE_SMALL, true}};
     for (uint32_t i = 0; i < count; i++)
         conversations[i].is_numbered = self->input->beats && self->side_count == 1 && count == 1;
+    if (self->sides[side].pill_rows > 0) return plan_rows(self, side, conversations, count);
+    if (count > 0 &&
+        (conversations->client->has_neighbours ? !self->has_low_lanes
+                                               : self->is_portrait && self->side_count == 1))
+        want_rows(self, side, 2);
     Plan best = plans[0];
     float least = INFINITY;
     for (size_t i = 0; i < ARRAY_LENGTH(plans); i++) {
@@ -325,6 +375,7 @@ static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversation
         best = plans[i];
         least = lacking;
     }
+    want_rows(self, side, 2);
     try_plan(self, side, conversations, count, best);
     return best;
 }
@@ -336,13 +387,17 @@ static void show_requests(const Cluster *self, Side *side, const Conversation *c
     uint32_t count = is_together ? conversation->count : 1;
     make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count, plan,
                   side->requests);
-    place_pills(self, conversation, side->requests, count);
     side->request_count = is_together ? conversation->sent : 1;
+    for (uint32_t i = 0; i < count && side->pill_rows > 0; i++)
+        side->requests[i].width = fminf(side->requests[i].width, side->rect.w - 2 * PILL_MARGIN);
+    if (side->pill_rows > 0) return;
+    place_pills(self, conversation, side->requests, count);
     Request *request = &side->requests[0];
-    if (count > 1 || request->is_aside) return;
+    bool has_lanes = !conversation->client->has_neighbours || self->has_low_lanes;
+    if (has_lanes && (count > 1 || request->is_aside)) return;
     request->width = fminf(request->width,
                            lane_room(conversation->client, request, 1, request->descent.x).w + 20);
-    if (request->width >= fminf(PILL_WIDTH_MIN, pills_width(self, request))) return;
+    if (has_lanes && request->width >= fminf(PILL_WIDTH_MIN, pills_width(self, request))) return;
     side->request_count = 0;
     conversation->client->has_dots = true;
 }
@@ -365,14 +420,20 @@ static void plan_side(Cluster *self, uint32_t side)
     if (latest->sent > 0) show_requests(self, &self->sides[side], latest, plan);
 }
 
-void cluster_plan_requests(Cluster *self)
+bool cluster_plan_requests(Cluster *self)
 {
     for (uint32_t i = 0; i < self->client_count; i++) {
         ClientBox *client = &self->clients[i];
         client->has_dots = true;
-        client->screen = (Rect){0, self->top + (client->has_neighbours ? 4.0f : 14.0f),
-                                diagram_client_width(self->diagram, client->look),
-                                SCREEN_HEIGHT - (client->has_neighbours ? 6.0f : 0.0f)};
+        client->screen =
+            (Rect){0, self->sides[client->side].rows.top + (client->has_neighbours ? 4.0f : 14.0f),
+                   diagram_client_width(self->diagram, client->look),
+                   SCREEN_HEIGHT - (client->has_neighbours ? 6.0f : 0.0f)};
     }
-    for (uint32_t i = 0; i < self->side_count && self->client_count > 0; i++) plan_side(self, i);
+    bool has_room = true;
+    for (uint32_t i = 0; i < self->side_count && self->client_count > 0; i++) {
+        plan_side(self, i);
+        has_room = has_room && self->wanted_pill_rows[i] <= self->sides[i].pill_rows;
+    }
+    return has_room;
 }

@@ -15,12 +15,22 @@
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane)
 {
+    const Side *side = &self->sides[client->side];
+    float top = side->rows.top;
+    if (!client->has_neighbours && lane == LANE_TRAFFIC) return top + 12 + SCREEN_HEIGHT / 2;
+    if (side->pill_rows > 0 && client->has_neighbours)
+        return top + (lane == LANE_REPLY ? 104.0f : 86.0f);
     if (!client->has_neighbours)
-        return self->top + (lane == LANE_TRAFFIC   ? 12 + SCREEN_HEIGHT / 2
-                            : lane == LANE_REQUEST ? 26
-                                                   : 26 + LANE_PITCH);
-    if (lane == LANE_TRAFFIC) return self->bar_y - (self->has_low_lanes ? 48.0f : 24.0f);
-    return self->bar_y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
+        return top + 26 + (lane == LANE_REQUEST ? 0 : side->pill_rows > 0 ? 28 : LANE_PITCH);
+    if (lane == LANE_TRAFFIC) return side->bar.y - (self->has_low_lanes ? 48.0f : 24.0f);
+    return side->bar.y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
+}
+
+/* Between a request and its reply. The gutters and margins of a portrait area are narrow. */
+static float pair_distance(const Cluster *self, Descent descent)
+{
+    if (descent.is_across) return 9;
+    return self->is_portrait && descent.enters_sideways && !descent.is_at_slot ? 14 : LANE_DISTANCE;
 }
 
 /* Whether arrows can descend at x and turn into the node without touching anything else. */
@@ -31,7 +41,7 @@ static bool is_clear(const Cluster *self, const NodeBox *node, float x)
     if (x < bar.x || x > rect_right(bar) ||
         (x > rect.x - CLEARANCE && x < rect_right(rect) + CLEARANCE))
         return false;
-    Rect down = {x - LANE_DISTANCE - 8, self->bar_y, 2 * (LANE_DISTANCE + 8), middle - self->bar_y};
+    Rect down = {x - LANE_DISTANCE - 8, bar.y, 2 * (LANE_DISTANCE + 8), middle - bar.y};
     Rect across = {fminf(x, rect.x), middle - 20, fabsf(x - rect.x), 40};
     for (uint32_t i = 0; i < self->node_count; i++) {
         const NodeBox *other = &self->nodes[i];
@@ -94,7 +104,8 @@ static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect
     float through = fminf(fmaxf(descent.x, gate.x + PAIR_MARGIN), rect_right(gate) - PAIR_MARGIN);
     float slack = inset - fminf(inset, PAIR_MARGIN + 6);
     if (through >= left - slack && through <= right + slack) return (Descent){node, .x = through};
-    if (self->row_y[0] - self->bar_y - RANGE_HEIGHT < BEND_HEIGHT) return descent;
+    const Side *side = cluster_side(self, node);
+    if (side->rows.y[0] - rect_bottom(side->bar) < BEND_HEIGHT) return descent;
     return (Descent){node, through, .is_bent = true, .entry = rect_center(rect).x};
 }
 
@@ -115,7 +126,9 @@ static float gutter_of(const Cluster *self, const NodeBox *node, const Request *
             return gutters[i];
     }
     bool is_right_half = rect_center(node->rect).x >= column->x + column->width / 2;
-    return is_right_half ? column->x + column->width : column->x;
+    float near = column->x + (is_right_half ? column->width : 0),
+          far = column->x + (is_right_half ? 0 : column->width);
+    return is_taken(near, taken, count) && !is_taken(far, taken, count) ? far : near;
 }
 
 Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
@@ -149,10 +162,23 @@ Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, De
 {
     uint32_t side = cluster_side_of(self, descent.node);
     Rect own = self->sides[client->side].rect;
-    if (side != client->side)
+    if (side != client->side && !cluster_is_vertical(self))
         descent = (Descent){.x = side < client->side ? own.x + 8 : rect_right(own) - 8};
     descent.is_blocked = true;
     return descent;
+}
+
+Descent cluster_open_descent(const Cluster *self, const ClientBox *client, const NodeBox *node,
+                             Descent descent)
+{
+    if (!cluster_is_vertical(self) || cluster_side_of(self, node) == client->side) return descent;
+    return (Descent){node,
+                     rect_right(self->area) + FIGURE_BLEED / 2 + 1,
+                     .is_across = true,
+                     .is_behind = self->has_bar,
+                     .ends_at_bar = !descent.node,
+                     .enters_sideways = descent.enters_sideways,
+                     .entry = descent.is_bent ? descent.entry : descent.x};
 }
 
 static void add_point(Route *route, float x, float y)
@@ -161,16 +187,26 @@ static void add_point(Route *route, float x, float y)
 }
 
 /* The part below the lane. `x` is where it descends, and `other` where its counterpart does. */
-static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other)
+static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other,
+                        Rect bar)
 {
-    if (!descent.node || descent.is_blocked) {
-        add_point(route, x, self->bar_y - (descent.is_blocked ? 12.0f : 2.0f));
+    if (descent.is_across) {
+        float shift = x - descent.x;
+        bar = cluster_side(self, descent.node)->bar;
+        add_point(route, x, bar.y - 14 + shift);
+        descent.x = descent.entry;
+        x = descent.entry + 2 * shift;
+        other = descent.entry - 2 * shift;
+        add_point(route, x, bar.y - 14 + shift);
+    }
+    if (!descent.node || descent.is_blocked || descent.ends_at_bar) {
+        add_point(route, x, bar.y - (descent.is_blocked ? 12.0f : 2.0f));
         return;
     }
     Rect rect = descent.node->rect;
     if (descent.is_bent) {
         float shift = x - descent.x, way = descent.entry > descent.x ? 1.0f : -1.0f;
-        float y = self->bar_y + RANGE_HEIGHT + 22 - way * shift * 0.6f;
+        float y = rect_bottom(bar) + 22 - way * shift * 0.6f;
         add_point(route, x, y);
         x = descent.entry + shift;
         add_point(route, x, y);
@@ -188,27 +224,34 @@ static void add_descent(const Cluster *self, Route *route, Descent descent, floa
 Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane)
 {
     Route route = {0};
+    const Side *side = &self->sides[client->side];
     Rect screen = client->screen;
+    float pair = pair_distance(self, descent);
     float middle = rect_center(screen).x, y = cluster_lane_y(self, client, lane);
     float way = descent.x < middle ? -1.0f : 1.0f, request = descent.x,
-          reply = descent.x - way * LANE_DISTANCE;
+          reply = descent.x - way * pair;
     bool is_centred = descent.node && !descent.is_at_slot && !descent.is_blocked;
     if (lane == LANE_TRAFFIC) {
         reply = request;
     } else if (is_centred) {
-        request += way * LANE_DISTANCE / 2;
-        reply += way * LANE_DISTANCE / 2;
+        request += way * pair / 2;
+        reply += way * pair / 2;
     }
 
     float x = lane == LANE_REPLY ? reply : request, base = rect_bottom(screen) + 14;
     bool ends_in_lane = descent.is_blocked && !descent.node;
     float distance = fabsf(descent.x - middle);
     float shortest = client->has_neighbours ? 0 : lane == LANE_TRAFFIC ? 22 : SHORTEST_LANE;
-    if (!ends_in_lane && distance < screen.w / 2 + shortest) {
+    if (ends_in_lane && side->pill_rows > 0 && lane != LANE_TRAFFIC) { /* through its pill */
+        add_point(&route, middle, base);
+        add_point(&route, middle, side->bar.y - 16);
+        add_point(&route, x, side->bar.y - 16);
+    } else if (!ends_in_lane && distance < screen.w / 2 + shortest) {
         float inside = fminf(distance, screen.w / 2 - (lane == LANE_TRAFFIC ? -22.0f : 12.0f));
         float shift = way * (distance - inside);
         if (fabsf(shift) > 1) add_point(&route, x - shift, base);
-        add_point(&route, x, fabsf(shift) > 1 ? fmaxf(self->bar_y - 12, base + 8) : base);
+        float end = side->pill_rows > 0 ? base + 24 : fmaxf(side->bar.y - 12, base + 8);
+        add_point(&route, x, fabsf(shift) > 1 ? end : base);
     } else {
         float start = middle + way * (lane == LANE_REQUEST ? 15.0f
                                       : lane == LANE_REPLY ? -15.0f
@@ -218,7 +261,8 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
         add_point(&route, start, y);
         add_point(&route, x, y);
     }
-    if (!ends_in_lane) add_descent(self, &route, descent, x, lane == LANE_REPLY ? request : reply);
+    if (!ends_in_lane)
+        add_descent(self, &route, descent, x, lane == LANE_REPLY ? request : reply, side->bar);
     for (uint32_t i = 0; lane == LANE_REPLY && i < route.count / 2; i++) {
         Point first = route.points[i];
         route.points[i] = route.points[route.count - 1 - i];

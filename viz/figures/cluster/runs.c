@@ -157,7 +157,7 @@ static Rect mouth_of(const Cluster *self, const Side *side, const Bar *bar, cons
     bool is_stacked = run->owner == HOST_NONE && run->state == RANGE_OWNED && side->hidden > 0;
     if (!run->is_main && !(is_stacked && run->last == SLOT_COUNT - 1)) return (Rect){0};
     Rect target = node ? node->rect : side->stack;
-    float width = node && node->is_open ? target.w - 24 : target.w * 0.7f, top = self->row_y[0];
+    float width = node && node->is_open ? target.w - 24 : target.w * 0.7f, top = side->rows.y[0];
     if (self->zone_count > 0) width = fminf(width, BAND_WIDTH);
     return part_of_mouth(bar, run,
                          (Rect){target.x + (target.w - width) / 2, top, width, target.y - top});

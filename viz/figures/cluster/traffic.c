@@ -117,8 +117,12 @@ static Route route_of(const Cluster *self, const Dot *dot)
 {
     Descent descent = cluster_descent(self, dot->node, -1, NULL, 0);
     bool has_range = cluster_range_middle(self, dot->node, &descent.x);
-    if (is_blocked(self, dot)) descent = cluster_blocked_descent(self, dot->client, descent);
-    else if (has_range) descent.node = NULL;
+    if (is_blocked(self, dot)) {
+        descent = cluster_blocked_descent(self, dot->client, descent);
+    } else {
+        if (has_range) descent.node = NULL;
+        descent = cluster_open_descent(self, dot->client, dot->node, descent);
+    }
     return cluster_route(self, dot->client, descent, LANE_TRAFFIC);
 }
 
@@ -145,10 +149,12 @@ static void draw_flow(const Cluster *self, const Dot *dot)
     ArrowStyle style = {
         .color = diagram->colors.text3, .width = 2.5f, .has_no_head = is_blocked(self, dot)};
     uint64_t id = (uint64_t)dot->client->look.host << 16 | dot->node->look.shard;
-    Rect bar = self->sides[dot->client->side].bar;
+    Rect bar = cluster_side(self, dot->node)->bar;
     uint32_t first = 0;
-    while (first + 1 < route.count && route.points[first + 1].y <= rect_bottom(bar)) first++;
-    if (self->has_bar && first + 1 < route.count && route.points[first].y < bar.y) {
+    while (first + 1 < route.count &&
+           (route.points[first].y >= bar.y || route.points[first + 1].y <= rect_bottom(bar)))
+        first++;
+    if (self->has_bar && first + 1 < route.count && !style.has_no_head) {
         /* On its way to a node without a range, it passes behind the bar and its labels. */
         Route above = route;
         ArrowStyle line = style;
@@ -214,7 +220,7 @@ void cluster_draw_traffic(const Cluster *self)
                        is_success ? "success" : "error")
             ->id += dot->event->seq;
         draw_copies(self, dot, part);
-        Rect bar = self->sides[dot->client->side].bar; /* a dot would cover its labels */
+        Rect bar = cluster_side(self, dot->node)->bar; /* a dot would cover its labels */
         if (k < count || rect_contains(rect_inset(bar, 0, -DOT_RADIUS / 2), at)) continue;
         drawn[count++] = at;
         if (is_success) symbol_success(diagram, at, DOT_RADIUS);

@@ -199,9 +199,12 @@ static void draw_field(const Cluster *self, const NodeBox *node)
     bool is_harm = writes.is_lost || !self->input->is_question;
     Rect rect = writes.rect;
     char title[OBJECT_TEXT_SIZE];
-    snprintf(title, sizeof(title), "%s write%s %s%s", count_text(writes.count).chars,
-             writes.count == 1 ? "" : "s", writes.is_lost ? "lost" : "only on ",
-             writes.is_lost ? "" : node->look.name);
+    bool has_name = !writes.is_lost || writes.is_detached;
+    int first_line = snprintf(title, sizeof(title), "%s write%s", count_text(writes.count).chars,
+                              writes.count == 1 ? "" : "s");
+    snprintf(title + first_line, sizeof(title) - (size_t)first_line, " %s%s%s",
+             writes.is_lost ? "lost" : "only", has_name ? " on " : "",
+             has_name ? node->look.name : "");
 
     DiagramObject *object =
         diagram_object(diagram, OBJECT_SHAPE, node->look.host, "isolated writes");
@@ -211,13 +214,22 @@ static void draw_field(const Cluster *self, const NodeBox *node)
     TextStyle style = {.weight = WEIGHT_BOLD,
                        .align = ALIGN_CENTER,
                        .color = is_harm ? colors->danger_text : colors->text,
-                       .on = is_harm ? colors->danger_bg : colors->well,
-                       .width = rect.w - 16};
+                       .on = is_harm ? colors->danger_bg : colors->well};
+    bool has_two_lines =
+        self->is_portrait && diagram_text_width(diagram, style, title) > rect.w - 16;
+    style.width = rect.w - 16;
     Stroke stroke = stroke_solid(is_harm ? colors->danger_text : colors->text3, 2.5f);
     if (is_harm && !writes.is_lost) stroke.dash = (Dash){7, 5, 0};
     symbol_key(diagram, rect, 11, style.on, stroke);
-    Rect heading = rect_take_top(&rect, TITLE_HEIGHT);
-    float y = writes.count == 1 || rect.h < 14 ? rect_center(writes.rect).y : heading.y + 23;
+    Rect heading = rect_take_top(&rect, TITLE_HEIGHT + (has_two_lines ? 18.0f : 0.0f));
+    float y =
+        writes.count == 1 || rect.h < 14 ? rect_center(writes.rect).y : rect_center(heading).y + 2;
+    if (has_two_lines) {
+        title[first_line] = '\0';
+        diagram_text(diagram, (Point){rect_center(heading).x, y + 12}, style,
+                     title + first_line + 1);
+        y -= 12;
+    }
     diagram_text(diagram, (Point){rect_center(heading).x, y}, style, title);
     if (writes.count == 1) return;
     rect.h -= 6;
@@ -240,7 +252,8 @@ void cluster_draw_writes(const Cluster *self)
             if (self->nodes[k].column == node->column && self->nodes[k].row == node->row)
                 is_next = false;
         }
-        if (node->writes.is_lost && is_next && arrow[1].x - arrow[0].x > 24)
+        if (node->writes.is_lost && !node->writes.is_detached && is_next &&
+            arrow[1].x - arrow[0].x > 24)
             diagram_arrow(self->diagram, 0, arrow, 2,
                           (ArrowStyle){.color = self->diagram->colors.danger_text});
     }

@@ -91,15 +91,17 @@ DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float
 DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const char *role,
                             const char *note)
 {
-    bool is_round = look.role == NODE_REPLICATES;
-    float inset = is_round ? 30 : 18, y = rect.y + 30;
-    DiagramObject *object = draw_body(diagram, look, rect, is_round ? 42 : 13, 4);
+    bool is_round = look.role == NODE_REPLICATES, is_narrow = rect.w <= NARROW_CARD;
+    float inset = is_narrow ? 10 : is_round ? 30 : 18, y = rect.y + 30;
+    DiagramObject *object = draw_body(diagram, look, rect, !is_round ? 13 : is_narrow ? 26 : 42, 4);
     TextStyle name = diagram_card_text(diagram, look), words = name;
-    name.size = 28;
+    name.size = is_narrow ? 24 : 28;
+    if (is_narrow) words.size = TEXT_SIZE_SMALL;
     name.weight = WEIGHT_BOLD;
     name.width = rect.w - 2 * inset;
     diagram_text(diagram, (Point){rect.x + inset, y}, name, look.name);
-    float x = rect.x + inset + diagram_text_width(diagram, name, look.name) + 12;
+    float x =
+        rect.x + inset + diagram_text_width(diagram, name, look.name) + (is_narrow ? 6.0f : 12.0f);
     float right = rect_right(rect) - inset;
 
     /* In a narrow card the note has priority, since the shape shows the role. */

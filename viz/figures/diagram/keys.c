@@ -138,8 +138,11 @@ DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect)
         if (look.state == KEY_HIGHLIGHTED) style.weight = WEIGHT_BOLD;
         draw_name(diagram, label_of(look), rect, style);
     }
-    if (look.state == KEY_LOST)
-        draw_line(&diagram->list, (Point){rect.x + 8, center.y + 1},
-                  (Point){rect_right(rect) - 8, center.y + 1}, stroke_solid(style.color, 2));
+    int lines = look.value && rect.h >= KEY_HEIGHT_TWO_LINES ? 2 : 1;
+    for (int line = 0; line < lines && look.state == KEY_LOST; line++) {
+        float y = center.y + 1 + 13 * (float)(2 * line + 1 - lines), inset = lines == 2 ? 6 : 8;
+        draw_line(&diagram->list, (Point){rect.x + inset, y}, (Point){rect_right(rect) - inset, y},
+                  stroke_solid(style.color, 2));
+    }
     return object;
 }

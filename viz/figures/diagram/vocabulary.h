@@ -10,7 +10,8 @@
 /* --- actors.c --- */
 
 #define NODE_SIZE   76.0f
-#define CARD_HEADER 56.0f /* the contents of a card begin so far below its top */
+#define NARROW_CARD 169.0f /* up to this width, a card has smaller corners and a smaller header */
+#define CARD_HEADER 56.0f  /* the contents of a card begin so far below its top */
 
 typedef enum NodeRole { NODE_OWNS_SLOTS, NODE_WITHOUT_SLOTS, NODE_REPLICATES } NodeRole;
 #define NODE_STATE_DOWN 0x100u /* added to the role in DiagramObject.state */

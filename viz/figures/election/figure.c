@@ -19,6 +19,10 @@
 #define TOP_MARGIN   12.0f
 #define ROW_GAP      14.0f /* above the outage bar */
 
+typedef struct Places {
+    Rect nodes, meters;
+} Places;
+
 /* The nodes that take part in the failover are in focus together with those that the sentence names. */
 static void add_focus(FigureInput *input, const Failover *failover)
 {
@@ -36,32 +40,59 @@ static void add_focus(FigureInput *input, const Failover *failover)
     bitset_add(input->named, failover->subject);
 }
 
-void election_figure_draw(Diagram *diagram, const FigureInput *input)
+static uint32_t count_meters(const FigureInput *input)
 {
-    Failover failover = failover_find(input);
+    return (uint32_t)(!figure_lists(input, "hide", "quorum") +
+                      !figure_lists(input, "hide", "votes"));
+}
+
+/* Draws the outage bar, and leaves room for the meters below the nodes. */
+static Places lay_out_portrait(Diagram *diagram, const FigureInput *input, const Failover *failover)
+{
+    Rect room = input->area;
+    outage_draw(diagram, input, failover, &room);
+    Rect meters = rect_take_bottom(&room, (float)count_meters(input) * METERS_PITCH);
+    rect_take_bottom(&room, ROW_GAP);
+    float spare = fmaxf(room.h - NODES_HEIGHT, 0);
+    rect_take_top(&room, floorf(spare / 2));
+    room.h = fminf(room.h, NODES_HEIGHT);
+    return (Places){room, meters};
+}
+
+/* The same with the meters beside the nodes. */
+static Places lay_out_landscape(Diagram *diagram, const FigureInput *input,
+                                const Failover *failover)
+{
     Rect nodes = input->area;
     rect_take_top(&nodes, TOP_MARGIN);
     Rect timeline = input->area;
     float spare = fmaxf(timeline.h - FIGURE_AREA.h, 0); /* a higher area has more margin */
     rect_take_top(&nodes, spare / 3);
     rect_take_bottom(&timeline, spare / 3);
-    outage_draw(diagram, input, &failover, &timeline);
+    outage_draw(diagram, input, failover, &timeline);
     nodes.h = rect_bottom(timeline) - ROW_GAP - nodes.y;
 
-    bool has_meters =
-        !figure_lists(input, "hide", "quorum") || !figure_lists(input, "hide", "votes");
-    Rect meters = rect_take_right(&nodes, has_meters ? fminf(METERS_WIDTH, nodes.w * 0.45f) : 0);
+    bool has_meters = count_meters(input) > 0;
+    Rect meters = rect_take_right(&nodes, has_meters ? fminf(METERS_WIDTH, nodes.w * 0.465f) : 0);
     bool is_crowded = input->model->islands.count > 1 || input->model->shards.count > 3;
     if (has_meters)
         rect_take_right(&nodes,
-                        is_crowded ? 40 : fminf(fmaxf(nodes.w - NODES_WIDTH, 30), COLUMN_GAP));
+                        is_crowded ? 40 : fminf(fmaxf(nodes.w - NODES_WIDTH, 18), COLUMN_GAP));
     nodes.h = fminf(nodes.h - (nodes.h > NODES_SNUG ? NOTE_ROOM : 0), NODES_HEIGHT + spare / 3);
+    return (Places){nodes, meters};
+}
+
+void election_figure_draw(Diagram *diagram, const FigureInput *input)
+{
+    Failover failover = failover_find(input);
+    Places places = figure_is_portrait(input) ? lay_out_portrait(diagram, input, &failover)
+                                              : lay_out_landscape(diagram, input, &failover);
     FigureInput focused = *input;
     add_focus(&focused, &failover);
-    cluster_overview_draw(diagram, &focused, nodes);
+    cluster_overview_draw(diagram, &focused, places.nodes);
     diagram->background = diagram->colors.stage;
-    protocol_draw(diagram, input, &failover, nodes);
-    meters_draw(diagram, input, &failover, meters);
+    protocol_draw(diagram, input, &failover, places.nodes);
+    meters_draw(diagram, input, &failover, places.meters);
 }
 
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)

@@ -97,6 +97,7 @@ static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter,
     if (!input->is_question || meter.counted > 0) {
         bool is_narrow = rect.w < 400;
         Rect row = {rect.x, rect.y + 44, rect.w, rect.h - TEXT_HEIGHT};
+        if (figure_is_portrait(input)) row = rect_inset(row, 0, -7);
         diagram_label(diagram, (Point){rect.x, rect.y + 16},
                       (TextStyle){.size = is_narrow ? TEXT_SIZE_SMALL : 24,
                                   .weight = WEIGHT_BOLD,
@@ -104,11 +105,12 @@ static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter,
                       "%s", meter.question);
         if (meter.placeholder) draw_placeholder(diagram, &meter, row);
         else meters_draw_boxes(diagram, input->model, &meter, row);
-        diagram_label(diagram, (Point){rect.x, rect_bottom(rect) - 11},
-                      (TextStyle){.size = is_narrow ? TEXT_SIZE_SMALL : 0,
-                                  .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
-                                  .width = rect.w},
-                      "%s", meter.answer);
+        diagram_label(
+            diagram, (Point){rect.x, rect_bottom(rect) - 11},
+            (TextStyle){.size = is_narrow || figure_is_portrait(input) ? TEXT_SIZE_SMALL : 0,
+                        .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
+                        .width = rect.w},
+            "%s", meter.answer);
     }
     voters_deinit(&meter);
 }
@@ -126,7 +128,9 @@ static HostId first_running(const FigureInput *input)
 void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect)
 {
     const Model *model = input->model;
-    float height = fmaxf(fminf((rect.h - 8) / 2, METER_HEIGHT), TEXT_HEIGHT + 28);
+    float height = figure_is_portrait(input)
+                       ? METERS_PITCH - 6
+                       : fmaxf(fminf((rect.h - 8) / 2, METER_HEIGHT), TEXT_HEIGHT + 28);
     Rect upper = {rect.x, rect.y, rect.w, height}, lower = upper;
     lower.y += height + fmaxf(fminf(rect.h - 2 * height, METER_GAP), 0);
     bool has_quorum = !figure_lists(input, "hide", "quorum");

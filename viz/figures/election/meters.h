@@ -4,6 +4,8 @@
 
 #include "viz/figures/election/voters.h"
 
+#define METERS_PITCH 112.0f /* the height of each meter in a portrait area */
+
 /* A box for each voter, and a line after as many as make a quorum. */
 void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row);
 void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect);

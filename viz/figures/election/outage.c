@@ -13,26 +13,31 @@
 #define HEIGHT_FOR_ROW 390.0f /* a lower figure has no client */
 #define CAUSE_WIDTH    170.0f /* left of the bar, for "n1 is cut off" */
 #define GUTTER         84.0f  /* at the right, for the number of errors */
-#define DOT_STEP       28.0f
-#define DOT_RADIUS     11.0f
-#define DOTS_BEFORE    4u /* the outage */
-#define DOTS_AFTER     3u
+#define NAME_ROW       26.0f /* above the ticks of a portrait area, for the name of a short last phase */
 #define DOTS_MAX       64u
 #define PHASE_MIN      4.0f /* px */
 #define PHASES_MAX     5u
 #define TIMEOUT_USUAL  ((SimSpan)15 * SIM_SEC)
 
+typedef struct DotScale {
+    float step, radius;
+    uint32_t before, after; /* the outage */
+} DotScale;
+
+static const DotScale landscape_dots = {28, 11, 4, 3}, portrait_dots = {22, 9.5f, 2, 2};
+
 typedef struct TimeAxis {
+    DotScale scale;
     SimTime begin, end; /* of the bar; it ends at the present while the outage lasts */
-    SimSpan dot_span;   /* the time of DOT_STEP */
+    SimSpan dot_span;   /* the time of one step */
     float x;            /* of `begin` */
     uint32_t dots;
 } TimeAxis;
 
 static float x_of(const TimeAxis *axis, SimTime time)
 {
-    return axis->x +
-           (float)(((double)time - (double)axis->begin) / (double)axis->dot_span) * DOT_STEP;
+    return axis->x + (float)(((double)time - (double)axis->begin) / (double)axis->dot_span) *
+                         axis->scale.step;
 }
 
 static SimTime end_of(const FigureInput *input, const Failover *failover)
@@ -47,7 +52,8 @@ static SimTime end_of(const FigureInput *input, const Failover *failover)
 
 /* The scale follows from the node timeout, so it says nothing about when the outage will end. Only
  * an unusually long outage compresses it. */
-static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect lane)
+static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect lane,
+                        DotScale scale)
 {
     const Model *model = input->model;
     SimSpan timeout = TIMEOUT_USUAL;
@@ -55,18 +61,19 @@ static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect
         if (state_in_cluster(&model->state.hosts.items[host]))
             timeout = model->state.hosts.items[host].node_timeout_ms * SIM_MS;
     }
-    float dots = fminf(fmaxf(lane.w / DOT_STEP, DOTS_BEFORE + DOTS_AFTER + 1), DOTS_MAX);
-    TimeAxis axis = {.x = lane.x + DOTS_BEFORE * DOT_STEP, .dots = (uint32_t)dots};
+    float dots =
+        fminf(fmaxf(lane.w / scale.step, (float)(scale.before + scale.after + 1)), DOTS_MAX);
+    TimeAxis axis = {scale, .x = lane.x + (float)scale.before * scale.step, .dots = (uint32_t)dots};
     SimSpan span = timeout + timeout / 2 + SIM_SEC / 2;
     if (failover->begin.seq) {
         axis.begin = failover->begin.time;
         axis.end = end_of(input, failover);
         if (axis.end - axis.begin > span) span = axis.end - axis.begin;
     }
-    axis.dot_span = span / (axis.dots - DOTS_BEFORE - DOTS_AFTER);
+    axis.dot_span = span / (axis.dots - scale.before - scale.after);
     if (!failover->begin.seq) { /* only requests, up to the present */
         SimTime last = (model->time / axis.dot_span + 1) * axis.dot_span;
-        SimSpan shown = (axis.dots - DOTS_BEFORE) * axis.dot_span;
+        SimSpan shown = (axis.dots - scale.before) * axis.dot_span;
         axis.begin = axis.end = last > shown ? last - shown : 0;
     }
     return axis;
@@ -206,6 +213,9 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
     TextStyle bold = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
     float half = diagram_text_width(diagram, bold, total.chars) / 2;
     float limit = fmaxf(x_of(axis, axis->end) - half, axis->x + 12);
+    if (figure_is_portrait(input)) /* the last phases are narrow, and their ticks need the room */
+        limit =
+            fminf(fmaxf(limit, x_of(axis, axis->end) - 8), rect_right(input->area) + 8 - 2 * half);
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "elapsed");
     diagram_text(diagram, (Point){limit, y}, bold, total.chars);
     style = (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
@@ -247,10 +257,13 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
     char text[64];
     snprintf(text, sizeof(text), "%s%s%s", last.name, has_ended ? ": " : "",
              has_ended ? span_text(axis->end - last.from, false).chars : "");
-    if (left + 8 + diagram_text_width(diagram, style, text) > rect_right(rect))
-        snprintf(text, sizeof(text), "%s", last.short_name);
-    if (!last.is_named)
-        diagram_label(diagram, (Point){left + 8, y + BAR_HEIGHT / 2}, style, "%s", text);
+    Point at = {left + 8, y + BAR_HEIGHT / 2};
+    float width = diagram_text_width(diagram, style, text);
+    if (at.x + width > rect_right(rect) && figure_is_portrait(input))
+        at = (Point){fmaxf(fminf(left - width / 2, rect_right(rect) - width), rect.x),
+                     rect.y - NAME_ROW / 2};
+    else if (at.x + width > rect_right(rect)) snprintf(text, sizeof(text), "%s", last.short_name);
+    if (!last.is_named) diagram_label(diagram, at, style, "%s", text);
     draw_ticks(diagram, input, failover, axis, &phases, rect.y + 11);
 }
 
@@ -281,7 +294,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
                           const TimeAxis *axis, Rect row)
 {
     enum { DOT_NONE, DOT_SUCCESS, DOT_ERROR } dots[DOTS_MAX] = {DOT_NONE};
-    SimSpan lead = DOTS_BEFORE * axis->dot_span;
+    SimSpan lead = axis->scale.before * axis->dot_span;
     uint64_t errors = 0;
     uint32_t end, at = run_index_clients(input->index, input->model->state.seq,
                                          axis->begin > lead ? axis->begin - lead : 0, &end);
@@ -296,10 +309,11 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
     }
     float y = rect_center(row).y + 2;
     for (uint32_t i = 0; i < axis->dots; i++) {
-        Point center = {axis->x + ((float)i - DOTS_BEFORE + 0.5f) * DOT_STEP, y};
+        Point center = {axis->x + ((float)i - (float)axis->scale.before + 0.5f) * axis->scale.step,
+                        y};
         diagram_object(diagram, OBJECT_SHAPE, client, "request")->id += i;
-        if (dots[i] == DOT_SUCCESS) symbol_success(diagram, center, DOT_RADIUS);
-        if (dots[i] == DOT_ERROR) symbol_error(diagram, center, DOT_RADIUS);
+        if (dots[i] == DOT_SUCCESS) symbol_success(diagram, center, axis->scale.radius);
+        if (dots[i] == DOT_ERROR) symbol_error(diagram, center, axis->scale.radius);
     }
     if (errors == 0) return;
     errors *= weight_of(input, client);
@@ -309,6 +323,17 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
                        .color = diagram->colors.danger_text,
                        .width = GUTTER};
     diagram_object(diagram, OBJECT_LABEL, client, "errors");
+    if (figure_is_portrait(input)) { /* above the client, beside the bar */
+        style.size = TEXT_SIZE_LABEL;
+        style.align = ALIGN_LEFT;
+        style.width = axis->x - row.x - 4;
+        char text[48];
+        snprintf(text, sizeof(text), "%s error%s", count_text(errors).chars,
+                 errors == 1 ? "" : "s");
+        if (errors >= 1000) style.size = TEXT_SIZE_SMALL;
+        diagram_text(diagram, (Point){row.x, row.y - BAR_HEIGHT / 2}, style, text);
+        return;
+    }
     diagram_text(diagram, (Point){rect_right(row), y - 13}, style, count_text(errors).chars);
     style.size = TEXT_SIZE_SMALL;
     style.weight = WEIGHT_MEDIUM;
@@ -321,19 +346,23 @@ void outage_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
     HostId client = rect->h >= HEIGHT_FOR_ROW ? find_client(input) : HOST_NONE;
     Rect row = rect_take_bottom(rect, client != HOST_NONE ? CLIENT_ROW : 0), lane = row;
     Rect bar = rect_take_bottom(rect, TICKS_HEIGHT + BAR_HEIGHT);
+    bool is_portrait = figure_is_portrait(input);
+    DotScale scale = is_portrait ? portrait_dots : landscape_dots;
+    if (is_portrait)
+        rect_take_bottom(rect, figure_lists(input, "hide", "phases") ? NAME_ROW / 2 : NAME_ROW);
     diagram_focus(diagram, true);
     if (client != HOST_NONE) {
         ClientLook look = figure_client_look(input->model, client);
         float width = diagram_client_width(diagram, look) - 12;
         diagram_client(diagram, look, (Rect){row.x + 12, rect_bottom(row) - 56, width, 44});
-        rect_take_left(&lane, width + 38);
+        rect_take_left(&lane, width + (is_portrait ? 28.0f : 38.0f));
     } else {
         rect_take_left(&lane, 36); /* for the name of the fault */
     }
-    float left = lane.x - row.x + DOTS_BEFORE * DOT_STEP;
-    rect_take_left(&lane, fmaxf(CAUSE_WIDTH - left, 0));
-    rect_take_right(&lane, GUTTER);
-    TimeAxis axis = axis_of(input, failover, lane);
+    float left = lane.x - row.x + (float)scale.before * scale.step;
+    rect_take_left(&lane, fmaxf((is_portrait ? CAUSE_WIDTH - 16 : CAUSE_WIDTH) - left, 0));
+    rect_take_right(&lane, is_portrait ? 0 : GUTTER);
+    TimeAxis axis = axis_of(input, failover, lane, scale);
     if (failover->begin.seq) draw_bar(diagram, input, failover, &axis, bar);
     if (client != HOST_NONE) draw_requests(diagram, input, client, &axis, row);
 }

@@ -1,0 +1,55 @@
+/* pill_rows.c -- requests where the lanes are too short for their pills; see cluster.h.
+ *
+ * The arrows then descend through rows between the clients and the bar. Each pill has a row to
+ * itself, in the order of the messages, and stands on its own arrow. */
+#include "viz/figures/cluster/cluster.h"
+
+#include <math.h>
+
+#define PITCH          (PILL_HEIGHT + 6)
+#define BELOW_CLIENT   102.0f /* to the first row */
+#define BELOW_LANES    114.0f /* the same for clients side by side, whose lanes pass below them */
+#define NO_REPLY_WIDTH 100.0f
+#define ABOVE_BAR      6.0f
+#define ARROW_OVERLAP  20.0f /* from an arrow to the end of its pill, at least */
+
+float cluster_pill_rows_height(const Cluster *self, uint32_t side)
+{
+    float height = BELOW_CLIENT;
+    for (uint32_t i = 0; i < self->client_count; i++) {
+        if (self->clients[i].side == side && self->clients[i].has_neighbours) height = BELOW_LANES;
+    }
+    uint32_t rows = self->sides[side].pill_rows;
+    return rows > 0 ? height + (float)rows * PITCH + ABOVE_BAR : 0;
+}
+
+/* Where a route passes a height. */
+static float x_at(const Route *route, float y)
+{
+    for (uint32_t i = 1; i < route->count; i++) {
+        Point a = route->points[i - 1], b = route->points[i];
+        if ((a.y <= y) != (b.y <= y)) return a.x + (b.x - a.x) * (y - a.y) / (b.y - a.y);
+    }
+    return route->points[route->count - 1].x;
+}
+
+/* It extends away from the other arrow of its request, as far as the side allows. */
+Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
+                          LaneKind lane)
+{
+    const Side *side = &self->sides[client->side];
+    uint32_t row = 2 * (uint32_t)(request - side->requests) + (lane == LANE_REPLY);
+    float y = side->bar.y - ABOVE_BAR - PITCH * ((float)(side->pill_rows - row) - 0.5f);
+    Route own = cluster_route(self, client, request->descent, lane);
+    Route other = cluster_route(self, client, request->descent,
+                                lane == LANE_REPLY ? LANE_REQUEST : LANE_REPLY);
+    PillLook look = cluster_pill_look(request, lane);
+    look.width = request->width;
+    bool has_pill = lane == LANE_REQUEST || request->exchange.has_reply;
+    float half = (has_pill ? diagram_pill_width(self->diagram, look) : NO_REPLY_WIDTH) / 2;
+    float x = x_at(&own, y);
+    float outward = x + (x < x_at(&other, y) ? -1.0f : 1.0f) * (half - ARROW_OVERLAP);
+    Rect room = rect_inset(side->rect, PILL_MARGIN + half, 0);
+    bool is_inside = outward >= room.x && outward <= rect_right(room);
+    return (Point){is_inside ? outward : fminf(fmaxf(x, room.x), rect_right(room)), y};
+}
