@@ -7,7 +7,8 @@
 #include <math.h>
 #include <stdio.h>
 
-#define ARC_POINTS 25u
+#define ARC_POINTS  25u
+#define OWNER_WIDTH 216.0f /* of the label that names another owner */
 
 static TextStyle centered(const MigrationScene *scene, Color color)
 {
@@ -196,11 +197,15 @@ static void draw_other_owner(const MigrationScene *scene)
     const Migration *migration = &scene->migration;
     Rect strip = scene->layout.strips[SIDE_SOURCE];
     TextStyle style = {.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .width = strip.w + 20};
+    Point at = rect_center(strip);
+    if (style.width < OWNER_WIDTH) { /* in a narrow figure it extends towards the middle */
+        style = (TextStyle){.size = TEXT_SIZE_SMALL, .width = OWNER_WIDTH};
+        at.x = strip.x;
+    }
     if (migration->owner == HOST_NONE)
-        diagram_label(scene->diagram, rect_center(strip), style, "slot %u: no owner",
-                      migration->slot);
+        diagram_label(scene->diagram, at, style, "slot %u: no owner", migration->slot);
     else
-        diagram_label(scene->diagram, rect_center(strip), style, "%s owns slot %u",
+        diagram_label(scene->diagram, at, style, "%s owns slot %u",
                       scene->input->model->state.hosts.items[migration->owner].name,
                       migration->slot);
 }
