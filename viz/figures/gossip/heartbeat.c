@@ -82,10 +82,11 @@ static void draw_header(Diagram *diagram, const Measures *measures, const Model 
                      .text = msg_word(message->kind)};
     diagram_pill(diagram, pill, (Point){rect.x, y});
     float x = rect.x + diagram_pill_width(diagram, pill) + 14;
-    diagram_label(diagram, (Point){x, y},
-                  (TextStyle){.color = diagram->colors.text2,
-                              .width = rect_right(rect) - x - (measures->has_footer ? -8 : 130)},
-                  "from %s to %s", name_of(model, message->from), name_of(model, record->host));
+    diagram_label(
+        diagram, (Point){x, y},
+        (TextStyle){.color = diagram->colors.text2,
+                    .width = rect_right(rect) - x - (measures->has_footer ? -8.0f : 130.0f)},
+        "from %s to %s", name_of(model, message->from), name_of(model, record->host));
     if (!measures->has_footer) draw_size(diagram, record, (Point){rect_right(rect), y});
     draw_rule(diagram, measures, rect);
 }
@@ -134,9 +135,9 @@ static void draw_sender(Diagram *diagram, const Measures *measures, const Figure
     if (figure_lists(input, "show", "epochs"))
         snprintf(epoch, sizeof(epoch), ", epoch %" PRIu64, message->epoch);
     bool is_compact = measures->is_compact;
-    Point title = {rect.x, rect.y + (is_compact ? 18 : 28)};
+    Point title = {rect.x, rect.y + (is_compact ? 18.0f : 28.0f)};
     diagram_label(diagram, title, heading, "About the sender");
-    Point role = {rect.x, rect.y + (is_compact ? 53 : 76)};
+    Point role = {rect.x, rect.y + (is_compact ? 53.0f : 76.0f)};
     role.x = draw_glyph(diagram, input->model, message->from, role, measures->glyph, 0);
     Rect bar = {rect.x, rect.y + 112, rect.w, RANGE_HEIGHT};
     if (is_compact) {

@@ -94,9 +94,9 @@ static void draw_claim(Diagram *diagram, const FigureInput *input, const Claim *
     bool is_low = card.h < CLAIM_HEIGHT;
     TextStyle style = {is_low ? 24 : 34, WEIGHT_BOLD, .align = ALIGN_CENTER,
                        .on = diagram->colors.panel, .width = card.w - 12};
-    diagram_text(diagram, (Point){center.x, center.y - (is_low ? 13 : 20)}, style, look.name);
+    diagram_text(diagram, (Point){center.x, center.y - (is_low ? 13.0f : 20.0f)}, style, look.name);
     style.size = is_low || card.w < CLAIM_UPRIGHT ? TEXT_SIZE_SMALL : 28;
-    diagram_text(diagram, (Point){center.x, center.y + (is_low ? 13 : 24)}, style, epoch);
+    diagram_text(diagram, (Point){center.x, center.y + (is_low ? 13.0f : 24.0f)}, style, epoch);
 }
 
 static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *claim, Rect card)

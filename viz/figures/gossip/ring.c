@@ -147,8 +147,8 @@ static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
     float best = -INFINITY;
     for (uint32_t i = 3; i + 3 < curve->count; i++) {
         Point at = curve->points[i];
-        float room = fmaxf(fabsf(at.x - ring->center.x) - (ring->is_small ? 104 : 118),
-                           fabsf(at.y - ring->center.y) - (ring->is_small ? 64 : 78));
+        float room = fmaxf(fabsf(at.x - ring->center.x) - (ring->is_small ? 104.0f : 118.0f),
+                           fabsf(at.y - ring->center.y) - (ring->is_small ? 64.0f : 78.0f));
         if (ring->is_small && ring->fact->subject == HOST_NONE) room = INFINITY; /* no count */
         for (uint32_t place = 0; place < ring->count; place++) {
             Rect node = bounds_at(diagram, ring, place);
@@ -302,8 +302,8 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
                        .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
                        .color = is_bold ? diagram->colors.text : diagram->colors.text2};
     if (ring->is_small) at.x += is_left ? 5 : -5;
-    float room =
-        (is_left ? at.x - ring->rect.x : rect_right(ring->rect) - at.x) - (ring->is_small ? 5 : 0);
+    float room = (is_left ? at.x - ring->rect.x : rect_right(ring->rect) - at.x) -
+                 (ring->is_small ? 5.0f : 0.0f);
     float lacking = diagram_text_width(diagram, style, note.word) - room;
     if (ring->is_small && lacking > 0) { /* past the corner that has no badge */
         at.x += is_left ? lacking : -lacking;
@@ -364,7 +364,8 @@ static void draw_others(Diagram *diagram, const Ring *ring)
     char text[32];
     snprintf(text, sizeof(text), "%u more nodes", ring->others);
     style.width = at.x - ring->rect.x;
-    float rise = paragraph_wrap(diagram, style, text).height / 2 + (ring->others_down ? 18 : -4);
+    float rise =
+        paragraph_wrap(diagram, style, text).height / 2 + (ring->others_down ? 18.0f : -4.0f);
     paragraph_label(diagram, (Point){at.x, at.y - rise}, style, text);
     if (ring->others_down)
         diagram_label(diagram, (Point){at.x, at.y - 6}, style, "%u down", ring->others_down);

@@ -74,9 +74,9 @@ static void draw_rows(const Queue *self)
     float source = is_portrait ? rect_take_top(&area, 106).y + 48 : rect_center(area).y;
     float left = queue_draw_clients(self, source), count = (float)self->load.row_count;
     float pitch = fminf(area.h / count, 150),
-          fork = is_portrait ? area.x : left + (is_narrow ? 24 : 50);
-    Point start = {is_portrait ? area.x + 22 : left + (is_narrow ? 4 : 14), source};
-    Point pill_size = {rect_right(area) - CARD_WIDTH - (is_narrow ? 0 : 50), header.y + 28};
+          fork = is_portrait ? area.x : left + (is_narrow ? 24.0f : 50.0f);
+    Point start = {is_portrait ? area.x + 22 : left + (is_narrow ? 4.0f : 14.0f), source};
+    Point pill_size = {rect_right(area) - CARD_WIDTH - (is_narrow ? 0.0f : 50.0f), header.y + 28};
     Point latency = {area.x + 92, source + 120};
     if (is_portrait) {
         pill_size = (Point){rect_right(area), source + 42};
@@ -93,7 +93,7 @@ static void draw_rows(const Queue *self)
         Point end =
             draw_row(self, &self->load.rows[i], (Rect){fork, top, rect_right(area) - fork, pitch});
         Point path[] = {
-            start, {fork, source}, {fork, end.y}, {end.x - (is_narrow ? 4 : 10), end.y}};
+            start, {fork, source}, {fork, end.y}, {end.x - (is_narrow ? 4.0f : 10.0f), end.y}};
         bool is_level = fabsf(end.y - source) < 1;
         if (is_level) path[1] = path[3];
         diagram_arrow(diagram, 0, path, is_level ? 2 : 4, (ArrowStyle){0});

@@ -138,11 +138,11 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     bool is_large = rect.h > 200;
-    float above = rect.h - (is_large ? 80 : 30); /* the text */
-    float size =
-        fminf(fminf(is_large ? 96 : 58, rect.w * 0.55f), (above - (is_large ? 30 : 12)) / 1.3f);
-    Point center = {rect.x + rect.w / 2,
-                    rect.y + fminf(is_large ? 96 : rect.h * 0.4f, above / 2 + (is_large ? 7 : 6))};
+    float above = rect.h - (is_large ? 80.0f : 30.0f); /* the text */
+    float size = fminf(fminf(is_large ? 96 : 58, rect.w * 0.55f),
+                       (above - (is_large ? 30.0f : 12.0f)) / 1.3f);
+    Point center = {rect.x + rect.w / 2, rect.y + fminf(is_large ? 96 : rect.h * 0.4f,
+                                                        above / 2 + (is_large ? 7.0f : 6.0f))};
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);

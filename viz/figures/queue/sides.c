@@ -59,7 +59,7 @@ static void draw_side(const Queue *self)
         float y = rect_center(area).y + ((float)i + 0.5f - (float)load->row_count / 2) * pitch;
         float gap = pitch < 80 ? 8 : 14, height = fminf(pitch - gap - 4, 90);
         Rect card = {rect_right(area) - width, y - (pitch - gap) / 2, width, pitch - gap};
-        Rect queue = {area.x, y - height / 2, area.w - width - (is_narrow ? 30 : 40), height};
+        Rect queue = {area.x, y - height / 2, area.w - width - (is_narrow ? 30.0f : 40.0f), height};
         queue_draw_pills(self, node, queue, HEAD_AT_RIGHT);
         diagram_arrow(diagram, 0, (Point[]){{rect_right(queue) + 6, y}, {card.x - 3, y}}, 2,
                       (ArrowStyle){0});

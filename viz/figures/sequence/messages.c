@@ -77,7 +77,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     draw_flight(self, flight, from, to,
                 (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
     if (!label || !sequence_has_passed(self, flight.arrived) ||
-        to.x - from.x < (self->has_columns ? 60 : 200) ||
+        to.x - from.x < (self->has_columns ? 60.0f : 200.0f) ||
         sequence_cut(self, flight.from, flight.to, flight.sent))
         return;
     if (self->has_columns) {
