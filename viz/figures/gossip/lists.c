@@ -364,7 +364,7 @@ void lists_draw(Diagram *diagram, const FigureInput *input)
         }
         return;
     }
-    float gap = is_narrow ? 4 : self.count <= 4 ? 24 : 10;
+    float gap = is_narrow ? 4.0f : self.count <= 4 ? 24.0f : 10.0f;
     float width = fminf(rest.w, (LIST_WIDTH_MAX + gap) * (float)self.count - gap);
     rest = rect_inset(rest, (rest.w - width) / 2, 0);
     for (uint32_t list = 0; list < self.count; list++)
