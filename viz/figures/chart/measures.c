@@ -4,6 +4,7 @@
 #include "viz/figures/chart/chart.h"
 
 #include "sim/analysis/metrics/metrics.h"
+#include "sim/base/assert.h"
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
@@ -330,6 +331,7 @@ static void draw_events(const Chart *self, Rect area)
     Stroke stroke = stroke_dashed(diagram->colors.text, 2, 5, 5);
     float free_from[EVENT_ROWS_MAX] = {area.x, area.x};
     uint32_t last = self->event_rows - 1;
+    SIM_ASSERT(last < EVENT_ROWS_MAX);
     for (uint32_t i = 0; i < events.count; i++) {
         const Annotation *event = &events.items[i];
         FigureText text = event_text(event);
