@@ -203,6 +203,20 @@ static void a_call_through_a_library_is_expanded_into_its_hops(void)
     close_run(&run);
 }
 
+static void a_crashed_target_of_a_redirect_does_not_reply(void)
+{
+    Indexed run;
+    open_run(&run, "local c = cluster { primaries = 3, formed = true }\n"
+                   "local shop = c:client { name = 'shop', rate = 0 } wait '1s'\n"
+                   "c.n1:setslot(1191, 'migrating', c.n2) c.n2:kill()\n"
+                   "shop:get 'cart:mia'");
+    ExchangeQuery query = {.until = run.last, .skips_operator = true};
+
+    expect_exchanges(&run, query, 16,
+                     "shop n1 GET cart:mia = ASK 1191 n2\nshop n2 ASKING, GET cart:mia = failed\n");
+    close_run(&run);
+}
+
 void test_figure_data_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_data", NULL, NULL);
@@ -210,4 +224,5 @@ void test_figure_data_suite(void)
     CU_ADD_TEST(suite, a_key_is_lost_unless_it_exists_or_was_deleted);
     CU_ADD_TEST(suite, requests_are_paired_with_their_replies);
     CU_ADD_TEST(suite, a_call_through_a_library_is_expanded_into_its_hops);
+    CU_ADD_TEST(suite, a_crashed_target_of_a_redirect_does_not_reply);
 }

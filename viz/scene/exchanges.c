@@ -144,6 +144,15 @@ static bool follows_asking(const Search *search, const Call *call)
     return before && is_asking(text_of(search->index, before, NULL));
 }
 
+/* A library that cannot reach the target of a redirect gives up with that redirect as its error. */
+static void drop_reply(Exchange *exchange)
+{
+    exchange->has_reply = exchange->is_ask = false;
+    exchange->end = CLIENT_LOST;
+    exchange->redirect_to = HOST_NONE;
+    exchange->reply[0] = exchange->reply_type = '\0';
+}
+
 static void add_hop(Search *search, const Call *call, uint32_t hop, Exchange exchange)
 {
     const ExchangeQuery *query = search->query;
@@ -164,6 +173,7 @@ static void add_hop(Search *search, const Call *call, uint32_t hop, Exchange exc
     exchange_label_request(search->state, &exchange);
     if (exchange.has_reply && redirect) exchange_label_redirect(search->state, redirect, &exchange);
     else if (exchange.has_reply) exchange_label_reply(search->state, reply, &exchange);
+    if (cause && !redirect && exchange.redirect_to == exchange.node) drop_reply(&exchange);
     insert(search, &exchange);
 }
 
