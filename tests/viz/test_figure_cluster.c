@@ -239,6 +239,44 @@ static void a_narrow_side_keeps_its_request_and_its_width(void)
     bench_close(&bench);
 }
 
+static void portrait_sides_stand_below_each_other_and_keep_their_cards(void)
+{
+    Bench bench;
+    bench_open(&bench, SIX "figure { 'cluster', c, shop, keys = 'cart:mia' }\n"
+                           "beat 'Cut.' isolate { n1, shop } conn:call 'SET cart:mia mug'\n");
+    lesson_set_bare(&bench.app, FIGURE_PORTRAIT);
+    const Diagram *still = still_of_beat(&bench, 1);
+    Rect bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds;
+    CU_ASSERT(node_at(still, N1).y < bricks.y && node_at(still, N4).y > rect_bottom(bricks));
+    CU_ASSERT(still_has_text(still, "SET cart:mia mug") && still_has_text(still, "tea") &&
+              still_has_text(still, "only on n1"));
+    for (HostId a = 0; a < 6; a++) { /* each is a touch target */
+        for (HostId b = 0; b < a; b++)
+            CU_ASSERT(point_distance(node_at(still, a), node_at(still, b)) >= 56);
+    }
+    bench_close(&bench);
+}
+
+static void a_client_reaches_the_side_below_past_the_end_of_the_bricks(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SIX "local other = shop:connect(c.n2) other:call 'PING'\n"
+                   "figure { 'cluster', c, shop }\n"
+                   "beat 'Cut.' cut({ n1, n4 }, { c.n2, c.n3, c.n5, c.n6 }) other:call 'PING'\n");
+    lesson_set_bare(&bench.app, FIGURE_PORTRAIT);
+    const Diagram *still = still_of_beat(&bench, 1);
+    Rect bricks = object(still, OBJECT_PARTITION, HOST_NONE, NULL).bounds;
+    DiagramObject arrow = object(still, OBJECT_ARROW, HOST_NONE, NULL);
+    const Point *path = still->paths.items + arrow.path_first;
+    uint32_t below = 0;
+    while (below + 1 < arrow.path_count && path[below].y < bricks.y) below++;
+    CU_ASSERT(below > 0 && path[below].y > rect_bottom(bricks) &&
+              path[below].x > rect_right(bricks));
+    CU_ASSERT(point_distance(path[arrow.path_count - 1], node_at(still, N2)) < NODE_SIZE);
+    bench_close(&bench);
+}
+
 void test_figure_cluster_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_cluster", NULL, NULL);
@@ -254,4 +292,6 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, a_node_with_scattered_slots_is_named_in_its_ranges);
     CU_ADD_TEST(suite, replicas_open_before_primaries_without_keys);
     CU_ADD_TEST(suite, a_narrow_side_keeps_its_request_and_its_width);
+    CU_ADD_TEST(suite, portrait_sides_stand_below_each_other_and_keep_their_cards);
+    CU_ADD_TEST(suite, a_client_reaches_the_side_below_past_the_end_of_the_bricks);
 }

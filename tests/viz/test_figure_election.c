@@ -165,10 +165,26 @@ static void votes_that_never_arrive_are_told(void)
     bench_close(&bench);
 }
 
+/* An arrow without room is left out, which no other check notices. */
+static void a_portrait_area_has_room_for_both_votes(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/09-anatomy-of-a-failover.lua");
+    lesson_set_bare(&bench.app, FIGURE_PORTRAIT);
+    const Diagram *still = still_of_beat(&bench, 11);
+    CU_ASSERT(diagram_find(still, OBJECT_PILL, N2, "V") &&
+              diagram_find(still, OBJECT_PILL, N3, "V"));
+    expect_meter(still, "suspects", "ccs");
+    expect_meter(still, "votes", "ccs");
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 14), "Vote: "));
+    bench_close(&bench);
+}
+
 void test_figure_election_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
     CU_ADD_TEST(suite, parts_appear_as_the_lesson_introduces_them);
+    CU_ADD_TEST(suite, a_portrait_area_has_room_for_both_votes);
     CU_ADD_TEST(suite, each_kind_of_failure_is_explained);
     CU_ADD_TEST(suite, a_split_vote_shows_the_refusal);
     CU_ADD_TEST(suite, counts_cover_the_whole_cluster);

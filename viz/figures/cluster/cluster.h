@@ -40,6 +40,7 @@
 #define SCREEN_HEIGHT       54.0f
 #define NOTE_HEIGHT         28.0f
 #define FIELD_HEIGHT_MIN    52.0f
+#define FIELD_HEIGHT_BESIDE 76.0f /* of one beside a primary */
 #define BAND_WIDTH          48.0f /* of a funnel that runs down through zones */
 
 /* Acknowledged writes that a cut keeps from a replica. */
@@ -280,6 +281,7 @@ void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room);
 /* --- network.c --- */
 
 float cluster_zone_label_width(const Cluster *self); /* 0 unless zones are rows */
+bool cluster_client_crosses(const Cluster *self); /* some client reaches a node on another side */
 void cluster_draw_backgrounds(const Cluster *self);
 void cluster_draw_cuts(const Cluster *self);
 

@@ -115,6 +115,15 @@ static uint16_t main_shard(const Cluster *self)
     return best;
 }
 
+/* Whether only other sides need the height for the pills of a request. */
+static bool yields_to_request(const Cluster *self, const NodeBox *node)
+{
+    bool is_wanted = false;
+    for (uint32_t i = 0; i < self->side_count; i++)
+        is_wanted = is_wanted || self->wanted_pill_rows[i] > 0;
+    return is_wanted && self->wanted_pill_rows[cluster_side_of(self, node)] == 0;
+}
+
 /* Columns with keys are open, and all are if most have keys. Returns false if none is. */
 static bool open_nodes(Cluster *self, Opening opening)
 {
@@ -142,6 +151,7 @@ static bool open_nodes(Cluster *self, Opening opening)
             if ((opening == OPEN_ONE_SHARD || opening == OPEN_ONE_PRIMARY) &&
                 node->look.shard != main_shard(self))
                 continue;
+            if (opening == OPEN_ONE_PRIMARY && yields_to_request(self, node)) continue;
             node->is_open = true;
             opened++;
         }
@@ -238,14 +248,15 @@ static bool try_styles(Cluster *self)
 bool cluster_lay_out(Cluster *self)
 {
     static const struct {
-        uint32_t nodes, vertical_sides;
+        uint32_t nodes, sides; /* the latter where there is little width for them */
     } limits[] = {{CLUSTER_NODES_MAX, 4}, {CLUSTER_NODES_MAX, 4}, {8, 3}, {4, 3}, {4, 2}};
     bool fits = false;
     for (size_t i = 0; i < ARRAY_LENGTH(limits) && !fits; i++) {
         self->has_fields = i == 0;
         cluster_find_members(self, limits[i].nodes,
-                             self->is_portrait && !self->is_overview ? limits[i].vertical_sides
-                                                                     : CLUSTER_SIDES_MAX);
+                             self->is_portrait || (self->is_compact && self->is_overview)
+                                 ? limits[i].sides
+                                 : CLUSTER_SIDES_MAX);
         if (self->side_count == 0) return true;
         self->has_bar = false;
         for (uint32_t k = 0; k < self->node_count && !cluster_hides(self, "slots"); k++) {

@@ -86,7 +86,7 @@ static bool can_send(const Cluster *self, uint32_t from, uint32_t to)
     return false;
 }
 
-static bool client_crosses(const Cluster *self)
+bool cluster_client_crosses(const Cluster *self)
 {
     for (uint32_t i = 0; i < self->client_count; i++) {
         const ClientBox *client = &self->clients[i];
@@ -108,7 +108,9 @@ static void draw_partition(const Cluster *self, uint32_t left)
     Rect side = self->sides[left].rect;
     float middle = (rect_right(side) + self->sides[left + 1].rect.x) / 2;
     Rect rect = {middle - self->partition_width / 2, side.y, self->partition_width, side.h};
-    if (client_crosses(self)) rect_take_top(&rect, self->sides[left].bar.y - side.y - 8);
+    if (self->is_overview && self->is_compact && self->omitted_nodes > 0)
+        rect.h = self->sides[left].rows.bottom - rect.y; /* above the note on what is omitted */
+    if (cluster_client_crosses(self)) rect_take_top(&rect, self->sides[left].bar.y - side.y - 8);
     bool rightwards = can_send(self, left, left + 1), leftwards = can_send(self, left + 1, left);
     if (rightwards == leftwards) {
         diagram_partition(diagram, rect);
@@ -127,7 +129,7 @@ static void draw_level_partition(const Cluster *self, uint32_t upper)
     Rect side = self->sides[upper].rect;
     float middle = (rect_bottom(side) + self->sides[upper + 1].rect.y) / 2;
     Rect rect = {side.x, middle - self->partition_width / 2, side.w, self->partition_width};
-    if (client_crosses(self)) rect_take_right(&rect, 2 * FIGURE_BLEED);
+    if (cluster_client_crosses(self)) rect_take_right(&rect, 2 * FIGURE_BLEED);
     bool downwards = can_send(self, upper, upper + 1), upwards = can_send(self, upper + 1, upper);
     if (downwards == upwards) {
         diagram_partition(self->diagram, rect);
@@ -210,8 +212,13 @@ static void draw_omitted(const Cluster *self)
     const Side *last = &self->sides[self->side_count - 1];
     TextStyle style = {
         .size = TEXT_SIZE_SMALL, .color = self->diagram->colors.text2, .width = last->bar.w};
-    diagram_label(self->diagram, caption_place(self, last), style, "Not shown:%s%s", nodes,
-                  clients);
+    Point at = caption_place(self, last);
+    if (self->is_overview && self->is_compact) { /* it has no captions, and its sides are narrow */
+        at = (Point){rect_right(last->bar), rect_bottom(last->rect) - 10};
+        style.align = ALIGN_RIGHT;
+        style.width = self->area.w;
+    }
+    diagram_label(self->diagram, at, style, "Not shown:%s%s", nodes, clients);
 }
 
 void cluster_draw_backgrounds(const Cluster *self)

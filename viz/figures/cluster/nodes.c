@@ -168,7 +168,9 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     if (self->is_overview) return notes;
     Note epoch = node->is_open ? (Note){NOTE_PLAIN, ""} : epoch_note(self, node);
     if (cluster_has_ballot(self, node))
-        add_note(self, &notes, room, (Note){NOTE_BALLOT, "no vote"});
+        add_note(self, &notes, room,
+                 node->look.role == NODE_OWNS_SLOTS ? (Note){NOTE_BALLOT, "votes"}
+                                                    : (Note){NOTE_BALLOT, "no vote"});
     if (is_one_of_two_owners(self->model, node->look.host))
         add_two_owners(self, &notes, room, &epoch);
     add_note(self, &notes, room, epoch);

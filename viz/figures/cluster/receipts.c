@@ -88,13 +88,6 @@ void cluster_picture_receipts(Diagram *diagram, const FigureInput *input, TraceT
     while (count < CLIENTS_MAX && picture_row(rows, count, &row) &&
            read_receipts(&receipts[count], input, &row))
         count++;
-    for (uint32_t i = 0; i < count; i++) {
-        Rect box = rect_column(input->area, i, count, 16);
-        if (figure_is_portrait(input)) {
-            float pitch = (input->area.h + 16) / (float)count;
-            box =
-                (Rect){input->area.x, input->area.y + pitch * (float)i, input->area.w, pitch - 16};
-        }
-        draw_receipts(diagram, input, &receipts[i], box);
-    }
+    for (uint32_t i = 0; i < count; i++)
+        draw_receipts(diagram, input, &receipts[i], rect_column(input->area, i, count, 16));
 }

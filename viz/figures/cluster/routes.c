@@ -173,7 +173,7 @@ Descent cluster_open_descent(const Cluster *self, const ClientBox *client, const
 {
     if (!cluster_is_vertical(self) || cluster_side_of(self, node) == client->side) return descent;
     return (Descent){node,
-                     rect_right(self->area) + FIGURE_BLEED / 2 + 1,
+                     rect_right(self->area) + FIGURE_BLEED / 2 - 2,
                      .is_across = true,
                      .is_behind = self->has_bar,
                      .ends_at_bar = !descent.node,

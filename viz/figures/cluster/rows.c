@@ -74,6 +74,8 @@ static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
         *own = fmaxf(*own, height);
         heights.has_card = heights.has_card || node->is_open;
         if (node->writes.is_detached) heights.fields++;
+        else if (node->writes.is_expected && cluster_is_vertical(self))
+            heights.tallest = fmaxf(heights.tallest, FIELD_HEIGHT_BESIDE);
     }
     if (rows->height[0] == 0 && rows->height[1] == 0) rows->height[0] = heights.tallest;
     if (cluster_is_vertical(self) && self->sides[first].hidden > 0)
@@ -188,12 +190,12 @@ static Heights measure_vertical(const Cluster *self, uint32_t side)
 {
     Heights heights = measure(self, side, 1);
     bool is_small = self->node_size <= NODE_SIZE_LEAST;
-    heights.above = 14;
+    heights.above = cluster_client_crosses(self) ? 32 : 14; /* with a lane for its arrows */
     for (uint32_t i = 0; i < self->client_count; i++) {
         if (self->clients[i].side == side)
             heights.above = fmaxf(VERTICAL_CLIENTS, cluster_pill_rows_height(self, side));
     }
-    heights.funnel = FUNNEL_MIN;
+    heights.funnel = self->side_count > 3 ? 12 : FUNNEL_MIN;
     heights.gap = is_small ? 20 : NOTE_HEIGHT + 24;
     heights.notes = is_small || heights.has_card ? 4 : NOTE_HEIGHT + 4;
     heights.caption = VERTICAL_CAPTION + (heights.fields > 0 ? 6.0f : 0.0f);
@@ -225,13 +227,15 @@ static bool place_vertical(Cluster *self)
 {
     Heights sides[CLUSTER_SIDES_MAX];
     uint32_t count = self->side_count;
+    bool is_crowded = count > 2 || self->key_form >= KEYS_TWO_LINES;
     float spare = self->area.h - VERTICAL_GAP * (float)(count - 1);
     for (uint32_t i = 0; i < count; i++) {
         sides[i] = measure_vertical(self, i);
         spare -= total_height(&sides[i]);
+        is_crowded = is_crowded || self->sides[i].pill_rows > 0;
     }
-    /* The captions are the last thing to give way, except for the one that says what is omitted. */
-    if (spare < 0 && count > 2 && self->node_size <= NODE_SIZE_LEAST) {
+    /* Captions give way to sides, values and pills, except for the one that says what is omitted. */
+    if (spare < 0 && is_crowded && self->node_size <= NODE_SIZE_LEAST) {
         for (uint32_t i = 0; i + (self->omitted_nodes + self->omitted_clients > 0) < count; i++) {
             spare += sides[i].caption;
             sides[i].caption = 0;

@@ -63,6 +63,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     if (!arrows_have_room(diagram, needed) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
                      node.y < rect_center(room).y ? node.y - 8 : rect_bottom(node) + 6};
+    at.x = fmaxf(at.x, room.x - FIGURE_BLEED);
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
 }
 

@@ -72,7 +72,8 @@ static void choose_clients(FigureInput *input)
     const RunIndex *index = input->index;
     uint64_t busy[BITSET_WORDS_HOSTS] = {0}, foreign[BITSET_WORDS_HOSTS] = {0};
     uint32_t end = array_until(&index->clients, model->state.seq);
-    float room = input->area.w / (model->islands.count > 1 ? 1.5f * CLIENT_WIDTH : CLIENT_WIDTH);
+    bool is_divided = model->islands.count > 1 && !figure_is_portrait(input);
+    float room = input->area.w / (is_divided ? 1.5f * CLIENT_WIDTH : CLIENT_WIDTH);
     for (uint32_t i = end; i-- > 0 && end - i <= RECENT_EVENTS;) {
         const ClientEvent *event = &index->clients.items[i];
         HostId node = event->operation.to;
