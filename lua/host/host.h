@@ -103,6 +103,12 @@ typedef struct ScriptChange { /* change.c */
     SimTime stopped_at;
 } ScriptChange;
 
+typedef struct LineVisit { /* the main task has reached a line; 0: its end */
+    uint64_t seq;
+    SimTime time;
+    int line;
+} LineVisit;
+
 struct Script {
     lua_State *L;
     Sim *sim;
@@ -121,6 +127,8 @@ struct Script {
     uint64_t steps;
     uint64_t orders;
     ARRAY_OF(Task) tasks;
+    ARRAY_OF(LineVisit) visits;
+    SimTime failed_at;
     ARRAY_OF(Handler) handlers;
     uint32_t handlers_made;
     uint64_t records_seen;
@@ -157,6 +165,8 @@ struct Script {
 };
 
 Script *host_of(lua_State *L);
+/* tasks.c: if L runs the main task, it is at its present line from record `seq` on. */
+void host_visit_line(lua_State *L, uint64_t seq);
 /* script.c: compiles a text as people write it, in any encoding. The function lies on the stack then, and *source
  * has the text as it was compiled. False after host_fail. */
 bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source);

@@ -77,8 +77,14 @@ void host_fail(Script *script, int line, const char *format, ...)
         if ((unsigned char)*at < ' ') *at = ' '; /* one sentence, one line */
     }
     script->failed = true;
+    script->failed_at = script->sim ? sim_now(script->sim) : 0;
     if (line > 0) error_set(&script->error, "%s:%d: %s", script->name, line, text);
     else error_set(&script->error, "%s: %s", script->name, text);
+}
+
+SimTime script_failed_at(const Script *script)
+{
+    return script->failed ? script->failed_at : SIM_TIME_NEVER;
 }
 
 Text *host_scratch(lua_State *L)
@@ -351,6 +357,7 @@ void script_destroy(Script *script)
     array_deinit(NULL, &script->measures);
     array_deinit(NULL, &script->measured);
     array_deinit(NULL, &script->tasks);
+    array_deinit(NULL, &script->visits);
     array_deinit(NULL, &script->handlers);
     mem_free(NULL, script, sizeof(*script));
 }

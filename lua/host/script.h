@@ -36,6 +36,10 @@ typedef struct ScriptTry {
     char value[208]; /* as --set takes it; of an exercise, the number of a card */
 } ScriptTry;
 
+/* Asked before each turn of a task. A sentence ends the script with that error; NULL lets it
+ * go on. It lets a caller limit wall time, which the host does not know. */
+typedef const char *ScriptWatchdog(void);
+
 typedef struct ScriptOptions {
     uint64_t seed;
     bool has_level; /* else: 2 up to 24 hosts, 1 above */
@@ -52,6 +56,7 @@ typedef struct ScriptOptions {
     ScriptSkippedFault spared;
     ScriptPause pause;
     ScriptTry attempt;
+    ScriptWatchdog *watchdog; /* NULL: none */
 } ScriptOptions;
 
 typedef struct Script Script; /* opaque; lua/host/script.c */
@@ -130,6 +135,10 @@ bool script_has_beats(const Script *script);
 uint32_t script_beat_estimate(const Script *script);
 /* Line of the script's main process now executing or waiting (1..), 0 when ended. */
 int script_line(const Script *script);
+/* The line of the wait, beat or question at which the main task was after record `seq`, at `time`.
+ * 0 if it had ended, or if the run is too long for its lines to be kept. */
+int script_line_at(const Script *script, uint64_t seq, SimTime time);
+SimTime script_failed_at(const Script *script); /* SIM_TIME_NEVER: it has not failed */
 /* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */
 const char *script_unused_setting(const Script *script);
 bool script_uses_setting(const Script *script, uint32_t index); /* of ScriptOptions.settings */

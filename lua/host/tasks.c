@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#define VISITS_MAX 100000u
+
 /* Counts instructions in a task; set again to every single one when the limit is passed, so that
  * pcall cannot hide it. */
 static void count_steps(lua_State *L, lua_Debug *where)
@@ -51,6 +53,7 @@ int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
         return host_error(
             L, "more than %u waits in one second of virtual time; wait longer, as in wait \"1ms\"",
             WAITS_MOST);
+    host_visit_line(L, trace_count(sim_trace(script->sim)));
     return lua_yield(L, 0);
 }
 
@@ -79,6 +82,27 @@ int script_line(const Script *script)
     for (uint32_t i = 0; i < script->tasks.count; i++) {
         const Task *task = &script->tasks.items[i];
         if (task->kind == TASK_MAIN) return host_line(task->thread);
+    }
+    return 0;
+}
+
+void host_visit_line(lua_State *L, uint64_t seq)
+{
+    Script *script = host_of(L);
+    uint32_t count = script->visits.count;
+    if (count == VISITS_MAX || script->current >= script->tasks.count) return;
+    const Task *task = &script->tasks.items[script->current];
+    if (task->kind != TASK_MAIN || task->thread != L) return;
+    int line = count + 1 < VISITS_MAX ? host_line(L) : 0;
+    if (count == 0 || script->visits.items[count - 1].line != line)
+        array_push(NULL, &script->visits, ((LineVisit){seq, sim_now(script->sim), line}));
+}
+
+int script_line_at(const Script *script, uint64_t seq, SimTime time)
+{
+    for (uint32_t i = script->visits.count; i-- > 0;) {
+        const LineVisit *visit = &script->visits.items[i];
+        if (visit->seq <= seq && visit->time <= time) return visit->line;
     }
     return 0;
 }
@@ -205,6 +229,8 @@ static void resume(Script *script, uint32_t index)
     if (status == LUA_YIELD) {
         lua_pop(thread, results);
     } else if (status == LUA_OK) {
+        /* The last beat of a lesson keeps its line. */
+        if (!script_has_beats(script)) host_visit_line(thread, trace_count(sim_trace(script->sim)));
         end_task(script, index);
     } else if (host_excuses_failure(script, &script->tasks.items[index])) {
         end_task(script, index);
@@ -266,12 +292,20 @@ static void call_handlers(Script *script)
     }
 }
 
+static bool is_stopped_by_watchdog(Script *script)
+{
+    if (!script->options.watchdog || script->tasks.count == 0) return false;
+    const char *reason = script->options.watchdog();
+    if (reason) host_fail(script, script_line(script), "%s", reason);
+    return reason != NULL;
+}
+
 /* Runs what is due now. Who begins to wait for a notice now waits for the next one. */
 static void run_due(Script *script, bool noticed)
 {
     uint64_t before = script->orders, steps = 0;
     call_handlers(script);
-    for (uint32_t turns = 0; !script->failed; turns++) {
+    for (uint32_t turns = 0; !script->failed && !is_stopped_by_watchdog(script); turns++) {
         end_paused_tasks(script);
         uint32_t index = next_due(script, noticed, before);
         if (index == UINT32_MAX) {

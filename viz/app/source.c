@@ -62,6 +62,7 @@ static bool start_script(Source *source, Error *err)
                              .unix_ms = source->options.unix_ms,
                              .spared = source->options.spared,
                              .pause = source->options.pause,
+                             .watchdog = source->options.watchdog,
                              .reproduce = source->name};
     Script *script = script_create(source->name, source->text, source->text_size, &options, err);
     if (!script) return false;

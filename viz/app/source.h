@@ -15,6 +15,7 @@ typedef struct SourceOptions {
     uint64_t unix_ms;
     ScriptSkippedFault spared; /* a fault that this future does not have */
     ScriptPause pause;
+    ScriptWatchdog *watchdog;
 } SourceOptions;
 
 /* A command given by hand, kept so that the run can be done again without the last one. */

@@ -80,6 +80,44 @@ static void a_script_runs_piece_by_piece(void)
     script_destroy(script);
 }
 
+static void lines_and_the_failure_are_known_afterwards(void)
+{
+    ScriptOptions options = {.seed = 1};
+    Error err = {{0}};
+    Script *script = open_script(
+        "spawn(function() wait '3s' end)\nwait '2s'\n\nwait '2s'\nerror 'broken'\n", &options);
+
+    CU_ASSERT_EQUAL(script_run(script, SIM_SEC, &err), SCRIPT_RUNNING);
+    CU_ASSERT_EQUAL(script_failed_at(script), SIM_TIME_NEVER);
+    CU_ASSERT_EQUAL(script_run(script, 100 * SIM_SEC, &err), SCRIPT_FAILED);
+
+    CU_ASSERT_EQUAL(script_line_at(script, UINT64_MAX, 2 * SIM_SEC - 1), 2);
+    CU_ASSERT_EQUAL(script_line_at(script, UINT64_MAX, 2 * SIM_SEC), 4);
+    CU_ASSERT_EQUAL(script_line_at(script, UINT64_MAX, 3 * SIM_SEC), 4);
+    CU_ASSERT_EQUAL(script_failed_at(script), 4 * SIM_SEC);
+    script_destroy(script);
+}
+
+static uint32_t watchdog_calls;
+
+static const char *stop_at_the_hundredth_call(void)
+{
+    return ++watchdog_calls < 100 ? NULL : "it takes too long";
+}
+
+static void a_watchdog_ends_an_endless_script(void)
+{
+    ScriptOptions options = {.seed = 1, .watchdog = stop_at_the_hundredth_call};
+    Error err = {{0}};
+    Script *script = open_script("while true do\n  pcall(wait, '1s')\nend\n", &options);
+    watchdog_calls = 0;
+
+    CU_ASSERT_EQUAL(script_run(script, 1000 * SIM_SEC, &err), SCRIPT_FAILED);
+
+    CU_ASSERT_STRING_EQUAL(err.text, "folder/test.lua:2: it takes too long");
+    script_destroy(script);
+}
+
 static void failed_operations_are_warnings_with_line_and_reason(void)
 {
     static const char *const wanted[][2] = {
@@ -232,6 +270,9 @@ void test_script_suite(void)
     CU_pSuite suite = CU_add_suite("script: the host", NULL, NULL);
     CU_add_test(suite, "the story is in the trace", the_story_is_in_the_trace);
     CU_add_test(suite, "a script runs piece by piece", a_script_runs_piece_by_piece);
+    CU_add_test(suite, "lines and the failure are known afterwards",
+                lines_and_the_failure_are_known_afterwards);
+    CU_add_test(suite, "a watchdog ends an endless script", a_watchdog_ends_an_endless_script);
     CU_add_test(suite, "settings reach the script", settings_reach_the_script);
     CU_add_test(suite, "failed operations are warnings",
                 failed_operations_are_warnings_with_line_and_reason);
