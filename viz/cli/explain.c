@@ -3,11 +3,10 @@
  * A scenario is run up to that moment, and a trace is replayed, so that repairs can be tested on
  * branches. A trace that this version does not reproduce is diagnosed from its records. */
 #include "lua/eval/redis_script.h"
-#include "sim/trace/clusters.h"
 #include "viz/cli/cli.h"
-#include "viz/cli/explanation.h"
 #include "viz/cli/origin.h"
 #include "viz/cli/replay.h"
+#include "viz/text/explanation.h"
 
 #include <stdio.h>
 
@@ -77,47 +76,6 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
 
 /* --- the diagnosis --- */
 
-static bool owns_slots(const TraceState *state, HostId host)
-{
-    NodeId node = state->hosts.items[host].node;
-    return state_belief(state, host, node)->slots != SLOTS_EMPTY;
-}
-
-/* A node that is alone and has no slots is not a cluster of its own: it has yet to join one. Unless
- * there are several clusters, all servers count as one. */
-static void find_clusters(const Trace *trace, const TraceState *state, Explanation *explanation)
-{
-    uint16_t cluster_of[HOSTS_MAX];
-    uint16_t count = clusters_at(trace, state, cluster_of);
-    for (uint16_t number = 0; number < count; number++) {
-        ExplainedCluster cluster = {0};
-        bool has_slots = false;
-        for (HostId host = 0; host < state->hosts.count; host++) {
-            if (cluster_of[host] != number) continue;
-            bitset_add(cluster.hosts, host);
-            has_slots |= owns_slots(state, host);
-        }
-        if (has_slots || bitset_count(cluster.hosts, BITSET_WORDS_HOSTS) > 1)
-            array_push(NULL, &explanation->clusters, cluster);
-    }
-    if (explanation->clusters.count > 1) return;
-    ExplainedCluster all = {0};
-    for (HostId host = 0; host < state->hosts.count; host++) {
-        if (state->hosts.items[host].status != PROCESS_NEVER) bitset_add(all.hosts, host);
-    }
-    array_clear(&explanation->clusters);
-    array_push(NULL, &explanation->clusters, all);
-}
-
-static void diagnose(const Subject *subject, uint64_t seq, const uint64_t *hosts, Diagnosis *out)
-{
-    if (subject->sim) diagnose_sim(out, subject->sim, hosts);
-    else diagnose_trace(out, subject->recorded, seq, subject->time, hosts);
-    if (diagnosis_is_healthy(out)) return;
-    if (subject->sim) diagnosis_test_repairs(out, subject->sim, hosts);
-    else diagnosis_suggest_repairs(out, subject->recorded, seq, hosts);
-}
-
 static bool write_results(const Explanation *explanation, OutFile *json, Error *err)
 {
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
@@ -133,26 +91,12 @@ static bool write_results(const Explanation *explanation, OutFile *json, Error *
 
 static int explain(const Subject *subject, OutFile *json)
 {
-    const Trace *trace = subject->sim ? sim_trace(subject->sim) : subject->recorded;
-    Explanation explanation = {.time = subject->time, .is_stored = !subject->sim};
+    Explanation explanation;
     Error err = {{0}};
-    TraceState state;
-    state_init(&state, NULL);
-    trace_state_at(trace, trace_last_at(trace, subject->time), &state);
-    for (uint32_t i = 0; i < state.hosts.count; i++)
-        array_push(NULL, &explanation.names, state.hosts.items[i].name);
-    find_clusters(trace, &state, &explanation);
-    uint32_t count = explanation.clusters.count;
-    for (uint32_t i = 0; i < count; i++) {
-        ExplainedCluster *cluster = &explanation.clusters.items[i];
-        /* This adds a host that has lost its node ID, which the others still list. */
-        if (subject->sim) sim_add_acquainted(subject->sim, cluster->hosts);
-        diagnose(subject, state.seq, count > 1 ? cluster->hosts : NULL, &cluster->diagnosis);
-    }
+    explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
     int status = explanation_is_healthy(&explanation) ? EXIT_FINE : EXIT_NOT_HELD;
     if (!write_results(&explanation, json, &err)) status = cli_refuse("%s", err.text);
     explanation_deinit(&explanation);
-    state_deinit(&state);
     return status;
 }
 

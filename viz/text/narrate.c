@@ -38,6 +38,12 @@ void narrator_leave_out_events(Narrator *narrator)
     narrator->is_story_only = true;
 }
 
+void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *context)
+{
+    narrator->listener = listener;
+    narrator->listener_context = context;
+}
+
 void narrator_destroy(Narrator *narrator)
 {
     if (!narrator) return;
@@ -211,7 +217,10 @@ static void write_line(Narrator *narrator, const Line *line)
 {
     Text text = {0};
     phrase_text(line, &narrator->state, &text);
-    narrator_timed(narrator, line->time, text_chars(&text), (Style)phrase_row(line->kind)->style);
+    Style style = (Style)phrase_row(line->kind)->style;
+    if (narrator->listener)
+        narrator->listener(narrator->listener_context, line->time, text_chars(&text), style);
+    else narrator_timed(narrator, line->time, text_chars(&text), style);
     text_deinit(&text);
 }
 
@@ -305,6 +314,11 @@ void narrator_read(Narrator *narrator)
         trace_get(narrator->trace, narrator->state.seq + 1, &record);
         read_record(narrator, &record);
     }
+}
+
+const TraceState *narrator_state(const Narrator *narrator)
+{
+    return &narrator->state;
 }
 
 void narrator_finish(Narrator *narrator)

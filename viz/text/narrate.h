@@ -24,8 +24,14 @@ typedef uint32_t NarratorAsk(void *context, uint32_t count);
 /* From now on the reader answers the questions of a lesson. */
 void narrator_ask_with(Narrator *narrator, NarratorAsk *ask, void *context);
 
+/* Takes one event of the nodes, as a sentence without its full stop. */
+typedef void NarratorListener(void *context, SimTime time, const char *text, Style style);
+/* From now on the events go to the listener instead of the printer. */
+void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *context);
+
 /* Reads what is new in the trace. Lines that may still grow are held back. */
 void narrator_read(Narrator *narrator);
+const TraceState *narrator_state(const Narrator *narrator); /* after what has been read */
 /* After the last record: whatever was held back. */
 void narrator_finish(Narrator *narrator);
 

@@ -42,10 +42,12 @@ struct Narrator {
     uint32_t running, known_total, announced; /* of running processes; the last LINE_ALL_KNOWN */
     bool has_formed;                          /* a cluster has started formed ... */
     SimTime formed_at;                        /* ... last at this time */
-    SimTime quiet_until; /* no line can be complete before, unless one is closed */
-    uint64_t question;   /* record of the PREDICT whose answer is due; 0 */
-    SimTime asked;       /* its time */
-    bool is_held;        /* an OUTCOME will tell it */
+    SimTime quiet_until;        /* no line can be complete before, unless one is closed */
+    uint64_t question;          /* record of the PREDICT whose answer is due; 0 */
+    SimTime asked;              /* its time */
+    bool is_held;               /* an OUTCOME will tell it */
+    NarratorListener *listener; /* NULL: events are printed */
+    void *listener_context;
     bool is_story_only;
     bool lets_best_ask; /* some nodes have got a rule that lets the best replica ask at once */
     BlockKind block;

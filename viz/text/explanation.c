@@ -1,9 +1,71 @@
 /* explanation.c -- see explanation.h. */
-#include "viz/cli/explanation.h"
+#include "viz/text/explanation.h"
 
 #include "sim/analysis/diagnosis/outline.h"
 #include "sim/analysis/export/json.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/clusters.h"
+
+static bool owns_slots(const TraceState *state, HostId host)
+{
+    NodeId node = state->hosts.items[host].node;
+    return state_belief(state, host, node)->slots != SLOTS_EMPTY;
+}
+
+/* A node that is alone and has no slots is not a cluster of its own: it has yet to join one. Unless
+ * there are several clusters, all servers count as one. */
+static void find_clusters(const Trace *trace, const TraceState *state, Explanation *explanation)
+{
+    uint16_t cluster_of[HOSTS_MAX];
+    uint16_t count = clusters_at(trace, state, cluster_of);
+    for (uint16_t number = 0; number < count; number++) {
+        ExplainedCluster cluster = {0};
+        bool has_slots = false;
+        for (HostId host = 0; host < state->hosts.count; host++) {
+            if (cluster_of[host] != number) continue;
+            bitset_add(cluster.hosts, host);
+            has_slots |= owns_slots(state, host);
+        }
+        if (has_slots || bitset_count(cluster.hosts, BITSET_WORDS_HOSTS) > 1)
+            array_push(NULL, &explanation->clusters, cluster);
+    }
+    if (explanation->clusters.count > 1) return;
+    ExplainedCluster all = {0};
+    for (HostId host = 0; host < state->hosts.count; host++) {
+        if (state->hosts.items[host].status != PROCESS_NEVER) bitset_add(all.hosts, host);
+    }
+    array_clear(&explanation->clusters);
+    array_push(NULL, &explanation->clusters, all);
+}
+
+static void diagnose(const Explanation *explanation, Sim *sim, const Trace *trace,
+                     ExplainedCluster *cluster)
+{
+    const uint64_t *hosts = explanation->clusters.count > 1 ? cluster->hosts : NULL;
+    Diagnosis *out = &cluster->diagnosis;
+    uint64_t seq = explanation->state.seq;
+    /* This adds a host that has lost its node ID, which the others still list. */
+    if (sim) sim_add_acquainted(sim, cluster->hosts);
+    if (sim) diagnose_sim(out, sim, hosts);
+    else diagnose_trace(out, trace, seq, explanation->time, hosts);
+    if (diagnosis_is_healthy(out)) return;
+    if (sim) diagnosis_test_repairs(out, sim, hosts);
+    else diagnosis_suggest_repairs(out, trace, seq, hosts);
+}
+
+void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded, SimTime time)
+{
+    const Trace *trace = sim ? sim_trace(sim) : recorded;
+    TraceState *state = &explanation->state;
+    *explanation = (Explanation){.time = time, .is_stored = !sim};
+    state_init(state, NULL);
+    trace_state_at(trace, trace_last_at(trace, time), state);
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        array_push(NULL, &explanation->names, state->hosts.items[i].name);
+    find_clusters(trace, state, explanation);
+    for (uint32_t i = 0; i < explanation->clusters.count; i++)
+        diagnose(explanation, sim, trace, &explanation->clusters.items[i]);
+}
 
 bool explanation_is_healthy(const Explanation *explanation)
 {
@@ -19,27 +81,34 @@ void explanation_deinit(Explanation *explanation)
         diagnosis_deinit(&explanation->clusters.items[i].diagnosis);
     array_deinit(NULL, &explanation->clusters);
     array_deinit(NULL, &explanation->names);
+    state_deinit(&explanation->state);
 }
 
 /* --- text --- */
 
-static void print_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
-                          Printer *printer)
+void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster, Text *out)
 {
     static const char *const verdicts[] = {[IMPACT_NONE] =
                                                "serves all requests, but is not healthy",
                                            [IMPACT_DEGRADED] = "is degraded",
                                            [IMPACT_DOWN] = "is down"};
     bool is_healthy = diagnosis_is_healthy(&cluster->diagnosis);
-    Text text = {0};
-    text_append(&text, "At ");
-    text_append_time(&text, explanation->time);
-    text_append(&text, " s, the cluster ");
+    text_append(out, "At ");
+    text_append_time(out, explanation->time);
+    text_append(out, " s, the cluster ");
     if (explanation->clusters.count > 1)
-        text_append(&text, "of %s ",
+        text_append(out, "of %s ",
                     explanation->names.items[bitset_next(cluster->hosts, HOSTS_MAX, 0)]);
-    text_append(&text, "%s.", is_healthy ? "is healthy" : verdicts[cluster->diagnosis.impact]);
-    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), is_healthy ? STYLE_GOOD : STYLE_BAD);
+    text_append(out, "%s.", is_healthy ? "is healthy" : verdicts[cluster->diagnosis.impact]);
+}
+
+static void print_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
+                          Printer *printer)
+{
+    Text text = {0};
+    explanation_verdict(explanation, cluster, &text);
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text),
+                 diagnosis_is_healthy(&cluster->diagnosis) ? STYLE_GOOD : STYLE_BAD);
     text_deinit(&text);
 }
 
