@@ -68,6 +68,37 @@ void web_add_runs(cJSON *object, const char *name, const char *markup, const Mod
     rich_read(markup, add_run, &(Runs){cJSON_AddArrayToObject(object, name), model, palette});
 }
 
+/* --- items --- */
+
+static void add_item(cJSON *items, const ContentItem *item, const Model *model,
+                     const ShardPalette *palette)
+{
+    static const char *const kinds[CONTENT_KIND_COUNT] = {
+        "sentence", "premise", "question", "heading", "title",  "text",  "note", "warning",
+        "takeaway", "choice",  "move",     "button",  "slider", "field", "back", "next"};
+    static const char *const marks[CONTENT_MARK_COUNT] = {"", "primary", "chosen", "right",
+                                                          "wrong"};
+    cJSON *json = cJSON_CreateObject();
+    cJSON_AddStringToObject(json, "kind", kinds[item->kind]);
+    cJSON_AddStringToObject(json, "mark", marks[item->mark]);
+    web_add_runs(json, "runs", text_chars(&item->text), model, palette);
+    if (item->kind == CONTENT_TAKEAWAY)
+        web_add_runs(json, "details", text_chars(&item->value), model, palette);
+    cJSON_AddStringToObject(json, "value", text_chars(&item->value));
+    cJSON_AddNumberToObject(json, "action", item->action);
+    cJSON_AddNumberToObject(json, "argument", (double)item->argument);
+    cJSON_AddNumberToObject(json, "number", item->number);
+    cJSON_AddItemToArray(items, json);
+}
+
+void web_add_items(cJSON *object, const char *name, const Content *content, const Model *model,
+                   const ShardPalette *palette)
+{
+    cJSON *items = cJSON_AddArrayToObject(object, name);
+    for (uint32_t i = 0; i < content->items.count; i++)
+        add_item(items, &content->items.items[i], model, palette);
+}
+
 /* --- figures --- */
 
 void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Transform transform)

@@ -82,35 +82,6 @@ EXPORT const DrawList *page_takeaway(uint32_t index, float width, float height)
 
 /* --- the content --- */
 
-static void add_item(cJSON *items, const ContentItem *item, const LessonScreen *screen)
-{
-    static const char *const kinds[CONTENT_KIND_COUNT] = {
-        "sentence", "premise", "question", "heading", "title",  "text",  "note", "warning",
-        "takeaway", "choice",  "move",     "button",  "slider", "field", "back", "next"};
-    static const char *const marks[CONTENT_MARK_COUNT] = {"", "primary", "chosen", "right",
-                                                          "wrong"};
-    const Model *model = lesson_screen_source(screen)->model;
-    cJSON *json = cJSON_CreateObject();
-    cJSON_AddStringToObject(json, "kind", kinds[item->kind]);
-    cJSON_AddStringToObject(json, "mark", marks[item->mark]);
-    web_add_runs(json, "runs", text_chars(&item->text), model, &screen->page.palette);
-    if (item->kind == CONTENT_TAKEAWAY)
-        web_add_runs(json, "details", text_chars(&item->value), model, &screen->page.palette);
-    cJSON_AddStringToObject(json, "value", text_chars(&item->value));
-    cJSON_AddNumberToObject(json, "action", item->action);
-    cJSON_AddNumberToObject(json, "argument", (double)item->argument);
-    cJSON_AddNumberToObject(json, "number", item->number);
-    cJSON_AddItemToArray(items, json);
-}
-
-static void add_items(cJSON *object, const char *name, const Content *content,
-                      const LessonScreen *screen)
-{
-    cJSON *items = cJSON_AddArrayToObject(object, name);
-    for (uint32_t i = 0; i < content->items.count; i++)
-        add_item(items, &content->items.items[i], screen);
-}
-
 /* Everything beside the figure of the last frame. */
 EXPORT const char *page_lesson(void)
 {
@@ -132,11 +103,12 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isFinished", app->lesson.has_reached_end);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
     cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);
-    add_items(json, "items", &content, screen);
-    add_items(json, "menu", &menu, screen);
+    const Model *model = lesson_screen_source(screen)->model;
+    web_add_items(json, "items", &content, model, &screen->page.palette);
+    web_add_items(json, "menu", &menu, model, &screen->page.palette);
     if (has_figure)
-        web_add_figure(cJSON_AddObjectToObject(json, "figure"), live_still(app),
-                       lesson_screen_source(screen)->model, screen->to_room);
+        web_add_figure(cJSON_AddObjectToObject(json, "figure"), live_still(app), model,
+                       screen->to_room);
     content_deinit(&content);
     content_deinit(&menu);
     return web_json(json);
@@ -147,7 +119,8 @@ EXPORT const char *page_lesson(void)
 /* The action of an item; 0 only closes the menu of a node. */
 EXPORT void page_activate(int action, int argument)
 {
-    lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
+    if (playback_is_shown()) playback_activate(action, argument);
+    else lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
 }
 
 EXPORT void page_select_host(uint32_t host)

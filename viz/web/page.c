@@ -32,8 +32,10 @@ IS_AT(columns, 23);
 IS_AT(shade, 25);
 _Static_assert(sizeof(DrawItem) == 4 * 26, "painter.ts knows the size of an item");
 
+#define BUSY_MS_MAX 8000 /* for which a script with a watchdog may block the page */
+
 static App app;
-static bool is_open;
+static bool is_open, has_watchdog;
 static Error problem;
 static AppOptions options;
 static Text setting_texts, words;
@@ -55,6 +57,22 @@ static float text_width_of(void *state, FontFace face, float size, const char *c
 {
     (void)state;
     return js_text_width((int)face, size, chars, (int)count);
+}
+
+/* For how long the browser has been waiting since this was first asked. */
+EM_JS(double, js_busy_ms, (void), {
+    if (!Module.busySince) {
+        Module.busySince = performance.now();
+        queueMicrotask(function() { Module.busySince = 0; });
+    }
+    return performance.now() - Module.busySince;
+});
+
+static const char *watchdog(void)
+{
+    if (js_busy_ms() < BUSY_MS_MAX) return NULL;
+    return "the script has blocked the page for too long; use fewer nodes or shorter loops, or run "
+           "it with `slotscope run`";
 }
 
 App *web_app(void)
@@ -93,12 +111,19 @@ EXPORT void page_set_options(uint32_t seed_low, uint32_t seed_high, const char *
     }
 }
 
+/* Before page_open: whether the script is ended if it blocks the page. */
+EXPORT void page_set_watchdog(bool is_on)
+{
+    has_watchdog = is_on;
+}
+
 /* A scenario or a trace. False: page_problem() says why, and what was open stays. */
 EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
 {
     static App next;
     problem = (Error){{0}};
     memset(&next, 0, sizeof(next));
+    options.source.watchdog = has_watchdog ? watchdog : NULL;
     bool is_trace = memchr(bytes, '\0', size) != NULL;
     if (is_trace
             ? !source_open_trace(&next.source, name, bytes, size, &problem)
@@ -109,6 +134,11 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
     ThemeName theme = is_open ? app.ui.theme : THEME_DARK;
     next.lesson.is_still = app.lesson.is_still;
     next.lesson.screen.bare_area = app.lesson.screen.bare_area;
+    next.ui = (UiState){.width = app.ui.width,
+                        .height = app.ui.height,
+                        .scale = app.ui.scale,
+                        .projector = app.ui.projector};
+    playback_forget_run();
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
     options.theme = theme;
@@ -119,11 +149,27 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
     return true;
 }
 
-/* Why the last page_open failed, or what ended the script; "" for nothing. */
+/* Why the last page_open failed; "" if it did not. */
 EXPORT const char *page_problem(void)
 {
-    if (problem.text[0] != '\0') return problem.text;
-    return is_open && app.source.status == SCRIPT_FAILED ? app.source.failure.text : "";
+    return problem.text;
+}
+
+/* The state of the script: its `line` at the moment that is shown, the number of `changes` by hand,
+ * and its `failure` with the time `failedAt`. */
+EXPORT const char *page_script(void)
+{
+    const Source *source = &app.source;
+    const Model *model = &app.model;
+    bool has_failed = source->status == SCRIPT_FAILED;
+    cJSON *json = cJSON_CreateObject();
+    int line = source->script ? script_line_at(source->script, model->state.seq, model->time) : 0;
+    SimTime failed_at = has_failed ? script_failed_at(source->script) : 0;
+    cJSON_AddNumberToObject(json, "line", has_failed && model->time >= failed_at ? 0 : line);
+    cJSON_AddNumberToObject(json, "changes", source->by_hand.count);
+    cJSON_AddStringToObject(json, "failure", has_failed ? source->failure.text : "");
+    cJSON_AddNumberToObject(json, "failedAt", (double)failed_at / 1e9);
+    return web_json(json);
 }
 
 /* --- time --- */
@@ -133,11 +179,13 @@ EXPORT const char *page_problem(void)
 EXPORT bool page_reach(double seconds)
 {
     page_show_dashboard();
+    source_run_script(&app.source, 0);
     SimTime time = (SimTime)(seconds * 1e9 + 0.5), end = source_end(&app.source);
     bool goes_on = app.source.script && end < time;
     if (goes_on) source_run(&app.source, end + app.span_max < time ? end + app.span_max : time);
     if (goes_on && source_end(&app.source) < time) return true;
     play_jump(&app, time);
+    if (playback_is_shown() && time < end) app.ended = false; /* playing stops there again */
     wall_start(&wall, &app);
     return false;
 }
@@ -145,12 +193,19 @@ EXPORT bool page_reach(double seconds)
 /* One turn between two pictures, as the window's loop has it (viz/app/loop_run.c). */
 EXPORT void page_turn(void)
 {
+    if (playback_is_shown()) playback_run_ahead();
     play_turn(&app, &wall);
 }
 
 EXPORT double page_time(void)
 {
     return (double)app.time / 1e9;
+}
+
+/* How far the run can be shown. */
+EXPORT double page_end(void)
+{
+    return (double)source_end(&app.source) / 1e9;
 }
 
 EXPORT bool page_stands(void)
@@ -203,7 +258,8 @@ EXPORT bool page_wants_size(void)
 EXPORT const DrawList *page_frame(void)
 {
     TextMetrics metrics = web_metrics();
-    app_frame(&app, &metrics);
+    if (playback_is_shown()) playback_frame();
+    else app_frame(&app, &metrics);
     app.dirty = false;
     return &app.list;
 }
@@ -230,50 +286,6 @@ EXPORT const char *page_words(void)
     text_clear(&words);
     scene_describe(&app.model, &app.ui, &words);
     return text_chars(&words);
-}
-
-/* --- what stands beside a bare stage --- */
-
-EXPORT void page_set_bare(bool is_bare)
-{
-    app.ui.is_bare = is_bare;
-    app.dirty = true;
-}
-
-EXPORT const char *page_question(void)
-{
-    text_clear(&words);
-    scene_question(&app.model, &app.ui, &words);
-    return text_chars(&words);
-}
-
-EXPORT const char *page_shards(void)
-{
-    text_clear(&words);
-    scene_shards(&app.model, &app.ui, &words);
-    return text_chars(&words);
-}
-
-/* What can be done to the chosen node: a line with its name, then one for each row of its menu: the key, 1 or 0
- * for whether it can be done now, and its words, by tabs. Nothing when none is chosen. */
-EXPORT const char *page_menu(void)
-{
-    UiState ui = app.ui;
-    MenuRow rows[MENU_ROWS_MAX];
-    text_clear(&words);
-    if (ui.selected == HOST_NONE) return text_chars(&words);
-    ui.menu_host = ui.selected;
-    uint32_t count = scene_menu_rows(&app.model, &ui, rows);
-    if (count > 0) text_append(&words, "%s\n", app.model.state.hosts.items[ui.selected].name);
-    for (uint32_t i = 0; i < count; i++)
-        text_append(&words, "%c\t%d\t%s\n", (char)rows[i].key, rows[i].enabled, rows[i].title);
-    return text_chars(&words);
-}
-
-/* How far the run can be shown. */
-EXPORT double page_end(void)
-{
-    return (double)source_end(&app.source) / 1e9;
 }
 
 /* --- nodes by their names --- */

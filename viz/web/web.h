@@ -19,11 +19,20 @@ void web_restart_clock(void); /* after work whose duration must not count as pla
 /* lesson.c */
 void page_show_dashboard(void);
 
+/* playback.c */
+bool playback_is_shown(void);
+void playback_forget_run(void); /* before its trace is destroyed */
+void playback_run_ahead(void);  /* for a few ms */
+void playback_frame(void);
+void playback_activate(int action, int argument);
+
 /* content.c */
 const char *web_json(cJSON *json); /* prints and deletes it */
 /* Adds markup as a list of runs, in which the nodes of the model have the colours of the palette. */
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette);
+void web_add_items(cJSON *object, const char *name, const Content *content, const Model *model,
+                   const ShardPalette *palette);
 /* Adds the text alternative of a still, and the place of each host after the transform. */
 void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Transform transform);
 

@@ -18,7 +18,7 @@ WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders, exam or start screen.
 WEB_APP_OMITTED := options overview sweep drill exam curve start start_files start_input navigation progress_file
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/% viz/screens/start/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) $(call under,viz/web) \
-  $(addprefix viz/os/,$(WEB_OS)) \
+  $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt

@@ -4,10 +4,13 @@ import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
+import { testPlayback, testPlayground } from "./playground_test";
 import type { Setup } from "./tab";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   dashboard: testDashboard,
+  playground: testPlayground,
+  playback: testPlayback,
   keyboard: testKeyboard,
   turns: testTurns,
   touch: testTouch,

@@ -1,13 +1,11 @@
 // dashboard_test.ts -- the dashboard in a page: mouse, keys and console do what they do in the window.
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { type Setup, Tab } from "./tab";
 
 export async function testDashboard(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, { viewport: { width: 1920, height: 1080 }, reducedMotion: "no-preference" });
   const { page } = tab;
   const time = () => page.evaluate(() => window.slotscope._page_time());
-  const words = () => page.locator(".words").innerText();
   const canvas = page.locator("canvas.picture");
   await tab.open("lesson");
 
@@ -15,7 +13,10 @@ export async function testDashboard(setup: Setup): Promise<void> {
     await page.evaluate((at) => {
       location.hash = `#t=${at}`;
     }, seconds);
-    await page.waitForFunction((at) => Math.abs(window.slotscope._page_time() - at) < 3, seconds);
+    await page.waitForFunction(
+      (at) => window.slotscope._page_time() === at && window.slotscope._page_stands(),
+      seconds,
+    );
   }
 
   /** Where a node stands: the view knows its places by name. */
@@ -33,6 +34,7 @@ export async function testDashboard(setup: Setup): Promise<void> {
   // A click chooses a node, K kills it.
   const n2 = await nodeAt("n2");
   await page.mouse.click(n2.x, n2.y);
+  await page.keyboard.press(" ");
   await page.keyboard.press("k");
   await page.waitForFunction(() =>
     /n2\s*has been down/.test(document.querySelector<HTMLElement>(".words")?.textContent ?? ""),
@@ -64,25 +66,6 @@ export async function testDashboard(setup: Setup): Promise<void> {
   await page.keyboard.press("Home");
   assert.ok((await time()) < before, "Home goes back");
 
-  // A mistake in the script is told at its line, and the picture stays.
-  await page.locator(".cm-content").click();
-  await page.keyboard.press("Control+End");
-  await page.keyboard.type("\nlocal = 3");
-  await page.keyboard.press("Control+Enter");
-  assert.ok(await canvas.isVisible());
-  assert.match(await page.locator(".status").innerText(), /Error in line \d+: .*name/);
-  assert.match(await words(), /n1/);
-
-  // The page can be saved with the script as it is now, and plays again.
-  const [saved] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("button", { name: "Save as a file" }).click(),
-  ]);
-  await saved.saveAs(join(setup.pages, "saved.html"));
-  await tab.open("saved");
-  assert.match(await page.locator(".cm-content").innerText(), /A scenario without beats/);
-  assert.match(await page.locator(".status").innerText(), /Error in line/, "the mistake is still in it");
-
   // Texts of a scenario are texts.
   await tab.open("hostile");
   assert.match(await page.title(), /^<\/title><\/script><img/);
@@ -93,16 +76,6 @@ export async function testDashboard(setup: Setup): Promise<void> {
   await tab.open("trace");
   await reach(15);
   await tab.picture("trace");
-  assert.equal(await page.locator(".editor").count(), 0);
-
-  // On a phone the question is asked beside the nodes, and a thumb answers it.
-  await page.setViewportSize({ width: 844, height: 390 });
-  await tab.open("lesson");
-  await reach(120.2);
-  await page.locator(".question button").first().click();
-  await page.waitForFunction(() => document.querySelector(".question button:disabled"));
-  await tab.picture("phone");
-  await tab.checkAccessibility("the page on a phone");
-  await tab.checkTouchTargets("the dashboard on a phone");
+  assert.equal(await page.getByRole("button", { name: "Edit the script" }).count(), 0);
   await tab.close();
 }

@@ -53,6 +53,13 @@ static Told what_is_told(const Model *model, const UiState *ui)
     return told;
 }
 
+void card_sentence(const Model *model, const UiState *ui, Text *out)
+{
+    TraceRecord record;
+    if (last_before(model, what_is_told(model, ui).say_seq, &record))
+        markup_narration(model, record.u.SAY.text, out);
+}
+
 /* "Step 5: the vote" */
 static void step_title(const Model *model, const Told *told, Text *out)
 {
@@ -87,12 +94,10 @@ static bool fits(const Ui *draw, float width, float height, const char *words)
 static void draw_narration(const Ui *draw, const Model *model, const UiState *ui, Rect rect,
                            bool full)
 {
-    TraceRecord record;
     Text title = {0}, words = {0};
     Told told = what_is_told(model, ui);
     step_title(model, &told, &title);
-    if (last_before(model, told.say_seq, &record))
-        markup_narration(model, record.u.SAY.text, &words);
+    card_sentence(model, ui, &words);
     float pad = full ? PADDING : PADDING_SMALL;
     float left = rect.x + pad, width = rect.w - 2 * pad;
     float height = full ? 80 : rect.h - 32;

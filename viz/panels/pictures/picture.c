@@ -80,6 +80,24 @@ static void draw_picture(Diagram *still, const FigureInput *input, Picture pictu
     }
 }
 
+void picture_draw_still(Diagram *still, const Model *model, const UiState *state, Rect area,
+                        const TextMetrics *metrics)
+{
+    Picture picture = picture_now(model, state);
+    FigureInput input = {.model = model,
+                         .index = state->index,
+                         .area = area,
+                         .scene = picture.since,
+                         .begin = picture.since,
+                         .end = {model->state.seq, model->time},
+                         .messages = picture.since.seq};
+    figure_input_prepare(&input);
+    ShardPalette palette = figure_palette(&input, state->theme);
+    diagram_begin(still, metrics, &palette);
+    draw_picture(still, &input, picture);
+    diagram_finish(still);
+}
+
 void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
                    const TextMetrics *metrics)
 {
@@ -87,20 +105,9 @@ void scene_picture(DrawList *list, const Model *model, const UiState *state, Rec
     if (picture.kind == PICTURE_NONE) return;
     bool is_whole = hides_nodes(picture.kind);
     FigureFit fit = is_whole ? fit_stage(state, stage) : fit_receipts(state, stage);
-    FigureInput input = {.model = model,
-                         .index = state->index,
-                         .area = fit.area,
-                         .scene = picture.since,
-                         .begin = picture.since,
-                         .end = {model->state.seq, model->time},
-                         .messages = picture.since.seq};
-    figure_input_prepare(&input);
-    ShardPalette palette = figure_palette(&input, state->theme);
     Diagram still = {0};
-    diagram_begin(&still, metrics, &palette);
-    draw_picture(&still, &input, picture);
-    diagram_finish(&still);
-    if (is_whole) draw_rect(list, stage, 0, palette.theme->stage, STROKE_NONE);
+    picture_draw_still(&still, model, state, fit.area, metrics);
+    if (is_whole) draw_rect(list, stage, 0, theme_get(state->theme)->stage, STROKE_NONE);
     figure_fit_draw(list, &still, fit);
     diagram_deinit(&still);
 }

@@ -5,6 +5,7 @@
 #define PANELS_PICTURES_PICTURES_H
 
 #include "sim/trace/picture.h"
+#include "viz/figures/diagram/diagram.h"
 #include "viz/scene/beats.h"
 #include "viz/scene/scene.h"
 
@@ -20,6 +21,9 @@ Picture picture_now(const Model *model, const UiState *state);
 bool picture_hides_nodes(const Model *model, const UiState *state);
 /* What it leaves of the stage for the nodes. */
 Rect picture_room(const Model *model, const UiState *state, Rect stage);
+/* Replaces the diagram with its still. */
+void picture_draw_still(Diagram *still, const Model *model, const UiState *state, Rect area,
+                        const TextMetrics *metrics);
 /* Draws it over the stage, or below the nodes. */
 void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
                    const TextMetrics *metrics);

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/transition.h"
 #include "viz/figures/motion/figures.h"
+#include "viz/panels/pictures/pictures.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/rect.h"
 
@@ -52,7 +53,7 @@ static void remove_forgotten(FigureInput *input, const UiState *ui)
     }
 }
 
-static void draw_still(Diagram *still, const StageMap *map, const Model *model, const UiState *ui,
+static void draw_still(Diagram *still, FigureKind kind, const Model *model, const UiState *ui,
                        Rect area, const TextMetrics *metrics)
 {
     static const RunIndex empty_index;
@@ -60,8 +61,8 @@ static void draw_still(Diagram *still, const StageMap *map, const Model *model, 
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(model, observer);
     FigureInput input = {.model = seen ? seen : model,
                          .index = ui->index ? ui->index : &empty_index,
-                         .kind = map->figure.kind,
-                         .rows = options_of(model, map->figure.kind),
+                         .kind = kind,
+                         .rows = options_of(model, kind),
                          .area = area,
                          .is_question = ui->question_open};
     figure_input_follow(&input, model->state.step_seq);
@@ -81,31 +82,71 @@ FigureFit stage_fit(const StageMap *map, const UiState *ui)
     return figure_fit(room, panel_ui(NULL, ui, NULL).projector);
 }
 
+/* Sets is_changing and part. Returns the last moment before the change. */
+static SimTime find_change(StagePlan *plan, const Model *model, const UiState *ui)
+{
+    SimTime now = model->time;
+    uint32_t span = ui->film.count;
+    while (span > 0 && ui->film.slow[span - 1].from > now) span--;
+    /* A picture that stands still shows the moment itself. */
+    bool plays = !ui->paused && !ui->question_open && !ui->is_reading;
+    plan->is_changing = plays && span > 0 && now < ui->film.slow[span - 1].to &&
+                        ui->film.slow[span - 1].from > 0 && panel_has_few_nodes(model);
+    if (!plan->is_changing) return now;
+    SimTime from = ui->film.slow[span - 1].from, to = ui->film.slow[span - 1].to;
+    plan->part = (float)(now - from) / (float)(to - from);
+    return from - 1;
+}
+
 void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
                            const TextMetrics *metrics)
 {
     Moment now = {model->state.seq, model->time};
-    uint32_t span = ui->film.count;
-    while (span > 0 && ui->film.slow[span - 1].from > now.time) span--;
-    /* A picture that stands still shows the moment itself. */
-    bool plays = !ui->paused && !ui->question_open && !ui->is_reading;
-    plan->is_changing = plays && span > 0 && now.time < ui->film.slow[span - 1].to &&
-                        ui->film.slow[span - 1].from > 0 && panel_has_few_nodes(model);
+    SimTime before = find_change(plan, model, ui);
     if (!plan->is_changing) return;
-    SimTime from = ui->film.slow[span - 1].from, to = ui->film.slow[span - 1].to;
     StageMap map;
-    plan->part = (float)(now.time - from) / (float)(to - from);
-    model_seek(model, from - 1);
+    model_seek(model, before);
     stage_map(&map, model, ui, stage);
-    draw_still(&plan->before, &map, model, ui, stage_fit(&map, ui).area, metrics);
+    draw_still(&plan->before, map.figure.kind, model, ui, stage_fit(&map, ui).area, metrics);
     model_seek_moment(model, now.seq, now.time);
+}
+
+static void draw_bare_still(Diagram *still, const Model *model, const UiState *ui, Rect area,
+                            const TextMetrics *metrics)
+{
+    if (picture_hides_nodes(model, ui)) picture_draw_still(still, model, ui, area, metrics);
+    else draw_still(still, stage_choose_figure(model, ui).kind, model, ui, area, metrics);
+}
+
+static void copy_figure(DrawList *list, const StagePlan *plan)
+{
+    DrawList frame = {0};
+    if (plan->is_changing) transition_draw(&frame, &plan->before, &plan->still, plan->part);
+    else figure_fit_draw(list, &plan->still, plan->fit);
+    draw_copy(list, &frame, 0, frame.items.count, plan->fit.transform, 1);
+    draw_deinit(&frame);
+}
+
+void stage_draw_bare(DrawList *list, StagePlan *plan, Model *model, const UiState *ui,
+                     FigureFit fit, const TextMetrics *metrics)
+{
+    Moment now = {model->state.seq, model->time};
+    SimTime before = find_change(plan, model, ui);
+    if (plan->is_changing) {
+        model_seek(model, before);
+        draw_bare_still(&plan->before, model, ui, fit.area, metrics);
+        model_seek_moment(model, now.seq, now.time);
+    }
+    plan->fit = fit;
+    draw_bare_still(&plan->still, model, ui, fit.area, metrics);
+    copy_figure(list, plan);
 }
 
 void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model, const UiState *ui,
                        const TextMetrics *metrics)
 {
     plan->fit = stage_fit(map, ui);
-    draw_still(&plan->still, map, model, ui, plan->fit.area, metrics);
+    draw_still(&plan->still, map->figure.kind, model, ui, plan->fit.area, metrics);
     for (uint32_t host = 0; host < plan->places.count; host++) {
         ObjectKind kind = stage_is_in_row(map, host) ? OBJECT_CLIENT : OBJECT_NODE;
         const DiagramObject *object = diagram_find(&plan->still, kind, (HostId)host, NULL);
@@ -128,14 +169,8 @@ static void draw_selection(const Stage *stage, HostId host, const HostPlace *pla
 void stage_figure(const Stage *stage)
 {
     const StagePlan *plan = stage->plan;
-    if (plan->is_changing) {
-        DrawList frame = {0};
-        transition_draw(&frame, &plan->before, &plan->still, plan->part);
-        draw_copy(stage->list, &frame, 0, frame.items.count, plan->fit.transform, 1);
-        draw_deinit(&frame);
-        return;
-    }
-    figure_fit_draw(stage->list, &plan->still, plan->fit);
+    copy_figure(stage->list, plan);
+    if (plan->is_changing) return;
     for (uint32_t host = 0; host < stage->plan->places.count; host++) {
         if (!stage_has_place(stage, host)) continue;
         draw_selection(stage, (HostId)host, &stage->plan->places.items[host]);

@@ -37,6 +37,10 @@ void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect sta
  * draws the still from before that span. The model ends where it was. */
 void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
                            const TextMetrics *metrics);
+/* Appends only the figure that fits the moment, or the script's picture, for any number of nodes. It
+ * leaves the still in the plan, and the model where it was. */
+void stage_draw_bare(DrawList *list, StagePlan *plan, Model *model, const UiState *ui,
+                     FigureFit fit, const TextMetrics *metrics);
 void stage_plan_deinit(StagePlan *plan);
 /* The host under a point, HOST_NONE. */
 HostId stage_host_at(const StagePlan *plan, Point at);

@@ -5,7 +5,7 @@
 
 #include "viz/screens/lesson/screen.h"
 
-/* viz/web/lesson.c has the names of both enumerations. */
+/* viz/web/content.c has the names of both enumerations. */
 typedef enum ContentKind {
     CONTENT_SENTENCE,
     CONTENT_PREMISE, /* repeats an earlier sentence */

@@ -2,11 +2,8 @@
 #include "viz/screens/run/describe.h"
 
 #include "sim/trace/record.h"
-#include "viz/panels/card/card.h"
 #include "viz/scene/markup.h"
-#include "viz/scene/shard.h"
-
-#include <string.h>
+#include "viz/scene/panel.h"
 
 static HostId host_of(const Model *model, NodeId node)
 {
@@ -133,46 +130,4 @@ void scene_describe(const Model *model, const UiState *ui, Text *out)
         if (status != PROCESS_NEVER && status != PROCESS_ABSENT) tell_node(model, i, out);
     }
     tell_slots(model, out);
-}
-
-/* --- what stands beside a bare stage --- */
-
-static char sign_of(const CardQuestion *question, const UiState *ui, int number)
-{
-    if (question->is_open) return '?';
-    bool is_told = question->is_told && !ui->question_void;
-    if (is_told && question->answer == number) return '+';
-    if (ui->prediction != number) return ' ';
-    return is_told ? '-' : '=';
-}
-
-void scene_question(const Model *model, const UiState *ui, Text *out)
-{
-    CardQuestion question;
-    if (!card_question(model, ui, &question)) return;
-    if (!question.is_open && model->state.say_seq >= question.since) return;
-    markup_plain((TraceText){question.words, (uint32_t)strlen(question.words)}, out);
-    text_append(out, "\n");
-    for (uint32_t i = 0; i < question.count; i++) {
-        text_append(out, "%c\t", sign_of(&question, ui, (int)i + 1));
-        markup_plain((TraceText){question.choices[i], (uint32_t)strlen(question.choices[i])}, out);
-        text_append(out, "\n");
-    }
-}
-
-void scene_shards(const Model *model, const UiState *ui, Text *out)
-{
-    ShardPalette palette = shard_palette(model, ui);
-    for (uint32_t i = 0; i < model->shards.count; i++) {
-        const Shard *shard = &model->shards.items[i];
-        char name[SHARD_NAME_SIZE];
-        Color fill, ink;
-        if (shard->slots == 0) continue;
-        shard_name(&palette, (uint16_t)i, name);
-        shard_hue(&palette, (uint16_t)i, &fill, &ink);
-        bool is_served = shard->owner < model->state.hosts.count &&
-                         model->state.hosts.items[shard->owner].status == PROCESS_RUNNING;
-        text_append(out, "%s\t#%06x\t%s\n", name, (unsigned)(fill >> 8),
-                    is_served ? panel_host(model, shard->owner) : "");
-    }
 }

@@ -1,12 +1,25 @@
-// address.ts -- the page's address keeps the moment: #t=19.5&seed=3&set=T:2s, or #beat=5 in lesson mode
-export interface Moment {
+// address.ts -- the page's address keeps the moment: #t=19.5&seed=3&set=T:2s, or #beat=5 in lesson mode.
+// `edit` opens the playground, and `script` is a scenario, compressed.
+import { bytesOf } from "./module";
+
+export interface Address {
   time: number | null;
   beat: number; // from 1; 0: none
   seed: bigint | null;
   settings: Map<string, string>;
+  isEditing: boolean;
+  script: string | null; // as packScript writes it
+  name: string | null; // of the script's file
 }
 
-export function readAddress(hash: string): Moment {
+const TIME_MAX = 48 * 86400; // the longest run
+const SCRIPT_BYTES_MAX = 1 << 20; // as SOURCE_MAX in lua/host/host.h
+
+export function readSeed(text: string): bigint | null {
+  return /^\d{1,20}$/.test(text) && BigInt(text) < 2n ** 64n ? BigInt(text) : null;
+}
+
+export function readAddress(hash: string): Address {
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
   const settings = new Map<string, string>();
   for (const pair of fields.getAll("set")) {
@@ -14,27 +27,84 @@ export function readAddress(hash: string): Moment {
     if (colon > 0) settings.set(pair.slice(0, colon), pair.slice(colon + 1));
   }
   const time = Number.parseFloat((fields.get("t") ?? "").replace(",", "."));
-  const seed = fields.get("seed") ?? "";
   const beat = fields.get("beat") ?? "";
+  const name = fields.get("name") ?? "";
   return {
-    time: Number.isNaN(time) ? null : Math.max(time, 0),
+    time: Number.isNaN(time) ? null : Math.min(Math.max(time, 0), TIME_MAX),
     beat: /^\d{1,6}$/.test(beat) ? Number(beat) : 0,
-    seed: /^\d{1,19}$/.test(seed) ? BigInt(seed) : null,
+    seed: readSeed(fields.get("seed") ?? ""),
     settings,
+    isEditing: fields.has("edit") || fields.has("script"),
+    script: fields.get("script"),
+    name: /^[^/\\\p{C}]{1,100}$/u.test(name) ? name : null,
   };
 }
 
-export function writeAddress(moment: Moment): string {
-  const fields = new URLSearchParams();
-  if (moment.beat > 0) fields.set("beat", String(moment.beat));
-  else if (moment.time !== null) fields.set("t", moment.time.toFixed(3).replace(/\.?0+$/, ""));
-  if (moment.seed !== null) fields.set("seed", String(moment.seed));
-  for (const [name, value] of moment.settings) fields.append("set", `${name}:${value}`);
-  return `#${fields.toString().replaceAll("%3A", ":")}`;
+export function writeAddress(address: Partial<Address>): string {
+  const { beat = 0, time = null, seed = null, settings = [], name, script } = address,
+    fields = new URLSearchParams();
+  if (beat > 0) fields.set("beat", String(beat));
+  else if (time !== null) fields.set("t", time.toFixed(9).replace(/\.?0+$/, ""));
+  if (seed !== null) fields.set("seed", String(seed));
+  for (const [setting, value] of settings) fields.append("set", `${setting}:${value}`);
+  if (name) fields.set("name", name);
+  if (script) fields.set("script", script);
+  const parts = [address.isEditing && !script ? "edit" : "", fields.toString().replaceAll("%3A", ":")];
+  return `#${parts.filter((part) => part !== "").join("&")}`;
 }
 
 /** The same address at another beat. */
 export function withBeat(hash: string, beat: number): string {
   const others = hash.split(/[#&]/).filter((field) => field !== "" && !/^(beat|t)=/.test(field));
   return `#${[`beat=${beat}`, ...others].join("&")}`;
+}
+
+export function setAddress(hash: string, isNewEntry: boolean): void {
+  try {
+    if (isNewEntry) history.pushState(null, "", hash);
+    else history.replaceState(null, "", hash);
+  } catch {
+    // Browsers limit the rate of changes, and a sandboxed frame has no address. The page goes on.
+  }
+}
+
+/** UTF-8, deflated, in base64url. */
+export async function packScript(text: string): Promise<string> {
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+
+/** A short link can inflate to gigabytes, so this reads small pieces and stops at the limit. */
+export async function unpackScript(packed: string): Promise<{ text: string } | { problem: string }> {
+  const damaged = { problem: "The script in this link is damaged or incomplete. Ask for the whole link again." };
+  try {
+    const bytes = bytesOf(packed.replaceAll("-", "+").replaceAll("_", "/"));
+    const reader = inPieces(bytes).pipeThrough(new DecompressionStream("deflate-raw")).getReader();
+    const decoder = new TextDecoder("utf-8", { fatal: true });
+    let text = "";
+    for (let size = 0; size <= SCRIPT_BYTES_MAX; ) {
+      const { done, value } = await reader.read();
+      text += decoder.decode(value, { stream: !done });
+      if (done) return text.includes("\0") ? damaged : { text };
+      size += value.length;
+    }
+    await reader.cancel();
+    return { problem: "The script in this link is larger than 1 MiB, which is the limit for a scenario." };
+  } catch {
+    return damaged;
+  }
+}
+
+function inPieces(bytes: Uint8Array<ArrayBuffer>): ReadableStream<BufferSource> {
+  const size = 1024;
+  let at = 0;
+  return new ReadableStream({
+    pull(controller) {
+      if (at >= bytes.length) return controller.close();
+      controller.enqueue(bytes.subarray(at, at + size));
+      at += size;
+    },
+  });
 }

@@ -48,5 +48,7 @@ await build({
 });
 writeFileSync(
   join(folder, "player.css"),
-  [join(folder, "fonts.css"), "page.css", "lesson.css"].map((path) => readFileSync(path, "utf8")).join(""),
+  [join(folder, "fonts.css"), "page.css", "lesson.css", "playback.css", "playground.css"]
+    .map((path) => readFileSync(path, "utf8"))
+    .join(""),
 );

@@ -1,70 +1,150 @@
-// editor.ts -- the scenario as a text that can be changed and run again, with mistakes at their lines.
+// editor.ts -- the script as a text that can be changed, with its current line and its error.
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { bracketMatching, HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
 import { lua } from "@codemirror/legacy-modes/mode/lua";
-import { type Diagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
-import { EditorState } from "@codemirror/state";
-import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
+import { EditorState, type Extension, type Range, StateEffect, StateField } from "@codemirror/state";
+import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import { button, element } from "./dom";
+
+export interface ScriptError {
+  line: number; // 0: it has none
+  message: string;
+  note: string;
+}
+
+export interface EditorOwner {
+  run(): void;
+  edited(): void;
+  /** True if it has used the text, which is then not inserted. */
+  pasted(text: string, before: string): boolean;
+}
 
 const colors = HighlightStyle.define([
-  { tag: tags.comment, color: "var(--text3)" },
-  { tag: tags.string, color: "var(--text)" },
-  { tag: tags.keyword, color: "var(--text2)", fontWeight: "600" },
+  { tag: tags.comment, color: "var(--text2)", fontStyle: "italic" },
+  { tag: tags.string, color: "color-mix(in srgb, var(--text) 70%, #56b4e9)" },
+  { tag: tags.keyword, color: "var(--text2)" },
 ]);
 
-export class Editor {
-  private readonly view: EditorView;
+/** Decorations that follow edits until they are replaced. */
+function decorationLayer() {
+  const replace = StateEffect.define<Range<Decoration>[]>();
+  const field = StateField.define<DecorationSet>({
+    create: () => Decoration.none,
+    update(decorations, { effects, changes }) {
+      for (const effect of effects) if (effect.is(replace)) return Decoration.set(effect.value, true);
+      return decorations.map(changes);
+    },
+    provide: (self) => EditorView.decorations.from(self),
+  });
+  return { replace, field };
+}
+const currentLine = decorationLayer();
+const errorLine = decorationLayer();
+const misspelling = Decoration.mark({ class: "misspelt" });
 
-  constructor(parent: HTMLElement, text: string, run: () => void) {
-    const runKey = {
-      key: "Mod-Enter",
-      run: () => {
-        run();
-        return true;
-      },
-    };
-    this.view = new EditorView({
-      parent,
-      state: EditorState.create({
-        doc: text,
-        extensions: [
-          lineNumbers(),
-          history(),
-          drawSelection(),
-          bracketMatching(),
-          lintGutter(),
-          EditorView.lineWrapping,
-          StreamLanguage.define(lua),
-          syntaxHighlighting(colors),
-          // Esc, then Tab leaves the text: nobody is caught in it.
-          keymap.of([runKey, ...defaultKeymap, ...historyKeymap, indentWithTab]),
-          EditorView.contentAttributes.of({
-            tabindex: "0",
-            "aria-label": "Script editor. Press Escape, then Tab, to leave it.",
-          }),
-        ],
+class ElementWidget extends WidgetType {
+  constructor(private readonly root: HTMLElement) {
+    super();
+  }
+
+  toDOM(): HTMLElement {
+    return this.root;
+  }
+}
+
+export class Editor {
+  readonly root = element("div", "editor");
+  private readonly view: EditorView;
+  private readonly extensions: Extension;
+  private line = 0;
+
+  constructor(private readonly owner: EditorOwner) {
+    const paste = (event: ClipboardEvent, { state }: EditorView): boolean =>
+      owner.pasted(event.clipboardData?.getData("text/plain") ?? "", state.sliceDoc(0, state.selection.main.from));
+    this.extensions = [
+      lineNumbers(),
+      history(),
+      bracketMatching(),
+      EditorView.lineWrapping,
+      StreamLanguage.define(lua),
+      syntaxHighlighting(colors),
+      currentLine.field,
+      errorLine.field,
+      // The playground takes Ctrl+Enter. Esc, then Tab leaves the editor.
+      keymap.of([{ key: "Mod-Enter", run: () => true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+      EditorView.domEventHandlers({ paste }),
+      EditorView.updateListener.of((update) => update.docChanged && owner.edited()),
+      EditorView.contentAttributes.of({
+        tabindex: "0",
+        "aria-label": "Script editor. Press Escape, then Tab, to leave it.",
       }),
-    });
+    ];
+    this.view = new EditorView({ parent: this.root });
   }
 
   get text(): string {
     return this.view.state.doc.toString();
   }
 
-  /** A mistake as the script host tells it: "lesson.lua:9: a node has no ...". Returns its line and words. */
-  showMistake(problem: string): { line: number; words: string } | null {
-    const { state } = this.view,
-      found = /:(\d+): ([\s\S]*)$/.exec(problem);
-    const diagnostics: Diagnostic[] = [];
-    let told: { line: number; words: string } | null = null;
-    if (problem !== "") {
-      const number = Math.min(Number(found?.[1] ?? 1), state.doc.lines),
-        line = state.doc.line(number);
-      told = { line: number, words: found?.[2] ?? problem };
-      diagnostics.push({ from: line.from, to: line.to, severity: "error", message: told.words });
-    }
-    this.view.dispatch(setDiagnostics(state, diagnostics));
-    return told;
+  /** Another script, with a new history of edits. */
+  load(text: string): void {
+    this.view.setState(EditorState.create({ doc: text, extensions: this.extensions }));
+    this.view.scrollDOM.scrollTop = 0;
+    this.line = 0;
   }
+
+  /** From 1; 0 marks none. The editor follows the line unless it has the focus. */
+  markLine(number: number): void {
+    const { view } = this,
+      { doc } = view.state;
+    if (number === this.line) return;
+    this.line = number;
+    const at = number > 0 && number <= doc.lines ? [doc.line(number).from] : [];
+    const marks = at.map((from) => Decoration.line({ class: "current-line" }).range(from));
+    const follows = !view.hasFocus && view.state.field(errorLine.field).size === 0;
+    const scroll = follows ? at.map((from) => EditorView.scrollIntoView(from, { yMargin: 60 })) : [];
+    view.dispatch({ effects: [currentLine.replace.of(marks), ...scroll] });
+  }
+
+  showError(error: ScriptError | null): void {
+    const { view } = this,
+      { doc } = view.state;
+    if (!error) {
+      view.dispatch({ effects: errorLine.replace.of([]) });
+      return;
+    }
+    const line = doc.line(Math.min(Math.max(error.line, 1), doc.lines)),
+      card = element("div", "error-card"),
+      row = element("div", ""),
+      fix = findFix(error.message, this.text, line.from);
+    const marks = [Decoration.widget({ widget: new ElementWidget(card), block: true, side: 1 }).range(line.to)];
+    if (error.line > 0) marks.push(Decoration.line({ class: "error-line" }).range(line.from));
+    if (fix) {
+      marks.push(misspelling.range(fix.from, fix.to));
+      row.append(button(`Change to ${fix.word}`, () => this.correct(fix.word)));
+    }
+    row.append(element("span", "", error.note));
+    card.append(element("p", "", error.message), row);
+    view.dispatch({ effects: [errorLine.replace.of(marks), EditorView.scrollIntoView(line.to, { y: "center" })] });
+  }
+
+  private correct(word: string): void {
+    const { view } = this;
+    view.state.field(errorLine.field).between(0, view.state.doc.length, (from, to, decoration) => {
+      if (decoration === misspelling)
+        view.dispatch({ changes: { from, to, insert: word }, selection: { anchor: from + word.length } });
+    });
+    view.focus();
+    this.owner.run();
+  }
+}
+
+/** For a message such as `a fault has no "heel"; did you mean "heal"?`: where "heel" is, nearest to `near`. */
+function findFix(message: string, text: string, near: number): { from: number; to: number; word: string } | null {
+  const [, wrong, word] = /["']([\w.-]+)["'][^"']*; did you mean ["']([^"']+)["']\?/.exec(message) ?? [];
+  if (!wrong || !word) return null;
+  const places = [...text.matchAll(new RegExp(`(?<!\\w)${wrong.replaceAll(".", "\\.")}(?!\\w)`, "g"))];
+  const place = places.find(({ index }) => index >= near) ?? places.at(-1);
+  return place ? { from: place.index, to: place.index + wrong.length, word } : null;
 }

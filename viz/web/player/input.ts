@@ -96,39 +96,24 @@ export class InputSource {
     canvas.addEventListener("contextmenu", (event) => event.preventDefault());
   }
 
-  /** Text that was typed elsewhere, as into the field that opens a phone's keyboard. */
-  type(text: string): void {
-    for (const letter of text) this.send(Kind.Text, { key: letter.toLowerCase().codePointAt(0) ?? 0, text: letter });
-  }
-
-  press(name: string): void {
-    this.send(Kind.Key, { key: keys.get(name) ?? 0 });
-  }
-
-  private send(
-    kind: Kind,
-    event: { key?: number; modifiers?: number; button?: number; flags?: number; by?: Point; text?: string },
-  ): void {
+  private send(kind: Kind, event: { modifiers?: number; button?: number; flags?: number; by?: Point }): void {
     const { at, from } = this,
       by = event.by ?? { x: 0, y: 0 };
-    const call = (text: number): void =>
-      this.slotscope._page_input(
-        kind,
-        event.key ?? 0,
-        event.modifiers ?? 0,
-        event.button ?? 0,
-        this.buttons,
-        event.flags ?? 0,
-        at.x,
-        at.y,
-        by.x,
-        by.y,
-        from.x,
-        from.y,
-        text,
-      );
-    if (event.text === undefined) call(0);
-    else withText(this.slotscope, event.text, call);
+    this.slotscope._page_input(
+      kind,
+      0,
+      event.modifiers ?? 0,
+      event.button ?? 0,
+      this.buttons,
+      event.flags ?? 0,
+      at.x,
+      at.y,
+      by.x,
+      by.y,
+      from.x,
+      from.y,
+      0,
+    );
     this.changed();
   }
 

@@ -6,6 +6,7 @@ import { Figure, type FigureFacts, frameOf, Shape, scaleToFit } from "./figure";
 import { type HeaderFacts, LessonHeader } from "./lesson_header";
 import { listenToKeys, listenToSwipes } from "./lesson_input";
 import { readJson, type Slotscope } from "./module";
+import { NodeMenu } from "./node_menu";
 import type { Session, View } from "./session";
 
 /** As page_lesson writes it. */
@@ -26,7 +27,6 @@ const TEXT_BELOW = 150;
 const COLUMN = 290;
 const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
 const UPRIGHT_MIN = 1.1; // of the height to the width
-const MENU_GAP = 8;
 
 /** The text stands below the figure, beside it, or below it in an upright window. */
 type Layout = "below" | "beside" | "upright";
@@ -49,9 +49,8 @@ export class LessonView implements View {
   private readonly figure: Figure;
   private readonly content: ItemList;
   private readonly navigation: ItemList;
-  private readonly menu: ItemList;
+  private readonly menu: NodeMenu;
   private isLong = false;
-  private selected = -1;
   private shown = ""; // the screen whose text was last scrolled to its beginning
 
   constructor(
@@ -64,12 +63,9 @@ export class LessonView implements View {
     this.figure = new Figure(slotscope, (host) => slotscope._page_select_host(host));
     this.content = new ItemList(slotscope, element("div", "content"));
     this.navigation = new ItemList(slotscope, element("nav", ""));
-    this.menu = new ItemList(slotscope, element("div", "popup node-menu"));
+    this.menu = new NodeMenu(slotscope, this.figure, this.root);
     this.root.tabIndex = -1;
     this.root.append(this.header.root, this.content.root, this.navigation.root, this.figure.root, this.menu.root);
-    this.root.addEventListener("click", (event) => {
-      if (this.selected >= 0 && !(event.target as Element).closest("button")) slotscope._page_activate(0, 0);
-    });
     listenToKeys(slotscope, this.root, () => this.header.closeMenu());
     listenToSwipes(this.root);
     window.addEventListener("resize", () => this.root.isConnected && this.paint());
@@ -95,7 +91,7 @@ export class LessonView implements View {
       this.figure.paint(list);
       this.figure.describe(facts.figure, facts.canSelect, facts.selected);
     }
-    this.showMenu(facts);
+    this.menu.show(facts.menu, facts.selected);
     const { root } = this.content;
     if (root.scrollHeight > root.clientHeight + 1) root.tabIndex = 0;
     else root.removeAttribute("tabindex");
@@ -118,7 +114,8 @@ export class LessonView implements View {
     const { beat } = this.session,
       screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
     this.isLong = facts.isLong;
-    this.session.progress?.record(facts.number, beat, facts.isFinished);
+    if (this.session.run.text === this.session.original.text)
+      this.session.progress?.record(facts.number, beat, facts.isFinished);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("long", facts.isLong);
     this.header.show(facts, beat);
@@ -129,23 +126,5 @@ export class LessonView implements View {
     this.navigation.show(facts.items.filter(isNavigation));
     if (screen !== this.shown) this.content.root.scrollTop = 0;
     this.shown = screen;
-  }
-
-  /** The menu of a node stands beside it, and has the focus while it is open. */
-  private showMenu({ menu, selected }: LessonFacts): void {
-    const { root } = this.menu,
-      hadFocus = root.contains(document.activeElement);
-    this.menu.show(menu);
-    if (selected === this.selected) return;
-    if (hadFocus) this.figure.buttonOf(this.selected)?.focus();
-    this.selected = selected;
-    if (selected < 0) return;
-    const anchor = (this.figure.buttonOf(selected) ?? this.figure.root).getBoundingClientRect();
-    const [right, bottom] = [innerWidth - root.offsetWidth - MENU_GAP, innerHeight - root.offsetHeight - MENU_GAP];
-    const isRight = anchor.right + MENU_GAP <= right,
-      left = isRight ? anchor.right + MENU_GAP : anchor.left - MENU_GAP - root.offsetWidth;
-    root.style.left = `${Math.max(left, MENU_GAP)}px`;
-    root.style.top = `${Math.max(Math.min(left < MENU_GAP ? anchor.bottom + MENU_GAP : anchor.top, bottom), MENU_GAP)}px`;
-    root.querySelector("button")?.focus();
   }
 }

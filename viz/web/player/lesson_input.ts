@@ -7,9 +7,9 @@ const remoteKeys = new Set(["PageDown", "PageUp"]);
 /** Only the window counts hands, blanks the screen, lists its keys and quits; the browser has the focus of a field. */
 const windowKeys = new Set(["a", "b", ".", "?", "F1", "q", "t"]);
 
-function belongsToControl(event: KeyboardEvent): boolean {
+export function belongsToControl(event: KeyboardEvent): boolean {
   const target = event.target as Element;
-  if (target.closest("dialog")) return true;
+  if (target.closest("dialog, .own-keys")) return true;
   if (remoteKeys.has(event.key)) return false;
   if (target.matches("input[type=range]")) return /^(Arrow|Home|End)/.test(event.key);
   if (target.matches("input")) return event.key !== "Enter";
@@ -18,7 +18,7 @@ function belongsToControl(event: KeyboardEvent): boolean {
 }
 
 /** Up and Down move through the buttons of an open menu. */
-function moveInPopup(event: KeyboardEvent): boolean {
+export function moveInPopup(event: KeyboardEvent): boolean {
   const target = event.target as HTMLElement,
     rows = [...(target.closest(".popup")?.querySelectorAll<HTMLElement>("button, a") ?? [])];
   if (rows.length === 0 || !/^Arrow(Up|Down)$/.test(event.key)) return false;

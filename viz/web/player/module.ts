@@ -13,7 +13,14 @@ export interface Slotscope {
   _free(pointer: number): void;
   _page_set_options(seedLow: number, seedHigh: number, settings: number): void;
   _page_open(name: number, bytes: number, size: number): number;
+  _page_set_watchdog(isOn: number): void;
   _page_problem(): number;
+  _page_script(): number;
+  _page_set_playback(isShown: number): void;
+  _page_set_paused(isPaused: number): void;
+  _page_playback(): number;
+  _page_twin(pasted: number): number;
+  _page_explain(): number;
   _page_beat(): number;
   _page_show_beat(beat: number): void;
   _page_show_dashboard(): void;
@@ -44,10 +51,6 @@ export interface Slotscope {
   _page_frame(): number;
   _page_stage_color(): number;
   _page_words(): number;
-  _page_set_bare(isBare: number): void;
-  _page_question(): number;
-  _page_shards(): number;
-  _page_menu(): number;
   _page_end(): number;
   _page_choose(name: number): number;
   _page_place(name: number): number;
@@ -106,6 +109,28 @@ export function withText<T>(slotscope: Slotscope, text: string, use: (pointer: n
 /** What an entry point has returned as JSON. */
 export function readJson<T>(slotscope: Slotscope, pointer: number): T {
   return JSON.parse(slotscope.UTF8ToString(pointer)) as T;
+}
+
+/** As page_script writes it. */
+export interface ScriptFacts {
+  line: number; // at the moment that is shown; 0: none
+  changes: number; // by hand
+  failure: string;
+  failedAt: number;
+}
+
+export function readScriptFacts(slotscope: Slotscope): ScriptFacts {
+  return readJson<ScriptFacts>(slotscope, slotscope._page_script());
+}
+
+/** Whether the module has stopped with this error, as it does when memory runs out. */
+export function isModuleFailure(error: unknown): boolean {
+  return error instanceof WebAssembly.RuntimeError || (error as Error | null)?.name === "ExitStatus";
+}
+
+/** Emscripten builds a module into the object that it is given, so all references to it stay valid. */
+export async function restartModule(slotscope: Slotscope): Promise<void> {
+  await createSlotscope(slotscope as Slotscope & Host);
 }
 
 /** What is shown: a scenario's text, or the bytes of a trace. */

@@ -13,6 +13,7 @@ export interface RunData {
   from: number;
   beat?: number; // absent: the page opens in the dashboard
   guide?: string;
+  examples?: { title: string; name: string; text: string }[]; // the page opens in the playground
 }
 
 /** One way to show the run. The player paints it whenever the module has a new frame. */
@@ -47,12 +48,18 @@ export class Session {
 
   /** Returns what is wrong with the run, or "". The previous run stays if something is. */
   open(run: Run): string {
-    const { slotscope } = this,
-      problem = openRun(slotscope, run);
+    const { slotscope } = this;
+    slotscope._page_set_watchdog(Number(run.text !== this.original.text));
+    const problem = openRun(slotscope, run);
     if (problem !== "") return problem;
     this.run = run;
     if (this.index) withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
     return "";
+  }
+
+  /** In place of a run that cannot be shown. */
+  openEmpty(): void {
+    this.open({ ...this.run, text: "", trace: undefined });
   }
 
   /** From 1; 0 in the dashboard. */

@@ -12,6 +12,14 @@ import { writeManual } from "./site_manual";
 const [, , out = "", site = ""] = process.argv;
 if (site === "") throw new Error("usage: node site.mjs BUILD SITE");
 const RUN = /(?<=id="run">).*?(?=<\/script>)/s;
+const EXAMPLES = [
+  "examples/partition",
+  "examples/crash",
+  "examples/reshard",
+  "drills/outage",
+  "drills/zones-60",
+  "examples/library",
+];
 
 const scriptsIn = (folder: string): string[] =>
   readdirSync(folder)
@@ -43,7 +51,7 @@ function readScenarios(folder: string, guides: string): (Scenario & { page: stri
 
 /** It opens with the first example. */
 function playgroundPage(): string {
-  const pages = scriptsIn("scenarios/examples").map((script) => pageOf(script, "--guide", "howto-lessons.html")),
+  const pages = EXAMPLES.map((name) => pageOf(`scenarios/${name}.lua`, "--guide", "howto-playground.html")),
     examples = pages.map(runOf).map(({ title, name, text }) => ({ title, name, text }));
   const run = JSON.stringify({ ...runOf(pages[0]!), title: "Playground", examples }).replaceAll("<", "\\u003c");
   return pages[0]!.replace(RUN, () => run).replace(/<title>.* - /, "<title>Playground - ");

@@ -1,0 +1,254 @@
+// playground.ts -- the editor beside a view of its run. The player puts that view into `pane`.
+import { type Address, readSeed, setAddress, unpackScript } from "./address";
+import { button, element, setText } from "./dom";
+import { type Draft, Drafts, newDraft } from "./drafts";
+import { Editor, type ScriptError } from "./editor";
+import { type Run, readScriptFacts } from "./module";
+import { PlaygroundBar } from "./playground_bar";
+import { savePage } from "./save";
+import type { Session } from "./session";
+import { askForTwin, diagnosisElements, hasNodeLine, isNodeTable } from "./twin";
+
+export interface PlaygroundOwner {
+  /** A new run is open, and should play from this beat, or from its beginning. */
+  play(beat: number): void;
+  announce(text: string): void;
+  copyLink(): void;
+}
+
+type Tab = "script" | "diagnosis" | "figure";
+const TAB_LABELS: Record<Tab, string> = { script: "Script", diagnosis: "Diagnosis", figure: "Figure" };
+
+/** The host writes "name.lua:9: a node has no ...". */
+function readError(problem: string, name: string, note: string): ScriptError {
+  const rest = problem.startsWith(`${name}:`) ? problem.slice(name.length + 1) : problem;
+  const [, line = "0", message = rest] = /^(\d+)?:? (.*)$/s.exec(rest) ?? [];
+  return { line: Number(line), message, note };
+}
+
+function titleOf({ text, name }: { text: string; name: string }): string {
+  return /^title\s*\(?(["'])(.{1,200}?)\1/m.exec(text)?.[2] ?? name;
+}
+
+function draftOf({ name, text = "", seed, settings }: Run): Draft {
+  return newDraft({ name, text, seed: String(seed), settings: Object.fromEntries(settings) });
+}
+
+function isSameRun(a: Run, b: Run): boolean {
+  const key = ({ name, text, seed, settings }: Run): string => JSON.stringify([name, text, `${seed}`, [...settings]]);
+  return key(a) === key(b);
+}
+
+export class Playground {
+  readonly root = element("div", "playground");
+  readonly pane = element("div", "pane");
+  private readonly drafts = new Drafts();
+  private readonly bar: PlaygroundBar;
+  private readonly editor: Editor;
+  private readonly tabs = new Map<Tab, HTMLButtonElement>();
+  private readonly diagnosis = element("section", "diagnosis own-keys");
+  private readonly status = element("p", "status");
+  private readonly storage = element("p", "");
+  private draft: Draft;
+  private hasDraft = false;
+  private error: ScriptError | null = null;
+  private failure = ""; // of the open run, once it has been shown
+
+  constructor(
+    private readonly session: Session,
+    private readonly owner: PlaygroundOwner,
+    more: HTMLElement[],
+  ) {
+    const run = (): void => this.run(session.beat),
+      tabs = element("nav", "tabs own-keys"),
+      footer = element("footer", "");
+    const tools = [
+      button("Paste CLUSTER NODES", () => this.makeTwin("")),
+      button("Save as a file", () => void this.save()),
+      button("Copy link", () => owner.copyLink()),
+    ];
+    this.draft = draftOf(session.run);
+    this.bar = new PlaygroundBar({ run, scripts: () => this.scriptRows() }, tools, more);
+    this.editor = new Editor({
+      run,
+      edited: () => this.keep({ ...this.draft, text: this.editor.text, isEdited: true }),
+      pasted: (text, before) => isNodeTable(text, before) && this.makeTwin(text),
+    });
+    this.editor.root.classList.add("own-keys");
+    this.root.dataset.tab = "script";
+    for (const [tab, label] of Object.entries(TAB_LABELS) as [Tab, string][])
+      this.tabs.set(tab, Object.assign(tabs.appendChild(button(label, () => this.showTab(tab))), { name: tab }));
+    this.diagnosis.tabIndex = 0;
+    this.diagnosis.setAttribute("aria-label", "Diagnosis");
+    this.status.setAttribute("role", "status");
+    footer.append(this.status, this.storage);
+    this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis, footer, this.pane);
+    document.addEventListener("keydown", (event) => {
+      if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+      if (!(event.target as Element).closest("dialog")) run();
+    });
+  }
+
+  /** The run as the editor has it, which may not have been started. */
+  get edited(): Run {
+    const { name, text, seed, settings } = this.draft;
+    return { name, text, seed: BigInt(seed), settings: new Map(Object.entries(settings)) };
+  }
+
+  get isRunning(): boolean {
+    return isSameRun(this.edited, this.session.run);
+  }
+
+  // --- scripts ---
+
+  /** Shows the script of a link, or else the one that was last edited here. Returns whether it has opened a new run. */
+  async open(address: Address): Promise<boolean> {
+    const linked = address.script === null ? null : await this.readLink(address, address.script);
+    const kept = this.hasDraft ? this.draft : this.drafts.list()[0];
+    const isKept = kept && (this.hasDraft || kept.isEdited || kept.name !== this.session.original.name);
+    const draft = isKept ? kept : draftOf({ ...this.session.run, text: this.session.original.text });
+    const seed = String(address.seed ?? draft.seed),
+      settings = { ...draft.settings, ...Object.fromEntries(address.settings) };
+    const wanted = linked ?? { ...draft, seed, settings };
+    const isNew = !this.root.isConnected || wanted.text !== this.draft.text;
+    if (!this.root.isConnected) document.body.prepend(this.root);
+    if (isNew) this.load(wanted);
+    this.draft = wanted;
+    this.bar.seed.value = wanted.seed;
+    const hasStarted = !this.isRunning && this.start();
+    if (isNew && !this.error) this.showTab(linked || this.session.data.examples ? "figure" : "script");
+    return hasStarted;
+  }
+
+  private async readLink(address: Address, packed: string): Promise<Draft | null> {
+    const result = await unpackScript(packed);
+    if ("problem" in result) {
+      this.owner.announce(result.problem);
+      return null;
+    }
+    const { original } = this.session,
+      { text } = result,
+      edits = this.drafts.list().filter((draft) => draft.isEdited),
+      same = edits.find((draft) => draft.text === text);
+    const { name, seed, settings } = address;
+    const draft = draftOf({ name: name ?? original.name, text, seed: seed ?? original.seed, settings });
+    if (same) return { ...draft, id: same.id, isEdited: true };
+    if (edits.length > 0) this.owner.announce("This script is from the link. Your own edits are under Examples.");
+    return draft;
+  }
+
+  private load(draft: Draft): void {
+    this.draft = draft;
+    this.hasDraft = true;
+    this.editor.load(draft.text);
+    this.bar.seed.value = draft.seed;
+    this.error = null;
+    this.failure = "";
+    this.refresh();
+  }
+
+  private choose(draft: Draft): void {
+    this.load(draft);
+    this.keep(draft);
+    this.run(1);
+  }
+
+  /** The address of a link would now name another run, and a reload would lose this one. */
+  private keep(draft: Draft): void {
+    this.draft = draft;
+    this.drafts.keep(draft);
+    if (/(script|seed|set|t)=/.test(location.hash)) setAddress("#edit", false);
+    this.refresh();
+  }
+
+  private scriptRows(): HTMLElement[] {
+    const { original, data } = this.session;
+    const edits = this.drafts.list().filter(({ isEdited, id }) => isEdited && id !== this.draft.id);
+    const examples = (data.examples ?? []).map(({ title, name, text }) =>
+      button(title, () => this.choose(newDraft({ name, text, seed: "1", settings: {} }))),
+    );
+    const isExample = data.examples?.some(({ text }) => text === original.text);
+    return [
+      ...(isExample ? [] : [button("The original script", () => this.choose(draftOf(original)))]),
+      ...examples,
+      ...(edits.length > 0 ? [element("h2", "", "Your earlier edits")] : []),
+      ...edits.map((draft) => button(titleOf(draft), () => this.choose(draft))),
+    ];
+  }
+
+  private makeTwin(pasted: string): true {
+    askForTwin(this.session.slotscope, pasted, (text) => {
+      this.choose({ ...newDraft({ name: "twin.lua", text, seed: "1", settings: {} }), isEdited: true });
+      if (this.isRunning) this.showTab("diagnosis");
+    });
+    return true;
+  }
+
+  private async save(): Promise<void> {
+    const { name, text, seed, settings } = this.draft,
+      { data } = this.session;
+    const title = text === data.text ? data.title : titleOf(this.draft);
+    this.owner.announce(await savePage({ name, title, text, seed, settings, from: 0, beat: 1 }));
+  }
+
+  // --- running ---
+
+  private run(beat: number): void {
+    const seed = readSeed(this.bar.seed.value.trim());
+    if (seed === null) {
+      this.owner.announce("The seed must be a whole number from 0 to 18446744073709551615.");
+      return;
+    }
+    if (String(seed) !== this.draft.seed) this.keep({ ...this.draft, seed: String(seed), isEdited: true });
+    if (!this.start()) return;
+    this.showTab("figure");
+    this.owner.play(beat);
+  }
+
+  /** After a syntax error, the previous run stays. */
+  private start(): boolean {
+    const problem = this.session.open(this.edited);
+    this.failure = "";
+    if (problem === "") this.diagnosis.replaceChildren();
+    this.showProblem(problem, this.session.run.text === "" ? "" : "The figure shows the previous run.");
+    return problem === "";
+  }
+
+  /** `problem` is a sentence of the host, or "". */
+  showProblem(problem: string, note = "", isAtRunTime = false): void {
+    this.error = problem === "" ? null : readError(problem, this.draft.name, note);
+    this.editor.showError(this.error);
+    if (problem !== "" && !isAtRunTime) this.showTab("script");
+    this.refresh();
+  }
+
+  /** After each frame. */
+  refresh(): void {
+    const { line, failure, failedAt } = readScriptFacts(this.session.slotscope),
+      { draft, session } = this;
+    const isCurrent = draft.text === session.run.text;
+    if (isCurrent && failure !== "" && failure !== this.failure) {
+      this.failure = failure;
+      this.showProblem(failure, `The run stops here, at ${failedAt.toFixed(1)} s.`, true);
+    }
+    this.editor.markLine(isCurrent ? line : 0);
+    const { error } = this,
+      settings = Object.entries(draft.settings).map(([name, value]) => `${name}=${value}`);
+    const place = error && error.line > 0 ? ` in line ${error.line}` : "";
+    const state = isCurrent ? [draft.name, ...settings].join("  ") : "Changed since the last run";
+    setText(this.status, error ? `Error${place}: ${error.message}` : state);
+    const kept = this.drafts.isStored ? "Kept in this browser" : "Not kept: storage is unavailable";
+    setText(this.storage, draft.isEdited ? kept : "");
+    this.root.classList.toggle("has-error", error !== null);
+    this.root.classList.toggle("needs-storage", draft.isEdited && !this.drafts.isStored);
+  }
+
+  /** A large screen always shows the figure, and the script in place of its tab. */
+  private showTab(tab: Tab): void {
+    const { slotscope, run } = this.session;
+    this.root.dataset.tab = tab;
+    this.root.classList.toggle("has-twin", hasNodeLine(run.text ?? ""));
+    for (const [each, control] of this.tabs) control.setAttribute("aria-pressed", String(each === tab));
+    if (tab === "diagnosis" && !this.diagnosis.hasChildNodes()) this.diagnosis.append(...diagnosisElements(slotscope));
+  }
+}

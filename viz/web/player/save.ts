@@ -1,0 +1,41 @@
+// save.ts -- "Save as a file": the page with another run, and with its player inside.
+import { element } from "./dom";
+import type { RunData } from "./session";
+
+/** The elements that the page came with. */
+const [head, body] = [[...document.head.children], [...document.body.children]];
+
+/** An element that loads a file is replaced by its text. A page in a folder may not read files, and links to them. */
+async function embed(original: Element): Promise<Element> {
+  const copy = original.cloneNode(true) as Element;
+  const isScript = original instanceof HTMLScriptElement,
+    address = isScript ? original.src : original.matches("link[rel=stylesheet]") && (original as HTMLLinkElement).href;
+  if (!address) return copy;
+  const response = address.startsWith("file:") ? null : await fetch(address).catch(() => null);
+  if (response?.ok) return element(isScript ? "script" : "style", "", await response.text());
+  copy.setAttribute(isScript ? "src" : "href", address);
+  return copy;
+}
+
+async function markupOf(elements: Element[], data: RunData): Promise<{ html: string; isComplete: boolean }> {
+  const copies = await Promise.all(elements.filter((each) => !each.matches("link:not([rel=stylesheet])")).map(embed));
+  for (const copy of copies) if (copy.id === "run") copy.textContent = JSON.stringify(data).replaceAll("<", "\\u003c");
+  return {
+    html: copies.map((copy) => copy.outerHTML).join("\n"),
+    isComplete: !copies.some((copy) => copy.matches("[src], [href]")),
+  };
+}
+
+/** Returns a sentence about the result. */
+export async function savePage(data: RunData): Promise<string> {
+  const [top, rest] = await Promise.all([markupOf(head, data), markupOf(body, data)]);
+  const html = `<!doctype html>\n<html lang="en">\n<head>\n${top.html}\n</head>\n<body>\n${rest.html}\n</body>\n</html>\n`;
+  const link = element("a", "");
+  link.href = URL.createObjectURL(new Blob([html], { type: "text/html" }));
+  link.download = `${data.name.replace(/\.lua$/, "")}.html`;
+  link.click();
+  URL.revokeObjectURL(link.href);
+  return top.isComplete && rest.isComplete
+    ? `${link.download} is saved. It contains the script and the simulator.`
+    : `${link.download} is saved. It needs the player of this page, so share a link instead of the file.`;
+}
