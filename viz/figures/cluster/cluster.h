@@ -40,7 +40,6 @@
 #define SCREEN_HEIGHT       54.0f
 #define NOTE_HEIGHT         28.0f
 #define FIELD_HEIGHT_MIN    52.0f
-#define FIELD_HEIGHT_BESIDE 76.0f /* of one beside a primary */
 #define BAND_WIDTH          48.0f /* of a funnel that runs down through zones */
 
 /* Acknowledged writes that a cut keeps from a replica. */

@@ -296,14 +296,14 @@ void cluster_place_contents(Cluster *self)
                 if (self->nodes[k].column == node->column)
                     right = fmaxf(right, rect_right(self->nodes[k].rect));
             }
-            float height =
-                      node->writes.count == 1
-                          ? FIELD_HEIGHT_MIN
-                          : fmaxf(node->rect.h,
-                                  node->row > 0 && !self->is_portrait ? 120 : FIELD_HEIGHT_BESIDE),
+            float height = node->writes.count == 1 ? FIELD_HEIGHT_MIN
+                                                   : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
                   width = fminf(column->width - 16, 280);
             float y = fminf(rect_center(node->rect).y - height / 2, rows->bottom - height);
-            if (self->is_portrait) y = fmaxf(y, rows->y[0]);
+            if (self->is_portrait) { /* the bar is near */
+                y = fmaxf(y, rows->y[0]);
+                height = fminf(height, rows->bottom - y);
+            }
             float x = fminf(column->x + fminf(column->width - width - 8, WRITES_GAP), right + 80);
             node->writes.rect = (Rect){x, y, width, height};
         }

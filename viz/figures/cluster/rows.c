@@ -75,7 +75,7 @@ static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
         heights.has_card = heights.has_card || node->is_open;
         if (node->writes.is_detached) heights.fields++;
         else if (node->writes.is_expected && cluster_is_vertical(self))
-            heights.tallest = fmaxf(heights.tallest, FIELD_HEIGHT_BESIDE);
+            heights.tallest = fmaxf(heights.tallest, FIELD_HEIGHT_MIN);
     }
     if (rows->height[0] == 0 && rows->height[1] == 0) rows->height[0] = heights.tallest;
     if (cluster_is_vertical(self) && self->sides[first].hidden > 0)
