@@ -2,12 +2,9 @@
 #include "viz/app/loop.h"
 
 #include "viz/app/exam.h"
+#include "viz/screens/exam/facts.h"
 
 #include <math.h>
-
-/* Every reply comes after a multiple of this time: how long the simulator has worked would reveal
- * how much is happening in the cluster. */
-#define REPLY_MS 500u
 
 /* The exam has no small form: a small window shows it smaller. */
 static void fit_window(Window *window, float chosen)
@@ -43,7 +40,7 @@ static void give_input(Loop *loop, ExamScreen *desk, const Options *options, con
     }
     if (desk->record.size == recorded) return;
     uint64_t took = window_milliseconds(loop->window) - begun;
-    window_pause((uint32_t)(REPLY_MS - took % REPLY_MS));
+    window_pause((uint32_t)(EXAM_REPLY_MS - took % EXAM_REPLY_MS));
     if (options->record && !exam_write_record(desk, options->record, &err)) loop_refuse(err.text);
 }
 

@@ -1,6 +1,7 @@
 /* frame.c -- the whole picture of the exam (screen.h): where everything is, the clock and the alarm. */
 #include "viz/screens/exam/screen.h"
 
+#include "viz/screens/exam/facts.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 
@@ -43,10 +44,7 @@ static void draw_header(const ExamScreen *desk, const Ui *ui)
 {
     const Exam *exam = desk->session.exam;
     Text left = {0}, seed = {0};
-    uint32_t minutes = (uint32_t)((EXAM_MORNING - (exam_now(exam) < EXAM_MORNING ? exam_now(exam)
-                                                                                 : EXAM_MORNING)) /
-                                  (60 * SIM_SEC));
-    text_append(&left, "%u min", exam_is_over(exam) ? 0 : minutes);
+    text_append(&left, "%u min", exam_minutes_left(desk));
     text_append(&seed, "%" PRIu64, exam_seed(exam));
     const HeaderField fields[] = {{"Exam", "3 a.m.", 0.12f},
                                   {"Time left", text_chars(&left), 0.16f},
@@ -104,8 +102,7 @@ static void draw_clock(const ExamScreen *desk, const Ui *ui)
 void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics)
 {
     bool is_over = exam_is_over(desk->session.exam);
-    if (is_over && !desk->is_debriefed) debriefing_init(&desk->debriefing, desk->session.exam);
-    desk->is_debriefed = is_over;
+    exam_screen_debrief(desk);
     Ui ui = {.list = &desk->list,
              .hits = &desk->hits,
              .metrics = metrics,

@@ -1,6 +1,7 @@
 /* nodes.c -- the six nodes with the price of each look, what they have said, and what may be broken (screen.h). */
 #include "viz/screens/exam/screen.h"
 
+#include "viz/screens/exam/facts.h"
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
@@ -10,27 +11,11 @@
 
 /* --- a card for each node --- */
 
-static const char *const look_titles[EXAM_LOOKS] = {"INFO", "NODES", "LOG"};
-
-/* What the node last said of itself. A log file says nothing about now. */
-static const char *role_of(const ExamScreen *desk, uint32_t host)
-{
-    for (uint32_t i = desk->session.looks.count; i-- > 0;) {
-        const SessionLook *look = &desk->session.looks.items[i];
-        const char *reply = text_chars(&look->reply);
-        if (look->host != host || look->look == EXAM_LOG) continue;
-        if (strstr(reply, "role:master") || strstr(reply, "myself,master")) return "says: primary";
-        if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return "says: replica";
-        return "no reply";
-    }
-    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log read" : "not inspected";
-}
-
 static void draw_sign(const ExamScreen *desk, const Ui *ui, uint32_t host, Point center,
                       float radius)
 {
     const Theme *theme = ui->theme;
-    const char *role = role_of(desk, host);
+    const char *role = exam_role(desk, host);
     char name[8];
     bool is_known = strncmp(role, "says", 4) == 0;
     snprintf(name, sizeof(name), is_known ? "n%u" : "?", host + 1);
@@ -55,7 +40,7 @@ static void draw_look(const ExamScreen *desk, const Ui *ui, uint32_t host, ExamL
               ui_is_hovered(ui, rect) && !is_over ? stroke_solid(theme->text3, 1) : STROKE_NONE);
     if (!is_over) ui_hit(ui, rect, (Action){EXAM_SCREEN_LOOK, (int64_t)host * EXAM_LOOKS + look});
     snprintf(price, sizeof(price), "-%u", exam_price(look));
-    label_in(ui, rect, ALIGN_LEFT, 8, TYPE_LABEL, ink, look_titles[look]);
+    label_in(ui, rect, ALIGN_LEFT, 8, TYPE_LABEL, ink, exam_look_title(look));
     label_in(ui, rect, ALIGN_RIGHT, 8, TYPE_TABLE, theme->text2, price);
     if (is_done && rect.w > 100)
         icon_draw(ui->list, ICON_CHECK, (Point){rect_right(rect) - 38, rect.y + rect.h / 2}, 10,
@@ -78,10 +63,9 @@ static void draw_card(const ExamScreen *desk, const Ui *ui, uint32_t host, Rect 
     draw_sign(desk, ui, host, (Point){head.x + radius, head.y + radius + 1}, radius);
     float x = head.x + 2 * radius + 8, room = rect_right(head) - x;
     char when[40];
-    uint32_t minutes =
-        last ? (uint32_t)((exam_now(desk->session.exam) - last->time) / (60 * SIM_SEC)) : 0;
+    uint32_t minutes = last ? exam_minutes_since(desk, last) : 0;
     snprintf(when, sizeof(when), minutes > 0 ? "%u min ago" : "just now", minutes);
-    const char *role = role_of(desk, host);
+    const char *role = exam_role(desk, host);
     bool is_known = strncmp(role, "says", 4) == 0;
     char name[8];
     snprintf(name, sizeof(name), "n%u", host + 1);
@@ -114,18 +98,6 @@ void exam_screen_draw_nodes(const ExamScreen *desk, const Ui *ui)
 
 /* --- who says what of whom --- */
 
-/* A line of CLUSTER NODES begins with the name; its third word are the flags. */
-static char belief_of(const char *reply, uint32_t other)
-{
-    char start[8], flags[64] = "";
-    snprintf(start, sizeof(start), "\nn%u ", other + 1);
-    const char *line = strstr(reply, start);
-    if (!line || sscanf(line, " %*s %*s %63s", flags) != 1) return ' ';
-    if (strstr(flags, "myself")) return ' ';
-    if (strstr(flags, "fail?")) return '?';
-    return strstr(flags, "fail") ? '!' : '.';
-}
-
 static void draw_belief(const Ui *ui, Rect cell, char belief)
 {
     const Theme *theme = ui->theme;
@@ -147,8 +119,7 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
     float pitch = (panel.h - 106) / EXAM_HOSTS, step = (panel.w - 76) / EXAM_HOSTS;
     for (uint32_t row = 0; row < EXAM_HOSTS; row++) {
         char name[8];
-        const SessionLook *look = exam_screen_last_look(desk, row, EXAM_NODES);
-        bool has_answered = look && strstr(text_chars(&look->reply), "myself");
+        bool has_answered = exam_has_flags(desk, row);
         snprintf(name, sizeof(name), "n%u", row + 1);
         float y = panel.y + 66 + (float)row * pitch;
         label_draw(ui, (Point){panel.x + 66 + (float)row * step + step / 2 - 12, panel.y + 56},
@@ -157,9 +128,8 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
                    has_answered ? theme->text : theme->text3, name);
         for (uint32_t column = 0; column < EXAM_HOSTS; column++) {
             Rect cell = {panel.x + 54 + (float)column * step, y, step - 4, pitch - 4};
-            char belief = has_answered ? belief_of(text_chars(&look->reply), column) : ' ';
             if (row == column) draw_rect(ui->list, cell, 4, theme->well, STROKE_NONE);
-            else if (has_answered) draw_belief(ui, cell, belief);
+            else if (has_answered) draw_belief(ui, cell, exam_flag(desk, row, column));
             else draw_pattern(ui->list, cell, 4, PATTERN_HATCH, theme->line2, 6, 1);
         }
     }
@@ -168,19 +138,6 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
 }
 
 /* --- what the chosen node has said --- */
-
-/* "cluster_slots_fail:0" is no bad news. */
-static bool is_bad(const char *line)
-{
-    static const char *const signs[] = {"fail",    ":err",       "no reply", "does not answer",
-                                        "refused", "status:down"};
-    size_t size = strlen(line);
-    if (size > 2 && strcmp(line + size - 2, ":0") == 0) return false;
-    for (size_t i = 0; i < ARRAY_LENGTH(signs); i++) {
-        if (strstr(line, signs[i])) return true;
-    }
-    return false;
-}
 
 /* Lines that find no room stand in a second column. Of a log the end counts. */
 static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
@@ -202,7 +159,8 @@ static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
             uint32_t row = (i - skip) % room, column = (i - skip) / room;
             Point at = {rest.x + (float)column * width, rest.y + (float)(row + 1) * high - 4};
             label_cut(ui, at, width - 8, TYPE_TABLE,
-                      is_bad(text_chars(&line)) ? ui->theme->danger_text : ui->theme->text,
+                      exam_line_is_bad(text_chars(&line)) ? ui->theme->danger_text
+                                                          : ui->theme->text,
                       text_chars(&line));
         }
         text_deinit(&line);
@@ -215,13 +173,13 @@ static void draw_kinds(const ExamScreen *desk, const Ui *ui, const SessionLook *
     float x = rect_right(head);
     for (ExamLook look = EXAM_LOOKS; look-- > 0;) {
         if (!exam_screen_last_look(desk, desk->host, look)) continue;
-        float width = label_width(ui, TYPE_BODY_STRONG, look_titles[look]) + 20;
+        float width = label_width(ui, TYPE_BODY_STRONG, exam_look_title(look)) + 20;
         Rect title = {x - width, head.y, width - 4, 22};
         bool is_shown = look == shown->look;
         draw_rect(ui->list, title, 5, is_shown ? ui->theme->line2 : ui->theme->raised, STROKE_NONE);
         ui_hit(ui, title, (Action){EXAM_SCREEN_READ, look});
         label_in(ui, title, ALIGN_CENTER, 2, TYPE_BODY_STRONG,
-                 is_shown ? ui->theme->text : ui->theme->text2, look_titles[look]);
+                 is_shown ? ui->theme->text : ui->theme->text2, exam_look_title(look));
         x -= width;
     }
 }
@@ -241,8 +199,7 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
     Text title = {0};
     text_append(&title, "n%u at ", desk->host + 1);
     exam_clock_text(look->time, &title);
-    if (exam_now(desk->session.exam) - look->time > 60 * SIM_SEC)
-        text_append(&title, ", may be stale");
+    if (exam_is_stale(desk, look)) text_append(&title, ", may be stale");
     label_draw(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text,
                text_chars(&title));
     text_deinit(&title);

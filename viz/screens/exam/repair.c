@@ -1,6 +1,7 @@
 /* repair.c -- the script, what it came to on copies, and the points (screen.h). */
 #include "viz/screens/exam/screen.h"
 
+#include "viz/screens/exam/facts.h"
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
@@ -48,17 +49,11 @@ static void draw_editor(ExamScreen *desk, const Ui *ui, Rect rect)
         draw_code(desk, ui, i, (Point){rect.x + 6, desk->lines.y + (float)i * LINE + 14},
                   rect.w - 12);
     if (is_empty && !desk->types) {
-        static const char *const examples[] = {
-            "Click here and write your repair, for example:",
-            "c.n1:restart()",
-            "c.n2:firewall { bus = \"open\" }",
-            "wait \"10s\"",
-            "c.n2:failover { force = true }",
-            "redis-cli -h n3 CONFIG SET ...",
-            ":thaw() :free_disk() :set_clock() :plug_in() c:fix()"};
-        for (uint32_t i = 0; i < ARRAY_LENGTH(examples) && i < room; i++)
+        for (uint32_t i = 0; i < room && (i == 0 || exam_example(i - 1)); i++)
             label_cut(ui, (Point){rect.x + 44, rect.y + 20 + (float)i * LINE}, rect.w - 60,
-                      TYPE_TABLE, theme->text3, examples[i]);
+                      TYPE_TABLE, theme->text3,
+                      i > 0 ? exam_example(i - 1)
+                            : "Click here and write your repair, for example:");
     }
     draw_unclip(ui->list);
 }

@@ -1,6 +1,7 @@
 /* screen.c -- see screen.h. */
 #include "viz/screens/exam/screen.h"
 
+#include "lua/exam/record.h"
 #include "lua/exam/translate.h"
 
 #include <inttypes.h>
@@ -71,6 +72,16 @@ static void translate_script(ExamScreen *desk)
     text_deinit(&script);
 }
 
+/* In a record, such a line ends the script. */
+static bool check_dots(const Editor *editor, Error *err)
+{
+    for (uint32_t i = 0; i < editor->lines.count; i++) {
+        if (exam_line_ends_script(editor->lines.items[i].chars))
+            return error_set(err, "line %u has only a dot; remove it", i + 1);
+    }
+    return true;
+}
+
 /* The script as it would be typed. A mistake in it costs nothing, and is not recorded. */
 static void carry_out(ExamScreen *desk, const char *word)
 {
@@ -78,7 +89,8 @@ static void carry_out(ExamScreen *desk, const char *word)
     editor_text(&desk->editor, &script);
     text_append(&lines, "%s\n%s\n.\n", word, text_chars(&script));
     desk->message = (Error){{0}};
-    bool fine = session_line(&desk->session, word, &out, &desk->message);
+    bool fine = check_dots(&desk->editor, &desk->message) &&
+                session_line(&desk->session, word, &out, &desk->message);
     for (const char *at = text_chars(&script); fine; at++) {
         Text line = {0};
         size_t size = strcspn(at, "\n");
@@ -122,6 +134,13 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
     case EXAM_SCREEN_REPLAY: desk->wants_replay = exam_is_over(desk->session.exam); break;
     default: break;
     }
+}
+
+void exam_screen_debrief(ExamScreen *desk)
+{
+    if (desk->is_debriefed || !exam_is_over(desk->session.exam)) return;
+    debriefing_init(&desk->debriefing, desk->session.exam);
+    desk->is_debriefed = true;
 }
 
 const SessionLook *exam_screen_last_look(const ExamScreen *desk, uint32_t host, ExamLook look)

@@ -1,6 +1,7 @@
 /* screen.h -- the exam "3 a.m." as a picture: the desk of somebody who is on duty (docs/howto/exam.md).
  *
  *   screen.c          what is done, and what is chosen
+ *   facts.c    what is derived from the replies
  *   frame.c    the whole picture, and where its parts are
  *   nodes.c    the nodes, what they have said, and what is broken
  *   repair.c   the script, tries, points
@@ -69,6 +70,7 @@ void exam_screen_choose(ExamScreen *desk, uint32_t host);
 void exam_screen_look(ExamScreen *desk, ExamLook look);     /* at the chosen node */
 void exam_screen_place_cursor(ExamScreen *desk, Point at);  /* in the script */
 void exam_screen_paste(ExamScreen *desk, const char *text); /* into the script */
+void exam_screen_debrief(ExamScreen *desk); /* fills `debriefing` once the exam is over */
 
 void exam_screen_resize(ExamScreen *desk, float width, float height);
 void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics);

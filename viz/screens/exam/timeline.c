@@ -1,6 +1,7 @@
 /* timeline.c -- the night as a line of time: errors, looks, tries, and in the end what happened (screen.h). */
 #include "viz/screens/exam/screen.h"
 
+#include "viz/screens/exam/facts.h"
 #include "viz/ui/axis.h"
 #include "viz/ui/label.h"
 
@@ -47,14 +48,8 @@ static void draw_truth(const ExamScreen *desk, const Ui *ui, Rect lane)
 
 static void draw_errors(const ExamScreen *desk, const Ui *ui, Rect lane)
 {
-    const Exam *exam = desk->session.exam;
-    const ExamOutcome *outcome = exam_outcome(exam);
-    SimTime end = exam_now(exam);
-    if (exam_is_over(exam) && !outcome->is_served) end = EXAM_MORNING;
-    if (exam_is_over(exam) && outcome->is_served && desk->session.repairs.count > 0)
-        end = desk->session.repairs.items[desk->session.repairs.count - 1].time + outcome->after;
     Rect bar = {place_of(lane, EXAM_NIGHT), lane.y + 3, 0, lane.h - 6};
-    bar.w = place_of(lane, end) - bar.x;
+    bar.w = place_of(lane, exam_errors_end(desk)) - bar.x;
     draw_rect(ui->list, bar, 2, ui->theme->danger, STROKE_NONE);
 }
 

@@ -1,0 +1,102 @@
+/* facts.c -- see facts.h. */
+#include "viz/screens/exam/facts.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define MINUTE ((SimSpan)60 * SIM_SEC)
+
+const char *exam_look_title(ExamLook look)
+{
+    static const char *const titles[EXAM_LOOKS] = {"INFO", "NODES", "LOG"};
+    return titles[look];
+}
+
+const char *exam_example(uint32_t index)
+{
+    static const char *const examples[] = {"c.n1:restart()",
+                                           "c.n2:firewall { bus = \"open\" }",
+                                           "wait \"10s\"",
+                                           "c.n2:failover { force = true }",
+                                           "redis-cli -h n3 CONFIG SET ...",
+                                           ":thaw() :free_disk() :set_clock() :plug_in() c:fix()"};
+    return index < ARRAY_LENGTH(examples) ? examples[index] : NULL;
+}
+
+/* --- time --- */
+
+uint32_t exam_minutes_left(const ExamScreen *desk)
+{
+    const Exam *exam = desk->session.exam;
+    if (exam_is_over(exam) || exam_now(exam) >= EXAM_MORNING) return 0;
+    return (uint32_t)((EXAM_MORNING - exam_now(exam)) / MINUTE);
+}
+
+SimTime exam_errors_end(const ExamScreen *desk)
+{
+    const Exam *exam = desk->session.exam;
+    const ExamOutcome *outcome = exam_outcome(exam);
+    SimTime end = exam_now(exam);
+    if (exam_is_over(exam) && !outcome->is_served) end = EXAM_MORNING;
+    if (exam_is_over(exam) && outcome->is_served && desk->session.repairs.count > 0)
+        end = desk->session.repairs.items[desk->session.repairs.count - 1].time + outcome->after;
+    return end;
+}
+
+uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look)
+{
+    return (uint32_t)((exam_now(desk->session.exam) - look->time) / MINUTE);
+}
+
+bool exam_is_stale(const ExamScreen *desk, const SessionLook *look)
+{
+    return exam_now(desk->session.exam) - look->time > MINUTE;
+}
+
+/* --- replies --- */
+
+/* A log file says nothing about now. */
+const char *exam_role(const ExamScreen *desk, uint32_t host)
+{
+    for (uint32_t i = desk->session.looks.count; i-- > 0;) {
+        const SessionLook *look = &desk->session.looks.items[i];
+        const char *reply = text_chars(&look->reply);
+        if (look->host != host || look->look == EXAM_LOG) continue;
+        if (strstr(reply, "role:master") || strstr(reply, "myself,master")) return "says: primary";
+        if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return "says: replica";
+        return "no reply";
+    }
+    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log read" : "not inspected";
+}
+
+bool exam_has_flags(const ExamScreen *desk, uint32_t host)
+{
+    const SessionLook *look = exam_screen_last_look(desk, host, EXAM_NODES);
+    return look && strstr(text_chars(&look->reply), "myself");
+}
+
+/* A line of CLUSTER NODES begins with the name; its third word are the flags. */
+char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
+{
+    const char *reply = text_chars(&exam_screen_last_look(desk, host, EXAM_NODES)->reply);
+    char start[8], flags[64] = "";
+    snprintf(start, sizeof(start), "\nn%u ", other + 1);
+    const char *line = strstr(reply, start);
+    if (!line || sscanf(line, " %*s %*s %63s", flags) != 1) return ' ';
+    if (strstr(flags, "myself")) return ' ';
+    if (strstr(flags, "fail?")) return '?';
+    return strstr(flags, "fail") ? '!' : '.';
+}
+
+/* "cluster_slots_fail:0" is no bad news. */
+bool exam_line_is_bad(const char *line)
+{
+    static const char *const signs[] = {"fail",    ":err",       "no reply", "does not answer",
+                                        "refused", "status:down"};
+    size_t size = strlen(line);
+    if (size > 2 && strcmp(line + size - 2, ":0") == 0) return false;
+    for (size_t i = 0; i < ARRAY_LENGTH(signs); i++) {
+        if (strstr(line, signs[i])) return true;
+    }
+    return false;
+}

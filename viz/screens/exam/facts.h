@@ -1,0 +1,26 @@
+/* facts.h -- what the window and the browser show of an exam, derived from what the student has seen. */
+#ifndef SCREENS_EXAM_FACTS_H
+#define SCREENS_EXAM_FACTS_H
+
+#include "viz/screens/exam/screen.h"
+
+/* Every reply comes after a multiple of this time: how long the simulator has worked would reveal
+ * how much is happening in the cluster. */
+#define EXAM_REPLY_MS 500u
+
+const char *exam_look_title(ExamLook look);
+const char *exam_example(uint32_t index); /* a line of a repair; NULL after the last one */
+
+uint32_t exam_minutes_left(const ExamScreen *desk);
+SimTime exam_errors_end(const ExamScreen *desk); /* now, while the exam lasts */
+uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look);
+bool exam_is_stale(const ExamScreen *desk, const SessionLook *look);
+
+/* What a node last said of itself: "says: primary", "no reply", "not inspected". */
+const char *exam_role(const ExamScreen *desk, uint32_t host);
+bool exam_has_flags(const ExamScreen *desk, uint32_t host); /* it has replied to CLUSTER NODES */
+/* What such a node has reported of another: '.' ok, '?' PFAIL, '!' FAIL, ' ' nothing. */
+char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other);
+bool exam_line_is_bad(const char *line); /* of a reply */
+
+#endif
