@@ -8,16 +8,17 @@ WEB_CC := clang
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
 WEB_LUA_FLAGS = -I$(WEB_SOURCE)/lua/src
-WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -O2 -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA_FLAGS) \
+# Our code is compiled for size, which decides how soon a page opens. The libraries are compiled for speed.
+WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -Os -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA_FLAGS) \
   -Ibuild/gen -ffp-contract=off $(POSIX) -MMD -MP -w
 # What the player calls of the runtime; our own functions are exported where they stand.
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
-# A page has no command line, folders, exam or start screen.
-WEB_APP_OMITTED := options overview sweep drill exam curve start start_files start_input navigation progress_file
-WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/exam/% viz/screens/start/%,$(VIZ_SRC)) $(filter-out lua/exam/% %.a,$(LUA_SRC)) $(call under,viz/web) \
+# A page has no command line, folders or start screen.
+WEB_APP_OMITTED := options overview sweep drill curve start start_files start_input navigation progress_file
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
 WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
@@ -35,6 +36,7 @@ $(WEB)/obj/%.o: %.c
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
+$(WEB)/obj/lua/exam/exam.o: build/gen/night.inc
 $(WEB)/obj/viz/draw/letters.o: WEB_FLAGS += -I$(WEB_SOURCE)/utf8proc
 $(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
 $(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc
@@ -44,7 +46,7 @@ $(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h viz/web/web.mk
 	@echo "compile Lua, cJSON and utf8proc for the web"
 	@cd $(WEB)/obj/lua54 && for file in $(filter-out %/lua.c %/luac.c,$(wildcard $(WEB_SOURCE)/lua/src/l*.c)) $(WEB_SOURCE)/cjson/cJSON.c \
 	  $(WEB_SOURCE)/utf8proc/utf8proc.c; do \
-	  $(WEB_CC) $(WEB_FLAGS) -I$(CURDIR)/$(WEB)/include -c $(CURDIR)/$$file || exit 1; done
+	  $(WEB_CC) $(WEB_FLAGS) -O2 -I$(CURDIR)/$(WEB)/include -c $(CURDIR)/$$file || exit 1; done
 	@rm -f $@; emar rcs $@ $(WEB)/obj/lua54/*.o
 
 # Debian's emcc looks for the modules of Debian's node, also when another node is installed.
@@ -75,11 +77,12 @@ site: web
 	@$(MAKE) $(SUB) programs
 	@node $(WEB)/player/site.mjs $(OUT) build/site
 
-# How fast pages open and draw, beside the window's frames.
+# What a first visit of the site costs, and how fast pages open and draw, beside the window's frames.
 .PHONY: bench-web
-bench-web: web
+bench-web: site
 	@.ci/packages.sh browser
-	@$(MAKE) $(SUB) programs $(OUT)/bench_frame
+	@$(MAKE) $(SUB) $(OUT)/bench_frame
+	@node $(WEB)/player/opening.mjs build/site
 	@$(OUT)/slotscope page 9 -o $(WEB)/nine.html >/dev/null
 	@$(OUT)/slotscope page big-300 -o $(WEB)/big.html >/dev/null
 	@node $(WEB)/player/frames.mjs "$(WEB)/nine.html#t=20" "$(WEB)/big.html#t=20"

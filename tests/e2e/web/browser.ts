@@ -3,8 +3,10 @@
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
+import { testExam } from "./exam_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testPlayback, testPlayground } from "./playground_test";
+import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
@@ -16,6 +18,8 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   touch: testTouch,
   frames: testFrames,
   "old-pages": testOldPages,
+  site: testSite,
+  exam: testExam,
   course: testCourse,
 };
 

@@ -1,5 +1,5 @@
 // build.mjs -- bundles the player: node build.mjs FOLDER NOTICE...
-// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js and notices.txt.
+// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js, site.css and notices.txt.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -36,7 +36,7 @@ const player = [
 writeFileSync(join(folder, "player.js"), player);
 // What runs in Node.js: the site, and the tests of the player.
 await build({
-  entryPoints: ["site.ts", "same_traces.ts", "browser.ts", "frames.ts"],
+  entryPoints: ["site.ts", "same_traces.ts", "browser.ts", "frames.ts", "opening.ts"],
   outdir: ".",
   bundle: true,
   packages: "external",
@@ -46,9 +46,8 @@ await build({
   target: "node18",
   logLevel: "warning",
 });
-writeFileSync(
-  join(folder, "player.css"),
-  [join(folder, "fonts.css"), "page.css", "lesson.css", "playback.css", "playground.css"]
-    .map((path) => readFileSync(path, "utf8"))
-    .join(""),
-);
+/** @type {(name: string, paths: string[]) => void} */
+const joinStyles = (name, paths) =>
+  writeFileSync(join(folder, name), paths.map((path) => readFileSync(path, "utf8")).join(""));
+joinStyles("player.css", [join(folder, "fonts.css"), "page.css", "lesson.css", "playback.css", "playground.css"]);
+joinStyles("site.css", ["site.css", "exam.css"]);

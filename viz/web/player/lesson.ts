@@ -115,7 +115,8 @@ export class LessonView implements View {
       screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
     this.isLong = facts.isLong;
     if (this.session.run.text === this.session.original.text)
-      this.session.progress?.record(facts.number, beat, facts.isFinished);
+      if (this.session.run.text === this.session.original.text)
+        this.session.progress?.record(facts.number, beat, facts.isFinished);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("long", facts.isLong);
     this.header.show(facts, beat);

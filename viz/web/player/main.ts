@@ -1,4 +1,6 @@
 // main.ts -- starts a page. A page consists of its run as JSON and this player; nothing is fetched and nothing is sent.
+import { readAddress } from "./address";
+import { Exam } from "./exam";
 import { createMeasure, loadFonts } from "./fonts";
 import { readModule, type Slotscope } from "./module";
 import { Player } from "./player";
@@ -22,12 +24,25 @@ async function loadModule(): Promise<Slotscope> {
   return slotscope;
 }
 
-async function begin(): Promise<void> {
-  const data = JSON.parse(document.getElementById("run")!.textContent!) as RunData;
-  const slotscope = await loadModule(),
-    player = new Player(new Session(slotscope, data));
+function play(slotscope: Slotscope, session: Session): void {
+  const player = new Player(session);
   player.start();
   window.slotscope = Object.assign(slotscope, { player });
+}
+
+function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void {
+  const seed = String(readAddress(location.hash).seed),
+    session = new Session(slotscope, { name: "exam", title: "The night of the exam", seed, settings: {}, from });
+  session.run.trace = trace;
+  play(slotscope, session);
+}
+
+/** The exam of the site is the only page without a run. */
+async function begin(): Promise<void> {
+  const run = document.getElementById("run"),
+    slotscope = await loadModule();
+  if (run) play(slotscope, new Session(slotscope, JSON.parse(run.textContent!) as RunData));
+  else await new Exam(slotscope, (trace, from) => replayExam(slotscope, trace, from)).start();
 }
 
 void begin();

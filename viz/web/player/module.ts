@@ -54,6 +54,11 @@ export interface Slotscope {
   _page_end(): number;
   _page_choose(name: number): number;
   _page_place(name: number): number;
+  _page_exam_open(record: number): number;
+  _page_exam_act(action: number, argument: number): number;
+  _page_exam_set_script(script: number): number;
+  _page_exam_trace(size: number): number;
+  _page_exam(): number;
   _page_input(
     kind: number,
     key: number,

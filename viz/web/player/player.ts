@@ -212,7 +212,8 @@ export class Player {
     requestAnimationFrame(() => this.turn());
     const { slotscope, next, index, progress } = this.session;
     if (this.isWaiting) return;
-    if (!this.seeker.advance()) slotscope._page_turn();
+    // The first frame does not wait for the script to run ahead.
+    if (!this.seeker.advance() && this.view) slotscope._page_turn();
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;
     if (target && progress) location.assign(progress.carry(target.href));

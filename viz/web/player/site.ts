@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { RunData } from "./session";
+import { examPage } from "./site_exam";
 import { escaped, NO_ICON, type Scenario } from "./site_html";
 import { indexPage } from "./site_index";
 import { writeManual } from "./site_manual";
@@ -59,14 +60,15 @@ function playgroundPage(): string {
 
 rmSync(site, { recursive: true, force: true });
 mkdirSync(site, { recursive: true });
-for (const file of ["player.js", "player.css", "site.js", "player/site.css", "notices.txt"])
-  copyFileSync(join(out, "web", file), join(site, basename(file)));
+for (const file of ["player.js", "player.css", "site.js", "site.css", "notices.txt"])
+  copyFileSync(join(out, "web", file), join(site, file));
 const lessons = readScenarios("scenarios/lessons", "docs/guide");
 const incidents = readScenarios("scenarios/incidents", "docs/guide/incidents");
 for (const [i, { name, page }] of lessons.entries()) writePage(name, page, lessons[i + 1]);
 for (const { name, page } of incidents) writePage(name, page);
 writePage("free-play", pageOf("scenarios/drills/free-play.lua", "--guide", "howto-free-play.html"));
 writePage("playground", playgroundPage());
+writeFileSync(join(site, "exam.html"), examPage);
 writeManual(site, [...lessons, ...incidents]);
 writeFileSync(join(site, "index.html"), indexPage(lessons, incidents));
 console.log(join(site, "index.html"));

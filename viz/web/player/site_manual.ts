@@ -1,5 +1,5 @@
 // site_manual.ts -- the guide of the course as HTML, with every page of the manual that it leads to.
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { marked } from "marked";
 import { escaped, htmlPage, type Scenario } from "./site_html";
@@ -51,9 +51,9 @@ export function writeManual(site: string, scenarios: Scenario[]): void {
     copyFileSync(path, join(site, basename(path)));
     return basename(path);
   };
-  /** What lies outside the manual, such as source code, is only named. */
+  /** What is not a file of the manual, such as source code, is only named. */
   const linkTo = (path: string, anchor: string, text: string): string => {
-    if (!/^docs\/.*\.\w+$/.test(path)) return text;
+    if (!/^docs\/.*\.\w+$/.test(path) || !existsSync(path)) return text;
     if (!path.endsWith(".md")) return `<a href="${copy(path)}">${text}</a>`;
     paths.add(path);
     return `<a href="${pageOf(path, scenarios)}${anchor}">${text}</a>`;

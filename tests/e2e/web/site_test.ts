@@ -1,0 +1,107 @@
+// site_test.ts -- the site: its links, its size, and the progress, on a host and in a folder.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { serveSite, TRANSFER_MAX, transferred } from "./site_server";
+import { PHONE, type Setup, Tab } from "./tab";
+
+const leads = (page: Page, text: string) => page.locator(".continue", { hasText: text }).waitFor();
+const isAt = (page: Page, beat: number) => page.waitForFunction((it) => window.slotscope?._page_beat() === it, beat);
+
+async function leaveLesson(page: Page): Promise<void> {
+  await page.getByLabel("Menu").click();
+  await page.getByRole("link", { name: "All lessons" }).click();
+}
+
+/** Every link is relative, and its file and its anchor exist. */
+function checkLinks(site: string): void {
+  const files = readdirSync(site),
+    dead: string[] = [];
+  const pages = new Map(
+    files.filter((name) => name.endsWith(".html")).map((name) => [name, readFileSync(join(site, name), "utf8")]),
+  );
+  for (const [name, html] of pages) {
+    for (const [, link] of html.matchAll(/(?:<\w[^<>]* (?:href|src)=|"guide":)"(?!data:)([^"]*)"/g)) {
+      const [file, anchor] = decodeURI(link!).replace(/^\.\//, "").split("#"),
+        target = file || name;
+      const hasAnchor = !anchor || pages.get(target)?.includes(` id="${anchor}"`);
+      if (!link!.startsWith("https://") && !(files.includes(target) && hasAnchor)) dead.push(`${name}: ${link}`);
+    }
+  }
+  assert.deepEqual(dead, []);
+  assert.match(pages.get("13-a-slot-moves-guide.html")!, /<\/h1>\s*<p><a [^>]*href="13-a-slot-moves\.html">/);
+  assert.match(pages.get("playground.html")!, /"examples":\[\{"title":/);
+}
+
+async function testHost(setup: Setup, site: string): Promise<void> {
+  const server = await serveSite(site, ["/autumn/course/", "/spring/"]),
+    tab = await Tab.create(setup, PHONE),
+    { page } = tab;
+  try {
+    await page.goto(`${server.origin}/autumn/course/`);
+    await leads(page, "Start with lesson 1");
+    assert.equal(await page.locator(".course li").count(), readdirSync(join(site, "../../scenarios/lessons")).length);
+    assert.ok(!server.requests.some(({ path }) => path.endsWith("player.js")), "the start screen loads the simulator");
+    await page.getByRole("link", { name: "4 Hash slots" }).tap();
+    await isAt(page, 1);
+    assert.ok(transferred(server) < TRANSFER_MAX, `a first visit transfers ${transferred(server)} bytes`);
+    await page.locator("nav .next").tap();
+    await isAt(page, 2);
+    await leaveLesson(page);
+    await leads(page, "Continue lesson 4 at beat 2");
+    await page.locator(".continue").tap();
+    await isAt(page, 2);
+    await page.evaluate(() => location.assign("#beat=999"));
+    await page.locator(".lesson.end").waitFor();
+    await leaveLesson(page);
+    await leads(page, "Continue with lesson 5");
+    assert.equal(await page.getByRole("link", { name: /Done$/ }).getAttribute("href"), "04-hash-slots.html");
+    await tab.checkAccessibility("the start screen");
+    await tab.checkTouchTargets("the start screen");
+
+    await page.goto(`${server.origin}/spring/`);
+    await leads(page, "Start with lesson 1");
+    await page.goto(`${server.origin}/autumn/course/13-a-slot-moves-guide.html`);
+    await tab.checkAccessibility("a guide");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport!.width);
+    await page.getByRole("link", { name: "All lessons" }).tap();
+    page.once("dialog", (dialog) => dialog.accept());
+    await page.getByRole("button", { name: "Reset progress" }).tap();
+    await page.reload();
+    await leads(page, "Start with lesson 1");
+    assert.equal(await page.locator(".done:visible").count(), 0);
+    assert.deepEqual(
+      server.requests.filter(({ size }) => size === 0),
+      [],
+    );
+    await tab.close();
+  } finally {
+    server.close();
+  }
+}
+
+/** The storage throws, so only the links can carry the progress. */
+async function testFolder(setup: Setup, site: string): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => JSON.parse("") }));
+  await page.goto(`file://${site}/04-hash-slots.html#beat=999`);
+  await page.locator("nav .next").click();
+  await page.waitForURL(/05-[\w-]+\.html$/);
+  await isAt(page, 1);
+  await page.getByLabel("Menu").click();
+  await page.getByRole("link", { name: "Guide" }).click();
+  await page.waitForURL(/-guide\.html$/);
+  await page.getByRole("link", { name: "All lessons" }).click();
+  await leads(page, "Continue with lesson 5");
+  assert.equal(await page.locator(".count").innerText(), "1 of 20 done");
+  await tab.close();
+}
+
+export async function testSite(setup: Setup): Promise<void> {
+  const site = join(setup.build, "site");
+  checkLinks(site);
+  await testHost(setup, site);
+  await testFolder(setup, site);
+}

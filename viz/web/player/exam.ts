@@ -1,0 +1,197 @@
+// exam.ts -- the exam in a page (docs/howto/exam.md). site_exam.ts has its HTML, and viz/web/exam.c its rules.
+import { readAddress } from "./address";
+import { element, setText } from "./dom";
+import { Action, type ExamFacts } from "./exam_facts";
+import * as panels from "./exam_panels";
+import { chooseSeed, emptyExam, loadExam, randomSeed, saveExam } from "./exam_saved";
+import { readJson, type Slotscope, withText } from "./module";
+import { Progress } from "./progress";
+
+/** Shows a trace in the dashboard, from a virtual time. */
+export type Replay = (trace: Uint8Array, from: number) => void;
+
+const part = <T extends HTMLElement = HTMLButtonElement>(id: string): T => document.getElementById(id) as T;
+const pause = (ms: number): Promise<void> => new Promise((next) => setTimeout(next, ms));
+const busyTexts: Partial<Record<Action, string>> = {
+  [Action.Look]: "Waiting for the node.",
+  [Action.Try]: "Simulating the repair on a copy.",
+  [Action.Repair]: "Simulating the repair.",
+};
+
+/** A simulation blocks the page, so the text is painted first. A hidden tab paints nothing. */
+async function showBusy(text: string): Promise<void> {
+  part("busy").textContent = text;
+  await Promise.race([new Promise(requestAnimationFrame), pause(100)]);
+  await pause(0);
+}
+
+export class Exam {
+  private readonly seed = chooseSeed();
+  private readonly script = part<HTMLTextAreaElement>("script");
+  private readonly shown = new Map<string, string>(); // the HTML of each panel
+  private facts!: ExamFacts;
+  private isBusy = false;
+
+  constructor(
+    private readonly slotscope: Slotscope,
+    private readonly showTrace: Replay,
+  ) {}
+
+  async start(): Promise<void> {
+    const { slotscope, seed } = this,
+      saved = loadExam(seed),
+      isMistyped = /[#&]seed=/.test(location.hash) && readAddress(location.hash).seed === null;
+    new Progress(); // passes it on to the next page
+    await showBusy("Preparing the exam.");
+    const problem = slotscope.UTF8ToString(withText(slotscope, saved.record, (at) => slotscope._page_exam_open(at)));
+    this.script.value = saved.draft;
+    part<HTMLInputElement>("seed").value = String(seed);
+    this.read();
+    part("causes").append(...panels.causesPanel(this.facts));
+    this.show();
+    this.listen();
+    part("exam").hidden = false;
+    if (problem !== "") part("busy").textContent = `The saved exam was restored only in part: ${problem}`;
+    if (isMistyped) part("busy").textContent = `The seed in the address is not a number. This exam has seed ${seed}.`;
+  }
+
+  private listen(): void {
+    const onClick = (id: string, act: () => unknown): void => part(id).addEventListener("click", act);
+    onClick("diagnose", () => this.act(Action.Cause, Number(this.selectedCause()?.value)));
+    onClick("try", () => this.act(Action.Try));
+    onClick("repair", () => this.act(Action.Repair));
+    onClick("cancel", () => this.act(Action.Script).then(() => part("repair").focus()));
+    onClick("download", () => this.download());
+    onClick("another", () => location.assign(`#seed=${randomSeed()}`));
+    onClick("again", () => {
+      if (!confirm(`Discard this exam, and start again with seed ${this.seed}?`)) return;
+      saveExam(this.seed, emptyExam(this.seed));
+      location.reload();
+    });
+    part("causes").addEventListener("change", () => this.showCauses());
+    part("choose").addEventListener("submit", (event) => {
+      event.preventDefault();
+      location.assign(`#seed=${part<HTMLInputElement>("seed").value}`);
+    });
+    this.script.addEventListener("input", () => (this.facts.asks ? void this.act(Action.Script) : this.save()));
+    // Another seed, or the way back from the replay.
+    window.addEventListener("popstate", () => location.reload());
+  }
+
+  // --- actions ---
+
+  private async act(action: Action, argument = 0): Promise<void> {
+    if (this.isBusy) return;
+    const { slotscope, script } = this,
+      typed = script.value,
+      needsScript = action === Action.Try || action === Action.Repair;
+    const busyText = action === Action.Repair && !this.facts.asks ? undefined : busyTexts[action];
+    this.isBusy = true;
+    if (busyText) await showBusy(busyText);
+    const begun = performance.now(),
+      isPossible = !needsScript || withText(slotscope, typed, (text) => slotscope._page_exam_set_script(text));
+    const step = isPossible ? slotscope._page_exam_act(action, argument) : 0;
+    this.read();
+    if (busyText && step > 0) await pause(step - ((performance.now() - begun) % step));
+    // Commands of Redis have become Lua.
+    if (needsScript && isPossible && script.value === typed && typed !== this.facts.script)
+      script.value = this.facts.script;
+    this.isBusy = false;
+    this.show();
+    if (action === Action.Look) part("reply").scrollIntoView({ block: "nearest" });
+    if (action === Action.Cause) script.focus();
+    if (step > 0 && this.facts.debriefing) part("debriefing").focus();
+  }
+
+  /** An action is saved before its result is shown. */
+  private read(): void {
+    this.facts = readJson<ExamFacts>(this.slotscope, this.slotscope._page_exam());
+    this.save();
+  }
+
+  private save(): void {
+    const isStored = saveExam(this.seed, { record: this.facts.record, draft: this.script.value });
+    const where = isStored ? "The exam is saved in this browser." : "The exam is lost when you close this tab.";
+    setText(part("saved"), `${where} To submit it, download the record.`);
+  }
+
+  private download(): void {
+    const link = element("a", "");
+    link.href = URL.createObjectURL(new Blob([this.facts.record], { type: "text/plain" }));
+    link.download = `exam-${this.seed}.txt`;
+    link.click();
+    URL.revokeObjectURL(link.href);
+  }
+
+  private replay(): void {
+    const { slotscope } = this,
+      size = slotscope._malloc(4),
+      bytes = slotscope._page_exam_trace(size);
+    const trace = slotscope.HEAPU8.slice(bytes, bytes + slotscope.HEAPU32[size >> 2]!);
+    slotscope._free(size);
+    history.pushState(history.state, "", location.hash);
+    document.body.replaceChildren();
+    document.querySelector("link[href='site.css']")?.remove();
+    this.showTrace(trace, this.facts.night.replay);
+  }
+
+  // --- the page ---
+
+  private show(): void {
+    const { facts } = this,
+      focused = document.activeElement?.id ?? "",
+      act: panels.Act = (action, argument) => void this.act(action, argument);
+    const [download, replay] = [() => this.download(), () => this.replay()];
+    this.fill("alarm", panels.alarmPanel(facts));
+    this.fill("debriefing", panels.debriefingPanel(facts, download, replay));
+    this.fill("nodes", panels.nodesPanel(facts, act));
+    this.fill("reply", panels.replyPanel(facts, act));
+    this.fill("flags", panels.flagsPanel(facts));
+    this.fill("results", panels.resultsPanel(facts));
+    this.fill("score", panels.scorePanel(facts));
+    this.fill("night", panels.nightPanel(facts));
+    part("night").ariaLabel =
+      `The night: errors for ${facts.errorMinutes} min, inspections: ${facts.night.looks.length}, repairs: ${facts.repairs.length}`;
+    part("debriefing").hidden = !facts.debriefing;
+    part("busy").textContent = "";
+    this.showCauses();
+    this.showRepair();
+    if (focused !== "") document.getElementById(focused)?.focus({ preventScroll: true });
+  }
+
+  /** A panel that is unchanged keeps its selection, and is not read aloud again. */
+  private fill(id: string, children: Node[]): void {
+    const holder = element("div", "");
+    holder.append(...children);
+    if (this.shown.get(id) === holder.innerHTML) return;
+    this.shown.set(id, holder.innerHTML);
+    part(id).replaceChildren(...children);
+  }
+
+  private selectedCause(): HTMLInputElement | null {
+    return part("causes").querySelector(":checked");
+  }
+
+  private showCauses(): void {
+    const { chosen, debriefing, rules } = this.facts,
+      isClosed = chosen !== undefined || debriefing !== undefined;
+    for (const [index, choice] of part("causes").querySelectorAll("input").entries())
+      if (isClosed) Object.assign(choice, { disabled: true, checked: index === chosen });
+    setText(part("cause-prices"), `Correct: +${rules.right}, wrong: ${panels.cost(rules.wrong)}, one attempt`);
+    setText(part("diagnose"), chosen === undefined ? "Submit the diagnosis" : "It is graded at the end");
+    part("diagnose").disabled = isClosed || !this.selectedCause();
+    part("diagnose").hidden = debriefing !== undefined;
+  }
+
+  private showRepair(): void {
+    const { host, examples, message, asks, debriefing, rules } = this.facts;
+    this.script.placeholder = `For example:\n${examples}`;
+    this.script.readOnly = part("try").disabled = part("repair").disabled = debriefing !== undefined;
+    setText(part("script-hint"), `Lua, or commands of Redis for ${panels.nameOf(host)}`);
+    setText(part("problem"), message);
+    setText(part("try"), `Try it on a copy (${panels.cost(rules.trial)})`);
+    setText(part("repair"), asks ? "Confirm and finish" : "Apply the repair");
+    part("try").hidden = asks;
+    part("cancel").hidden = !asks;
+  }
+}

@@ -1,0 +1,59 @@
+// exam_facts.ts -- what viz/web/exam.c says about the exam, and its actions. Times are virtual seconds.
+
+/** As EXAM_SCREEN_* in viz/screens/exam/screen.h. */
+export enum Action {
+  Node = 1,
+  Look,
+  Read,
+  Cause,
+  Script,
+  Try,
+  Repair,
+}
+
+export interface NodeFacts {
+  role: string;
+  flags: string; // a letter for each node, as exam_flag returns it; "": not reported
+  minutesAgo?: number;
+  looks: { title: string; price: number; isDone: boolean }[];
+}
+
+export interface ExamFacts {
+  record: string;
+  message: string;
+  clock: string;
+  minutesLeft: number;
+  failing: number;
+  errorMinutes: number;
+  errors: string;
+  nodes: NodeFacts[];
+  host: number; // the selected node
+  reply?: { look: number; clock: string; isStale: boolean; lines: { text: string; isBad: boolean }[] };
+  causes: string[];
+  chosen?: number;
+  script: string;
+  examples: string;
+  asks: boolean; // whether the repair shall be applied
+  repairs: {
+    time: number;
+    isReal: boolean;
+    script: string;
+    trouble: string;
+    lost: number;
+    actions: number;
+    after?: number;
+  }[];
+  rules: { most: number; pass: number; trial: number; right: number; wrong: number };
+  points: number;
+  items: { text: string; points?: number }[];
+  night: {
+    from: number;
+    until: number;
+    fromClock: string;
+    untilClock: string;
+    errorsEnd: number;
+    replay: number;
+    looks: { time: number }[];
+  };
+  debriefing?: { truth: string; reason: string; script: string; outcome: string }; // when it is over
+}

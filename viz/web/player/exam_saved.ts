@@ -1,0 +1,39 @@
+// exam_saved.ts -- which exam a page shows, and its record across a reload. Each seed has its own record.
+import { readAddress } from "./address";
+import { readStored, store } from "./site_storage";
+
+const LAST_SEED = "exam";
+const RANDOM_SEED_MAX = 9999;
+
+export interface Saved {
+  record: string;
+  draft: string; // of the repair
+}
+
+export const randomSeed = (): bigint => BigInt(1 + Math.floor(Math.random() * RANDOM_SEED_MAX));
+export const emptyExam = (seed: bigint): Saved => ({ record: `seed ${seed}\n`, draft: "" });
+
+/** The seed of the address; otherwise that of the last exam; otherwise a random one. */
+export function chooseSeed(): bigint {
+  return readAddress(location.hash).seed ?? readAddress(`seed=${readStored(LAST_SEED)}`).seed ?? randomSeed();
+}
+
+export function loadExam(seed: bigint): Saved {
+  const empty = emptyExam(seed),
+    inHistory: Partial<Saved> | null = history.state;
+  const record = readStored(`exam ${seed}`) ?? inHistory?.record;
+  if (!record?.startsWith(empty.record)) return empty;
+  return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
+}
+
+/** Without storage, the entry of the history still survives a reload. Returns whether there is storage. */
+export function saveExam(seed: bigint, saved: Saved): boolean {
+  const isStored =
+    store(`exam ${seed}`, saved.record) && store(`repair ${seed}`, saved.draft) && store(LAST_SEED, String(seed));
+  try {
+    if (!isStored || location.hash !== `#seed=${seed}`) history.replaceState(saved, "", `#seed=${seed}`);
+  } catch {
+    // Browsers limit the rate of changes. The next change is saved again.
+  }
+  return isStored;
+}
