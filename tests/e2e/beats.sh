@@ -1,18 +1,24 @@
 #!/bin/sh
 # The mechanical tests of tests/beats on every lesson and incident, and on every figure with 1, 6, 12 and 60 nodes.
-# THOROUGH=1 gives each lesson five seeds.
+# The commit chooses a quarter of them for the areas of a phone. THOROUGH=1 checks all there, and gives each lesson five seeds.
 #   tests/e2e/beats.sh BUILD
 set -u
 suite=beats
 beats=$PWD/$1/beats
 root=$PWD
-seeds=1
-[ -z "${THOROUGH:-}" ] || seeds=5
+seeds=1 parts=4
+[ -z "${THOROUGH:-}" ] || seeds=5 parts=1
+file=$(seq "$parts" | .ci/share.sh "$parts")
 . tests/e2e/wants.sh
 
 passes() {
-    checks=$((checks + 1))
-    "$beats" "$@" >out 2>&1 || fail "$(cat out)"
+    file=$((file + 1))
+    for area in "" "--area narrow" "--area portrait"; do
+        [ -z "$area" ] || [ $((file % parts)) = 0 ] || continue
+        checks=$((checks + 1))
+        # shellcheck disable=SC2086 # two arguments, or none
+        "$beats" "$@" $area >out 2>&1 || fail "$area: $(cat out)"
+    done
 }
 
 for lesson in "$root"/scenarios/lessons/*.lua; do passes "$lesson" --seeds "$seeds"; done
