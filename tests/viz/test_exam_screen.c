@@ -163,6 +163,22 @@ static void a_failed_repair_is_explained_and_replayed(void)
     exam_screen_close(&desk);
 }
 
+/* In a record, the dot would end the script early. */
+static void a_line_with_a_dot_costs_nothing(void)
+{
+    ExamScreen desk;
+    open_desk(&desk, 107);
+    uint32_t points = exam_points(desk.session.exam);
+    click(&desk, EXAM_SCREEN_SCRIPT, 0);
+    type(&desk, "c.n5:plug_in()\n.");
+
+    click(&desk, EXAM_SCREEN_TRY, 0);
+
+    CU_ASSERT_STRING_EQUAL(desk.message.text, "line 2 has only a dot; remove it");
+    CU_ASSERT_EQUAL(exam_points(desk.session.exam), points);
+    exam_screen_close(&desk);
+}
+
 void test_exam_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("desk", NULL, NULL);
@@ -172,4 +188,5 @@ void test_exam_screen_suite(void)
     CU_add_test(suite, "a failed repair is explained and replayed",
                 a_failed_repair_is_explained_and_replayed);
     CU_add_test(suite, "an earlier reply is free", an_earlier_reply_is_free);
+    CU_add_test(suite, "a line with a dot costs nothing", a_line_with_a_dot_costs_nothing);
 }

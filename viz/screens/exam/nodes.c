@@ -146,9 +146,9 @@ static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
     for (const char *at = words; *at; at++) lines += *at == '\n';
     float high = rest.h / (float)lines;
     high = high > 20 ? 20 : high < 15.5f ? 15.5f : high;
-    if (rest.h < high) return;
-    uint32_t room = (uint32_t)(rest.h / high + 0.01f),
+    uint32_t room = rest.h < high ? 0 : (uint32_t)(rest.h / high + 0.01f),
              skip = is_log && lines > room ? lines - room : 0;
+    if (room == 0) return;
     float width = lines > room && !is_log ? rest.w / 2 : rest.w;
     for (uint32_t i = 0; i < lines; i++) {
         Text line = {0};
@@ -244,7 +244,8 @@ void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
                     "correct: +%d   wrong: -%d   one attempt", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
     float high = (rest.h - 12) / 2;
     for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
-        Rect row = {rest.x, rest.y + 4 + (float)(i / 2) * (high + 6), rest.w, high};
+        uint32_t line = i / 2;
+        Rect row = {rest.x, rest.y + 4 + (float)line * (high + 6), rest.w, high};
         draw_cause(desk, ui, i, rect_column(row, i % 2, 2, 8));
     }
 }
