@@ -1,5 +1,5 @@
 // exam_saved.ts -- which exam a page shows, and its record across a reload. Each seed has its own record.
-import { readAddress } from "./address";
+import { readAddress, readSeed } from "./address";
 import { readStored, store } from "./site_storage";
 
 const LAST_SEED = "exam";
@@ -15,7 +15,7 @@ export const emptyExam = (seed: bigint): Saved => ({ record: `seed ${seed}\n`, d
 
 /** The seed of the address; otherwise that of the last exam; otherwise a random one. */
 export function chooseSeed(): bigint {
-  return readAddress(location.hash).seed ?? readAddress(`seed=${readStored(LAST_SEED)}`).seed ?? randomSeed();
+  return readAddress(location.hash).seed ?? readSeed(readStored(LAST_SEED) ?? "") ?? randomSeed();
 }
 
 export function loadExam(seed: bigint): Saved {

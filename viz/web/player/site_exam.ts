@@ -48,7 +48,7 @@ const body = `<nav aria-label="Course">
 <p id="saved"></p>
 <button type="button" id="download">Download the record</button>
 <form id="choose">
-<label>Seed <input id="seed" inputmode="numeric" pattern="[0-9]{1,19}" title="A whole number of at most 19 digits" required></label>
+<label>Seed <input id="seed" inputmode="numeric" pattern="[0-9]{1,20}" title="A whole number" required></label>
 <button>Open</button>
 </form>
 <button type="button" id="again">Start again</button>
