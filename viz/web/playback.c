@@ -231,6 +231,7 @@ static void add_mark(cJSON *marks, SimTime time, const char *label)
 /* What follows a question would give its answer away. */
 static uint64_t last_revealed(const App *app)
 {
+    if (app->ui.question_open) return app->model.state.predict_seq;
     for (uint32_t i = 0; i < app->index.questions.count; i++) {
         uint64_t seq = app->index.questions.items[i].seq;
         if (seq >= app->model.state.seq && question_answered(app, seq) == 0) return seq;

@@ -218,6 +218,14 @@ export async function testOldPages(setup: Setup): Promise<void> {
   });
   assert.deepEqual([seed, settings], ["3", [["T", "2s"]]]);
   await opensAt("beats", "#t=3.25", 3.25);
+  // A page made with --from plays at once, so it is paused as soon as it has started.
+  await page.addInitScript(() => {
+    const set = (value: Window["slotscope"]): void => {
+      value._page_set_paused(1);
+      Object.defineProperty(window, "slotscope", { value });
+    };
+    Object.defineProperty(window, "slotscope", { configurable: true, set });
+  });
   await opensAt("from", "", 0.15);
   await tab.close();
 }

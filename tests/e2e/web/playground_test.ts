@@ -105,8 +105,15 @@ async function checkLimits(page: Page, address: string): Promise<void> {
     await page.goto(address + hash);
     await shows(page, selector, sentence);
   }
-  // Editing the script of a link leaves the earlier edit in the menu.
-  await write(page, 'title "Another"');
+  // With its memory used up, the module stops. It restarts, and runs the same script.
+  await page.evaluate(() => {
+    for (let size = 2 ** 30; size >= 2 ** 16; size /= 2) while (window.slotscope._malloc(size) !== 0);
+  });
+  await write(page, 'title "Large"\ncluster { primaries = 30, formed = true } say "It runs." wait "1s"');
+  await shows(page, ".error-card", "lack of memory");
+  await press(page, "Run");
+  await shows(page, ".sentence", "It runs.");
+  // That was an edit of the script of a link, which leaves the earlier edit in the menu.
   await page.getByText("Examples", { exact: true }).click();
   await press(page, "partition.lua");
   await shows(page, ".cm-content", "partition:heal()");
@@ -212,7 +219,7 @@ export async function testPlayback(setup: Setup): Promise<void> {
   await page.getByLabel("Actions for n2").tap();
   await tab.checkTouchTargets("the menu of a node");
   await page.getByRole("button", { name: "Kill the process" }).tap();
-  await shows(page, ".note", /At 2\.0 s, n2 .*is killed/);
+  await shows(page, ".note", /At 2\.0\ss, n2 .*is killed/);
   await page.getByRole("button", { name: "Undo" }).tap();
   await shows(page, ".content", "Undone: c.n2:kill()");
 

@@ -49,5 +49,12 @@ await build({
 /** @type {(name: string, paths: string[]) => void} */
 const joinStyles = (name, paths) =>
   writeFileSync(join(folder, name), paths.map((path) => readFileSync(path, "utf8")).join(""));
-joinStyles("player.css", [join(folder, "fonts.css"), "page.css", "lesson.css", "playback.css", "playground.css"]);
+joinStyles("player.css", [
+  join(folder, "fonts.css"),
+  "page.css",
+  "lesson.css",
+  "playback.css",
+  "editor.css",
+  "playground.css",
+]);
 joinStyles("site.css", ["site.css", "exam.css"]);
