@@ -43,20 +43,20 @@ async function testHost(setup: Setup, site: string): Promise<void> {
     await leads(page, "Start with lesson 1");
     assert.equal(await page.locator(".course li").count(), readdirSync(join(site, "../../scenarios/lessons")).length);
     assert.ok(!server.requests.some(({ path }) => path.endsWith("player.js")), "the start screen loads the simulator");
-    await page.getByRole("link", { name: "4 Hash slots" }).tap();
+    await page.getByRole("link", { name: "13 Moving one slot" }).tap();
     await isAt(page, 1);
     assert.ok(transferred(server) < TRANSFER_MAX, `a first visit transfers ${transferred(server)} bytes`);
     await page.locator("nav .next").tap();
     await isAt(page, 2);
     await leaveLesson(page);
-    await leads(page, "Continue lesson 4 at beat 2");
+    await leads(page, "Continue lesson 13 at beat 2");
     await page.locator(".continue").tap();
     await isAt(page, 2);
     await page.evaluate(() => location.assign("#beat=999"));
     await page.locator(".lesson.end").waitFor();
     await leaveLesson(page);
-    await leads(page, "Continue with lesson 5");
-    assert.equal(await page.getByRole("link", { name: /Done$/ }).getAttribute("href"), "04-hash-slots.html");
+    await leads(page, "Continue with lesson 14");
+    assert.equal(await page.getByRole("link", { name: /Done$/ }).getAttribute("href"), "13-a-slot-moves.html");
     await tab.checkAccessibility("the start screen");
     await tab.checkTouchTargets("the start screen");
 
@@ -86,15 +86,15 @@ async function testFolder(setup: Setup, site: string): Promise<void> {
   const tab = await Tab.create(setup),
     { page } = tab;
   await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => JSON.parse("") }));
-  await page.goto(`file://${site}/04-hash-slots.html#beat=999`);
+  await page.goto(`file://${site}/05-birth-of-a-cluster.html#beat=999`);
   await page.locator("nav .next").click();
-  await page.waitForURL(/05-[\w-]+\.html$/);
+  await page.waitForURL(/06-[\w-]+\.html$/);
   await isAt(page, 1);
   await page.getByLabel("Menu").click();
   await page.getByRole("link", { name: "Guide" }).click();
   await page.waitForURL(/-guide\.html$/);
   await page.getByRole("link", { name: "All lessons" }).click();
-  await leads(page, "Continue with lesson 5");
+  await leads(page, "Continue with lesson 6");
   assert.equal(await page.locator(".count").innerText(), "1 of 20 done");
   await tab.close();
 }

@@ -52,7 +52,9 @@ export class Exam {
     this.listen();
     part("exam").hidden = false;
     if (problem !== "") part("busy").textContent = `The saved exam was restored only in part: ${problem}`;
-    if (isMistyped) part("busy").textContent = `The seed in the address is not a whole number below 2^64. This exam has seed ${seed}.`;
+    if (isMistyped)
+      part("busy").textContent =
+        `The seed in the address is not a whole number below 2^64. This exam has seed ${seed}.`;
   }
 
   private listen(): void {
