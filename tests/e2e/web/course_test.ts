@@ -40,7 +40,7 @@ async function checkLesson(tab: Tab, name: string, faults: string[]): Promise<vo
     const what = `${name} beat ${String(beat).padStart(2, "0")}`;
     await checkState(tab, what, faults);
     if ((await page.locator(".lesson.end").count()) > 0) return;
-    const solve = page.locator(".content button", { hasText: /^Show (me|the answer)$/ }),
+    const solve = page.locator(".lesson .button", { hasText: /^Show (me|the answer)$/ }),
       choices = page.locator('.content .choice[aria-disabled="false"]');
     const action = (await solve.count()) > 0 ? solve : choices.last();
     if ((await action.count()) > 0) {

@@ -52,8 +52,9 @@ static void add_exercise(const TurnScreen *turn, Content *content)
 }
 
 /* Once a try runs, only its moves remain, in their order. */
-static void add_challenge(const TurnScreen *turn, Content *content)
+static void add_challenge(LessonScreen *screen, Content *content)
 {
+    const TurnScreen *turn = &screen->turn;
     bool has_try = turn->verdict > 0 || turn->is_working || turn->message.size > 0;
     for (uint32_t place = 0; has_try && turn->moves[place]; place++) {
         uint32_t index = turn_find_choice(&turn->turn, (TraceText){&turn->moves[place], 1});
@@ -71,7 +72,7 @@ static void add_challenge(const TurnScreen *turn, Content *content)
     }
     ContentItem *button = has_try ? add_command(content, TURN_RETRY_LABEL, TURN_RETRY, 0)
                                   : add_command(content, TURN_RUN_LABEL, TURN_SUBMIT, 0);
-    button->mark = CONTENT_PRIMARY;
+    if (!turn_is_done(screen)) button->mark = CONTENT_PRIMARY;
     if (turn->is_working || (!has_try && !turn->moves[0])) button->action = 0;
     add_command(content, TURN_SOLVE_LABEL, TURN_SOLVE, 0);
 }
@@ -103,7 +104,7 @@ void turn_content(LessonScreen *screen, Content *content)
         add_case(screen, content);
     } else if (kind == TURN_CHALLENGE) {
         add_result(screen, content);
-        add_challenge(turn, content);
+        add_challenge(screen, content);
     } else {
         if (kind == TURN_EXERCISE) add_exercise(turn, content);
         else add_knob(turn, content);

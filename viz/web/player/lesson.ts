@@ -102,23 +102,33 @@ export class LessonView implements View {
     return readJson<LessonFacts>(this.slotscope, this.slotscope._page_lesson());
   }
 
+  private get layout(): [Layout, Shape] {
+    return chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
+  }
+
   private fit(): boolean {
-    const [layout, shape] = chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
+    const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
     return this.figure.fit(shape);
   }
 
+  /** Where the text may scroll, the buttons of a turn stay in view beside Next. That of a field stays beside it. */
+  private pinsButtons(facts: LessonFacts): boolean {
+    if (!facts.figure) return true;
+    return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
+  }
+
   private showText(facts: LessonFacts): void {
-    const isNavigation = (item: Item): boolean =>
-      item.kind === "back" || item.kind === "next" || (item.kind === "button" && !facts.figure);
-    const { beat } = this.session,
-      screen = `${beat} ${facts.isLive} ${facts.items.filter((item) => item.action !== 0).length}`;
     this.isLong = facts.isLong;
-    if (this.session.run.text === this.session.original.text)
-      if (this.session.run.text === this.session.original.text)
-        this.session.progress?.record(facts.number, beat, facts.isFinished);
+    const { beat, run, original, progress } = this.session,
+      pinsButtons = this.pinsButtons(facts);
+    const isNavigation = ({ kind }: Item): boolean =>
+      kind === "back" || kind === "next" || (kind === "button" && pinsButtons);
+    const offersChoice = facts.items.some((item) => item.action !== 0 && ["choice", "move"].includes(item.kind));
+    const screen = `${beat} ${facts.isLive || offersChoice}`;
+    if (run.text === original.text) progress?.record(facts.number, beat, facts.isFinished);
     this.root.classList.toggle("end", !facts.figure);
-    this.root.classList.toggle("long", facts.isLong);
+    this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
     this.header.show(facts, beat);
     // The diagnosis of a running cluster changes too often to be read aloud.
     this.content.root.setAttribute("aria-live", facts.isLive ? "off" : "polite");

@@ -31,7 +31,7 @@ export function listenToKeys(slotscope: Slotscope, root: HTMLElement, closeMenu:
   document.addEventListener("keydown", (event) => {
     if (!root.isConnected || event.ctrlKey || event.altKey || belongsToControl(event)) return;
     if (windowKeys.has(event.key.length === 1 ? event.key.toLowerCase() : event.key)) return;
-    const primary = event.key === "Enter" ? root.querySelector<HTMLElement>(".content .primary") : null;
+    const primary = event.key === "Enter" ? root.querySelector<HTMLElement>(".button.primary") : null;
     if (primary) primary.click();
     else if (event.key === "Enter" && (event.target as Element).matches("input")) return;
     else if (!moveInPopup(event) && !(event.key === "Escape" && closeMenu()) && !sendKey(slotscope, event)) return;
