@@ -27,6 +27,8 @@ async function swipe(page: Page, from: number, to: number): Promise<void> {
   await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: from, y: 640 }] });
   for (const x of [(from + to) / 2, to])
     await touch.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [{ x, y: 645 }] });
+  // The finger rests before it lifts. Otherwise it starts a fling, and Chromium takes the next tap only to stop that.
+  await page.waitForTimeout(150);
   await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
 }
 
