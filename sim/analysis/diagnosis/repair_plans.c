@@ -126,10 +126,10 @@ static void write_title(const Remedies *remedies, Text *out)
     if (out->size > 0) out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
 }
 
-static bool has_takeover(const Plan *plan)
+static bool has_harm(const Plan *plan, Harm harm)
 {
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        if (plan->remedies.items[i].harm == HARM_TAKEOVER) return true;
+        if (plan->remedies.items[i].harm == harm) return true;
     }
     return false;
 }
@@ -148,10 +148,14 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState 
         }
     }
     loss_text(plan->loss, state, &repair.loss);
-    if (has_takeover(plan))
+    if (has_harm(plan, HARM_TAKEOVER))
         text_append(&repair.warning,
                     "Before `TAKEOVER`, make sure that the old primary is really "
                     "down. If it still runs, the writes that it accepts are lost.");
+    if (repair.loss.size == 0 && has_harm(plan, HARM_ABANDON_DATA))
+        text_append(&repair.warning,
+                    "%sThis repair abandons data. A real cluster that has keys there loses them.",
+                    repair.warning.size > 0 ? " " : "");
     array_push(NULL, &diagnosis->repairs, repair);
 }
 

@@ -172,7 +172,23 @@ static void a_repair_leaves_no_cause_that_stops_the_cluster_later(void)
     script_run_close(&run);
 }
 
-static void only_a_takeover_has_a_warning(void)
+/* As the twin of a real cluster, this one has no keys to lose. */
+static void abandoning_a_shard_without_keys_has_a_warning(void)
+{
+    ScriptRun run = script_run_whole(CLUSTER("") "c.n1:kill() c.n5:kill() wait \"6s\"", 1);
+    Diagnosis diagnosis = repairs_of(run.script);
+    CU_ASSERT_FATAL(diagnosis.repairs.count >= 2);
+    for (uint32_t i = 0; i < diagnosis.repairs.count; i++) {
+        const Repair *repair = &diagnosis.repairs.items[i];
+        CU_ASSERT_EQUAL(strstr(text_chars(&repair->warning), "abandons data") != NULL,
+                        strstr(text_chars(&repair->title), "Give the slots") != NULL);
+    }
+    CU_ASSERT(diagnosis.repairs.items[diagnosis.repairs.count - 1].warning.size > 0);
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
+static void a_takeover_warns_of_the_old_primary(void)
 {
     ScriptRun run = script_run_whole(CLUSTER("") "c.n1:kill() c.n2:kill() wait \"6s\"", 1);
     Diagnosis diagnosis = repairs_of(run.script);
@@ -382,7 +398,8 @@ void test_repairs_suite(void)
     CU_pSuite suite = CU_add_suite("test_repairs", NULL, NULL);
     CU_ADD_TEST(suite, each_state_gets_its_repairs);
     CU_ADD_TEST(suite, a_repair_leaves_no_cause_that_stops_the_cluster_later);
-    CU_ADD_TEST(suite, only_a_takeover_has_a_warning);
+    CU_ADD_TEST(suite, abandoning_a_shard_without_keys_has_a_warning);
+    CU_ADD_TEST(suite, a_takeover_warns_of_the_old_primary);
     CU_ADD_TEST(suite, the_impact_names_the_error_that_clients_get);
     CU_ADD_TEST(suite, the_run_goes_on_as_if_nothing_had_been_tried);
     CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
