@@ -180,9 +180,12 @@ static void add_question(Content *content, const App *app, const CardQuestion *q
 static void add_failure(Content *content, const App *app)
 {
     const Source *source = &app->source;
+    char check[OBJECT_TEXT_SIZE + 16] = "";
     Text *text = &content_add(content, CONTENT_WARNING, trace_text(""))->text;
     if (source->status == SCRIPT_FAILED && app->time >= script_failed_at(source->script))
         markup_escape(source->failure.text, text);
+    else if (describe_failed_check(&app->index, &app->model, check, sizeof(check)))
+        markup_escape(check, text);
 }
 
 static void fill_content(Content *content, const App *app)

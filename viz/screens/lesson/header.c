@@ -76,19 +76,23 @@ static void describe_time(const LessonScreen *screen, char *text, size_t size)
         snprintf(text, size, "slow motion, 1/%s", count_text(rounded(shown / span)).chars);
 }
 
-/* A failed expectation means that the sentences may no longer be true. */
-static bool describe_failure(const LessonScreen *screen, char *text, size_t size)
+bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size)
 {
     TraceRecord record;
-    Records checks = records_between(&screen->source.index->records, TRACE_EXPECT, 0,
-                                     screen->source.model->state.seq);
-    if (screen->source.model->state.expect_failed == 0) return false;
+    Records checks = records_between(&index->records, TRACE_EXPECT, 0, model->state.seq);
+    if (model->state.expect_failed == 0) return false;
     while (records_take_first(&checks, &record)) {
         if (record.u.EXPECT.held) continue;
         snprintf(text, size, "Check failed: %s", figure_text(record.u.EXPECT.text).chars);
         break;
     }
     return true;
+}
+
+/* A failed expectation means that the sentences may no longer be true. */
+static bool describe_failure(const LessonScreen *screen, char *text, size_t size)
+{
+    return describe_failed_check(screen->source.index, screen->source.model, text, size);
 }
 
 static const char *state_of(const LessonScreen *screen)
@@ -139,6 +143,15 @@ static void draw_dashboard_key(LessonScreen *screen)
     hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
 }
 
+/* Slides are not numbered as beats are, and --beat needs that number. */
+static void draw_beat_number(LessonScreen *screen)
+{
+    TextStyle style = style_of(screen, ALIGN_RIGHT);
+    style.color = screen->page.colors.text3;
+    diagram_label(&screen->page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Beat %u",
+                  screen->beat + 1);
+}
+
 void header_draw(LessonScreen *screen)
 {
     bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
@@ -153,9 +166,9 @@ void header_draw(LessonScreen *screen)
     } else if (has_beat) {
         describe_time(screen, note, sizeof(note));
     }
-    float right = screen->is_export ? MARGIN + CONTENT_WIDTH : CLOCK_RIGHT;
-    diagram_text(&screen->page, (Point){right, MIDDLE}, style, note);
+    diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, note);
     if (!screen->is_export) draw_dashboard_key(screen);
+    else if (has_beat) draw_beat_number(screen);
 }
 
 Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock)

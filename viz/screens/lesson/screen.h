@@ -89,6 +89,8 @@ bool lesson_screen_has_turn(const LessonScreen *screen);
 void lesson_screen_drop_turn(LessonScreen *screen);
 
 /* header.c */
+/* The first expectation that has failed until the moment of the model; false if none has. */
+bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size);
 FigureText lesson_screen_title(const LessonScreen *screen);
 uint32_t
 lesson_screen_beat_count(const LessonScreen *screen); /* an estimate while the script runs */
