@@ -115,8 +115,6 @@ export async function testTurns(setup: Setup): Promise<void> {
   // A field takes letters that are otherwise keys.
   await page.keyboard.press("PageDown");
   await says(page, /The field holds a\./);
-  await tabTo(page, /^key/);
-  await page.keyboard.press("End");
   await page.keyboard.type("V k:12");
   await page.keyboard.press("Backspace");
   await says(page, /Goal reached\. The field holds aV k:1\./);

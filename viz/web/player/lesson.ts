@@ -129,7 +129,7 @@ export class LessonView implements View {
     if (run.text === original.text) progress?.record(facts.number, beat, facts.isFinished);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
-    this.header.show(facts, beat);
+    this.header.show({ ...facts, state: facts.state || (run.text === original.text ? "" : "Edited") }, beat);
     // The diagnosis of a running cluster changes too often to be read aloud.
     this.content.root.setAttribute("aria-live", facts.isLive ? "off" : "polite");
     this.content.show(facts.items.filter((item) => !isNavigation(item)));

@@ -4,8 +4,8 @@ import type { Slotscope } from "./module";
 
 const SWIPE_PX = 48;
 const remoteKeys = new Set(["PageDown", "PageUp"]);
-/** Only the window counts hands, blanks the screen, lists its keys and quits; the browser has the focus of a field. */
-const windowKeys = new Set(["a", "b", ".", "?", "F1", "q", "t"]);
+/** Only the window counts hands, blanks the screen, lists its keys and quits. */
+const windowKeys = new Set(["a", "b", ".", "?", "F1", "q"]);
 
 export function belongsToControl(event: KeyboardEvent): boolean {
   const target = event.target as Element;
@@ -26,10 +26,18 @@ export function moveInPopup(event: KeyboardEvent): boolean {
   return true;
 }
 
+/** As in the window, a field takes letters without being selected first. The browser then types the key. */
+function typeInto(field: HTMLInputElement): void {
+  field.focus();
+  field.setSelectionRange(field.value.length, field.value.length);
+}
+
 /** `closeMenu` returns whether a menu of the page was open. */
 export function listenToKeys(slotscope: Slotscope, root: HTMLElement, closeMenu: () => boolean): void {
   document.addEventListener("keydown", (event) => {
     if (!root.isConnected || event.ctrlKey || event.altKey || belongsToControl(event)) return;
+    const field = root.querySelector<HTMLInputElement>(".field input");
+    if (field && !event.metaKey && /^(\S|Backspace)$/u.test(event.key)) return typeInto(field);
     if (windowKeys.has(event.key.length === 1 ? event.key.toLowerCase() : event.key)) return;
     const primary = event.key === "Enter" ? root.querySelector<HTMLElement>(".button.primary") : null;
     if (primary) primary.click();
