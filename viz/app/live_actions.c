@@ -217,7 +217,7 @@ static void add_node(App *app, Text *line)
     append_node(app, entry, line);
     text_append(line, ":version() }, { background = true })");
     if (run_line(app, line) && app->model.hosts.count > count)
-        report(app, "You added *%s*. Rebalance, or click it to make it a replica.",
+        report(app, "You added *%s*. Rebalance, or select it to make it a replica.",
                name_of(app, count));
 }
 

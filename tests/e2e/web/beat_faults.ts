@@ -43,9 +43,15 @@ export function beatFaults(least: number): string[] {
     Math.min(inner.left - outer.left, inner.top - outer.top, outer.right - inner.right, outer.bottom - inner.bottom) >=
     -1;
 
+  // In an upright window, the text scrolls behind Back and Next.
+  const fold = find('[data-layout="upright"] > nav')?.getBoundingClientRect().top ?? innerHeight;
+  const boxOf = (name: string): Box => {
+    const { left, top, right, bottom } = find(name)!.getBoundingClientRect();
+    return { left, top, right, bottom: name === ".content" && find(".scrolls") ? Math.min(bottom, fold) : bottom };
+  };
   const parts = [".lesson-header", ".figure", ".content", ".lesson > nav"]
     .filter((name) => find(name)?.checkVisibility())
-    .map((name) => ({ name, box: find(name)!.getBoundingClientRect() }));
+    .map((name) => ({ name, box: boxOf(name) }));
   for (const [i, { name, box }] of parts.entries()) {
     if (!holds({ left: 0, top: 0, right: innerWidth, bottom: innerHeight }, box))
       faults.push(`${name} leaves the window`);
@@ -55,7 +61,7 @@ export function beatFaults(least: number): string[] {
     sentence = find(".content > :is(.sentence, .question, .title)");
   if (content.scrollWidth > content.clientWidth) faults.push("the text is wider than its room");
   if (!sentence?.textContent) return [...faults, "there is no sentence"];
-  if (!holds(content.getBoundingClientRect(), sentence.getBoundingClientRect())) faults.push("the sentence is cut off");
+  if (!holds(boxOf(".content"), sentence.getBoundingClientRect())) faults.push("the sentence is cut off");
   if (find(".lesson.end")) return faults;
 
   const canvas = find(".figure canvas") as HTMLCanvasElement,

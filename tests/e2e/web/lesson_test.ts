@@ -182,12 +182,12 @@ export async function testFrames(setup: Setup): Promise<void> {
     await buttonNamed(frame, "Next").click();
     await says(frame, /Which node takes over/);
     const overflow = await frame.evaluate(() =>
-      [document.documentElement, document.querySelector(".content")!].map((each) =>
+      [...document.querySelectorAll("html, .lesson, .content")].map((each) =>
         Math.max(each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight),
       ),
     );
     await tab.picture(`frame-${page.viewportSize()?.width}`);
-    assert.deepEqual(overflow, [0, 0], "the lesson fits its frame");
+    assert.deepEqual(overflow, [0, 0, 0], "the lesson fits its frame");
     assert.equal(await page.evaluate(() => history.length), entries);
     await tab.close();
   }

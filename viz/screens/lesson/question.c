@@ -246,7 +246,8 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     Card card = card_of(screen, beat, has_motion_ended);
     Text response = {0};
     write_response(&card, has_motion_ended, &response);
-    content_add(content, CONTENT_PREMISE,
+    /* A late verdict cannot do without its question. */
+    content_add(content, beat->kind == BEAT_VERDICT ? CONTENT_NOTE : CONTENT_PREMISE,
                 response.size > 0 ? card.question.text : premise_of(screen));
     if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));
     else content_add(content, CONTENT_QUESTION, card.question.text);

@@ -110,5 +110,6 @@ void turn_content(LessonScreen *screen, Content *content)
         else add_knob(turn, content);
         add_result(screen, content);
     }
-    content_add_navigation(screen, content, "Next", turn_is_done(screen));
+    bool is_done = turn_is_done(screen);
+    content_add_navigation(screen, content, is_done ? "Next" : "Skip", is_done);
 }

@@ -101,6 +101,7 @@ export class Exam {
     this.isBusy = false;
     this.show();
     if (action === Action.Look) part("reply").scrollIntoView({ block: "nearest" });
+    if (action === Action.Try) part("results").scrollIntoView({ block: "nearest" });
     if (action === Action.Cause) script.focus();
     if (step > 0 && this.facts.debriefing) part("debriefing").focus();
   }
@@ -189,7 +190,8 @@ export class Exam {
     const { host, examples, message, asks, debriefing, rules } = this.facts;
     this.script.placeholder = `For example:\n${examples}`;
     this.script.readOnly = part("try").disabled = part("repair").disabled = debriefing !== undefined;
-    setText(part("script-hint"), `Lua, or commands of Redis for ${panels.nameOf(host)}`);
+    const target = `A command of Redis goes to ${panels.nameOf(host)}, unless it begins with redis-cli -h NODE.`;
+    setText(part("script-hint"), `Lua, or commands of Redis. ${target}`);
     setText(part("problem"), message);
     setText(part("try"), `Try it on a copy (${panels.cost(rules.trial)})`);
     setText(part("repair"), asks ? "Confirm and finish" : "Apply the repair");

@@ -95,6 +95,7 @@ export class LessonView implements View {
     const { root } = this.content;
     if (root.scrollHeight > root.clientHeight + 1) root.tabIndex = 0;
     else root.removeAttribute("tabindex");
+    this.root.classList.toggle("scrolls", this.root.scrollHeight > this.root.clientHeight + 1);
     if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
   }
 
@@ -135,7 +136,7 @@ export class LessonView implements View {
     this.content.show(facts.items.filter((item) => !isNavigation(item)));
     this.content.root.firstElementChild?.setAttribute("aria-live", "polite");
     this.navigation.show(facts.items.filter(isNavigation));
-    if (screen !== this.shown) this.content.root.scrollTop = 0;
+    if (screen !== this.shown) this.root.scrollTop = this.content.root.scrollTop = 0;
     this.shown = screen;
   }
 }
