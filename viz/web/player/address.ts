@@ -59,10 +59,10 @@ export function withBeat(hash: string, beat: number): string {
   return `#${[`beat=${beat}`, ...others].join("&")}`;
 }
 
-export function setAddress(hash: string, isNewEntry: boolean): void {
+export function setAddress(address: string, isNewEntry: boolean): void {
   try {
-    if (isNewEntry) history.pushState(null, "", hash);
-    else history.replaceState(null, "", hash);
+    if (isNewEntry) history.pushState(null, "", address);
+    else history.replaceState(null, "", address);
   } catch {
     // Browsers limit the rate of changes, and a sandboxed frame has no address. The page goes on.
   }

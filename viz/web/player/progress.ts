@@ -1,6 +1,7 @@
 // progress.ts -- which lessons of the site are done, and where Continue leads; as viz/app/navigation.c in the window.
 //
 // Firefox gives each file:// page its own storage, and a browser may have none. Links then carry the progress to the next page.
+import { setAddress } from "./address";
 import { readStored, store } from "./site_storage";
 
 const NAME = "progress"; // in the storage and in the query of a link
@@ -40,7 +41,7 @@ export class Progress {
     this.synchronize();
     if (address.searchParams.has(NAME)) {
       address.searchParams.delete(NAME); // a copied link does not contain it
-      history.replaceState(history.state, "", address);
+      setAddress(address.href, false);
     }
     for (const type of ["click", "auxclick"])
       document.addEventListener(type, (event) => this.prepareLink(event.target), { capture: true });
