@@ -51,7 +51,7 @@ static bool read_boxes(Boxes *boxes, const FigureInput *input, TraceText rows)
 
 void slots_picture_boxes(Diagram *diagram, const FigureInput *input, TraceText rows, float progress)
 {
-    Boxes boxes;
+    Boxes boxes = {0};
     Text options = {0};
     if (!read_boxes(&boxes, input, rows)) return;
     if (boxes.rule != BOX_SLOTS) {
