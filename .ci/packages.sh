@@ -28,7 +28,7 @@ case $task in
 test) want="$want redis-tools python3 poppler-utils" ;;
 compare) want="$want redis-tools strace" ;;
 addresses) want="$want redis-tools iproute2" ;;
-lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck mypy node-typescript shellcheck lua-check" ;;
+lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;
 deb) want="$want dpkg-dev" ;;
 browser) want="$want chromium" ;;
 web)

@@ -73,7 +73,8 @@ monkey: packages
 	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
 
 # SHARE=N: cppcheck looks at only every N-th of the older files of the library.
-TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS)
+TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS) \
+  $(patsubst --sysroot=%,-idirafter %/include,$(filter --sysroot=%,$(WEB_TARGET)))
 .PHONY: lint tidy
 lint: packages
 	@.ci/packages.sh lint

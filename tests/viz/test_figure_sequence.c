@@ -94,7 +94,7 @@ static void a_narrow_area_keeps_the_messages_in_order_downwards(void)
         const DiagramObject *pill = diagram_find(still, OBJECT_PILL, HOST_NONE, "SET cart:mia jam");
         CU_ASSERT_PTR_NOT_NULL_FATAL(pill);
         CU_ASSERT_EQUAL_FATAL(still_count(still, OBJECT_PILL), 1 + ARRAY_LENGTH(texts));
-        for (size_t k = 0; k < ARRAY_LENGTH(texts); k++, pill++) {
+        for (size_t k = 0; pill && k < ARRAY_LENGTH(texts); k++, pill++) {
             CU_ASSERT_STRING_EQUAL(pill[1].name, texts[k]);
             CU_ASSERT(rect_bottom(pill->bounds) <= pill[1].bounds.y);
         }

@@ -92,8 +92,12 @@ DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const ch
                             const char *note)
 {
     bool is_round = look.role == NODE_REPLICATES, is_narrow = rect.w <= NARROW_CARD;
-    float inset = is_narrow ? 10 : is_round ? 30 : 18, y = rect.y + 30;
-    DiagramObject *object = draw_body(diagram, look, rect, !is_round ? 13 : is_narrow ? 26 : 42, 4);
+    float inset = is_narrow ? 10.0f : is_round ? 30.0f : 18.0f, y = rect.y + 30;
+    DiagramObject *object = draw_body(diagram, look, rect,
+                                      !is_round   ? 13.0f
+                                      : is_narrow ? 26.0f
+                                                  : 42.0f,
+                                      4);
     TextStyle name = diagram_card_text(diagram, look), words = name;
     name.size = is_narrow ? 24 : 28;
     if (is_narrow) words.size = TEXT_SIZE_SMALL;
