@@ -163,16 +163,28 @@ calibrate: packages
 	@$(MAKE) $(SUB) $(OUT)/calibrate
 	$(OUT)/calibrate tests/real/calibrate/ratios.txt
 
+# The real servers of the newer profiles. REDIS= and VALKEY= name others.
+SERVERS := $(CURDIR)/build/servers
+REDIS ?= $(SERVERS)/redis/bin/redis-server
+VALKEY ?= $(SERVERS)/valkey/bin/valkey-server
+.PHONY: servers
+servers: $(REDIS) $(VALKEY)
+$(SERVERS)/redis/bin/redis-server:
+	@.ci/servers.sh redis-server=8.6.2 $(SERVERS)/redis REDIS
+$(SERVERS)/valkey/bin/valkey-server:
+	@.ci/servers.sh valkey-server=9.1.0 $(SERVERS)/valkey VALKEY
+
 # Random stories of a small cluster, on real redis-servers and on virtual nodes.
 STORY_SRC := $(call find,tests/real/histories/real) $(filter-out tests/real/histories/test_%,$(call find,tests/real/histories)) \
   $(filter-out tests/real/replies/main.c,$(call find,tests/real/replies))
 $(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: stories
-stories: packages
+stories: packages $(if $(filter redis-8.6,$(PROFILE)),$(REDIS)) $(if $(filter valkey-9.1,$(PROFILE)),$(VALKEY))
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/stories
-	$(OUT)/stories --count $(or $(N),500) --seed $(or $(SEED),1)
+	REDIS="$(abspath $(REDIS))" VALKEY="$(abspath $(VALKEY))" \
+	  $(OUT)/stories --profile $(or $(PROFILE),redis-7.0) --count $(or $(N),500) --seed $(or $(SEED),1)
 
 # What real client libraries do in trouble, and whether ours can do the same.
 HABIT_SRC := $(call find,tests/real/clients/real) $(filter-out tests/real/clients/test_%,$(call find,tests/real/clients))
@@ -193,9 +205,7 @@ compare-addresses: packages
 
 # Upgrades and the way back on real servers of three versions: do they still do what the stories have recorded?
 .PHONY: compare-versions
-compare-versions:
-	@test -n "$(REDIS)" -a -n "$(VALKEY)" || \
-	  { echo "Name the two servers: make compare-versions REDIS=/path/to/redis-server VALKEY=/path/to/valkey-server" >&2; exit 2; }
+compare-versions: servers
 	@.ci/packages.sh compare
 	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
 

@@ -5,6 +5,7 @@
  *
  *     about scenarios/...           for people
  *     story 17                      the seed: identities, random numbers
+ *     profile valkey-9.1            the version of all nodes; redis-7.0 without this line
  *     nodes 3 2                     primaries and replicas: A B C, then D E
  *     conf appendonly yes           a line of everybody's redis.conf
  *     grain 30 75                   see "fill"; 1 1 without this line
@@ -18,6 +19,7 @@
  *     A fill {f}x 3000000           a hash with so many fields; a virtual node has one for 30 of them,
  *                                   and is 75 times as slow: 30, and 2.5 for the machine that played it
  *     B kill                        start kill stop continue: what happens to the process
+ *     B start empty                 without nodes.conf and data, and so with a new ID
  *     B start elsewhere             at an address that nobody had before
  *     B closes its bus              what other nodes send to its bus port vanishes; "B opens its bus"
  *     pause 200                     ms in which nothing is asked
@@ -52,6 +54,7 @@ typedef struct Step {
 typedef struct Story {
     uint64_t seed;
     char name[64]; /* of its file; empty: its seed */
+    char profile[PROFILE_NAME_SIZE];
     uint32_t primaries, replicas, grain, slowness;
     Text about;
     Text conf; /* lines of redis.conf */
@@ -82,10 +85,16 @@ typedef enum Deed {
     DEED_STOP,
     DEED_CONTINUE,
     DEED_MOVE,
+    DEED_WIPE,
     DEED_CLOSE,
     DEED_OPEN,
     DEED_COUNT
 } Deed;
+
+static inline bool deed_starts(Deed deed)
+{
+    return deed == DEED_START || deed == DEED_MOVE || deed == DEED_WIPE;
+}
 
 typedef struct OldName {
     char id[64];

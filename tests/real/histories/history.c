@@ -45,6 +45,7 @@ Story story_copy(const Story *story, uint32_t without)
                   .grain = story->grain,
                   .slowness = story->slowness};
     memcpy(copy.name, story->name, sizeof(copy.name));
+    memcpy(copy.profile, story->profile, sizeof(copy.profile));
     text_append(&copy.about, "%s", text_chars(&story->about));
     text_append(&copy.conf, "%s", text_chars(&story->conf));
     for (uint32_t i = 0; i < story->steps.count; i++)
@@ -86,6 +87,8 @@ void story_write(const Story *story, Text *out)
     write_lines(text_chars(&story->about), "about ", out);
     text_append(out, "story %" PRIu64 "\nnodes %u %u\n", story->seed, story->primaries,
                 story->replicas);
+    if (strcmp(story->profile, PROFILE_DEFAULT) != 0)
+        text_append(out, "profile %s\n", story->profile);
     write_lines(text_chars(&story->conf), "conf ", out);
     if (story->grain > 1) text_append(out, "grain %u %u\n", story->grain, story->slowness);
     for (uint32_t i = 0; i < story->steps.count; i++) {
@@ -127,6 +130,7 @@ static bool read_head(Story *story, const char *line)
 {
     if (sscanf(line, "story %" SCNu64, &story->seed) == 1) return true;
     if (sscanf(line, "nodes %u %u", &story->primaries, &story->replicas) == 2) return true;
+    if (sscanf(line, "profile %31s", story->profile) == 1) return true;
     if (sscanf(line, "grain %u %u", &story->grain, &story->slowness) == 2) return true;
     if (strncmp(line, "about ", 6) == 0) {
         text_append(&story->about, "%s\n", line + 6);
@@ -142,7 +146,7 @@ bool story_read(Story *story, const char *path)
     char line[16384];
     Text replies = {0}, changes = {0};
     FILE *file = fopen(path, "r");
-    *story = (Story){.seed = 1, .primaries = 3, .replicas = 3};
+    *story = (Story){.seed = 1, .profile = PROFILE_DEFAULT, .primaries = 3, .replicas = 3};
     const char *slash = strrchr(path, '/'), *file_name = slash ? slash + 1 : path;
     snprintf(story->name, sizeof(story->name), "%.*s", (int)strcspn(file_name, "."), file_name);
     if (!file) {
@@ -168,7 +172,11 @@ bool story_read(Story *story, const char *path)
                     nodes <= STORY_NODES_MAX && story->steps.count > 0;
     if (!possible)
         fprintf(stderr, "stories: %s needs steps and 1 to %d nodes\n", path, STORY_NODES_MAX);
-    return possible;
+    Rules rules;
+    Error err = {{0}};
+    if (rules_profile(story->profile, &rules, &err)) return possible;
+    fprintf(stderr, "stories: %s: %s\n", path, err.text);
+    return false;
 }
 
 /* --- how it begins --- */

@@ -66,11 +66,12 @@ static void fill(Side *side, uint32_t node, const char *key, uint32_t fields)
 static bool do_deed(Side *side, uint32_t node, const char *word)
 {
     static const char *const names[DEED_COUNT] = {
-        "start", "kill", "stop", "continue", "start elsewhere", "closes its bus", "opens its bus"};
+        "start",           "kill",        "stop",           "continue",
+        "start elsewhere", "start empty", "closes its bus", "opens its bus"};
     bool runs = side->kind->runs(side, node);
     for (int i = 0; i < DEED_COUNT; i++) {
         if (strcmp(word, names[i]) != 0) continue;
-        bool starts = i == DEED_START || i == DEED_MOVE;
+        bool starts = deed_starts((Deed)i);
         bool sensible = starts               ? !runs
                         : i == DEED_CONTINUE ? side->stopped[node]
                         : i == DEED_STOP     ? runs && !side->stopped[node]

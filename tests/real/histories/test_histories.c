@@ -69,7 +69,7 @@ static void incidents_stand_beside_real_servers(void)
 /* The comparison sees a reply and a key that are not as told. */
 static void what_differs_is_found(void)
 {
-    Story story = {.seed = 1, .primaries = 1};
+    Story story = {.seed = 1, .profile = PROFILE_DEFAULT, .primaries = 1};
     Virtual cluster;
     Text why = {0}, replies = {0}, state = {0};
     story_add(&story, "begin");

@@ -77,9 +77,10 @@ static void virtual_deed(Side *side, uint32_t node, Deed deed)
         else fixture_heal(&cluster->fixture, cluster->firewalls[node]);
         return;
     }
-    static const CommandKind kinds[DEED_CLOSE] = {CMD_START, CMD_KILL, CMD_FREEZE, CMD_THAW,
-                                                  CMD_START};
-    bool starts = deed == DEED_START || deed == DEED_MOVE;
+    static const CommandKind kinds[DEED_CLOSE] = {CMD_START, CMD_KILL,  CMD_FREEZE,
+                                                  CMD_THAW,  CMD_START, CMD_START};
+    bool starts = deed_starts(deed);
+    if (deed == DEED_WIPE) fixture_command(&((Virtual *)side)->fixture, CMD_WIPE, (HostId)node);
     if (deed == DEED_MOVE) move(side, node);
     fixture_command(&((Virtual *)side)->fixture, kinds[deed], (HostId)node);
     for (int i = 0; starts && i < 100 && !virtual_runs(side, node); i++) virtual_wait(side, 5);
@@ -145,6 +146,7 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
     uint32_t nodes = story->primaries + story->replicas;
     FixtureConfig config = fixture_config(story->seed * 1000 + chance, 0, 0, STORY_TIMEOUT);
     *cluster = (Virtual){.side = {.kind = &kind, .nodes = nodes}};
+    fixture_choose_profile(&config, story->profile);
     config.node.save.count = 0;
     config.sim.trace_level = 0;
     configure(story, &config.node);

@@ -105,6 +105,9 @@ void real_stop(Real *real);
 bool real_ask(Real *real, const Slices *words, Text *reply);
 /* The first of the ports that the servers of this program get; otherwise its process number decides. */
 void real_choose_ports(uint16_t first);
+/* The version of the servers that start from now on: Debian's for redis-7.0, and otherwise the program
+ * in REDIS or VALKEY, which make sets. False with a sentence on stderr. */
+bool real_choose_profile(const char *profile);
 const char *real_ip(const Real *real); /* 127.0.0.1, until it moves */
 uint16_t real_port(const Real *real);
 uint16_t real_bus(const Real *real);
@@ -118,6 +121,7 @@ bool real_run(Real *real, const char *conf);
 const char *real_directory(const Real *real);
 /* Another address of loopback, with the same ports, from the next start on. */
 void real_move(Real *real, const char *ip);
+void real_wipe(Real *real); /* removes nodes.conf and the data of a server that does not run */
 void real_signal(Real *real, int signal);
 /* False: it has ended, by itself or by a signal. */
 bool real_runs(Real *real);

@@ -4,6 +4,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <glob.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
@@ -33,6 +34,33 @@ void real_choose_ports(uint16_t first)
     ports_from = first;
 }
 
+/* One program under two names; Debian's redis-tools has it without the service. */
+#define DEBIAN_PROGRAM "redis-check-rdb"
+
+static const char *program = DEBIAN_PROGRAM;
+
+bool real_choose_profile(const char *profile)
+{
+    static const char *const variables[PROFILE_COUNT] = {
+        [PROFILE_REDIS_8_6] = "REDIS", [PROFILE_VALKEY_9_1] = "VALKEY"};
+    Rules rules;
+    Error err = {{0}};
+    if (!rules_profile(profile, &rules, &err)) {
+        fprintf(stderr, "compare: %s\n", err.text);
+        return false;
+    }
+    Profile chosen = 0;
+    while (strcmp(profile_name(chosen), profile) != 0) chosen++;
+    program = variables[chosen] ? getenv(variables[chosen]) : DEBIAN_PROGRAM;
+    if (!variables[chosen] || (program && program[0] == '/' && access(program, X_OK) == 0))
+        return true;
+    fprintf(
+        stderr,
+        "compare: %s needs the absolute path of its server in %s; `make servers` installs one\n",
+        profile, variables[chosen]);
+    return false;
+}
+
 static uint16_t free_port(void)
 {
     static uint32_t tried;
@@ -59,10 +87,9 @@ static void run_server(const Real *real)
     snprintf(bus_text, sizeof(bus_text), "%u", real->bus);
     prctl(PR_SET_PDEATHSIG, SIGKILL); /* it never outlives us */
     if (chdir(real->directory) != 0) _exit(127);
-    /* One program under two names; Debian's redis-tools has it without the service. */
-    execlp("redis-check-rdb", "redis-server", "redis.conf", "--port", port_text, "--cluster-port",
-           bus_text, "--bind", real->ip, "--bind-source-addr", real->ip, "--protected-mode",
-           is_protected, "--logfile", "log", (char *)NULL);
+    execlp(program, "redis-server", "redis.conf", "--port", port_text, "--cluster-port", bus_text,
+           "--bind", real->ip, "--bind-source-addr", real->ip, "--protected-mode", is_protected,
+           "--logfile", "log", (char *)NULL);
     _exit(127);
 }
 
@@ -121,6 +148,19 @@ static bool write_conf(const Real *real, const char *conf)
     fprintf(file, "cluster-enabled yes\nsave \"\"\nappendonly no\nenable-debug-command yes\n%s",
             conf);
     return fclose(file) == 0;
+}
+
+void real_wipe(Real *real)
+{
+    static const char *const patterns[] = {"nodes.conf", "dump.rdb", "appendonlydir/*"};
+    for (size_t i = 0; i < ARRAY_LENGTH(patterns); i++) {
+        char pattern[160];
+        glob_t files = {0};
+        snprintf(pattern, sizeof(pattern), "%s/%s", real->directory, patterns[i]);
+        if (glob(pattern, 0, NULL, &files) != 0) continue;
+        for (size_t k = 0; k < files.gl_pathc; k++) unlink(files.gl_pathv[k]);
+        globfree(&files);
+    }
 }
 
 bool real_run(Real *real, const char *conf)

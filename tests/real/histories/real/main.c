@@ -1,6 +1,6 @@
 /* main.c -- `make stories`: random stories on real redis-servers and on virtual nodes.
  *
- *     build/stories [--seed N] [--count N] [--jobs N] [--keep FOLDER]
+ *     build/stories [--profile NAME] [--seed N] [--count N] [--jobs N] [--keep FOLDER]
  *     build/stories --play FILE
  *
  * Each story is a process of its own, so that nothing of it outlives it: its servers end with it,
@@ -29,7 +29,7 @@ enum { END_ALIKE, END_DIFFERENT, END_IMPOSSIBLE, END_ONCE, END_LATE, END_COUNT }
 
 typedef struct Options {
     uint64_t seed, count, jobs;
-    const char *play, *keep;
+    const char *profile, *play, *keep;
 } Options;
 
 typedef struct Job {
@@ -152,7 +152,7 @@ static void start_job(Job *job, const Options *options, const char *root, uint64
     signal(SIGTERM, SIG_DFL);
     setvbuf(stdout, NULL, _IOFBF, 1 << 16); /* what one story prints stays together */
     Story story;
-    if (!options->play) story_draw(&story, seed);
+    if (!options->play) story_draw(&story, seed, options->profile);
     else if (!story_read(&story, options->play)) exit(END_IMPOSSIBLE);
     exit(play(&story, folder, options->keep));
 }
@@ -220,6 +220,7 @@ static bool read_option(const char *name, const char *value, Options *options)
 {
     if (!value) return false;
     if (strcmp(name, "--play") == 0) options->play = value;
+    else if (strcmp(name, "--profile") == 0) options->profile = value;
     else if (strcmp(name, "--keep") == 0) options->keep = value;
     else if (strcmp(name, "--seed") == 0) return read_number(value, &options->seed);
     else if (strcmp(name, "--count") == 0) return read_number(value, &options->count);
@@ -246,16 +247,18 @@ static void print_tally(const Tally *tally, uint64_t ms)
 
 int main(int argc, char **argv)
 {
-    Options options = {.seed = 1, .count = 500, .jobs = 4};
+    Options options = {.profile = PROFILE_DEFAULT, .seed = 1, .count = 500, .jobs = 4};
     for (int i = 1; i < argc; i += 2) {
         if (read_option(argv[i], argv[i + 1], &options)) continue;
         fprintf(stderr,
-                "stories: options are --seed N, --count N, --jobs N (1 to %d), --keep FOLDER, "
+                "stories: options are --profile NAME, --seed N, --count N, --jobs N (1 to %d), "
+                "--keep FOLDER, "
                 "--play FILE\n",
                 JOBS_MAX);
         return 2;
     }
     if (options.play) options.count = 1;
+    else if (!real_choose_profile(options.profile)) return 2;
     char root[64];
     Tally tally = {.stopped = 0};
     uint64_t begun = clock_ms();

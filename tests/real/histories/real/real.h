@@ -14,7 +14,7 @@
 
 /* --- steps.c --- */
 
-void story_draw(Story *story, uint64_t seed);
+void story_draw(Story *story, uint64_t seed, const char *profile);
 
 /* --- servers.c --- */
 

@@ -59,6 +59,10 @@ static void server_deed(Side *side, uint32_t node, Deed deed)
         real_move(real, side->names.ips[node]);
         real_run(real, NULL);
         break;
+    case DEED_WIPE:
+        real_wipe(real);
+        real_run(real, NULL);
+        break;
     case DEED_CLOSE: kill(servers->relays[node], SIGSTOP); break;
     case DEED_OPEN: kill(servers->relays[node], SIGCONT); break;
     case DEED_COUNT: break;
@@ -117,6 +121,7 @@ bool servers_open(Servers *servers, const Story *story, const char *folder)
     Text confs[STORY_NODES_MAX] = {{0}};
     *servers = (Servers){.side = {.kind = &kind, .nodes = nodes}};
     names->nodes = nodes;
+    if (!real_choose_profile(story->profile)) return false;
     for (uint32_t i = 0; i < nodes; i++) {
         for (int line = 0; line < LINE_COUNT; line++) servers->wires[i][line] = WIRE_CLOSED;
         servers->reals[i] = real_prepare(folder);

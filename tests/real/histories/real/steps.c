@@ -175,7 +175,9 @@ static void restart(Guess *guess, Text *out)
     uint32_t node = any(guess);
     for (int i = 0; i < 40 && !guess->down[node] && !guess->stopped[node]; i++) node = any(guess);
     if (guess->stopped[node]) text_append(out, "%c continue", name(node));
-    else text_append(out, "%c kill ; %c start", name(node), name(node));
+    else
+        text_append(out, "%c kill ; %c start%s", name(node), name(node),
+                    draw(guess, 5) == 0 ? " empty" : "");
     guess->down[node] = guess->stopped[node] = false;
 }
 
@@ -331,11 +333,12 @@ static void draw_cluster(Guess *guess)
         while (slot_of(i) >= 16384 * (guess->owner[i] + 1) / story->primaries) guess->owner[i]++;
 }
 
-void story_draw(Story *story, uint64_t seed)
+void story_draw(Story *story, uint64_t seed, const char *profile)
 {
     Guess guess = {.story = story, .rng = rng_derive(seed, "story", 0)};
     Text acts = {0};
     *story = (Story){.seed = seed};
+    snprintf(story->profile, sizeof(story->profile), "%s", profile);
     draw_cluster(&guess);
     story_add(story, "begin");
     fill(&guess, &acts);
