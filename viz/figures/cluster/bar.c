@@ -183,11 +183,9 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
     if (stretch.w >= plate->w) return true;
     if (self->is_overview) return false; /* its nodes stand too close to the bar */
     plate->h = 22;
-    /* The flag of a primary rises above it. */
-    bool fits_below = rect_bottom(stretch) + plate->h + FLAG_HEIGHT / 2 <= side->rows.y[0];
-    plate->y = rect_bottom(stretch) + 1;
-    if (!bar->has_funnels && fits_below) return true;
-    plate->y = stretch.y - plate->h - 2;
+    plate->y = bar->has_funnels ? stretch.y - plate->h - 2 : rect_bottom(stretch) + 1;
+    if (!bar->has_funnels) /* the flag of a primary rises above its row */
+        return rect_bottom(stretch) + plate->h + FLAG_HEIGHT / 2 <= side->rows.y[0];
     for (uint32_t i = 0; i < self->client_count; i++) {
         const ClientBox *client = &self->clients[i];
         if (&self->sides[client->side] == side && client->has_neighbours) return false;

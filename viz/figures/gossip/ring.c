@@ -11,7 +11,7 @@
 #define PLACES_MAX   12u
 #define LARGE_MAX    8u /* so many nodes have the full size, and all have notes */
 #define NOTE_WIDTH   96.0f
-#define NOTE_SMALL   68.0f /* beside a small ring */
+#define NOTE_SMALL   73.0f /* beside a small ring */
 #define CURVE_POINTS 13u
 #define CENTER_CLEAR 0.62f /* of the radius: arrows keep so far from the count in the middle */
 #define BADGE_RADIUS 14.0f
