@@ -1,6 +1,7 @@
 #!/bin/sh
 # The linter of each language on every file that .ci/exempt.txt does not list, or on the given files.
 #   .ci/new_files.sh "COMPILER FLAGS" [FILE...]
+# With SHARE=N, the two slow path analysers, cppcheck and that of clang-tidy, run on one C file in N (.ci/share.sh).
 set -eu
 cd "$(dirname "$0")/.."
 flags=$1
@@ -14,11 +15,16 @@ fi
 # with ENDING: those of the files that have it, one a line
 with() { printf '%s\n' "$files" | grep -E "$1\$" || true; }
 
+analysed=$(with '\.c' | .ci/share.sh "${SHARE:-1}")
+
 status=0
-with '\.c' | xargs -r cppcheck -j "$(nproc)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
+printf '%s' "$analysed" | xargs -r cppcheck -j "$(nproc)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
     --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck || status=1
 # shellcheck disable=SC2086 # the flags are several words
-with '\.c' | xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
+printf '%s' "$analysed" | xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
+# shellcheck disable=SC2086
+with '\.c' | grep -vxF "$analysed" |
+    xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet '--checks=-clang-analyzer-*' FILE -- $flags -fno-caret-diagnostics || status=1
 with '(\.sh|\.ci/run)' | xargs -r shellcheck --external-sources || status=1
 with '\.py' | xargs -r build/tools/bin/ruff check --quiet --no-cache --config .ci/ruff.toml || status=1
 with '\.lua' | xargs -r luacheck --quiet --no-color || status=1

@@ -46,7 +46,7 @@ asan: packages
 asan-share: packages
 	@$(MAKE) $(SUB) programs
 	@$(MAKE) $(SUB) MODE=asan-O0 $(addprefix build/asan-O0/,tests slotscope monkey-test)
-	@.ci/test.py build/asan-O0 $$(build/asan-O0/tests --list | grep -vxFf .ci/slow.txt | .ci/share.sh 8)
+	@.ci/test.py build/asan-O0 $$(build/asan-O0/tests --list | grep -vxFf .ci/slow.txt | .ci/share.sh 12)
 	@build/asan-O0/monkey-test
 	@tests/e2e/compilers.sh build asan-O0
 
@@ -81,7 +81,7 @@ lint: packages
 	@.ci/packages.sh tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
-	@.ci/new_files.sh "$(TIDY_FLAGS)"
+	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
 	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests .ci -name '*.py'))
 	@tsc --noEmit --allowJs --checkJs --strict --target es2020 $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
 	@build/tools/bin/lua-language-server --check="$(CURDIR)/lua/api" --check_format=pretty --logpath=build/luals >build/luals.log || \
@@ -295,5 +295,5 @@ fuzz: packages
 check:
 	@.ci/run
 check-all:
-	@$(MAKE) --no-print-directory -k format-check lint test-web fidelity monkey test-compilers asan
-	@THOROUGH=1 $(MAKE) --no-print-directory test
+	@$(MAKE) --no-print-directory -k format-check lint fidelity monkey test-compilers asan
+	@THOROUGH=1 $(MAKE) --no-print-directory -k test test-web

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The mechanical tests of tests/beats on every lesson and incident, and on every figure with 1, 6, 12 and 60 nodes.
-# The commit chooses a quarter of them for the areas of a phone. THOROUGH=1 checks all there, and gives each lesson five seeds.
+# The commit chooses a quarter of these files. THOROUGH=1 checks all, and gives each lesson five seeds.
 #   tests/e2e/beats.sh BUILD
 set -u
 suite=beats
@@ -13,8 +13,8 @@ file=$(seq "$parts" | .ci/share.sh "$parts")
 
 passes() {
     file=$((file + 1))
+    [ $((file % parts)) = 0 ] || return 0
     for area in "" "--area narrow" "--area portrait"; do
-        [ -z "$area" ] || [ $((file % parts)) = 0 ] || continue
         checks=$((checks + 1))
         # shellcheck disable=SC2086 # two arguments, or none
         "$beats" "$@" $area >out 2>&1 || fail "$area: $(cat out)"

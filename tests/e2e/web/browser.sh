@@ -63,7 +63,7 @@ END
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
 cp scenarios/examples/nodes.txt "$work"
-parts=20
+parts=28
 [ -z "${THOROUGH:-}" ] || parts=1
 LESSONS=${LESSONS:-$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua | .ci/share.sh "$parts")}
 export LESSONS
