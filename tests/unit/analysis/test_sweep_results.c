@@ -30,6 +30,7 @@ static void plan_is_read_as_it_was_written(void)
     CU_ASSERT_TRUE_FATAL(plan_read(&read, text_chars(&first), &err));
     plan_write(&read, &second);
     CU_ASSERT_STRING_EQUAL(text_chars(&first), text_chars(&second));
+    plan_deinit(&read);
     CU_ASSERT_FALSE(plan_read(&read, "{\"format\":\"slotscope-sweep\"}", &err));
     CU_ASSERT_FALSE(plan_read(&read, "no JSON", &err));
     plan_deinit(&plan);
