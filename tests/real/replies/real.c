@@ -28,10 +28,12 @@ struct Real {
 #define PORT_COUNT 17000
 
 static uint16_t ports_from; /* 0: not chosen */
+static uint32_t tried;      /* ports, since then */
 
 void real_choose_ports(uint16_t first)
 {
     ports_from = first;
+    tried = 0;
 }
 
 /* One program under two names; Debian's redis-tools has it without the service. */
@@ -63,7 +65,7 @@ bool real_choose_profile(const char *profile)
 
 static uint16_t free_port(void)
 {
-    static uint32_t tried;
+    int one = 1;
     for (int i = 0; i < 1000; i++) {
         uint32_t number = (uint32_t)getpid() * 97 + tried++;
         uint32_t port = ports_from ? ports_from + tried % 1000 : PORT_FIRST + number % PORT_COUNT;
@@ -71,6 +73,8 @@ static uint16_t free_port(void)
         address.sin_port = htons((uint16_t)port);
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
         int probe = socket(AF_INET, SOCK_STREAM, 0);
+        /* As the server does: the closed connections of an earlier one do not occupy the port. */
+        if (probe >= 0) setsockopt(probe, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
         bool bound = probe >= 0 && bind(probe, (struct sockaddr *)&address, sizeof(address)) == 0;
         if (probe >= 0) close(probe);
         if (bound) return ntohs(address.sin_port);
@@ -96,9 +100,9 @@ static void run_server(const Real *real)
 /* Tries for five seconds: the server needs some milliseconds to listen. */
 static bool connect_to(Real *real)
 {
-    for (int i = 0; i < 500 && real_runs(real); i++) {
+    for (int i = 0; i < 1250 && real_runs(real); i++) {
         if (wire_open(&real->wire, real->ip, real->port)) return true;
-        poll(NULL, 0, 10);
+        poll(NULL, 0, 4);
     }
     fprintf(stderr, "compare: redis-server does not start at port %u; is the package there?\n",
             real->port);
