@@ -72,7 +72,7 @@ Simulated *simulated_start(void)
     Simulated *simulated = calloc(1, sizeof(*simulated));
     Text reply = {0};
     if (!simulated) abort();
-    simulated->ours = ours_start(1);
+    simulated->ours = ours_start(1, PROFILE_DEFAULT);
     ours_wait(simulated->ours, 100);
     say(simulated, slots, 4, &reply);
     ours_wait(simulated->ours, 5000);

@@ -55,8 +55,10 @@ typedef struct Grammar {
  *   @x lexicographic bound  @t seconds far away  @T milliseconds far away  @n slot
  *   @A @B the ID of that node  @u an unknown ID  @C @D "ip port" of the nodes
  *   @a a key of slot 3300 (node A's)  @c a key of slot 7365 (node A's), @e of slot 12182 (B's)
- *   @L a script in Lua  @X a key of a stream  @E ID of an entry  @G end of an interval of them */
-bool grammar_read(Grammar *grammar, const char *path);
+ *   @L a script in Lua  @X a key of a stream  @E ID of an entry  @G end of an interval of them
+ * A line "profiles redis-8.6 valkey-9.1" limits the patterns below it to these versions, so a
+ * grammar can be empty for `profile`. */
+bool grammar_read(Grammar *grammar, const char *path, const char *profile);
 void grammar_free(Grammar *grammar);
 
 typedef struct Request {
@@ -129,7 +131,7 @@ bool real_runs(Real *real);
 /* --- ours.c --- */
 
 typedef struct Ours Ours;
-Ours *ours_start(uint32_t nodes);
+Ours *ours_start(uint32_t nodes, const char *profile);
 void ours_stop(Ours *ours);
 bool ours_ask(Ours *ours, uint32_t node, const Slices *words, Text *reply);
 /* The same on a second connection, whose state no request of the first changes. */
@@ -179,7 +181,7 @@ typedef struct Pair {
 
 /* Starts both and lets them come up: all slots to one node, or halves to two. False with a sentence
  * on stderr. */
-bool pair_open(Pair *pair, uint32_t nodes);
+bool pair_open(Pair *pair, uint32_t nodes, const char *profile);
 void pair_close(Pair *pair);
 /* Asks node `node` of both; false when one gave no reply. */
 bool pair_ask(Pair *pair, uint32_t node, const Slices *words);

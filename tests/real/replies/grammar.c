@@ -28,7 +28,7 @@ static void add_line(Grammar *grammar, char *line)
     array_push(NULL, &grammar->patterns, pattern);
 }
 
-bool grammar_read(Grammar *grammar, const char *path)
+bool grammar_read(Grammar *grammar, const char *path, const char *profile)
 {
     Text source = {0};
     char piece[4096];
@@ -42,9 +42,16 @@ bool grammar_read(Grammar *grammar, const char *path)
         text_append_bytes(&source, piece, (uint32_t)size);
     fclose(file);
     grammar->source = source.chars;
-    for (char *line = strtok(source.chars, "\n"); line; line = strtok(NULL, "\n"))
-        add_line(grammar, line);
-    if (grammar->patterns.count > 0) return true;
+    bool applies = true, has_profiles = false;
+    for (char *line = strtok(source.chars, "\n"); line; line = strtok(NULL, "\n")) {
+        if (strncmp(line, "profiles ", 9) == 0) {
+            has_profiles = true;
+            applies = strstr(line, profile) != NULL;
+        } else if (applies) {
+            add_line(grammar, line);
+        }
+    }
+    if (grammar->patterns.count > 0 || has_profiles) return true;
     fprintf(stderr, "compare: %s has no patterns\n", path);
     return false;
 }

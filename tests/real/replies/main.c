@@ -1,6 +1,6 @@
 /* main.c -- compares a virtual node with a real redis-server: `make compare`.
  *
- *     build/compare [--seed N] [--count N] [--wrong PPM] [--show N] [--port FIRST] GRAMMAR...
+ *     build/compare [--profile NAME] [--seed N] [--count N] [--wrong PPM] [--show N] [--port FIRST] GRAMMAR...
  *
  *     build/compare --record FILE
  *
@@ -16,6 +16,7 @@
 
 typedef struct Options {
     uint64_t seed, count, wrong, show, port;
+    const char *profile;
 } Options;
 
 typedef struct Tally {
@@ -122,11 +123,14 @@ static bool compare_grammar(const char *path, const Options *options)
     Data data;
     Tally tally = {0};
     Rng rng = rng_derive(options->seed, "compare", 0);
-    if (!grammar_read(&grammar, path)) exit(2);
-    if (!pair_open(&pair, grammar.nodes) || !data_open(&data, &pair)) exit(2);
-    printf("== %s: %llu requests to redis-server %s and to ours, seed %llu\n", path,
-           (unsigned long long)options->count, real_version(pair.real[0]),
-           (unsigned long long)options->seed);
+    if (!grammar_read(&grammar, path, options->profile)) exit(2);
+    if (grammar.patterns.count == 0) {
+        grammar_free(&grammar);
+        return true;
+    }
+    if (!pair_open(&pair, grammar.nodes, options->profile) || !data_open(&data, &pair)) exit(2);
+    printf("== %s: %llu requests to a real and a virtual %s, seed %llu\n", path,
+           (unsigned long long)options->count, options->profile, (unsigned long long)options->seed);
     bool going = true;
     for (uint64_t i = 0; i < options->count && going; i++) {
         Request request = {0};
@@ -157,6 +161,10 @@ static bool read_option(const char *name, const char *value, Options *options)
                    : strcmp(name, "--port") == 0  ? &options->port
                                                   : NULL;
     char *end = NULL;
+    if (value && strcmp(name, "--profile") == 0) {
+        options->profile = value;
+        return true;
+    }
     if (!to || !value) return false;
     *to = strtoull(value, &end, 10);
     if (to == &options->port && (*to < 1024 || *to > 64000)) return false;
@@ -166,21 +174,23 @@ static bool read_option(const char *name, const char *value, Options *options)
 int main(int argc, char **argv)
 {
     setvbuf(stdout, NULL, _IOLBF, 0);
-    Options options = {.seed = 1, .count = 20000, .wrong = 60000, .show = 40};
+    Options options = {
+        .seed = 1, .count = 20000, .wrong = 60000, .show = 40, .profile = PROFILE_DEFAULT};
     int files = 0, differing = 0;
     if (argc == 3 && strcmp(argv[1], "--record") == 0) return !record_scripts(argv[2]);
     for (int i = 1; i < argc; i++) {
         if (strncmp(argv[i], "--", 2) == 0) {
             if (!read_option(argv[i], argv[i + 1], &options)) {
-                fprintf(stderr,
-                        "compare: options are --seed N, --count N, --wrong PPM, --show N, --port "
-                        "FIRST (1024 to 64000)\n");
+                fprintf(stderr, "compare: options are --profile NAME, --seed N, --count N, --wrong "
+                                "PPM, --show N, --port "
+                                "FIRST (1024 to 64000)\n");
                 return 2;
             }
             i++;
             continue;
         }
         if (options.port > 0) real_choose_ports((uint16_t)options.port);
+        if (!real_choose_profile(options.profile)) return 2;
         files++;
         differing += !compare_grammar(argv[i], &options);
     }

@@ -19,12 +19,13 @@ static uint32_t connect_to(Ours *ours, uint32_t node)
     return fixture_submit(&ours->fixture, &connect);
 }
 
-Ours *ours_start(uint32_t nodes)
+Ours *ours_start(uint32_t nodes, const char *profile)
 {
     Ours *ours = calloc(1, sizeof(*ours));
     FixtureConfig config = fixture_config(1, nodes, 0, 15000);
     if (!ours) abort();
     config.sim.trace_level = 0;
+    fixture_choose_profile(&config, profile);
     ours->fixture = fixture_open(&config);
     for (uint32_t i = 0; i < nodes; i++) ours->connections[i] = connect_to(ours, i);
     return ours;

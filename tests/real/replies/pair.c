@@ -74,14 +74,14 @@ static bool wait_until_ok(Pair *pair)
     return false;
 }
 
-bool pair_open(Pair *pair, uint32_t nodes)
+bool pair_open(Pair *pair, uint32_t nodes, const char *profile)
 {
     *pair = (Pair){.nodes = nodes, .real_names.nodes = nodes, .our_names.nodes = nodes};
     for (uint32_t i = 0; i < nodes; i++) {
         pair->real[i] = real_start();
         if (!pair->real[i]) return false;
     }
-    pair->ours = ours_start(nodes);
+    pair->ours = ours_start(nodes, profile);
     for (uint32_t i = 0; i < nodes; i++) {
         char line[64];
         uint32_t first = 16384 * i / nodes, last = 16384 * (i + 1) / nodes - 1;

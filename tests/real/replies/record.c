@@ -28,7 +28,7 @@ bool record_scripts(const char *path)
         fprintf(stderr, "compare: cannot read %s\n", path);
         return false;
     }
-    if (!pair_open(&pair, 1)) return false;
+    if (!pair_open(&pair, 1, PROFILE_DEFAULT)) return false;
     for (uint32_t i = 0; i < all.rows.count; i++) {
         Recorded *row = &all.rows.items[i];
         bool answered = ask_both(&pair, row, &ours);

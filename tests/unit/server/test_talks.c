@@ -7,6 +7,9 @@
  *     b~ INFO            the same, but the reply is not compared
  *     - 1500             so many milliseconds pass
  *
+ * A first line "# profiles: redis-8.6 valkey-9.1" selects other versions. Where they differ, a line of
+ * replies begins with its profile: "valkey-9.1 a: +OK".
+ *
  * "@b" stands for the number of client b. tests/unit/server/talks/record.py writes the replies of a real
  * server into a file. */
 #include "sim/world/gate.h"
@@ -32,13 +35,15 @@ typedef struct Talker {
 
 typedef struct Talk {
     Fixture fixture;
+    const char *profile;
     Talker talkers[TALKERS];
 } Talk;
 
-static Talk open_talk(void)
+static Talk open_talk(const char *profile)
 {
     FixtureConfig config = fixture_config(1, 1, 0, 5000);
-    Talk talk = {.fixture = fixture_open(&config)};
+    fixture_choose_profile(&config, profile);
+    Talk talk = {.fixture = fixture_open(&config), .profile = profile};
     sim_gate_listen(talk.fixture.sim, true);
     fixture_call(&talk.fixture, 0, "CLUSTER ADDSLOTSRANGE 0 16383");
     fixture_run(&talk.fixture, 3 * SIM_SEC);
@@ -156,11 +161,39 @@ static void play_line(Talk *talk, const char *line, const char **next)
     append_all(talk, line[1] == '~' ? line[0] : ' ', &got);
     for (*next = line + size + 1; is_heard(*next); *next += strcspn(*next, "\n") + 1)
         text_append(&want, "%.*s\n", (int)strcspn(*next, "\n"), *next);
-    text_append(&words, " ");
+    text_append(&words, " (%s) ", talk->profile);
     EXPECT_TEXT_IN(text_chars(&words), text_chars(&got), text_chars(&want));
     text_deinit(&words);
     text_deinit(&got);
     text_deinit(&want);
+}
+
+/* The text without the replies of other profiles, and without the name of this one before its own. */
+static void select_replies(const char *text, const char *profile, Text *out)
+{
+    for (const char *line = text; *line; line += strcspn(line, "\n") + 1) {
+        const char *kept = line;
+        for (Profile other = 0; other < PROFILE_COUNT; other++) {
+            const char *name = profile_name(other);
+            if (strncmp(line, name, strlen(name)) != 0) continue;
+            kept = strcmp(name, profile) == 0 ? line + strlen(name) + 1 : NULL;
+        }
+        if (kept) text_append(out, "%.*s\n", (int)strcspn(kept, "\n"), kept);
+    }
+}
+
+static void play_profile(const char *text, const char *profile)
+{
+    Text own = {0};
+    select_replies(text, profile, &own);
+    Talk talk = open_talk(profile);
+    for (const char *line = text_chars(&own); *line;) {
+        bool is_said = line[0] != '#' && line[0] != '\n';
+        if (is_said) play_line(&talk, line, &line);
+        else line += strcspn(line, "\n") + 1;
+    }
+    close_talk(&talk);
+    text_deinit(&own);
 }
 
 static void play_file(const char *path, void *state)
@@ -173,13 +206,10 @@ static void play_file(const char *path, void *state)
     fclose(file);
     CU_ASSERT_TRUE_FATAL(size > 0 && size < sizeof(text) - 1 && text[size - 1] == '\n');
     text[size] = '\0';
-    Talk talk = open_talk();
-    for (const char *line = text; *line;) {
-        bool is_said = line[0] != '#' && line[0] != '\n';
-        if (is_said) play_line(&talk, line, &line);
-        else line += strcspn(line, "\n") + 1;
-    }
-    close_talk(&talk);
+    char header[128] = PROFILE_DEFAULT;
+    sscanf(text, "# profiles: %127[^\n]", header);
+    for (char *profile = strtok(header, " "); profile; profile = strtok(NULL, " "))
+        play_profile(text, profile);
 }
 
 static void everybody_hears_what_a_real_server_says(void)
@@ -190,7 +220,7 @@ static void everybody_hears_what_a_real_server_says(void)
 /* tracking-table-max-keys: which keys are given up is random; the client is told of each. */
 static void a_full_table_gives_up_keys(void)
 {
-    Talk talk = open_talk();
+    Talk talk = open_talk(PROFILE_DEFAULT);
     Talker *reader = need_talker(&talk, 'a');
     say(&talk, reader, "CONFIG SET tracking-table-max-keys 3");
     say(&talk, reader, "HELLO 3");

@@ -5,9 +5,10 @@
 
 starts a redis-server in cluster mode at 127.0.0.1:PORT for each file, sends its lines, and writes
 what each connection has heard into the file. tests/unit/server/test_talks.c explains the format and plays
-the files on a virtual node.
+the files on a virtual node. The servers of the newer profiles are the programs in REDIS and VALKEY.
 """
 
+import os
 import re
 import shlex
 import socket
@@ -17,6 +18,7 @@ import tempfile
 import time
 
 QUIET_S = 0.1
+PROGRAM_VARIABLES = {"redis-8.6": "REDIS", "valkey-9.1": "VALKEY"}
 
 
 class Talker:
@@ -62,21 +64,19 @@ def all_heard(talkers: dict[str, Talker], besides: str) -> list[str]:
     return out
 
 
-def play(port: int, lines: list[str]) -> list[str]:
-    """The lines, each followed by what was heard."""
+def play(port: int, lines: list[str]) -> list[list[str]]:
+    """What was heard after each line."""
     talkers: dict[str, Talker] = {}
-    out = []
+    out: list[list[str]] = []
     for line in lines:
-        if re.match(r"[a-z]: ", line):
-            continue
-        out.append(line)
         said = re.match(r"([a-z-])([>~]?) (.*)", line)
         if not said:
+            out.append([])
             continue
         name, sign, words = said.groups()
         if name == "-":
             time.sleep(float(words) / 1000)
-            out += all_heard(talkers, "")
+            out.append(all_heard(talkers, ""))
             continue
         for other in re.findall(r"@([a-z])\b", words) + [name]:
             if other not in talkers:
@@ -85,7 +85,7 @@ def play(port: int, lines: list[str]) -> list[str]:
             words = words.replace("@" + other, talker.number)
         talkers[name].say(words)
         time.sleep(QUIET_S)
-        out += all_heard(talkers, name if sign == "~" else "")
+        out.append(all_heard(talkers, name if sign == "~" else ""))
     return out
 
 
@@ -98,23 +98,35 @@ def wait_for(port: int) -> None:
             time.sleep(0.1)
 
 
-def record(port: int, path: str) -> None:
-    with tempfile.TemporaryDirectory() as folder, open(path, encoding="utf-8") as file:
-        options = ["--port", str(port), "--cluster-enabled", "yes", "--dir", folder, "--save", ""]
-        with subprocess.Popen(
-            ["redis-server", "--bind", "127.0.0.1", *options],
-            executable="redis-check-rdb",  # its name in Debian's redis-tools
-            stdout=subprocess.DEVNULL,
-        ) as server:
+def play_on_server(port: int, profile: str, lines: list[str]) -> list[list[str]]:
+    # Debian's redis-tools has the server of 7.0 under the name redis-check-rdb.
+    program = os.environ[PROGRAM_VARIABLES[profile]] if profile in PROGRAM_VARIABLES else "redis-check-rdb"
+    with tempfile.TemporaryDirectory() as folder:
+        options = ["--port", str(port), "--cluster-enabled", "yes", "--dir", folder, "--save", "", "--enable-debug-command", "yes"]
+        with subprocess.Popen(["redis-server", "--bind", "127.0.0.1", *options], executable=program, stdout=subprocess.DEVNULL) as server:
             try:
                 wait_for(port)
                 Talker(port).ask("CLUSTER ADDSLOTSRANGE 0 16383")
                 time.sleep(3)
-                told = play(port, file.read().splitlines())
+                return play(port, lines)
             finally:
-                server.terminate()
+                server.kill()
+
+
+def record(port: int, path: str) -> None:
+    with open(path, encoding="utf-8") as file:
+        lines = [line for line in file.read().splitlines() if not re.match(r"(\S+-\d\S* )?[a-z]: ", line)]
+    profiles = lines[0].split()[2:] if lines[0].startswith("# profiles:") else ["redis-7.0"]
+    heard = {profile: play_on_server(port, profile, lines) for profile in profiles}
+    out = []
+    for i, line in enumerate(lines):
+        out.append(line)
+        if all(heard[profile][i] == heard[profiles[0]][i] for profile in profiles):
+            out += heard[profiles[0]][i]
+        else:
+            out += [f"{profile} {reply}" for profile in profiles for reply in heard[profile][i]]
     with open(path, "w", encoding="utf-8") as file:
-        file.write("\n".join(told) + "\n")
+        file.write("\n".join(out) + "\n")
 
 
 if __name__ == "__main__":
