@@ -27,12 +27,27 @@ static void check_name(lua_State *L, int arg, char *name, size_t capacity, const
     memcpy(name, chars, strlen(chars) + 1);
 }
 
-/* core.directive(name, value) -> nil, or what is wrong with it */
+/* The version of the profile that argument `arg` names; without one, that of the run. */
+static bool find_version(lua_State *L, int arg, Profile *version, Error *err)
+{
+    Rules rules = sim_rules(host_of(L)->sim);
+    Error unknown = {{0}};
+    if (!lua_isnoneornil(L, arg) && !rules_profile(luaL_checkstring(L, arg), &rules, &unknown)) {
+        error_set(err, "profile: %s", unknown.text);
+        return false;
+    }
+    *version = rules_version(&rules);
+    return true;
+}
+
+/* core.directive(name, value, profile or nil) -> nil, or what is wrong with it */
 static int l_directive(lua_State *L)
 {
     Error err = {{0}};
-    NodeConfig config = config_default();
-    if (config_set(&config, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err)) return 0;
+    Profile version;
+    if (find_version(L, 3, &version, &err) &&
+        config_check(version, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err))
+        return 0;
     lua_pushstring(L, err.text);
     return 1;
 }
@@ -87,8 +102,19 @@ static int l_conf_ports(lua_State *L)
     return 1;
 }
 
-/* core.host_add(name, zone, ip, port or nil, conf text, how many hosts are coming, bus port or nil) ->
- * host number and port; nil and a sentence */
+/* Reads the configuration file as the host's version does. */
+static bool read_config(lua_State *L, Command *command, Error *err)
+{
+    Profile version;
+    if (!find_version(L, 8, &version, err)) return false;
+    command->u.add.config = config_default_of(version);
+    if (!config_read(&command->u.add.config, lua_tostring(L, 5), err)) return false;
+    conf_change_version(&command->u.add.config, PROFILE_REDIS_7_0, command->text);
+    return server_check_conf(command->text, err);
+}
+
+/* core.host_add(name, zone, ip, port or nil, conf text, how many hosts are coming, bus port or nil,
+ * profile or nil) -> host number and port; nil and a sentence */
 static int l_host_add(lua_State *L)
 {
     Error err = {{0}};
@@ -97,14 +123,12 @@ static int l_host_add(lua_State *L)
     check_name(L, 1, command.u.add.name, sizeof(command.u.add.name), "the name");
     check_name(L, 2, command.u.add.zone, sizeof(command.u.add.zone), "the zone");
     command.u.add.ip = (uint32_t)luaL_checkinteger(L, 3);
-    command.u.add.config = config_default();
     command.text = host_text(L, 5);
     choose_ports(L, &command);
     choose_level(script, luaL_optinteger(L, 6, 1));
     script->has_hosts = true;
     uint32_t number;
-    if (!config_read(&command.u.add.config, lua_tostring(L, 5), &err) ||
-        !server_check_conf(command.text, &err) || !host_try(L, &command, &number, &err)) {
+    if (!read_config(L, &command, &err) || !host_try(L, &command, &number, &err)) {
         lua_pushnil(L);
         lua_pushstring(L, err.text);
         return 2;

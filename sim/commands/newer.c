@@ -1,4 +1,4 @@
-/* newer.c -- which rule brings which command or directive (newer.h). */
+/* newer.c -- which rule brings which command (newer.h). */
 #include "sim/commands/newer.h"
 
 #include "sim/base/array.h"
@@ -24,17 +24,6 @@ static const Newcomer commands[] = {
     {"trimslots", RULE_SLOT_IMPORT},
 };
 
-static const Newcomer settings[] = {
-    {"cluster-blacklist-ttl", RULE_REPLIES_OF_VALKEY},
-    {"cluster-manual-failover-timeout", RULE_ATOMIC_SLOT_MIGRATION},
-    {"cluster-slot-migration-handoff-max-lag-bytes", RULE_SLOT_IMPORT},
-    {"cluster-slot-migration-log-max-len", RULE_ATOMIC_SLOT_MIGRATION},
-    {"cluster-slot-migration-max-archived-tasks", RULE_SLOT_IMPORT},
-    {"cluster-slot-migration-sync-buffer-drain-timeout", RULE_SLOT_IMPORT},
-    {"cluster-slot-migration-write-pause-timeout", RULE_SLOT_IMPORT},
-    {"slot-migration-max-failover-repl-bytes", RULE_ATOMIC_SLOT_MIGRATION},
-};
-
 static bool comes(const Newcomer *rows, uint32_t count, const char *name, const Rules *rules)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -45,11 +34,6 @@ static bool comes(const Newcomer *rows, uint32_t count, const char *name, const 
 bool newer_exists(const Rules *rules, const CommandRow *row)
 {
     return !(row->flags & CF_NEWER) || comes(commands, ARRAY_LENGTH(commands), row->name, rules);
-}
-
-bool newer_has_setting(const Rules *rules, const char *name)
-{
-    return comes(settings, ARRAY_LENGTH(settings), name, rules);
 }
 
 const CommandRow *newer_at(const Rules *rules, uint32_t index)

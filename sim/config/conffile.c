@@ -116,6 +116,8 @@ static const struct {
     {"shutdown-timeout", SIM_SEC, "seconds"},
     {"timeout", SIM_SEC, "seconds"},
     {"tcp-keepalive", SIM_SEC, "seconds"},
+    {"cluster-manual-failover-timeout", SIM_MS, "milliseconds"},
+    {"cluster-blacklist-ttl", SIM_SEC, "seconds"},
 };
 
 /* "15s" where redis-server wants 15000 */
@@ -226,42 +228,32 @@ static bool check_whole(const Reading *reading)
     return error_set(&problem->reason, "replicaof directive not allowed in cluster mode");
 }
 
-/* Names that redis-server knows and that say nothing any more. */
-static bool is_of_old(Slice name)
+/* Obsolete directives: the version ignores them in a file, and CONFIG does not know them. */
+static bool is_obsolete(Profile version, Slice name)
 {
-    return slice_is(name, "list-max-ziplist-entries") || slice_is(name, "list-max-ziplist-value");
+    static const struct {
+        const char *name;
+        bool is_ignored[PROFILE_COUNT];
+    } rows[] = {{"list-max-ziplist-entries", {1, 1, 1}},
+                {"list-max-ziplist-value", {1, 1, 1}},
+                {"lua-replicate-commands", {1, 1, 1}},
+                {"io-threads-do-reads", {0, 1, 1}},
+                {"dynamic-hz", {0, 0, 1}},
+                {"events-per-io-thread", {0, 0, 1}}};
+    for (uint32_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (slice_is(name, rows[i].name)) return rows[i].is_ignored[version];
+    }
+    return false;
 }
 
-/* Directives about TLS change nothing as long as nobody speaks it; a virtual node does not. */
-typedef enum Tls { TLS_NOT, TLS_OFF, TLS_ON } Tls;
-
-static Tls find_tls(Slice name, Slice value)
+/* The line switches on TLS or RDMA. */
+static bool refuse_feature(ConfProblem *problem, const char *name)
 {
-    static const char *const names[] = {"tls-port",
-                                        "tls-cluster",
-                                        "tls-replication", /* these three switch it on */
-                                        "tls-auth-clients",
-                                        "tls-ca-cert-dir",
-                                        "tls-ca-cert-file",
-                                        "tls-cert-file",
-                                        "tls-ciphers",
-                                        "tls-ciphersuites",
-                                        "tls-client-cert-file",
-                                        "tls-client-key-file",
-                                        "tls-client-key-file-pass",
-                                        "tls-dh-params-file",
-                                        "tls-key-file",
-                                        "tls-key-file-pass",
-                                        "tls-prefer-server-ciphers",
-                                        "tls-protocols",
-                                        "tls-session-cache-size",
-                                        "tls-session-cache-timeout",
-                                        "tls-session-caching"};
-    for (uint32_t i = 0; i < ARRAY_LENGTH(names); i++) {
-        if (!slice_is(name, names[i])) continue;
-        return i > 2 || slice_is(value, i == 0 ? "0" : "no") ? TLS_OFF : TLS_ON;
-    }
-    return TLS_NOT;
+    Error advice = {{0}};
+    error_set(&advice,
+              "a virtual node does not support %s; remove the line, and set the port with port",
+              strncmp(name, "tls", 3) == 0 ? "TLS" : "RDMA");
+    return refuse(problem, "Bad directive or wrong number of arguments", advice.text);
 }
 
 static bool apply(Reading *reading, const char *name, const Slices *words)
@@ -269,17 +261,14 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     char value[VALUE_TEXT_MAX] = "";
     Error err = {{0}}, real = {{0}};
     Slice first = words->items[0];
-    bool many = config_takes_many(name), is_save = slice_is(first, "save");
+    Profile version = reading->config->version;
+    uint32_t index;
+    const Setting *setting = setting_find(first, &index) ? setting_in_file(index, version) : NULL;
+    bool is_save = slice_is(first, "save");
     if (slice_is(first, "include") && words->count == 2) return include(reading, words);
     if (words->count == 3 && (slice_is(first, "replicaof") || slice_is(first, "slaveof")))
         return follow(reading, words);
-    Tls tls = words->count == 2 ? find_tls(first, words->items[1]) : TLS_NOT;
-    if (tls == TLS_OFF) return true;
-    if (tls == TLS_ON)
-        return refuse(
-            reading->problem, "Bad directive or wrong number of arguments",
-            "a virtual node does not support TLS; remove the line, and set the port with port");
-    if (is_of_old(first) && words->count == 2) return true;
+    if (is_obsolete(version, first) && words->count == 2) return true;
     if (slice_is(first, "user") && words->count > 1) return true; /* sim/server/auth.c obeys it */
     if (slice_is(first, "loadmodule") && words->count > 1)
         return refuse(reading->problem, "Module loading failed",
@@ -292,10 +281,9 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
         return words->count == 3 ||
                refuse(reading->problem, "wrong number of arguments",
                       "rename-command takes a command and its new name, or \"\" for none");
-    if (!config_known(name)) {
-        NodeConfig scratch = *reading->config;
+    if (!setting_is_named(setting, first)) {
         bool sentinel = slice_is(first, "sentinel");
-        config_set(&scratch, name, "", &err); /* for the nearest name */
+        config_check(version, name, "", &err); /* for the nearest name */
         advise(words, value, &err);
         return refuse(reading->problem,
                       sentinel ? "sentinel directive while not in sentinel mode"
@@ -303,6 +291,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
                       err.text);
     }
     if (slice_is(first, "bind") && words->count == 1) return true; /* no address at all */
+    bool many = setting->flags & SETTING_WORDS;
     bool is_short = slice_is(first, "oom-score-adj-values") && words->count != 4;
     if (words->count == 1 || is_short || (!many && words->count != 2)) {
         error_set(&err, "%.60s %s", name,
@@ -316,9 +305,9 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
         return refuse(reading->problem, "wrong number of arguments", "the value is too long");
     }
     if (slice_is(first, "bind") && !check_bind(reading, words)) return false;
-    uint32_t setting;
-    bool in_form =
-        !setting_find(first, &setting) || setting_check(setting_at(setting), value, &real);
+    bool in_form = setting_check(setting, value, &real);
+    if (in_form && !setting_is_possible(index, value))
+        return refuse_feature(reading->problem, setting->name);
     bool fits =
         is_save ? add_save(reading, value, &err) : config_set(reading->config, name, value, &err);
     if (fits && in_form) return true;
@@ -352,7 +341,7 @@ bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
     Text scratch = {0};
     Slice line;
     bool fine = true;
-    *problem = (ConfProblem){0};
+    *problem = (ConfProblem){.version = config->version};
     while (fine && take_line(&text, &line)) {
         problem->line++;
         line = trimmed(line);
@@ -406,10 +395,49 @@ uint16_t conf_port(Slice text, const char *name)
     return port > 0 && port <= UINT16_MAX ? (uint16_t)port : 0;
 }
 
+static bool is_same(const NodeConfig *a, const NodeConfig *b, uint32_t index)
+{
+    char one[CONFIG_VALUE_SIZE], other[CONFIG_VALUE_SIZE];
+    config_value_text(a, index, one, sizeof(one));
+    config_value_text(b, index, other, sizeof(other));
+    return strcmp(one, other) == 0;
+}
+
+static bool sets_directive(Slice text, uint32_t index)
+{
+    ConfLine line;
+    uint32_t found;
+    while (conf_next(&text, &line)) {
+        if (config_find(line.name, &found) && found == index) return true;
+    }
+    return false;
+}
+
+void conf_change_version(NodeConfig *config, Profile version, Slice text)
+{
+    if (config->version == version) return;
+    NodeConfig before = config_default_of(config->version), after = config_default_of(version);
+    config->version = version;
+    for (uint32_t i = 0; i < config_count(); i++) {
+        char value[CONFIG_VALUE_SIZE];
+        if (is_same(&before, &after, i) || !is_same(config, &before, i)) continue;
+        config_value_text(&after, i, value, sizeof(value));
+        if (!sets_directive(text, i)) config_set(config, config_name(i), value, NULL);
+    }
+}
+
+const char *conf_fatal_title(Profile version)
+{
+    static const char *const titles[PROFILE_COUNT] = {
+        [PROFILE_REDIS_7_0] = "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***",
+        [PROFILE_REDIS_8_6] = "*** FATAL CONFIG FILE ERROR (Redis 8.6.2) ***",
+        [PROFILE_VALKEY_9_1] = "*** FATAL CONFIG FILE ERROR (Version 9.1.0) ***"};
+    return titles[version];
+}
+
 void conf_fatal_text(const ConfProblem *problem, Text *out)
 {
-    if (problem->fault != CONF_START)
-        text_append(out, "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n");
+    if (problem->fault != CONF_START) text_append(out, "%s\n", conf_fatal_title(problem->version));
     if (problem->fault == CONF_LINE)
         text_append(out, "Reading the configuration file, at line %" PRIu32 "\n>>> '%s'\n",
                     problem->line, problem->shown);
@@ -448,7 +476,7 @@ static void append_output(const NodeConfig *config, const char *name, Text *out)
 static void append_directive(const NodeConfig *config, uint32_t index, Text *out)
 {
     char value[CONFIG_VALUE_SIZE];
-    const char *name = config_name(index);
+    const char *name = setting_nearest(setting_index(config_name(index)), config->version)->name;
     if (strcmp(name, "save") == 0) {
         append_save(&config->save, out);
         return;
@@ -459,15 +487,6 @@ static void append_directive(const NodeConfig *config, uint32_t index, Text *out
     }
     config_file_text(config, index, value, sizeof(value));
     text_append(out, "%s %s\n", name, value);
-}
-
-static bool is_default(const NodeConfig *config, uint32_t index)
-{
-    char value[CONFIG_VALUE_SIZE], standard[CONFIG_VALUE_SIZE];
-    NodeConfig defaults = config_default();
-    config_value_text(config, index, value, sizeof(value));
-    config_value_text(&defaults, index, standard, sizeof(standard));
-    return strcmp(value, standard) == 0;
 }
 
 /* The first word of a line. */
@@ -482,11 +501,12 @@ static void line_name(Slice line, char *name, uint32_t capacity)
 }
 
 /* Quoted, but for what has several words: each of them is one of the line's then. */
-static void append_changed(uint32_t setting, Slice value, Text *out)
+static void append_changed(const NodeConfig *config, uint32_t index, Slice value, Text *out)
 {
-    text_append(out, "%s ", setting_at(setting)->name);
-    bool plain = setting_at(setting)->kind != SETTING_TEXT ||
-                 (setting_at(setting)->flags & SETTING_WORDS && value.size > 0);
+    const Setting *setting = setting_nearest(index, config->version);
+    text_append(out, "%s ", setting->name);
+    bool plain =
+        setting->kind != SETTING_TEXT || (setting->flags & SETTING_WORDS && value.size > 0);
     if (plain) text_append_bytes(out, value.chars, value.size);
     else resp_append_quoted(out, value);
     text_append(out, "\n");
@@ -515,7 +535,7 @@ static void rewrite_line(Rewriting *rewriting, Slice line)
     } else if (known && rewriting->changed && setting_find(slice_of(name), &setting) &&
                rewriting->changed[setting].chars) {
         if (!rewriting->changed_done[setting])
-            append_changed(setting, rewriting->changed[setting], rewriting->out);
+            append_changed(rewriting->config, setting, rewriting->changed[setting], rewriting->out);
         rewriting->changed_done[setting] = true;
     } else {
         text_append_bytes(rewriting->out, line.size ? line.chars : "", line.size);
@@ -532,6 +552,7 @@ static void sign(Rewriting *rewriting)
 void conf_rewrite(Slice old, const NodeConfig *config, const Slice *changed, Text *out)
 {
     uint32_t settings = setting_count();
+    NodeConfig defaults = config_default_of(config->version);
     Rewriting rewriting = {.config = config, .changed = changed, .out = out};
     rewriting.done = mem_alloc(NULL, config_count() * sizeof(bool));
     rewriting.changed_done = mem_alloc(NULL, settings * sizeof(bool));
@@ -541,14 +562,14 @@ void conf_rewrite(Slice old, const NodeConfig *config, const Slice *changed, Tex
         rewrite_line(&rewriting, line);
     }
     for (uint32_t i = 0; i < config_count(); i++) {
-        if (rewriting.done[i] || is_default(config, i)) continue;
+        if (rewriting.done[i] || is_same(config, &defaults, i)) continue;
         sign(&rewriting);
         append_directive(config, i, out);
     }
     for (uint32_t i = 0; changed && i < settings; i++) {
         if (rewriting.changed_done[i] || !changed[i].chars) continue;
         sign(&rewriting);
-        append_changed(i, changed[i], out);
+        append_changed(config, i, changed[i], out);
     }
     mem_free(NULL, rewriting.done, config_count() * sizeof(bool));
     mem_free(NULL, rewriting.changed_done, settings * sizeof(bool));

@@ -20,18 +20,24 @@ typedef enum ConfFault {
 /* What is wrong with a file, and where. */
 typedef struct ConfProblem {
     ConfFault fault;
+    Profile version;
     uint32_t line;
     char shown[128]; /* the line, trimmed; cut when it is long */
     Error reason;    /* in redis-server's words as far as it has some */
     Error advice;    /* in ours: what is allowed, the nearest name */
 } ConfProblem;
 
-/* Reads `text` into *config, which is left as it was when a line is wrong. */
+/* Reads `text` as config->version does. *config is left as it was when a line is wrong. */
 bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem);
 /* What redis-server prints before it exits. */
 void conf_fatal_text(const ConfProblem *problem, Text *out);
+const char *conf_fatal_title(Profile version); /* its first line */
 /* The same for scripts: one sentence, "line 3: ...". */
 bool config_read(NodeConfig *config, const char *text, Error *err);
+
+/* Gives *config the defaults of another version. What the file `text` sets stays, and so does any
+ * other value that is not the old default. */
+void conf_change_version(NodeConfig *config, Profile version, Slice text);
 
 /* The directives of a file that conf_read has taken, one after the other. */
 typedef struct ConfLine {

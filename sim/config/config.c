@@ -22,7 +22,7 @@ typedef enum ValueKind {
 } ValueKind;
 
 typedef struct Directive {
-    const char *name, *old_name;
+    const char *name;
     size_t offset;
     uint64_t value, min, max;
     ValueKind kind;
@@ -30,7 +30,7 @@ typedef struct Directive {
 
 static const Directive DIRECTIVES[] = {
 #define DIRECTIVE(field, KIND, name, old, value, min, max)                                         \
-    {name, old, offsetof(NodeConfig, field), value, min, max, VALUE_##KIND},
+    {name, offsetof(NodeConfig, field), value, min, max, VALUE_##KIND},
 #include "sim/config/config.def"
 #undef DIRECTIVE
 };
@@ -71,6 +71,21 @@ NodeConfig config_default(void)
 #include "sim/config/config.def"
 #undef DIRECTIVE
     };
+}
+
+NodeConfig config_default_of(Profile version)
+{
+    NodeConfig config = config_default();
+    config.version = version;
+    for (uint32_t i = 0; version != PROFILE_REDIS_7_0 && i < DIRECTIVE_COUNT; i++) {
+        uint32_t index = setting_index(DIRECTIVES[i].name);
+        const Setting *own = setting_in(index, version);
+        const Setting *old = setting_in(index, PROFILE_REDIS_7_0);
+        if (!own || (old && strcmp(own->value, old->value) == 0)) continue;
+        bool is_valid = config_set(&config, DIRECTIVES[i].name, own->value, NULL);
+        SIM_ASSERT(is_valid);
+    }
+    return config;
 }
 
 uint32_t config_count(void)
@@ -390,59 +405,72 @@ static bool check_ignored(const Setting *setting, const char *text, Error *err)
     return error_set(err, "%s: %s, not '%s'", setting->name, reason.text, text);
 }
 
-static bool no_such_directive(const char *name, Error *err)
+static bool no_such_directive(Profile version, const char *name, Error *err)
 {
-    const char *names[2 * ARRAY_LENGTH(DIRECTIVES) + SETTINGS_MAX];
+    const char *names[2 * SETTINGS_MAX];
     uint32_t count = 0;
-    for (uint32_t i = 0; i < DIRECTIVE_COUNT; i++) names[count++] = DIRECTIVES[i].name;
-    for (uint32_t i = 0; i < DIRECTIVE_COUNT; i++) {
-        if (DIRECTIVES[i].old_name[0]) names[count++] = DIRECTIVES[i].old_name;
+    for (uint32_t i = 0; i < DIRECTIVE_COUNT; i++) { /* first, so that they win a tie */
+        if (setting_in_file(setting_index(DIRECTIVES[i].name), version))
+            names[count++] = DIRECTIVES[i].name;
     }
-    SIM_ASSERT(setting_count() <= SETTINGS_MAX);
-    for (uint32_t i = 0; i < setting_count(); i++) names[count++] = setting_at(i)->name;
+    for (uint32_t i = 0; i < setting_count(); i++) {
+        const Setting *setting = setting_in(i, version);
+        if (setting) names[count++] = setting->name;
+        if (setting && setting->old_name[0]) names[count++] = setting->old_name;
+    }
     const char *nearest = text_nearest(name, names, count);
     if (nearest)
         return error_set(err, "there is no directive '%s'; did you mean '%s'?", name, nearest);
     return error_set(err, "there is no directive '%s' that a virtual node supports", name);
 }
 
+static bool of_other_version(Profile version, uint32_t index, const char *name, Error *err)
+{
+    Profile other = 0;
+    while (!setting_is_named(setting_in(index, other), slice_of(name))) other++;
+    return error_set(err, "%s has no directive '%s'; remove it, or choose the profile \"%s\"",
+                     profile_name(version), name, profile_name(other));
+}
+
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err)
 {
-    if (is_name(name, "save")) return set_save(config, value, err);
-    if (is_name(name, config_name(OUTPUT_INDEX))) return set_output(config, value, err);
-    for (uint32_t i = 0; i < DIRECTIVE_COUNT; i++) {
-        const Directive *directive = &DIRECTIVES[i];
-        bool old = directive->old_name[0] && is_name(name, directive->old_name);
-        if (old || is_name(name, directive->name))
-            return set_directive(config, directive, value, err);
+    uint32_t index;
+    if (config_find(name, &index)) {
+        if (index == SAVE_INDEX) return set_save(config, value, err);
+        if (index == OUTPUT_INDEX) return set_output(config, value, err);
+        return set_directive(config, &DIRECTIVES[index], value, err);
     }
-    uint32_t setting;
-    if (setting_find(slice_of(name), &setting))
-        return check_ignored(setting_at(setting), value, err);
-    return no_such_directive(name, err);
+    if (setting_find(slice_of(name), &index))
+        return check_ignored(setting_nearest(index, config->version), value, err);
+    return no_such_directive(config->version, name, err);
+}
+
+bool config_check(Profile version, const char *name, const char *value, Error *err)
+{
+    uint32_t index;
+    NodeConfig scratch = config_default();
+    scratch.version = version;
+    if (!setting_find(slice_of(name), &index)) return no_such_directive(version, name, err);
+    const Setting *setting = setting_in_file(index, version);
+    if (!setting_is_named(setting, slice_of(name)))
+        return of_other_version(version, index, name, err);
+    return config_set(&scratch, name, value, err) && check_ignored(setting, value, err);
 }
 
 bool config_find(const char *name, uint32_t *index)
 {
-    for (*index = 0; *index < DIRECTIVE_COUNT; ++*index) {
-        const Directive *directive = &DIRECTIVES[*index];
-        if (is_name(name, directive->name)) return true;
-        if (directive->old_name[0] && is_name(name, directive->old_name)) return true;
+    uint32_t setting;
+    if (!setting_find(slice_of(name), &setting)) return false;
+    for (*index = 0; *index < INDEX_COUNT; ++*index) {
+        if (strcmp(config_name(*index), setting_at(setting)->name) == 0) return true;
     }
-    if (!is_name(name, "save")) ++*index;
-    return is_name(name, config_name(*index));
+    return false;
 }
 
 bool config_known(const char *name)
 {
     uint32_t index;
     return setting_find(slice_of(name), &index);
-}
-
-bool config_takes_many(const char *name)
-{
-    uint32_t index;
-    return setting_find(slice_of(name), &index) && (setting_at(index)->flags & SETTING_WORDS);
 }
 
 /* --- client-output-buffer-limit --- */

@@ -3,6 +3,7 @@
 #define CONFIG_CONFIG_H
 
 #include "sim/base/error.h"
+#include "sim/config/rules.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -66,6 +67,7 @@ typedef struct NodeConfig {
     SavePoints save;
     OutputLimit output[OUTPUT_COUNT];
     uint64_t node_timeout_rest_ms; /* of cluster-node-timeout, beyond NODE_TIMEOUT_MAX_MS */
+    Profile version; /* whose directives and defaults apply; in a Command always Redis 7.0 */
 } NodeConfig;
 
 /* A longer cluster-node-timeout is told as it was set and acts as this one, 5 days: nodes count
@@ -80,14 +82,16 @@ static inline uint32_t node_timeout_told(const NodeConfig *config)
 
 #define CONFIG_VALUE_SIZE 256 /* room for the text of any value */
 
-NodeConfig config_default(void);
+NodeConfig config_default(void); /* of Redis 7.0 */
+NodeConfig config_default_of(Profile version);
 /* Sets a directive from its redis.conf name and text ("yes"/"no", numbers, "1mb" for sizes); old
  * names are accepted. Directives that a virtual node accepts without effect (port, logfile, ...,
  * see config.c) are checked for form only. False and *err with the nearest name
  * otherwise. */
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
-bool config_known(const char *name);                      /* obeyed or accepted without effect */
-bool config_takes_many(const char *name);                 /* several words: bind, save, user, ... */
+/* The same check for a line of a file, which also requires that the version has the directive. */
+bool config_check(Profile version, const char *name, const char *value, Error *err);
+bool config_known(const char *name);                      /* in any version */
 bool config_find(const char *name, uint32_t *index);      /* of an obeyed one, by either name */
 bool config_read_size(const char *text, uint64_t *value); /* "1048576", "1mb", "64kb" */
 /* How many directives there are, their names, and their value as text (for listing and CONFIG GET).

@@ -96,6 +96,12 @@ bool rules_profile(const char *name, Rules *rules, Error *err)
     return true;
 }
 
+Profile rules_version(const Rules *rules)
+{
+    if (rule_on(rules, RULE_REPLIES_OF_VALKEY)) return PROFILE_VALKEY_9_1;
+    return rule_on(rules, RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6 : PROFILE_REDIS_7_0;
+}
+
 bool rules_equal(const Rules *a, const Rules *b)
 {
     return memcmp(a->bits, b->bits, sizeof(a->bits)) == 0;

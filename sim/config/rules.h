@@ -31,6 +31,8 @@ typedef enum Profile {
 const char *profile_name(Profile profile);
 /* The rules of a profile by name ("redis-7.0"); false and *err with the known names otherwise. */
 bool rules_profile(const char *name, Rules *rules, Error *err);
+/* The version that a node with these rules reports. It decides which directives the node has, and their defaults. */
+Profile rules_version(const Rules *rules);
 bool rules_equal(const Rules *a, const Rules *b);
 /* The form in traces: the name of the profile, then each rule that differs from it, with + for on and - for off:
  * "redis-7.0 -rank-delay +light-publish". */

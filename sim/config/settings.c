@@ -5,18 +5,53 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/config/config.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 #define HOST_NAME_SIZE 256 /* of an announced one, with its NUL */
 
+/* The abbreviations of settings.def. */
+enum {
+    R7 = 1 << PROFILE_REDIS_7_0,
+    R8 = 1 << PROFILE_REDIS_8_6,
+    VK = 1 << PROFILE_VALKEY_9_1,
+    ALL = R7 | R8 | VK,
+    IMMUTABLE = SETTING_IMMUTABLE,
+    PROTECTED = SETTING_PROTECTED,
+    WORDS = SETTING_WORDS,
+    HIDDEN = SETTING_HIDDEN
+};
+
 static const Setting settings[] = {
-#define SETTING(name, old, kind, flags, min, max, words, value)                                    \
-    {name, old, SETTING_##kind, flags, min, max, words, value},
+#define SETTING(status, versions, name, old, kind, flags, min, max, words, value)                  \
+    {name, old, SETTING_##status, SETTING_##kind, versions, flags, min, max, words, value},
+#define VARIANT(versions, name, old, kind, flags, min, max, words, value)                          \
+    {name, old, SETTING_VARIANT, SETTING_##kind, versions, flags, min, max, words, value},
 #include "sim/config/settings.def"
+#undef VARIANT
 #undef SETTING
 };
+
+_Static_assert(ARRAY_LENGTH(settings) <= SETTINGS_MAX, "raise SETTINGS_MAX");
+
+/* A scenario can switch on a rule in a version that lacks it. These directives come with it. */
+static const struct {
+    const char *name;
+    Rule rule;
+} of_rules[] = {
+    {"cluster-blacklist-ttl", RULE_REPLIES_OF_VALKEY},
+    {"cluster-manual-failover-timeout", RULE_ATOMIC_SLOT_MIGRATION},
+    {"cluster-slot-migration-handoff-max-lag-bytes", RULE_SLOT_IMPORT},
+    {"cluster-slot-migration-log-max-len", RULE_ATOMIC_SLOT_MIGRATION},
+    {"cluster-slot-migration-max-archived-tasks", RULE_SLOT_IMPORT},
+    {"cluster-slot-migration-sync-buffer-drain-timeout", RULE_SLOT_IMPORT},
+    {"cluster-slot-migration-write-pause-timeout", RULE_SLOT_IMPORT},
+    {"slot-migration-max-failover-repl-bytes", RULE_ATOMIC_SLOT_MIGRATION},
+};
+
+/* --- look-up --- */
 
 uint32_t setting_count(void)
 {
@@ -29,21 +64,81 @@ const Setting *setting_at(uint32_t index)
     return &settings[index];
 }
 
+const Setting *setting_in(uint32_t index, Profile version)
+{
+    if (setting_at(index)->status == SETTING_VARIANT) return NULL;
+    do {
+        if (settings[index].versions >> version & 1) return &settings[index];
+    } while (++index < ARRAY_LENGTH(settings) && settings[index].status == SETTING_VARIANT);
+    return NULL;
+}
+
+/* The rule that brings the directive, or RULE_COUNT. */
+static Rule rule_of(uint32_t index)
+{
+    for (uint32_t i = 0; i < ARRAY_LENGTH(of_rules); i++) {
+        if (strcmp(of_rules[i].name, settings[index].name) == 0) return of_rules[i].rule;
+    }
+    return RULE_COUNT;
+}
+
+const Setting *setting_under(uint32_t index, const Rules *rules)
+{
+    const Setting *own = setting_in(index, rules_version(rules));
+    if (own) return own;
+    Rule rule = rule_of(index);
+    return rule != RULE_COUNT && rule_on(rules, rule) ? &settings[index] : NULL;
+}
+
+const Setting *setting_in_file(uint32_t index, Profile version)
+{
+    const Setting *own = setting_in(index, version);
+    return own || rule_of(index) == RULE_COUNT ? own : &settings[index];
+}
+
+const Setting *setting_nearest(uint32_t index, Profile version)
+{
+    const Setting *own = setting_in(index, version);
+    return own ? own : &settings[index];
+}
+
+static uint32_t directive_of_row(uint32_t row)
+{
+    while (row > 0 && settings[row].status == SETTING_VARIANT) row--;
+    return row;
+}
+
+uint32_t setting_index(const char *name)
+{
+    uint32_t at;
+    array_search(at, 0, setting_count(), strcmp(settings[directive_of_row(at)].name, name) < 0);
+    SIM_ASSERT(strcmp(setting_at(at)->name, name) == 0);
+    return at;
+}
+
+bool setting_is_named(const Setting *setting, Slice name)
+{
+    if (!setting) return false;
+    return slice_is(name, setting->name) ||
+           (setting->old_name[0] && slice_is(name, setting->old_name));
+}
+
 bool setting_find(Slice name, uint32_t *index)
 {
-    for (*index = 0; *index < ARRAY_LENGTH(settings); ++*index) {
-        const Setting *setting = &settings[*index];
-        bool old = setting->old_name[0] && slice_is(name, setting->old_name);
-        if (old || slice_is(name, setting->name)) return true;
+    for (uint32_t row = 0; row < ARRAY_LENGTH(settings); row++) {
+        if (!setting_is_named(&settings[row], name)) continue;
+        *index = directive_of_row(row);
+        return true;
     }
     return false;
 }
 
-bool setting_acts(uint32_t index)
+/* --- values --- */
+
+bool setting_is_possible(uint32_t index, const char *text)
 {
-    uint32_t obeyed;
     const Setting *setting = setting_at(index);
-    return setting->flags & SETTING_ACTS || config_find(setting->name, &obeyed);
+    return setting->status != SETTING_REFUSED || slice_is(slice_of(text), setting->value);
 }
 
 static bool in_limits(const Setting *setting, bool negative, uint64_t size, Error *err)
@@ -55,15 +150,17 @@ static bool in_limits(const Setting *setting, bool negative, uint64_t size, Erro
                      setting->min, setting->max);
 }
 
+static char lower(char c)
+{
+    return c >= 'A' && c <= 'Z' ? (char)(c + ('a' - 'A')) : c;
+}
+
 static bool is_one_of(const char *words, Slice word)
 {
     for (const char *at = words; *at; at += strspn(at, ", ")) {
         uint32_t size = (uint32_t)strcspn(at, ",");
         bool same = size == word.size;
-        for (uint32_t i = 0; same && i < size; i++) {
-            char c = word.chars[i];
-            same = at[i] == (c >= 'A' && c <= 'Z' ? (char)(c + ('a' - 'A')) : c);
-        }
+        for (uint32_t i = 0; same && i < size; i++) same = lower(at[i]) == lower(word.chars[i]);
         if (same) return true;
         at += size;
     }

@@ -1,8 +1,8 @@
 /* configure.c -- CONFIG GET, SET, RESETSTAT, REWRITE (protocol.md §11.8; redis-server 7.0:
  * config.c).
  *
- * A virtual node obeys the directives of sim/config/config.def, changed while it runs. All others
- * of settings.def are checked, kept here and told again; the passwords among them act (auth.c). */
+ * The directives of sim/config/config.def have their values in NodeConfig. All others of
+ * settings.def are checked and stored here, where the server reads those that it simulates. */
 #include "sim/base/assert.h"
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
@@ -30,23 +30,30 @@ static bool obeyed(const char *name, uint32_t *index)
     return false;
 }
 
+/* The stored value, or the default of the version that the process started as. */
+static Slice kept_value(const Server *server, uint32_t setting)
+{
+    if (setting >= server->settings.count || !server->settings.items[setting].chars)
+        return slice_of(setting_nearest(setting, server->parts.node->cfg.version)->value);
+    Slice kept = blob_slice(server->settings.items[setting]);
+    return (Slice){kept.chars + 1, kept.size - 1};
+}
+
 static void append_value(const Request *request, uint32_t setting, Text *out)
 {
     const Server *server = request->server;
     uint32_t index;
     char value[CONFIG_VALUE_SIZE];
+    Slice kept = kept_value(server, setting);
     if (obeyed(setting_at(setting)->name, &index)) {
         config_value_text(&server->parts.node->cfg, index, value, sizeof(value));
         text_append(out, "%s", value);
     } else if (strcmp(setting_at(setting)->name, "port") == 0) {
         text_append(out, "%u", server->addrs[server->parts.listens].port);
     } else if (strcmp(setting_at(setting)->name, "notify-keyspace-events") == 0) {
-        events_append_letters(events_read(configure_kept(server, setting_at(setting)->name)), out);
-    } else if (setting < server->settings.count && server->settings.items[setting].chars) {
-        Slice kept = blob_slice(server->settings.items[setting]);
-        text_append_bytes(out, kept.chars + 1, kept.size - 1);
+        events_append_letters(events_read(kept), out);
     } else {
-        text_append(out, "%s", setting_at(setting)->value);
+        text_append_bytes(out, kept.chars, kept.size);
     }
 }
 
@@ -72,13 +79,6 @@ static bool matches(Slice word, const char *name)
     return glob_matches((Slice){lower, word.size}, slice_of(name));
 }
 
-/* Directives of newer versions exist where a rule says so. */
-static bool is_known_here(const Request *request, uint32_t setting)
-{
-    const Setting *row = setting_at(setting);
-    return !(row->flags & SETTING_NEWER) || newer_has_setting(request->env->rules, row->name);
-}
-
 /* The argument that asks for it first, or argc. */
 static uint32_t asked_by(const Request *request, const char *name, bool is_hidden)
 {
@@ -90,12 +90,11 @@ static uint32_t asked_by(const Request *request, const char *name, bool is_hidde
 }
 
 /* A name is told as it was asked for; a pattern finds old names, too. */
-static uint32_t tell(Request *request, uint32_t setting, const char *name)
+static uint32_t tell(Request *request, uint32_t setting, const char *name, bool is_hidden)
 {
     Reply *reply = &request->client->reply;
     Text value = {.mem = request->server->mem};
-    uint32_t by = *name ? asked_by(request, name, setting_at(setting)->flags & SETTING_HIDDEN)
-                        : request->argc;
+    uint32_t by = *name ? asked_by(request, name, is_hidden) : request->argc;
     if (by == request->argc) return 0;
     append_value(request, setting, &value);
     if (has_pattern(request->argv[by])) reply_bulk_text(reply, name);
@@ -110,9 +109,10 @@ void config_get(Request *request)
     Reply *reply = &request->client->reply;
     uint32_t mark = reply_mark(reply), count = 0;
     for (uint32_t i = 0; i < setting_count(); i++) {
-        if (!is_known_here(request, i)) continue;
-        count += tell(request, i, setting_at(i)->name);
-        count += tell(request, i, setting_at(i)->old_name);
+        const Setting *row = setting_under(i, request->env->rules);
+        if (!row) continue;
+        count += tell(request, i, row->name, row->flags & SETTING_HIDDEN);
+        count += tell(request, i, row->old_name, row->flags & SETTING_HIDDEN);
     }
     reply_map_at(reply, mark, count);
 }
@@ -148,7 +148,9 @@ static bool check_names(Request *request)
     for (uint32_t i = 2; i < request->argc; i += 2) {
         Slice name = request->argv[i];
         uint32_t setting = find_setting(name);
-        if (setting < setting_count() && is_known_here(request, setting)) continue;
+        if (setting < setting_count() &&
+            setting_is_named(setting_under(setting, request->env->rules), name))
+            continue;
         reply_error(&request->client->reply,
                     "ERR Unknown option or number of arguments for CONFIG SET - '%.*s'",
                     (int)name.size, name.chars);
@@ -157,9 +159,9 @@ static bool check_names(Request *request)
     for (uint32_t i = 2; i < request->argc; i += 2) {
         Slice name = request->argv[i];
         uint32_t setting = find_setting(name);
-        if (setting_at(setting)->flags & SETTING_IMMUTABLE)
-            return failed(request, name, "can't set immutable config");
-        if (setting_at(setting)->flags & SETTING_PROTECTED &&
+        uint8_t flags = setting_under(setting, request->env->rules)->flags;
+        if (flags & SETTING_IMMUTABLE) return failed(request, name, "can't set immutable config");
+        if (flags & SETTING_PROTECTED &&
             slice_is(configure_kept(request->server, "enable-protected-configs"), "no"))
             return failed(request, name, "can't set protected config");
         for (uint32_t before = 2; before < i; before += 2) {
@@ -175,10 +177,12 @@ static bool take_text(Request *request, uint32_t setting, uint32_t at, const cha
                       NodeConfig *config)
 {
     uint32_t index;
-    bool old = slice_is(request->argv[at], setting_at(setting)->old_name);
+    const Setting *row = setting_under(setting, request->env->rules);
     Error err = {{0}};
-    Slice name = slice_of(old ? setting_at(setting)->old_name : setting_at(setting)->name);
-    if (!setting_check(setting_at(setting), value, &err)) return failed(request, name, err.text);
+    Slice name = slice_of(slice_is(request->argv[at], row->old_name) ? row->old_name : row->name);
+    if (!setting_check(row, value, &err)) return failed(request, name, err.text);
+    if (!setting_is_possible(setting, value))
+        return failed(request, name, "this feature is not simulated by Slotscope");
     if (obeyed(setting_at(setting)->name, &index) &&
         !config_set(config, setting_at(setting)->name, value, &err))
         return failed(request, name,
@@ -222,7 +226,7 @@ static void keep_value(Server *server, uint32_t setting, Slice word, char mark)
 {
     Text marked = {.mem = server->mem};
     text_append(&marked, "%c", mark);
-    append_told(setting_at(setting), word, &marked);
+    append_told(setting_nearest(setting, server->parts.node->cfg.version), word, &marked);
     while (server->settings.count < setting_count())
         array_push(server->mem, &server->settings, (Blob){0});
     blob_free(server->mem, &server->settings.items[setting]);
@@ -231,13 +235,21 @@ static void keep_value(Server *server, uint32_t setting, Slice word, char mark)
     text_deinit(&marked);
 }
 
-/* Whoever runs the simulator is told of what was set and changes nothing. */
-static void note_idle(Server *server, uint32_t setting, Slice value)
+/* Could its value change what a real server does, although it changes nothing here? */
+static bool is_set_in_vain(const Server *server, uint32_t setting)
 {
     uint32_t ip;
-    bool is_ip = strcmp(setting_at(setting)->name, "cluster-announce-ip") == 0;
-    bool acts = setting_acts(setting) && (!is_ip || value.size == 0 || announce_ip(value, &ip));
-    if (acts || !server->parts.idle_settings) return;
+    Slice value = kept_value(server, setting);
+    const Setting *row = setting_in_file(setting, server->parts.node->cfg.version);
+    if (!row || slice_equal(value, slice_of(row->value))) return false;
+    if (strcmp(row->name, "cluster-announce-ip") == 0) return !announce_ip(value, &ip);
+    return setting_at(setting)->status == SETTING_NO_EFFECT;
+}
+
+/* A run names these directives at its end. */
+static void note_idle(Server *server, uint32_t setting)
+{
+    if (!server->parts.idle_settings || !is_set_in_vain(server, setting)) return;
     server->parts.idle_settings[setting / 64] |= (uint64_t)1 << setting % 64;
 }
 
@@ -277,10 +289,10 @@ void configure_read(Server *server, Slice conf)
     ConfLine line;
     while (conf_next(&conf, &line)) {
         uint32_t index, setting = find_setting(slice_of(line.name));
-        if (setting < setting_count()) note_idle(server, setting, slice_of(line.value));
         if (setting == setting_count() || obeyed(setting_at(setting)->name, &index)) continue;
         keep_value(server, setting, slice_of(line.value), KEPT_FILE);
     }
+    for (uint32_t i = 0; i < server->settings.count; i++) note_idle(server, i);
     on_settings(server);
 }
 
@@ -298,19 +310,28 @@ void server_changed_settings(const Server *server, Slice *values)
 
 Slice configure_kept(const Server *server, const char *name)
 {
-    uint32_t setting = find_setting(slice_of(name));
-    SIM_ASSERT(setting < setting_count());
-    if (setting >= server->settings.count || !server->settings.items[setting].chars)
-        return slice_of(setting_at(setting)->value);
-    Slice kept = blob_slice(server->settings.items[setting]);
-    return (Slice){kept.chars + 1, kept.size - 1};
+    return kept_value(server, setting_index(name));
+}
+
+bool configure_has(const Server *server, const char *name, const char *word)
+{
+    uint32_t setting = setting_index(name);
+    if (!setting_in_file(setting, server->parts.node->cfg.version)) return false;
+    Slice rest = kept_value(server, setting);
+    while (rest.size > 0) {
+        const char *end = memchr(rest.chars, ' ', rest.size);
+        uint32_t size = end ? (uint32_t)(end - rest.chars) : rest.size;
+        if (slice_is((Slice){rest.chars, size}, word)) return true;
+        size += end != NULL;
+        rest = (Slice){rest.chars + size, rest.size - size};
+    }
+    return false;
 }
 
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise)
 {
     int64_t value;
-    bool is_known = find_setting(slice_of(name)) < setting_count();
-    bool is_number = is_known && slice_integer(configure_kept(server, name), &value) && value >= 0;
+    bool is_number = slice_integer(configure_kept(server, name), &value) && value >= 0;
     return is_number ? (uint64_t)value : otherwise;
 }
 
@@ -345,8 +366,8 @@ void config_set_all(Request *request)
         return;
     }
     for (uint32_t i = 2; i < request->argc; i += 2) {
-        note_idle(server, find_setting(request->argv[i]), request->argv[i + 1]);
         keep_value(server, find_setting(request->argv[i]), request->argv[i + 1], KEPT_SET);
+        note_idle(server, find_setting(request->argv[i]));
     }
     node_set_config(server->parts.node, &config, request->env);
     repl_set_config(server->parts.repl, &config, request->env);

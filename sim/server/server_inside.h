@@ -221,7 +221,9 @@ void address_on_config(Request *request, bool told_ip); /* told_ip: it announced
 /* Has this CONFIG SET the directive? */
 bool configure_sets(const Request *request, const char *name);
 Slice configure_kept(const Server *server, const char *name);
-/* The same as a number; `otherwise` when there is no such directive, or it is negative. */
+/* Is `word` its value, or one of its words? False in a version without the directive. */
+bool configure_has(const Server *server, const char *name, const char *word);
+/* Its value as a number; `otherwise` if that is negative. */
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
 /* memory.c */

@@ -10,7 +10,7 @@ local redis_conf = {}
 local times = {
   ["cluster-node-timeout"] = duration.MILLISECOND, ["repl-timeout"] = duration.SECOND, ["repl-ping-replica-period"] = duration.SECOND, ["repl-ping-slave-period"] = duration.SECOND,
   ["repl-diskless-sync-delay"] = duration.SECOND, ["repl-backlog-ttl"] = duration.SECOND, ["min-replicas-max-lag"] = duration.SECOND, ["min-slaves-max-lag"] = duration.SECOND,
-  ["shutdown-timeout"] = duration.SECOND,
+  ["shutdown-timeout"] = duration.SECOND, ["cluster-manual-failover-timeout"] = duration.MILLISECOND, ["cluster-blacklist-ttl"] = duration.SECOND,
 }
 
 local function directive_value(name, value, what)
@@ -116,7 +116,7 @@ function redis_conf.from_options(options, what, known)
       end
       if name == "timeout" then check_timeout(value, place) end
       value = directive_value(name, value, place)
-      local err = core.directive(name, value)
+      local err = core.directive(name, value, options.profile)
       if err and err:find("^there is no directive") then
         local names, directive = { "node_timeout", "requirepass", table.unpack(tables.names_of(known)) }, err:match "did you mean '(.*)'"
         local advice = suggestions.hint("server option", key, names)

@@ -7,6 +7,7 @@
 #include "sim/base/resp.h"
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
+#include "sim/config/settings.h"
 
 #include <stdio.h>
 
@@ -35,6 +36,8 @@ static void set_directive(Settings *settings, Slice name, Slice value)
 {
     static const char *const announcing[] = {"cluster-announce-ip", "cluster-announce-port",
                                              "cluster-announce-bus-port"};
+    uint32_t index;
+    if (setting_find(name, &index)) name = slice_of(setting_at(index)->name);
     if (slice_is(name, "requirepass")) settings->password = password_hash(value);
     if (slice_is(name, "masterauth")) settings->masterauth = password_hash(value);
     if (slice_is(name, "user") || slice_is(name, "masteruser")) settings->has_users = true;
@@ -45,12 +48,18 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     }
 }
 
-static void read_file(Settings *settings, Slice text)
+/* The version may be changed after the file is written, so any version may accept it. */
+static void read_file(Settings *settings, Slice text, Profile version)
 {
     ConfProblem problem;
     ConfLine line;
-    Settings read = {.config = config_default()};
-    if (!conf_read(&read.config, text, &problem)) return;
+    Settings read = {0};
+    bool is_read = false;
+    for (uint32_t i = 0; i < PROFILE_COUNT && !is_read; i++) {
+        read.config = config_default_of((version + i) % PROFILE_COUNT);
+        is_read = conf_read(&read.config, text, &problem);
+    }
+    if (!is_read) return;
     while (conf_next(&text, &line)) set_directive(&read, slice_of(line.name), slice_of(line.value));
     *settings = read;
 }
@@ -139,7 +148,7 @@ static void take_command(void *context, const Command *command)
     HostDetails *details = &reader->facts->details[command->host];
     if (command->kind == CMD_CALL) take_call(reader, command);
     if (command->kind == CMD_WRITE_CONF) {
-        read_file(&host->file, command->text);
+        read_file(&host->file, command->text, rules_version(&details->rules));
         host->live = host->file;
     }
     if (command->kind != CMD_START && command->kind != CMD_KILL) return;

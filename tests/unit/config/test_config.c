@@ -75,6 +75,8 @@ static void config_obeys_directives_that_exist(void)
         Error err = {{0}};
         const Setting *setting = setting_at(i);
         uint32_t at;
+        if (setting->status != SETTING_VARIANT)
+            EXPECT_EQ_IN(setting->name, setting_index(setting->name), i); /* sorted */
         EXPECT_EQ_IN(setting->name, setting_check(setting, setting->value, &err), true);
         EXPECT_EQ_IN(setting->name, config_set(&config, setting->name, setting->value, &err), true);
         if (setting->old_name[0])

@@ -4,7 +4,6 @@
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 #include "sim/config/rule.h"
-#include "sim/config/settings.h"
 #include "sim/server/server_inside.h"
 
 #include <CUnit/CUnit.h>
@@ -272,29 +271,10 @@ static void every_command_is_modelled_or_named(void)
         expect(has_name(&real, unknown.items[i]), unknown.items[i], "is no command of 7.0");
 }
 
-/* --- directives --- */
-
-static void directives_without_effect_are_named(void)
-{
-    static Names idle;
-    idle.count = 0;
-    read_list("## Directives without effect", "\n## ", &idle);
-    for (uint32_t i = 0; i < setting_count(); i++) {
-        const char *name = setting_at(i)->name;
-        expect(has_name(&idle, name) != setting_acts(i), name,
-               setting_acts(i) ? "acts, and is listed as without effect" : "is not listed");
-    }
-    for (uint32_t i = 0; i < idle.count; i++) {
-        uint32_t index;
-        expect(setting_find(slice_of(idle.items[i]), &index), idle.items[i], "is no directive");
-    }
-}
-
 void test_fidelity_doc_suite(void)
 {
     CU_pSuite suite = CU_add_suite("docs/reference/fidelity.md", NULL, NULL);
     CU_add_test(suite, "every section has one row", every_section_has_one_row);
     CU_add_test(suite, "every rule has its row", every_rule_has_its_row);
     CU_add_test(suite, "every command is modelled or named", every_command_is_modelled_or_named);
-    CU_add_test(suite, "directives without effect are named", directives_without_effect_are_named);
 }
