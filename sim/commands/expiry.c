@@ -69,6 +69,7 @@ static uint32_t expire_place(Keyspace *keys, uint32_t place, uint64_t now_ms, ui
     uint32_t seen = 0;
     for (Key *next, *key = keyspace_at_place(keys, place); key; key = next) {
         next = key->table_next;
+        if (keyspace_is_hidden(keys, key->slot)) continue; /* the source of the slot deletes it */
         seen += key->expire_ms != 0;
         if (!key_is_expired(key, now_ms)) continue;
         expiry_remove(keys, key, stream);
@@ -80,8 +81,10 @@ static uint32_t expire_place(Keyspace *keys, uint32_t place, uint64_t now_ms, ui
 uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, uint32_t *place, Text *stream)
 {
     uint32_t total = 0, places = keyspace_places(keys);
-    while (keyspace_expires_count(keys) > 0 && total < most) {
-        uint32_t seen = 0, deleted = 0, wanted = keyspace_expires_count(keys);
+    while (total < most) {
+        uint32_t seen = 0, deleted = 0, wanted;
+        keyspace_seen_count(keys, &wanted);
+        if (wanted == 0) break;
         if (wanted > LOOK_AT) wanted = LOOK_AT;
         for (uint32_t i = 0; i < places && seen < wanted; i++) {
             *place = (*place + 1) & (places - 1);

@@ -103,7 +103,8 @@ static Key *take_best(EvictionPool *pool, const EvictionRound *round, uint32_t *
         Keyspace *keys = best->db < round->count ? round->databases[best->db] : NULL;
         Key *key = keys ? keyspace_find(keys, blob_slice(best->name)) : NULL;
         take_out(pool, pool->count - 1, round->mem);
-        if (key && (key->expire_ms != 0 || !is_volatile(round->cfg))) return key;
+        if (!key || keyspace_is_hidden(keys, key->slot)) continue;
+        if (key->expire_ms != 0 || !is_volatile(round->cfg)) return key;
     }
     return NULL;
 }
@@ -123,8 +124,8 @@ static bool has_any(const EvictionRound *round)
     for (uint32_t db = 0; db < round->count; db++) {
         const Keyspace *keys = round->databases[db];
         if (!keys) continue;
-        if (is_volatile(round->cfg) ? keyspace_expires_count(keys) : keyspace_count(keys))
-            return true;
+        uint32_t expires, count = keyspace_seen_count(keys, &expires);
+        if (is_volatile(round->cfg) ? expires : count) return true;
     }
     return false;
 }

@@ -51,6 +51,7 @@ struct Keyspace {
     Blob open_slots;
     uint64_t libraries_version;
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
+    uint32_t hidden_count, hidden_expires;
 };
 #define HIDDEN_SIZE (BITSET_WORDS(SLOT_COUNT) * sizeof(uint64_t))
 
@@ -234,6 +235,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     keyspace->slots->last[key->slot] = key;
     keyspace->slots->counts[key->slot]++;
     keyspace->count++;
+    keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
     return key;
 }
@@ -257,7 +259,8 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     else keyspace->slots->last[key->slot] = key->slot_prev;
     keyspace->slots->counts[key->slot]--;
     keyspace->count--;
-    if (key->expire_ms != 0) keyspace->expires--;
+    keyspace->hidden_count -= keyspace_is_hidden(keyspace, key->slot);
+    keyspace_set_expiry(keyspace, key, 0);
 }
 
 void keyspace_remove(Keyspace *keyspace, Key *key)
@@ -300,6 +303,10 @@ void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)
 {
     if (key->expire_ms == 0 && expire_ms != 0) keyspace->expires++;
     if (key->expire_ms != 0 && expire_ms == 0) keyspace->expires--;
+    if (keyspace_is_hidden(keyspace, key->slot)) {
+        keyspace->hidden_expires += expire_ms != 0;
+        keyspace->hidden_expires -= key->expire_ms != 0;
+    }
     key->expire_ms = expire_ms;
 }
 
@@ -371,9 +378,16 @@ void keyspace_hide(Keyspace *keyspace, const uint64_t *slots)
 {
     if (keyspace->hidden) mem_free(keyspace->mem, keyspace->hidden, HIDDEN_SIZE);
     keyspace->hidden = NULL;
-    if (bitset_next(slots, SLOT_COUNT, 0) == SLOT_COUNT) return;
+    keyspace->hidden_count = keyspace->hidden_expires = 0;
+    uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
+    if (slot == SLOT_COUNT) return;
     keyspace->hidden = mem_alloc(keyspace->mem, HIDDEN_SIZE);
     memcpy(keyspace->hidden, slots, HIDDEN_SIZE);
+    for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        keyspace->hidden_count += keyspace->slots->counts[slot];
+        for (const Key *key = keyspace->slots->first[slot]; key; key = key->slot_next)
+            keyspace->hidden_expires += key->expire_ms != 0;
+    }
 }
 
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot)
@@ -383,17 +397,8 @@ bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot)
 
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires)
 {
-    uint32_t seen = keyspace->count;
-    *expires = keyspace->expires;
-    uint32_t slot = keyspace->hidden ? bitset_next(keyspace->hidden, SLOT_COUNT, 0) : SLOT_COUNT;
-    for (; slot < SLOT_COUNT; slot = bitset_next(keyspace->hidden, SLOT_COUNT, slot + 1)) {
-        const Key *key = keyspace->slots->first[slot];
-        for (; key; key = key->slot_next) {
-            seen--;
-            *expires -= key->expire_ms != 0;
-        }
-    }
-    return seen;
+    *expires = keyspace->expires - keyspace->hidden_expires;
+    return keyspace->count - keyspace->hidden_count;
 }
 
 /* --- libraries of functions --- */
@@ -507,13 +512,15 @@ uint64_t keyspace_memory(const Keyspace *keyspace)
 uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, Key **keys,
                          uint32_t count)
 {
-    uint32_t found = 0, there = is_volatile ? keyspace->expires : keyspace->count;
+    uint32_t found = 0, expires, there = keyspace_seen_count(keyspace, &expires);
+    if (is_volatile) there = expires;
     if (there == 0) return 0;
     if (count > there) count = there;
     uint32_t place = rng_below(rng, keyspace->places);
     for (uint32_t i = 0; i < keyspace->places && found < count; i++) {
         Key *key = keyspace->table[(place + i) & (keyspace->places - 1)];
         for (; key && found < count; key = key->table_next) {
+            if (keyspace_is_hidden(keyspace, key->slot)) continue;
             if (key->expire_ms != 0 || !is_volatile) keys[found++] = key;
         }
     }
