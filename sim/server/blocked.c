@@ -4,6 +4,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
 #include "sim/commands/cmd_stream.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <string.h>
@@ -342,15 +343,26 @@ static bool redirect_blocked(Server *server, Client *client)
     return true;
 }
 
+/* Ends a wait whose error reply is written. Redis 7.0 counts a plain call, Redis 8 a failed one, and Valkey a
+ * call that is also rejected. */
+static void end_interrupted(Server *server, Client *client, NodeEnv *env)
+{
+    bool is_error = rule_on(env->rules, RULE_UNBLOCK_ERROR_COUNTED);
+    bool is_rejected = is_error && rule_on(env->rules, RULE_BLOCKED_REDIRECTED);
+    note_ended(server, client, is_error && !is_rejected, env);
+    if (is_rejected) callstats_rejected(&(Request){.server = server, .row = client->blocked.row});
+    unblock(server, client);
+    server_flush(server, client, env);
+}
+
 /* clientsCron looks at each client about once a second, and at all in each tick while they are few.
  */
 void blocked_on_cron(Server *server, NodeEnv *env)
 {
     for (uint32_t i = 0; i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
-        if (client->block != BLOCK_KEYS || !redirect_blocked(server, client)) continue;
-        unblock(server, client);
-        server_flush(server, client, env);
+        if (client->block == BLOCK_KEYS && redirect_blocked(server, client))
+            end_interrupted(server, client, env);
     }
 }
 
@@ -367,16 +379,19 @@ bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env)
 
 /* disconnectAllBlockedClients: whoever waits for the end of a pause stays, as its command has not
  * begun. */
-void blocked_disconnect_all(Server *server, NodeEnv *env)
+void blocked_on_new_primary(Server *server, NodeEnv *env)
 {
+    if (rule_on(env->rules, RULE_BLOCKED_REDIRECTED)) {
+        blocked_on_cron(server, env);
+        return;
+    }
     for (uint32_t i = 0; i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
         if (client->block == BLOCK_NONE || client->block == BLOCK_PAUSE) continue;
         reply_error(&client->reply,
                     "UNBLOCKED force unblock from blocking operation, instance state changed "
                     "(master -> replica?)");
-        unblock(server, client);
         client->close_after_reply = true;
-        server_flush(server, client, env);
+        end_interrupted(server, client, env);
     }
 }

@@ -7,6 +7,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
 #include "sim/cluster/link.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
 
@@ -47,9 +48,9 @@ static uint16_t slot_of(Slice channel)
     return keyslot_of(channel.size ? channel.chars : "", channel.size);
 }
 
-static bool serves(const Node *node, NodeId owner)
+static ShardSlot shard_slot_now(const Node *node, uint16_t slot)
 {
-    return owner == node->self || (owner != NODE_NONE && owner == node->peers[node->self].primary);
+    return (ShardSlot){slot, node->owner[slot], node_owner_here(node), !node_is_primary(node)};
 }
 
 /* From now on pubsub_check_slots looks at the slot of this sharded channel. */
@@ -60,8 +61,7 @@ static void watch_slot(Server *server, Slice channel)
     for (uint32_t i = 0; i < server->shard_slots.count; i++) {
         if (server->shard_slots.items[i].slot == slot) return;
     }
-    ShardSlot watched = {slot, node->owner[slot], serves(node, node->owner[slot])};
-    array_push(server->mem, &server->shard_slots, watched);
+    array_push(server->mem, &server->shard_slots, shard_slot_now(node, slot));
 }
 
 static void subscribe(Request *request, ChannelKind kind, const char *what)
@@ -231,17 +231,28 @@ static void drop_channels(Server *server, uint16_t slot, NodeEnv *env)
     }
 }
 
-/* clusterDelSlot: whoever loses a slot that it or its primary served drops the slot's channels: a
- * demoted primary and its other replicas, too. The replica that was promoted keeps them. */
+/* clusterDelSlot. In 7.0, a node drops the channels of a slot that its shard's primary loses, unless the node is no
+ * longer a replica by then: a promoted replica keeps them. Newer versions drop them at every change of the owner,
+ * and when the node starts to replicate a primary that does not own the slot (§13.2). */
+static bool loses_channels(const Node *node, const ShardSlot *before, const Rules *rules)
+{
+    NodeId owner = node->owner[before->slot], primary = node_owner_here(node);
+    bool has_moved = before->owner != NODE_NONE && owner != before->owner;
+    bool has_new_primary = primary != before->primary && primary != node->self;
+    if (rule_on(rules, RULE_SHARD_CHANNELS_DROPPED))
+        return has_moved || (has_new_primary && owner != primary);
+    bool is_promoted = before->is_replica && primary == node->self;
+    return has_moved && before->owner == before->primary && !is_promoted;
+}
+
 void pubsub_check_slots(Server *server, NodeEnv *env)
 {
     const Node *node = server->parts.node;
     for (uint32_t i = server->shard_slots.count; i-- > 0;) {
         ShardSlot *watched = &server->shard_slots.items[i];
         uint16_t slot = watched->slot;
-        NodeId owner = node->owner[slot];
-        bool is_lost = owner != watched->owner && owner != node->self && watched->is_ours;
-        *watched = (ShardSlot){slot, owner, serves(node, owner)};
+        bool is_lost = loses_channels(node, watched, env->rules);
+        *watched = shard_slot_now(node, slot);
         if (!is_lost) continue;
         array_remove(&server->shard_slots, i);
         drop_channels(server, slot, env);

@@ -137,7 +137,7 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
                                const RedirectQuery *query, Mem *mem)
 {
     Keys found = {.owner = NODE_NONE, .migrating_to = NODE_NONE, .importing_from = NODE_NONE};
-    uint32_t flags = 0;
+    uint32_t flags = query->has_pubsub ? CF_SHARDED : 0;
     bool writes = false;
     for (uint32_t i = 0; i < query->count; i++) {
         const RedirectCommand *command = &query->commands[i];

@@ -144,6 +144,9 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                            .is_queued = request->client->in_multi &&
                                         !command_is(request->row, COMMAND_EXEC) &&
                                         rule_on(request->env->rules, RULE_EXEC_FINDS_KEYS),
+                           .has_pubsub = command_is(request->row, COMMAND_EXEC) &&
+                                         multi_has(request->client, CF_PUBSUB) &&
+                                         rule_on(request->env->rules, RULE_PUBSUB_ROUTES_EXEC),
                            .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
     return redirect_decide(server->parts.node, server->parts.keys, request->now_ms, &query,
                            server->mem);

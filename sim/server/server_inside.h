@@ -27,7 +27,8 @@ typedef struct Output { /* bytes for a client, waiting to be taken */
 typedef struct ShardSlot { /* a slot with sharded channels, as the node last saw it */
     uint16_t slot;
     NodeId owner;
-    bool is_ours; /* this node or its primary served it */
+    NodeId primary; /* of this node's shard: node_owner_here */
+    bool is_replica;
 } ShardSlot;
 
 #define SERVER_DATABASES 16
@@ -326,7 +327,7 @@ void blocked_on_cron(Server *server, NodeEnv *env); /* whose slot went elsewhere
 void blocked_serve(Server *server, NodeEnv *env);   /* time-outs; whoever waits for what has come */
 /* CLIENT UNBLOCK: as if its time were over, or with an error; false when it does not wait. */
 bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env);
-/* The node became a replica: whoever waits in a command is told so, and its connection ends. */
-void blocked_disconnect_all(Server *server, NodeEnv *env);
+/* The node has a new primary: blocked clients get an error and are disconnected, or are redirected (§13.6). */
+void blocked_on_new_primary(Server *server, NodeEnv *env);
 
 #endif
