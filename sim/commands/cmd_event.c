@@ -54,7 +54,7 @@ void cmd_tell_change(Cmd *cmd, const Key *key)
 {
     KeyEvents *events = keyspace_events(cmd->keys);
     if (events->wanted == 0) return;
-    events_tell(events, events_class_of(key->value.type),
+    events_tell(events, keyspace_number(cmd->keys), events_class_of(key->value.type),
                 cmd->event ? cmd->event : event_of(cmd->row), (Slice){key->name, key->size},
                 key->value.type == VALUE_STRING ? EVENT_EACH : EVENT_ONCE, cmd->mem);
 }

@@ -7,7 +7,6 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
-#include "sim/config/rule.h"
 #include "sim/store/journal.h"
 
 #include <inttypes.h>
@@ -62,10 +61,11 @@ void cmd_flushall(Cmd *cmd)
         return;
     }
     bool sync = cmd->argc == 2 && slice_is(cmd->argv[1], "sync");
-    cmd->frees_aside = !sync && (cmd->argc == 2 || (cmd->cfg && cmd->cfg->lazy_user_flush));
-    keyspace_free_aside(cmd->keys, cmd->frees_aside);
-    keyspace_clear(cmd->keys);
-    journal_commit(cmd->keys, KEY_DROPPED, 0);
+    bool aside = !sync && (cmd->argc == 2 || (cmd->cfg && cmd->cfg->lazy_user_flush));
+    keyspace_free_aside(cmd->keys, aside);
+    if (command_is(cmd->row, COMMAND_FLUSHALL)) keyspace_clear_all(cmd->keys);
+    else keyspace_clear(cmd->keys);
+    journal_commit(keyspace_database(cmd->keys, 0), KEY_DROPPED, 0);
     cmd->dirty++; /* also when there was nothing: replicas may have more (flushallCommand) */
     reply_status(cmd->reply, "OK");
 }
@@ -137,7 +137,7 @@ void cmd_scan(Cmd *cmd)
     }
     work_add(cmd_work(cmd), WORK_KEY, (uint64_t)looked);
     /* Empty slots behind the last one looked at need no call of their own. */
-    while (slot < SLOT_COUNT && keyspace_slot_counts(cmd->keys)[slot] == 0) slot++;
+    while (slot < SLOT_COUNT && !keyspace_first_of_slot(cmd->keys, (uint16_t)slot)) slot++;
     reply_array(cmd->reply, 2);
     reply_bulk_format(cmd->reply, "%" PRIu32, slot % SLOT_COUNT);
     reply_array(cmd->reply, given);
@@ -177,66 +177,6 @@ void cmd_rename(Cmd *cmd)
     if (!same) move_value(cmd, from, cmd->argv[2]);
     if (only_new) reply_integer(cmd->reply, 1);
     else reply_status(cmd->reply, "OK");
-}
-
-static bool read_copy_options(Cmd *cmd, bool *replace)
-{
-    int64_t db = 0;
-    for (uint32_t i = 3; i < cmd->argc; i++) {
-        if (slice_is(cmd->argv[i], "replace")) {
-            *replace = true;
-        } else if (slice_is(cmd->argv[i], "db") && i + 1 < cmd->argc) {
-            if (!cmd_integer(cmd, ++i, &db)) return false;
-        } else {
-            cmd_reply_syntax(cmd);
-            return false;
-        }
-    }
-    if (db != 0) {
-        bool has_one = rule_on(cmd->rules, RULE_REPLIES_OF_REDIS) ||
-                       rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY);
-        reply_error(cmd->reply,
-                    has_one ? "ERR DB index is out of range"
-                            : "ERR Copying to another database is not allowed in cluster mode");
-    }
-    return db == 0;
-}
-
-void cmd_copy(Cmd *cmd)
-{
-    bool replace = false;
-    if (!read_copy_options(cmd, &replace)) return;
-    if (slice_equal(cmd->argv[1], cmd->argv[2])) {
-        reply_error(cmd->reply, "ERR source and destination objects are the same");
-        return;
-    }
-    cmd->looks_up = true; /* lookupKeyRead for the source */
-    Key *from = cmd_lookup(cmd, cmd->argv[1]);
-    cmd->looks_up = false;
-    Key *old = cmd_lookup(cmd, cmd->argv[2]);
-    if (!from || (old && !replace)) {
-        reply_integer(cmd->reply, 0);
-        return;
-    }
-    if (old) keyspace_remove(cmd->keys, old);
-    Key *to = cmd_need(cmd, cmd->argv[2]);
-    to->value = value_copy(cmd->mem, &from->value);
-    work_read(cmd_work(cmd), &from->value, value_count(&from->value));
-    work_build(cmd_work(cmd), &from->value);
-    keyspace_set_expiry(cmd->keys, to, from->expire_ms);
-    cmd_changed_by(cmd, to, "copy_to");
-    reply_integer(cmd->reply, 1);
-}
-
-/* A cluster of Valkey can have several databases, but has one unless it is told otherwise. */
-void cmd_move(Cmd *cmd)
-{
-    int64_t db;
-    if (!rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY))
-        reply_error(cmd->reply, "ERR MOVE is not allowed in cluster mode");
-    else if (cmd_integer(cmd, 2, &db))
-        reply_error(cmd->reply, db == 0 ? "ERR source and destination objects are the same"
-                                        : "ERR DB index is out of range");
 }
 
 /* --- times to live --- */

@@ -76,7 +76,6 @@ struct Cmd {
     void *client;      /* the server's Client; NULL in tests of the store alone */
 
     bool reads_loose; /* it has looked at a value with loose elements (work.h) */
-    bool frees_aside; /* FLUSHALL: a thread does it */
 
     /* what it leaves */
     uint64_t dirty; /* changes made: 0 is not propagated */

@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/store/select.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -57,7 +58,9 @@ void expiry_apply(Cmd *cmd, Key *key, uint64_t expire_ms)
 void expiry_remove(Keyspace *keys, Key *key, Text *stream)
 {
     Slice words[] = {slice_of("DEL"), {key->name, key->size}};
+    select_enter(stream, keys);
     resp_request(stream, words, 2);
+    select_leave(stream, keys);
     keyspace_tell(keys, EVENT_EXPIRED, "expired", words[1]);
     keyspace_remove_as(keys, key, KEY_EXPIRED);
 }
@@ -78,8 +81,9 @@ static uint32_t expire_place(Keyspace *keys, uint32_t place, uint64_t now_ms, ui
     return seen;
 }
 
-uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, uint32_t *place, Text *stream)
+static uint32_t expire_database(Keyspace *keys, uint64_t now_ms, uint32_t most, Text *stream)
 {
+    uint32_t *place = keyspace_expiry_place(keys);
     uint32_t total = 0, places = keyspace_places(keys);
     while (total < most) {
         uint32_t seen = 0, deleted = 0, wanted;
@@ -93,5 +97,13 @@ uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, uint32_t *
         total += deleted;
         if (deleted * 100 <= seen * STALE_PERCENT) break;
     }
+    return total;
+}
+
+uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, Text *stream)
+{
+    uint32_t total = 0;
+    for (; keys && total < most; keys = keyspace_next_database(keys))
+        total += expire_database(keys, now_ms, most - total, stream);
     return total;
 }

@@ -25,8 +25,7 @@ void expiry_remove(Keyspace *keys, Key *key, Text *stream);
 /* activeExpireCycle, each 100 ms on a primary: looks at 20 keys that have an expiry, deletes the
  * expired ones, and goes on as long as more than a tenth of them were; ends after some `most` keys.
  * So a few expired keys among many others stay for a while, hidden. Appends the DELs to *stream.
- * *place is the caller's: where to go on. Returns how many were deleted. */
-uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, uint32_t *place,
-                      Text *stream);
+ * It visits `keys` and the databases after it. Returns how many were deleted. */
+uint32_t expiry_cycle(Keyspace *keys, uint64_t now_ms, uint32_t most, Text *stream);
 
 #endif

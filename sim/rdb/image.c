@@ -124,15 +124,28 @@ static void get_value(ByteReader *in, Value *value, Mem *mem)
 
 /* --- keyspaces --- */
 
-void image_save(const Keyspace *keys, ByteWriter *out)
+/* The keys of a database other than 0 follow a record without a name and a value, which has the
+ * database's number in place of an expiry. */
+static void put_database(const Keyspace *keys, ByteWriter *out)
 {
-    size_t start = out->size;
-    bytes_put_varint(out, keyspace_count(keys));
+    if (keyspace_count(keys) == 0) return;
+    if (keyspace_number(keys) != 0) {
+        bytes_put_text(out, "", 0);
+        bytes_put_varint(out, keyspace_number(keys));
+        bytes_put_u8(out, VALUE_NONE);
+    }
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
         bytes_put_text(out, key->name, key->size);
         bytes_put_varint(out, key->expire_ms);
         put_value(&key->value, out);
     }
+}
+
+void image_save(const Keyspace *keys, ByteWriter *out)
+{
+    size_t start = out->size;
+    bytes_put_varint(out, keyspace_total_count(keys));
+    for (const Keyspace *db = keys; db; db = keyspace_next_database(db)) put_database(db, out);
     bytes_put_varint(out, keyspace_library_count(keys));
     for (uint32_t i = 0; i < keyspace_library_count(keys); i++) {
         Slice source = keyspace_library(keys, i);
@@ -147,6 +160,18 @@ uint64_t image_count(Slice bytes)
 {
     ByteReader in = {.bytes = (const uint8_t *)bytes.chars, .size = bytes.size};
     return bytes.size > 0 ? bytes_get_varint(&in) : 0;
+}
+
+/* The database of the next key. */
+static Keyspace *get_database(Keyspace *keys, ByteReader *in)
+{
+    ByteReader ahead = *in;
+    Slice name = get_slice(&ahead);
+    uint64_t number = bytes_get_varint(&ahead);
+    bool selects = name.size == 0 && bytes_get_u8(&ahead) == VALUE_NONE && !ahead.failed;
+    if (!selects || number > INT32_MAX) return keys;
+    *in = ahead;
+    return keyspace_database(keys, (uint32_t)number);
 }
 
 static bool load_key(Keyspace *keys, ByteReader *in, Mem *mem)
@@ -178,7 +203,7 @@ static bool load_libraries(Keyspace *keys, ByteReader *in)
 
 bool image_load(Keyspace *keys, Slice bytes, Mem *mem)
 {
-    keyspace_clear(keys);
+    keyspace_clear_all(keys);
     keyspace_clear_libraries(keys);
     if (bytes.size < 9) return false;
     const uint8_t *start = (const uint8_t *)bytes.chars;
@@ -186,12 +211,16 @@ bool image_load(Keyspace *keys, Slice bytes, Mem *mem)
     ByteReader in = {.bytes = start, .size = bytes.size - 8};
     bool fine = bytes_get_u64(&sum) == hash_bytes(HASH_START, start, in.size);
     uint64_t count = fine ? bytes_get_varint(&in) : 0;
-    for (uint64_t i = 0; i < count && fine; i++) fine = load_key(keys, &in, mem);
+    Keyspace *db = keys;
+    for (uint64_t i = 0; i < count && fine; i++) {
+        db = get_database(db, &in);
+        fine = load_key(db, &in, mem);
+    }
     fine = fine && load_libraries(keys, &in);
     keyspace_set_open_slots(keys, fine && in.at < in.size ? get_slice(&in) : (Slice){0});
     fine = fine && !in.failed && in.at == in.size;
     if (!fine) {
-        keyspace_clear(keys);
+        keyspace_clear_all(keys);
         keyspace_clear_libraries(keys);
     }
     return fine;

@@ -8,7 +8,7 @@
 #include "sim/base/bytes.h"
 #include "sim/store/keyspace.h"
 
-/* All keys with their expiries, and the libraries of functions. */
+/* The keys of all databases with their expiries, and the libraries of functions. */
 void image_save(const Keyspace *keys, ByteWriter *out);
 uint64_t image_count(Slice bytes); /* keys in them */
 /* Replaces the contents of `keys`; false (and empty keys) for bytes that are none. */

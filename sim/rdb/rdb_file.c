@@ -42,10 +42,10 @@ static void put_about(ByteWriter *out, const RdbAbout *about)
     put_number_about(out, "aof-base", 0);
 }
 
-static void put_database(const Keyspace *keys, uint32_t number, ByteWriter *out)
+static void put_database(const Keyspace *keys, ByteWriter *out)
 {
     bytes_put_u8(out, RDB_DATABASE);
-    rdb_put_length(out, number);
+    rdb_put_length(out, keyspace_number(keys));
     bytes_put_u8(out, RDB_SIZES);
     rdb_put_length(out, keyspace_count(keys));
     rdb_put_length(out, keyspace_expires_count(keys));
@@ -60,7 +60,7 @@ static void put_database(const Keyspace *keys, uint32_t number, ByteWriter *out)
     }
 }
 
-void rdb_file_write(const Keyspace *const *databases, uint32_t count, const RdbAbout *about,
+void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
                     ByteWriter *out)
 {
     char magic[MAGIC_BYTES + 1];
@@ -68,9 +68,9 @@ void rdb_file_write(const Keyspace *const *databases, uint32_t count, const RdbA
     snprintf(magic, sizeof(magic), "REDIS%04d", RDB_VERSION);
     bytes_put_raw(out, magic, MAGIC_BYTES);
     put_about(out, about);
-    rdb_put_libraries(databases[0], out);
-    for (uint32_t i = 0; i < count; i++)
-        if (databases[i] && keyspace_count(databases[i]) > 0) put_database(databases[i], i, out);
+    rdb_put_libraries(keys, out);
+    for (; keys && contents == RDB_ALL_DATA; keys = keyspace_next_database(keys))
+        if (keyspace_count(keys) > 0) put_database(keys, out);
     bytes_put_u8(out, RDB_END);
     bytes_put_u64(out, crc64_of(out->bytes + start, out->size - start));
 }

@@ -14,8 +14,9 @@ typedef struct RdbAbout {
     uint64_t offset;     /* the stream goes on behind it */
 } RdbAbout;
 
-/* `databases` may have NULLs, apart from the first, whose libraries are written even if `count` is 0. */
-void rdb_file_write(const Keyspace *const *databases, uint32_t count, const RdbAbout *about,
+typedef enum RdbContents { RDB_ALL_DATA, RDB_FUNCTIONS_ONLY } RdbContents;
+/* `keys` is database 0. */
+void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
                     ByteWriter *out);
 
 typedef struct RdbKey {

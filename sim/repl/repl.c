@@ -4,6 +4,7 @@
  * Redis: replication.c, whose function names are cited. */
 #include "sim/repl/repl_state.h"
 #include "sim/store/journal.h"
+#include "sim/store/select.h"
 #include "sim/trace/record.h"
 
 #define TICKS_PER_CRON 10 /* replicationCron runs once a second */
@@ -161,10 +162,11 @@ bool repl_take_replaced(Repl *repl)
 ReplPoint repl_point(const Repl *repl)
 {
     if (repl->primary == NODE_NONE) {
-        return (ReplPoint){repl->has_backlog, repl->id, repl->offset};
+        return (ReplPoint){repl->has_backlog, repl->id, repl->offset, repl->database};
     }
-    if (repl->state == REPL_CONNECTED) return (ReplPoint){true, repl->id, repl->offset};
-    return (ReplPoint){repl->cached, repl->cached_id, repl->cached_offset};
+    if (repl->state == REPL_CONNECTED)
+        return (ReplPoint){true, repl->id, repl->offset, repl->database};
+    return (ReplPoint){repl->cached, repl->cached_id, repl->cached_offset, repl->database};
 }
 
 void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_primary, NodeEnv *env)
@@ -173,6 +175,7 @@ void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_pri
     repl->data = data;
     if (!point->is_known) return;
     repl->offset = point->offset;
+    repl->database = point->database;
     if (is_primary) {
         repl->id2 = point->history;
         repl->id2_end = point->offset + 1;
@@ -240,7 +243,7 @@ void repl_flush(Repl *repl)
 {
     repl->data = 0;
     if (!repl->keys) return;
-    keyspace_clear(repl->keys);
+    keyspace_clear_all(repl->keys);
     journal_commit(repl->keys, KEY_DROPPED, 0);
     keyspace_clear_libraries(repl->keys);
 }
@@ -293,21 +296,39 @@ void repl_feed_again(Repl *repl, uint64_t bytes, NodeEnv *env)
     repl_note_changes(repl, env);
 }
 
+/* The commands with the SELECT commands that the stream needs. */
+static void add_selects(Repl *repl, Slice commands, Text *out)
+{
+    if (repl->keys && keyspace_next_database(repl->keys)) {
+        uint32_t selected = repl->is_selected ? repl->database : SELECT_NONE;
+        select_minimize(commands, &selected, out, out->mem);
+        if (selected == SELECT_NONE) return;
+        repl->database = selected;
+    } else {
+        select_append(out, 0);
+        text_append_bytes(out, commands.chars, commands.size);
+        repl->database = 0;
+    }
+    repl->is_selected = true;
+}
+
 void repl_append(Repl *repl, Slice commands, NodeEnv *env)
 {
-    static const char select[] = "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n";
     if (repl->primary != NODE_NONE || !repl->has_backlog) return;
-    if (repl->is_selected) {
+    if (repl->is_selected && !(repl->keys && keyspace_next_database(repl->keys))) {
         primary_append(repl, commands.size, commands, env);
     } else {
         Text all = {.mem = env->mem};
-        text_append(&all, "%s", select);
-        text_append_bytes(&all, commands.chars, commands.size);
-        repl->is_selected = true;
+        add_selects(repl, commands, &all);
         primary_append(repl, all.size, (Slice){text_chars(&all), all.size}, env);
         text_deinit(&all);
     }
     repl_note_changes(repl, env);
+}
+
+uint32_t *repl_stream_database(Repl *repl)
+{
+    return &repl->database;
 }
 
 /* --- links and messages --- */
@@ -388,7 +409,7 @@ void repl_facts(const Repl *repl, NodeFacts *facts)
         .repl_target_set = repl->primary != NODE_NONE,
         .repl_last_io_s = repl->last_io_s,
         .repl_down_since_s = repl->down_since_s,
-        .has_keys = repl->data > 0 || (repl->keys && keyspace_count(repl->keys) > 0),
+        .has_keys = repl->data > 0 || (repl->keys && keyspace_total_count(repl->keys) > 0),
         .slot_keys = repl->keys && repl->data == 0 ? keyspace_slot_counts(repl->keys) : NULL,
     };
 }

@@ -33,6 +33,7 @@ typedef struct ReplPoint {
     bool is_known;
     ReplHistory history;
     uint64_t offset;
+    uint32_t database; /* that the stream has selected there (repl-stream-db) */
 } ReplPoint;
 
 typedef enum ReplMsgKind {
@@ -57,10 +58,11 @@ typedef struct ReplMsg {
     uint32_t bytes; /* on the wire */
     ReplHistory history;
     uint64_t offset;
-    uint64_t stream; /* STREAM: how many bytes of stream; RDB: pieces still to come */
-    uint64_t data;   /* RDB, STREAM: size of the data set then */
-    AddrId addr;     /* PING, CONF: where the replica listens */
-    uint8_t version; /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
+    uint64_t stream;   /* STREAM: how many bytes of stream; RDB: pieces still to come */
+    uint64_t data;     /* RDB, STREAM: size of the data set then */
+    AddrId addr;       /* PING, CONF: where the replica listens */
+    uint32_t database; /* FULLRESYNC: as ReplPoint.database */
+    uint8_t version;   /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
     Blob
         content; /* STREAM: pieces, repl_stream.c; last RDB: the keyspace, image.h; CONF: password */
 } ReplMsg;
@@ -169,11 +171,13 @@ void repl_feed(Repl *repl, uint64_t bytes, NodeEnv *env);
 void repl_feed_again(Repl *repl, uint64_t bytes, NodeEnv *env);
 
 /* Commands that a primary propagates: the stream grows by these bytes (replicationFeedSlaves).
- * Nothing happens without a backlog, and on a replica. */
+ * They name their databases as select.h says. Nothing happens without a backlog, and on a replica. */
 void repl_append(Repl *repl, Slice commands, NodeEnv *env);
 /* What a replica has received and its server must apply, in order: whole commands. False when there
  * is nothing more. The bytes are good until the next call of any of these functions. */
 bool repl_next_apply(Repl *repl, Slice *commands);
+/* The database that the stream has selected. A replica's server updates it as it applies SELECT. */
+uint32_t *repl_stream_database(Repl *repl);
 /* WAIT: how many replicas acknowledged this offset. */
 uint32_t repl_acked_by(const Repl *repl, uint64_t offset);
 /* How many online replicas have said that they are Valkey (REPLCONF VERSION). */

@@ -17,7 +17,7 @@ ReplLoading repl_loading(const Repl *repl)
 
 void aside_begin(Repl *repl, NodeEnv *env)
 {
-    bool is_empty = repl->data == 0 && (!repl->keys || keyspace_count(repl->keys) == 0);
+    bool is_empty = repl->data == 0 && (!repl->keys || keyspace_total_count(repl->keys) == 0);
     if (repl->loading != REPL_LOADS_NOTHING) return;
     if (repl->load == REPL_LOAD_ASIDE) {
         bool same = repl_same_id(&repl->id, &repl->sync_id);

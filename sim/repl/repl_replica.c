@@ -135,6 +135,7 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg)
     repl->state = REPL_SYNC;
     repl->sync_id = msg->history;
     repl->sync_offset = msg->offset;
+    repl->sync_database = msg->database;
     repl->sync_version = msg->version;
 }
 
@@ -153,7 +154,7 @@ static void keep_rdb(Repl *repl, Slice image, uint64_t data, NodeEnv *env)
                    .version = repl->sync_version,
                    .image = blob_copy(env->mem, image),
                    .data = data,
-                   .point = {true, repl->sync_id, repl->sync_offset}};
+                   .point = {true, repl->sync_id, repl->sync_offset, repl->sync_database}};
     disk_put_rdb(repl->disk, rdb, env->mem);
 }
 
@@ -165,6 +166,7 @@ static void take_history(Repl *repl, NodeEnv *env)
     repl->id2 = (ReplHistory){{0}};
     repl->id2_end = 0;
     repl->offset = repl->sync_offset;
+    repl->database = repl->sync_database;
     primary_create_backlog(repl, env->mem);
     repl_new_primary_client(repl, env);
     repl->state = REPL_CONNECTED;

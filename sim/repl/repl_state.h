@@ -92,6 +92,7 @@ struct Repl {
     bool has_child;         /* the server saves or rewrites: no full synchronisation starts */
     bool wants_save;        /* a full synchronisation by way of the disk is to start */
     bool is_selected;       /* the stream has said which database it is about (slaveseldb) */
+    uint32_t database;      /* repl_stream_database */
     uint32_t good_replicas; /* as last counted: repl_good_replicas */
     ReplStats stats;
 
@@ -106,6 +107,7 @@ struct Repl {
     uint64_t cached_offset;
     ReplHistory sync_id; /* of the full sync in progress */
     uint64_t sync_offset;
+    uint32_t sync_database;
     uint8_t sync_version;
     bool is_copy_waiting;  /* all of it is on the disk, and the cron has not noticed that yet */
     bool was_copy_refused; /* the last one had a version that cannot be read */

@@ -55,6 +55,7 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
     ReplMsg reply = {.kind = REPLMSG_FULLRESYNC,
                      .history = repl->id,
                      .offset = offset,
+                     .database = repl->database,
                      .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
     repl_send(repl, attached->link, reply, env);
 }

@@ -77,7 +77,7 @@ typedef struct Client {
     bool is_internal;       /* another node of the cluster: slottask.h */
     NodeId stands_for;      /* ... which one it says it is */
     bool no_evict;          /* CLIENT NO-EVICT: shown in CLIENT LIST */
-    uint8_t db;             /* SELECT; 0 in cluster mode */
+    uint32_t db;            /* SELECT */
     const CommandRow *last; /* its last command; NULL */
     TrackingClient tracking;
     char name[64];

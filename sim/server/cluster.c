@@ -22,10 +22,11 @@ static void count_keys(Request *request)
 {
     int64_t slot;
     Reply *reply = &request->client->reply;
+    const Keyspace *keys = server_keys(request->server, request->client);
     if (!read_slot(request->argv[2], &slot, reply)) return;
     if (slot < 0 || slot >= SLOT_COUNT) reply_error(reply, "ERR Invalid slot");
     else if (is_on_its_way(request, (uint32_t)slot)) reply_integer(reply, 0);
-    else reply_integer(reply, keyspace_slot_counts(request->server->parts.keys)[slot]);
+    else reply_integer(reply, keyspace_count_of_slot(keys, (uint16_t)slot));
 }
 
 /* The newest first. */
@@ -33,14 +34,15 @@ static void get_keys(Request *request)
 {
     int64_t slot, most;
     Reply *reply = &request->client->reply;
-    const Keyspace *keys = request->server->parts.keys;
+    const Keyspace *keys = server_keys(request->server, request->client);
     if (!read_slot(request->argv[2], &slot, reply) || !read_slot(request->argv[3], &most, reply))
         return;
     if (slot < 0 || slot >= SLOT_COUNT || most < 0) {
         reply_error(reply, "ERR Invalid slot or number of keys");
         return;
     }
-    uint32_t count = is_on_its_way(request, (uint32_t)slot) ? 0 : keyspace_slot_counts(keys)[slot];
+    uint32_t count =
+        is_on_its_way(request, (uint32_t)slot) ? 0 : keyspace_count_of_slot(keys, (uint16_t)slot);
     if (most < count) count = (uint32_t)most;
     reply_array(reply, count);
     const Key *key = keyspace_last_of_slot(keys, (uint16_t)slot); /* slotToKeyAddEntry */

@@ -271,8 +271,6 @@ void configure_keyspaces(Server *server)
                           .zset_value = kept_number(server, "zset-max-listpack-value"),
                           .set_entries = kept_number(server, "set-max-intset-entries")};
     keyspace_set_limits(server->parts.keys, &limits);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++)
-        if (server->databases[db]) keyspace_set_limits(server->databases[db], &limits);
 }
 
 /* Those that a part of the server keeps in its own form. */

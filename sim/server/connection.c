@@ -58,27 +58,6 @@ void do_reset(Request *request)
     reply_status(&client->reply, "RESET");
 }
 
-void do_select(Request *request)
-{
-    int64_t db;
-    Reply *reply = &request->client->reply;
-    if (!slice_integer(request->argv[1], &db)) {
-        reply_error(reply, "ERR value is not an integer or out of range");
-    } else if (db < INT32_MIN || db > INT32_MAX) {
-        reply_error(reply, "ERR value is out of range, value must between %d and %d", INT32_MIN,
-                    INT32_MAX);
-    } else if (db != 0 && server_in_cluster(request->server)) {
-        bool has_one = rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY); /* cluster-databases */
-        reply_error(reply, has_one ? "ERR DB index is out of range"
-                                   : "ERR SELECT is not allowed in cluster mode");
-    } else if (db < 0 || db >= SERVER_DATABASES) {
-        reply_error(reply, "ERR DB index is out of range");
-    } else {
-        request->client->db = (uint8_t)db;
-        reply_ok(request);
-    }
-}
-
 /* --- HELLO --- */
 
 static bool hello_options(Request *request)

@@ -32,6 +32,7 @@ static void end_loading(Server *server, NodeEnv *env)
     server->persist.is_loading = false;
     server->copy_slice = 0;
     repl_load_copy(server->parts.repl, env);
+    (void)databases_check_loaded(server, env);
     slotkeys_forget(server);
     setslot_take_open(server, env);
 }
@@ -49,6 +50,7 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
         persist_stop_child(server); /* its file would be the older one */
     if (looks == 0 || span == 0) {
         repl_load_copy(server->parts.repl, env);
+        (void)databases_check_loaded(server, env);
         slotkeys_forget(server);
         setslot_take_open(server, env);
         return span;

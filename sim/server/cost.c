@@ -23,9 +23,5 @@ SimSpan cost_of(const Request *request, uint32_t reply_bytes)
 
 SimSpan cost_of_work(Server *server)
 {
-    SimSpan cost = work_take(keyspace_work(server->parts.keys));
-    for (uint32_t i = 1; i < SERVER_DATABASES; i++) {
-        if (server->databases[i]) cost += work_take(keyspace_work(server->databases[i]));
-    }
-    return cost;
+    return work_take(keyspace_work(server->parts.keys));
 }

@@ -133,10 +133,10 @@ void debug_digest_value(Request *request)
 #define DIGEST_HASHES (4 * SIM_US)
 
 /* The keys have no order; the databases have one, and each its number. */
-static void add_database(uint8_t digest[SHA1_SIZE], uint32_t db, const Keyspace *keys,
-                         Server *server)
+static void add_database(uint8_t digest[SHA1_SIZE], const Keyspace *keys, Server *server)
 {
-    char number[4] = {0, 0, 0, (char)db};
+    uint32_t db = keyspace_number(keys);
+    char number[4] = {(char)(db >> 24), (char)(db >> 16), (char)(db >> 8), (char)db};
     if (keyspace_count(keys) == 0) return;
     mix(digest, (Slice){number, sizeof(number)});
     for (const Key *key = NULL; (key = keyspace_next(keys, key));) {
@@ -152,9 +152,7 @@ void debug_digest(Request *request)
 {
     Server *server = request->server;
     uint8_t digest[SHA1_SIZE] = {0};
-    add_database(digest, 0, server->parts.keys, server);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++) {
-        if (server->databases[db]) add_database(digest, db, server->databases[db], server);
-    }
+    for (const Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
+        add_database(digest, keys, server);
     reply_digest(&request->client->reply, digest);
 }

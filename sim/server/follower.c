@@ -31,17 +31,14 @@ bool follower_note(Request *request, Slice option, Slice value)
 static void append_file(Request *request, ByteWriter *out)
 {
     Server *server = request->server;
-    const Keyspace *databases[SERVER_DATABASES];
     Text id = {.mem = server->mem};
     repl_append_id(server->parts.repl, &id);
-    for (uint32_t i = 0; i < SERVER_DATABASES; i++) databases[i] = server->databases[i];
-    databases[0] = server->parts.keys;
     RdbAbout about = {.unix_s = request->now_ms / 1000,
                       .memory = server_memory(server),
                       .history = text_chars(&id),
                       .offset = repl_offset(server->parts.repl)};
-    rdb_file_write(databases, request->client->follower.no_keys ? 0 : SERVER_DATABASES, &about,
-                   out);
+    RdbContents contents = request->client->follower.no_keys ? RDB_FUNCTIONS_ONLY : RDB_ALL_DATA;
+    rdb_file_write(server->parts.keys, contents, &about, out);
     text_deinit(&id);
 }
 

@@ -174,11 +174,10 @@ static void info_keyspace(const Request *request, Text *out)
 {
     bool counts_hidden = rule_on(request->env->rules, RULE_SLOT_IMPORT);
     text_append(out, "# Keyspace\r\n");
-    for (uint32_t db = 0; db < SERVER_DATABASES; db++) {
-        const Keyspace *keys =
-            db == 0 ? request->server->parts.keys : request->server->databases[db];
-        uint32_t expires, count = keys ? keyspace_seen_count(keys, &expires) : 0;
-        if (keys && counts_hidden) { /* Redis 8.6 */
+    const Keyspace *keys = request->server->parts.keys;
+    for (; keys; keys = keyspace_next_database(keys)) {
+        uint32_t db = keyspace_number(keys), expires, count = keyspace_seen_count(keys, &expires);
+        if (counts_hidden) { /* Redis 8.6 */
             count = keyspace_count(keys);
             expires = keyspace_expires_count(keys);
         }

@@ -137,10 +137,9 @@ static void tell_ratio(Reply *reply, const char *name, uint64_t part, uint64_t w
 static uint32_t tell_databases(Reply *reply, const Server *server)
 {
     uint32_t told = 0;
-    for (uint32_t db = 0; db < SERVER_DATABASES; db++) {
-        const Keyspace *keys = db == 0 ? server->parts.keys : server->databases[db];
-        if (!keys || keyspace_count(keys) == 0) continue;
-        reply_bulk_format(reply, "db.%" PRIu32, db);
+    for (const Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys)) {
+        if (keyspace_count(keys) == 0) continue;
+        reply_bulk_format(reply, "db.%" PRIu32, keyspace_number(keys));
         reply_map(reply, 3);
         tell(reply, "overhead.hashtable.main", keyspace_count(keys) * KEY_OVERHEAD);
         tell(reply, "overhead.hashtable.expires", keyspace_expires_count(keys) * EXPIRES_OVERHEAD);
@@ -151,21 +150,14 @@ static uint32_t tell_databases(Reply *reply, const Server *server)
     return told;
 }
 
-static uint64_t count_keys(const Server *server)
-{
-    uint64_t count = keyspace_count(server->parts.keys);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++)
-        if (server->databases[db]) count += keyspace_count(server->databases[db]);
-    return count;
-}
-
 void memory_stats(Request *request)
 {
     static const char *const none[] = {"clients.slaves", "clients.normal", "cluster.links",
                                        "aof.buffer",     "lua.caches",     "functions.caches"};
     Reply *reply = &request->client->reply;
     MemoryFigures now = figures_of(request->server);
-    uint64_t keys = count_keys(request->server), data = now.used - now.startup;
+    uint64_t keys = keyspace_total_count(request->server->parts.keys),
+             data = now.used - now.startup;
     uint32_t mark = reply_mark(reply);
     tell(reply, "peak.allocated", now.peak);
     tell(reply, "total.allocated", now.used);

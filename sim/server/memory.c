@@ -2,16 +2,11 @@
  * (protocol.md §10.6; redis-server 7.0: evict.c, performEvictions). */
 #include "sim/server/cost.h"
 #include "sim/server/server_inside.h"
-
-#include <string.h>
+#include "sim/store/select.h"
 
 uint64_t memory_data(const Server *server)
 {
-    uint64_t bytes = keyspace_memory(server->parts.keys);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++) {
-        if (server->databases[db]) bytes += keyspace_memory(server->databases[db]);
-    }
-    return bytes;
+    return keyspace_memory(server->parts.keys);
 }
 
 uint64_t memory_used(const Server *server)
@@ -27,8 +22,10 @@ uint64_t server_memory(const Server *server)
 static void evict(Server *server, uint32_t db, Key *key, Text *stream)
 {
     Slice words[] = {slice_of("DEL"), {key->name, key->size}};
-    if (db == 0) resp_request(stream, words, 2); /* the stream has no other */
-    Keyspace *keys = db == 0 ? server->parts.keys : server->databases[db];
+    Keyspace *keys = keyspace_database(server->parts.keys, db);
+    select_enter(stream, keys);
+    resp_request(stream, words, 2);
+    select_leave(stream, keys);
     keyspace_free_aside(keys, server->parts.node->cfg.lazy_eviction);
     keyspace_tell(keys, EVENT_EVICTED, "evicted", words[1]);
     keyspace_remove_as(keys, key, KEY_EXPIRED);
@@ -41,16 +38,12 @@ static void evict(Server *server, uint32_t db, Key *key, Text *stream)
 bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env)
 {
     const NodeConfig *cfg = &server->parts.node->cfg;
-    Keyspace *databases[SERVER_DATABASES];
     Text stream = {.mem = server->mem};
     if (cfg->maxmemory == 0 || memory_used(server) <= cfg->maxmemory) return true;
     if (server_is_replica(server) && cfg->replica_ignore_maxmemory) return true;
     if (pause_now(server, now_ms) != PAUSE_OFF) return true; /* the data set must not change now */
-    memcpy(databases, server->databases, sizeof(databases));
-    databases[0] = server->parts.keys;
     EvictionRound round = {.cfg = cfg,
-                           .databases = databases,
-                           .count = SERVER_DATABASES,
+                           .keys = server->parts.keys,
                            .now_ms = now_ms,
                            .rng = env->rng,
                            .mem = server->mem};
@@ -60,7 +53,7 @@ bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env)
         Key *key = eviction_choose(&server->eviction, &round, &db);
         if (!key) break;
         evict(server, db, key, &stream);
-        evicted += db == 0;
+        evicted++;
         fits = memory_used(server) <= cfg->maxmemory;
     }
     server->extra_cost += cost_of_work(server); /* not the command's own */

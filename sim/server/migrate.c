@@ -6,6 +6,7 @@
 #include "sim/rdb/rdb.h"
 #include "sim/server/cost.h"
 #include "sim/server/scripting_inside.h"
+#include "sim/store/select.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -144,15 +145,18 @@ void migrate_deinit(Server *server)
 }
 
 /* The keys that went are deleted for the replicas, too, within the transaction if there is one. */
-static void propagate(Server *server, Client *client, NodeEnv *env)
+static void propagate(Server *server, NodeEnv *env)
 {
     const Slices *deleted = &server->migrate.deleted;
     PausedExec *exec = &server->scripting->exec;
     Text stream = {.mem = server->mem};
     if (deleted->count == 0) return;
-    resp_request(exec->active ? &exec->stream : &stream, deleted->items, deleted->count);
+    Text *out = exec->active ? &exec->stream : &stream;
+    select_enter(out, server->migrate.from);
+    resp_request(out, deleted->items, deleted->count);
+    select_leave(out, server->migrate.from);
     if (exec->active) exec->streamed++;
-    else if (client->db == 0) server_propagate(server, &stream, 1, false, env);
+    else server_propagate(server, &stream, 1, false, env);
     text_deinit(&stream);
 }
 
@@ -176,7 +180,7 @@ static void finish(Server *server, const char *io_error, NodeEnv *env)
     Client *client = server_client(server, migrate->client);
     SIM_ASSERT(client); /* the process did nothing else meanwhile */
     bool at_once = migrate->in_call, in_exec = server->scripting->exec.active;
-    propagate(server, client, env);
+    propagate(server, env);
     notify_publish(server, env);
     answer(migrate, client, io_error);
     PendingEnd end = {env->now, io_error || migrate->error.size > 0, env};

@@ -10,9 +10,6 @@ void notify_on_config(Server *server)
     uint32_t wanted = events_read(configure_kept(server, "notify-keyspace-events"));
     if (!(wanted & (EVENT_BY_KEY | EVENT_BY_NAME))) wanted = 0; /* no channel is left */
     keyspace_events(server->parts.keys)->wanted = wanted;
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++) {
-        if (server->databases[db]) keyspace_events(server->databases[db])->wanted = wanted;
-    }
 }
 
 static void publish(Server *server, const char *kind, uint32_t db, Slice name, Slice message,
@@ -25,10 +22,11 @@ static void publish(Server *server, const char *kind, uint32_t db, Slice name, S
     text_deinit(&channel);
 }
 
-static void publish_events(Server *server, uint32_t db, KeyEvents *events, NodeEnv *env)
+static void publish_events(Server *server, KeyEvents *events, NodeEnv *env)
 {
     for (uint32_t i = 0; i < events->told.count; i++) {
         KeyEvent *event = &events->told.items[i];
+        uint32_t db = event->database;
         Slice key = blob_slice(event->key), name = slice_of(event->name);
         if (events->wanted & EVENT_BY_KEY) publish(server, "keyspace", db, key, name, env);
         if (events->wanted & EVENT_BY_NAME) publish(server, "keyevent", db, name, key, env);
@@ -41,9 +39,5 @@ void notify_publish(Server *server, NodeEnv *env)
 {
     tracking_on_changes(server);
     if (keyspace_events(server->parts.keys)->wanted == 0) return;
-    publish_events(server, 0, keyspace_events(server->parts.keys), env);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++) {
-        if (!server->databases[db]) continue;
-        publish_events(server, db, keyspace_events(server->databases[db]), env);
-    }
+    publish_events(server, keyspace_events(server->parts.keys), env);
 }

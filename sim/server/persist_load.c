@@ -47,9 +47,8 @@ uint64_t persist_load_bytes(const Server *server)
 
 /* A primary drops what has expired while it was away, and appends the DELs to *stream; a replica
  * waits for its primary's. */
-static void drop_expired(Server *server, uint64_t now_ms, Text *stream)
+static void drop_expired(Server *server, Keyspace *keys, uint64_t now_ms, Text *stream)
 {
-    Keyspace *keys = server->parts.keys;
     Key *next;
     for (Key *key = keyspace_next(keys, NULL); key; key = next) {
         next = keyspace_next(keys, key);
@@ -64,15 +63,16 @@ static void read_image(Server *server, Blob image)
     bool loaded = image_load(server->parts.keys, blob_slice(image), server->mem);
     SIM_ASSERT(loaded); /* written by image_save, whole */
     journal_commit(server->parts.keys, KEY_LOADED, 0);
-    server->persist.keys_loaded = keyspace_count(server->parts.keys);
+    server->persist.keys_loaded = keyspace_total_count(server->parts.keys);
     server->persist.keys_expired = 0;
 }
 
 static void read_rdb(Server *server, Text *stream, NodeEnv *env)
 {
     read_image(server, server->parts.disk->rdb.image);
-    if (!server_is_replica(server))
-        drop_expired(server, server_unix_ms(server->parts.unix_base_ms, env->now), stream);
+    if (server_is_replica(server)) return;
+    for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
+        drop_expired(server, keys, server_unix_ms(server->parts.unix_base_ms, env->now), stream);
 }
 
 void persist_read_rdb(Server *server, NodeEnv *env)
@@ -88,8 +88,8 @@ void persist_read_aof(Server *server, NodeEnv *env)
     bool was_loading = server->persist.is_loading;
     server->persist.is_loading = true; /* nothing is propagated */
     if (aof->base.size > 0) read_image(server, aof->base);
-    else keyspace_clear(server->parts.keys);
-    server_apply(server, (Slice){text_chars(&aof->tail), aof->tail.size}, env);
+    else keyspace_clear_all(server->parts.keys);
+    server_replay(server, (Slice){text_chars(&aof->tail), aof->tail.size}, env);
     cost_of_work(server); /* it is in persist_aof_span */
     server->persist.is_loading = was_loading;
 }
@@ -134,7 +134,7 @@ static void load_rdb(Server *server, NodeEnv *env)
 static void verify_slots(Server *server, NodeEnv *env)
 {
     VerifiedSlots changed = {0};
-    if (keyspace_count(server->parts.keys) == 0) return;
+    if (keyspace_total_count(server->parts.keys) == 0) return;
     node_verify_data(server->parts.node, keyspace_slot_counts(server->parts.keys), &changed, env);
     for (uint32_t i = 0; i < changed.count; i++) {
         const VerifiedSlot *verified = &changed.items[i];
@@ -184,6 +184,7 @@ void persist_load(Server *server, NodeEnv *env)
     }
     if (server->parts.node->cfg.appendonly) load_aof(server, env);
     else load_rdb(server, env);
+    if (!databases_check_loaded(server, env)) return;
     persist->is_loading = false;
     persist->dirty = 0;
     persist->last_save_ms = server_unix_ms(server->parts.unix_base_ms, env->now);

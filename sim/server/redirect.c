@@ -84,6 +84,28 @@ static bool scan_command(const Node *self, const Keyspace *keys, uint64_t now_ms
     return fine;
 }
 
+/* The database in which the commands after this one run. A SELECT that will fail changes nothing. */
+static const Keyspace *keys_after(const Keyspace *keys, const RedirectCommand *command,
+                                  const Keyspace *any, int64_t *selected)
+{
+    int64_t number = 0;
+    if (!command_is(command->row, COMMAND_SELECT) || !slice_integer(command->argv[1], &number) ||
+        number < 0 || number >= keyspace_database_count(any))
+        return keys;
+    *selected = number;
+    return keyspace_find_database(any, (uint32_t)number);
+}
+
+/* An open slot refuses these: the key in the other database may have migrated already. */
+static bool crosses_databases(const RedirectCommand *command, int64_t selected)
+{
+    int64_t number = 0;
+    if (command_is(command->row, COMMAND_MOVE)) return true;
+    if (!command_is(command->row, COMMAND_COPY) || command->argc < 5) return false;
+    if (!slice_is(command->argv[3], "db")) return false;
+    return !slice_integer(command->argv[4], &number) || number != selected;
+}
+
 static RedirectAnswer answer(Redirect what, const Keys *found, NodeId node)
 {
     return (RedirectAnswer){.what = what, .slot = found->slot, .node = node};
@@ -138,18 +160,26 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
 {
     Keys found = {.owner = NODE_NONE, .migrating_to = NODE_NONE, .importing_from = NODE_NONE};
     uint32_t flags = query->has_pubsub ? CF_SHARDED : 0;
-    bool writes = false;
+    bool writes = false, crosses = false;
+    const Keyspace *current = keys;
+    int64_t selected = query->has_databases ? keyspace_number(keys) : 0;
     for (uint32_t i = 0; i < query->count; i++) {
         const RedirectCommand *command = &query->commands[i];
         writes |= ((command->row->flags | command->also) & CF_WRITE) != 0;
         /* EXEC's own flags say nothing; channels in it count as keys (getNodeByQuery). */
         if (!query->exec) flags = command->row->flags | command->also;
         bool sharded = flags & CF_SHARDED;
-        if (scan_command(self, keys, now_ms, query, command, sharded, &found, mem)) continue;
+        if (query->has_databases) {
+            current = keys_after(current, command, keys, &selected);
+            crosses |= crosses_databases(command, selected);
+        }
+        if (scan_command(self, current, now_ms, query, command, sharded, &found, mem)) continue;
         return answer(found.crossing ? REDIRECT_CROSSSLOT : REDIRECT_NOT_SERVED, &found, NODE_NONE);
     }
     if (query->is_queued) found.missing = 0;
     if (!found.any) return answer(REDIRECT_LOCAL, &found, self->self); /* row 4 */
+    if (crosses && (found.migrating_to != NODE_NONE || found.importing_from != NODE_NONE))
+        return answer(REDIRECT_TRYAGAIN, &found, self->self);
     Redirect forbidden = state_forbids(self, flags);
     if (forbidden != REDIRECT_LOCAL) return answer(forbidden, &found, NODE_NONE);
     return decide_slot(self, query, &found, flags, writes);

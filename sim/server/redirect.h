@@ -34,8 +34,9 @@ typedef struct RedirectQuery {
     bool readonly; /* the client sent READONLY */
     bool
         is_queued; /* for a transaction, and only EXEC looks where the keys are: rule exec-finds-keys */
-    bool has_pubsub; /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
-    bool knows_open; /* a replica knows the open slots of its primary: rule setslot-replicated */
+    bool has_pubsub;    /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
+    bool knows_open;    /* a replica knows the open slots of its primary: rule setslot-replicated */
+    bool has_databases; /* rule cluster-databases */
 } RedirectQuery;
 
 typedef struct RedirectAnswer {

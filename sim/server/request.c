@@ -5,6 +5,7 @@
 #include "sim/server/cost.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/journal.h"
+#include "sim/store/select.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -135,7 +136,7 @@ static bool refuse_permission(Request *request)
 static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand *commands,
                                    uint32_t count)
 {
-    const Server *server = request->server;
+    Server *server = request->server;
     RedirectQuery query = {.commands = commands,
                            .count = count,
                            .exec = command_is(request->row, COMMAND_EXEC),
@@ -147,9 +148,10 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                            .has_pubsub = command_is(request->row, COMMAND_EXEC) &&
                                          multi_has(request->client, CF_PUBSUB) &&
                                          rule_on(request->env->rules, RULE_PUBSUB_ROUTES_EXEC),
+                           .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES),
                            .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
-    return redirect_decide(server->parts.node, server->parts.keys, request->now_ms, &query,
-                           server->mem);
+    return redirect_decide(server->parts.node, server_keys(server, request->client),
+                           request->now_ms, &query, server->mem);
 }
 
 /* EXEC: where to go for all commands of the transaction. */
@@ -448,16 +450,20 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
     server->expired += cmd.expired;
     server->hits += cmd.hits;
     server->misses += cmd.misses;
+    bool propagates = cmd.dirty > 0 || cmd.expired > 0;
+    if (propagates) select_enter(stream, cmd.keys);
     cmd_stream(&cmd, stream, commands);
+    if (propagates) select_leave(stream, cmd.keys);
     cmd_deinit(&cmd);
-    if (!command_is(request->row, COMMAND_FLUSHALL)) return;
-    server_flush_databases(server, cmd.frees_aside);
-    persist_on_flushall(server, request->env);
+    if (command_is(request->row, COMMAND_FLUSHALL)) persist_on_flushall(server, request->env);
 }
 
 void request_also(Request *request, const Slice *words, uint32_t count)
 {
+    const Keyspace *keys = server_keys(request->server, request->client);
+    select_enter(request->stream, keys);
     resp_request(request->stream, words, count);
+    select_leave(request->stream, keys);
     ++*request->streamed;
 }
 
@@ -551,6 +557,6 @@ void request_call(Request *request)
     request_run(request, &stream, &commands);
     /* What comes from the primary goes on to sub-replicas as it came: repl.h does that; of it,
      * server_propagate is for the append-only file alone. */
-    if (request->client->db == 0) server_propagate(server, &stream, commands, true, request->env);
+    server_propagate(server, &stream, commands, true, request->env);
     text_deinit(&stream);
 }

@@ -194,6 +194,7 @@ static void begin_run(Request *request, const RunPlan *plan)
     run->slot = declared_slot(request);
     run->targets = TO_FILE | TO_REPLICAS;
     pending_init(&run->command, request->row, request->argv, request->argc, server->mem);
+    scripting->client->db = request->client->db;
     scripting->client->protocol = scripting->client->reply.protocol = 2;
 }
 
@@ -370,10 +371,13 @@ static const char *refuse_cluster(Request *request)
     Run *run = &server->scripting->run;
     if (run->caller == server->primary || !server_in_cluster(server)) return NULL;
     RedirectCommand command = {.row = request->row, .argv = request->argv, .argc = request->argc};
-    RedirectQuery query = {
-        .commands = &command, .count = 1, .asking = run->asking, .readonly = run->readonly};
-    RedirectAnswer answer =
-        redirect_decide(server->parts.node, server->parts.keys, run->now_ms, &query, server->mem);
+    RedirectQuery query = {.commands = &command,
+                           .count = 1,
+                           .asking = run->asking,
+                           .readonly = run->readonly,
+                           .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES)};
+    RedirectAnswer answer = redirect_decide(
+        server->parts.node, server_keys(server, request->client), run->now_ms, &query, server->mem);
     if (answer.what == REDIRECT_DOWN_READS)
         return "Script attempted to execute a write command while the cluster is down and readonly";
     if (answer.what == REDIRECT_DOWN)
@@ -468,7 +472,6 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
     }
     Text stream = {.mem = server->mem};
     uint32_t streamed = 0;
-    client->db = run->caller->db;
     client->asking = run->asking;
     client->readonly = run->readonly;
     text_clear(&client->reply.out);
@@ -476,7 +479,7 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
     request_run(&request, &stream, &streamed);
     *steps = STEPS_OF(server->extra_cost - before);
     server->extra_cost = before; /* it comes with the steps */
-    if (run->targets & TO_REPLICAS && client->db == 0) {
+    if (run->targets & TO_REPLICAS) {
         text_append_bytes(&run->stream, text_chars(&stream), stream.size);
         run->streamed += streamed;
     }

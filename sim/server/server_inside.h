@@ -31,8 +31,6 @@ typedef struct ShardSlot { /* a slot with sharded channels, as the node last saw
     bool is_replica;
 } ShardSlot;
 
-#define SERVER_DATABASES 16
-
 typedef struct Renamed { /* rename-command */
     const CommandRow *row;
     Blob name; /* empty: it is forbidden */
@@ -51,19 +49,17 @@ struct Server {
     Blob taken;          /* what server_next_output gave last */
     Client *primary;     /* a client of its own for the stream of the primary */
     uint32_t apply_left; /* bytes of the stream in hand, from the command being applied on */
-    Keyspace *databases[SERVER_DATABASES]; /* without cluster mode, beside 0; NULL until selected */
     uint64_t block_orders, started_ms;
     ARRAY_OF(ShardSlot) shard_slots;
     Pause pauses[PAUSE_PURPOSE_COUNT];
-    bool holds_replicas;   /* CLIENT PAUSE: their handshakes wait */
-    bool pause_ended;      /* by a manual failover that is over: whoever waits goes on at once */
-    uint32_t expiry_place; /* where the expiry cycle goes on */
-    SimSpan cron_cost;     /* CPU time of the last tick's work that is not yet accounted for */
-    uint32_t monitors;     /* clients in MONITOR */
-    uint32_t followers;    /* clients that follow as replicas do */
-    bool has_followers;    /* the replication side keeps the stream for them */
-    bool has_blocked;      /* perhaps a client waits */
-    bool keys_signalled;   /* a key that somebody may wait for has got a value */
+    bool holds_replicas; /* CLIENT PAUSE: their handshakes wait */
+    bool pause_ended;    /* by a manual failover that is over: whoever waits goes on at once */
+    SimSpan cron_cost;   /* CPU time of the last tick's work that is not yet accounted for */
+    uint32_t monitors;   /* clients in MONITOR */
+    uint32_t followers;  /* clients that follow as replicas do */
+    bool has_followers;  /* the replication side keeps the stream for them */
+    bool has_blocked;    /* perhaps a client waits */
+    bool keys_signalled; /* a key that somebody may wait for has got a value */
     ARRAY_OF(Renamed) renamed;
     ARRAY_OF(Blob) settings; /* what no row of config.def keeps, by row of settings.def */
     bool port_is_new;        /* CONFIG SET port */
@@ -128,6 +124,11 @@ typedef void ServerFunction(Request *request);
 #define SUBCOMMAND(name, arity, flags, first, last, step, categories, function)           function
 #include "sim/commands/all_commands.def"
 
+/* databases.c */
+void databases_init(Server *server, const NodeEnv *env);
+/* After loading: false, and the process exits, if keys are in a database that the server lacks. */
+bool databases_check_loaded(Server *server, const NodeEnv *env);
+
 /* absent.c: is it modelled in cluster mode only (where it is refused)? */
 bool absent_without_cluster(const Request *request);
 
@@ -143,11 +144,9 @@ Client *server_importer(Server *server);
 bool server_is_replica(const Server *server);
 bool server_is_readonly(const Server *server); /* a replica, unless replica-read-only is no */
 bool server_in_cluster(const Server *server);  /* cluster-enabled */
-/* The keys that a client has selected: those of the node, or of another database without cluster
- * mode. */
-Keyspace *server_keys(Server *server, const Client *client);
-/* FLUSHALL, beside database 0; aside: a thread frees them. */
-void server_flush_databases(Server *server, bool aside);
+Keyspace *server_keys(Server *server, const Client *client); /* the database that it has selected */
+/* Executes commands of an append-only file or an import, which begin in database 0. */
+void server_replay(Server *server, Slice commands, NodeEnv *env);
 void server_log(Server *server, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* "10.0.0.2:6379" of a node as its record says (§9.3). */
 void server_endpoint(const Server *server, NodeId node, Text *out);
@@ -213,7 +212,7 @@ typedef enum RenamedAs {
     RENAMED_NEW  /* *name is the old one */
 } RenamedAs;
 RenamedAs rename_find(const Server *server, Slice word, Slice *name);
-void configure_keyspaces(Server *server);        /* also when there is a new one */
+void configure_keyspaces(Server *server);
 void configure_read(Server *server, Slice conf); /* a redis.conf that conf_read took */
 /* address.c */
 void address_read_endpoint(Server *server);      /* cluster-preferred-endpoint-type has its say */

@@ -11,10 +11,9 @@
 static uint32_t drop_slot(Keyspace *keys, uint32_t slot)
 {
     uint32_t dropped = 0;
-    for (Key *next, *key = keyspace_first_of_slot(keys, (uint16_t)slot); key; key = next) {
-        next = key->slot_next;
-        keyspace_remove_as(keys, key, KEY_DROPPED);
-        dropped++;
+    for (; keys; keys = keyspace_next_database(keys)) {
+        for (Key *key; (key = keyspace_first_of_slot(keys, (uint16_t)slot)); dropped++)
+            keyspace_remove_as(keys, key, KEY_DROPPED);
     }
     return dropped;
 }

@@ -278,8 +278,6 @@ void tracking_on_changes(Server *server)
 {
     if (server->tracking.clients == 0) return;
     on_changes(server, keyspace_changes(server->parts.keys));
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++)
-        if (server->databases[db]) on_changes(server, keyspace_changes(server->databases[db]));
 }
 
 /* --- life --- */
@@ -291,8 +289,6 @@ void tracking_on_config(Server *server)
     slice_integer(configure_kept(server, "tracking-table-max-keys"), &most);
     server->tracking.keys_max = (uint64_t)most;
     keyspace_want_changes(server->parts.keys, wanted);
-    for (uint32_t db = 1; db < SERVER_DATABASES; db++)
-        if (server->databases[db]) keyspace_want_changes(server->databases[db], wanted);
 }
 
 void tracking_begin(Server *server, Client *client)

@@ -44,15 +44,15 @@ EventClass events_class_of(ValueType type)
     return EVENT_GENERIC;
 }
 
-void events_tell(KeyEvents *events, EventClass class, const char *name, Slice key, EventTimes times,
-                 Mem *mem)
+void events_tell(KeyEvents *events, uint32_t database, EventClass class, const char *name,
+                 Slice key, EventTimes times, Mem *mem)
 {
     if (!(events->wanted & class)) return;
     if (times == EVENT_ONCE && events->told.count > 0) {
         const KeyEvent *last = &events->told.items[events->told.count - 1];
         if (strcmp(last->name, name) == 0 && slice_equal(blob_slice(last->key), key)) return;
     }
-    KeyEvent event = {name, blob_copy(mem, key)};
+    KeyEvent event = {name, blob_copy(mem, key), database};
     array_push(mem, &events->told, event);
 }
 

@@ -31,6 +31,7 @@ typedef enum EventClass {
 typedef struct KeyEvent {
     const char *name; /* "set"; lives as long as the program */
     Blob key;
+    uint32_t database;
 } KeyEvent;
 
 typedef struct KeyEvents {
@@ -43,8 +44,8 @@ void events_append_letters(uint32_t wanted, Text *out);
 EventClass events_class_of(ValueType type);
 /* EVENT_ONCE: a command tells once of a key, however many of its elements it changes. */
 typedef enum EventTimes { EVENT_EACH, EVENT_ONCE } EventTimes;
-void events_tell(KeyEvents *events, EventClass class, const char *name, Slice key, EventTimes times,
-                 Mem *mem);
+void events_tell(KeyEvents *events, uint32_t database, EventClass class, const char *name,
+                 Slice key, EventTimes times, Mem *mem);
 void events_deinit(KeyEvents *events, Mem *mem);
 
 #endif

@@ -67,7 +67,7 @@ static void take_out(EvictionPool *pool, uint32_t index, Mem *mem)
 }
 
 /* A full pool loses its worst for a better one. */
-static void offer(EvictionPool *pool, const Key *key, uint8_t db, const EvictionRound *round)
+static void offer(EvictionPool *pool, const Key *key, uint32_t db, const EvictionRound *round)
 {
     uint64_t score = score_of(key, round);
     if (pool->count == EVICTION_POOL) {
@@ -86,11 +86,10 @@ static void fill(EvictionPool *pool, const EvictionRound *round)
     Key *samples[SAMPLES_MAX];
     uint32_t wanted = round->cfg->maxmemory_samples;
     if (wanted > SAMPLES_MAX) wanted = SAMPLES_MAX;
-    for (uint32_t db = 0; db < round->count; db++) {
-        if (!round->databases[db]) continue;
-        uint32_t count = keyspace_sample(round->databases[db], is_volatile(round->cfg), round->rng,
-                                         samples, wanted);
-        for (uint32_t i = 0; i < count; i++) offer(pool, samples[i], (uint8_t)db, round);
+    for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
+        uint32_t count =
+            keyspace_sample(keys, is_volatile(round->cfg), round->rng, samples, wanted);
+        for (uint32_t i = 0; i < count; i++) offer(pool, samples[i], keyspace_number(keys), round);
     }
 }
 
@@ -100,7 +99,7 @@ static Key *take_best(EvictionPool *pool, const EvictionRound *round, uint32_t *
     while (pool->count > 0) {
         const EvictionCandidate *best = &pool->items[pool->count - 1];
         *db = best->db;
-        Keyspace *keys = best->db < round->count ? round->databases[best->db] : NULL;
+        Keyspace *keys = keyspace_find_database(round->keys, best->db);
         Key *key = keys ? keyspace_find(keys, blob_slice(best->name)) : NULL;
         take_out(pool, pool->count - 1, round->mem);
         if (!key || keyspace_is_hidden(keys, key->slot)) continue;
@@ -112,18 +111,16 @@ static Key *take_best(EvictionPool *pool, const EvictionRound *round, uint32_t *
 static Key *draw(const EvictionRound *round, uint32_t *db)
 {
     Key *key;
-    for (*db = 0; *db < round->count; ++*db) {
-        Keyspace *keys = round->databases[*db];
-        if (keys && keyspace_sample(keys, is_volatile(round->cfg), round->rng, &key, 1)) return key;
+    for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
+        *db = keyspace_number(keys);
+        if (keyspace_sample(keys, is_volatile(round->cfg), round->rng, &key, 1)) return key;
     }
     return NULL;
 }
 
 static bool has_any(const EvictionRound *round)
 {
-    for (uint32_t db = 0; db < round->count; db++) {
-        const Keyspace *keys = round->databases[db];
-        if (!keys) continue;
+    for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
         uint32_t expires, count = keyspace_seen_count(keys, &expires);
         if (is_volatile(round->cfg) ? expires : count) return true;
     }

@@ -14,7 +14,7 @@
 typedef struct EvictionCandidate {
     uint64_t score; /* the larger, the sooner it goes */
     Blob name;
-    uint8_t db;
+    uint32_t db;
 } EvictionCandidate;
 
 /* Sorted by score, the best last. */
@@ -25,8 +25,7 @@ typedef struct EvictionPool {
 
 typedef struct EvictionRound {
     const NodeConfig *cfg;
-    Keyspace **databases; /* `count` of them; NULL: empty */
-    uint32_t count;
+    Keyspace *keys; /* database 0 */
     uint64_t now_ms;
     Rng *rng;
     Mem *mem;

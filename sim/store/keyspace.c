@@ -2,7 +2,7 @@
  *
  * A chained hash table finds a key by name; every slot has a list of its keys in the order they
  * were created. Only the expiry cycle walks the table. Always holds: counts[s] is the
- * length of slot s's list, count their sum. */
+ * length of slot s's list, and in database 0 that of all databases together. */
 #include "sim/store/keyspace.h"
 
 #include "sim/base/assert.h"
@@ -29,11 +29,10 @@ typedef struct SlotTable {
 
 static SlotTable no_keys; /* stays zero */
 
-struct Keyspace {
-    Mem *mem;
-    Key **table;
-    uint32_t places;
-    uint32_t count, expires;
+/* What all databases of a server have in common. */
+typedef struct Shared {
+    Keyspace *first; /* database 0 */
+    uint32_t database_count;
     uint64_t memory;
     Work work;
     KeyEvents events;
@@ -41,36 +40,57 @@ struct Keyspace {
     bool frees_aside, has_limits;
     ValueLimits limits;
     uint64_t freed_aside;
+    bool wants_changes;
+    KeyChanges changes;
+    uint64_t *hidden; /* a bit for each slot; NULL: none is */
+} Shared;
+
+struct Keyspace {
+    Mem *mem;
+    Shared *shared;
+    Keyspace *next; /* the database with the next higher number that is in use */
+    uint32_t number;
+    uint32_t expiry_place;
+    Key **table;
+    uint32_t places;
+    uint32_t count, expires;
     SlotTable *slots; /* &no_keys until there is one */
     ARRAY_OF(Watch) watches;
     uint32_t watches_used;
-    bool wants_changes;
-    KeyChanges changes;
     Journal journal;
     ARRAY_OF(Blob) libraries;
     Blob open_slots;
     uint64_t libraries_version;
-    uint64_t *hidden; /* a bit for each slot; NULL: none is */
     uint32_t hidden_count, hidden_expires;
 };
 #define HIDDEN_SIZE (BITSET_WORDS(SLOT_COUNT) * sizeof(uint64_t))
 
-Keyspace *keyspace_create(Mem *mem)
+static Keyspace *new_database(Mem *mem, Shared *shared, uint32_t number)
 {
     Keyspace *keyspace = mem_alloc(mem, sizeof(*keyspace));
     keyspace->mem = mem;
+    keyspace->shared = shared;
+    keyspace->number = number;
     keyspace->slots = &no_keys;
-    keyspace->forks = (Forks){.mib = FORK_MIB, .mib_work = FORK_MIB};
     return keyspace;
+}
+
+Keyspace *keyspace_create(Mem *mem)
+{
+    Shared *shared = mem_alloc(mem, sizeof(*shared));
+    shared->database_count = 1;
+    shared->forks = (Forks){.mib = FORK_MIB, .mib_work = FORK_MIB};
+    shared->first = new_database(mem, shared, 0);
+    return shared->first;
 }
 
 #define FREED_ASIDE_MIN 64 /* LAZYFREE_THRESHOLD: handing over less would take longer */
 
 void keyspace_free_value(Keyspace *keyspace, Value *value)
 {
-    bool aside = keyspace->frees_aside && value_count(value) > FREED_ASIDE_MIN;
-    if (aside) keyspace->freed_aside++;
-    else work_free(&keyspace->work, value);
+    bool aside = keyspace->shared->frees_aside && value_count(value) > FREED_ASIDE_MIN;
+    if (aside) keyspace->shared->freed_aside++;
+    else work_free(&keyspace->shared->work, value);
     value_free(keyspace->mem, value);
 }
 
@@ -83,32 +103,106 @@ static void free_key(Keyspace *keyspace, Key *key)
 
 static void forget_changes(Keyspace *keyspace)
 {
-    for (uint32_t i = 0; i < keyspace->changes.names.count; i++)
-        blob_free(keyspace->mem, &keyspace->changes.names.items[i]);
-    array_deinit(keyspace->mem, &keyspace->changes.names);
-    keyspace->changes.flushed = false;
+    for (uint32_t i = 0; i < keyspace->shared->changes.names.count; i++)
+        blob_free(keyspace->mem, &keyspace->shared->changes.names.items[i]);
+    array_deinit(keyspace->mem, &keyspace->shared->changes.names);
+    keyspace->shared->changes.flushed = false;
+}
+
+/* It has no keys any more. */
+static void free_database(Keyspace *keyspace)
+{
+    array_deinit(keyspace->mem, &keyspace->journal.entries);
+    for (uint32_t i = 0; i < keyspace->watches.count; i++) {
+        blob_free(keyspace->mem, &keyspace->watches.items[i].name);
+    }
+    array_deinit(keyspace->mem, &keyspace->watches);
+    keyspace_clear_libraries(keyspace);
+    array_deinit(keyspace->mem, &keyspace->libraries);
+    blob_free(keyspace->mem, &keyspace->open_slots);
+    mem_free(keyspace->mem, keyspace->table, keyspace->places * sizeof(Key *));
+    if (keyspace->slots != &no_keys)
+        mem_free(keyspace->mem, keyspace->slots, sizeof(*keyspace->slots));
+    mem_free(keyspace->mem, keyspace, sizeof(*keyspace));
 }
 
 void keyspace_destroy(Keyspace *keyspace)
 {
     if (!keyspace) return;
+    SIM_ASSERT(keyspace->number == 0);
+    Mem *mem = keyspace->mem;
+    Shared *shared = keyspace->shared;
     keyspace->journal.watched = NULL;
-    array_deinit(keyspace->mem, &keyspace->journal.entries);
-    keyspace_clear(keyspace);
-    for (uint32_t i = 0; i < keyspace->watches.count; i++) {
-        blob_free(keyspace->mem, &keyspace->watches.items[i].name);
-    }
-    array_deinit(keyspace->mem, &keyspace->watches);
+    keyspace_clear_all(keyspace);
     forget_changes(keyspace);
-    events_deinit(&keyspace->events, keyspace->mem);
-    keyspace_clear_libraries(keyspace);
-    array_deinit(keyspace->mem, &keyspace->libraries);
-    blob_free(keyspace->mem, &keyspace->open_slots);
-    if (keyspace->hidden) mem_free(keyspace->mem, keyspace->hidden, HIDDEN_SIZE);
-    mem_free(keyspace->mem, keyspace->table, keyspace->places * sizeof(Key *));
-    if (keyspace->slots != &no_keys)
-        mem_free(keyspace->mem, keyspace->slots, sizeof(*keyspace->slots));
-    mem_free(keyspace->mem, keyspace, sizeof(*keyspace));
+    for (Keyspace *next; keyspace; keyspace = next) {
+        next = keyspace->next;
+        free_database(keyspace);
+    }
+    events_deinit(&shared->events, mem);
+    if (shared->hidden) mem_free(mem, shared->hidden, HIDDEN_SIZE);
+    mem_free(mem, shared, sizeof(*shared));
+}
+
+/* --- databases --- */
+
+void keyspace_set_database_count(Keyspace *keyspace, uint32_t count)
+{
+    SIM_ASSERT(count > 0);
+    keyspace->shared->database_count = count;
+}
+
+uint32_t keyspace_database_count(const Keyspace *keyspace)
+{
+    return keyspace->shared->database_count;
+}
+
+/* The last database in use whose number is not higher. */
+static Keyspace *database_up_to(const Keyspace *keyspace, uint32_t number)
+{
+    Keyspace *at = keyspace->shared->first;
+    while (at->next && at->next->number <= number) at = at->next;
+    return at;
+}
+
+Keyspace *keyspace_find_database(const Keyspace *keyspace, uint32_t number)
+{
+    Keyspace *at = database_up_to(keyspace, number);
+    return at->number == number ? at : NULL;
+}
+
+Keyspace *keyspace_database(Keyspace *keyspace, uint32_t number)
+{
+    Keyspace *at = database_up_to(keyspace, number);
+    if (at->number == number) return at;
+    Keyspace *added = new_database(keyspace->mem, keyspace->shared, number);
+    added->next = at->next;
+    at->next = added;
+    return added;
+}
+
+Keyspace *keyspace_next_database(const Keyspace *keyspace)
+{
+    return keyspace->next;
+}
+
+uint32_t keyspace_number(const Keyspace *keyspace)
+{
+    return keyspace->number;
+}
+
+uint32_t keyspace_total_count(const Keyspace *keyspace)
+{
+    uint32_t count = 0;
+    for (const Keyspace *db = keyspace->shared->first; db; db = db->next) count += db->count;
+    return count;
+}
+
+uint32_t keyspace_total_expires(const Keyspace *keyspace)
+{
+    uint32_t count = 0;
+    for (const Keyspace *db = keyspace->shared->first; db; db = db->next) count += db->expires;
+    return count;
 }
 
 /* --- watches --- */
@@ -127,8 +221,8 @@ static void note_change(Keyspace *keyspace, const Key *key)
 {
     Slice name = {key->name, key->size};
     if (keyspace->journal.watched) journal_open(&keyspace->journal, key);
-    if (keyspace->wants_changes)
-        array_push(keyspace->mem, &keyspace->changes.names, blob_copy(keyspace->mem, name));
+    if (keyspace->shared->wants_changes)
+        array_push(keyspace->mem, &keyspace->shared->changes.names, blob_copy(keyspace->mem, name));
 }
 
 uint32_t keyspace_watch(Keyspace *keyspace, Slice name)
@@ -162,13 +256,13 @@ void keyspace_unwatch(Keyspace *keyspace, uint32_t watch)
 
 void keyspace_want_changes(Keyspace *keyspace, bool wanted)
 {
-    keyspace->wants_changes = wanted;
+    keyspace->shared->wants_changes = wanted;
     if (!wanted) forget_changes(keyspace);
 }
 
 KeyChanges *keyspace_changes(Keyspace *keyspace)
 {
-    return &keyspace->changes;
+    return &keyspace->shared->changes;
 }
 
 /* --- keys --- */
@@ -213,10 +307,16 @@ static void grow_table(Keyspace *keyspace)
     }
 }
 
-Key *keyspace_add(Keyspace *keyspace, Slice name)
+static void need_slots(Keyspace *keyspace)
 {
     if (keyspace->slots == &no_keys)
         keyspace->slots = mem_alloc(keyspace->mem, sizeof(*keyspace->slots));
+}
+
+Key *keyspace_add(Keyspace *keyspace, Slice name)
+{
+    need_slots(keyspace);
+    need_slots(keyspace->shared->first);
     SIM_ASSERT(!keyspace_find(keyspace, name));
     if (keyspace->count >= keyspace->places) grow_table(keyspace);
     Blob copy = blob_copy(keyspace->mem, name);
@@ -234,6 +334,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     else keyspace->slots->first[key->slot] = key;
     keyspace->slots->last[key->slot] = key;
     keyspace->slots->counts[key->slot]++;
+    if (keyspace->number != 0) keyspace->shared->first->slots->counts[key->slot]++;
     keyspace->count++;
     keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
@@ -248,7 +349,7 @@ static uint64_t memory_of(const Key *key)
 
 static void unlink_key(Keyspace *keyspace, Key *key)
 {
-    keyspace->memory -= key->memory;
+    keyspace->shared->memory -= key->memory;
     Key **place = place_of(keyspace, key->hash);
     while (*place != key) place = &(*place)->table_next;
     *place = key->table_next;
@@ -258,6 +359,7 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     if (key->slot_next) key->slot_next->slot_prev = key->slot_prev;
     else keyspace->slots->last[key->slot] = key->slot_prev;
     keyspace->slots->counts[key->slot]--;
+    if (keyspace->number != 0) keyspace->shared->first->slots->counts[key->slot]--;
     keyspace->count--;
     keyspace->hidden_count -= keyspace_is_hidden(keyspace, key->slot);
     keyspace_set_expiry(keyspace, key, 0);
@@ -285,15 +387,15 @@ Journal *keyspace_journal(Keyspace *keyspace)
 
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits)
 {
-    keyspace->has_limits = true;
-    keyspace->limits = *limits;
+    keyspace->shared->has_limits = true;
+    keyspace->shared->limits = *limits;
 }
 
 void keyspace_touch(Keyspace *keyspace, Key *key)
 {
-    if (keyspace->has_limits) key->value.limits = &keyspace->limits;
+    if (keyspace->shared->has_limits) key->value.limits = &keyspace->shared->limits;
     uint64_t memory = memory_of(key);
-    keyspace->memory += memory - key->memory;
+    keyspace->shared->memory += memory - key->memory;
     key->memory = memory;
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
@@ -310,79 +412,91 @@ void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)
     key->expire_ms = expire_ms;
 }
 
+static void clear_slot(Keyspace *keyspace, uint32_t slot)
+{
+    while (keyspace->slots->first[slot]) keyspace_remove(keyspace, keyspace->slots->first[slot]);
+}
+
 void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot)
 {
     SIM_ASSERT(slot < SLOT_COUNT);
-    while (keyspace->slots->first[slot]) keyspace_remove(keyspace, keyspace->slots->first[slot]);
-    SIM_ASSERT(keyspace->slots->counts[slot] == 0);
+    for (Keyspace *db = keyspace->shared->first; db; db = db->next) clear_slot(db, slot);
+    SIM_ASSERT(keyspace_slot_counts(keyspace)[slot] == 0);
 }
 
 void keyspace_clear(Keyspace *keyspace)
 {
-    bool wants_changes = keyspace->wants_changes;
-    keyspace->changes.flushed |= wants_changes;
+    bool wants_changes = keyspace->shared->wants_changes;
+    keyspace->shared->changes.flushed |= wants_changes;
     if (keyspace->count == 0) return;
-    keyspace->wants_changes = false; /* it is told as a whole */
-    Work before = keyspace->work;
-    work_add(&keyspace->work, WORK_KEY, keyspace->count);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) keyspace_drop_slot(keyspace, (uint16_t)slot);
+    keyspace->shared->wants_changes = false; /* it is told as a whole */
+    Work before = keyspace->shared->work;
+    work_add(&keyspace->shared->work, WORK_KEY, keyspace->count);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) clear_slot(keyspace, slot);
     SIM_ASSERT(keyspace->count == 0 && keyspace->expires == 0);
-    if (keyspace->frees_aside) keyspace->work = before; /* the tables go as a whole */
-    keyspace->wants_changes = wants_changes;
+    if (keyspace->shared->frees_aside)
+        keyspace->shared->work = before; /* the tables go as a whole */
+    keyspace->shared->wants_changes = wants_changes;
+}
+
+void keyspace_clear_all(Keyspace *keyspace)
+{
+    for (Keyspace *db = keyspace->shared->first; db; db = db->next) keyspace_clear(db);
 }
 
 uint64_t keyspace_freed_aside(const Keyspace *keyspace)
 {
-    return keyspace->freed_aside;
+    return keyspace->shared->freed_aside;
 }
 
 bool keyspace_free_aside(Keyspace *keyspace, bool on)
 {
-    bool before = keyspace->frees_aside;
-    keyspace->frees_aside = on;
+    bool before = keyspace->shared->frees_aside;
+    keyspace->shared->frees_aside = on;
     return before;
 }
 
 void keyspace_tell(Keyspace *keyspace, EventClass class, const char *event, Slice name)
 {
-    events_tell(&keyspace->events, class, event, name, EVENT_EACH, keyspace->mem);
+    events_tell(&keyspace->shared->events, keyspace->number, class, event, name, EVENT_EACH,
+                keyspace->mem);
 }
 
 KeyEvents *keyspace_events(Keyspace *keyspace)
 {
-    return &keyspace->events;
+    return &keyspace->shared->events;
 }
 
 Work *keyspace_work(Keyspace *keyspace)
 {
-    return &keyspace->work;
+    return &keyspace->shared->work;
 }
 
 Forks *keyspace_forks(Keyspace *keyspace)
 {
-    return &keyspace->forks;
+    return &keyspace->shared->forks;
 }
 
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data)
 {
-    Forks *forks = &keyspace->forks;
-    uint64_t mibs = (keyspace->memory + data) / (1024 * 1024);
+    Forks *forks = &keyspace->shared->forks;
+    uint64_t mibs = (keyspace->shared->memory + data) / (1024 * 1024);
     forks->latest = forks->mib * mibs;
     forks->count++;
-    work_add(&keyspace->work, WORK_FORKED, forks->mib_work * mibs);
+    work_add(&keyspace->shared->work, WORK_FORKED, forks->mib_work * mibs);
 }
 
 /* --- hidden slots --- */
 
 void keyspace_hide(Keyspace *keyspace, const uint64_t *slots)
 {
-    if (keyspace->hidden) mem_free(keyspace->mem, keyspace->hidden, HIDDEN_SIZE);
-    keyspace->hidden = NULL;
+    if (keyspace->shared->hidden) mem_free(keyspace->mem, keyspace->shared->hidden, HIDDEN_SIZE);
+    keyspace->shared->hidden = NULL;
     keyspace->hidden_count = keyspace->hidden_expires = 0;
     uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
     if (slot == SLOT_COUNT) return;
-    keyspace->hidden = mem_alloc(keyspace->mem, HIDDEN_SIZE);
-    memcpy(keyspace->hidden, slots, HIDDEN_SIZE);
+    keyspace->shared->hidden = mem_alloc(keyspace->mem, HIDDEN_SIZE);
+    memcpy(keyspace->shared->hidden, slots, HIDDEN_SIZE);
     for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
         keyspace->hidden_count += keyspace->slots->counts[slot];
         for (const Key *key = keyspace->slots->first[slot]; key; key = key->slot_next)
@@ -392,7 +506,7 @@ void keyspace_hide(Keyspace *keyspace, const uint64_t *slots)
 
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot)
 {
-    return keyspace->hidden && bitset_has(keyspace->hidden, slot);
+    return keyspace->shared->hidden && bitset_has(keyspace->shared->hidden, slot);
 }
 
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires)
@@ -469,7 +583,21 @@ uint32_t keyspace_expires_count(const Keyspace *keyspace)
 
 const uint32_t *keyspace_slot_counts(const Keyspace *keyspace)
 {
-    return keyspace->slots->counts;
+    return keyspace->shared->first->slots->counts;
+}
+
+uint32_t keyspace_count_of_slot(const Keyspace *keyspace, uint16_t slot)
+{
+    SIM_ASSERT(slot < SLOT_COUNT);
+    uint32_t count = keyspace->slots->counts[slot];
+    if (keyspace->number != 0) return count;
+    for (const Keyspace *db = keyspace->next; db; db = db->next) count -= db->slots->counts[slot];
+    return count;
+}
+
+uint32_t *keyspace_expiry_place(Keyspace *keyspace)
+{
+    return &keyspace->expiry_place;
 }
 
 Key *keyspace_first_of_slot(const Keyspace *keyspace, uint16_t slot)
@@ -506,7 +634,7 @@ Key *keyspace_next(const Keyspace *keyspace, const Key *key)
 
 uint64_t keyspace_memory(const Keyspace *keyspace)
 {
-    return keyspace->memory;
+    return keyspace->shared->memory;
 }
 
 uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, Key **keys,

@@ -6,6 +6,10 @@
  * places of the table, as redis-server does. All memory comes from one Mem. Values belong to their
  * key.
  *
+ * A Keyspace is one database. keyspace_create makes database 0, which owns the others. They share
+ * settings, work, events, changes, hidden slots and the memory count; the journal, libraries and
+ * open slots are those of database 0.
+ *
  *   keyspace.c  keys            value.h    the five types of values
  *   events.h    what is told of keys
  *   journal.h   changes of the keys that a figure shows */
@@ -38,6 +42,19 @@ typedef struct Keyspace Keyspace; /* opaque; sim/store/keyspace.c */
 
 Keyspace *keyspace_create(Mem *mem);
 void keyspace_destroy(Keyspace *keyspace); /* NULL is allowed */
+
+/* These take any database of the server. */
+void keyspace_set_database_count(Keyspace *keyspace, uint32_t count); /* 1 at first */
+uint32_t keyspace_database_count(const Keyspace *keyspace);
+Keyspace *keyspace_database(Keyspace *keyspace, uint32_t number); /* created at its first use */
+Keyspace *keyspace_find_database(const Keyspace *keyspace, uint32_t number); /* NULL: never used */
+uint32_t keyspace_total_count(const Keyspace *keyspace);   /* keys in all databases */
+uint32_t keyspace_total_expires(const Keyspace *keyspace); /* those with an expiry */
+void keyspace_clear_all(Keyspace *keyspace);
+
+uint32_t keyspace_number(const Keyspace *keyspace);
+/* The used database with the next higher number; NULL after the last. */
+Keyspace *keyspace_next_database(const Keyspace *keyspace);
 
 /* The key as it stands, an expired one included; NULL when there is none. */
 Key *keyspace_find(const Keyspace *keyspace, Slice name);
@@ -85,7 +102,7 @@ typedef struct Forks {
 #define FORK_MIB ((SimSpan)10000) /* usual: 10 ms for a GB (docs/reference/fidelity.md) */
 Forks *keyspace_forks(Keyspace *keyspace);
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data);
-void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* deletes its keys */
+void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* in all databases */
 
 /* Slots whose keys clients do not see, because another node owns them still: DBSIZE, KEYS, SCAN and
  * RANDOMKEY pass them over. All others are seen. */
@@ -95,14 +112,17 @@ bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot);
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires);
 
 uint32_t keyspace_count(const Keyspace *keyspace);
-uint32_t keyspace_expires_count(const Keyspace *keyspace);      /* keys with an expiry */
-const uint32_t *keyspace_slot_counts(const Keyspace *keyspace); /* SLOT_COUNT of them; NodeFacts */
+uint32_t keyspace_expires_count(const Keyspace *keyspace); /* keys with an expiry */
+/* Keys by slot in all databases together: SLOT_COUNT numbers, for NodeFacts. */
+const uint32_t *keyspace_slot_counts(const Keyspace *keyspace);
+uint32_t keyspace_count_of_slot(const Keyspace *keyspace, uint16_t slot); /* in this database */
 Key *keyspace_first_of_slot(const Keyspace *keyspace, uint16_t slot); /* then slot_next; or NULL */
 Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot);  /* then slot_prev */
 /* The table that finds keys by name: how many places it has (a power of two, or 0), and the first
  * key of one, then table_next. */
 uint32_t keyspace_places(const Keyspace *keyspace);
 Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
+uint32_t *keyspace_expiry_place(Keyspace *keyspace); /* where the expiry cycle continues */
 /* All keys, slot by slot: the first after NULL; NULL at the end. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
 /* WATCH: a watch is touched by every creation, change, expiry or deletion of its name, whether the

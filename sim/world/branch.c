@@ -8,6 +8,19 @@ void sim_mark_branch(Sim *sim)
     sim->is_branch = true;
 }
 
+/* Keys of the same name in different databases get different marks. */
+static void mark_database(const Keyspace *keys, Mem *mem, KeyMarks *out)
+{
+    if (keyspace_count(keys) == 0) return;
+    array_reserve(mem, out, out->count + keyspace_count(keys));
+    uint64_t salt = keyspace_number(keys) * UINT64_C(0x9e3779b97f4a7c15);
+    for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
+        uint64_t expire_s = key->expire_ms / 1000;
+        if (expire_s == 0 || expire_s > UINT32_MAX) expire_s = UINT32_MAX;
+        array_push(mem, out, ((KeyMark){key->hash ^ salt, (uint32_t)expire_s, key->slot}));
+    }
+}
+
 void sim_mark_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
 {
     SIM_ASSERT(number < sim->hosts.count);
@@ -17,14 +30,8 @@ void sim_mark_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
             array_push(mem, out, host->keys_at_exit.items[i]);
         return;
     }
-    if (keyspace_count(host->keys) == 0) return;
-    array_reserve(mem, out, out->count + keyspace_count(host->keys));
-    for (const Key *key = keyspace_next(host->keys, NULL); key;
-         key = keyspace_next(host->keys, key)) {
-        uint64_t expire_s = key->expire_ms / 1000;
-        if (expire_s == 0 || expire_s > UINT32_MAX) expire_s = UINT32_MAX;
-        array_push(mem, out, ((KeyMark){key->hash, (uint32_t)expire_s, key->slot}));
-    }
+    for (const Keyspace *keys = host->keys; keys; keys = keyspace_next_database(keys))
+        mark_database(keys, mem, out);
 }
 
 HostId sim_workload_host(const Sim *sim, uint32_t workload)

@@ -2,6 +2,7 @@
  * slot, as RESTORE, and so to the replicas of that node, too. It takes the nodes no time. */
 #include "sim/base/keyslot.h"
 #include "sim/rdb/rdb_file.h"
+#include "sim/store/select.h"
 #include "sim/world/carry.h"
 
 #include <inttypes.h>
@@ -30,17 +31,27 @@ static Host *primary_at(Sim *sim, NodeId node)
     return is_there && node_is_primary(host->node) ? host : NULL;
 }
 
+/* Returns the host if it has the key's database. */
+static Host *check_database(Host *host, const RdbKey *key, Error *err)
+{
+    if (key->database < keyspace_database_count(host->keys)) return host;
+    if (host->config.cluster_enabled && keyspace_database_count(host->keys) == 1)
+        error_set(err,
+                  "key \"%.*s\" is in database %u, and a cluster has only database 0: use a node "
+                  "with cluster-enabled no, or cluster-databases of Valkey",
+                  (int)key->name.size, key->name.chars, key->database);
+    else
+        error_set(err, "key \"%.*s\" is in database %u, and the node has %u databases: raise %s",
+                  (int)key->name.size, key->name.chars, key->database,
+                  keyspace_database_count(host->keys),
+                  host->config.cluster_enabled ? "cluster-databases" : "databases");
+    return NULL;
+}
+
 static Host *host_for(const Import *import, const RdbKey *key, Error *err)
 {
     Host *asked = world_host(import->sim, import->host);
-    if (!asked->config.cluster_enabled) return asked;
-    if (key->database > 0) {
-        error_set(err,
-                  "key \"%.*s\" is in database %u, and a cluster has only database 0: use a node "
-                  "with cluster-enabled no",
-                  (int)key->name.size, key->name.chars, key->database);
-        return NULL;
-    }
+    if (!asked->config.cluster_enabled) return check_database(asked, key, err);
     uint16_t slot = keyslot_of(key->name.chars, key->name.size);
     Host *owner = primary_at(import->sim, asked->node->owner[slot]);
     if (!owner)
@@ -48,7 +59,7 @@ static Host *host_for(const Import *import, const RdbKey *key, Error *err)
                   "no running node owns slot %u of key \"%.*s\": start with all slots assigned, "
                   "for example with cluster { formed = true }",
                   slot, (int)key->name.size, key->name.chars);
-    return owner;
+    return owner ? check_database(owner, key, err) : NULL;
 }
 
 /* --- what it gets --- */
@@ -65,21 +76,17 @@ static void give(Import *import, HostId number)
     text_clear(commands);
 }
 
-static void add(Import *import, const Host *host, const Slice *words, uint32_t count)
+static void add(Import *import, const Host *host, uint32_t database, const Slice *words,
+                uint32_t count)
 {
     HostId number = (HostId)(host - import->sim->hosts.items);
     Text *commands = &import->commands[number];
     uint64_t size = commands->size;
     for (uint32_t i = 0; i < count; i++) size += words[i].size;
     if (size > GIVEN_AT_ONCE) give(import, number);
+    if (database > 0) select_append(commands, database);
     resp_request(commands, words, count);
-}
-
-static void select_database(Import *import, const Host *host, uint32_t number)
-{
-    char digits[12];
-    snprintf(digits, sizeof(digits), "%" PRIu32, number);
-    add(import, host, (Slice[]){slice_of("SELECT"), slice_of(digits)}, 2);
+    if (database > 0) select_append(commands, 0);
 }
 
 /* A file from the future, for the clock of this run: its keys live on for as long as they had when it was written. */
@@ -107,9 +114,7 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
         slice_of("RESTORE"), key->name,
         slice_of(digits),    {(const char *)import->payload.bytes, (uint32_t)import->payload.size},
         slice_of("REPLACE"), slice_of("ABSTTL")};
-    if (key->database > 0) select_database(import, host, key->database);
-    add(import, host, words, 6);
-    if (key->database > 0) select_database(import, host, 0);
+    add(import, host, key->database, words, 6);
     return true;
 }
 
@@ -123,7 +128,7 @@ static bool take_library(void *state, Slice source, Error *err)
     for (uint32_t i = 0; i < asked->known.count && !import->is_check; i++) {
         Host *host = primary_at(sim, asked->known.items[i]);
         if (!host) continue;
-        add(import, host,
+        add(import, host, 0,
             (Slice[]){slice_of("FUNCTION"), slice_of("LOAD"), slice_of("REPLACE"), source}, 4);
     }
     return true;
