@@ -35,7 +35,7 @@ static bool is_changing_request(Slice line)
     }
     Slice name = {line.chars, 0};
     while (name.size < line.size && line.chars[name.size] != ' ') name.size++;
-    const CommandRow *row = command_find(name);
+    const CommandRow *row = command_find_any(name);
     return row && (row->flags & (CF_WRITE | CF_MAY_REPLICATE)) != 0;
 }
 

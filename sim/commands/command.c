@@ -129,6 +129,16 @@ static bool add_counted(const Slice *argv, uint32_t argc, uint32_t at, KeyPositi
     return true;
 }
 
+/* MSETEX numkeys key value ... */
+static bool add_pairs(const Slice *argv, uint32_t argc, KeyPositions *out, Mem *mem)
+{
+    int64_t count;
+    if (argc < 2 || !slice_integer(argv[1], &count)) return false;
+    if (count < 1 || count > (argc - 2) / 2) return false;
+    for (uint32_t i = 0; i < (uint32_t)count; i++) array_push(mem, out, 2 + 2 * i);
+    return true;
+}
+
 /* SORT key ... [STORE key]: the last STORE counts; words of options that take some are no options
  * (sortGetKeys). */
 static void add_sort(const Slice *argv, uint32_t argc, KeyPositions *out, Mem *mem)
@@ -211,6 +221,7 @@ static bool add_movable(CommandId id, const Slice *argv, uint32_t argc, KeyPosit
         array_push(mem, out, 1u); /* last: the sources' slots are looked at first */
         return true;
     case COMMAND_MIGRATE: add_migrate(argv, argc, out, mem); return true;
+    case COMMAND_MSETEX: return add_pairs(argv, argc, out, mem);
     case COMMAND_SORT: add_sort(argv, argc, out, mem); return true;
     case COMMAND_SORT_RO: array_push(mem, out, 1u); return true;
     case COMMAND_GEORADIUS:

@@ -1,7 +1,8 @@
-/* newer.c -- which rule brings which command (newer.h). */
+/* newer.c -- the commands of each version, and how they differ from those of Redis 7.0 (newer.h). */
 #include "sim/commands/newer.h"
 
 #include "sim/base/array.h"
+#include "sim/commands/command_about.h"
 #include "sim/config/rule.h"
 
 #include <string.h>
@@ -11,6 +12,7 @@ typedef struct Newcomer {
     Rule rule;
 } Newcomer;
 
+/* These exist wherever a scenario switches on their rule, whatever the version. */
 static const Newcomer commands[] = {
     {"cluster|cancelslotmigrations", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|flushslot", RULE_FLUSHSLOT},
@@ -24,16 +26,64 @@ static const Newcomer commands[] = {
     {"trimslots", RULE_SLOT_IMPORT},
 };
 
-static bool comes(const Newcomer *rows, uint32_t count, const char *name, const Rules *rules)
+/* The abbreviations of versions.def. */
+enum { R8 = 1 << PROFILE_REDIS_8_6, VK = 1 << PROFILE_VALKEY_9_1 };
+
+static const struct {
+    const char *name;
+    uint32_t versions;
+} exclusive[] = {
+#define ONLY(name, versions) {name, versions},
+#define CHANGED(...)
+#include "sim/commands/versions.def"
+#undef CHANGED
+#undef ONLY
+};
+
+typedef struct Change {
+    const char *name;
+    uint32_t versions;
+    int arity;
+    uint32_t added, removed;
+    const char *tips, *key_flags;
+} Change;
+
+static const Change changes[] = {
+#define ONLY(name, versions)
+#define CHANGED(...) {__VA_ARGS__},
+#include "sim/commands/versions.def"
+#undef CHANGED
+#undef ONLY
+};
+
+/* --- which commands exist --- */
+
+bool newer_in_version(Profile version, const CommandRow *row)
 {
-    for (uint32_t i = 0; i < count; i++)
-        if (strcmp(name, rows[i].name) == 0 && rule_on(rules, rows[i].rule)) return true;
-    return false;
+    uint32_t at;
+    if (!(row->flags & CF_NEWER)) return true;
+    if (version == PROFILE_REDIS_7_0) return false;
+    array_search(at, 0, ARRAY_LENGTH(exclusive), strcmp(exclusive[at].name, row->name) < 0);
+    bool is_exclusive = at < ARRAY_LENGTH(exclusive) && strcmp(exclusive[at].name, row->name) == 0;
+    return !is_exclusive || (exclusive[at].versions >> version & 1) != 0;
 }
 
 bool newer_exists(const Rules *rules, const CommandRow *row)
 {
-    return !(row->flags & CF_NEWER) || comes(commands, ARRAY_LENGTH(commands), row->name, rules);
+    bool has_rule = false;
+    if (!(row->flags & CF_NEWER)) return true;
+    for (uint32_t i = 0; i < ARRAY_LENGTH(commands); i++) {
+        if (strcmp(row->name, commands[i].name) != 0) continue;
+        if (rule_on(rules, commands[i].rule)) return true;
+        has_rule = true;
+    }
+    return !has_rule && newer_in_version(rules_version(rules), row);
+}
+
+const CommandRow *newer_find_in(Profile version, Slice name)
+{
+    const CommandRow *row = command_find_any(name);
+    return row && newer_in_version(version, row) ? row : NULL;
 }
 
 const CommandRow *newer_at(const Rules *rules, uint32_t index)
@@ -55,4 +105,51 @@ const CommandRow *newer_find(const Rules *rules, Slice name)
 {
     const CommandRow *row = command_find_any(name);
     return row && newer_exists(rules, row) ? row : NULL;
+}
+
+/* --- how a version defines them --- */
+
+static const Change *change_of(Profile version, const CommandRow *row)
+{
+    static const Change none = {0};
+    uint32_t at;
+    if (version == PROFILE_REDIS_7_0) return &none;
+    array_search(at, 0, ARRAY_LENGTH(changes), strcmp(changes[at].name, row->name) < 0);
+    for (; at < ARRAY_LENGTH(changes) && strcmp(changes[at].name, row->name) == 0; at++) {
+        if (changes[at].versions >> version & 1) return &changes[at];
+    }
+    return &none;
+}
+
+CommandRow newer_definition(Profile version, const CommandRow *row)
+{
+    const Change *change = change_of(version, row);
+    CommandRow defined = *row;
+    if (change->arity != 0) defined.arity = change->arity;
+    defined.flags = (row->flags | change->added) & ~change->removed;
+    return defined;
+}
+
+uint32_t newer_flags(const Rules *rules, const CommandRow *row)
+{
+    return newer_definition(rules_version(rules), row).flags;
+}
+
+bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc)
+{
+    if (command_arity_ok(row, argc)) return true; /* versions only allow more */
+    CommandRow defined = newer_definition(rules_version(rules), row);
+    return command_arity_ok(&defined, argc);
+}
+
+const char *newer_tips(Profile version, const CommandRow *row)
+{
+    const char *tips = change_of(version, row)->tips;
+    return tips ? tips : command_tips(row);
+}
+
+const char *newer_key_flags(Profile version, const CommandRow *row, uint32_t index)
+{
+    const char *flags = index == 0 ? change_of(version, row)->key_flags : NULL;
+    return flags ? flags : command_key_spec(row, index)->flags;
 }

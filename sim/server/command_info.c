@@ -1,6 +1,6 @@
 /* command_info.c -- COMMAND: what a server tells of its commands (redis-server 7.0: server.c).
  *
- * Simplified: no notes of key specifications; COMMAND DOCS tells group and sub-commands only. */
+ * Simplified: no notes of key specifications. */
 #include "sim/base/assert.h"
 #include "sim/commands/command_about.h"
 #include "sim/server/server_inside.h"
@@ -35,14 +35,16 @@ static const struct {
     {CF_ALLOW_BUSY, "allow_busy"},
 };
 
-static void reply_flags(Reply *reply, uint32_t flags)
+static void reply_flags(Reply *reply, uint32_t flags, Profile version)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < ARRAY_LENGTH(flag_words); i++)
         count += (flags & flag_words[i].flag) != 0;
     reply_set(reply, count);
     for (uint32_t i = 0; i < ARRAY_LENGTH(flag_words); i++) {
-        if (flags & flag_words[i].flag) reply_status(reply, flag_words[i].word);
+        if (!(flags & flag_words[i].flag)) continue;
+        bool is_renamed = flag_words[i].flag == CF_SKIP_SLOWLOG && version == PROFILE_VALKEY_9_1;
+        reply_status(reply, is_renamed ? "skip_commandlog" : flag_words[i].word);
     }
 }
 
@@ -136,7 +138,7 @@ static void reply_find(Reply *reply, const KeySpec *spec)
     }
 }
 
-static void reply_key_specs(Reply *reply, const CommandRow *row)
+static void reply_key_specs(Reply *reply, const CommandRow *row, Profile version)
 {
     const KeySpec *spec;
     uint32_t count = 0;
@@ -145,7 +147,7 @@ static void reply_key_specs(Reply *reply, const CommandRow *row)
     for (uint32_t i = 0; (spec = command_key_spec(row, i)) != NULL; i++) {
         reply_map(reply, 3);
         reply_bulk_text(reply, "flags");
-        reply_words(reply, spec->flags, AS_STATUS);
+        reply_words(reply, newer_key_flags(version, row, i), AS_STATUS);
         reply_begin(reply, spec);
         reply_find(reply, spec);
     }
@@ -164,16 +166,18 @@ static void reply_command(const Request *request, const CommandRow *row)
 {
     Reply *reply = &request->client->reply;
     uint32_t subs = count_subs(request, row);
+    Profile version = rules_version(request->env->rules);
+    CommandRow defined = newer_definition(version, row);
     reply_array(reply, 10);
     reply_bulk_text(reply, row->name);
-    reply_integer(reply, row->arity);
-    reply_flags(reply, row->flags);
+    reply_integer(reply, defined.arity);
+    reply_flags(reply, defined.flags, version);
     reply_integer(reply, row->first);
     reply_integer(reply, row->last);
     reply_integer(reply, row->step);
-    reply_categories(reply, row);
-    reply_words(reply, command_tips(row), AS_BULK);
-    reply_key_specs(reply, row);
+    reply_categories(reply, &defined);
+    reply_words(reply, newer_tips(version, row), AS_BULK);
+    reply_key_specs(reply, row, version);
     if (subs == 0) reply_set(reply, 0);
     else reply_array(reply, subs);
     for (uint32_t i = 0; i < subs; i++)
@@ -239,7 +243,8 @@ static uint32_t list_row(const Request *request, const CommandRow *row, ListFilt
 {
     uint32_t count = 0;
     const CommandRow *sub;
-    if (is_in_list(row, filter, word)) {
+    CommandRow defined = newer_definition(rules_version(request->env->rules), row);
+    if (is_in_list(&defined, filter, word)) {
         reply_bulk_text(&request->client->reply, row->name);
         count++;
     }
@@ -347,10 +352,10 @@ static void getkeys(Request *request, bool with_flags)
     Reply *reply = &request->client->reply;
     const Slice *argv = request->argv + 2;
     uint32_t argc = request->argc - 2;
-    const CommandRow *row = command_resolve(argv, argc);
+    const CommandRow *row = request_find_row(request->env, argv, argc);
     if (!row) reply_error(reply, "ERR Invalid command specified");
     else if (!command_has_keys(row)) reply_error(reply, "ERR The command has no key arguments");
-    else if (!command_arity_ok(row, argc))
+    else if (!newer_arity_ok(request->env->rules, row, argc))
         reply_error(reply, "ERR Invalid number of arguments specified for command");
     else reply_keys(request, row, with_flags);
 }
@@ -363,13 +368,4 @@ void command_getkeys(Request *request)
 void command_getkeysandflags(Request *request)
 {
     getkeys(request, true);
-}
-
-/* --- DOCS --- */
-
-/* Refused as by a server that does not have it yet: redis-cli then shows the help that it carries
- * itself. Half an answer would take its place. */
-void command_docs(Request *request)
-{
-    reply_unknown_subcommand(&request->client->reply, request->argv[1], request->argv[0]);
 }

@@ -1,9 +1,22 @@
-/* module.c -- MODULE: a virtual node has no modules and can load none (redis-server 7.0: module.c). */
+/* module.c -- MODULE: a virtual node lists the built-in module of its version, and can load none (redis-server 7.0: module.c). */
 #include "sim/server/server_inside.h"
+#include "sim/server/version.h"
 
 void module_list(Request *request)
 {
-    reply_array(&request->client->reply, 0);
+    Reply *reply = &request->client->reply;
+    const char *name = version_of(request->env->rules)->module;
+    reply_array(reply, name != NULL);
+    if (!name) return;
+    reply_map(reply, 4);
+    reply_bulk_text(reply, "name");
+    reply_bulk_text(reply, name);
+    reply_bulk_text(reply, "ver");
+    reply_integer(reply, 1);
+    reply_bulk_text(reply, "path");
+    reply_bulk_text(reply, version_of(request->env->rules)->module_path);
+    reply_bulk_text(reply, "args");
+    reply_array(reply, 0);
 }
 
 static bool refuse(Request *request)

@@ -4,6 +4,8 @@
 #include "sim/config/rule.h"
 #include "sim/server/cost.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/unsimulated.h"
+#include "sim/server/version.h"
 #include "sim/store/journal.h"
 #include "sim/store/select.h"
 
@@ -70,7 +72,7 @@ static bool refuse_unknown(Request *request)
     Text words = {.mem = request->server->mem};
     Slice name = request->argv[0];
     if (request->row) return false;
-    if (command_find(name) && !request->is_old_name) {
+    if (newer_find(request->env->rules, name) && !request->is_old_name) {
         reply_unknown_subcommand(reply, request->argv[1], name);
         return true;
     }
@@ -93,7 +95,8 @@ static bool takes_more(const Request *request)
 
 static bool refuse_arity(Request *request)
 {
-    if (command_arity_ok(request->row, request->argc) || takes_more(request)) return false;
+    if (newer_arity_ok(request->env->rules, request->row, request->argc) || takes_more(request))
+        return false;
     reject(request, "ERR wrong number of arguments for '%s' command", request->row->name);
     return true;
 }
@@ -105,10 +108,20 @@ static bool refuse_stranger(Request *request)
     return true;
 }
 
+/* Before it is queued, so that a transaction does not run without it. */
+static bool refuse_unsimulated(Request *request)
+{
+    if (request_function(request->row) != unsimulated_command) return false;
+    unsimulated_command(request);
+    return true;
+}
+
 static bool refuse_in_multi(Request *request)
 {
-    if (!request->client->in_multi || !(request->row->flags & CF_NO_MULTI)) return false;
-    reject(request, "ERR Command not allowed inside a transaction");
+    if (!request->client->in_multi || !(request->flags & CF_NO_MULTI)) return false;
+    if (rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY))
+        reject(request, "ERR Command '%s' not allowed inside a transaction", request->row->name);
+    else reject(request, "ERR Command not allowed inside a transaction");
     return true;
 }
 
@@ -301,7 +314,8 @@ static bool refuse_loading(Request *request)
     if (!(is_loading && !bears(request, CF_LOADING)) &&
         !(copy == REPL_LOADS_ASIDE && request->flags & CF_NO_ASYNC_LOADING))
         return false;
-    reject(request, "LOADING Redis is loading the dataset in memory");
+    reject(request, "LOADING %s is loading the dataset in memory",
+           version_of(request->env->rules)->title);
     return true;
 }
 
@@ -326,23 +340,12 @@ static bool refuse_monitor(Request *request)
 /* The first refusal that applies; afterwards an open transaction is marked. */
 static bool refuse(Request *request)
 {
-    static bool (*const refusals[])(Request *) = {refuse_http,
-                                                  refuse_unknown,
-                                                  refuse_arity,
-                                                  refuse_stranger,
-                                                  refuse_in_multi,
-                                                  refuse_permission,
-                                                  refuse_without_cluster,
-                                                  refuse_redirect,
-                                                  refuse_memory,
-                                                  refuse_disk,
-                                                  refuse_few_replicas,
-                                                  refuse_readonly,
-                                                  refuse_in_subscription,
-                                                  refuse_stale,
-                                                  refuse_loading,
-                                                  refuse_busy,
-                                                  refuse_monitor};
+    static bool (*const refusals[])(Request *) = {
+        refuse_http,        refuse_unknown,         refuse_arity,      refuse_stranger,
+        refuse_unsimulated, refuse_in_multi,        refuse_permission, refuse_without_cluster,
+        refuse_redirect,    refuse_memory,          refuse_disk,       refuse_few_replicas,
+        refuse_readonly,    refuse_in_subscription, refuse_stale,      refuse_loading,
+        refuse_busy,        refuse_monitor};
     for (uint32_t i = 0; i < ARRAY_LENGTH(refusals); i++) {
         if (!refusals[i](request)) continue;
         callstats_rejected(request);
@@ -473,6 +476,7 @@ static void run(Request *request, Text *stream, uint32_t *commands)
     *commands = 0;
     Server *server = request->server;
     server->commands++;
+    if (unsimulated_option(request)) return;
     if (function) {
         run_on_keys(request, function, stream, commands);
         return;

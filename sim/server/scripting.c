@@ -105,7 +105,7 @@ const char *scripting_flag_name(uint32_t index, uint32_t *flag)
 /* getCommandFlags: what a script says of itself counts, not what EVAL might do. */
 uint32_t scripting_command_flags(const Request *request)
 {
-    uint32_t flags = request->row->flags, script = 0;
+    uint32_t flags = newer_flags(request->env->rules, request->row), script = 0;
     bool known;
     if (strcmp(request->row->group, "scripting") != 0) return flags;
     if (strncmp(request->row->name, "eval", 4) == 0) known = eval_flags(request, &script);
@@ -422,7 +422,7 @@ static const char *refuse_call(Request *request)
     Server *server = request->server;
     Run *run = &server->scripting->run;
     if (!request->row) return "Unknown Redis command called from script";
-    if (!command_arity_ok(request->row, request->argc))
+    if (!newer_arity_ok(request->env->rules, request->row, request->argc))
         return "Wrong number of args calling Redis command from script";
     uint32_t flags = scripting_command_flags(request);
     uint32_t at;

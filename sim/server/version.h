@@ -5,10 +5,11 @@
 #include "sim/config/rules.h"
 
 typedef struct ServerVersion {
-    const char *name, *number; /* "valkey", "9.1.0" */
-    const char *title;         /* "Valkey" */
-    const char *info;          /* its first lines in INFO */
-    const char *mode;          /* the field of INFO that says "cluster" */
+    const char *name, *number;        /* "valkey", "9.1.0" */
+    const char *title;                /* "Valkey" */
+    const char *info;                 /* its first lines in INFO */
+    const char *mode;                 /* the field of INFO that says "cluster" */
+    const char *module, *module_path; /* the built-in module; NULL if there is none */
 } ServerVersion;
 
 const ServerVersion *version_of(const Rules *rules);

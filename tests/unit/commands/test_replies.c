@@ -423,8 +423,8 @@ static void command_tells_of_commands(void)
         {0, "COMMAND COUNT x", ARITY("command|count")},
         {0, "COMMAND NOPE", "-ERR unknown subcommand 'NOPE'. Try COMMAND HELP."},
         /* As a server before 7.0: redis-cli then has its own help. */
-        {0, "COMMAND DOCS", "-ERR unknown subcommand 'DOCS'. Try COMMAND HELP."},
-        {0, "COMMAND DOCS get", "-ERR unknown subcommand 'DOCS'. Try COMMAND HELP."},
+        {0, "COMMAND DOCS", "-ERR Slotscope does not simulate 'command|docs'"},
+        {0, "COMMAND DOCS get", "-ERR Slotscope does not simulate 'command|docs'"},
     };
     PLAY(rows);
 }
