@@ -184,6 +184,7 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_CALL:
     case CMD_CONN_CALL: emit_call(writer, index, &command); break;
     case CMD_REAL_CLIENTS: /* what the commands of these clients say already */
+    case CMD_NEXT_PID:     /* only for programs outside */
     case CMD_WATCH:        /* `figure` asks for it again */
     case CMD_CALL_CANCEL:  /* whoever waits too long gives up by himself */
     case CMD_FORM: /* a part of emit_nodes */ break;

@@ -21,9 +21,10 @@ static void info_server(const Request *request, Text *out)
     uint64_t now_us = server->parts.unix_base_ms * 1000 + request->env->now / SIM_US;
     text_append(out,
                 "# Server\r\n%sredis_git_sha1:00000000\r\nredis_git_dirty:0"
-                "\r\n%s:%s\r\nos:Linux\r\narch_bits:64\r\nprocess_id:1\r\n"
+                "\r\n%s:%s\r\nos:Linux\r\narch_bits:64\r\nprocess_id:%u\r\n"
                 "process_supervised:no\r\nrun_id:%.40s\r\n",
                 version->info, version->mode, server_in_cluster(server) ? "cluster" : "standalone",
+                server->parts.pid,
                 request->env->directory->nodes.items[server->parts.node->self].id);
     text_append(out,
                 "tcp_port:%u\r\nserver_time_usec:%" PRIu64 "\r\nuptime_in_seconds:%" PRIu64

@@ -34,16 +34,24 @@ static bool replay_command(Sim *sim, const Trace *recorded, uint32_t index, SimT
     return ok;
 }
 
+bool sim_replay_commands(Sim *sim, const Trace *recorded, uint32_t *next, SimTime until, Error *err)
+{
+    bool over = false;
+    for (; *next < trace_command_count(recorded); ++*next) {
+        if (!replay_command(sim, recorded, *next, until, &over, err)) return false;
+        if (over) break;
+    }
+    return true;
+}
+
 Sim *sim_replay(const SimConfig *config, const Trace *recorded, SimTime until, Error *err)
 {
     Sim *sim = sim_create(config, err);
-    bool over = false;
+    uint32_t next = 0;
     if (!sim) return NULL;
-    for (uint32_t i = 0; i < trace_command_count(recorded) && !over; i++) {
-        if (!replay_command(sim, recorded, i, until, &over, err)) {
-            sim_destroy(sim);
-            return NULL;
-        }
+    if (!sim_replay_commands(sim, recorded, &next, until, err)) {
+        sim_destroy(sim);
+        return NULL;
     }
     sim_run_until(sim, until);
     return sim;

@@ -17,7 +17,7 @@ local function real_place(number, wanted, what)
   if wanted and taken[wanted] then fail("%s: %s already uses port %d", what, taken[wanted], wanted) end
   while not wanted and taken[place.port] do place.port = place.port + 1 end
   local port = wanted or place.port
-  return { ip = place.ip, port = port, bus_port = port + 10000 }
+  return { ip = place.ip, port = port, bus_port = not wanted and port + 10000 or nil } -- nil: cluster-port applies
 end
 
 ---Selects the version of the host's redis-server.
