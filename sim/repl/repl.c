@@ -210,6 +210,14 @@ void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
     repl_note_changes(repl, env);
 }
 
+void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
+{
+    bool is_current = repl->primary == NODE_NONE || repl->state == REPL_CONNECTED;
+    repl_follow(repl, primary, addr, env);
+    if (is_current) repl->cached = false;
+    repl_note_changes(repl, env);
+}
+
 /* replicationUnsetMaster: the siblings and the old primary can continue from the present offset by
  * ID2. */
 void repl_promote(Repl *repl, NodeEnv *env)

@@ -146,6 +146,9 @@ void repl_set_passwords(Repl *repl, Slice own, Slice primary, Mem *mem);
 /* EFFECT_REPLICATE: follow this primary (replicationSetMaster): the old link is closed, a primary
  * remembers its own history to try a partial resync, and a connection is opened at once. */
 void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
+/* The same for a primary of another shard: the history is not kept, so the offset is 0 until a full synchronization.
+ * Like Valkey, a replica that is disconnected already keeps it. */
+void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
 /* EFFECT_PROMOTED and EFFECT_REPL_STOP: follow nobody (replicationUnsetMaster): new ID, the old one
  * becomes ID2 valid up to the present offset, replicas are disconnected. Nothing happens to a
  * primary. */

@@ -95,7 +95,8 @@ typedef enum ClearReason { CLEAR_VALUES(ENUM_NAME) CLEAR_COUNT } ClearReason;
     V(VOTE_PRIMARY_UNKNOWN, "its primary is unknown") \
     V(VOTE_PRIMARY_UP, "its primary is up") \
     V(VOTE_TOO_SOON, "voted about this primary less than 2T ago") \
-    V(VOTE_SLOT_EPOCH, "a slot has a newer owner")
+    V(VOTE_SLOT_EPOCH, "a slot has a newer owner") \
+    V(VOTE_JUST_STARTED, "started less than 2 s ago")
 typedef enum VoteVerdict { VOTE_VALUES(ENUM_NAME) VOTE_COUNT } VoteVerdict;
 
 /* why a replica does not fail over now, §6.1-6.3 */

@@ -60,7 +60,7 @@ static bool tell_failure(Narrator *narrator, const TraceRecord *record)
         line->span = record->u.SUSPECTED.silence;
         narrator_close(narrator, LINE_CLEARED, line->peer);
     } else if (record->type == TRACE_FAILED) {
-        line = narrator_line(LINE_FAILED);
+        line = narrator_line(record->u.FAILED.quorum > 0 ? LINE_FAILED : LINE_REPLACED);
         line->peer = record->u.FAILED.peer;
         line->number = record->u.FAILED.reports;
         line->total = record->u.FAILED.quorum;

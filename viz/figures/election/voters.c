@@ -222,7 +222,8 @@ static void explain_refusal(Voters *meter, const FigureInput *input, const Failo
         [VOTE_IS_PRIMARY] = "a primary is asking",
         [VOTE_PRIMARY_UNKNOWN] = "the primary is unknown",
         [VOTE_TOO_SOON] = "it voted too recently",
-        [VOTE_SLOT_EPOCH] = "a slot has a newer owner"};
+        [VOTE_SLOT_EPOCH] = "a slot has a newer owner",
+        [VOTE_JUST_STARTED] = "it has just started"};
     const char *voter = name_of(input, record->host);
     VoteVerdict reason = record->u.VOTE_REFUSED.reason;
     if (reason == VOTE_ALREADY_CAST)
