@@ -74,6 +74,7 @@ typedef struct Client {
     bool is_monitor; /* monitor.c */
     Follower follower;
     bool imports;           /* the source of a slot migration: slotmove.h */
+    bool exports;           /* the connection to the target of one */
     bool is_internal;       /* another node of the cluster: slottask.h */
     NodeId stands_for;      /* ... which one it says it is */
     bool no_evict;          /* CLIENT NO-EVICT: shown in CLIENT LIST */

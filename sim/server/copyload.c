@@ -6,6 +6,7 @@
 #include "sim/base/assert.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/slotstates.h"
 
 #define INTERVAL_BYTES ((uint64_t)2 << 20) /* the default */
 
@@ -33,8 +34,7 @@ static void end_loading(Server *server, NodeEnv *env)
     server->copy_slice = 0;
     repl_load_copy(server->parts.repl, env);
     (void)databases_check_loaded(server, env);
-    slotkeys_forget(server);
-    setslot_take_open(server, env);
+    slotstates_after_sync(server, env);
 }
 
 SimSpan server_take_copy(Server *server, NodeEnv *env)
@@ -51,8 +51,7 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
     if (looks == 0 || span == 0) {
         repl_load_copy(server->parts.repl, env);
         (void)databases_check_loaded(server, env);
-        slotkeys_forget(server);
-        setslot_take_open(server, env);
+        slotstates_after_sync(server, env);
         return span;
     }
     persist->is_loading = true;

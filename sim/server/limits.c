@@ -34,7 +34,8 @@ void limits_on_cron(Server *server, uint64_t now_ms, NodeEnv *env)
     for (uint32_t i = 0; limit_s > 0 && i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
         bool may_wait = client->block != BLOCK_NONE || client_is_subscriber(client) ||
-                        client->is_monitor || client->follower.is_on || client->is_internal;
+                        client->is_monitor || client->follower.is_on || client->is_internal ||
+                        client->imports;
         if (may_wait || client->close_after_reply || scripting_is_caller(server, client)) continue;
         if (clock_since(now_ms / 1000, client->last_ms / 1000) <= limit_s) continue;
         client->close_after_reply = true;

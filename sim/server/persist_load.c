@@ -8,6 +8,7 @@
 #include "sim/server/cost.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/slotstates.h"
 #include "sim/store/journal.h"
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
@@ -70,6 +71,7 @@ static void read_image(Server *server, Blob image)
 static void read_rdb(Server *server, Text *stream, NodeEnv *env)
 {
     read_image(server, server->parts.disk->rdb.image);
+    slotstates_after_file(server, env);
     if (server_is_replica(server)) return;
     for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
         drop_expired(server, keys, server_unix_ms(server->parts.unix_base_ms, env->now), stream);
@@ -87,8 +89,10 @@ void persist_read_aof(Server *server, NodeEnv *env)
     const DiskAof *aof = &server->parts.disk->aof;
     bool was_loading = server->persist.is_loading;
     server->persist.is_loading = true; /* nothing is propagated */
+    keyspace_set_open_slots(server->parts.keys, (Slice){0});
     if (aof->base.size > 0) read_image(server, aof->base);
     else keyspace_clear_all(server->parts.keys);
+    slotstates_after_file(server, env);
     server_replay(server, (Slice){text_chars(&aof->tail), aof->tail.size}, env);
     cost_of_work(server); /* it is in persist_aof_span */
     server->persist.is_loading = was_loading;

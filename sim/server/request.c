@@ -131,7 +131,6 @@ static bool refuse_permission(Request *request)
     uint32_t at;
     const AclUser *user = request->client->user;
     if (!user || request->client == request->server->primary) return false;
-    if (request->client->imports) return false; /* its user could establish the migration */
     AclVerdict verdict =
         acl_judge(user, request->row, request->argv, request->argc, &at, request->server->mem);
     if (verdict == ACL_OK) return false;
@@ -223,7 +222,7 @@ static bool refuse_memory(Request *request)
     static const CommandId end[] = {COMMAND_EXEC, COMMAND_DISCARD, COMMAND_QUIT, COMMAND_RESET};
     Server *server = request->server;
     if (server_is_in_script(server) || server->persist.is_loading) return false;
-    if (request->client->imports) return false; /* the source has done it already */
+    if (request->client == server->importer) return false; /* Redis imports beyond maxmemory */
     server->is_full = !memory_make_room(server, request->now_ms, request->env);
     if (!server->is_full) return false;
     bool grows = request->flags & CF_DENYOOM || request->client->in_multi;
@@ -251,7 +250,6 @@ static bool refuse_few_replicas(Request *request)
     Server *server = request->server;
     if (request->client == server->primary || !repl_lacks_replicas(server->parts.repl))
         return false;
-    if (request->client->imports) return false;
     if (!writes(request)) return false;
     reject(request, "NOREPLICAS Not enough good replicas to write.");
     return true;
@@ -441,7 +439,7 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
         .now_ms = request->now_ms,
         .is_replica = server_is_replica(server),
         .is_paused = pause_now(server, request->now_ms) != PAUSE_OFF,
-        .from_primary = request->client == server->primary,
+        .from_primary = request->client == server->primary || request->client->imports,
         .in_multi = request->client->in_multi,
         .in_script = scripting_runs(server, request->client),
         .client = request->client,
@@ -540,7 +538,7 @@ void server_propagate(Server *server, const Text *stream, uint32_t commands, boo
     Text whole = {.mem = server->mem};
     Slice bytes = {text_chars(stream), stream->size};
     if (commands == 0 || server->persist.is_loading) return;
-    slotkeys_feed(server, stream, transaction, env);
+    slotkeys_feed(server, stream, env);
     if (transaction && commands > 1) {
         resp_request(&whole, multi, 1);
         text_append_bytes(&whole, bytes.chars, bytes.size);

@@ -294,8 +294,6 @@ bool slottask_refuses_setslot(const Request *request); /* after an error reply *
 void debug_failpoint(Request *request);
 /* setslot.c */
 bool setslot_goes_first(Request *request);
-void setslot_keep_open(Server *server);               /* for the next copy of the data */
-void setslot_take_open(Server *server, NodeEnv *env); /* from the copy that was loaded */
 
 /* digest.c */
 void debug_digest(Request *request);

@@ -2,9 +2,7 @@
  *
  * The primary sends the command with the stream, waits until every online replica has acknowledged it, and
  * only then carries it out itself: so a replica that is promoted knows the slots that are open. A new replica
- * gets them with its copy of the data. */
-#include "sim/cluster/openslots.h"
-#include "sim/cluster/peers.h"
+ * gets them with its copy of the data (slotstates.h). */
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
@@ -53,39 +51,4 @@ bool setslot_goes_first(Request *request)
     if (!may_wait(request)) return false;
     blocked_on_replicas(request, online, timeout_ms);
     return true;
-}
-
-/* --- with a copy of the data --- */
-
-/* In a form of our own; the RDB of a real server has them in the field cluster-slot-states. */
-void setslot_keep_open(Server *server)
-{
-    const Node *node = server->parts.node;
-    ByteWriter out = {.mem = server->mem};
-    if (node->open_slots.count == 0 && keyspace_open_slots(server->parts.keys).size == 0) return;
-    for (uint32_t i = 0; i < node->open_slots.count; i++) {
-        const OpenSlot *open = &node->open_slots.items[i];
-        bytes_put_varint(&out, (uint64_t)open->slot << 1 | open->importing);
-        bytes_put_varint(&out, open->node);
-    }
-    Slice bytes = {(const char *)out.bytes, (uint32_t)out.size};
-    if (!slice_equal(bytes, keyspace_open_slots(server->parts.keys)))
-        keyspace_set_open_slots(server->parts.keys, bytes);
-    bytes_deinit(&out);
-}
-
-void setslot_take_open(Server *server, NodeEnv *env)
-{
-    Node *node = server->parts.node;
-    Slice bytes = keyspace_open_slots(server->parts.keys);
-    ByteReader in = {.bytes = (const uint8_t *)bytes.chars, .size = bytes.size};
-    if (!rule_on(env->rules, RULE_SETSLOT_REPLICATED) || node_is_primary(node)) return;
-    array_clear(&node->open_slots);
-    while (in.at < in.size) {
-        uint64_t slot = bytes_get_varint(&in);
-        NodeId peer = (NodeId)bytes_get_varint(&in);
-        if (peer_known(node, peer))
-            openslots_open(node, (uint32_t)(slot >> 1), peer, slot & 1, env);
-    }
-    node->before_sleep |= SLEEP_SAVE;
 }

@@ -4,11 +4,10 @@
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
 #include "sim/cluster/slots.h"
-#include "sim/rdb/rdb.h"
+#include "sim/server/keycommands.h"
 #include "sim/server/server_inside.h"
-
-#include <inttypes.h>
-#include <stdio.h>
+#include "sim/server/slotstates.h"
+#include "sim/store/select.h"
 
 #define DROP_COST    ((SimSpan)960) /* measured: 96 ms for 100,000 keys */
 #define QUEUE_TIME   (3 * SIM_MS)   /* pieces may wait so long there: then no more are sent ahead */
@@ -19,59 +18,50 @@
 
 void slotkeys_init(SlotCopy *copy, Mem *mem)
 {
-    *copy = (SlotCopy){.keys.mem = mem, .changes.mem = mem, .batch.mem = mem};
+    *copy = (SlotCopy){.keys.mem = mem, .changes.mem = mem};
 }
 
 void slotkeys_deinit(SlotCopy *copy, Mem *mem)
 {
     text_deinit(&copy->keys);
     text_deinit(&copy->changes);
-    text_deinit(&copy->batch);
     array_deinit(mem, &copy->pieces);
     array_deinit(mem, &copy->sent_at);
 }
 
 /* --- the copy --- */
 
-static void append_key(const Key *key, Text *out, Mem *mem)
+/* The keys of one database. With rdb-key-save-delay each key is a piece. */
+static void copy_database(SlotCopy *copy, const Keyspace *keys, const uint64_t *slots)
 {
-    ByteWriter payload = {.mem = mem};
-    char digits[24];
-    snprintf(digits, sizeof(digits), "%" PRIu64, key->expire_ms);
-    if (key->value.type == VALUE_STRING) {
-        Slice set[] = {slice_of("SET"),
-                       {key->name, key->size},
-                       blob_slice(key->value.u.string),
-                       slice_of("PXAT"),
-                       slice_of(digits)};
-        resp_request(out, set, key->expire_ms > 0 ? 5 : 3);
-        return;
+    uint32_t piece_bytes = copy->key_delay > 0 ? 1 : SLOTKEYS_PIECE_BYTES;
+    uint32_t begin = copy->pieces.count > 0 ? copy->pieces.items[copy->pieces.count - 1] : 0;
+    bool is_selected = false;
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        const Key *key = keyspace_first_of_slot(keys, (uint16_t)slot);
+        if (key && !is_selected) {
+            is_selected = true;
+            copy->selected = keyspace_number(keys);
+            select_append(&copy->keys, copy->selected);
+        }
+        for (; key; key = key->slot_next) {
+            keycommands_append(key, copy->restore_max, &copy->keys);
+            if (copy->keys.size - begin < piece_bytes) continue;
+            begin = copy->keys.size;
+            array_push(copy->keys.mem, &copy->pieces, begin);
+        }
     }
-    rdb_dump(&key->value, RDB_VERSION, &payload); /* a replica of any version reads it */
-    Slice words[] = {slice_of("RESTORE"), {key->name, key->size},
-                     slice_of(digits),    {(const char *)payload.bytes, (uint32_t)payload.size},
-                     slice_of("REPLACE"), slice_of("ABSTTL")};
-    resp_request(out, words, ARRAY_LENGTH(words));
-    bytes_deinit(&payload);
 }
 
 /* All keys as commands; at least one piece, that says the end. */
 void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTime now)
 {
-    uint32_t begin = 0, slot = bitset_next(slots, SLOT_COUNT, 0);
     copy->began = now;
     copy->key_delay = configure_number(server, "rdb-key-save-delay", 0) * SIM_US;
-    uint32_t piece_bytes = copy->key_delay > 0 ? 1 : SLOTKEYS_PIECE_BYTES;
     keyspace_work_fork(server->parts.keys, repl_data_size(server->parts.repl));
-    for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        const Key *key = keyspace_first_of_slot(server->parts.keys, (uint16_t)slot);
-        for (; key; key = key->slot_next) {
-            append_key(key, &copy->keys, server->mem);
-            if (copy->keys.size - begin < piece_bytes) continue;
-            begin = copy->keys.size;
-            array_push(server->mem, &copy->pieces, begin);
-        }
-    }
+    for (const Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
+        copy_database(copy, keys, slots);
     array_push(server->mem, &copy->pieces, copy->keys.size);
 }
 
@@ -137,26 +127,29 @@ static SlotChange change_of(const Server *server, Slice bytes, const Slices *wor
     const char *flush = command_is(row, COMMAND_FLUSHALL)  ? "FLUSHALL"
                         : command_is(row, COMMAND_FLUSHDB) ? "FLUSHDB"
                                                            : NULL;
-    return (SlotChange){bytes, flush ? SLOT_COUNT : slot_of(server, words, row), flush};
+    return (SlotChange){
+        .bytes = bytes, .slot = flush ? SLOT_COUNT : slot_of(server, words, row), .flush = flush};
 }
 
-void slotkeys_feed(Server *server, const Text *stream, bool transaction, NodeEnv *env)
+void slotkeys_feed(Server *server, const Text *stream, NodeEnv *env)
 {
     Slice bytes = {text_chars(stream), stream->size};
     Slices words = {0};
     Text scratch = {.mem = server->mem};
     Error err;
-    uint32_t used;
+    uint32_t used, database = 0;
     if (!slotmove_is_fed(server) && !slottask_is_fed(server)) return;
     while (bytes.size > 0) {
         RespStatus status = resp_take_request(bytes, &words, &scratch, &used, &err, server->mem);
         SIM_ASSERT(status == RESP_DONE);
         SlotChange change = change_of(server, (Slice){bytes.chars, used}, &words);
+        select_read(&words, &database);
+        change.database = database;
         slotmove_feed(server, &change, env);
         slottask_feed(server, &change, env);
         bytes = (Slice){bytes.chars + used, bytes.size - used};
     }
-    slotmove_end_feed(server, transaction);
+    slotmove_end_feed(server, env);
     slottask_end_feed(server, env);
     array_deinit(server->mem, &words);
     text_deinit(&scratch);
@@ -164,27 +157,37 @@ void slotkeys_feed(Server *server, const Text *stream, bool transaction, NodeEnv
 
 void slotkeys_add_change(SlotCopy *copy, const SlotChange *change)
 {
-    text_append_bytes(&copy->batch, change->bytes.chars, change->bytes.size);
-    copy->batch_count++;
+    if (change->database != copy->selected) select_append(&copy->changes, change->database);
+    copy->selected = change->database;
+    text_append_bytes(&copy->changes, change->bytes.chars, change->bytes.size);
 }
 
 /* --- the end --- */
 
-/* Another server is not to know what was only on its way. */
-void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env)
+/* Appends the DELs to *stream, and returns their number. */
+static uint32_t drop_in_database(Keyspace *keys, const uint64_t *slots, Text *stream)
 {
-    Text stream = {.mem = server->mem};
-    Keyspace *keys = server->parts.keys;
     uint32_t dropped = 0, slot = bitset_next(slots, SLOT_COUNT, 0);
     for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
         for (Key *next, *key = keyspace_first_of_slot(keys, (uint16_t)slot); key; key = next) {
             Slice words[] = {slice_of("DEL"), {key->name, key->size}};
             next = key->slot_next;
-            resp_request(&stream, words, 2);
+            if (dropped++ == 0) select_enter(stream, keys);
+            resp_request(stream, words, 2);
             keyspace_remove_as(keys, key, KEY_DROPPED);
-            dropped++;
         }
     }
+    if (dropped > 0) select_leave(stream, keys);
+    return dropped;
+}
+
+/* Another server is not to know what was only on its way. */
+void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env)
+{
+    Text stream = {.mem = server->mem};
+    uint32_t dropped = 0;
+    for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
+        dropped += drop_in_database(keys, slots, &stream);
     server->extra_cost += dropped * DROP_COST;
     if (dropped > 0) server_propagate(server, &stream, dropped, false, env);
     text_deinit(&stream);
@@ -196,13 +199,22 @@ void slotkeys_hide(Server *server)
     slotmove_add_hidden(server, hidden);
     slottask_add_hidden(server, hidden);
     keyspace_hide(server->parts.keys, hidden);
+    slotstates_save(server); /* a snapshot may begin in this turn */
 }
 
-void slotkeys_forget(Server *server)
+void slotkeys_add_ranges(Slice ranges, uint64_t *slots)
 {
-    slotmove_deinit(server); /* a replica of Redis keeps the tasks that it had as a primary */
-    slottrim_forget(server);
-    slotkeys_hide(server);
+    uint32_t number = 0, low = 0;
+    for (uint32_t i = 0; i <= ranges.size; i++) {
+        char c = i < ranges.size ? ranges.chars[i] : ' ';
+        if (c >= '0' && c <= '9') {
+            number = number * 10 + (uint32_t)(c - '0');
+            continue;
+        }
+        if (c == '-') low = number;
+        else bitset_add_range(slots, low, number + 1);
+        number = 0;
+    }
 }
 
 void slotkeys_unpause(Server *server)

@@ -30,8 +30,8 @@ typedef struct SlotCopy {
     SimSpan
         key_delay; /* rdb-key-save-delay: the child sends each key by itself, so much after the one before */
     Text changes;         /* since it began, and not sent yet */
-    Text batch;           /* of these, what one command did */
-    uint32_t batch_count; /* commands in it */
+    uint32_t selected;    /* the database that the last SELECT has chosen */
+    uint32_t restore_max; /* keycommands_append */
 } SlotCopy;
 
 typedef struct SlotPiece {
@@ -54,10 +54,11 @@ uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
 
 /* What was propagated: changes to slots that go are for their new owners, too. */
-void slotkeys_feed(Server *server, const Text *stream, bool transaction, NodeEnv *env);
+void slotkeys_feed(Server *server, const Text *stream, NodeEnv *env);
 typedef struct SlotChange {
-    Slice bytes;       /* the command */
-    uint32_t slot;     /* SLOT_COUNT: it has no keys */
+    Slice bytes;   /* the command */
+    uint32_t slot; /* SLOT_COUNT: it has no keys */
+    uint32_t database;
     const char *flush; /* "FLUSHALL" or "FLUSHDB"; NULL */
 } SlotChange;
 void slotkeys_add_change(SlotCopy *copy, const SlotChange *change);
@@ -66,8 +67,8 @@ void slotkeys_add_change(SlotCopy *copy, const SlotChange *change);
 void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env);
 /* Clients do not see the keys of slots that are being imported. */
 void slotkeys_hide(Server *server);
-/* All keys are others now: those that a primary has sent. */
-void slotkeys_forget(Server *server);
+/* Adds the slots of "0-99 200-200" to a set. */
+void slotkeys_add_ranges(Slice ranges, uint64_t *slots);
 /* Ends the pause before slots change hands. */
 void slotkeys_unpause(Server *server);
 /* The slots belong to this primary from now on, with a new epoch and without a vote. */

@@ -8,6 +8,8 @@
 
 static const char *const state_words[] = {
     [SLOTMOVE_CONNECTING] = "connecting",
+    [SLOTMOVE_SENDING_AUTH] = "sending-auth-command",
+    [SLOTMOVE_READING_AUTH] = "reading-auth-response",
     [SLOTMOVE_ESTABLISHING] = "sending-establish-command",
     [SLOTMOVE_READING_RESPONSE] = "reading-establish-response",
     [SLOTMOVE_WAITING_TO_SNAPSHOT] = "waiting-to-snapshot",
@@ -28,6 +30,8 @@ static const char *const state_words[] = {
 };
 _Static_assert(ARRAY_LENGTH(state_words) == SLOTMOVE_STATE_COUNT, "one word a state");
 
+static const char FLUSHED[] = "Data was flushed";
+
 static uint64_t unix_ms(const Server *server, const NodeEnv *env)
 {
     return server_unix_ms(server->parts.unix_base_ms, env->now);
@@ -41,6 +45,7 @@ static void free_move(Server *server, SlotMove *move)
     Text *texts[] = {&move->ranges, &move->message, &export->input};
     for (uint32_t i = 0; i < ARRAY_LENGTH(texts); i++) text_deinit(texts[i]);
     slotkeys_deinit(&export->copy, server->mem);
+    slotmove_free_client(server, export);
     mem_free(server->mem, move, sizeof(*move));
 }
 
@@ -94,6 +99,18 @@ bool slotmove_exports(const Server *server)
         if (!move->is_import && slotmove_is_open(move)) return true;
     }
     return false;
+}
+
+Client *slotmove_client_after(const Server *server, uint32_t shown_id)
+{
+    const SlotMoves *moves = &server->slotmoves;
+    Client *next = NULL;
+    for (uint32_t i = 0; moves->open > 0 && i < moves->items.count; i++) {
+        Client *client = moves->items.items[i]->export.client;
+        if (client && client->shown_id > shown_id && (!next || client->shown_id < next->shown_id))
+            next = client;
+    }
+    return next;
 }
 
 bool slotmove_has_child(const Server *server)
@@ -156,7 +173,9 @@ void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const cha
                   NodeEnv *env)
 {
     SIM_ASSERT(slotmove_is_open(move) && state >= SLOTMOVE_SUCCESS);
-    bool cleans = move->is_import && state != SLOTMOVE_SUCCESS && !server_is_replica(server);
+    /* FINISH in an append-only file follows the deletions. */
+    bool cleans = move->is_import && state != SLOTMOVE_SUCCESS && !server_is_replica(server) &&
+                  !server->persist.is_loading;
     if (cleans) slotmove_enter(server, move, SLOTMOVE_CLEANING_UP, env);
     text_append(&move->message, "%s", message);
     if (cleans) slotkeys_drop(server, move->slots, env);
@@ -171,14 +190,25 @@ void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const cha
     }
 }
 
-void slotmove_after_loading(Server *server, NodeEnv *env)
+static void fail_all(Server *server, const char *message, NodeEnv *env)
 {
     const SlotMoves *moves = &server->slotmoves;
     for (uint32_t i = 0; moves->open > 0 && i < moves->items.count; i++) {
         SlotMove *move = moves->items.items[i];
-        if (slotmove_is_open(move))
-            slotmove_end(server, move, SLOTMOVE_FAILED, "Process restarted", env);
+        if (slotmove_is_open(move)) slotmove_end(server, move, SLOTMOVE_FAILED, message, env);
     }
+}
+
+/* A replica keeps them: it may continue with a partial resynchronization. */
+void slotmove_after_loading(Server *server, NodeEnv *env)
+{
+    if (!server_is_replica(server)) fail_all(server, "Process restarted", env);
+}
+
+void slotmove_clear(Server *server, NodeEnv *env)
+{
+    fail_all(server, server_is_replica(server) ? "Full resynchronization occurred" : FLUSHED, env);
+    slotmove_deinit(server);
 }
 
 /* --- what was written --- */
@@ -198,37 +228,24 @@ bool slotmove_is_fed(const Server *server)
 void slotmove_feed(Server *server, const SlotChange *change, NodeEnv *env)
 {
     const SlotMoves *moves = &server->slotmoves;
-    for (uint32_t i = 0; slotmove_is_fed(server) && i < moves->items.count; i++) {
+    if (!slotmove_is_fed(server)) return;
+    if (change->flush) fail_all(server, FLUSHED, env);
+    for (uint32_t i = 0; change->slot < SLOT_COUNT && i < moves->items.count; i++) {
         SlotMove *move = moves->items.items[i];
-        if (change->flush && slotmove_is_open(move)) {
-            slotmove_end(server, move, SLOTMOVE_FAILED, "Data was flushed", env);
-        } else if (change->slot < SLOT_COUNT && streams(move) &&
-                   bitset_has(move->slots, change->slot)) {
+        if (streams(move) && bitset_has(move->slots, change->slot))
             slotkeys_add_change(&move->export.copy, change);
-        }
     }
 }
 
-/* Adds what one command did, or one transaction, to the changes. */
-static void end_batch(SlotCopy *copy, bool transaction)
-{
-    static const Slice multi[] = {{"MULTI", 5}}, exec[] = {{"EXEC", 4}};
-    bool wraps = transaction && copy->batch_count > 1;
-    if (wraps) resp_request(&copy->changes, multi, 1);
-    text_append_bytes(&copy->changes, copy->batch.chars, copy->batch.size);
-    if (wraps) resp_request(&copy->changes, exec, 1);
-    text_clear(&copy->batch);
-    copy->batch_count = 0;
-}
-
-void slotmove_end_feed(Server *server, bool transaction)
+/* Transactions need no MULTI: clients see no key before the takeover. */
+void slotmove_end_feed(Server *server, NodeEnv *env)
 {
     const SlotMoves *moves = &server->slotmoves;
     for (uint32_t i = 0; i < moves->items.count; i++) {
         SlotMove *move = moves->items.items[i];
-        if (move->export.copy.batch_count == 0) continue;
-        end_batch(&move->export.copy, transaction);
+        if (move->export.copy.changes.size == 0) continue;
         slotmove_send_changes(server, move);
+        slotmove_limit(server, move, env);
     }
 }
 
@@ -237,10 +254,10 @@ void slotmove_end_feed(Server *server, bool transaction)
 /* Each side says something every second, so that silence means that the other is gone. */
 static void keep_in_touch(Server *server, SlotMove *move, uint64_t now_ms, NodeEnv *env)
 {
-    uint64_t limit_ms = (uint64_t)server->parts.node->cfg.repl_timeout_s * 1000;
+    uint64_t limit_s = server->parts.node->cfg.repl_timeout_s;
     bool listens =
         move->state != SLOTMOVE_ON_PRIMARY && (move->is_import || move->state != SLOTMOVE_GRANTED);
-    if (listens && clock_since(now_ms, move->heard_ms) > limit_ms) {
+    if (listens && clock_since(now_ms / 1000, move->heard_ms / 1000) > limit_s) {
         slotmove_end(server, move, SLOTMOVE_FAILED, "Timed out after too long with no interaction",
                      env);
         return;
@@ -300,13 +317,14 @@ static void reply_text(Reply *reply, const char *label, const Text *text)
 static void reply_move(const Request *request, const SlotMove *move)
 {
     Reply *reply = &request->client->reply;
-    reply_map(reply, move->was_told ? 10 : 12);
+    bool has_nodes = !move->was_told && !move->was_demoted;
+    reply_map(reply, has_nodes ? 12 : 10);
     reply_bulk_text(reply, "name");
     reply_bulk(reply, (Slice){move->name, NODE_ID_SIZE});
     reply_bulk_text(reply, "operation");
     reply_bulk_text(reply, move->is_import ? "IMPORT" : "EXPORT");
     reply_text(reply, "slot_ranges", &move->ranges);
-    if (!move->was_told) {
+    if (has_nodes) {
         reply_node(request, "target_node", move->target);
         reply_node(request, "source_node", move->source);
     }

@@ -21,7 +21,7 @@
  *   slotmove_source.c  snapshot, changes, pause                           slotmove_target.c  import, takeover
  *
  * Replicas of the target hear of an import by the stream, so that a promoted one can clean up; so does a process that
- * reads its append-only file. */
+ * loads a file or the snapshot of its primary (slotstates.h). */
 #ifndef SERVER_SLOTMOVE_H
 #define SERVER_SLOTMOVE_H
 
@@ -32,6 +32,8 @@
 
 typedef enum SlotMoveState {
     SLOTMOVE_CONNECTING,
+    SLOTMOVE_SENDING_AUTH,
+    SLOTMOVE_READING_AUTH,
     SLOTMOVE_ESTABLISHING,
     SLOTMOVE_READING_RESPONSE,
     SLOTMOVE_WAITING_TO_SNAPSHOT,
@@ -55,7 +57,8 @@ typedef enum SlotMoveState {
 /* The source's side. */
 typedef struct SlotExport {
     OutboundId conn; /* 0: lost, or closed */
-    bool wants_auth; /* the reply to AUTH comes first */
+    Client *
+        client; /* the connection as CLIENT LIST and KILL see it; NULL before ESTABLISH and after its end */
     Text input;
     uint32_t ready; /* the order in which targets were ready */
     SlotCopy copy;
@@ -71,7 +74,9 @@ typedef struct SlotExport {
 typedef struct SlotMove {
     SlotMoveState state;
     bool is_import;
-    bool was_told; /* by the stream: nodes are not known */
+    bool was_told;       /* by the stream: nodes are not known */
+    bool was_demoted;    /* the target became a replica, and only tracks the import since */
+    const char *failure; /* import: why it fails before the event loop sleeps; NULL */
     char name[NODE_ID_SIZE];
     NodeId source, target;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
@@ -85,10 +90,11 @@ typedef struct SlotMove {
 
 /* Part of a Server. */
 typedef struct SlotMoves {
-    ARRAY_OF(SlotMove *) items; /* the oldest first */
-    uint32_t open;              /* of them, not over */
-    uint32_t ready;             /* targets that were ready so far */
-    bool announces;             /* slots were taken over: all nodes hear of it in the next turn */
+    ARRAY_OF(SlotMove *) items;   /* the oldest first */
+    uint32_t open;                /* of them, not over */
+    uint32_t ready;               /* targets that were ready so far */
+    uint64_t bytes_in, bytes_out; /* on the connections of imports and exports, for INFO */
+    bool announces;               /* slots were taken over: all nodes hear of it in the next turn */
     bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION */
 } SlotMoves;
 
@@ -99,13 +105,21 @@ void slotmove_deinit(Server *server);
 /* Commands on slots that go are sent to their targets, at the end of what one command or transaction did. */
 bool slotmove_is_fed(const Server *server);
 void slotmove_feed(Server *server, const SlotChange *change, NodeEnv *env);
-void slotmove_end_feed(Server *server, bool transaction);
+void slotmove_end_feed(Server *server, NodeEnv *env);
 void slotmove_add_hidden(const Server *server, uint64_t *hidden); /* for slotkeys_hide */
 bool slotmove_has_child(const Server *server);
 /* Slots are on their way from here. */
 bool slotmove_exports(const Server *server);
-/* The append-only file was read: what had not ended in it has failed. */
+/* A primary has started: the unfinished imports of its data file have failed. */
 void slotmove_after_loading(Server *server, NodeEnv *env);
+/* The data set was replaced: all migrations fail, and the list is emptied. */
+void slotmove_clear(Server *server, NodeEnv *env);
+/* Adds an import that the primary, or an earlier process, has begun. `ranges` is "0-99 200-200". */
+void slotmove_track(Server *server, Slice name, Slice ranges, NodeEnv *env);
+/* Fails the import of this client if the reply in its buffer is an error. */
+void slotmove_check_reply(Server *server, Client *client);
+/* The export connection with the smallest client ID above this one; NULL. */
+Client *slotmove_client_after(const Server *server, uint32_t shown_id);
 
 /* For its own files. */
 static inline bool slotmove_is_open(const SlotMove *move)
@@ -126,6 +140,7 @@ void slotmove_send_changes(Server *server, SlotMove *move);
 /* client-output-buffer-limit: it ends when too much waits. */
 void slotmove_limit(Server *server, SlotMove *move, NodeEnv *env);
 void slotmove_step_export(Server *server, SlotMove *move, NodeEnv *env);
+void slotmove_free_client(Server *server, SlotExport *export);
 void slotmove_close_export(Server *server, SlotMove *move);
 /* Says something, so that the target knows that this side is there. */
 void slotmove_greet(Server *server, SlotMove *move);

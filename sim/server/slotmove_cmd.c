@@ -65,8 +65,10 @@ bool slotmove_read_ranges(const Request *request, uint32_t *at, uint64_t *slots,
     int64_t low, high;
     uint32_t first = *at;
     for (; *at < request->argc && slice_integer(request->argv[*at], &low); *at += 2) {
-        if (*at + 1 == request->argc) return refuse(request, "No end slot for final slot range");
-        if (!read_slot(request->argv[*at], &low) || !read_slot(request->argv[*at + 1], &high))
+        bool is_slot = read_slot(request->argv[*at], &low);
+        if (is_slot && *at + 1 == request->argc)
+            return refuse(request, "No end slot for final slot range");
+        if (!is_slot || !read_slot(request->argv[*at + 1], &high))
             return refuse(request, "Invalid or out of range slot");
         if (low > high) {
             reply_error(&request->client->reply,
@@ -227,8 +229,10 @@ bool slotmove_refuses_setslot(const Request *request)
     const Server *server = request->server;
     if (server->slotmoves.open == 0 || server_is_replica(server)) return false;
     if (!slice_is(request->argv[1], "setslot")) return false;
-    refuse(request,
-           slotmove_exports(server) ? "Slot export in progress." : "Slot import in progress.");
+    uint64_t importing[BITSET_WORDS(SLOT_COUNT)] = {0};
+    slotmove_add_hidden(server, importing);
+    bool imports = bitset_next(importing, SLOT_COUNT, 0) < SLOT_COUNT;
+    refuse(request, imports ? "Slot import in progress." : "Slot export in progress.");
     return true;
 }
 
@@ -236,7 +240,8 @@ bool slotmove_refuses_setslot(const Request *request)
 void debug_slotmigration(Request *request)
 {
     SlotMoves *moves = &request->server->slotmoves;
-    bool on = slice_is(request->argv[3], "1");
+    int64_t number;
+    bool on = slice_integer(request->argv[3], &number) && number != 0;
     if (slice_is(request->argv[2], "prevent-pause")) moves->prevents_pause = on;
     else if (slice_is(request->argv[2], "prevent-failover")) moves->prevents_takeover = on;
     else {

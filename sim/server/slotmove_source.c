@@ -5,6 +5,10 @@
 
 #define SOCKET_BYTES ((uint64_t)3900000) /* that the sockets of both sides take: sim/world/flow.c */
 
+#define CONFIRM_BYTES                                                                              \
+    (SOCKET_BYTES / 8)      /* of changes, after which the target is asked what it has read */
+#define GRANT_PAUSE_MS 2000 /* the pause lasts at least so long after the grant */
+
 static const char LOST_TARGET[] = "Connection lost to target. Check CLUSTER GETSLOTMIGRATIONS on "
                                   "the target node for more information.";
 
@@ -21,22 +25,52 @@ static void append_word(Text *out, const char *word)
     resp_request(out, words, 3);
 }
 
+static void send_later(Server *server, const SlotExport *export, Slice bytes, SimSpan delay)
+{
+    server->slotmoves.bytes_out += bytes.size;
+    outbound_send_later(server, export->conn, bytes, delay);
+}
+
 static void send_word(Server *server, const SlotMove *move, const char *word)
 {
     Text bytes = {.mem = server->mem};
     append_word(&bytes, word);
-    outbound_send(server, move->export.conn, (Slice){text_chars(&bytes), bytes.size});
+    send_later(server, &move->export, (Slice){text_chars(&bytes), bytes.size}, 0);
     text_deinit(&bytes);
 }
 
 /* AUTH as a replica of the target would do it. */
-static void append_auth(const Server *server, Text *out)
+static void authenticate(Server *server, SlotMove *move, NodeEnv *env)
 {
+    Text request = {.mem = server->mem};
     Slice user = configure_kept(server, "masteruser"),
           password = configure_kept(server, "masterauth");
     Slice words[] = {slice_of("AUTH"), user, password}, plain[] = {slice_of("AUTH"), password};
-    if (user.size > 0) resp_request(out, words, 3);
-    else resp_request(out, plain, 2);
+    slotmove_enter(server, move, SLOTMOVE_SENDING_AUTH, env);
+    if (user.size > 0) resp_request(&request, words, 3);
+    else resp_request(&request, plain, 2);
+    outbound_send(server, move->export.conn, (Slice){text_chars(&request), request.size});
+    slotmove_enter(server, move, SLOTMOVE_READING_AUTH, env);
+    text_deinit(&request);
+}
+
+/* It is not among the server's clients: its bytes go by the outbound connection. */
+static void create_client(Server *server, SlotMove *move, const NodeEnv *env)
+{
+    Client *client = mem_alloc(server->mem, sizeof(*client));
+    AddrState addr = server->addrs[server->parts.node->peers[move->target].addr];
+    client_init(client, CLIENT_NONE, addr, unix_ms(server, env), server->mem);
+    client->shown_id = repl_next_client_id(server->parts.repl);
+    client->authenticated = client->exports = true;
+    move->export.client = client;
+}
+
+void slotmove_free_client(Server *server, SlotExport *export)
+{
+    if (!export->client) return;
+    client_deinit(export->client, server->mem);
+    mem_free(server->mem, export->client, sizeof(*export->client));
+    export->client = NULL;
 }
 
 /* CLUSTER SYNCSLOTS ESTABLISH SOURCE id NAME name SLOTSRANGE a b ... */
@@ -46,8 +80,7 @@ static void establish(Server *server, SlotMove *move, NodeEnv *env)
     Slices words = {0};
     const char *const start[] = {"CLUSTER", "SYNCSLOTS", "ESTABLISH", "SOURCE"};
     slotmove_enter(server, move, SLOTMOVE_ESTABLISHING, env);
-    move->export.wants_auth = configure_kept(server, "masterauth").size > 0;
-    if (move->export.wants_auth) append_auth(server, &request);
+    create_client(server, move, env);
     for (uint32_t i = 0; i < ARRAY_LENGTH(start); i++)
         array_push(server->mem, &words, slice_of(start[i]));
     array_push(server->mem, &words,
@@ -63,7 +96,7 @@ static void establish(Server *server, SlotMove *move, NodeEnv *env)
         if (*end) end++;
     }
     resp_request(&request, words.items, words.count);
-    outbound_send(server, move->export.conn, (Slice){text_chars(&request), request.size});
+    send_later(server, &move->export, (Slice){text_chars(&request), request.size}, 0);
     slotmove_enter(server, move, SLOTMOVE_READING_RESPONSE, env);
     array_deinit(server->mem, &words);
     text_deinit(&digits);
@@ -77,16 +110,10 @@ static void send_changes(Server *server, SlotExport *export)
     const uint32_t most = SLOTKEYS_PIECE_BYTES;
     for (uint32_t at = 0; export->conn > 0 && at < changes->size; at += most) {
         uint32_t left = changes->size - at;
-        outbound_send(server, export->conn,
-                      (Slice){changes->chars + at, left < most ? left : most});
+        send_later(server, export, (Slice){changes->chars + at, left < most ? left : most}, 0);
     }
     export->streamed += changes->size;
     text_clear(changes);
-}
-
-void slotmove_send_changes(Server *server, SlotMove *move)
-{
-    if (move->state != SLOTMOVE_SNAPSHOTTING) send_changes(server, &move->export);
 }
 
 /* --- what the target has read --- */
@@ -108,6 +135,14 @@ static void ask(Server *server, SlotMove *move)
     send_word(server, move, "ACK");
 }
 
+void slotmove_send_changes(Server *server, SlotMove *move)
+{
+    SlotExport *export = &move->export;
+    if (move->state == SLOTMOVE_SNAPSHOTTING) return;
+    send_changes(server, export);
+    if (export->conn > 0 && export->streamed - export->confirmed > CONFIRM_BYTES) ask(server, move);
+}
+
 void slotmove_greet(Server *server, SlotMove *move)
 {
     if (move->state == SLOTMOVE_WAITING_TO_SNAPSHOT) {
@@ -118,13 +153,32 @@ void slotmove_greet(Server *server, SlotMove *move)
     }
 }
 
+static void disconnect(Server *server, SlotExport *export)
+{
+    if (export->conn > 0) outbound_close(server, export->conn);
+    export->conn = 0;
+    export->confirmed = export->streamed;
+    slotmove_free_client(server, export);
+}
+
+/* After the grant the target may have taken over or not, so the pause continues. */
+static void lose_connection(Server *server, SlotMove *move, NodeEnv *env)
+{
+    disconnect(server, &move->export);
+    if (move->state != SLOTMOVE_GRANTED)
+        slotmove_end(server, move, SLOTMOVE_FAILED, LOST_TARGET, env);
+}
+
+/* The limits of replicas apply, and none counts as lower than the size of the backlog. */
 void slotmove_limit(Server *server, SlotMove *move, NodeEnv *env)
 {
-    const OutputLimit *limit = &server->parts.node->cfg.output[OUTPUT_REPLICA];
-    if (!output_is_over(limit, &move->export.excess, slotmove_waits(move),
-                        unix_ms(server, env) / 1000))
-        return;
-    slotmove_end(server, move, SLOTMOVE_FAILED, LOST_TARGET, env);
+    const NodeConfig *cfg = &server->parts.node->cfg;
+    OutputLimit limit = cfg->output[OUTPUT_REPLICA];
+    if (limit.hard > 0 && limit.hard < cfg->repl_backlog_size) limit.hard = cfg->repl_backlog_size;
+    if (limit.soft > 0 && limit.soft < cfg->repl_backlog_size) limit.soft = cfg->repl_backlog_size;
+    if (output_is_over(&limit, &move->export.excess, slotmove_waits(move),
+                       unix_ms(server, env) / 1000))
+        lose_connection(server, move, env);
 }
 
 /* --- the snapshot --- */
@@ -138,8 +192,7 @@ static void send_pieces(Server *server, SlotMove *move, uint32_t count, const No
         Text bytes = {.mem = server->mem};
         text_append_bytes(&bytes, piece.bytes.chars, piece.bytes.size);
         append_word(&bytes, piece.is_last ? "SNAPSHOT-EOF" : "ACK");
-        outbound_send_later(server, export->conn, (Slice){text_chars(&bytes), bytes.size},
-                            piece.delay);
+        send_later(server, export, (Slice){text_chars(&bytes), bytes.size}, piece.delay);
         if (piece.is_last) send_changes(server, export);
         text_deinit(&bytes);
     }
@@ -173,8 +226,7 @@ void slotmove_close_export(Server *server, SlotMove *move)
     const SlotMoves *moves = &server->slotmoves;
     SlotExport *export = &move->export;
     bool paused = false;
-    if (export->conn > 0) outbound_close(server, export->conn);
-    export->conn = 0;
+    disconnect(server, export);
     slotkeys_deinit(&export->copy, server->mem);
     slotkeys_init(&export->copy, server->mem);
     for (uint32_t i = 0; i < moves->items.count; i++) paused |= is_paused(moves->items.items[i]);
@@ -229,22 +281,48 @@ static void succeed(Server *server, SlotMove *move, NodeEnv *env)
     slotmove_end(server, move, SLOTMOVE_SUCCESS, "", env);
 }
 
+static bool pause_is_over(const Server *server, const SlotMove *move, const NodeEnv *env)
+{
+    return is_paused(move) && move->export.paused_until_ms < unix_ms(server, env);
+}
+
+static void time_out(Server *server, SlotMove *move, NodeEnv *env)
+{
+    const char *message = "Timed out before streaming completed";
+    if (move->state == SLOTMOVE_GRANTED)
+        message = "Unpaused before migration completed (migration may have succeeded with lost "
+                  "writes)";
+    slotmove_end(server, move, SLOTMOVE_FAILED, message, env);
+}
+
 void slotmove_step_export(Server *server, SlotMove *move, NodeEnv *env)
 {
     Ownership owned = look_at_owners(server->parts.node, move);
-    bool granted = move->state == SLOTMOVE_GRANTED;
-    if (owned == OWNED_BY_TARGET && granted && !move->export.had_no_owner) {
+    if (owned == OWNED_BY_TARGET && !move->export.had_no_owner) {
         succeed(server, move, env);
     } else if (owned != OWNED_HERE || server_is_replica(server)) {
         slotmove_end(server, move, SLOTMOVE_FAILED, "Slots are no longer owned by myself", env);
-    } else if (is_paused(move) && move->export.paused_until_ms < unix_ms(server, env)) {
-        slotmove_end(server, move, SLOTMOVE_FAILED,
-                     "Unpaused before migration completed (migration may have succeeded with lost "
-                     "writes)",
-                     env);
+    } else if (pause_is_over(server, move, env)) {
+        time_out(server, move, env);
+    } else if (move->export.client && move->export.client->close_after_reply) { /* CLIENT KILL */
+        lose_connection(server, move, env);
     } else if (move->state == SLOTMOVE_WAITING_TO_PAUSE) {
         try_pause(server, move, env);
     }
+}
+
+/* The pause is extended, so that the target has time to announce the takeover. */
+static void grant(Server *server, SlotMove *move, NodeEnv *env)
+{
+    uint64_t now_ms = unix_ms(server, env), *until_ms = &move->export.paused_until_ms;
+    if (pause_is_over(server, move, env)) {
+        slotmove_end(server, move, SLOTMOVE_FAILED, "Unpaused before failover completed", env);
+        return;
+    }
+    if (*until_ms < now_ms + GRANT_PAUSE_MS) *until_ms = now_ms + GRANT_PAUSE_MS;
+    pause_begin(server, PAUSE_BY_SLOTS, (Pause){PAUSE_WRITES, *until_ms}, now_ms);
+    slotmove_enter(server, move, SLOTMOVE_GRANTED, env);
+    send_word(server, move, "FAILOVER-GRANTED");
 }
 
 /* --- what the target says --- */
@@ -266,24 +344,26 @@ static void on_word(Server *server, SlotMove *move, Slice word, NodeEnv *env)
         slotmove_send_changes(server, move);
         try_pause(server, move, env);
     } else if (move->state == SLOTMOVE_PAUSED && slice_is(word, "request-failover")) {
-        slotmove_enter(server, move, SLOTMOVE_GRANTED, env);
-        send_word(server, move, "FAILOVER-GRANTED");
+        grant(server, move, env);
     }
 }
 
 /* A reply to AUTH or ESTABLISH. */
 static void on_reply(Server *server, SlotMove *move, Slice line, NodeEnv *env)
 {
-    Text message = {.mem = server->mem};
+    bool is_auth = move->state == SLOTMOVE_READING_AUTH;
     if (line.chars[0] == '-') {
-        text_append(&message, "Received error during handshake to target: %.*s\r\n", (int)line.size,
-                    line.chars);
+        Text message = {.mem = server->mem};
+        text_append(&message,
+                    is_auth ? "Failed to AUTH to target node: %.*s"
+                            : "Received error during handshake to target: %.*s\r\n",
+                    (int)line.size, line.chars);
         slotmove_end(server, move, SLOTMOVE_FAILED, text_chars(&message), env);
         text_deinit(&message);
         return;
     }
-    if (move->export.wants_auth) {
-        move->export.wants_auth = false;
+    if (is_auth) {
+        establish(server, move, env);
         return;
     }
     move->export.ready = ++server->slotmoves.ready;
@@ -305,7 +385,11 @@ static uint32_t take_one(Server *server, SlotMove *move, Slice bytes, NodeEnv *e
         return used + 1;
     }
     RespStatus status = resp_take_request(bytes, &words, &scratch, &used, &err, server->mem);
-    if (status == RESP_DONE && words.count == 3) on_word(server, move, words.items[2], env);
+    if (status == RESP_DONE && words.count == 3 && move->export.client) {
+        move->export.client->last = command_resolve(words.items, words.count);
+        move->export.client->last_ms = move->heard_ms;
+        on_word(server, move, words.items[2], env);
+    }
     if (status != RESP_DONE) used = 0;
     array_deinit(server->mem, &words);
     text_deinit(&scratch);
@@ -327,6 +411,19 @@ static void on_bytes(Server *server, SlotMove *move, Slice bytes, NodeEnv *env)
     text_deinit(&input);
 }
 
+static void on_closed(Server *server, SlotMove *move, ConnNews kind, NodeEnv *env)
+{
+    const char *message = NULL;
+    move->export.conn = 0;
+    if (move->state == SLOTMOVE_CONNECTING)
+        message = kind == CONN_TIMED_OUT ? "Unable to connect to target node: Connection timed out"
+                                         : "Unable to connect to target node: Connection refused";
+    if (move->state == SLOTMOVE_READING_AUTH)
+        message = "Target node did not respond to AUTH command";
+    if (message) slotmove_end(server, move, SLOTMOVE_FAILED, message, env);
+    else lose_connection(server, move, env);
+}
+
 static void on_news(Server *server, const OutboundNews *news, NodeEnv *env)
 {
     const SlotMoves *moves = &server->slotmoves;
@@ -336,15 +433,14 @@ static void on_news(Server *server, const OutboundNews *news, NodeEnv *env)
         if (slotmove_is_open(one) && one->export.conn == news->id) move = one;
     }
     if (!move || news->kind == CONN_LATE) return;
-    if (news->kind == CONN_UP) establish(server, move, env);
-    else if (news->kind == CONN_BYTES) on_bytes(server, move, news->bytes, env);
-    else {
-        bool refused = news->kind == CONN_REFUSED;
-        move->export.conn = 0;
-        if (move->state == SLOTMOVE_GRANTED) return; /* it may have taken over, or not */
-        slotmove_end(server, move, SLOTMOVE_FAILED,
-                     refused ? "Unable to connect to target node: Connection refused" : LOST_TARGET,
-                     env);
+    if (news->kind == CONN_BYTES) {
+        on_bytes(server, move, news->bytes, env);
+    } else if (news->kind != CONN_UP) {
+        on_closed(server, move, news->kind, env);
+    } else if (configure_kept(server, "masterauth").size > 0) {
+        authenticate(server, move, env);
+    } else {
+        establish(server, move, env);
     }
 }
 

@@ -34,72 +34,142 @@ void slotmove_close_import(Server *server, SlotMove *move, NodeEnv *env)
     server_flush(server, client, env);
 }
 
+static SlotMove *of_client(const Server *server, const Client *client)
+{
+    const SlotMoves *moves = &server->slotmoves;
+    for (uint32_t i = 0; i < moves->items.count; i++) {
+        SlotMove *move = moves->items.items[i];
+        if (move->client != CLIENT_NONE && move->client == client->id) return move;
+    }
+    return NULL;
+}
+
+/* No further command of the source is executed. The keys are deleted before the event loop sleeps. */
+static void abort_import(SlotMove *move, Client *client, const char *failure)
+{
+    move->failure = failure;
+    client->close_after_reply = true;
+}
+
+void slotmove_check_reply(Server *server, Client *client)
+{
+    const char *reply = text_chars(&client->reply.out);
+    SlotMove *move = reply[0] == '-' ? of_client(server, client) : NULL;
+    if (!move) return;
+    bool is_oom = strncmp(reply, "-OOM ", 5) == 0;
+    abort_import(move, client,
+                 is_oom ? "Ran out of memory (OOM) during slot import"
+                        : "Failed to process command during slot migration. Check logs for more "
+                          "information");
+}
+
 /* --- ESTABLISH --- */
 
-static bool check_slots(const Request *request, const SlotMove *wish)
+typedef struct Establish {
+    bool
+        is_tracked; /* it comes from the primary or the append-only file, whose view of the nodes is not checked */
+    bool has_source;
+    NodeId source, owner;
+    Slice name;
+    Text ranges;
+} Establish;
+
+static bool read_source(const Request *request, Slice id, Establish *args)
 {
-    const Server *server = request->server;
-    const Node *node = server->parts.node;
-    uint32_t slot = bitset_next(wish->slots, SLOT_COUNT, 0);
-    if (!slotmove_may_begin(request)) return false;
-    for (; slot < SLOT_COUNT; slot = bitset_next(wish->slots, SLOT_COUNT, slot + 1)) {
-        if (wish->source == NODE_NONE || node->owner[slot] != wish->source)
-            return refuse(request, "Target node does not agree about current slot ownership");
-        for (uint32_t i = 0; i < server->slotmoves.items.count; i++) {
-            const SlotMove *move = server->slotmoves.items.items[i];
-            if (!move->is_import || !slotmove_is_open(move) || !bitset_has(move->slots, slot))
-                continue;
-            return refuse(request, "Slot is already being imported on the target by a different "
-                                   "migration");
-        }
+    args->has_source = true;
+    args->source = slotmove_find_node(request->server, id, request->env);
+    if (args->is_tracked) return true;
+    if (args->source == NODE_NONE)
+        return refuse(request, "Target node does not know the source node");
+    return args->source != request->server->parts.node->self ||
+           refuse(request, "Source node is target node itself");
+}
+
+static bool read_slots(const Request *request, uint32_t *at, Establish *args)
+{
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0}, importing[BITSET_WORDS(SLOT_COUNT)] = {0};
+    NodeId *owner = args->is_tracked ? NULL : &args->owner;
+    if (!slotmove_read_ranges(request, at, slots, &args->ranges, owner)) return false;
+    slotmove_add_hidden(request->server, importing);
+    for (uint32_t i = 0; i < ARRAY_LENGTH(slots); i++) {
+        if (!(slots[i] & importing[i])) continue;
+        return refuse(request,
+                      "Slot is already being imported on the target by a different migration");
     }
     return true;
 }
 
-/* SOURCE id NAME name SLOTSRANGE a b ... */
-static bool read_establish(const Request *request, SlotMove *wish)
+/* SOURCE id, NAME name and SLOTSRANGE a b ..., in any order. */
+static bool read_establish(const Request *request, Establish *args)
 {
     const Slice *argv = request->argv;
-    uint32_t at = 8;
-    bool fine = request->argc > 8 && slice_is(argv[3], "source") && argv[4].size == NODE_ID_SIZE &&
-                slice_is(argv[5], "name") && argv[6].size == NODE_ID_SIZE &&
-                slice_is(argv[7], "slotsrange");
-    if (!fine) return refuse(request, "syntax error");
-    memcpy(wish->name, argv[6].chars, NODE_ID_SIZE);
-    wish->source = slotmove_find_node(request->server, argv[4], request->env);
-    if (!slotmove_read_ranges(request, &at, wish->slots, &wish->ranges, NULL)) return false;
-    return at == request->argc || refuse(request, "syntax error");
+    for (uint32_t at = 3; at < request->argc;) {
+        Slice option = argv[at++];
+        bool has_id = at < request->argc && argv[at].size == NODE_ID_SIZE;
+        if (slice_is(option, "source") && has_id && !args->has_source) {
+            if (!read_source(request, argv[at++], args)) return false;
+        } else if (slice_is(option, "name") && has_id && args->name.size == 0) {
+            args->name = argv[at++];
+        } else if (slice_is(option, "slotsrange") && args->ranges.size == 0) {
+            if (!read_slots(request, &at, args)) return false;
+        } else {
+            return refuse(request, "syntax error");
+        }
+    }
+    if (args->name.size == 0 || args->ranges.size == 0 || (!args->has_source && !args->is_tracked))
+        return refuse(request, "syntax error");
+    return args->is_tracked || args->source == args->owner ||
+           refuse(request, "Target node does not agree about current slot ownership");
+}
+
+static SlotMove *add_import(Server *server, const Establish *args, NodeEnv *env)
+{
+    SlotMoveState state = args->is_tracked ? SLOTMOVE_ON_PRIMARY : SLOTMOVE_WAITING_FOR_ACK;
+    SlotMove *move = slotmove_add(server, true, state, env);
+    memcpy(move->name, args->name.chars, NODE_ID_SIZE);
+    text_append(&move->ranges, "%s", text_chars(&args->ranges));
+    slotkeys_add_ranges((Slice){text_chars(&move->ranges), move->ranges.size}, move->slots);
+    move->was_told = args->is_tracked;
+    move->source = args->source;
+    move->target = server->parts.node->self;
+    slotmove_enter(server, move, state, env);
+    slotkeys_hide(server);
+    return move;
+}
+
+void slotmove_track(Server *server, Slice name, Slice ranges, NodeEnv *env)
+{
+    Establish args = {
+        .is_tracked = true, .source = NODE_NONE, .name = name, .ranges.mem = server->mem};
+    text_append_bytes(&args.ranges, ranges.chars, ranges.size);
+    add_import(server, &args, env);
+    text_deinit(&args.ranges);
 }
 
 static void establish(Request *request)
 {
     Server *server = request->server;
-    SlotMove wish = {.ranges.mem = server->mem};
-    bool is_told = request->client == server->primary;
-    if (scripting_runs(server, request->client)) { /* it has no connection to go on with */
+    Client *client = request->client;
+    Establish args = {.is_tracked = client == server->primary,
+                      .source = NODE_NONE,
+                      .owner = NODE_NONE,
+                      .ranges.mem = server->mem};
+    if (scripting_runs(server, client)) { /* it has no connection to go on with */
         refuse(request, "Slotscope does not model SYNCSLOTS in a script");
         return;
     }
-    if (read_establish(request, &wish) && (is_told || check_slots(request, &wish))) {
-        SlotMoveState state = is_told ? SLOTMOVE_ON_PRIMARY : SLOTMOVE_WAITING_FOR_ACK;
-        SlotMove *move = slotmove_add(server, true, state, request->env);
-        memcpy(move->name, wish.name, NODE_ID_SIZE);
-        memcpy(move->slots, wish.slots, sizeof(move->slots));
-        text_append(&move->ranges, "%s", text_chars(&wish.ranges));
-        move->was_told = is_told;
-        move->source = wish.source;
-        move->target = server->parts.node->self;
-        slotmove_enter(server, move, state, request->env);
-        slotkeys_hide(server);
-        if (!is_told) {
+    bool may_begin = args.is_tracked || slotmove_may_begin(request);
+    if (may_begin && read_establish(request, &args)) {
+        SlotMove *move = add_import(server, &args, request->env);
+        if (!args.is_tracked) {
             move->seen = server->parts.node->peers[move->source].slots;
-            move->client = request->client->id;
-            request->client->imports = true;
-            server_push(server, request->client, slice_of("+OK\r\n"), request->env);
+            move->client = client->id;
+            client->imports = true;
+            server_push(server, client, slice_of("+OK\r\n"), request->env);
         }
         request_also(request, request->argv, request->argc); /* replicas hide the keys, too */
     }
-    text_deinit(&wish.ranges);
+    text_deinit(&args.ranges);
 }
 
 /* --- FINISH, from the stream of a primary --- */
@@ -115,40 +185,49 @@ static SlotMove *find_open(const Server *server, Slice name)
     return NULL;
 }
 
-/* FINISH STATE state NAME name [MESSAGE text] */
+typedef struct Finish {
+    const Slice *state, *name, *message; /* NULL: not given */
+} Finish;
+
+/* STATE state, NAME name and an optional MESSAGE text, in any order. */
+static bool read_finish(const Request *request, Finish *args)
+{
+    for (uint32_t at = 3; at < request->argc; at += 2) {
+        Slice option = request->argv[at];
+        const Slice **value = NULL;
+        if (slice_is(option, "state")) value = &args->state;
+        if (slice_is(option, "name")) value = &args->name;
+        if (slice_is(option, "message")) value = &args->message;
+        if (!value || *value || at + 1 == request->argc) return false;
+        *value = &request->argv[at + 1];
+    }
+    return args->state && args->name && args->name->size == NODE_ID_SIZE;
+}
+
+/* Valkey replies OK before it looks for the migration, so an error is a second reply. */
 static void finish(Request *request)
 {
-    const Slice *argv = request->argv;
-    Server *server = request->server;
-    Text message = {.mem = server->mem};
-    bool has_message = request->argc == 9 && slice_is(argv[7], "message");
-    if ((request->argc != 7 && !has_message) || !slice_is(argv[3], "state") ||
-        !slice_is(argv[5], "name")) {
+    Finish args = {0};
+    if (!read_finish(request, &args)) {
         refuse(request, "syntax error");
         return;
     }
-    SlotMove *move = request->client == server->primary ? find_open(server, argv[6]) : NULL;
-    if (has_message) text_append(&message, "%.*s", (int)argv[8].size, argv[8].chars);
-    if (move)
-        slotmove_end(server, move,
-                     slice_is(argv[4], "success") ? SLOTMOVE_SUCCESS : SLOTMOVE_FAILED,
-                     text_chars(&message), request->env);
-    if (move) request_also(request, argv, request->argc);
     reply_status(&request->client->reply, "OK");
+    SlotMove *move = find_open(request->server, *args.name);
+    bool succeeds = slice_is(*args.state, "success");
+    if (!move || (!succeeds && !slice_is(*args.state, "failed"))) {
+        refuse(request, move ? "syntax error" : "No such slot migration job");
+        return;
+    }
+    Text message = {.mem = request->server->mem};
+    if (args.message) text_append(&message, "%.*s", (int)args.message->size, args.message->chars);
+    slotmove_end(request->server, move, succeeds ? SLOTMOVE_SUCCESS : SLOTMOVE_FAILED,
+                 text_chars(&message), request->env);
+    if (server_is_replica(request->server)) request_also(request, request->argv, request->argc);
     text_deinit(&message);
 }
 
 /* --- the rest of the talk --- */
-
-static SlotMove *of_client(const Request *request)
-{
-    const SlotMoves *moves = &request->server->slotmoves;
-    for (uint32_t i = 0; i < moves->items.count; i++) {
-        SlotMove *move = moves->items.items[i];
-        if (move->client != CLIENT_NONE && move->client == request->client->id) return move;
-    }
-    return NULL;
-}
 
 /* What the source says in which state, where that leads, and what is answered. */
 static const struct {
@@ -173,6 +252,7 @@ static void step(const Request *request, SlotMove *move)
         return;
     }
     if (slice_is(word, "ack")) say(server, move, "ACK", request->env);
+    else abort_import(move, request->client, "Unexpected state machine transition");
 }
 
 static bool is_word_of_talk(Slice word)
@@ -196,9 +276,12 @@ void cluster_syncslots(Request *request)
         slottask_hear(request);
         return;
     }
-    SlotMove *move = of_client(request);
+    SlotMove *move = of_client(request->server, request->client);
+    if (slice_is(word, "capa")) return; /* no capability is defined, and there is no reply */
     if (slice_is(word, "establish")) establish(request);
     else if (slice_is(word, "finish")) finish(request);
+    else if (!is_word_of_talk(word) && move)
+        abort_import(move, request->client, "Unknown SYNCSLOTS subcommand used");
     else if (!is_word_of_talk(word)) refuse(request, "syntax error");
     else if (move) step(request, move);
     else {
@@ -246,7 +329,10 @@ void slotmove_step_import(Server *server, SlotMove *move, NodeEnv *env)
         if (!is_replica) problem = "A failover occurred during slot import";
     } else if (is_replica) { /* the new primary will say how it ends */
         slotmove_close_import(server, move, env);
+        move->was_demoted = true;
         slotmove_enter(server, move, SLOTMOVE_ON_PRIMARY, env);
+    } else if (move->failure) {
+        problem = move->failure;
     } else if (source_lost(server->parts.node, move)) {
         problem = "Slots are no longer owned by source node";
     } else if (!client) {

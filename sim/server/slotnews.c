@@ -47,6 +47,8 @@ static AtomicStep step_of_move(SlotMoveState state)
 {
     switch (state) {
     case SLOTMOVE_CONNECTING:
+    case SLOTMOVE_SENDING_AUTH:
+    case SLOTMOVE_READING_AUTH:
     case SLOTMOVE_ESTABLISHING:
     case SLOTMOVE_READING_RESPONSE:
     case SLOTMOVE_WAITING_TO_SNAPSHOT:

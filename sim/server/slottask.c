@@ -223,19 +223,20 @@ void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env)
     text_deinit(&stream);
 }
 
-static void add_ranges(Slice ranges, uint64_t *slots)
+static void track(Server *server, bool is_import, SlotTaskState state, Slice ranges)
 {
-    uint32_t number = 0, low = 0;
-    for (uint32_t i = 0; i <= ranges.size; i++) {
-        char c = i < ranges.size ? ranges.chars[i] : ' ';
-        if (c >= '0' && c <= '9') {
-            number = number * 10 + (uint32_t)(c - '0');
-            continue;
-        }
-        if (c == '-') low = number;
-        else bitset_add_range(slots, low, number + 1);
-        number = 0;
-    }
+    forget_told(server);
+    ToldTask *told = mem_alloc(server->mem, sizeof(*told));
+    told->is_import = is_import;
+    told->state = state;
+    slotkeys_add_ranges(ranges, told->slots);
+    server->slottasks.told = told;
+    slotkeys_hide(server);
+}
+
+void slottask_track_import(Server *server, Slice ranges)
+{
+    track(server, true, TASK_ACCUMULATE_BUFFER, ranges);
 }
 
 void slottask_take_told(Server *server, Slice words)
@@ -248,14 +249,10 @@ void slottask_take_told(Server *server, Slice words)
         first = i + 1;
     }
     SIM_ASSERT(count == ARRAY_LENGTH(parts)); /* slottask_tell wrote it */
-    forget_told(server);
-    ToldTask *told = mem_alloc(server->mem, sizeof(*told));
-    told->is_import = slice_is(parts[3], "import");
-    for (SlotTaskState state = 0; state < TASK_STATE_COUNT; state++)
-        if (slice_is(parts[4], slottask_words[state])) told->state = state;
-    add_ranges(parts[5], told->slots);
-    server->slottasks.told = told;
-    slotkeys_hide(server);
+    SlotTaskState state = TASK_NONE;
+    for (SlotTaskState each = 0; each < TASK_STATE_COUNT; each++)
+        if (slice_is(parts[4], slottask_words[each])) state = each;
+    track(server, slice_is(parts[3], "import"), state, parts[5]);
 }
 
 /* Its primary has died, or given way: what is left of the task is for this node to clean up. */

@@ -151,6 +151,8 @@ void slottask_complete(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
 /* CLUSTER SYNCSLOTS CONF ASM-TASK: a replica hears it. */
 void slottask_take_told(Server *server, Slice words);
+/* A replica has synchronized with a primary that imports these slots. */
+void slottask_track_import(Server *server, Slice ranges);
 /* CLUSTER SYNCSLOTS; from the words of a request on. */
 void slottask_hear(Request *request);
 bool slottask_read_slots(const Request *request, uint32_t first,

@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-#define NEVER_MS UINT64_MAX
+#define NEVER_MS    UINT64_MAX
+#define RESTORE_MAX 512 /* elements; a larger collection is sent in several commands */
 
 static bool refuse(const Request *request, const char *why)
 {
@@ -70,6 +71,7 @@ static void start_snapshot(Server *server, SlotTask *task, NodeEnv *env)
     append_functions(server, &start);
     server_push(server, client, (Slice){text_chars(&start), start.size}, env);
     text_deinit(&start);
+    task->copy.restore_max = RESTORE_MAX;
     slotkeys_begin(server, &task->copy, task->slots, env->now);
     send_pieces(server, task, SLOTKEYS_AHEAD, env);
 }
@@ -100,14 +102,13 @@ void slottask_feed(Server *server, const SlotChange *change, NodeEnv *env)
 void slottask_end_feed(Server *server, NodeEnv *env)
 {
     SlotTask *task = server->slottasks.active;
-    if (!task || task->copy.batch_count == 0) return;
-    Text *batch = &task->copy.batch;
+    if (!task || task->copy.changes.size == 0) return;
+    Text *batch = &task->copy.changes;
     Client *client = server_client(server, task->main_client);
     if (client) server_push(server, client, (Slice){text_chars(batch), batch->size}, env);
     task->streamed += batch->size;
     task->heard_ms = server->slottasks.clock_ms; /* as long as its socket takes something */
     text_clear(batch);
-    task->copy.batch_count = 0;
 }
 
 /* --- CLUSTER SYNCSLOTS --- */

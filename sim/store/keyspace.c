@@ -488,20 +488,28 @@ void keyspace_work_fork(Keyspace *keyspace, uint64_t data)
 
 /* --- hidden slots --- */
 
+static void count_hidden(Keyspace *keyspace, const uint64_t *slots)
+{
+    keyspace->hidden_count = keyspace->hidden_expires = 0;
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        for (const Key *key = keyspace->slots->first[slot]; key; key = key->slot_next) {
+            keyspace->hidden_count++;
+            keyspace->hidden_expires += key->expire_ms != 0;
+        }
+    }
+}
+
 void keyspace_hide(Keyspace *keyspace, const uint64_t *slots)
 {
+    SIM_ASSERT(keyspace_number(keyspace) == 0);
     if (keyspace->shared->hidden) mem_free(keyspace->mem, keyspace->shared->hidden, HIDDEN_SIZE);
     keyspace->shared->hidden = NULL;
-    keyspace->hidden_count = keyspace->hidden_expires = 0;
-    uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
-    if (slot == SLOT_COUNT) return;
+    for (Keyspace *each = keyspace; each; each = keyspace_next_database(each))
+        count_hidden(each, slots);
+    if (bitset_next(slots, SLOT_COUNT, 0) == SLOT_COUNT) return;
     keyspace->shared->hidden = mem_alloc(keyspace->mem, HIDDEN_SIZE);
     memcpy(keyspace->shared->hidden, slots, HIDDEN_SIZE);
-    for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        keyspace->hidden_count += keyspace->slots->counts[slot];
-        for (const Key *key = keyspace->slots->first[slot]; key; key = key->slot_next)
-            keyspace->hidden_expires += key->expire_ms != 0;
-    }
 }
 
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot)
