@@ -7,6 +7,7 @@
  *     story 17                      the seed: identities, random numbers
  *     profile valkey-9.1            the version of all nodes; redis-7.0 without this line
  *     nodes 3 2                     primaries and replicas: A B C, then D E
+ *     empty 1                       so many of the primaries, from A on, begin without slots
  *     conf appendonly yes           a line of everybody's redis.conf
  *     grain 30 75                   see "fill"; 1 1 without this line
  *     begin                         the first step: all have started
@@ -16,6 +17,7 @@
  *       = +OK                       the replies
  *       = :1
  *     A waiting BLPOP {a}l 0        another client asks; "A is" tells what becomes of it
+ *     A subscriber SUBSCRIBE news   a third client; "A is" lists all that it receives
  *     A fill {f}x 3000000           a hash with so many fields; a virtual node has one for 30 of them,
  *                                   and is 75 times as slow: 30, and 2.5 for the machine that played it
  *     B kill                        start kill stop continue: what happens to the process
@@ -29,6 +31,7 @@
  *   history.c    the text
  *   side.c     what both sides have in common: connections, steps
  *   rest.c     what a cluster at rest looks like, as a text
+ *   migrations.c  the atomic slot migrations that a node lists
  *   virtual.c  the side of the virtual nodes
  *   follow.c   virtual nodes do what the story tells: `make test` plays the recorded ones
  *   real/      the side of the real servers, and both side by side: `make stories` */
@@ -55,7 +58,7 @@ typedef struct Story {
     uint64_t seed;
     char name[64]; /* of its file; empty: its seed */
     char profile[PROFILE_NAME_SIZE];
-    uint32_t primaries, replicas, grain, slowness;
+    uint32_t primaries, replicas, empty, grain, slowness;
     Text about;
     Text conf; /* lines of redis.conf */
     ARRAY_OF(Step) steps;
@@ -71,6 +74,8 @@ void step_record(Step *step, uint32_t took_ms, const Text *replies, const Text *
 Story story_copy(const Story *story, uint32_t without);
 void story_keep_first(Story *story, uint32_t count); /* keeps so many steps */
 void story_deinit(Story *story);
+/* The first slot of a primary when the story begins; its last is before that of the next one. */
+uint32_t story_first_slot(const Story *story, uint32_t primary);
 /* The nodes.conf of this node, for a side that calls the nodes so. */
 void story_nodes_conf(const Story *story, const Names *names, uint32_t node, Text *out);
 /* The 40 digits by which a node is known on both sides when the story begins. */
@@ -78,7 +83,7 @@ void story_id(const Story *story, uint32_t node, char *id);
 
 /* --- side.c --- */
 
-typedef enum Line { LINE_STEPS, LINE_LOOK, LINE_WAITING, LINE_COUNT } Line;
+typedef enum Line { LINE_STEPS, LINE_LOOK, LINE_WAITING, LINE_SUBSCRIBER, LINE_COUNT } Line;
 typedef enum Deed {
     DEED_START,
     DEED_KILL,
@@ -96,6 +101,8 @@ static inline bool deed_starts(Deed deed)
     return deed == DEED_START || deed == DEED_MOVE || deed == DEED_WIPE;
 }
 
+#define OLD_NAMES_MAX 32
+
 typedef struct OldName {
     char id[64];
     char label[8];
@@ -105,9 +112,9 @@ typedef struct Side Side;
 typedef struct SideKind {
     bool (*open)(Side *side, uint32_t node, Line line);
     bool (*ask)(Side *side, uint32_t node, Line line, const Slices *words, Text *reply);
-    /* A question whose answer may come late, and what has come; false: the connection ended. */
-    bool (*send)(Side *side, uint32_t node, const Slices *words);
-    bool (*glance)(Side *side, uint32_t node, Text *reply);
+    /* A request whose replies may come late, and all that has come; false: the connection ended. */
+    bool (*send)(Side *side, uint32_t node, Line line, const Slices *words);
+    bool (*glance)(Side *side, uint32_t node, Line line, Text *replies);
     void (*deed)(Side *side, uint32_t node, Deed deed);
     bool (*runs)(Side *side, uint32_t node);
     void (*wait)(Side *side, uint32_t ms);
@@ -119,10 +126,15 @@ struct Side {
     uint32_t grain; /* of its large keys; 1: they have all fields */
     uint32_t moves; /* so many addresses were given up */
     Names names;
-    ARRAY_OF(OldName) old; /* identities that CLUSTER RESET HARD has ended */
+    OldName old[OLD_NAMES_MAX]; /* identities that CLUSTER RESET HARD or an empty disk has ended */
+    uint32_t old_count;
     bool open[STORY_NODES_MAX][LINE_COUNT];
     bool stopped[STORY_NODES_MAX], closed[STORY_NODES_MAX];
-    bool waiting[STORY_NODES_MAX]; /* a client was told to ask and wait */
+    bool sent[STORY_NODES_MAX]
+             [LINE_COUNT];       /* a blocked client or a subscriber has sent a request */
+    const char *list_migrations; /* the request for that; NULL until one has begun */
+    uint32_t jitter_ms;          /* the longest random delay before an act */
+    Rng jitter;
 };
 
 /* Asks, after connecting if need be; false: no answer. */
@@ -131,7 +143,6 @@ bool side_ask(Side *side, uint32_t node, Line line, const char *format, ...)
 const Text *side_reply(void); /* of the last question */
 /* Does what a step says; the replies, a line each. */
 void side_play(Side *side, const char *acts, Text *replies);
-void side_deinit(Side *side);
 
 /* --- rest.c --- */
 
@@ -143,31 +154,65 @@ void rest_changes(const char *before, const char *now, const char *indent, Text 
 /* `before` with these lines in place of those of the same kind. */
 void rest_apply(const char *before, const char *changes, Text *out);
 
+/* --- migrations.c --- */
+
+/* If this request begins an atomic migration, the request that lists them; otherwise NULL. */
+const char *migrations_listed_by(const char *request);
+/* Appends the slots, direction and state of each migration that the node lists. */
+void migrations_append(Side *side, uint32_t node, Text *out);
+
 /* --- virtual.c --- */
 
+/* What a blocked client or a subscriber has received. */
+typedef struct Received {
+    char bytes[2048];
+    uint32_t size;
+    bool ended;
+} Received;
+
+/* It owns nothing but its Sim: a copy of it and a SimImage are a snapshot. */
 typedef struct Virtual {
     Side side; /* first: a Virtual is a Side */
     Fixture fixture;
     uint32_t connections[STORY_NODES_MAX][LINE_COUNT];
-    uint32_t calls[STORY_NODES_MAX]; /* of the clients that wait */
+    Received received[STORY_NODES_MAX][LINE_COUNT];
     uint32_t firewalls[STORY_NODES_MAX];
 } Virtual;
 
 /* The cluster of a story, all processes just started. `chance` gives other random numbers. */
 void virtual_open(Virtual *cluster, const Story *story, uint64_t chance);
 void virtual_close(Virtual *cluster);
+/* Runs until the state is worth reading again, and returns the ms that passed: until a node changes
+ * its view of the cluster, or else for about as long as the state has been the same (`quiet_ms`). */
+uint32_t virtual_run_to_change(Virtual *cluster, uint32_t quiet_ms);
 /* How long from now nothing changes any more, ms; found out on a copy of the run. */
 uint32_t virtual_rest_ms(Virtual *cluster);
 
 /* --- follow.c --- */
 
-/* Plays the steps [0, count) on virtual nodes. True when each came to what the story tells;
- * otherwise `why` has the first difference. The cluster is open afterwards in both cases. */
-bool follow(const Story *story, uint32_t count, uint64_t chance, Virtual *cluster, Text *why);
-/* The same with other random numbers, until one succeeds: what happened to the real servers is one
- * of the things that can happen. */
-bool follow_somehow(const Story *story, uint32_t count, uint32_t chances, Virtual *cluster,
-                    Text *why);
+typedef struct Checkpoint {
+    SimImage *image;
+    Virtual cluster;
+} Checkpoint;
+
+/* Virtual nodes that can return to the beginning of each step. */
+typedef struct Follower {
+    Virtual cluster;
+    ARRAY_OF(Checkpoint) checkpoints; /* by step */
+    uint32_t attempts;
+} Follower;
+
+void follower_open(Follower *follower, const Story *story);
+void follower_close(Follower *follower);
+void follower_begin_step(Follower *follower); /* takes the checkpoint of the next step */
+/* The step that was begun last did not end as recorded. Goes back one or several steps, and plays
+ * up to step `count` with other random numbers and small delays, at most `attempts` times. True when
+ * all steps ended as recorded: what the real servers did is one of the things that can happen.
+ * Otherwise `why` has a difference of the furthest step that was reached. */
+bool follower_search(Follower *follower, const Story *story, uint32_t count, uint32_t attempts,
+                     Text *why);
+/* Plays a whole recorded story, with such a search after a difference. */
+bool follow(const Story *story, uint32_t attempts, Text *why);
 /* The first lines that differ, one below the other. */
 void tell_difference(const char *real, const char *ours, Text *out);
 

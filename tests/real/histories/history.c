@@ -42,6 +42,7 @@ Story story_copy(const Story *story, uint32_t without)
     Story copy = {.seed = story->seed,
                   .primaries = story->primaries,
                   .replicas = story->replicas,
+                  .empty = story->empty,
                   .grain = story->grain,
                   .slowness = story->slowness};
     memcpy(copy.name, story->name, sizeof(copy.name));
@@ -89,6 +90,7 @@ void story_write(const Story *story, Text *out)
                 story->replicas);
     if (strcmp(story->profile, PROFILE_DEFAULT) != 0)
         text_append(out, "profile %s\n", story->profile);
+    if (story->empty > 0) text_append(out, "empty %u\n", story->empty);
     write_lines(text_chars(&story->conf), "conf ", out);
     if (story->grain > 1) text_append(out, "grain %u %u\n", story->grain, story->slowness);
     for (uint32_t i = 0; i < story->steps.count; i++) {
@@ -131,6 +133,7 @@ static bool read_head(Story *story, const char *line)
     if (sscanf(line, "story %" SCNu64, &story->seed) == 1) return true;
     if (sscanf(line, "nodes %u %u", &story->primaries, &story->replicas) == 2) return true;
     if (sscanf(line, "profile %31s", story->profile) == 1) return true;
+    if (sscanf(line, "empty %u", &story->empty) == 1) return true;
     if (sscanf(line, "grain %u %u", &story->grain, &story->slowness) == 2) return true;
     if (strncmp(line, "about ", 6) == 0) {
         text_append(&story->about, "%s\n", line + 6);
@@ -168,10 +171,11 @@ bool story_read(Story *story, const char *path)
     text_deinit(&replies);
     text_deinit(&changes);
     uint32_t nodes = story->primaries + story->replicas;
-    bool possible = story->primaries > 0 && story->primaries <= STORY_NODES_MAX &&
+    bool possible = story->primaries > story->empty && story->primaries <= STORY_NODES_MAX &&
                     nodes <= STORY_NODES_MAX && story->steps.count > 0;
     if (!possible)
-        fprintf(stderr, "stories: %s needs steps and 1 to %d nodes\n", path, STORY_NODES_MAX);
+        fprintf(stderr, "stories: %s needs steps, a primary with slots and at most %d nodes\n",
+                path, STORY_NODES_MAX);
     Rules rules;
     Error err = {{0}};
     if (rules_profile(story->profile, &rules, &err)) return possible;
@@ -188,6 +192,12 @@ void story_id(const Story *story, uint32_t node, char *id)
     id[40] = '\0';
 }
 
+uint32_t story_first_slot(const Story *story, uint32_t primary)
+{
+    if (primary < story->empty) return 0;
+    return 16384 * (primary - story->empty) / (story->primaries - story->empty);
+}
+
 void story_nodes_conf(const Story *story, const Names *names, uint32_t node, Text *out)
 {
     uint32_t nodes = story->primaries + story->replicas;
@@ -197,9 +207,9 @@ void story_nodes_conf(const Story *story, const Names *names, uint32_t node, Tex
         text_append(out, "%s %s:%s@%s %s%s %s 0 0 %u connected", names->ids[i], names->ips[i],
                     names->ports[i], names->buses[i], i == node ? "myself," : "",
                     primary ? "master" : "slave", primary ? "-" : names->ids[of], of + 1);
-        if (primary)
-            text_append(out, " %u-%u", 16384 * i / story->primaries,
-                        16384 * (i + 1) / story->primaries - 1);
+        if (primary && i >= story->empty)
+            text_append(out, " %u-%u", story_first_slot(story, i),
+                        story_first_slot(story, i + 1) - 1);
         text_append(out, "\n");
     }
     text_append(out, "vars currentEpoch %u lastVoteEpoch 0\n", story->primaries);

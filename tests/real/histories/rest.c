@@ -44,15 +44,15 @@ static void learn_id(Side *side, uint32_t node)
     OldName old = {0};
     snprintf(old.id, sizeof(old.id), "%s", side->names.ids[node]);
     snprintf(old.label, sizeof(old.label), "old%c", 'A' + (int)node);
-    array_push(NULL, &side->old, old);
+    side->old[side->old_count++ % OLD_NAMES_MAX] = old;
     snprintf(side->names.ids[node], sizeof(side->names.ids[node]), "%s", id);
 }
 
 static void label_of(const Side *side, const char *id, char *label)
 {
     snprintf(label, 8, "?"); /* in a handshake: a name made up for the time being */
-    for (uint32_t i = 0; i < side->old.count; i++)
-        if (strncmp(id, side->old.items[i].id, 40) == 0) memcpy(label, side->old.items[i].label, 8);
+    for (uint32_t i = 0; i < side->old_count && i < OLD_NAMES_MAX; i++)
+        if (strncmp(id, side->old[i].id, 40) == 0) memcpy(label, side->old[i].label, 8);
     for (uint32_t i = 0; i < side->nodes; i++)
         if (strncmp(id, side->names.ids[i], 40) == 0) snprintf(label, 8, "%c", 'A' + (int)i);
 }
@@ -255,11 +255,11 @@ static void append_history(const char *info, const char *name, const char *label
     text_append(out, " %s=%u", label, at + 1);
 }
 
-static void append_self(Side *side, uint32_t node, const Epochs *epochs, Histories *histories,
-                        Text *out)
+/* `info` is the node's CLUSTER INFO. */
+static void append_self(Side *side, uint32_t node, const char *info, const Epochs *epochs,
+                        Histories *histories, Text *out)
 {
-    if (!side_ask(side, node, LINE_LOOK, "CLUSTER INFO")) return;
-    const char *info = text_chars(side_reply());
+    if (!*info) return;
     const char *epoch = strstr(info, "cluster_current_epoch:");
     append_field(info, "cluster_state", "", "",
                  out); /* it is the first line: "$N\r\ncluster_state:" */
@@ -275,35 +275,51 @@ static void append_self(Side *side, uint32_t node, const Epochs *epochs, Histori
     append_field(info, "connected_slaves", "replicas=", "0", out);
     append_history(info, "master_replid:", "history", histories, out);
     append_history(info, "master_replid2:", "before", histories, out);
+    migrations_append(side, node, out);
 }
 
 static void append_waiting(Side *side, uint32_t node, Text *out)
 {
     Text reply = {0};
-    if (!side->waiting[node]) return;
-    text_append(out, "; client ");
-    if (!side->kind->glance(side, node, &reply)) {
-        text_append(out, "disconnected");
-    } else if (reply.size == 0) {
-        text_append(out, "waits");
-    } else {
-        text_append(out, "got ");
-        append_plain(&reply, LIKE_EXACT, &side->names, out);
-    }
+    if (!side->sent[node][LINE_WAITING]) return;
+    bool connected = side->kind->glance(side, node, LINE_WAITING, &reply);
+    text_append(out, "; client %s", reply.size > 0 ? "got " : connected ? "waits" : "disconnected");
+    if (reply.size > 0) append_plain(&reply, LIKE_EXACT, &side->names, out);
     text_deinit(&reply);
+}
+
+static void append_subscriber(Side *side, uint32_t node, Text *out)
+{
+    Text replies = {0}, one = {0};
+    RespValues values = {0};
+    Error err;
+    if (!side->sent[node][LINE_SUBSCRIBER]) return;
+    bool connected = side->kind->glance(side, node, LINE_SUBSCRIBER, &replies);
+    text_append(out, "; subscriber");
+    for (uint32_t at = 0, used = 0; at < replies.size; at += used) {
+        Slice rest = {replies.chars + at, replies.size - at};
+        if (resp_read(rest, &values, &used, &err, NULL) != RESP_DONE) break;
+        text_clear(&one);
+        text_append_bytes(&one, rest.chars, used);
+        text_append(out, at == 0 ? " got " : ", ");
+        append_plain(&one, LIKE_EXACT, &side->names, out);
+    }
+    if (!connected) text_append(out, " disconnected");
+    array_deinit(NULL, &values);
+    text_deinit(&replies);
+    text_deinit(&one);
 }
 
 /* --- all --- */
 
-static void gather_epochs(const Text *views, Side *side, Epochs *epochs)
+static void gather_epochs(const Text *views, const Text *infos, const Side *side, Epochs *epochs)
 {
     add_epoch(epochs, 0);
     for (uint32_t i = 0; i < side->nodes; i++) {
         Row row;
         for (const char *line = text_chars(&views[i]); *line; line = next_line(line))
             if (read_row(line, &row)) add_epoch(epochs, row.epoch);
-        if (!side_ask(side, i, LINE_LOOK, "CLUSTER INFO")) continue;
-        const char *at = strstr(text_chars(side_reply()), "cluster_current_epoch:");
+        const char *at = strstr(text_chars(&infos[i]), "cluster_current_epoch:");
         if (at) add_epoch(epochs, strtoull(at + 22, NULL, 10));
     }
 }
@@ -325,6 +341,7 @@ void rest_read(Side *side, Look look, Text *out)
 {
     Text views[STORY_NODES_MAX] = {{0}}, sees[STORY_NODES_MAX] = {{0}};
     Text is[STORY_NODES_MAX] = {{0}}, has[STORY_NODES_MAX] = {{0}};
+    Text infos[STORY_NODES_MAX] = {{0}};
     Epochs epochs = {0};
     Histories histories = {0};
     text_clear(out);
@@ -332,16 +349,20 @@ void rest_read(Side *side, Look look, Text *out)
         if (!side->open[i][LINE_LOOK]) side_ask(side, i, LINE_LOOK, "READONLY");
         learn_id(side, i);
     }
-    for (uint32_t i = 0; i < side->nodes; i++)
+    for (uint32_t i = 0; i < side->nodes; i++) {
         if (side_ask(side, i, LINE_LOOK, "CLUSTER NODES"))
             text_append(&views[i], "%s", text_chars(side_reply()));
-    gather_epochs(views, side, &epochs);
+        if (side_ask(side, i, LINE_LOOK, "CLUSTER INFO"))
+            text_append(&infos[i], "%s", text_chars(side_reply()));
+    }
+    gather_epochs(views, infos, side, &epochs);
     for (uint32_t i = 0; i < side->nodes; i++) {
         append_view(side, text_chars(&views[i]), &epochs, &sees[i]);
         if (side->stopped[i]) text_append(&is[i], " stopped");
         else if (!side->kind->runs(side, i)) text_append(&is[i], " down");
-        else append_self(side, i, &epochs, &histories, &is[i]);
+        else append_self(side, i, text_chars(&infos[i]), &epochs, &histories, &is[i]);
         append_waiting(side, i, &is[i]);
+        append_subscriber(side, i, &is[i]);
         append_keys(side, i, look, &has[i]);
     }
     append_lines("sees", sees, side->nodes, out);
@@ -349,6 +370,7 @@ void rest_read(Side *side, Look look, Text *out)
     append_lines("has", has, side->nodes, out);
     for (uint32_t i = 0; i < side->nodes; i++) {
         text_deinit(&views[i]);
+        text_deinit(&infos[i]);
         text_deinit(&sees[i]);
         text_deinit(&is[i]);
         text_deinit(&has[i]);

@@ -88,15 +88,15 @@ static bool do_deed(Side *side, uint32_t node, const char *word)
 }
 
 /* Another client of the node asks; rest.c tells how it fares. */
-static void send_line(Side *side, uint32_t node, const char *chars)
+static void send_line(Side *side, uint32_t node, Line line, const char *chars)
 {
     Slices words = {0}, own = {0};
     Text scratch = {0};
     bool up = side->kind->runs(side, node) && !side->stopped[node];
-    side->waiting[node] = up && resp_split_line(slice_of(chars), &words, &scratch, NULL) &&
-                          side->kind->open(side, node, LINE_WAITING);
+    side->sent[node][line] = up && resp_split_line(slice_of(chars), &words, &scratch, NULL) &&
+                             side->kind->open(side, node, line);
     names_translate(&side->names, &words, &own);
-    if (side->waiting[node]) side->kind->send(side, node, &own);
+    if (side->sent[node][line]) side->kind->send(side, node, line, &own);
     array_deinit(NULL, &words);
     array_deinit(NULL, &own);
     text_deinit(&scratch);
@@ -110,6 +110,7 @@ static void tell_reply(Side *side, const char *question, Text *replies)
     Text plain = {0};
     for (size_t i = 0; i < ARRAY_LENGTH(unordered); i++)
         if (strncmp(question, unordered[i], strlen(unordered[i])) == 0) like = LIKE_UNORDERED;
+    if (strncmp(question, "CLUSTER MIGRATION IMPORT", 24) == 0) like = LIKE_KIND; /* a random ID */
     reply_comparable(&last_reply, like, &side->names, &plain);
     for (uint32_t i = 0; i < plain.size; i++)
         if (plain.chars[i] == '\n' || plain.chars[i] == '\r') plain.chars[i] = ' ';
@@ -138,9 +139,14 @@ static void play_act(Side *side, const char *act, Text *replies)
         return;
     }
     if (strncmp(act + 2, "waiting ", 8) == 0) {
-        send_line(side, node, act + 10);
+        send_line(side, node, LINE_WAITING, act + 10);
         return;
     }
+    if (strncmp(act + 2, "subscriber ", 11) == 0) {
+        send_line(side, node, LINE_SUBSCRIBER, act + 13);
+        return;
+    }
+    if (migrations_listed_by(act + 2)) side->list_migrations = migrations_listed_by(act + 2);
     if (ask_line(side, node, LINE_STEPS, act + 2)) {
         tell_reply(side, act + 2, replies);
         return;
@@ -158,12 +164,9 @@ void side_play(Side *side, const char *acts, Text *replies)
         const char *end = strstr(acts, " ; ");
         size_t size = end ? (size_t)(end - acts) : strlen(acts);
         snprintf(act, sizeof(act), "%.*s", (int)size, acts);
+        if (side->jitter_ms > 0)
+            side->kind->wait(side, rng_below(&side->jitter, side->jitter_ms + 1));
         play_act(side, act, replies);
         acts += size + (end ? 3 : 0);
     }
-}
-
-void side_deinit(Side *side)
-{
-    array_deinit(NULL, &side->old);
 }

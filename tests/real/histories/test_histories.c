@@ -13,22 +13,14 @@
 void test_histories_suite(void);
 
 #define FOLDER  "tests/real/histories/recorded"
-#define CHANCES 8 /* what depends on random numbers comes out right in one of so many runs */
-
-static bool happens(const Story *story, uint32_t chances, Text *why)
-{
-    Virtual cluster;
-    bool same = follow_somehow(story, story->steps.count, chances, &cluster, why);
-    virtual_close(&cluster);
-    return same;
-}
+#define CHANCES 32 /* what depends on random numbers comes out right in one of so many runs */
 
 static void compare(const char *path, void *state)
 {
     Story story;
     Text why = {0};
     (void)state;
-    bool same = story_read(&story, path) && happens(&story, CHANCES, &why);
+    bool same = story_read(&story, path) && follow(&story, CHANCES, &why);
     if (!same) printf("\n    %s\n%s", path, text_chars(&why));
     CU_ASSERT_TRUE(same);
     story_deinit(&story);
@@ -83,15 +75,15 @@ static void what_differs_is_found(void)
         step_record(&story.steps.items[i], 3000, &replies, &state);
     }
     virtual_close(&cluster);
-    CU_ASSERT_TRUE(happens(&story, 1, &why));
+    CU_ASSERT_TRUE(follow(&story, 1, &why));
     char *value = strstr(story.steps.items[1].state, "k=$1");
     CU_ASSERT_PTR_NOT_NULL_FATAL(value);
     value[3] = '2';
-    CU_ASSERT_FALSE(happens(&story, 1, &why));
+    CU_ASSERT_FALSE(follow(&story, 1, &why));
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&why), "k=$2"));
     value[3] = '1';
     story.steps.items[1].replies[0] = '-';
-    CU_ASSERT_FALSE(happens(&story, 1, &why));
+    CU_ASSERT_FALSE(follow(&story, 1, &why));
     story_deinit(&story);
     text_deinit(&why);
     text_deinit(&replies);

@@ -1,13 +1,17 @@
 /* virtual.c -- the side of the virtual nodes. */
 #include "tests/real/histories/histories.h"
 
+#include "sim/base/hash.h"
+#include "sim/world/gate.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define QUIET_MS  5600 /* nothing keeps still longer before it acts: replicas migrate after 5 s */
-#define AHEAD_MS  14000
-#define GLANCE_MS 100
+#define QUIET_MS    5600 /* nothing keeps still longer before it acts: replicas migrate after 5 s */
+#define AHEAD_MS    14000
+#define GLANCE_MS   100
+#define PATIENCE_MS 5000 /* for a reply, as wire_ask has it */
 
 static bool virtual_runs(Side *side, uint32_t node)
 {
@@ -16,10 +20,44 @@ static bool virtual_runs(Side *side, uint32_t node)
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
 }
 
+/* A call takes one reply and drops what follows. A client outside the simulator gets all bytes. */
+static bool is_outside(Line line)
+{
+    return line == LINE_WAITING || line == LINE_SUBSCRIBER;
+}
+
+static void disconnect(Virtual *cluster, uint32_t node, Line line)
+{
+    Command close = {.kind = is_outside(line) ? CMD_GATE_CLOSE : CMD_DISCONNECT, .host = HOST_NONE};
+    close.u.number = cluster->connections[node][line];
+    if (close.u.number > 0 && !cluster->received[node][line].ended)
+        fixture_submit(&cluster->fixture, &close);
+    cluster->connections[node][line] = 0;
+    cluster->received[node][line] = (Received){0};
+}
+
+/* Distributes what has come for blocked clients and subscribers. */
+static void receive(Virtual *cluster)
+{
+    for (GateNews news; sim_gate_next(cluster->fixture.sim, &news);) {
+        for (uint32_t i = 0; i < STORY_NODES_MAX * LINE_COUNT; i++) {
+            Received *received = &cluster->received[i / LINE_COUNT][i % LINE_COUNT];
+            if (cluster->connections[i / LINE_COUNT][i % LINE_COUNT] != news.conn) continue;
+            SIM_ASSERT(received->size + news.bytes.size <= sizeof(received->bytes));
+            memcpy(received->bytes + received->size, news.bytes.chars, news.bytes.size);
+            received->size += news.bytes.size;
+            received->ended = news.ended;
+        }
+    }
+}
+
 static bool virtual_connect(Side *side, uint32_t node, Line line)
 {
     Virtual *cluster = (Virtual *)side;
-    Command connect = {.kind = CMD_CONNECT, .host = (HostId)node};
+    Command connect = {.kind = is_outside(line) ? CMD_GATE_OPEN : CMD_CONNECT,
+                       .host = (HostId)node};
+    receive(cluster);
+    disconnect(cluster, node, line);
     cluster->connections[node][line] = fixture_submit(&cluster->fixture, &connect);
     return true;
 }
@@ -27,25 +65,42 @@ static bool virtual_connect(Side *side, uint32_t node, Line line)
 static bool virtual_ask(Side *side, uint32_t node, Line line, const Slices *words, Text *reply)
 {
     Virtual *cluster = (Virtual *)side;
-    return ours_call(cluster->fixture.sim, cluster->connections[node][line], words, reply);
-}
-
-static bool virtual_send(Side *side, uint32_t node, const Slices *words)
-{
-    Virtual *cluster = (Virtual *)side;
-    return ours_send(cluster->fixture.sim, cluster->connections[node][LINE_WAITING], words,
-                     &cluster->calls[node]);
-}
-
-static bool virtual_glance(Side *side, uint32_t node, Text *reply)
-{
-    Virtual *cluster = (Virtual *)side;
-    CallStatus status = sim_call_status(cluster->fixture.sim, cluster->calls[node], NULL);
+    Sim *sim = cluster->fixture.sim;
+    uint32_t call = 0;
+    SimTime limit = sim_now(sim) + PATIENCE_MS * SIM_MS;
     text_clear(reply);
-    if (status != CALL_DONE) return status == CALL_PENDING;
-    Slice bytes = sim_call_resp(cluster->fixture.sim, cluster->calls[node]);
-    text_append_bytes(reply, bytes.chars, bytes.size);
+    if (!ours_send(sim, cluster->connections[node][line], words, &call)) return false;
+    while (sim_call_status(sim, call, NULL) == CALL_PENDING && sim_now(sim) < limit)
+        sim_run_until(sim, sim_now(sim) + 100 * SIM_US);
+    bool answered = sim_call_status(sim, call, NULL) == CALL_DONE;
+    if (answered)
+        text_append_bytes(reply, sim_call_resp(sim, call).chars, sim_call_resp(sim, call).size);
+    else disconnect(cluster, node, line);
+    sim_forget_call(sim, call);
+    return answered;
+}
+
+static bool virtual_send(Side *side, uint32_t node, Line line, const Slices *words)
+{
+    Virtual *cluster = (Virtual *)side;
+    Text request = {0};
+    resp_request(&request, words->items, words->count);
+    Command send = {
+        .kind = CMD_GATE_SEND, .host = HOST_NONE, .text = {request.chars, request.size}};
+    send.u.number = cluster->connections[node][line];
+    fixture_submit(&cluster->fixture, &send);
+    text_deinit(&request);
     return true;
+}
+
+static bool virtual_glance(Side *side, uint32_t node, Line line, Text *replies)
+{
+    Virtual *cluster = (Virtual *)side;
+    const Received *received = &cluster->received[node][line];
+    receive(cluster);
+    text_clear(replies);
+    text_append_bytes(replies, received->bytes, received->size);
+    return !received->ended;
 }
 
 static void virtual_wait(Side *side, uint32_t ms)
@@ -151,6 +206,7 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
     config.sim.trace_level = 0;
     configure(story, &config.node);
     cluster->fixture = fixture_open(&config);
+    sim_gate_listen(cluster->fixture.sim, false);
     for (uint32_t i = 0; i < nodes; i++) {
         Command add = {.kind = CMD_HOST_ADD, .host = HOST_NONE};
         snprintf(add.u.add.name, sizeof(add.u.add.name), "%c", 'A' + (int)i);
@@ -176,7 +232,37 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
 void virtual_close(Virtual *cluster)
 {
     if (cluster->fixture.sim) fixture_close(&cluster->fixture);
-    side_deinit(&cluster->side);
+}
+
+/* A hash of what the nodes believe, which is far cheaper than rest_read. It only decides when to read. */
+static uint64_t fingerprint(Virtual *cluster)
+{
+    Sim *sim = cluster->fixture.sim;
+    uint64_t hash = sim_gate_has_news(sim);
+    for (HostId host = 0; host < cluster->side.nodes; host++) {
+        const HostState *self = sim_self(sim, host);
+        if (!self) continue;
+        hash = hash_u64(hash_u64(hash_u64(hash, self->state), self->current_epoch), self->repl);
+        hash = hash_u64(hash, sim_known(sim, host));
+        for (HostId other = 0; other < cluster->side.nodes; other++) {
+            Belief belief;
+            sim_belief(sim, host, sim_host_node(sim, other), &belief);
+            hash = hash_u64(hash_u64(hash, belief.epoch), belief.slots);
+            hash = hash_u64(hash_u64(hash, belief.flags), belief.primary);
+        }
+    }
+    return hash;
+}
+
+uint32_t virtual_run_to_change(Virtual *cluster, uint32_t quiet_ms)
+{
+    uint64_t before = fingerprint(cluster);
+    uint32_t ms = 0;
+    do {
+        virtual_wait(&cluster->side, GLANCE_MS);
+        ms += GLANCE_MS;
+    } while (ms < quiet_ms && ms < QUIET_MS / 2 && fingerprint(cluster) == before);
+    return ms;
 }
 
 uint32_t virtual_rest_ms(Virtual *cluster)
@@ -185,20 +271,15 @@ uint32_t virtual_rest_ms(Virtual *cluster)
     SimImage *image = sim_save(cluster->fixture.sim);
     Text now = {0}, before = {0};
     uint32_t changed = 0;
-    copy.side.old.items = NULL; /* its own */
-    copy.side.old.count = copy.side.old.capacity = 0;
-    for (uint32_t i = 0; i < cluster->side.old.count; i++)
-        array_push(NULL, &copy.side.old, cluster->side.old.items[i]);
-    for (uint32_t ms = 0; ms < AHEAD_MS && ms < changed + QUIET_MS; ms += GLANCE_MS) {
+    for (uint32_t ms = 0;; ms += virtual_run_to_change(&copy, ms - changed)) {
         rest_read(&copy.side, LOOK_SHORT, &now);
         if (strcmp(text_chars(&now), text_chars(&before)) != 0) changed = ms;
         text_clear(&before);
         text_append(&before, "%s", text_chars(&now));
-        virtual_wait(&copy.side, GLANCE_MS);
+        if (ms >= AHEAD_MS || ms >= changed + QUIET_MS) break;
     }
     sim_load(cluster->fixture.sim, image);
     sim_image_destroy(image);
-    side_deinit(&copy.side);
     text_deinit(&now);
     text_deinit(&before);
     return changed;

@@ -6,14 +6,16 @@
 
 #define MARGIN_MS   150  /* after virtual nodes would be at rest */
 #define PATIENCE_MS 8000 /* so much later the real ones may be */
+#define BRIEF_MS    750  /* after so long, other runs of the virtual nodes are tried first */
 #define GLANCE_MS   250
 #define LATE_MS     200 /* how much later than asked this machine may do something */
-#define TRIES       4   /* of a story for which the machine was too busy */
-#define CHANCES     30 /* how often virtual nodes try whether other random numbers lead there, too */
+#define ROUNDS      4   /* of waiting and searching, in one step */
 
 typedef struct Duel {
     Servers real;
-    Virtual ours;
+    Follower follower;
+    Virtual *ours; /* that of the follower */
+    uint32_t attempts;
     uint64_t begun; /* this step: real time, virtual time */
     SimTime our_begin;
     bool late; /* this machine did something so late that the story became another one */
@@ -28,7 +30,7 @@ static uint32_t elapsed(const Duel *duel)
 static void catch_up(Duel *duel)
 {
     SimTime due = duel->our_begin + elapsed(duel) * SIM_MS;
-    if (sim_now(duel->ours.fixture.sim) < due) sim_run_until(duel->ours.fixture.sim, due);
+    if (sim_now(duel->ours->fixture.sim) < due) sim_run_until(duel->ours->fixture.sim, due);
 }
 
 static void wait_both(Duel *duel, uint32_t until_ms)
@@ -39,101 +41,127 @@ static void wait_both(Duel *duel, uint32_t until_ms)
     catch_up(duel);
 }
 
-/* Both come to rest, and look alike or do not. */
-static bool rest(Duel *duel, Text *real, Text *ours, uint32_t *took_ms)
+/* Both come to rest, and look alike within `patience_ms` or do not. The step gets what the real
+ * servers show. */
+static bool rest(Duel *duel, uint32_t patience_ms, Step *step, const Text *replies, Text *why)
 {
-    uint32_t expected = elapsed(duel) + virtual_rest_ms(&duel->ours) + MARGIN_MS;
-    for (uint32_t at = expected; at <= expected + PATIENCE_MS; at += GLANCE_MS) {
-        wait_both(duel, at);
-        *took_ms = elapsed(duel);
-        rest_read(&duel->real.side, LOOK_WHOLE, real);
-        rest_read(&duel->ours.side, LOOK_WHOLE, ours);
-        if (strcmp(text_chars(real), text_chars(ours)) == 0) return true;
-    }
-    return false;
-}
-
-/* True when both did the same; the story has what the real servers did. */
-static bool play_step(Duel *duel, Step *step, Text *why)
-{
-    Text real = {0}, ours = {0}, real_state = {0}, our_state = {0};
-    uint32_t took_ms = 0;
-    duel->begun = clock_ms();
-    duel->our_begin = sim_now(duel->ours.fixture.sim);
-    side_play(&duel->real.side, step->acts, &real);
-    uint32_t real_ms = elapsed(duel);
-    side_play(&duel->ours.side, step->acts, &ours);
-    SimSpan our_span = sim_now(duel->ours.fixture.sim) - duel->our_begin;
-    duel->late |= real_ms * SIM_MS > our_span + LATE_MS * SIM_MS;
+    Text real = {0}, ours = {0};
+    bool alike = false;
     catch_up(duel);
-    bool alike = rest(duel, &real_state, &our_state, &took_ms);
-    text_clear(why);
-    if (strcmp(text_chars(&real), text_chars(&ours)) != 0) {
-        alike = false;
-        tell_difference(text_chars(&real), text_chars(&ours), why);
+    uint32_t expected = elapsed(duel);
+    expected += virtual_rest_ms(duel->ours) + MARGIN_MS;
+    for (uint32_t late = 0; !alike && late <= patience_ms; late += GLANCE_MS + late / 3) {
+        wait_both(duel, expected + late);
+        uint32_t took_ms = elapsed(duel);
+        rest_read(&duel->real.side, LOOK_WHOLE, &real);
+        rest_read(&duel->ours->side, LOOK_WHOLE, &ours);
+        step_record(step, took_ms, replies, &real);
+        alike = strcmp(text_chars(&real), text_chars(&ours)) == 0;
     }
-    if (!alike) tell_difference(text_chars(&real_state), text_chars(&our_state), why);
-    step_record(step, took_ms, &real, &real_state);
+    if (!alike) tell_difference(text_chars(&real), text_chars(&ours), why);
     text_deinit(&real);
     text_deinit(&ours);
-    text_deinit(&real_state);
-    text_deinit(&our_state);
     return alike;
 }
 
-static bool comes_there_somehow(Duel *duel, const Story *story, uint32_t count)
+/* True when both gave the same replies; `real` has those of the real servers. */
+static bool act(Duel *duel, const Step *step, Text *real, Text *why)
 {
-    Text why = {0};
-    virtual_close(&duel->ours);
-    bool found = follow_somehow(story, count, CHANCES, &duel->ours, &why);
-    text_deinit(&why);
-    return found;
+    Text ours = {0};
+    follower_begin_step(&duel->follower);
+    duel->begun = clock_ms();
+    duel->our_begin = sim_now(duel->ours->fixture.sim);
+    side_play(&duel->real.side, step->acts, real);
+    uint32_t real_ms = elapsed(duel);
+    side_play(&duel->ours->side, step->acts, &ours);
+    SimSpan our_span = sim_now(duel->ours->fixture.sim) - duel->our_begin;
+    duel->late |= real_ms * SIM_MS > our_span + LATE_MS * SIM_MS;
+    bool alike = strcmp(text_chars(real), text_chars(&ours)) == 0;
+    if (!alike) tell_difference(text_chars(real), text_chars(&ours), why);
+    text_deinit(&ours);
+    return alike;
 }
 
-static Outcome play_once(Story *story, const char *folder, Text *why)
+/* Looks for another run of the virtual nodes that ends as the real one did, and continues with it. */
+static bool search(Duel *duel, const Story *story, uint32_t index, uint32_t attempts, Text *why)
 {
-    Duel duel = {0};
+    if (!follower_search(&duel->follower, story, index + 1, attempts, why)) return false;
+    duel->our_begin = sim_now(duel->ours->fixture.sim) - story->steps.items[index].took_ms * SIM_MS;
+    return true;
+}
+
+/* The real servers may be much later than the virtual nodes. */
+static void wait_for_real(Duel *duel, Step *step, const Text *replies)
+{
+    Text state = {0};
+    duel->real.side.kind->wait(&duel->real.side, PATIENCE_MS);
+    uint32_t took_ms = elapsed(duel);
+    rest_read(&duel->real.side, LOOK_WHOLE, &state);
+    step_record(step, took_ms, replies, &state);
+    text_deinit(&state);
+}
+
+/* True when both did the same; the story has what the real servers did. A state that another run
+ * reaches may be a passing one, and so both come to rest again after a search. */
+static bool play_step(Duel *duel, Story *story, uint32_t index, Text *why)
+{
+    Step *step = &story->steps.items[index];
+    Text replies = {0};
+    text_clear(why);
+    bool alike = act(duel, step, &replies, why);
+    alike &= rest(duel, BRIEF_MS, step, &replies, why);
+    bool possible = true;
+    for (int round = 0; !alike && possible && round < ROUNDS; round++) {
+        possible = search(duel, story, index, duel->attempts / 2, why);
+        if (!possible) {
+            wait_for_real(duel, step, &replies);
+            possible = search(duel, story, index, duel->attempts / 2, why);
+        }
+        if (possible && round + 1 < ROUNDS) alike = rest(duel, BRIEF_MS, step, &replies, why);
+    }
+    text_deinit(&replies);
+    return possible;
+}
+
+void difference_deinit(Difference *difference)
+{
+    story_deinit(&difference->story);
+    text_deinit(&difference->why);
+    text_deinit(&difference->logs);
+}
+
+Outcome duel(const Story *story, const Site *site, uint32_t attempts, Difference *result)
+{
+    Duel duel = {.attempts = attempts};
     Outcome outcome = OUTCOME_ALIKE;
-    virtual_open(&duel.ours, story, 0);
-    if (!servers_open(&duel.real, story, folder)) outcome = OUTCOME_IMPOSSIBLE;
+    difference_deinit(result);
+    *result = (Difference){.story = story_copy(story, UINT32_MAX)};
+    follower_open(&duel.follower, story);
+    duel.ours = &duel.follower.cluster;
+    if (!servers_open(&duel.real, story, site)) outcome = OUTCOME_IMPOSSIBLE;
     for (uint32_t i = 0; i < story->steps.count && outcome == OUTCOME_ALIKE; i++) {
-        if (play_step(&duel, &story->steps.items[i], why)) continue;
-        if (comes_there_somehow(&duel, story, i + 1)) continue;
+        if (play_step(&duel, &result->story, i, &result->why)) continue;
         outcome = duel.late ? OUTCOME_LATE : OUTCOME_DIFFERENT;
-        story_keep_first(story, i + 1); /* nothing after the difference matters */
+        story_keep_first(&result->story, i + 1); /* nothing after the difference matters */
+        servers_logs(&duel.real, &result->logs);
     }
     servers_close(&duel.real);
-    virtual_close(&duel.ours);
+    follower_close(&duel.follower);
     return outcome;
 }
 
-Outcome duel(Story *story, const char *folder, Text *why)
+void shorten(Difference *difference, const Site *site, uint32_t attempts, uint32_t plays)
 {
-    Story whole = story_copy(story, UINT32_MAX);
-    Outcome outcome = play_once(story, folder, why);
-    for (int i = 1; outcome == OUTCOME_LATE && i < TRIES; i++) {
-        story_deinit(story);
-        *story = story_copy(&whole, UINT32_MAX);
-        outcome = play_once(story, folder, why);
-    }
-    story_deinit(&whole);
-    return outcome;
-}
-
-void shorten(Story *story, const char *folder, uint32_t plays, Text *why)
-{
-    Text other = {0};
-    for (uint32_t at = 1; at < story->steps.count && plays > 0; plays--) { /* 0 is the start */
-        Story shorter = story_copy(story, at);
-        if (duel(&shorter, folder, &other) != OUTCOME_DIFFERENT) {
-            story_deinit(&shorter);
+    for (uint32_t at = 1; at < difference->story.steps.count && plays > 0; plays--) {
+        Story shorter = story_copy(&difference->story, at); /* step 0 is the start */
+        Difference other = {0};
+        if (duel(&shorter, site, attempts, &other) == OUTCOME_DIFFERENT) {
+            difference_deinit(difference);
+            *difference = other;
+        } else {
+            difference_deinit(&other);
             at++;
-            continue;
         }
-        story_deinit(story);
-        *story = shorter;
-        text_clear(why);
-        text_append(why, "%s", text_chars(&other));
+        story_deinit(&shorter);
     }
-    text_deinit(&other);
 }

@@ -1,7 +1,9 @@
 /* main.c -- `make stories`: random stories on real redis-servers and on virtual nodes.
  *
- *     build/stories [--profile NAME] [--seed N] [--count N] [--jobs N] [--keep FOLDER]
- *     build/stories --play FILE
+ *     build/stories [--profile NAME] [--seed N] [--count N] [--jobs N] [--port N]
+ *                   [--shrink PLAYS] [--keep FOLDER]
+ *     build/stories --play FILE      this story instead of random ones
+ *     build/stories --follow FILE    a recording, on virtual nodes only
  *
  * Each story is a process of its own, so that nothing of it outlives it: its servers end with it,
  * and what it left on disk is removed here. Exit status 1 when stories differ, 2 when it cannot be
@@ -11,6 +13,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,16 +23,15 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define JOBS_MAX      16
-#define SHORTER_PLAYS 24
-#define FOLDER        "slotscope-stories-"
-
-/* What a story's process ends with. */
-enum { END_ALIKE, END_DIFFERENT, END_IMPOSSIBLE, END_ONCE, END_LATE, END_COUNT };
+#define JOBS_MAX   100
+#define PORT_FIRST 15000 /* below those that a kernel gives to connections */
+#define PORT_RUNS  8     /* ranges above it; without --port, the process number chooses one */
+#define SPACING_MS 250   /* between two starts: starting servers is the most expensive part */
+#define FOLDER     "slotscope-stories-"
 
 typedef struct Options {
-    uint64_t seed, count, jobs;
-    const char *profile, *play, *keep;
+    uint64_t seed, count, jobs, port, shrink;
+    const char *profile, *play, *follow, *keep;
 } Options;
 
 typedef struct Job {
@@ -44,68 +46,13 @@ static void on_signal(int number)
     interrupted = number;
 }
 
-/* --- one story --- */
-
-static void print_story(const Story *story, const Text *why)
-{
-    Story plain = story_copy(story, UINT32_MAX);
-    Text text = {0};
-    story_write(&plain, &text);
-    printf("%s%s", text_chars(&text), text_chars(why));
-    text_deinit(&text);
-    story_deinit(&plain);
-}
-
-/* With what the real servers did; `kind` is "differs-" for what virtual nodes do otherwise. */
-static void keep_story(const Story *story, const char *folder, const char *kind)
-{
-    char path[256];
-    Text text = {0};
-    if (!folder) return;
-    if (story->name[0]) snprintf(path, sizeof(path), "%s/%s%s.story", folder, kind, story->name);
-    else snprintf(path, sizeof(path), "%s/%s%" PRIu64 ".story", folder, kind, story->seed);
-    FILE *file = fopen(path, "w");
-    story_write(story, &text);
-    if (!file || fputs(text_chars(&text), file) < 0 || fclose(file) != 0)
-        fprintf(stderr, "stories: cannot write %s\n", path);
-    text_deinit(&text);
-}
-
-/* A difference counts when it comes twice. */
-static int play(Story *story, const char *folder, const char *keep)
-{
-    Text why = {0};
-    Outcome outcome = duel(story, folder, &why);
-    if (outcome == OUTCOME_IMPOSSIBLE) return END_IMPOSSIBLE;
-    if (outcome == OUTCOME_LATE) {
-        printf("== story %" PRIu64 ": this machine was too busy, and the last step differed:\n",
-               story->seed);
-        print_story(story, &why);
-        return END_LATE;
-    }
-    if (outcome == OUTCOME_ALIKE) {
-        keep_story(story, keep, "");
-        return END_ALIKE;
-    }
-    Story again = story_copy(story, UINT32_MAX);
-    Text first = {0};
-    text_append(&first, "%s", text_chars(&why));
-    if (duel(&again, folder, &why) != OUTCOME_DIFFERENT) {
-        printf("== story %" PRIu64
-               " differed once at its last step, and not when it was played again\n",
-               story->seed);
-        print_story(story, &first);
-        keep_story(story, keep, "once-");
-        return END_ONCE;
-    }
-    shorten(&again, folder, SHORTER_PLAYS, &why);
-    printf("== story %" PRIu64 " differs; the last step of this:\n", story->seed);
-    print_story(&again, &why);
-    keep_story(&again, keep, "differs-");
-    return END_DIFFERENT;
-}
-
 /* --- folders --- */
+
+/* Servers wait for fsync of nodes.conf, and on a disk many of them wait for each other. */
+static const char *parent_folder(void)
+{
+    return access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
+}
 
 static void remove_folder(const char *path)
 {
@@ -117,13 +64,13 @@ static void remove_folder(const char *path)
 /* What a run left behind that was ended with all its processes. */
 static void remove_old_folders(void)
 {
-    DIR *list = opendir("/tmp");
+    DIR *list = opendir(parent_folder());
     for (struct dirent *entry; list && (entry = readdir(list));) {
         char path[300];
         long pid;
         if (sscanf(entry->d_name, FOLDER "%ld", &pid) != 1 || pid <= 0) continue;
         if (kill((pid_t)pid, 0) == 0 || errno != ESRCH) continue;
-        snprintf(path, sizeof(path), "/tmp/%s", entry->d_name);
+        snprintf(path, sizeof(path), "%s/%s", parent_folder(), entry->d_name);
         remove_folder(path);
     }
     if (list) closedir(list);
@@ -136,7 +83,8 @@ static void job_folder(const char *root, uint64_t seed, char *path, size_t size)
     snprintf(path, size, "%s/%" PRIu64, root, seed);
 }
 
-static void start_job(Job *job, const Options *options, const char *root, uint64_t seed)
+static void start_job(Job *job, uint64_t port, const Options *options, const char *root,
+                      uint64_t seed)
 {
     char folder[128];
     pid_t parent = getpid();
@@ -152,9 +100,11 @@ static void start_job(Job *job, const Options *options, const char *root, uint64
     signal(SIGTERM, SIG_DFL);
     setvbuf(stdout, NULL, _IOFBF, 1 << 16); /* what one story prints stays together */
     Story story;
-    if (!options->play) story_draw(&story, seed, options->profile);
-    else if (!story_read(&story, options->play)) exit(END_IMPOSSIBLE);
-    exit(play(&story, folder, options->keep));
+    const char *file = options->follow ? options->follow : options->play;
+    Trial trial = {{folder, (uint16_t)port}, options->keep, root, (uint32_t)options->shrink};
+    if (!file) story_draw(&story, seed, options->profile);
+    else if (!story_read(&story, file)) exit(END_IMPOSSIBLE);
+    exit((int)(options->follow ? verdict_follow(&story) : verdict_play(&story, &trial)));
 }
 
 typedef struct Tally {
@@ -189,7 +139,9 @@ static void run_all(const Options *options, const char *root, Tally *tally)
     while (!interrupted && (next < options->count || left > 0)) {
         Job *job = find_job(jobs, options->jobs, 0);
         if (job && next < options->count) {
-            start_job(job, options, root, options->seed + next++);
+            if (next > 0) poll(NULL, 0, SPACING_MS);
+            start_job(job, options->port + (uint64_t)(job - jobs) * SITE_PORTS, options, root,
+                      options->seed + next++);
             left++;
             continue;
         }
@@ -220,6 +172,11 @@ static bool read_option(const char *name, const char *value, Options *options)
 {
     if (!value) return false;
     if (strcmp(name, "--play") == 0) options->play = value;
+    else if (strcmp(name, "--follow") == 0) options->follow = value;
+    else if (strcmp(name, "--shrink") == 0) return read_number(value, &options->shrink);
+    else if (strcmp(name, "--port") == 0)
+        return read_number(value, &options->port) && options->port >= 1024 &&
+               options->port <= 30000;
     else if (strcmp(name, "--profile") == 0) options->profile = value;
     else if (strcmp(name, "--keep") == 0) options->keep = value;
     else if (strcmp(name, "--seed") == 0) return read_number(value, &options->seed);
@@ -247,17 +204,19 @@ static void print_tally(const Tally *tally, uint64_t ms)
 
 int main(int argc, char **argv)
 {
-    Options options = {.profile = PROFILE_DEFAULT, .seed = 1, .count = 500, .jobs = 4};
+    Options options = {
+        .profile = PROFILE_DEFAULT, .seed = 1, .count = 500, .jobs = 24, .shrink = 24};
+    options.port = PORT_FIRST + (uint64_t)getpid() % PORT_RUNS * JOBS_MAX * SITE_PORTS;
     for (int i = 1; i < argc; i += 2) {
         if (read_option(argv[i], argv[i + 1], &options)) continue;
         fprintf(stderr,
                 "stories: options are --profile NAME, --seed N, --count N, --jobs N (1 to %d), "
-                "--keep FOLDER, "
-                "--play FILE\n",
+                "--port N (1024 to 30000), --shrink PLAYS, --keep FOLDER, --play FILE, "
+                "--follow FILE\n",
                 JOBS_MAX);
         return 2;
     }
-    if (options.play) options.count = 1;
+    if (options.play || options.follow) options.count = 1;
     else if (!real_choose_profile(options.profile)) return 2;
     char root[64];
     Tally tally = {.stopped = 0};
@@ -268,7 +227,7 @@ int main(int argc, char **argv)
     sigaction(SIGHUP, &action, NULL);
     setvbuf(stdout, NULL, _IOLBF, 0);
     remove_old_folders();
-    snprintf(root, sizeof(root), "/tmp/" FOLDER "%ld", (long)getpid());
+    snprintf(root, sizeof(root), "%s/" FOLDER "%ld", parent_folder(), (long)getpid());
     if (mkdir(root, 0700) != 0) {
         fprintf(stderr, "stories: cannot make %s: %s\n", root, strerror(errno));
         return 2;

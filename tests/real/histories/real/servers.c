@@ -1,11 +1,13 @@
 /* servers.c -- the side of the real servers. */
 #include "tests/real/histories/real/real.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <time.h>
 
 uint64_t clock_ms(void)
@@ -35,14 +37,18 @@ static bool server_ask(Side *side, uint32_t node, Line line, const Slices *words
     return false;
 }
 
-static bool server_send(Side *side, uint32_t node, const Slices *words)
+static bool server_send(Side *side, uint32_t node, Line line, const Slices *words)
 {
-    return wire_send(&((Servers *)side)->wires[node][LINE_WAITING], words);
+    return wire_send(&((Servers *)side)->wires[node][line], words);
 }
 
-static bool server_glance(Side *side, uint32_t node, Text *reply)
+static bool server_glance(Side *side, uint32_t node, Line line, Text *replies)
 {
-    return wire_glance(&((Servers *)side)->wires[node][LINE_WAITING], reply);
+    Wire *wire = &((Servers *)side)->wires[node][line];
+    char byte;
+    wire_glance(wire, replies);
+    ssize_t size = recv(wire->socket, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
+    return size > 0 || (size < 0 && errno == EAGAIN);
 }
 
 static void server_deed(Side *side, uint32_t node, Deed deed)
@@ -114,7 +120,7 @@ static bool put_relay(Servers *servers, uint32_t node, Text *conf)
     return servers->relays[node] > 0;
 }
 
-bool servers_open(Servers *servers, const Story *story, const char *folder)
+bool servers_open(Servers *servers, const Story *story, const Site *site)
 {
     uint32_t nodes = story->primaries + story->replicas;
     Names *names = &servers->side.names;
@@ -122,9 +128,10 @@ bool servers_open(Servers *servers, const Story *story, const char *folder)
     *servers = (Servers){.side = {.kind = &kind, .nodes = nodes}};
     names->nodes = nodes;
     if (!real_choose_profile(story->profile)) return false;
+    real_choose_ports(site->port);
     for (uint32_t i = 0; i < nodes; i++) {
         for (int line = 0; line < LINE_COUNT; line++) servers->wires[i][line] = WIRE_CLOSED;
-        servers->reals[i] = real_prepare(folder);
+        servers->reals[i] = real_prepare(site->folder);
         if (!servers->reals[i]) return false;
         story_id(story, i, names->ids[i]);
         snprintf(names->ips[i], ADDRESS_SIZE, "127.0.0.1");
@@ -144,6 +151,18 @@ bool servers_open(Servers *servers, const Story *story, const char *folder)
     return started;
 }
 
+void servers_logs(const Servers *servers, Text *out)
+{
+    for (uint32_t i = 0; i < servers->side.nodes; i++) {
+        char path[256], line[1024];
+        snprintf(path, sizeof(path), "%s/log", real_directory(servers->reals[i]));
+        FILE *file = fopen(path, "r");
+        if (!file) continue;
+        while (fgets(line, sizeof(line), file)) text_append(out, "%c %s", 'A' + (int)i, line);
+        fclose(file);
+    }
+}
+
 void servers_close(Servers *servers)
 {
     for (uint32_t i = 0; i < servers->side.nodes; i++) {
@@ -151,5 +170,4 @@ void servers_close(Servers *servers)
         real_stop(servers->reals[i]);
         relay_stop(servers->relays[i]);
     }
-    side_deinit(&servers->side);
 }

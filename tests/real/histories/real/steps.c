@@ -1,78 +1,12 @@
 /* steps.c -- a story drawn from a seed. A rough idea of what the steps lead to (who runs, who is a
  * primary, who has which slots) makes most of them sensible; it may be wrong, and some are foolish
  * on purpose: refusals are compared, too. */
-#include "sim/base/keyslot.h"
-#include "tests/real/histories/real/real.h"
+#include "tests/real/histories/real/draw.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define TAGS 6 /* {a} to {f}: keys of a tag share a slot */
-
-typedef struct Guess {
-    Story *story;
-    Rng rng;
-    uint32_t nodes;
-    bool down[STORY_NODES_MAX], stopped[STORY_NODES_MAX], replica[STORY_NODES_MAX];
-    uint32_t primary[STORY_NODES_MAX];
-    uint32_t owner[TAGS];
-} Guess;
-
-static uint32_t draw(Guess *guess, uint32_t below)
-{
-    return rng_below(&guess->rng, below);
-}
-
-static uint32_t any(Guess *guess)
-{
-    return draw(guess, guess->nodes);
-}
-
-static uint32_t running(Guess *guess)
-{
-    uint32_t node = any(guess);
-    for (int i = 0; i < 20 && (guess->down[node] || guess->stopped[node]); i++) node = any(guess);
-    return node;
-}
-
-/* A running node of this role, mostly. */
-static uint32_t with_role(Guess *guess, bool replica)
-{
-    uint32_t node = running(guess);
-    for (int i = 0; i < 20 && guess->replica[node] != replica; i++) node = running(guess);
-    return node;
-}
-
-static uint32_t slot_of(uint32_t tag)
-{
-    char key = (char)('a' + tag);
-    return keyslot_of(&key, 1);
-}
-
-static char name(uint32_t node)
-{
-    return (char)('A' + node);
-}
-
-static const char *pick(Guess *guess, const char *const *texts, uint32_t count)
-{
-    return texts[draw(guess, count)];
-}
-#define PICK(guess, ...)                                                                           \
-    pick(guess, (const char *const[]){__VA_ARGS__},                                                \
-         (uint32_t)(sizeof((const char *const[]){__VA_ARGS__}) / sizeof(const char *)))
-
 /* --- steps, by topic; each appends one or several acts --- */
-
-/* "$" in a pattern is a tag, "#" a number. */
-static void append_data(Guess *guess, uint32_t tag, const char *pattern, Text *out)
-{
-    for (; *pattern; pattern++) {
-        if (*pattern == '$') text_append(out, "{%c}", 'a' + (int)tag);
-        else if (*pattern == '#') text_append(out, "%u", draw(guess, 100));
-        else text_append(out, "%c", *pattern);
-    }
-}
 
 static const char *data_command(Guess *guess)
 {
@@ -81,7 +15,7 @@ static const char *data_command(Guess *guess)
                 "SET $s # EX 100000", "SET $s # PX 120", "PEXPIRE $l 150", "EXPIRE $h 50000",
                 "PERSIST $h", "GET $s", "LRANGE $l 0 -1", "RENAME $s $n", "MGET $s $n",
                 "APPEND $s #", "GETDEL $n", "UNLINK $z", "EXISTS $s $l $h", "COPY $s $n REPLACE",
-                "SPOP $t 9");
+                "SPOP $t 9", "ZADD $w # m#", "XADD $x 1#-1 f v");
 }
 
 static void write_data(Guess *guess, Text *out)
@@ -120,7 +54,8 @@ static void wait_for_data(Guess *guess, Text *out)
     text_append(out, "%c waiting ", name(draw(guess, 5) ? guess->owner[tag] : running(guess)));
     append_data(guess, tag,
                 PICK(guess, "BLPOP $q 0", "BZPOPMIN $w 0", "BLMOVE $q $l LEFT RIGHT 0",
-                     "BRPOP $q 3", "WAIT 4 0", "WAIT 5 2000"),
+                     "BRPOP $q 3", "WAIT 4 0", "WAIT 5 2000", "XREAD BLOCK 0 STREAMS $x 0",
+                     "BLMPOP 0 1 $q LEFT"),
                 out);
 }
 
@@ -284,17 +219,23 @@ static void configure(Guess *guess, Text *out)
                      "cluster-allow-reads-when-down yes"));
 }
 
-typedef void StepMaker(Guess *guess, Text *out);
-
 static StepMaker *draw_maker(Guess *guess)
 {
     static const struct {
         uint32_t weight;
         StepMaker *make;
-    } makers[] = {{16, write_data},  {5, transaction},   {4, read_replica}, {6, wait_for_data},
-                  {14, fail_over},   {10, end_process},  {9, trouble},      {8, move_slot},
-                  {5, set_slot},     {3, slots},         {6, reset},        {7, members},
-                  {6, follow_other}, {4, pause_clients}, {7, data_on_disk}, {4, configure}};
+    } makers[] = {{16, write_data},     {5, transaction},
+                  {4, read_replica},    {6, wait_for_data},
+                  {14, fail_over},      {10, end_process},
+                  {9, trouble},         {8, move_slot},
+                  {5, set_slot},        {3, slots},
+                  {6, reset},           {7, members},
+                  {6, follow_other},    {4, pause_clients},
+                  {7, data_on_disk},    {4, configure},
+                  {4, step_give_slot},  {4, step_empty_primary},
+                  {5, step_join_again}, {4, step_change_shard},
+                  {10, step_migrate},   {6, step_subscribe},
+                  {4, step_publish},    {5, step_limit_memory}};
     uint32_t total = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(makers); i++) total += makers[i].weight;
     uint32_t at = draw(guess, total);
@@ -325,12 +266,14 @@ static void draw_cluster(Guess *guess)
     if (draw(guess, 3) == 0) text_append(&story->conf, "appendonly yes\n");
     if (draw(guess, 3) == 0) text_append(&story->conf, "save 3600 1\n");
     if (draw(guess, 4) == 0) text_append(&story->conf, "cluster-require-full-coverage no\n");
+    if (draw(guess, 5) == 0) text_append(&story->conf, "cluster-allow-replica-migration no\n");
+    story->empty = story->primaries > 1 && draw(guess, 4) == 0;
     for (uint32_t i = 0; i < guess->nodes; i++) {
         guess->replica[i] = i >= story->primaries;
         guess->primary[i] = i % story->primaries;
     }
     for (uint32_t i = 0; i < TAGS; i++)
-        while (slot_of(i) >= 16384 * (guess->owner[i] + 1) / story->primaries) guess->owner[i]++;
+        while (slot_of(i) >= story_first_slot(story, guess->owner[i] + 1)) guess->owner[i]++;
 }
 
 void story_draw(Story *story, uint64_t seed, const char *profile)
@@ -343,6 +286,13 @@ void story_draw(Story *story, uint64_t seed, const char *profile)
     story_add(story, "begin");
     fill(&guess, &acts);
     story_add(story, text_chars(&acts));
+    if (draw(&guess, 3) == 0) { /* clients that are there for all that follows */
+        text_clear(&acts);
+        step_subscribe(&guess, &acts);
+        text_append(&acts, " ; ");
+        wait_for_data(&guess, &acts);
+        story_add(story, text_chars(&acts));
+    }
     uint32_t count = 4 + draw(&guess, 6), away = 0;
     for (uint32_t i = 0; i < count; i++) {
         text_clear(&acts);

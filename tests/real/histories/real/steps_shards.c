@@ -1,0 +1,170 @@
+/* steps_shards.c -- steps that empty a primary, move a node to another shard, or migrate slots
+ * atomically (draw.h). */
+#include "tests/real/histories/real/draw.h"
+
+#include <string.h>
+
+static bool is_valkey(const Guess *guess)
+{
+    return strcmp(guess->story->profile, profile_name(PROFILE_VALKEY_9_1)) == 0;
+}
+
+static uint32_t other_primary(Guess *guess, uint32_t node)
+{
+    uint32_t other = with_role(guess, false);
+    for (int i = 0; i < 10 && other == node; i++) other = with_role(guess, false);
+    return other;
+}
+
+/* A primary that began without slots, if there is one, and otherwise any. */
+static uint32_t small_primary(Guess *guess)
+{
+    return guess->story->empty > 0 ? guess->primary[0] : with_role(guess, false);
+}
+
+/* A tag of the primary that began without slots, if it has one: that may be its last slot. */
+static uint32_t draw_tag(Guess *guess)
+{
+    for (uint32_t tag = 0; guess->story->empty > 0 && tag < TAGS; tag++)
+        if (guess->owner[tag] == guess->primary[0]) return tag;
+    return draw(guess, TAGS);
+}
+
+static uint32_t draw_target(Guess *guess, uint32_t from)
+{
+    uint32_t to = small_primary(guess);
+    return to == from ? other_primary(guess, from) : to;
+}
+
+/* One slot with all its keys, as redis-cli moves it, to an empty primary or back. */
+void step_give_slot(Guess *guess, Text *out)
+{
+    uint32_t tag = draw_tag(guess), slot = slot_of(tag), to = draw_target(guess, guess->owner[tag]);
+    char a = name(guess->owner[tag]), b = name(to);
+    text_append(out, "%c CLUSTER SETSLOT %u IMPORTING @id%c ; ", b, slot, a);
+    text_append(out, "%c CLUSTER SETSLOT %u MIGRATING @id%c ; ", a, slot, b);
+    text_append(out, "%c MIGRATE @ip%c @port%c \"\" 0 2000 KEYS ", a, b, b);
+    append_data(guess, tag, "$s $n $l $h $t $z $q $w $x", out);
+    text_append(out, " ; %c CLUSTER SETSLOT %u NODE @id%c", b, slot, b);
+    text_append(out, " ; pause 200 ; %c CLUSTER SETSLOT %u NODE @id%c", a, slot, b);
+    guess->owner[tag] = to;
+}
+
+/* All slots that a primary had at the beginning, as "first last". */
+static uint32_t append_all_slots(Guess *guess, Text *out)
+{
+    const Story *story = guess->story;
+    uint32_t shard = story->empty + draw(guess, story->primaries - story->empty);
+    text_append(out, "%u %u", story_first_slot(story, shard),
+                story_first_slot(story, shard + 1) - 1);
+    return guess->primary[shard];
+}
+
+static void hand_over_tags(Guess *guess, uint32_t from, uint32_t to)
+{
+    for (uint32_t tag = 0; tag < TAGS; tag++)
+        if (guess->owner[tag] == from) guess->owner[tag] = to;
+}
+
+/* A primary gives up all its slots, or another one takes them with a higher epoch. */
+void step_empty_primary(Guess *guess, Text *out)
+{
+    Text range = {0};
+    uint32_t from = append_all_slots(guess, &range), to = draw_target(guess, from);
+    const char *slots = text_chars(&range);
+    char a = name(from), b = name(to);
+    uint32_t way = draw(guess, 4);
+    if (way == 0) {
+        text_append(out, "%c FLUSHALL ; %c CLUSTER FLUSHSLOTS", a, a);
+    } else if (way == 1) {
+        text_append(out, "%c CLUSTER DELSLOTSRANGE %s", a, slots);
+    } else {
+        text_append(out, "%c CLUSTER BUMPEPOCH ; %c CLUSTER DELSLOTSRANGE %s ; ", b, b, slots);
+        text_append(out, "%c CLUSTER ADDSLOTSRANGE %s", b, slots);
+        hand_over_tags(guess, from, to);
+    }
+    text_deinit(&range);
+}
+
+/* A node loses its state, and is added again as an empty primary or as a replica. */
+void step_join_again(Guess *guess, Text *out)
+{
+    uint32_t node = running(guess), other = other_primary(guess, node);
+    char n = name(node), o = name(other);
+    if (draw(guess, 2)) text_append(out, "%c kill ; %c start empty", n, n);
+    else text_append(out, "%c FLUSHALL ; %c CLUSTER RESET %s", n, n, PICK(guess, "SOFT", "HARD"));
+    text_append(out, " ; pause 300 ; %c CLUSTER MEET @ip%c @port%c @bus%c", n, o, o, o);
+    guess->replica[node] = draw(guess, 2);
+    guess->primary[node] = guess->replica[node] ? other : node;
+    if (guess->replica[node]) text_append(out, " ; pause 1500 ; %c CLUSTER REPLICATE @id%c", n, o);
+}
+
+/* A replica moves to an empty primary or leaves its shard, or an empty primary becomes a replica. */
+void step_change_shard(Guess *guess, Text *out)
+{
+    uint32_t way = draw(guess, is_valkey(guess) ? 3 : 2);
+    uint32_t node = way == 0 ? small_primary(guess) : with_role(guess, true);
+    uint32_t to = way == 0 ? other_primary(guess, node) : draw_target(guess, guess->primary[node]);
+    if (way == 2) text_append(out, "%c CLUSTER REPLICATE NO ONE", name(node));
+    else text_append(out, "%c CLUSTER REPLICATE @id%c", name(node), name(to));
+    if (way == 0 && guess->story->empty == 0) return; /* it has slots, and refuses */
+    guess->replica[node] = way != 2;
+    guess->primary[node] = way == 2 ? node : to;
+}
+
+/* --- atomic migrations --- */
+
+static void begin_migration(const Guess *guess, const char *slots, char from, char to, Text *out)
+{
+    if (is_valkey(guess))
+        text_append(out, "%c CLUSTER MIGRATESLOTS SLOTSRANGE %s NODE @id%c", from, slots, to);
+    else text_append(out, "%c CLUSTER MIGRATION IMPORT %s", to, slots);
+}
+
+/* Something happens at one of the two sides while the keys are on their way. */
+static void disturb(Guess *guess, uint32_t tag, uint32_t side, Text *out)
+{
+    const char *cancel =
+        is_valkey(guess) ? "CLUSTER CANCELSLOTMIGRATIONS" : "CLUSTER MIGRATION CANCEL ALL";
+    uint32_t way = draw(guess, 8);
+    if (way == 0) {
+        text_append(out, "%c CLUSTER FAILOVER%s", name(with_role(guess, true)),
+                    PICK(guess, "", " TAKEOVER"));
+    } else if (way == 1) {
+        text_append(out, "%c kill ; %c start", name(side), name(side));
+    } else if (way == 2) {
+        text_append(out, "%c CLUSTER %s %u", name(side), PICK(guess, "DELSLOTS", "COUNTKEYSINSLOT"),
+                    slot_of(tag));
+    } else {
+        text_append(out, "%c ", name(side));
+        append_data(guess, tag,
+                    PICK(guess, cancel, cancel, "FLUSHALL", "SET $s #", "RPUSH $q #",
+                         "DEL $s $l $h $n", "DBSIZE", "CONFIG SET maxmemory 1"),
+                    out);
+    }
+}
+
+/* Redis 7.0 has none, and moves a slot key by key instead. */
+void step_migrate(Guess *guess, Text *out)
+{
+    if (strcmp(guess->story->profile, PROFILE_DEFAULT) == 0) {
+        step_give_slot(guess, out);
+        return;
+    }
+    Text slots = {0};
+    uint32_t tag = draw_tag(guess), from = guess->owner[tag];
+    bool all = draw(guess, 4) == 0, slow = draw(guess, 2);
+    if (all) from = append_all_slots(guess, &slots);
+    else text_append(&slots, "%u %u", slot_of(tag), slot_of(tag));
+    uint32_t to = draw(guess, 10) ? draw_target(guess, from) : any(guess);
+    char a = name(from);
+    if (slow) text_append(out, "%c CONFIG SET rdb-key-save-delay 700000 ; ", a);
+    begin_migration(guess, text_chars(&slots), a, name(to), out);
+    if (slow) {
+        text_append(out, " ; pause 350 ; %c CONFIG SET rdb-key-save-delay 0 ; ", a);
+        disturb(guess, tag, draw(guess, 2) ? from : to, out);
+    }
+    if (all) hand_over_tags(guess, from, to);
+    else guess->owner[tag] = to;
+    text_deinit(&slots);
+}
