@@ -110,7 +110,7 @@ static bool read_config(lua_State *L, Command *command, Error *err)
     command->u.add.config = config_default_of(version);
     if (!config_read(&command->u.add.config, lua_tostring(L, 5), err)) return false;
     conf_change_version(&command->u.add.config, PROFILE_REDIS_7_0, command->text);
-    return server_check_conf(command->text, err);
+    return server_check_conf(command->text, version, err);
 }
 
 /* core.host_add(name, zone, ip, port or nil, conf text, how many hosts are coming, bus port or nil,

@@ -2,6 +2,7 @@
 #include "sim/server/acl.h"
 
 #include "sim/commands/command_about.h"
+#include "sim/commands/newer.h"
 
 #include <string.h>
 
@@ -85,9 +86,11 @@ static AclUser *add_user(AclUsers *users, Slice name, Mem *mem)
     return user;
 }
 
-void acl_create(AclUsers *users, Mem *mem)
+void acl_create(AclUsers *users, Profile version, Mem *mem)
 {
     AclUser *user = add_user(users, slice_of("default"), mem);
+    user->version = version;
+    user->sanitizes = version != PROFILE_REDIS_7_0;
     user->is_on = user->no_password = true;
     user->all_keys = user->all_channels = user->all_commands = true;
 }
@@ -267,15 +270,16 @@ bool acl_knows_category(Slice name)
 }
 
 /* A command, a sub-command, or a command without sub-commands with its first argument. */
-static bool knows_rule(Slice name, bool allows)
+static bool knows_rule(Profile version, Slice name, bool allows)
 {
     if (name.size > 0 && name.chars[0] == '@')
         return acl_knows_category((Slice){name.chars + 1, name.size - 1});
-    if (command_find(name)) return true;
+    if (newer_find_in(version, name)) return true;
     const char *bar = name.size ? memchr(name.chars, '|', name.size) : NULL;
     if (!bar || !allows) return false;
-    const CommandRow *row = command_find((Slice){name.chars, (uint32_t)(bar - name.chars)});
-    return row && !command_sub(row, 0);
+    const CommandRow *row =
+        newer_find_in(version, (Slice){name.chars, (uint32_t)(bar - name.chars)});
+    return row && !command_sub_any(row, 0);
 }
 
 /* Older words about the same command, or a part of it, are of no use any more. */
@@ -304,7 +308,8 @@ static bool set_command(AclUser *user, Slice word, Error *err, Mem *mem)
         set_all_commands(user, allows, mem);
         return true;
     }
-    if (!knows_rule(name, allows)) return error_set(err, "Unknown command or category name in ACL");
+    if (!knows_rule(user->version, name, allows))
+        return error_set(err, "Unknown command or category name in ACL");
     drop_older(user, name, mem);
     AclRule rule = {.allows = allows, .name = blob_copy(mem, name)};
     array_push(mem, &user->rules, rule);
@@ -346,10 +351,19 @@ static bool set_by_word(AclUser *user, Slice word, Mem *mem)
     return true;
 }
 
+static bool is_about_databases(Slice word)
+{
+    return slice_is(word, "alldbs") || slice_is(word, "resetdbs") ||
+           (word.size >= 3 && slice_is((Slice){word.chars, 3}, "db="));
+}
+
 static bool set_rule(AclUser *user, Slice word, Error *err, Mem *mem)
 {
     if (word.size == 0) return true;
     if (set_by_word(user, word, mem)) return true;
+    if (user->version == PROFILE_VALKEY_9_1 && is_about_databases(word))
+        return slice_is(word, "alldbs") ||
+               error_set(err, "Slotscope does not simulate permissions for single databases");
     switch (word.chars[0]) {
     case '>':
     case '<':
@@ -379,7 +393,10 @@ bool acl_set(AclUsers *users, Slice name, const Slice *rules, uint32_t count, Er
     Error why;
     AclUser *user = acl_find(users, name);
     if (!is_name(name)) return error_set(err, "Usernames can't contain spaces or null characters");
-    AclUser fresh = {.name = {(char *)(uintptr_t)name.chars, name.size}};
+    Profile version = acl_find(users, slice_of("default"))->version;
+    AclUser fresh = {.name = {(char *)(uintptr_t)name.chars, name.size},
+                     .version = version,
+                     .sanitizes = version != PROFILE_REDIS_7_0};
     AclUser copy = copy_of(user ? user : &fresh, mem);
     for (uint32_t i = 0; i < count; i++) {
         if (set_rule(&copy, rules[i], &why, mem)) continue;
@@ -428,5 +445,6 @@ void acl_describe(const AclUser *user, Text *out)
         acl_describe_patterns(user, true, out);
         text_append(out, " ");
     }
+    if (user->version == PROFILE_VALKEY_9_1) text_append(out, "alldbs ");
     acl_describe_rules(user, out);
 }

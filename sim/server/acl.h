@@ -33,6 +33,7 @@ typedef struct AclHash {
 
 typedef struct AclUser {
     Blob name;
+    Profile version; /* of its server: which commands exist, and how the rules are listed */
     bool is_on, no_password, sanitizes, skips_sanitizing;
     bool all_keys, all_channels, all_commands; /* the first rule, of all commands: +@all */
     ARRAY_OF(AclHash) passwords;
@@ -43,7 +44,7 @@ typedef struct AclUser {
 
 typedef ARRAY_OF(AclUser *) AclUsers; /* by name; one of them is `default` */
 
-void acl_create(AclUsers *users, Mem *mem);
+void acl_create(AclUsers *users, Profile version, Mem *mem);
 void acl_deinit(AclUsers *users, Mem *mem);
 AclUser *acl_find(const AclUsers *users, Slice name);
 /* Makes the user if there is none, and takes all rules, or none: false with *err as redis-server

@@ -57,7 +57,8 @@ void acl_getuser(Request *request)
         reply_null(reply);
         return;
     }
-    reply_map(reply, 6);
+    bool has_databases = user->version == PROFILE_VALKEY_9_1;
+    reply_map(reply, 6U + has_databases);
     reply_bulk_text(reply, "flags");
     reply_flags(reply, user);
     reply_bulk_text(reply, "passwords");
@@ -73,6 +74,10 @@ void acl_getuser(Request *request)
     reply_bulk_text(reply, "channels");
     acl_describe_patterns(user, true, &text);
     reply_text(reply, &text);
+    if (has_databases) {
+        reply_bulk_text(reply, "databases");
+        reply_bulk_text(reply, "alldbs");
+    }
     reply_bulk_text(reply, "selectors");
     reply_array(reply, 0);
     text_deinit(&text);
@@ -83,8 +88,9 @@ static uint32_t tell_members(const Request *request, const char *category, const
 {
     uint32_t count = 0;
     const CommandRow *sub;
-    if (!command_sub(row, 0)) {
-        if (!command_in_category(row, category)) return 0;
+    if (!command_sub_any(row, 0)) {
+        CommandRow defined = newer_definition(rules_version(request->env->rules), row);
+        if (!command_in_category(&defined, category)) return 0;
         reply_bulk_text(&request->client->reply, row->name);
         return 1;
     }
@@ -187,7 +193,7 @@ void acl_dryrun(Request *request)
     const CommandRow *row = request_find_row(request->env, argv, argc);
     if (!row) {
         reply_error(reply, "ERR Command '%.*s' not found", (int)argv[0].size, argv[0].chars);
-    } else if (!command_arity_ok(row, argc)) {
+    } else if (!newer_arity_ok(request->env->rules, row, argc)) {
         reply_arity(reply, row->name);
     } else {
         AclVerdict verdict = acl_judge(user, row, argv, argc, &at, request->server->mem);

@@ -1,5 +1,6 @@
 /* acl_may.c -- may this user run this command (acl.h; redis-server 7.0: ACLCheckAllUserCommandPerm)? */
 #include "sim/commands/command_about.h"
+#include "sim/commands/newer.h"
 #include "sim/server/acl.h"
 #include "sim/store/glob.h"
 
@@ -8,7 +9,8 @@
 /* --- commands --- */
 
 /* "config" speaks of "config|get", too; "select|0" of SELECT with this first argument. */
-static bool speaks_of(Slice rule, const CommandRow *row, const Slice *argv, uint32_t argc)
+static bool speaks_of(Profile version, Slice rule, const CommandRow *row, const Slice *argv,
+                      uint32_t argc)
 {
     uint32_t container = command_container_size(row->name);
     if (slice_is(rule, "@all")) return true;
@@ -16,7 +18,8 @@ static bool speaks_of(Slice rule, const CommandRow *row, const Slice *argv, uint
         char category[32] = "";
         if (rule.size > sizeof(category)) return false;
         memcpy(category, rule.chars + 1, rule.size - 1);
-        return command_in_category(row, category);
+        CommandRow defined = newer_definition(version, row);
+        return command_in_category(&defined, category);
     }
     if (slice_is(rule, row->name)) return true;
     if (rule.size == container) return memcmp(rule.chars, row->name, container) == 0;
@@ -35,7 +38,8 @@ bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice 
     bool allows = user->all_commands;
     for (uint32_t i = 0; i < user->rules.count; i++) {
         const AclRule *rule = &user->rules.items[i];
-        if (speaks_of(blob_slice(rule->name), row, argv, argc)) allows = rule->allows;
+        if (speaks_of(user->version, blob_slice(rule->name), row, argv, argc))
+            allows = rule->allows;
     }
     return allows;
 }

@@ -100,11 +100,20 @@ static void tell_commands(Permits *permits, const AclUser *user, Text *out)
     }
 }
 
+/* Redis 7.0 derives the shortest rules from the permissions; later versions list the rules as given. */
 void acl_describe_rules(const AclUser *user, Text *out)
 {
+    text_append(out, user->all_commands ? "+@all" : "-@all");
+    if (user->version != PROFILE_REDIS_7_0) {
+        for (uint32_t i = 0; i < user->rules.count; i++) {
+            const AclRule *rule = &user->rules.items[i];
+            text_append(out, " %c%.*s", rule->allows ? '+' : '-', (int)rule->name.size,
+                        rule->name.chars);
+        }
+        return;
+    }
     Permits permits = {.count = 0};
     list_rows(&permits, user);
-    text_append(out, user->all_commands ? "+@all" : "-@all");
     tell_categories(&permits, !user->all_commands, out);
     tell_commands(&permits, user, out);
 }

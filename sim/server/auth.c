@@ -52,11 +52,11 @@ static bool read_users(AclUsers *users, Slice conf, Error *err, Mem *mem)
     return fits;
 }
 
-bool auth_check_users(Slice conf, Error *err)
+bool auth_check_users(Slice conf, Profile version, Error *err)
 {
     Error why = {{0}};
     AclUsers users = {0};
-    acl_create(&users, NULL);
+    acl_create(&users, version, NULL);
     bool fits = read_users(&users, conf, &why, NULL);
     if (!fits) error_set(err, "a user line of redis.conf: %s", why.text);
     acl_deinit(&users, NULL);
@@ -107,7 +107,7 @@ static void tell_replication(Server *server)
 void auth_create(Server *server, Slice conf)
 {
     Error ignored; /* whoever wrote the file was told */
-    acl_create(&server->users, server->mem);
+    acl_create(&server->users, server->parts.node->cfg.version, server->mem);
     acl_set_default_password(&server->users, configure_kept(server, "requirepass"), server->mem);
     read_users(&server->users, conf, &ignored, server->mem);
     tell_replication(server);

@@ -16,17 +16,17 @@ static void split(Slice value, Slice *from, Slice *to)
     if (to->size > 0) *to = (Slice){to->chars + 1, to->size - 1};
 }
 
-bool server_check_renames(Slice conf, Error *err)
+bool server_check_renames(Slice conf, Profile version, Error *err)
 {
     ConfLine line;
     Slice from, to;
     while (conf_next(&conf, &line)) {
         if (!slice_is(slice_of(line.name), "rename-command")) continue;
         split(slice_of(line.value), &from, &to);
-        if (!command_find(from) || memchr(from.chars, '|', from.size))
+        if (!newer_find_in(version, from) || memchr(from.chars, '|', from.size))
             return error_set(err, "rename-command: there is no command \"%.*s\"", (int)from.size,
                              from.chars);
-        if (to.size > 0 && command_find(to))
+        if (to.size > 0 && newer_find_in(version, to))
             return error_set(err, "rename-command: there is a command \"%.*s\" already",
                              (int)to.size, to.chars);
     }
@@ -40,7 +40,7 @@ void rename_read(Server *server, Slice conf)
     while (conf_next(&conf, &line)) {
         if (!slice_is(slice_of(line.name), "rename-command")) continue;
         split(slice_of(line.value), &from, &to);
-        Renamed renamed = {command_find(from), blob_copy(server->mem, to)};
+        Renamed renamed = {command_find_any(from), blob_copy(server->mem, to)};
         if (renamed.row) array_push(server->mem, &server->renamed, renamed);
         else blob_free(server->mem, &renamed.name);
     }

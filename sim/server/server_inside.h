@@ -205,7 +205,7 @@ bool client_set_name(Client *client, Slice name); /* false after an error reply 
 /* rename.c */
 void rename_read(Server *server, Slice conf);
 void rename_deinit(Server *server);
-bool server_check_renames(Slice conf, Error *err);
+bool server_check_renames(Slice conf, Profile version, Error *err);
 typedef enum RenamedAs {
     RENAMED_NOT,
     RENAMED_OLD, /* the old name of a command that has another one now, or none */
@@ -249,7 +249,7 @@ const AclUser *auth_replica_user(const Server *server);
 void auth_create(Server *server, Slice conf);           /* the users of a redis.conf */
 void auth_on_config(Server *server, bool has_password); /* CONFIG SET, of requirepass? */
 void auth_on_users(Server *server);                     /* ACL has changed some */
-bool auth_check_users(Slice conf, Error *err);
+bool auth_check_users(Slice conf, Profile version, Error *err);
 void auth_new_client(const Server *server, Client *client);
 bool auth_refuses(const Request *request);                     /* NOAUTH */
 const char *auth_too_large(const Request *request);            /* a protocol error, or NULL */
