@@ -233,6 +233,10 @@ static void append_keys(Side *side, uint32_t node, Look look, Text *out)
         if (look == LOOK_WHOLE) append_value(side, node, keys.items[i], out);
         free(keys.items[i]);
     }
+    if (look == LOOK_WHOLE && side_ask(side, node, LINE_LOOK, "DBSIZE")) {
+        long counted = strtol(text_chars(side_reply()) + 1, NULL, 10); /* KEYS may hide some */
+        if (counted != (long)keys.count) text_append(out, " (DBSIZE %ld)", counted);
+    }
     array_deinit(NULL, &keys);
 }
 
