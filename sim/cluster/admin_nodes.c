@@ -155,8 +155,10 @@ void admin_replicate(AdminCall *call)
         admin_error(call, "To set a master the node must be empty and without assigned slots.");
         return;
     }
-    election_follow(self, node, ROLE_COMMAND, call->env);
-    self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
+    if (node_me(self)->primary != node || !rule_on(call->env->rules, RULE_SAME_PRIMARY_KEPT)) {
+        election_follow(self, node, ROLE_COMMAND, call->env);
+        self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
+    }
     admin_ok(call);
 }
 
@@ -169,6 +171,7 @@ static void reset(Node *self, NodeId identity, NodeEnv *env)
     uint64_t all[BITSET_WORDS(SLOT_COUNT)];
     memset(all, 0xFF, sizeof(all));
     if (!node_is_primary(self)) become_empty_primary(self, ROLE_RESET, env);
+    else if (rule_on(env->rules, RULE_REPLICATE_NO_ONE)) shard_found(self, env);
     array_clear(&self->open_slots);
     election_manual_reset(self, env);
     slots_assign_words(self, all, NODE_NONE, env);

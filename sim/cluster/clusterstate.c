@@ -45,7 +45,8 @@ void clusterstate_update(Node *self, NodeEnv *env)
     if (self->first_update_ms == 0) self->first_update_ms = env->now_ms;
     bool delayed = node_is_primary(self) && self->state == STATE_FAIL &&
                    clock_since(env->now_ms, self->first_update_ms) < WRITABLE_DELAY_MS;
-    if (delayed && rule_on(env->rules, RULE_WRITABLE_DELAY)) return;
+    self->may_vote = !delayed || !rule_on(env->rules, RULE_WRITABLE_DELAY);
+    if (!self->may_vote) return;
 
     /* 2. to 4. Each slot must have an owner, and no owner may be marked FAIL. */
     Census census = self->derived.census;

@@ -2,6 +2,7 @@
 #include "sim/cluster/cron_due.h"
 
 #include "sim/cluster/link.h"
+#include "sim/cluster/meet.h"
 #include "sim/cluster/peers.h"
 
 #if defined(__SSE2__)
@@ -29,6 +30,7 @@ NodeMs cron_next_look(const Node *self, PeerRef ref, NodeMs now_ms)
     NodeMs never_ms = now_ms + AHEAD_SLICES_MAX * CRON_SLICE_MS;
     if (peer->flags & (FLAG_MYSELF | FLAG_NOADDR)) return never_ms;
     if (!link_exists(peer) || cron_is_failover_replica(self, ref)) return now_ms;
+    if (meet_is_watched(self, ref)) return now_ms;
     if (ref & PEER_HANDSHAKE) return peer->created_ms + cron_handshake_timeout_ms(self) + 1;
     if (peer->ping_sent_ms != 0) return next_look_pinged(self, peer);
     return peer_pong_ms(self, ref) + self->cfg.node_timeout_ms / 2 + 1;
@@ -59,6 +61,7 @@ static bool put_off(Node *self, uint32_t order, NodeMs now_ms)
     if (ref & PEER_HANDSHAKE || self->derived.heard[ref] >= HEARD_PINGED) return false;
     if (self->derived.traits[ref] & TRAIT_NO_LINK || cron_is_failover_replica(self, ref))
         return false;
+    if (meet_is_watched(self, ref)) return false;
     /* Perhaps some ms too early, as it counts from the whole second. */
     NodeMs look_ms = peer_pong_s(self, ref) * 1000 + self->cfg.node_timeout_ms / 2 + 1;
     if (look_ms <= now_ms) return false;

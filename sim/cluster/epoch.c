@@ -24,6 +24,7 @@ static void take_next_epoch(Node *self, NodeEnv *env)
 {
     self_set_epochs(self, self->current_epoch + 1, self->last_vote_epoch, env);
     peer_set_epoch(self, self->self, self->current_epoch, env);
+    if (rule_on(env->rules, RULE_EPOCH_BROADCAST)) self->before_sleep |= SLEEP_TELL;
 }
 
 /* The smaller ID moves, so that in a group of equal epochs the largest ID keeps its own. It is on

@@ -29,7 +29,7 @@ static uint32_t draw_nodes(const Node *self, uint32_t wanted, NodeId receiver, N
     if (receiver != NODE_NONE) stamps[receiver] = stamp;
     for (uint32_t i = 0; i < self->derived.pfails.count; i++)
         stamps[self->derived.pfails.items[i]] = stamp;
-    return sample_several(self, wanted, gossip_tries(wanted, env), stamp, stamps, env->rng, drawn);
+    return sample_several(self, wanted, wanted * GOSSIP_TRIES, stamp, stamps, env->rng, drawn);
 }
 
 /* The second of the last pong, counted from Derived.heard_base_s. HEARD_CLOSED: a brief entry cannot say
@@ -60,6 +60,13 @@ static bool write_briefly(const Node *self, Msg *msg, const NodeId *drawn, uint3
     return true;
 }
 
+void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t count,
+                  const NodeEnv *env)
+{
+    if (!env->long_way && write_briefly(self, msg, nodes, count)) return;
+    for (uint32_t i = 0; i < count; i++) msg->gossip[i] = gossip_about(self, nodes[i]);
+}
+
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env)
 {
     NodeId drawn[NODES_MAX / 10 + 1];
@@ -67,8 +74,7 @@ uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId recei
         return GOSSIP_LONG_WAY;
     uint32_t count = draw_nodes(self, wanted, receiver, drawn, env);
     if (count == SAMPLE_REDO) return GOSSIP_LONG_WAY;
-    if (write_briefly(self, msg, drawn, count)) return count;
-    for (uint32_t i = 0; i < count; i++) msg->gossip[i] = gossip_about(self, drawn[i]);
+    gossip_write(self, msg, drawn, count, env);
     return count;
 }
 

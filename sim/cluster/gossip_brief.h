@@ -25,6 +25,7 @@
 typedef struct Section {
     NodeId sender;           /* NODE_NONE: not in the table */
     bool reports;            /* its word on failures counts: it is a primary (§5.2) */
+    bool introduces;         /* unknown nodes in it are added to the table (§4.4) */
     NodeMs pong_max;         /* no later pong is believed; 0: none is (the rule is off) */
     const AddrRow *addr_row; /* Msg.addr_row */
 } Section;
@@ -41,13 +42,7 @@ static inline GossipEntry gossip_about(const Node *self, NodeId node)
     };
 }
 
-/* How many nodes may be drawn for a section with `wanted` entries. */
-#define GOSSIP_TRIES     3
-#define GOSSIP_TRIES_ALL 50 /* of three nodes two are no use: one section in 10^8 stays short */
-static inline uint32_t gossip_tries(uint32_t wanted, const NodeEnv *env)
-{
-    return wanted * (rule_on(env->rules, RULE_GOSSIP_FULL) ? GOSSIP_TRIES_ALL : GOSSIP_TRIES);
-}
+#define GOSSIP_TRIES 3 /* draws for each entry that is wanted */
 
 /* Returns a number that none of out->stamps has: a section stamps the identities that it names.
  * Makes room for `count` of them. */
@@ -59,6 +54,9 @@ uint8_t gossip_stamp(EffectList *out, uint32_t count);
  * done nothing, the rules must do it. */
 #define GOSSIP_LONG_WAY UINT32_MAX
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env);
+/* Writes the entries about these nodes, in the brief form if possible. */
+void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t count,
+                  const NodeEnv *env);
 /* The PFAIL records (§3.5 step 3), at most `wanted`. */
 uint32_t gossip_copy_pfails(Node *self, GossipEntry *entries, uint32_t wanted, Mem *mem);
 void gossip_take_quickly(Node *self, const Msg *msg, const Section *section, NodeEnv *env);

@@ -1,7 +1,6 @@
 /* handshake.c -- MEET, handshake, addresses and the blacklist of FORGET (protocol.md §4.1-4.6). */
 #include "sim/cluster/handshake.h"
 
-#include "sim/cluster/cron_due.h"
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
@@ -87,26 +86,6 @@ static void blacklist_until(Node *self, NodeId node, uint32_t until_s, NodeEnv *
 void handshake_blacklist(Node *self, NodeId node, NodeEnv *env)
 {
     blacklist_until(self, node, now_s(env) + self->cfg.blacklist_ttl_s, env);
-}
-
-/* --- a node that does not know this one --- */
-
-/* Simplified: Valkey looks in each tick, not only when an answer comes. So the MEET can be up to T/2 late. */
-void handshake_meet_again(Node *self, NodeId node, NodeEnv *env)
-{
-    if (!rule_on(env->rules, RULE_MEET_REPEATED)) return;
-    if (node >= self->unlinked_size) {
-        self->unlinked_ms =
-            mem_resize(env->mem, self->unlinked_ms, self->unlinked_size * sizeof(NodeMs),
-                       self->capacity * sizeof(NodeMs));
-        while (self->unlinked_size < self->capacity) self->unlinked_ms[self->unlinked_size++] = 0;
-    }
-    NodeMs *since_ms = &self->unlinked_ms[node];
-    if (*since_ms == 0) *since_ms = env->now_ms;
-    bool is_due = clock_since(env->now_ms, *since_ms) > cron_handshake_timeout_ms(self);
-    if (!is_due || self->peers[node].flags & (FLAG_PFAIL | FLAG_FAIL)) return;
-    *since_ms = env->now_ms;
-    link_send_ping(self, node, LINK_NONE, MSG_MEET, env);
 }
 
 /* --- forgotten by all --- */

@@ -15,9 +15,6 @@ PeerRef handshake_on_pong(Node *self, PeerRef ref, const Msg *msg, NodeEnv *env)
 bool handshake_update_address(Node *self, NodeId sender, const Msg *msg, NodeEnv *env);
 bool handshake_blacklisted(Node *self, NodeId node, const NodeEnv *env);
 void handshake_blacklist(Node *self, NodeId node, NodeEnv *env); /* for 60 s, §4.6 */
-/* A known node has no link to this one: it has just closed it, or it answers a ping. If that has lasted as long as a
- * handshake may take, it does not know this node, and gets a MEET (§13.6, meet-repeated). */
-void handshake_meet_again(Node *self, NodeId node, NodeEnv *env);
 
 /* Who is forgotten goes along with each heartbeat, with the time that is left (§13.1, forget-told). */
 void handshake_tell_forgotten(const Node *self, MsgId heartbeat, NodeEnv *env);

@@ -2,6 +2,7 @@
 #include "sim/cluster/openslots.h"
 
 #include "sim/cluster/shard.h"
+#include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
 
 static OpenSlot *find(const Node *self, uint32_t slot, bool importing)
@@ -33,35 +34,51 @@ void openslots_open(Node *self, uint32_t slot, NodeId peer, bool importing, Node
 
 /* --- replicated marks --- */
 
-static bool in_one_shard(const Node *self, NodeId a, NodeId b)
-{
-    ShardId shard = shard_of(self, a);
-    return a == b || (shard != SHARD_ID_NONE && shard == shard_of(self, b));
-}
-
-/* A failover in my shard changes nothing, one in the source's shard is for openslots_on_primary. Any other
- * new owner ends the move. */
+/* A failover in my shard changes nothing, and after one in the source's shard the import goes on from the new primary.
+ * Any other new owner ends the migration. */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env)
 {
     if (!rule_on(env->rules, RULE_SETSLOT_REPLICATED)) return;
     for (uint32_t i = self->open_slots.count; i-- > 0;) {
-        const OpenSlot *open = &self->open_slots.items[i];
-        NodeId source = open->importing ? open->node : self->self;
-        if (bitset_has(slots, open->slot) && !in_one_shard(self, source, owner))
+        OpenSlot *open = &self->open_slots.items[i];
+        if (!bitset_has(slots, open->slot)) continue;
+        if (!shard_is_same(self, open->importing ? open->node : self->self, owner))
             array_remove(&self->open_slots, i);
+        else if (open->importing) open->node = owner;
     }
 }
 
-void openslots_on_primary(Node *self, NodeId primary, NodeEnv *env)
+static void follow_target(Node *self, OpenSlot *open, NodeId sender, uint64_t epoch)
+{
+    const Peer *before = &self->peers[open->node];
+    if (open->node == sender || !shard_is_same(self, open->node, sender)) return;
+    if (!(before->flags & FLAG_REPLICA) && before->epoch >= epoch) return;
+    open->node = sender;
+    self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
+}
+
+void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, uint64_t epoch,
+                            NodeEnv *env)
+{
+    if (!rule_on(env->rules, RULE_SETSLOT_REPLICATED)) return;
+    bool takes = node_is_primary(self) && rule_on(env->rules, RULE_RELEASED_SLOT_TAKEN);
+    for (uint32_t i = self->open_slots.count; i-- > 0;) {
+        OpenSlot open = self->open_slots.items[i];
+        if (bitset_has(claimed, open.slot)) continue;
+        if (!open.importing) follow_target(self, &self->open_slots.items[i], sender, epoch);
+        if (!open.importing || open.node != sender || !takes) continue;
+        array_remove(&self->open_slots, i);
+        if (self->owner[open.slot] == self->self) continue;
+        uint64_t one[BITSET_WORDS(SLOT_COUNT)] = {0};
+        bitset_add(one, open.slot);
+        slots_take_over(self, one, env);
+    }
+}
+
+void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env)
 {
     if (!rule_on(env->rules, RULE_SETSLOT_REPLICATED)) return;
     for (uint32_t i = 0; i < self->open_slots.count; i++) {
-        OpenSlot *open = &self->open_slots.items[i];
-        if (open->node == primary || !in_one_shard(self, open->node, primary)) continue;
-        const Peer *before = &self->peers[open->node];
-        if (!(before->flags & FLAG_REPLICA) && before->epoch >= self->peers[primary].epoch)
-            continue;
-        open->node = primary;
-        self->before_sleep |= SLEEP_SAVE;
+        if (self->open_slots.items[i].node == before) self->open_slots.items[i].node = after;
     }
 }

@@ -14,7 +14,11 @@ void openslots_close(Node *self, uint32_t slot, bool importing);
 
 /* Replicated marks: these slots belong to `owner` now. */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env);
-/* Replicated marks: this node is a primary, perhaps the successor of one that a mark names. */
-void openslots_on_primary(Node *self, NodeId primary, NodeEnv *env);
+/* Replicated marks of the slots that are not in a claim: the sender may be the successor of a target, or a source that
+ * has released the slot. Then this node takes it. */
+void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, uint64_t epoch,
+                            NodeEnv *env);
+/* Replicated marks that name `before` pass to its successor. */
+void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env);
 
 #endif

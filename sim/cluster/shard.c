@@ -70,6 +70,12 @@ ShardId shard_of(const Node *self, NodeId node)
     return node < self->shards_size ? self->shards[node].shard : SHARD_ID_NONE;
 }
 
+bool shard_is_same(const Node *self, NodeId a, NodeId b)
+{
+    ShardId shard = shard_of(self, a);
+    return a == b || (shard != SHARD_ID_NONE && shard == shard_of(self, b));
+}
+
 static void reserve(Node *self, NodeId node, Mem *mem)
 {
     if (node < self->shards_size) return;
@@ -134,12 +140,39 @@ void shard_found(Node *self, NodeEnv *env)
         shard_set(self, self->self, drawn_by(self->self, draw + 1), env);
 }
 
+/* The primary at the top of a chain of replicas. In a cycle it is any of its members. */
+static NodeId top_of(const Node *self, NodeId node)
+{
+    for (uint32_t i = 0; i < self->known.count && self->peers[node].primary != NODE_NONE; i++)
+        node = self->peers[node].primary;
+    return node;
+}
+
+/* In Valkey a record changes its shard only when its own node says so, and a replica only to that of its primary. */
+static void hear_own_word(Node *self, NodeId sender, ShardId shard, NodeEnv *env)
+{
+    ShardId top = shard_of(self, top_of(self, sender));
+    if (shard == SHARD_ID_NONE) shard = top;
+    if (self->peers[sender].flags & FLAG_REPLICA && shard != top) return;
+    bool is_followed = node_me(self)->primary == sender;
+    if (shard_of(self, sender) != shard) self->before_sleep |= SLEEP_SAVE;
+    shard_set(self, sender, shard, env);
+    if (!is_followed || shard_of(self, self->self) == shard) return;
+    shard_set(self, self->self, shard, env);
+    self->before_sleep |= SLEEP_SAVE | SLEEP_FSYNC;
+}
+
 /* The word of the primary counts for its replicas, too. A replica that tells another shard than its
  * primary has not heard the news yet. A node of an older version tells none: a replica is then where its
  * primary is. */
 void shard_hear(Node *self, NodeId sender, ShardId shard, NodeEnv *env)
 {
-    if (shard_of(self, sender) == shard || shard_own(self, env) == SHARD_ID_NONE) return;
+    if (shard_own(self, env) == SHARD_ID_NONE) return;
+    if (rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT)) {
+        hear_own_word(self, sender, shard, env);
+        return;
+    }
+    if (shard_of(self, sender) == shard) return;
     NodeId primary = self->peers[sender].primary;
     self->before_sleep |= SLEEP_SAVE;
     if (primary != NODE_NONE) {

@@ -13,6 +13,8 @@
 
 /* SHARD_ID_NONE for a node that is not known, and in versions without shard IDs. */
 ShardId shard_of(const Node *self, NodeId node);
+/* False in versions without shard IDs, unless the two are one node. */
+bool shard_is_same(const Node *self, NodeId a, NodeId b);
 /* The 40 digits of CLUSTER MYSHARDID. */
 void shard_text(ShardId shard, const Directory *directory, char text[NODE_ID_SIZE]);
 /* The shard of these digits; SHARD_ID_NONE if no node of this run can have drawn it. */

@@ -66,7 +66,8 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     switch (effect->kind) {
     case EFFECT_REPLICATE:
         if (repl_primary(host->repl) == NODE_NONE) server_on_demotion(host->server, &env);
-        repl_follow(host->repl, effect->node, effect->addr, &env);
+        if (effect->u.anew) repl_follow_anew(host->repl, effect->node, effect->addr, &env);
+        else repl_follow(host->repl, effect->node, effect->addr, &env);
         break;
     case EFFECT_PROMOTED:
     case EFFECT_REPL_STOP: repl_promote(host->repl, &env); break;

@@ -319,7 +319,16 @@ static void check_failed(Check *check, const TraceRecord *record)
     NodeId peer = record->u.FAILED.peer;
     uint32_t words = self->flags & FLAG_PRIMARY ? 1 : 0;
     for (uint32_t i = 0; i < host->reports.count; i++) words += host->reports.items[i].peer == peer;
-    if (words >= record->u.FAILED.quorum && words == record->u.FAILED.reports) return;
+    /* In Valkey a primary without slots has no word of its own, and a node whose address another one has taken fails
+     * without reports. */
+    if (self->flags & FLAG_PRIMARY && self->slots == SLOTS_EMPTY &&
+        words > record->u.FAILED.reports)
+        words--;
+    if (record->u.FAILED.quorum == 0) {
+        if (state_belief(&check->state, record->host, peer)->flags & FLAG_NOADDR) return;
+    } else if (words >= record->u.FAILED.quorum && words == record->u.FAILED.reports) {
+        return;
+    }
     Text *text = broken(check, record, CHECK_REPORTS, 0);
     if (!text) return;
     text_append(text, "%s marks %s as failing with %" PRIu32 " reports of the required %u\n",

@@ -1,0 +1,73 @@
+/* meet.c -- see meet.h. */
+#include "sim/cluster/meet.h"
+
+#include "sim/cluster/cron_due.h"
+#include "sim/cluster/gossip.h"
+#include "sim/cluster/link.h"
+#include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
+
+PeerRef meet_handshake_of(const Node *self, LinkId link)
+{
+    for (uint32_t i = 0; i < self->handshakes.count; i++) {
+        if (self->handshakes.items[i].used && self->handshake_names.items[i].inbound == link)
+            return (PeerRef)(PEER_HANDSHAKE + i);
+    }
+    return PEER_NONE;
+}
+
+/* The sender has no link from this node, although the handshake ended long ago. A new link introduces it again. */
+static void reconnect(Node *self, NodeId sender, NodeEnv *env)
+{
+    NodeMs age_ms = (NodeMs)clock_since(env->now_ms, self->peers[sender].created_ms);
+    if (rule_on(env->rules, RULE_MEET_REPEATED) && age_ms > cron_handshake_timeout_ms(self))
+        link_close(self, sender, env);
+}
+
+void meet_receive(Node *self, NodeId sender, LinkId link, const Msg *msg, NodeEnv *env)
+{
+    if (sender != NODE_NONE) {
+        reconnect(self, sender, env);
+        return;
+    }
+    if (meet_handshake_of(self, link) == PEER_NONE) {
+        PeerRef ref = peer_add_handshake(self, msg->addr, FLAG_HANDSHAKE, env);
+        if (rule_on(env->rules, RULE_MEET_TRUSTED))
+            self->handshake_names.items[ref & 0x7FFF].inbound = link;
+        self->before_sleep |= SLEEP_SAVE;
+    }
+    gossip_process(self, msg, NODE_NONE, env);
+}
+
+void meet_confirm(Node *self, NodeId sender, NodeEnv *env)
+{
+    peer_set_flags(self, sender, self->peers[sender].flags & (uint16_t)~FLAG_MEET, env);
+}
+
+void meet_reserve(Node *self, NodeEnv *env)
+{
+    if (self->unlinked_size == self->capacity || !rule_on(env->rules, RULE_MEET_REPEATED)) return;
+    self->unlinked_ms =
+        mem_resize(env->mem, self->unlinked_ms, self->unlinked_size * sizeof(NodeMs),
+                   self->capacity * sizeof(NodeMs));
+    for (; self->unlinked_size < self->capacity; self->unlinked_size++) {
+        NodeId node = (NodeId)self->unlinked_size;
+        self->unlinked_ms[node] = 0;
+        if (peer_known(self, node)) peer_touch(self, node, env);
+    }
+}
+
+/* Only a node of Valkey gets one: others would start a second handshake. They are those that read short headers. */
+void meet_again(Node *self, NodeId node, NodeEnv *env)
+{
+    if (node >= self->unlinked_size || self->in_links[node] != LINK_NONE) return;
+    const Peer *peer = &self->peers[node];
+    NodeMs *since_ms = &self->unlinked_ms[node];
+    if (*since_ms == 0) *since_ms = env->now_ms;
+    if (clock_since(env->now_ms, *since_ms) <= cron_handshake_timeout_ms(self)) return;
+    if (peer->flags & (FLAG_MEET | FLAG_PFAIL | FLAG_FAIL) || !link_exists(peer)) return;
+    if (!peer->reads_light || !rule_on(env->rules, RULE_MEET_REPEATED)) return;
+    *since_ms = env->now_ms;
+    peer_set_flags(self, node, peer->flags | FLAG_MEET, env);
+    link_send_ping(self, node, LINK_NONE, MSG_MEET, env);
+}

@@ -1,0 +1,61 @@
+/* role.c -- see role.h. */
+#include "sim/cluster/role.h"
+
+#include "sim/cluster/peers.h"
+#include "sim/cluster/shard.h"
+#include "sim/cluster/slots.h"
+#include "sim/config/rule.h"
+
+/* A promoted replica of an empty primary claims no slots. Valkey examines its claim all the same. */
+static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
+{
+    const Peer *peer = &self->peers[sender];
+    bool is_promoted = (peer->flags & FLAG_REPLICA) != 0;
+    peer_make_primary(self, sender, env);
+    if (is_promoted && peer->slots == msg->slots && rule_on(env->rules, RULE_FOLLOW_BY_SHARD))
+        slots_on_claim(self, sender, msg->config_epoch, msg->slots, env);
+    else slots_on_header(self, sender, msg, env);
+}
+
+/* A primary says that it follows `primary` of its own shard. Returns false if a later failover is known. */
+static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t epoch, NodeEnv *env)
+{
+    const Peer *peer = &self->peers[sender];
+    if (peer->epoch > epoch || peer_shard_epoch(self, primary) > epoch) return false;
+    if (self->peers[primary].flags & FLAG_REPLICA && primary != self->self)
+        slots_hand_over(self, sender, primary, epoch, env);
+    /* If `primary` was a primary already, the sender keeps its slots until another node claims them. */
+    uint16_t flags = peer->flags & (uint16_t) ~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
+    peer_set_flags(self, sender, flags | FLAG_REPLICA, env);
+    self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
+    return true;
+}
+
+static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
+{
+    const Peer *peer = &self->peers[sender];
+    NodeId primary = peer_known(self, msg->replica_of) ? msg->replica_of : NODE_NONE;
+    bool is_new = primary != NODE_NONE && peer->primary != primary, has_passed = false;
+    if (is_new && peer->flags & FLAG_PRIMARY) {
+        if (!rule_on(env->rules, RULE_STALE_DEMOTION_DROPPED))
+            has_passed = slots_on_demotion(self, sender, primary, msg->config_epoch, env);
+        else if (shard_is_same(self, sender, primary) &&
+                 !demote_in_shard(self, sender, primary, msg->config_epoch, env))
+            return false;
+    }
+    peer_make_replica(self, sender, primary, env);
+    /* This compares the shard IDs from before the change, so it comes first. */
+    if (has_passed || (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)))
+        slots_follow_chain(self, env);
+    if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
+        shard_hear(self, sender, shard_of(self, primary), env);
+    if (!rule_on(env->rules, RULE_VOTER_UPDATES)) slots_on_header(self, sender, msg, env);
+    return true;
+}
+
+bool role_on_heartbeat(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
+{
+    if (msg->replica_of != NODE_NONE) return take_replica(self, sender, msg, env);
+    take_primary(self, sender, msg, env);
+    return true;
+}
