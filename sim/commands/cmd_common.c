@@ -87,7 +87,7 @@ Key *cmd_need_type(Cmd *cmd, Slice name, ValueType type)
     return key;
 }
 
-static void note_change(Cmd *cmd, Key *key)
+void cmd_note_change(Cmd *cmd, Key *key)
 {
     if (key->touched_ms == 0) key->touched_ms = cmd->now_ms; /* a new one */
     keyspace_touch(cmd->keys, key);
@@ -97,13 +97,13 @@ static void note_change(Cmd *cmd, Key *key)
 
 void cmd_changed(Cmd *cmd, Key *key)
 {
-    note_change(cmd, key);
+    cmd_note_change(cmd, key);
     cmd_tell_change(cmd, key);
 }
 
 void cmd_changed_by(Cmd *cmd, Key *key, const char *event)
 {
-    note_change(cmd, key);
+    cmd_note_change(cmd, key);
     keyspace_tell(cmd->keys, EVENT_GENERIC, event, (Slice){key->name, key->size});
 }
 
@@ -259,7 +259,7 @@ void cmd_propagate_nothing(Cmd *cmd)
 
 void cmd_stream(Cmd *cmd, Text *out, uint32_t *commands)
 {
-    *commands = cmd->expired;
+    *commands = cmd->expired + cmd->fields_expired;
     text_append_bytes(out, text_chars(&cmd->before), cmd->before.size);
     if (cmd->dirty == 0) return;
     if (!cmd->rewritten) {

@@ -1,133 +1,161 @@
 /* cmd_hash.c -- commands on hashes (redis-server 7.0: t_hash.c). */
-#include "sim/commands/command.h"
+#include "sim/commands/fields.h"
 #include "sim/commands/scan.h"
-#include "sim/store/dict.h"
+#include "sim/config/rule.h"
 #include "sim/store/number.h"
-
-#include "sim/base/assert.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-/* For reading: NULL also when there is no such key. */
-static const Dict *read_hash(Cmd *cmd, Slice name, bool *wrong)
+/* Valkey does not delete an expired field that it overwrites, so a replica could not repeat a command that depends on
+ * the old value. */
+static bool propagates_result(const Fields *fields)
 {
-    const Key *key = cmd_lookup_type(cmd, name, VALUE_HASH, wrong);
-    return key ? key->value.u.hash : NULL;
+    return fields_any_expiring(fields) &&
+           !rule_on(fields->cmd->rules, RULE_FIELDS_EXPIRE_ON_ACCESS);
 }
 
-static void reply_value(Cmd *cmd, const DictEntry *entry)
+/* Propagates the new value of the field in argument 2, with its expiry. */
+static void propagate_field(Cmd *cmd, const DictEntry *entry)
 {
-    if (entry) reply_bulk(cmd->reply, blob_slice(entry->value));
-    else reply_null(cmd->reply);
+    char time[24];
+    Slice name = cmd->argv[1], field = cmd->argv[2], value = blob_slice(entry->value);
+    Slice hsetex = slice_of("HSETEX"), keyword = slice_of("FIELDS"), one = slice_of("1");
+    snprintf(time, sizeof(time), "%" PRIu64, entry->expire_ms);
+    if (rule_on(cmd->rules, RULE_FIELDS_EXPIRE_ON_ACCESS))
+        cmd_propagate(cmd, (Slice[]){hsetex, name, slice_of("KEEPTTL"), keyword, one, field, value},
+                      7);
+    else if (entry->expire_ms != 0)
+        cmd_propagate(
+            cmd,
+            (Slice[]){hsetex, name, slice_of("PXAT"), slice_of(time), keyword, one, field, value},
+            8);
+    else cmd_propagate(cmd, (Slice[]){slice_of("HSET"), name, field, value}, 4);
+}
+
+/* The field in argument 2. If it was the last one and has expired, the key is gone afterwards. */
+static const DictEntry *read_field(Fields *fields)
+{
+    const DictEntry *entry = fields_read(fields, fields->cmd->argv[2]);
+    fields_close(fields);
+    return entry;
 }
 
 void cmd_hset(Cmd *cmd)
 {
+    Fields fields;
     int64_t added_count = 0;
     if (cmd->argc % 2 == 1) {
         reply_error(cmd->reply, "ERR wrong number of arguments for '%s' command", cmd->row->name);
         return;
     }
-    Key *key = cmd_need_type(cmd, cmd->argv[1], VALUE_HASH);
-    if (!key) return;
+    if (!fields_open(cmd, &fields)) return;
     for (uint32_t i = 2; i < cmd->argc; i += 2) {
         bool added;
-        DictEntry *entry = dict_need(key->value.u.hash, cmd->argv[i], &added, cmd->mem);
-        dict_set_value(key->value.u.hash, entry, cmd->argv[i + 1], cmd->mem);
+        fields_set_expiry(&fields, fields_put(&fields, cmd->argv[i], cmd->argv[i + 1], &added), 0);
         added_count += added;
-        cmd_changed(cmd, key);
     }
+    fields_notify(&fields, "hset");
     if (slice_is(cmd->argv[0], "hmset")) reply_status(cmd->reply, "OK");
     else reply_integer(cmd->reply, added_count);
 }
 
 void cmd_hsetnx(Cmd *cmd)
 {
-    bool added;
-    Key *key = cmd_need_type(cmd, cmd->argv[1], VALUE_HASH);
-    if (!key) return;
-    DictEntry *entry = dict_need(key->value.u.hash, cmd->argv[2], &added, cmd->mem);
-    if (added) {
-        dict_set_value(key->value.u.hash, entry, cmd->argv[3], cmd->mem);
-        cmd_changed(cmd, key);
+    Fields fields;
+    bool added = false;
+    if (!fields_open(cmd, &fields)) return;
+    if (!read_field(&fields)) {
+        bool rewrites = propagates_result(&fields);
+        const DictEntry *entry = fields_put(&fields, cmd->argv[2], cmd->argv[3], &added);
+        fields_notify(&fields, "hset");
+        if (rewrites) propagate_field(cmd, entry);
     }
     reply_integer(cmd->reply, added);
 }
 
 void cmd_hget(Cmd *cmd)
 {
-    bool wrong;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (!wrong) reply_value(cmd, hash ? dict_find(hash, cmd->argv[2]) : NULL);
+    Fields fields;
+    if (fields_open(cmd, &fields)) fields_reply_value(cmd, read_field(&fields));
 }
 
 void cmd_hmget(Cmd *cmd)
 {
-    bool wrong;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (wrong) return;
+    Fields fields;
+    if (!fields_open(cmd, &fields)) return;
     reply_array(cmd->reply, cmd->argc - 2);
-    if (hash && !cmd->reads_loose) /* each field is searched for */
-        work_add(cmd_work(cmd), WORK_PASSED, (uint64_t)(cmd->argc - 2) * dict_count(hash) / 4);
+    if (fields.key && !cmd->reads_loose) /* each field is searched for */
+        work_add(cmd_work(cmd), WORK_PASSED,
+                 (uint64_t)(cmd->argc - 2) * value_count(&fields.key->value) / 4);
     for (uint32_t i = 2; i < cmd->argc; i++)
-        reply_value(cmd, hash ? dict_find(hash, cmd->argv[i]) : NULL);
+        fields_reply_value(cmd, fields_read(&fields, cmd->argv[i]));
+    fields_close(&fields);
 }
 
 void cmd_hdel(Cmd *cmd)
 {
-    cmd_remove_members(cmd, VALUE_HASH);
+    Fields fields;
+    uint32_t removed = 0;
+    if (!fields_open(cmd, &fields)) return;
+    for (uint32_t i = 2; i < cmd->argc; i++) {
+        if (!fields_find(&fields, cmd->argv[i])) continue;
+        fields_delete(&fields, cmd->argv[i]);
+        removed++;
+    }
+    if (removed > 0) fields_notify(&fields, "hdel");
+    fields_close(&fields);
+    reply_integer(cmd->reply, removed);
 }
 
 void cmd_hlen(Cmd *cmd)
 {
-    bool wrong;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (!wrong) reply_integer(cmd->reply, hash ? dict_count(hash) : 0);
+    Fields fields;
+    if (fields_open(cmd, &fields))
+        reply_integer(cmd->reply, fields.key ? value_count(&fields.key->value) : 0);
 }
 
 void cmd_hstrlen(Cmd *cmd)
 {
-    bool wrong;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (wrong) return;
-    const DictEntry *entry = hash ? dict_find(hash, cmd->argv[2]) : NULL;
+    Fields fields;
+    if (!fields_open(cmd, &fields)) return;
+    const DictEntry *entry = read_field(&fields);
     reply_integer(cmd->reply, entry ? entry->value.size : 0);
 }
 
 void cmd_hexists(Cmd *cmd)
 {
-    bool wrong;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (!wrong) reply_integer(cmd->reply, hash && dict_find(hash, cmd->argv[2]));
+    Fields fields;
+    if (fields_open(cmd, &fields)) reply_integer(cmd->reply, read_field(&fields) != NULL);
 }
 
 /* HGETALL, HKEYS, HVALS */
 void cmd_hgetall(Cmd *cmd)
 {
-    bool wrong, fields = !slice_is(cmd->argv[0], "hvals"),
-                values = !slice_is(cmd->argv[0], "hkeys");
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    uint32_t at = 0, count = hash ? dict_count(hash) : 0;
-    if (wrong) return;
-    if (fields && values) reply_map(cmd->reply, count);
+    Fields fields;
+    Value copy = {0};
+    bool names = !slice_is(cmd->argv[0], "hvals"), values = !slice_is(cmd->argv[0], "hkeys");
+    if (!fields_open(cmd, &fields)) return;
+    const Value *hash = fields_visible(&fields, &copy);
+    uint32_t at = 0, count = hash ? value_count(hash) : 0;
+    if (names && values) reply_map(cmd->reply, count);
     else reply_array(cmd->reply, count);
-    for (const DictEntry *entry; hash && (entry = dict_next(hash, &at));) {
-        if (fields) reply_bulk(cmd->reply, blob_slice(entry->field));
+    for (const DictEntry *entry; hash && (entry = dict_next(hash->u.hash, &at));) {
+        if (names) reply_bulk(cmd->reply, blob_slice(entry->field));
         if (values) reply_bulk(cmd->reply, blob_slice(entry->value));
     }
+    value_free(cmd->mem, &copy);
 }
 
 void cmd_hincrby(Cmd *cmd)
 {
+    Fields fields;
     int64_t by, value = 0;
     bool added;
     char digits[24];
-    if (!cmd_integer(cmd, 3, &by)) return;
-    Key *key = cmd_need_type(cmd, cmd->argv[1], VALUE_HASH);
-    if (!key) return;
-    DictEntry *entry = dict_need(key->value.u.hash, cmd->argv[2], &added, cmd->mem);
-    if (!added && !slice_integer(blob_slice(entry->value), &value)) {
+    if (!cmd_integer(cmd, 3, &by) || !fields_open(cmd, &fields)) return;
+    const DictEntry *old = read_field(&fields);
+    if (old && !slice_integer(blob_slice(old->value), &value)) {
         reply_error(cmd->reply, "ERR hash value is not an integer");
         return;
     }
@@ -136,75 +164,76 @@ void cmd_hincrby(Cmd *cmd)
         return;
     }
     snprintf(digits, sizeof(digits), "%" PRId64, value + by);
-    dict_set_value(key->value.u.hash, entry, slice_of(digits), cmd->mem);
-    cmd_changed(cmd, key);
+    bool rewrites = propagates_result(&fields);
+    const DictEntry *entry = fields_put(&fields, cmd->argv[2], slice_of(digits), &added);
+    fields_notify(&fields, "hincrby");
+    if (rewrites) propagate_field(cmd, entry);
     reply_integer(cmd->reply, value + by);
+}
+
+/* Adds argument 3 to the field. Returns the text of an error, or NULL. */
+static const char *add_float(Fields *fields, Text *sum)
+{
+    Slice increment = fields->cmd->argv[3];
+    if (number_is_infinite(increment)) return "value is NaN or Infinity";
+    const char *problem = number_add_decimal(slice_of("0"), increment, sum);
+    if (problem) return problem;
+    const DictEntry *old = read_field(fields);
+    if (!old) return NULL;
+    text_clear(sum);
+    problem = number_add_decimal(blob_slice(old->value), increment, sum);
+    return problem && problem[0] == 'v' ? "hash value is not a float" : problem;
 }
 
 void cmd_hincrbyfloat(Cmd *cmd)
 {
-    bool wrong, added;
+    Fields fields;
+    bool added;
     Text sum = {.mem = cmd->mem};
-    Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_HASH, &wrong);
-    if (wrong) return;
-    const DictEntry *old = key ? dict_find(key->value.u.hash, cmd->argv[2]) : NULL;
-    Text probe = {.mem = cmd->mem};
-    const char *problem = number_is_infinite(cmd->argv[3])
-                              ? "value is NaN or Infinity"
-                              : number_add_decimal(slice_of("0"), cmd->argv[3], &probe);
-    text_deinit(&probe);
-    if (!problem) {
-        problem =
-            number_add_decimal(old ? blob_slice(old->value) : slice_of("0"), cmd->argv[3], &sum);
-        if (problem && problem[0] == 'v') problem = "hash value is not a float";
-    }
+    if (!fields_open(cmd, &fields)) return;
+    const char *problem = add_float(&fields, &sum);
     if (problem) {
         reply_error(cmd->reply, "ERR %s", problem);
-        text_deinit(&sum);
-        return;
+    } else {
+        Slice result = {text_chars(&sum), sum.size};
+        propagate_field(cmd, fields_put(&fields, cmd->argv[2], result, &added));
+        fields_notify(&fields, "hincrbyfloat");
+        reply_bulk(cmd->reply, result);
     }
-    Slice result = {text_chars(&sum), sum.size};
-    key = cmd_need_type(cmd, cmd->argv[1], VALUE_HASH);
-    DictEntry *entry = dict_need(key->value.u.hash, cmd->argv[2], &added, cmd->mem);
-    dict_set_value(key->value.u.hash, entry, result, cmd->mem);
-    cmd_changed(cmd, key);
-    reply_bulk(cmd->reply, result);
-    Slice words[] = {slice_of("HSET"), cmd->argv[1], cmd->argv[2], result};
-    cmd_propagate(cmd, words, 4);
     text_deinit(&sum);
 }
 
 /* HRANDFIELD key [count [WITHVALUES]] */
 void cmd_hrandfield(Cmd *cmd)
 {
-    bool wrong, with_values = false;
+    Fields fields;
+    Value copy = {0};
     int64_t count = 0;
-    if (cmd->argc == 2) {
-        const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-        if (wrong) return;
-        if (hash)
-            reply_bulk(cmd->reply,
-                       blob_slice(dict_at(hash, rng_below(cmd->rng, dict_count(hash)))->field));
-        else reply_null(cmd->reply);
-        return;
-    }
-    if (!cmd_integer(cmd, 2, &count)) return;
-    with_values = cmd->argc == 4 && slice_is(cmd->argv[3], "withvalues");
-    if (cmd->argc > 4 || (cmd->argc == 4 && !with_values)) {
+    if (cmd->argc > 2 && !cmd_integer(cmd, 2, &count)) return;
+    bool with_values = cmd->argc == 4 && slice_is(cmd->argv[3], "withvalues");
+    if (cmd->argc > 3 && !with_values) {
         cmd_reply_syntax(cmd);
         return;
     }
-    if (!random_count_ok(cmd, count, with_values)) return;
-    const Dict *hash = read_hash(cmd, cmd->argv[1], &wrong);
-    if (!wrong) random_elements(cmd, hash, count, with_values);
+    if (!random_count_ok(cmd, count, with_values) || !fields_open(cmd, &fields)) return;
+    fields_purge(&fields);
+    const Value *value = fields_visible(&fields, &copy);
+    const Dict *hash = value && value_count(value) > 0 ? value->u.hash : NULL;
+    if (cmd->argc > 2) random_elements(cmd, hash, count, with_values);
+    else if (!hash) reply_null(cmd->reply);
+    else
+        reply_bulk(cmd->reply,
+                   blob_slice(dict_at(hash, rng_below(cmd->rng, dict_count(hash)))->field));
+    value_free(cmd->mem, &copy);
 }
 
 void cmd_hscan(Cmd *cmd)
 {
-    bool wrong;
+    Fields fields;
+    Value copy = {0};
     ScanOptions options;
-    if (!scan_read_cursor(cmd, 2, &options)) return;
-    const Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_HASH, &wrong);
-    if (wrong || (key && !scan_read_options(cmd, 2, &options))) return;
-    scan_value(cmd, key ? &key->value : NULL, &options);
+    if (!scan_read_cursor(cmd, 2, &options) || !fields_open(cmd, &fields)) return;
+    if (fields.key && !scan_read_options(cmd, 2, &options)) return;
+    scan_value(cmd, fields_visible(&fields, &copy), &options);
+    value_free(cmd->mem, &copy);
 }

@@ -181,58 +181,19 @@ void cmd_rename(Cmd *cmd)
 
 /* --- times to live --- */
 
-typedef struct ExpireFlags {
-    bool nx, xx, gt, lt;
-} ExpireFlags;
-
-static bool read_expire_flags(Cmd *cmd, ExpireFlags *flags)
-{
-    for (uint32_t i = 3; i < cmd->argc; i++) {
-        Slice word = cmd->argv[i];
-        if (slice_is(word, "nx")) flags->nx = true;
-        else if (slice_is(word, "xx")) flags->xx = true;
-        else if (slice_is(word, "gt")) flags->gt = true;
-        else if (slice_is(word, "lt")) flags->lt = true;
-        else {
-            reply_error(cmd->reply, "ERR Unsupported option %.*s", (int)word.size, word.chars);
-            return false;
-        }
-    }
-    if (flags->nx && (flags->xx || flags->gt || flags->lt)) {
-        reply_error(cmd->reply,
-                    "ERR NX and XX, GT or LT options at the same time are not compatible");
-        return false;
-    }
-    if (flags->gt && flags->lt) {
-        reply_error(cmd->reply, "ERR GT and LT options at the same time are not compatible");
-        return false;
-    }
-    return true;
-}
-
-/* "Never" is later than any time for GT and LT. */
-static bool expire_wanted(const ExpireFlags *flags, const Key *key, uint64_t expire_ms)
-{
-    bool has = key->expire_ms != 0;
-    if (flags->nx && has) return false;
-    if (flags->xx && !has) return false;
-    if (flags->gt && (!has || expire_ms <= key->expire_ms)) return false;
-    return !flags->lt || !has || expire_ms < key->expire_ms;
-}
-
 void cmd_expire_command(Cmd *cmd)
 {
-    ExpireFlags flags = {0};
+    ExpiryFlags flags = {0};
     uint64_t expire_ms;
     const char *name = cmd->row->name;
     bool ms = name[0] == 'p', absolute = name[ms ? 7 : 6] == 'a';
-    if (!read_expire_flags(cmd, &flags)) return;
+    if (!expiry_read_flags(cmd, cmd->argc, &flags)) return;
     if (!expiry_read(cmd, 2, ms ? EXPIRY_MILLISECONDS : EXPIRY_SECONDS,
                      absolute ? EXPIRY_ABSOLUTE : EXPIRY_RELATIVE, EXPIRY_ANY, &expire_ms)) {
         return;
     }
     Key *key = cmd_lookup(cmd, cmd->argv[1]);
-    if (!key || !expire_wanted(&flags, key, expire_ms)) {
+    if (!key || !expiry_flags_allow(&flags, key->expire_ms, expire_ms)) {
         reply_integer(cmd->reply, 0);
         return;
     }

@@ -1,6 +1,7 @@
 /* cmd_string.c -- commands on strings (redis-server 7.0: t_string.c). */
 #include "sim/commands/command.h"
-#include "sim/commands/expiry.h"
+#include "sim/commands/set_options.h"
+#include "sim/config/rule.h"
 #include "sim/store/number.h"
 
 #include "sim/base/array.h"
@@ -29,63 +30,6 @@ static Key *put_string(Cmd *cmd, Slice name, Slice bytes)
     return key;
 }
 
-typedef struct SetOptions {
-    bool nx, xx, get, keep_ttl, persist;
-    bool has_expiry;
-    uint32_t expiry_at; /* where its word stands */
-    uint64_t expire_ms; /* Unix ms */
-} SetOptions;
-
-/* EX, PX, EXAT or PXAT stands at `at`; its number is looked at when all words are known. */
-static bool note_expiry(Cmd *cmd, uint32_t at, SetOptions *options)
-{
-    if (at + 1 >= cmd->argc || options->has_expiry || options->keep_ttl || options->persist) {
-        cmd_reply_syntax(cmd);
-        return false;
-    }
-    options->has_expiry = true;
-    options->expiry_at = at;
-    return true;
-}
-
-/* False and an error reply when the time makes no sense. */
-static bool read_expiry(Cmd *cmd, SetOptions *options)
-{
-    if (!options->has_expiry) return true;
-    Slice word = cmd->argv[options->expiry_at];
-    bool seconds = slice_is(word, "ex") || slice_is(word, "exat");
-    bool absolute = slice_is(word, "exat") || slice_is(word, "pxat");
-    return expiry_read(cmd, options->expiry_at + 1, seconds ? EXPIRY_SECONDS : EXPIRY_MILLISECONDS,
-                       absolute ? EXPIRY_ABSOLUTE : EXPIRY_RELATIVE, EXPIRY_POSITIVE,
-                       &options->expire_ms);
-}
-
-static bool is_expiry_word(Slice word)
-{
-    return slice_is(word, "ex") || slice_is(word, "px") || slice_is(word, "exat") ||
-           slice_is(word, "pxat");
-}
-
-/* parseExtendedStringArgumentsOrReply for SET; a flag that excludes another is a syntax error. */
-static bool read_set_options(Cmd *cmd, SetOptions *options)
-{
-    for (uint32_t i = 3; i < cmd->argc; i++) {
-        Slice word = cmd->argv[i];
-        if (slice_is(word, "nx") && !options->xx) options->nx = true;
-        else if (slice_is(word, "xx") && !options->nx) options->xx = true;
-        else if (slice_is(word, "get")) options->get = true;
-        else if (slice_is(word, "keepttl") && !options->has_expiry) options->keep_ttl = true;
-        else if (is_expiry_word(word)) {
-            if (!note_expiry(cmd, i, options)) return false;
-            i++;
-        } else {
-            cmd_reply_syntax(cmd);
-            return false;
-        }
-    }
-    return read_expiry(cmd, options);
-}
-
 /* Replicas get the absolute time, so that they expire the key at the same moment. */
 static void propagate_set(Cmd *cmd, Slice name, Slice bytes, uint64_t expire_ms)
 {
@@ -95,43 +39,67 @@ static void propagate_set(Cmd *cmd, Slice name, Slice bytes, uint64_t expire_ms)
     cmd_propagate(cmd, words, 5);
 }
 
+/* Evaluates NX, XX and the comparisons. A key that is given is a string, or there is no comparison. */
+static Comparison check_conditions(const SetOptions *options, const Key *key)
+{
+    uint32_t need_key = SET_XX | SET_IFEQ | SET_IFDEQ;
+    if (options->given & (key ? SET_NX : need_key)) return COMPARISON_FAILS;
+    return key && options->given & SET_COMPARISONS ? set_options_compare(options, key)
+                                                   : COMPARISON_HOLDS;
+}
+
+static void put_with_lifetime(Cmd *cmd, Slice name, Slice bytes, const SetOptions *options)
+{
+    Key *key = put_string(cmd, name, bytes);
+    if (!(options->given & SET_KEEPTTL)) keyspace_set_expiry(cmd->keys, key, options->expire_ms);
+    if (options->given & SET_TIMES) keyspace_tell(cmd->keys, EVENT_GENERIC, "expire", name);
+}
+
+static bool skips_past_time(const Cmd *cmd, const SetOptions *options)
+{
+    return options->given & SET_TIMES && options->expire_ms <= cmd->now_ms && !cmd->is_replica &&
+           !cmd->from_primary && rule_on(cmd->rules, RULE_PAST_TIME_EXPIRES);
+}
+
 static void set_generic(Cmd *cmd, Slice name, Slice bytes, const SetOptions *options)
 {
-    cmd->looks_up = options->get;
+    bool gets = options->given & SET_GET;
+    cmd->looks_up = gets;
     Key *key = cmd_lookup(cmd, name);
-    if (options->get) {
-        if (key && key->value.type != VALUE_STRING) {
-            cmd_reply_wrongtype(cmd);
-            return;
-        }
-        reply_string(cmd, key);
-    }
-    if ((options->nx && key) || (options->xx && !key)) {
-        if (!options->get) reply_null(cmd->reply);
+    if (options->given & (SET_GET | SET_COMPARISONS) && key && key->value.type != VALUE_STRING) {
+        cmd_reply_wrongtype(cmd);
         return;
     }
-    key = put_string(cmd, name, bytes);
-    if (!options->keep_ttl)
-        keyspace_set_expiry(cmd->keys, key, options->has_expiry ? options->expire_ms : 0);
-    if (options->has_expiry) {
-        propagate_set(cmd, name, bytes, options->expire_ms);
-        keyspace_tell(cmd->keys, EVENT_GENERIC, "expire", name);
+    Comparison result = check_conditions(options, key);
+    if (gets) reply_string(cmd, key);
+    else if (result == COMPARISON_INVALID) set_options_reply_invalid(cmd);
+    else if (result == COMPARISON_FAILS) reply_null(cmd->reply);
+    else reply_status(cmd->reply, "OK");
+    if (result != COMPARISON_HOLDS) return;
+    if (skips_past_time(cmd, options)) {
+        if (key) expiry_apply(cmd, key, options->expire_ms);
+        return;
     }
-    if (!options->get) reply_status(cmd->reply, "OK");
+    put_with_lifetime(cmd, name, bytes, options);
+    if (options->given & SET_TIMES) propagate_set(cmd, name, bytes, options->expire_ms);
 }
 
 void cmd_set(Cmd *cmd)
 {
     SetOptions options = {0};
-    if (!read_set_options(cmd, &options)) return;
+    uint32_t allowed = SET_NX | SET_XX | SET_GET | SET_KEEPTTL | SET_TIMES;
+    if (rule_on(cmd->rules, RULE_SET_IFEQ)) allowed |= SET_IFEQ;
+    if (rule_on(cmd->rules, RULE_SET_BY_DIGEST)) allowed |= SET_IFNE | SET_IFDEQ | SET_IFDNE;
+    if (!set_options_read(cmd, 3, cmd->argc, allowed, &options)) return;
+    if (!set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     set_generic(cmd, cmd->argv[1], cmd->argv[2], &options);
 }
 
 void cmd_setex(Cmd *cmd)
 {
-    SetOptions options = {.has_expiry = true};
-    ExpiryUnit unit = slice_is(cmd->argv[0], "psetex") ? EXPIRY_MILLISECONDS : EXPIRY_SECONDS;
-    if (!expiry_read(cmd, 2, unit, EXPIRY_RELATIVE, EXPIRY_POSITIVE, &options.expire_ms)) return;
+    SetOptions options = {.given = slice_is(cmd->argv[0], "psetex") ? SET_PX : SET_EX,
+                          .time_at = 2};
+    if (!set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     set_generic(cmd, cmd->argv[1], cmd->argv[3], &options);
 }
 
@@ -175,34 +143,19 @@ void cmd_getdel(Cmd *cmd)
     cmd_delete(cmd, key);
 }
 
-static bool read_getex_options(Cmd *cmd, SetOptions *options)
-{
-    for (uint32_t i = 2; i < cmd->argc; i++) {
-        if (slice_is(cmd->argv[i], "persist") && !options->has_expiry) options->persist = true;
-        else if (is_expiry_word(cmd->argv[i])) {
-            if (!note_expiry(cmd, i, options)) return false;
-            i++;
-        } else {
-            cmd_reply_syntax(cmd);
-            return false;
-        }
-    }
-    return true;
-}
-
 void cmd_getex(Cmd *cmd)
 {
     bool wrong;
     SetOptions options = {0};
-    if (!read_getex_options(cmd, &options)) return;
+    if (!set_options_read(cmd, 2, cmd->argc, SET_TIMES | SET_PERSIST, &options)) return;
     cmd->looks_up = true;
     Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
     if (wrong) return;
-    if (key && !read_expiry(cmd, &options)) return;
+    if (key && !set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     reply_string(cmd, key);
     if (!key) return;
-    if (options.has_expiry) expiry_apply(cmd, key, options.expire_ms);
-    else if (options.persist && key->expire_ms != 0) {
+    if (options.given & SET_TIMES) expiry_apply(cmd, key, options.expire_ms);
+    else if (options.given & SET_PERSIST && key->expire_ms != 0) {
         keyspace_set_expiry(cmd->keys, key, 0);
         cmd_changed_by(cmd, key, "persist");
         Slice words[] = {slice_of("PERSIST"), cmd->argv[1]};
@@ -252,6 +205,37 @@ void cmd_msetnx(Cmd *cmd)
         return;
     }
     mset_all(cmd);
+    reply_integer(cmd->reply, 1);
+}
+
+/* Returns the position after the pairs of MSETEX; 0 after an error reply. */
+static uint32_t read_pair_count(Cmd *cmd)
+{
+    int64_t count;
+    bool is_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY);
+    if (!slice_integer(cmd->argv[1], &count) || count < 1 || count > INT32_MAX)
+        reply_error(cmd->reply, "ERR invalid numkeys value%s", is_valkey ? " or out of range" : "");
+    else if (count <= (cmd->argc - 2) / 2) return 2 + 2 * (uint32_t)count;
+    else if (is_valkey) cmd_reply_syntax(cmd);
+    else reply_error(cmd->reply, "ERR wrong number of key-value pairs");
+    return 0;
+}
+
+/* MSETEX numkeys key value ... [NX | XX] [EX s | PX ms | EXAT s | PXAT ms | KEEPTTL] */
+void cmd_msetex(Cmd *cmd)
+{
+    SetOptions options = {0};
+    uint32_t end = read_pair_count(cmd), allowed = SET_NX | SET_XX | SET_KEEPTTL | SET_TIMES;
+    if (end == 0 || !set_options_read(cmd, end, cmd->argc, allowed, &options)) return;
+    if (!set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
+    for (uint32_t i = 2; i < end; i += 2) {
+        if (check_conditions(&options, cmd_lookup(cmd, cmd->argv[i])) == COMPARISON_HOLDS) continue;
+        reply_integer(cmd->reply, 0);
+        return;
+    }
+    for (uint32_t i = 2; i < end; i += 2)
+        put_with_lifetime(cmd, cmd->argv[i], cmd->argv[i + 1], &options);
+    set_options_propagate(cmd, &options, 0, 0);
     reply_integer(cmd->reply, 1);
 }
 

@@ -20,7 +20,7 @@ Key *zset_find_key(Cmd *cmd, Slice name, bool *wrong)
 void zset_reply_score(Cmd *cmd, double score)
 {
     Text digits = {.mem = cmd->mem};
-    number_append_double(&digits, score);
+    number_append_score(&digits, score, cmd->rules);
     work_add(cmd_work(cmd), WORK_SCORE, 1);
     reply_double_text(cmd->reply, text_chars(&digits));
     text_deinit(&digits);
@@ -349,11 +349,13 @@ void cmd_zscan(Cmd *cmd)
         Text digits = {.mem = cmd->mem};
         ZsetItem item = zset_at(key->value.u.zset, i);
         if (options.has_pattern && !glob_matches(options.pattern, item.member)) continue;
-        number_append_double(&digits, item.score);
         reply_bulk(cmd->reply, item.member);
+        given++;
+        if (options.names_only) continue;
+        number_append_score(&digits, item.score, cmd->rules);
         reply_bulk_text(cmd->reply, text_chars(&digits));
         text_deinit(&digits);
-        given += 2;
+        given++;
     }
     reply_array_at(cmd->reply, mark, given);
 }

@@ -12,6 +12,7 @@
  *   cmd_sort.c      cmd_bit.c   cmd_lcs.c   cmd_geo.c   cmd_geosearch.c   cmd_hll.c
  *   hll_selftest.c  cmd_stream.c
  *   cmd_stream_read.c cmd_xgroup.c
+ *   cmd_conditional.c cmd_hash_expiry.c
  *   cmd_common.c    what they share
  *
  * A row names the function that answers the command: BY_STORE(cmd_get) is here, BY_SERVER(do_ping) in sim/server,
@@ -84,11 +85,12 @@ struct Cmd {
         uint32_t first_key, key_count; /* arguments */
         uint64_t timeout_ms;           /* Unix ms; 0 for ever */
     } block;
-    Text before;           /* DELs of keys found expired: RESP, propagated before the command */
-    uint32_t expired;      /* how many */
-    uint32_t hits, misses; /* of look-ups for reading, for INFO */
-    bool rewritten;        /* `instead` is propagated in place of argv (SPOP -> SREM, ...) */
-    Text instead;          /* RESP; empty: nothing is */
+    Text before;             /* DELs of keys found expired: RESP, propagated before the command */
+    uint32_t expired;        /* how many */
+    uint32_t fields_expired; /* HDELs of expired hash fields in `before` */
+    uint32_t hits, misses;   /* of look-ups for reading, for INFO */
+    bool rewritten;          /* `instead` is propagated in place of argv (SPOP -> SREM, ...) */
+    Text instead;            /* RESP; empty: nothing is */
     uint32_t instead_count;
 };
 
@@ -167,6 +169,7 @@ Key *cmd_lookup_type(Cmd *cmd, Slice name, ValueType type, bool *wrong);
 /* dirty += 1, touched; notifications tell it under the name of the command (cmd_event.c). */
 void cmd_changed(Cmd *cmd, Key *key);
 void cmd_changed_by(Cmd *cmd, Key *key, const char *event); /* the same for what fits any type */
+void cmd_note_change(Cmd *cmd, Key *key);                   /* without a notification */
 void cmd_tell_change(Cmd *cmd, const Key *key);             /* the notification alone */
 void cmd_delete(Cmd *cmd, Key *key);                        /* dirty += 1 */
 /* Replies "value is not an integer or out of range". */

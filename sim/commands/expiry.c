@@ -3,12 +3,13 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/store/select.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-static bool invalid(Cmd *cmd)
+bool expiry_refuse(Cmd *cmd)
 {
     reply_error(cmd->reply, "ERR invalid expire time in '%s' command", cmd->row->name);
     return false;
@@ -19,17 +20,57 @@ bool expiry_read(Cmd *cmd, uint32_t at, ExpiryUnit unit, ExpiryBase base, Expiry
 {
     int64_t time;
     if (!cmd_integer(cmd, at, &time)) return false;
-    if (sign == EXPIRY_POSITIVE && time <= 0) return invalid(cmd);
+    if (sign == EXPIRY_POSITIVE && time <= 0) return expiry_refuse(cmd);
+    if (sign == EXPIRY_NOT_NEGATIVE && time < 0) return expiry_refuse(cmd);
     if (unit == EXPIRY_SECONDS) {
-        if (time > INT64_MAX / 1000 || time < INT64_MIN / 1000) return invalid(cmd);
+        if (time > INT64_MAX / 1000 || time < INT64_MIN / 1000) return expiry_refuse(cmd);
         time *= 1000;
     }
     if (base == EXPIRY_RELATIVE) {
-        if (time > INT64_MAX - (int64_t)cmd->now_ms) return invalid(cmd);
+        if (time > INT64_MAX - (int64_t)cmd->now_ms) return expiry_refuse(cmd);
         time += (int64_t)cmd->now_ms;
     }
     *expire_ms = time < 0 ? 0 : (uint64_t)time;
     return true;
+}
+
+bool expiry_note_flag(Slice word, ExpiryFlags *flags)
+{
+    if (slice_is(word, "nx")) flags->nx = true;
+    else if (slice_is(word, "xx")) flags->xx = true;
+    else if (slice_is(word, "gt")) flags->gt = true;
+    else if (slice_is(word, "lt")) flags->lt = true;
+    else return false;
+    return true;
+}
+
+bool expiry_read_flags(Cmd *cmd, uint32_t end, ExpiryFlags *flags)
+{
+    for (uint32_t i = 3; i < end; i++) {
+        Slice word = cmd->argv[i];
+        if (expiry_note_flag(word, flags)) continue;
+        reply_error(cmd->reply, "ERR Unsupported option %.*s", (int)word.size, word.chars);
+        return false;
+    }
+    if (flags->nx && (flags->xx || flags->gt || flags->lt)) {
+        reply_error(cmd->reply,
+                    "ERR NX and XX, GT or LT options at the same time are not compatible");
+        return false;
+    }
+    if (flags->gt && flags->lt) {
+        reply_error(cmd->reply, "ERR GT and LT options at the same time are not compatible");
+        return false;
+    }
+    return true;
+}
+
+bool expiry_flags_allow(const ExpiryFlags *flags, uint64_t old_ms, uint64_t new_ms)
+{
+    bool has = old_ms != 0;
+    if (flags->nx && has) return false;
+    if (flags->xx && !has) return false;
+    if (flags->gt && (!has || new_ms <= old_ms)) return false;
+    return !flags->lt || !has || new_ms < old_ms;
 }
 
 void expiry_apply(Cmd *cmd, Key *key, uint64_t expire_ms)
@@ -37,6 +78,12 @@ void expiry_apply(Cmd *cmd, Key *key, uint64_t expire_ms)
     char digits[24];
     Slice name = {key->name, key->size};
     if (expire_ms <= cmd->now_ms && !cmd->is_replica && !cmd->from_primary) {
+        if (rule_on(cmd->rules, RULE_PAST_TIME_EXPIRES)) {
+            cmd_expire(cmd, key);
+            cmd_propagate_nothing(cmd);
+            cmd->dirty++;
+            return;
+        }
         Slice words[] = {slice_of("DEL"), name};
         cmd_propagate(cmd, words, 2);
         bool before = keyspace_free_aside(cmd->keys, cmd->cfg && cmd->cfg->lazy_expire);

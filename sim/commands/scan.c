@@ -2,10 +2,10 @@
 #include "sim/commands/scan.h"
 
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/store/glob.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 /* Elements in one reply, when they may repeat; simplified: no limit there. */
 #define RANDOM_MAX 1000000
@@ -40,11 +40,31 @@ bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options)
     return valid;
 }
 
+/* The command that has this word as an option without a value, or NULL. */
+static const char *owner_of_flag(const Cmd *cmd, Slice word)
+{
+    if (slice_is(word, "novalues") && rule_on(cmd->rules, RULE_HSCAN_NOVALUES)) return "HSCAN";
+    return slice_is(word, "noscores") && rule_on(cmd->rules, RULE_ZSCAN_NOSCORES) ? "ZSCAN" : NULL;
+}
+
+static bool read_flag(Cmd *cmd, const char *owner, ScanOptions *options)
+{
+    options->names_only = command_is(cmd->row, owner[0] == 'H' ? COMMAND_HSCAN : COMMAND_ZSCAN);
+    if (!options->names_only)
+        reply_error(cmd->reply, "ERR %s option can only be used in %s",
+                    owner[0] == 'H' ? "NOVALUES" : "NOSCORES", owner);
+    return options->names_only;
+}
+
 bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options)
 {
     for (uint32_t i = at + 1; i < cmd->argc; i += 2) {
         bool has_value = i + 1 < cmd->argc;
-        if (has_value && slice_is(cmd->argv[i], "count")) {
+        const char *owner = owner_of_flag(cmd, cmd->argv[i]);
+        if (owner) {
+            if (!read_flag(cmd, owner, options)) return false;
+            i--;
+        } else if (has_value && slice_is(cmd->argv[i], "count")) {
             if (!cmd_integer(cmd, i + 1, &options->count)) return false;
             if (options->count < 1) {
                 cmd_reply_syntax(cmd);
@@ -66,16 +86,14 @@ bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options)
 /* A compact encoding is given whole, whatever the cursor. */
 static bool is_whole(const Value *value, const ScanOptions *options)
 {
-    const char *encoding = value_encoding(value);
-    return options->cursor == 0 || strcmp(encoding, "listpack") == 0 ||
-           strcmp(encoding, "intset") == 0;
+    return options->cursor == 0 || !value_is_loose(value);
 }
 
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options)
 {
     uint32_t at = 0, given = 0;
-    bool pairs = value && value->type == VALUE_HASH;
-    const Dict *dict = !value ? NULL : pairs ? value->u.hash : value->u.set;
+    bool pairs = value && value->type == VALUE_HASH && !options->names_only;
+    const Dict *dict = !value ? NULL : value->type == VALUE_HASH ? value->u.hash : value->u.set;
     if (value && !is_whole(value, options)) dict = NULL;
     reply_array(cmd->reply, 2);
     reply_bulk_text(cmd->reply, "0");

@@ -12,6 +12,7 @@ typedef struct ScanOptions {
     Slice pattern;    /* MATCH */
     const char *type; /* TYPE of SCAN; NULL: any */
     bool type_is_unknown;
+    bool names_only; /* NOVALUES, NOSCORES */
 } ScanOptions;
 
 /* The cursor is argument `at`, options follow it; false after an error reply. Of a key that is not

@@ -13,6 +13,8 @@
 
 /* --- values --- */
 
+#define HAS_EXPIRIES 0x80 /* in the type of a hash: the times of its fields follow it */
+
 static uint64_t bits_of(double score)
 {
     uint64_t bits;
@@ -30,14 +32,25 @@ static void put_dict(const Dict *dict, bool values, ByteWriter *out)
     }
 }
 
+static void put_expiries(const Dict *hash, ByteWriter *out)
+{
+    uint32_t at = 0;
+    for (const DictEntry *entry; (entry = dict_next(hash, &at));)
+        bytes_put_varint(out, entry->expire_ms);
+}
+
 static void put_value(const Value *value, ByteWriter *out)
 {
-    bytes_put_u8(out, (uint8_t)value->type);
+    bool has_expiries = value_has_expiring_fields(value);
+    bytes_put_u8(out, (uint8_t)(value->type | (has_expiries ? HAS_EXPIRIES : 0)));
     switch (value->type) {
     case VALUE_NONE: SIM_ASSERT(value->type != VALUE_NONE); break;
     case VALUE_STRING: bytes_put_text(out, value->u.string.chars, value->u.string.size); break;
     case VALUE_SET: put_dict(value->u.set, false, out); break;
-    case VALUE_HASH: put_dict(value->u.hash, true, out); break;
+    case VALUE_HASH:
+        put_dict(value->u.hash, true, out);
+        if (has_expiries) put_expiries(value->u.hash, out);
+        break;
     case VALUE_STREAM: xstream_write(value->u.stream, out); break;
     case VALUE_LIST:
         bytes_put_varint(out, list_count(value->u.list));
@@ -84,6 +97,13 @@ static void get_dict(ByteReader *in, Dict *dict, bool values, Mem *mem)
     }
 }
 
+static void get_expiries(ByteReader *in, Dict *hash)
+{
+    uint32_t at = 0;
+    for (const DictEntry *entry; (entry = dict_next(hash, &at));)
+        dict_set_expiry(hash, dict_find(hash, blob_slice(entry->field)), bytes_get_varint(in));
+}
+
 static void get_zset(ByteReader *in, Zset *zset, Mem *mem)
 {
     for (uint64_t count = get_count(in); count > 0 && !in->failed; count--) {
@@ -99,6 +119,8 @@ static void get_zset(ByteReader *in, Zset *zset, Mem *mem)
 static void get_value(ByteReader *in, Value *value, Mem *mem)
 {
     uint8_t type = bytes_get_u8(in);
+    bool has_expiries = type == (VALUE_HASH | HAS_EXPIRIES);
+    if (has_expiries) type = VALUE_HASH;
     *value = (Value){0};
     if (in->failed || type <= VALUE_NONE || type > VALUE_STREAM) {
         in->failed = true;
@@ -109,7 +131,10 @@ static void get_value(ByteReader *in, Value *value, Mem *mem)
     case VALUE_NONE: break;
     case VALUE_STRING: value->u.string = blob_copy(mem, get_slice(in)); break;
     case VALUE_SET: get_dict(in, value->u.set = dict_create(mem), false, mem); break;
-    case VALUE_HASH: get_dict(in, value->u.hash = dict_create(mem), true, mem); break;
+    case VALUE_HASH:
+        get_dict(in, value->u.hash = dict_create(mem), true, mem);
+        if (has_expiries) get_expiries(in, value->u.hash);
+        break;
     case VALUE_ZSET: get_zset(in, value->u.zset = zset_create(mem), mem); break;
     case VALUE_STREAM: value->u.stream = xstream_read(in, mem); break;
     case VALUE_LIST:

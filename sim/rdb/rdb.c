@@ -6,9 +6,15 @@
 void rdb_dump(const Value *value, uint8_t version, ByteWriter *out)
 {
     size_t start = out->size;
-    bytes_put_u8(out, (uint8_t)rdb_type_of(value));
-    rdb_put_value(value, out);
+    bytes_put_u8(out, (uint8_t)rdb_type_of(value, version));
+    rdb_put_value(value, version, out);
     rdb_seal(out, start, version);
+}
+
+uint8_t rdb_oldest_version(const Value *value)
+{
+    if (!value_has_expiring_fields(value)) return RDB_VERSION;
+    return value_version(value) == PROFILE_VALKEY_9_1 ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS;
 }
 
 /* Bytes behind the value are passed over, as redis-server does. */
@@ -17,7 +23,7 @@ RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
     *value = (Value){0};
     if (!rdb_unseal(&payload, own)) return RDB_BAD_SEAL;
     ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
-    uint8_t type = bytes_get_u8(&in);
+    RdbType type = rdb_type_named(bytes_get_u8(&in), own);
     if (!rdb_version_reads(own, rdb_type_since(type))) return RDB_BAD_DATA;
     rdb_get_value(&in, type, value, mem);
     if (!in.failed) return RDB_FINE;

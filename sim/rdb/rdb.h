@@ -4,7 +4,7 @@
  *   packed.h     small values as blocks         lzf.h        compression
  *   rdb_version.h  who reads what
  *
- * Bytes are those that redis-server 7.0 writes, apart from the order of a hash table, and from the nodes of a list that
+ * Bytes are those that the server of that version writes, apart from the order of a hash table, and from the nodes of a list that
  * has more than 8 KB and did not grow at its tail alone. Nodes among themselves use images (image.h). */
 #ifndef RDB_RDB_H
 #define RDB_RDB_H
@@ -13,6 +13,8 @@
 #include "sim/store/keyspace.h"
 
 void rdb_dump(const Value *value, uint8_t version, ByteWriter *out);
+/* The oldest version that a node writes and that loses nothing of the value of one of its keys. */
+uint8_t rdb_oldest_version(const Value *value);
 
 typedef enum RdbVerdict {
     RDB_FINE,

@@ -42,7 +42,7 @@ static void put_about(ByteWriter *out, const RdbAbout *about)
     put_number_about(out, "aof-base", 0);
 }
 
-static void put_database(const Keyspace *keys, ByteWriter *out)
+static void put_database(const Keyspace *keys, uint8_t version, ByteWriter *out)
 {
     bytes_put_u8(out, RDB_DATABASE);
     rdb_put_length(out, keyspace_number(keys));
@@ -54,10 +54,18 @@ static void put_database(const Keyspace *keys, ByteWriter *out)
             bytes_put_u8(out, RDB_EXPIRY_MS);
             bytes_put_u64(out, key->expire_ms);
         }
-        bytes_put_u8(out, (uint8_t)rdb_type_of(&key->value));
+        bytes_put_u8(out, (uint8_t)rdb_type_of(&key->value, version));
         rdb_put_string(out, (Slice){key->name, key->size});
-        rdb_put_value(&key->value, out);
+        rdb_put_value(&key->value, version, out);
     }
+}
+
+static uint8_t version_needed(const Keyspace *keys)
+{
+    for (; keys; keys = keyspace_next_database(keys))
+        if (keyspace_expiring_hash_count(keys) > 0)
+            return rdb_oldest_version(&keyspace_expiring_hash(keys, 0)->value);
+    return RDB_VERSION;
 }
 
 void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
@@ -65,12 +73,14 @@ void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *
 {
     char magic[MAGIC_BYTES + 1];
     size_t start = out->size;
-    snprintf(magic, sizeof(magic), "REDIS%04d", RDB_VERSION);
+    uint8_t version = version_needed(keys);
+    if (version == RDB_VERSION_VALKEY) snprintf(magic, sizeof(magic), "VALKEY%03d", version);
+    else snprintf(magic, sizeof(magic), "REDIS%04d", version);
     bytes_put_raw(out, magic, MAGIC_BYTES);
     put_about(out, about);
     rdb_put_libraries(keys, out);
     for (; keys && contents == RDB_ALL_DATA; keys = keyspace_next_database(keys))
-        if (keyspace_count(keys) > 0) put_database(keys, out);
+        if (keyspace_count(keys) > 0) put_database(keys, version, out);
     bytes_put_u8(out, RDB_END);
     bytes_put_u64(out, crc64_of(out->bytes + start, out->size - start));
 }
@@ -188,21 +198,16 @@ static bool refuse_value(Reading *reading, uint8_t type, Slice name)
                   "%s holds a module value, and modules are not supported: delete the key, and "
                   "save again",
                   text_chars(&shown));
-    else if (type >= RDB_HASH_EXPIRING_FIRST && type <= RDB_HASH_EXPIRING_LAST &&
-             reading->version > RDB_VERSION_COMMON)
-        error_set(reading->err,
-                  "%s is a hash with field expiry, which virtual nodes do not support: delete the "
-                  "key or rewrite it without HEXPIRE, and save again",
-                  text_chars(&shown));
     else refuse_cut(reading, text_chars(&shown));
     text_deinit(&shown);
     return false;
 }
 
-static bool read_key(Reading *reading, uint8_t type)
+static bool read_key(Reading *reading, uint8_t mark)
 {
     Value value;
     ByteReader *in = &reading->in;
+    RdbType type = rdb_type_named(mark, reading->version);
     Slice name = rdb_get_string(in, &reading->name);
     if (in->failed) return refuse_cut(reading, "the name of a key");
     size_t start = in->at;
@@ -210,15 +215,16 @@ static bool read_key(Reading *reading, uint8_t type)
     Slice body = {(const char *)in->bytes + start, (uint32_t)(in->at - start)};
     if (!in->failed && rdb_type_since(type) > RDB_VERSION) {
         reading->older.size = 0;
-        rdb_put_value(&value, &reading->older);
-        type = (uint8_t)rdb_type_of(&value);
+        rdb_put_value(&value, RDB_VERSION, &reading->older);
+        type = rdb_type_of(&value, RDB_VERSION);
         body = (Slice){(const char *)reading->older.bytes, (uint32_t)reading->older.size};
     }
-    value_free(reading->mem, &value);
-    if (in->failed) return refuse_value(reading, type, name);
-    RdbKey key = {reading->database, name, reading->expire_ms, type, body};
+    RdbKey key = {reading->database, name, reading->expire_ms, (uint8_t)type, body, &value};
     reading->expire_ms = 0;
-    return reading->reader->take_key(reading->reader->state, &key, reading->err);
+    bool fine = in->failed ? refuse_value(reading, mark, name)
+                           : reading->reader->take_key(reading->reader->state, &key, reading->err);
+    value_free(reading->mem, &value);
+    return fine;
 }
 
 /* One part of the file, whose mark has been read. */

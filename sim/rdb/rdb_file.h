@@ -15,7 +15,7 @@ typedef struct RdbAbout {
 } RdbAbout;
 
 typedef enum RdbContents { RDB_ALL_DATA, RDB_FUNCTIONS_ONLY } RdbContents;
-/* `keys` is database 0. */
+/* `keys` is database 0. The file has version 10, which all servers read, unless hash fields expire. */
 void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
                     ByteWriter *out);
 
@@ -25,6 +25,7 @@ typedef struct RdbKey {
     uint64_t expire_ms; /* Unix; 0: never */
     uint8_t type;       /* of an encoding that 7.0 reads, and ... */
     Slice body;         /* ... the value in it: with a seal, a payload for RESTORE */
+    Value *value;       /* the same, and with the expiry of its fields; may be changed */
 } RdbKey;
 
 /* Who gets what is read, in order. False ends the reading, with a sentence in *err. */

@@ -1,4 +1,4 @@
-/* rdb_read.c -- a value in any encoding that redis-servers up to 7.0 have written (rdb.c). */
+/* rdb_read.c -- a value in any encoding that Redis and Valkey have written (rdb.c). */
 #include "sim/rdb/packed.h"
 #include "sim/rdb/rdb_value.h"
 #include "sim/store/dict.h"
@@ -152,13 +152,22 @@ static void unpack_zset(Reading *reading, PackedForm form, Zset *zset)
 
 /* --- the whole --- */
 
-uint8_t rdb_type_since(uint8_t type)
+RdbType rdb_type_named(uint8_t byte, uint32_t version)
 {
-    if (type <= RDB_STREAM_LISTPACKS_2) return RDB_VERSION;
-    return type <= RDB_STREAM_LISTPACKS_3 ? RDB_VERSION_COMMON : RDB_VERSION_REDIS;
+    return (RdbType)(version == RDB_VERSION_VALKEY && byte > RDB_STREAM_LISTPACKS_3
+                         ? RDB_VALKEY + byte
+                         : byte);
 }
 
-static ValueType type_of(uint8_t type)
+uint8_t rdb_type_since(RdbType type)
+{
+    if (type <= RDB_STREAM_LISTPACKS_2) return RDB_VERSION;
+    if (type <= RDB_STREAM_LISTPACKS_3) return RDB_VERSION_COMMON;
+    if (type <= RDB_HASH_LISTPACK_EX) return RDB_VERSION_FIELDS;
+    return type < RDB_VALKEY ? RDB_VERSION_REDIS : RDB_VERSION_VALKEY;
+}
+
+static ValueType type_of(int type)
 {
     switch (type) {
     case RDB_STRING: return VALUE_STRING;
@@ -176,6 +185,11 @@ static ValueType type_of(uint8_t type)
     case RDB_HASH:
     case RDB_HASH_ZIPMAP:
     case RDB_HASH_ZIPLIST:
+    case RDB_HASH_METADATA_RC:
+    case RDB_HASH_LISTPACK_EX_RC:
+    case RDB_HASH_METADATA:
+    case RDB_HASH_LISTPACK_EX:
+    case RDB_HASH_2:
     case RDB_HASH_LISTPACK: return VALUE_HASH;
     case RDB_STREAM_LISTPACKS:
     case RDB_STREAM_LISTPACKS_2:
@@ -214,22 +228,28 @@ static void read_value(Reading *reading, RdbType type, Value *value)
     case RDB_STREAM_LISTPACKS_4:
         rdb_get_stream(reading->in, type, value->u.stream, reading->mem);
         break;
+    case RDB_HASH_METADATA_RC:
+    case RDB_HASH_LISTPACK_EX_RC:
+    case RDB_HASH_METADATA:
+    case RDB_HASH_LISTPACK_EX:
+    case RDB_HASH_2: rdb_get_expiring_hash(reading->in, type, value->u.hash, reading->mem); break;
+    case RDB_VALKEY:
     case RDB_MODULE:
     case RDB_MODULE_2: reading->in->failed = true; break;
     }
 }
 
-void rdb_get_value(ByteReader *in, uint8_t type, Value *value, Mem *mem)
+void rdb_get_value(ByteReader *in, RdbType type, Value *value, Mem *mem)
 {
     Reading reading = {.in = in, .words = {{.mem = mem}, {.mem = mem}}, .mem = mem};
-    ValueType kind = type_of(type);
+    ValueType kind = type_of((int)type);
     *value = (Value){0};
     if (in->failed || kind == VALUE_NONE) {
         in->failed = true;
         return;
     }
     *value = value_create(mem, kind);
-    read_value(&reading, (RdbType)type, value);
+    read_value(&reading, type, value);
     if (kind != VALUE_STREAM && value_count(value) == 0) in->failed = true; /* no key is empty */
     text_deinit(&reading.words[0]);
     text_deinit(&reading.words[1]);

@@ -77,17 +77,19 @@ static void put_node(const StreamNode *node, ByteWriter *out)
     bytes_deinit(&block);
 }
 
-static void put_consumer(const XGroup *group, const XConsumer *consumer, ByteWriter *out)
+static void put_consumer(const XGroup *group, const XConsumer *consumer, RdbType type,
+                         ByteWriter *out)
 {
     rdb_put_string(out, blob_slice(consumer->name));
     bytes_put_u64(out, consumer->seen_ms);
+    if (type >= RDB_STREAM_LISTPACKS_3) bytes_put_u64(out, consumer->seen_ms);
     rdb_put_length(out, consumer->pending);
     for (uint32_t i = 0; i < group->pending.count; i++)
         if (group->pending.items[i].consumer == consumer->number)
             put_raw_id(group->pending.items[i].id, out);
 }
 
-static void put_group(const XGroup *group, ByteWriter *out)
+static void put_group(const XGroup *group, RdbType type, ByteWriter *out)
 {
     rdb_put_string(out, blob_slice(group->name));
     put_id(group->last, out);
@@ -101,10 +103,17 @@ static void put_group(const XGroup *group, ByteWriter *out)
     }
     rdb_put_length(out, group->consumers.count);
     for (uint32_t i = 0; i < group->consumers.count; i++)
-        put_consumer(group, &group->consumers.items[i], out);
+        put_consumer(group, &group->consumers.items[i], type, out);
 }
 
-void rdb_put_stream(Stream *stream, ByteWriter *out)
+/* The defaults of XADD IDMP, no producers, and no statistics. */
+static void put_producers(ByteWriter *out)
+{
+    static const uint8_t lengths[] = {100, 100, 0, 0, 0};
+    for (uint32_t i = 0; i < ARRAY_LENGTH(lengths); i++) rdb_put_length(out, lengths[i]);
+}
+
+void rdb_put_stream(Stream *stream, RdbType type, ByteWriter *out)
 {
     const StreamEntry *first = xstream_first(stream);
     rdb_put_length(out, stream->nodes.count);
@@ -115,7 +124,9 @@ void rdb_put_stream(Stream *stream, ByteWriter *out)
     put_id(stream->history.max_deleted, out);
     rdb_put_length(out, stream->history.added);
     rdb_put_length(out, stream->groups.count);
-    for (uint32_t i = 0; i < stream->groups.count; i++) put_group(&stream->groups.items[i], out);
+    for (uint32_t i = 0; i < stream->groups.count; i++)
+        put_group(&stream->groups.items[i], type, out);
+    if (type == RDB_STREAM_LISTPACKS_4) put_producers(out);
 }
 
 /* --- reading --- */

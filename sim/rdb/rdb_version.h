@@ -1,9 +1,7 @@
 /* rdb_version.h -- which server can read the files, copies and payloads of which other one (protocol.md §13.7).
  *
  * A server is known by the version of the format that it writes. It reads that version and older ones. Redis and
- * Valkey have version 11 in common, and have counted on their own since then.
- *
- * Simplified: only the number differs. Values are written in the encodings of version 10, which all servers read. */
+ * Valkey have version 11 in common, and have counted on their own since then. */
 #ifndef RDB_RDB_VERSION_H
 #define RDB_RDB_VERSION_H
 
@@ -11,6 +9,7 @@
 
 #define RDB_VERSION        10 /* of Redis 7.0 */
 #define RDB_VERSION_COMMON 11 /* of Redis 7.2 and Valkey 8 */
+#define RDB_VERSION_FIELDS 12 /* of Redis 7.4, in which hash fields can expire */
 #define RDB_VERSION_REDIS  13 /* of Redis 8.6 */
 #define RDB_VERSION_VALKEY 80 /* of Valkey 9 */
 

@@ -1,4 +1,4 @@
-/* rdb_write.c -- a value as redis-server 7.0 writes it (rdb.c, quicklist.c). */
+/* rdb_write.c -- a value as a server of a given RDB version writes it (rdb.c, quicklist.c). */
 #include "sim/base/assert.h"
 #include "sim/rdb/rdb_value.h"
 #include "sim/store/dict.h"
@@ -9,17 +9,34 @@
 
 #include <string.h>
 
-RdbType rdb_type_of(const Value *value)
+static RdbType set_type(const Value *value, uint8_t version)
 {
-    bool is_loose = value_is_loose(value);
+    if (value_is_intset(value)) return RDB_SET_INTSET;
+    return value_is_loose(value) || version == RDB_VERSION ? RDB_SET : RDB_SET_LISTPACK;
+}
+
+static RdbType hash_type(const Value *value, uint8_t version)
+{
+    bool is_loose = value_is_loose(value), expires = value_has_expiring_fields(value);
+    if (version == RDB_VERSION_VALKEY && expires) return RDB_HASH_2;
+    if (version == RDB_VERSION_REDIS && is_loose && expires) return RDB_HASH_METADATA;
+    if (is_loose) return RDB_HASH;
+    bool is_extended = version == RDB_VERSION_REDIS && dict_history(value->u.hash)->expiries;
+    return is_extended ? RDB_HASH_LISTPACK_EX : RDB_HASH_LISTPACK;
+}
+
+RdbType rdb_type_of(const Value *value, uint8_t version)
+{
     switch (value->type) {
     case VALUE_NONE: break;
     case VALUE_STRING: return RDB_STRING;
     case VALUE_LIST: return RDB_LIST_QUICKLIST_2;
-    case VALUE_SET: return is_loose ? RDB_SET : RDB_SET_INTSET;
-    case VALUE_ZSET: return is_loose ? RDB_ZSET_2 : RDB_ZSET_LISTPACK;
-    case VALUE_HASH: return is_loose ? RDB_HASH : RDB_HASH_LISTPACK;
-    case VALUE_STREAM: return RDB_STREAM_LISTPACKS_2;
+    case VALUE_SET: return set_type(value, version);
+    case VALUE_ZSET: return value_is_loose(value) ? RDB_ZSET_2 : RDB_ZSET_LISTPACK;
+    case VALUE_HASH: return hash_type(value, version);
+    case VALUE_STREAM:
+        if (version == RDB_VERSION) return RDB_STREAM_LISTPACKS_2;
+        return version == RDB_VERSION_REDIS ? RDB_STREAM_LISTPACKS_4 : RDB_STREAM_LISTPACKS_3;
     }
     SIM_ASSERT(value->type != VALUE_NONE);
     return RDB_STRING;
@@ -44,16 +61,16 @@ static void put_dict(const Dict *dict, bool values, ByteWriter *out)
     }
 }
 
-static void put_hash_listpack(const Dict *dict, ByteWriter *out)
+static void put_dict_listpack(const Dict *dict, bool values, ByteWriter *out)
 {
     ByteWriter block = {.mem = out->mem};
     uint32_t at = 0;
     size_t start = listpack_begin(&block);
     for (const DictEntry *entry; (entry = dict_next(dict, &at));) {
         listpack_add(&block, blob_slice(entry->field));
-        listpack_add(&block, blob_slice(entry->value));
+        if (values) listpack_add(&block, blob_slice(entry->value));
     }
-    listpack_end(&block, start, 2 * dict_count(dict));
+    listpack_end(&block, start, (values ? 2 : 1) * dict_count(dict));
     put_block(&block, out);
 }
 
@@ -99,18 +116,19 @@ static void put_zset(const Zset *zset, ByteWriter *out)
 #define INTEGER_MOST 0x1p62
 
 /* As an integer if it is one that is not too large. */
-static void add_score(ByteWriter *block, double score, Text *digits)
+static void add_score(ByteWriter *block, double score, uint8_t version, Text *digits)
 {
     if (score >= -INTEGER_MOST && score <= INTEGER_MOST && score == (double)(int64_t)score) {
         listpack_add_integer(block, (int64_t)score);
         return;
     }
     text_clear(digits);
-    number_append_double(digits, score);
+    if (version == RDB_VERSION) number_append_double(digits, score);
+    else number_append_shortest(digits, score);
     listpack_add(block, (Slice){text_chars(digits), digits->size});
 }
 
-static void put_zset_listpack(const Zset *zset, ByteWriter *out)
+static void put_zset_listpack(const Zset *zset, uint8_t version, ByteWriter *out)
 {
     ByteWriter block = {.mem = out->mem};
     Text digits = {.mem = out->mem};
@@ -118,7 +136,7 @@ static void put_zset_listpack(const Zset *zset, ByteWriter *out)
     for (uint32_t i = 0; i < zset_count(zset); i++) {
         ZsetItem item = zset_at(zset, i);
         listpack_add(&block, item.member);
-        add_score(&block, item.score, &digits);
+        add_score(&block, item.score, version, &digits);
     }
     listpack_end(&block, start, 2 * zset_count(zset));
     text_deinit(&digits);
@@ -127,8 +145,7 @@ static void put_zset_listpack(const Zset *zset, ByteWriter *out)
 
 /* --- lists --- */
 
-#define NODE_BYTES   8192 /* list-max-listpack-size -2 */
-#define NODE_RESERVE 8    /* what an element may need beside its bytes, as quicklist.c reckons */
+#define NODE_RESERVE 8 /* what an element may need beside its bytes, as quicklist.c reckons */
 #define NODE_PACKED  2
 
 /* How many elements from `first` on fit into one node, when they came from that side. */
@@ -138,7 +155,7 @@ static uint32_t fitting(const List *list, uint32_t first)
     uint32_t at = first;
     for (; at < list_count(list); at++) {
         Slice item = list_at(list, at);
-        if (at > first && size + item.size + NODE_RESERVE > NODE_BYTES) break;
+        if (at > first && size + item.size + NODE_RESERVE > LIST_NODE_BYTES) break;
         size += listpack_word_size(item);
     }
     return at - first;
@@ -160,25 +177,27 @@ static void put_list(const List *list, ByteWriter *out)
     }
 }
 
-void rdb_put_value(const Value *value, ByteWriter *out)
+void rdb_put_value(const Value *value, uint8_t version, ByteWriter *out)
 {
-    bool is_loose = value_is_loose(value);
+    RdbType type = rdb_type_of(value, version);
     switch (value->type) {
     case VALUE_NONE: break;
     case VALUE_STRING: rdb_put_string(out, blob_slice(value->u.string)); break;
     case VALUE_LIST: put_list(value->u.list, out); break;
     case VALUE_SET:
-        if (is_loose) put_dict(value->u.set, false, out);
+        if (type == RDB_SET) put_dict(value->u.set, false, out);
+        else if (type == RDB_SET_LISTPACK) put_dict_listpack(value->u.set, false, out);
         else put_intset(value->u.set, out);
         break;
     case VALUE_ZSET:
-        if (is_loose) put_zset(value->u.zset, out);
-        else put_zset_listpack(value->u.zset, out);
+        if (type == RDB_ZSET_2) put_zset(value->u.zset, out);
+        else put_zset_listpack(value->u.zset, version, out);
         break;
     case VALUE_HASH:
-        if (is_loose) put_dict(value->u.hash, true, out);
-        else put_hash_listpack(value->u.hash, out);
+        if (type == RDB_HASH) put_dict(value->u.hash, true, out);
+        else if (type == RDB_HASH_LISTPACK) put_dict_listpack(value->u.hash, true, out);
+        else rdb_put_expiring_hash(value->u.hash, type, out);
         break;
-    case VALUE_STREAM: rdb_put_stream(value->u.stream, out); break;
+    case VALUE_STREAM: rdb_put_stream(value->u.stream, type, out); break;
     }
 }

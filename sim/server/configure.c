@@ -7,6 +7,7 @@
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
 #include "sim/config/settings.h"
+#include "sim/server/field_expiry.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
 
@@ -269,7 +270,11 @@ void configure_keyspaces(Server *server)
                           .hash_value = kept_number(server, "hash-max-listpack-value"),
                           .zset_entries = kept_number(server, "zset-max-listpack-entries"),
                           .zset_value = kept_number(server, "zset-max-listpack-value"),
-                          .set_entries = kept_number(server, "set-max-intset-entries")};
+                          .set_entries = kept_number(server, "set-max-intset-entries"),
+                          .set_packed_entries =
+                              configure_number(server, "set-max-listpack-entries", 0),
+                          .set_packed_value = configure_number(server, "set-max-listpack-value", 0),
+                          .version = server->parts.node->cfg.version};
     keyspace_set_limits(server->parts.keys, &limits);
 }
 
@@ -385,6 +390,7 @@ void config_resetstat(Request *request)
     Server *server = request->server;
     server->commands = server->connections = server->expired = 0;
     server->hits = server->misses = server->rejected = server->evicted = 0;
+    field_expiry_reset_stats(server);
     repl_reset_stats(server->parts.repl);
     callstats_clear(&server->callstats, server->mem);
     array_clear(&server->errors.words);

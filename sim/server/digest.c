@@ -4,6 +4,7 @@
  *
  * What has an order is mixed in, one after the other; members of sets are added by XOR. */
 #include "sim/base/sha1.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/dict.h"
 #include "sim/store/list.h"
@@ -30,24 +31,37 @@ static void mix(uint8_t digest[SHA1_SIZE], Slice bytes)
 }
 
 /* A field with its value, or a member with its score. */
-static void add_pair(uint8_t digest[SHA1_SIZE], Slice first, Slice second)
+static void add_pair(uint8_t digest[SHA1_SIZE], Slice first, Slice second, bool expires)
 {
     uint8_t pair[SHA1_SIZE] = {0};
     mix(pair, first);
     mix(pair, second);
+    if (expires) add(pair, slice_of("!!hexpire!!"));
     add(digest, (Slice){(const char *)pair, SHA1_SIZE});
 }
 
-static void mix_zset(uint8_t digest[SHA1_SIZE], const Zset *zset, Mem *mem)
+static void mix_zset(uint8_t digest[SHA1_SIZE], const Zset *zset, const Request *request)
 {
-    Text score = {.mem = mem};
+    Text score = {.mem = request->server->mem};
     for (uint32_t i = 0; i < zset_count(zset); i++) {
         ZsetItem item = zset_at(zset, i);
         text_clear(&score);
-        number_append_double(&score, item.score);
-        add_pair(digest, item.member, (Slice){text_chars(&score), score.size});
+        number_append_score(&score, item.score, request->env->rules);
+        add_pair(digest, item.member, (Slice){text_chars(&score), score.size}, false);
     }
     text_deinit(&score);
+}
+
+/* Redis includes expired fields, and whether a field has an expiry. Valkey does neither. */
+static void mix_hash(uint8_t digest[SHA1_SIZE], const Dict *hash, const Request *request)
+{
+    uint32_t at = 0;
+    bool is_redis = rule_on(request->env->rules, RULE_FIELDS_EXPIRE_ON_ACCESS);
+    for (const DictEntry *entry; (entry = dict_next(hash, &at));) {
+        if (!is_redis && dict_entry_is_expired(entry, request->now_ms)) continue;
+        add_pair(digest, blob_slice(entry->field), blob_slice(entry->value),
+                 is_redis && entry->expire_ms != 0);
+    }
 }
 
 static void mix_stream(uint8_t digest[SHA1_SIZE], const Stream *stream, Mem *mem)
@@ -79,7 +93,7 @@ static uint8_t type_number(ValueType type)
     return 0;
 }
 
-static void mix_key(uint8_t digest[SHA1_SIZE], const Key *key, Mem *mem)
+static void mix_key(uint8_t digest[SHA1_SIZE], const Key *key, const Request *request)
 {
     const Value *value = &key->value;
     char type[4] = {0, 0, 0, (char)type_number(value->type)};
@@ -96,12 +110,9 @@ static void mix_key(uint8_t digest[SHA1_SIZE], const Key *key, Mem *mem)
         for (const DictEntry *entry; (entry = dict_next(value->u.set, &at));)
             add(digest, blob_slice(entry->field));
         break;
-    case VALUE_ZSET: mix_zset(digest, value->u.zset, mem); break;
-    case VALUE_STREAM: mix_stream(digest, value->u.stream, mem); break;
-    case VALUE_HASH:
-        for (const DictEntry *entry; (entry = dict_next(value->u.hash, &at));)
-            add_pair(digest, blob_slice(entry->field), blob_slice(entry->value));
-        break;
+    case VALUE_ZSET: mix_zset(digest, value->u.zset, request); break;
+    case VALUE_STREAM: mix_stream(digest, value->u.stream, request->server->mem); break;
+    case VALUE_HASH: mix_hash(digest, value->u.hash, request); break;
     }
     if (key->expire_ms != 0) add(digest, slice_of("!!expire!!"));
 }
@@ -122,7 +133,7 @@ void debug_digest_value(Request *request)
     for (uint32_t i = 2; i < request->argc; i++) {
         uint8_t digest[SHA1_SIZE] = {0};
         const Key *key = keyspace_find(keys, request->argv[i]);
-        if (key) mix_key(digest, key, request->server->mem);
+        if (key) mix_key(digest, key, request);
         reply_digest(&request->client->reply, digest);
     }
 }
@@ -133,7 +144,7 @@ void debug_digest_value(Request *request)
 #define DIGEST_HASHES (4 * SIM_US)
 
 /* The keys have no order; the databases have one, and each its number. */
-static void add_database(uint8_t digest[SHA1_SIZE], const Keyspace *keys, Server *server)
+static void add_database(uint8_t digest[SHA1_SIZE], const Keyspace *keys, const Request *request)
 {
     uint32_t db = keyspace_number(keys);
     char number[4] = {(char)(db >> 24), (char)(db >> 16), (char)(db >> 8), (char)db};
@@ -142,8 +153,8 @@ static void add_database(uint8_t digest[SHA1_SIZE], const Keyspace *keys, Server
     for (const Key *key = NULL; (key = keyspace_next(keys, key));) {
         uint8_t own[SHA1_SIZE] = {0};
         mix(own, (Slice){key->name, key->size});
-        mix_key(own, key, server->mem);
-        server->extra_cost += DIGEST_HASHES * (1 + value_count(&key->value));
+        mix_key(own, key, request);
+        request->server->extra_cost += DIGEST_HASHES * (1 + value_count(&key->value));
         add(digest, (Slice){(const char *)own, SHA1_SIZE});
     }
 }
@@ -153,6 +164,6 @@ void debug_digest(Request *request)
     Server *server = request->server;
     uint8_t digest[SHA1_SIZE] = {0};
     for (const Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
-        add_database(digest, keys, server);
+        add_database(digest, keys, request);
     reply_digest(&request->client->reply, digest);
 }

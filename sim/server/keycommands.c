@@ -99,6 +99,19 @@ static void append_zset(const Key *key, Text *out)
     }
 }
 
+static void append_field_times(const Key *key, Text *out)
+{
+    uint32_t at = 0;
+    for (const DictEntry *entry; (entry = dict_next(key->value.u.hash, &at));) {
+        if (entry->expire_ms == 0) continue;
+        begin(out, "HPEXPIREAT", key, 4);
+        put_number(out, (int64_t)entry->expire_ms);
+        put_text(out, "FIELDS");
+        put_text(out, "1");
+        put(out, blob_slice(entry->field));
+    }
+}
+
 static void append_hash(const Key *key, Text *out)
 {
     uint32_t at = 0, count = dict_count(key->value.u.hash);
@@ -108,6 +121,7 @@ static void append_hash(const Key *key, Text *out)
         put(out, blob_slice(entry->field));
         put(out, blob_slice(entry->value));
     }
+    if (value_has_expiring_fields(&key->value)) append_field_times(key, out);
 }
 
 /* --- streams --- */
@@ -190,7 +204,7 @@ static void append_stream(const Key *key, Text *out)
 static void append_restore(const Key *key, Text *out)
 {
     ByteWriter payload = {.mem = out->mem};
-    rdb_dump(&key->value, RDB_VERSION, &payload); /* a replica of any version reads it */
+    rdb_dump(&key->value, rdb_oldest_version(&key->value), &payload); /* replicas may be older */
     begin(out, "RESTORE", key, 3);
     put_text(out, "0");
     put(out, (Slice){(const char *)payload.bytes, (uint32_t)payload.size});

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/hash.h"
+#include "sim/store/listpack.h"
 
 #include <string.h>
 
@@ -11,10 +12,12 @@
 
 struct Dict {
     ARRAY_OF(DictEntry) entries;
-    uint32_t *index; /* by hash: number of an entry, or INDEX_EMPTY */
-    uint32_t places; /* of the index; at least twice as many as entries */
-    uint32_t used;   /* entries that are not gaps */
-    uint64_t bytes;
+    uint32_t *index;   /* by hash: number of an entry, or INDEX_EMPTY */
+    uint32_t places;   /* of the index; at least twice as many as entries */
+    uint32_t used;     /* entries that are not gaps */
+    uint32_t expiring; /* entries with an expiry */
+    uint64_t due_ms;   /* a lower bound of their times */
+    uint64_t bytes, field_bytes, packed_bytes;
     DictHistory history;
 };
 
@@ -43,6 +46,21 @@ uint32_t dict_count(const Dict *dict)
 uint64_t dict_bytes(const Dict *dict)
 {
     return dict->bytes;
+}
+
+uint64_t dict_field_bytes(const Dict *dict)
+{
+    return dict->field_bytes;
+}
+
+uint64_t dict_packed_bytes(const Dict *dict)
+{
+    return dict->packed_bytes;
+}
+
+static uint32_t packed_size(Slice value)
+{
+    return value.size > 0 ? listpack_word_size(value) : 0;
 }
 
 const DictHistory *dict_history(const Dict *dict)
@@ -137,6 +155,8 @@ DictEntry *dict_need(Dict *dict, Slice field, bool *added, Mem *mem)
     index_put(dict, hash, dict->entries.count - 1);
     dict->used++;
     dict->bytes += field.size;
+    dict->field_bytes += field.size;
+    dict->packed_bytes += listpack_word_size(field);
     note_field(&dict->history, field, dict->used);
     return &dict->entries.items[dict->entries.count - 1];
 }
@@ -145,6 +165,7 @@ void dict_set_value(Dict *dict, DictEntry *entry, Slice value, Mem *mem)
 {
     Blob old = entry->value;
     dict->bytes = dict->bytes - old.size + value.size;
+    dict->packed_bytes = dict->packed_bytes - packed_size(blob_slice(old)) + packed_size(value);
     if (value.size > dict->history.longest) dict->history.longest = value.size;
     entry->value = blob_copy(mem, value); /* first the copy: value may lie in the old one */
     blob_free(mem, &old);
@@ -156,6 +177,10 @@ bool dict_remove(Dict *dict, Slice field, Mem *mem)
     if (place == UINT32_MAX) return false;
     DictEntry *entry = &dict->entries.items[dict->index[place]];
     dict->bytes -= (uint64_t)entry->field.size + entry->value.size;
+    dict->field_bytes -= entry->field.size;
+    dict->packed_bytes -=
+        (uint64_t)listpack_word_size(field) + packed_size(blob_slice(entry->value));
+    if (dict->expiring > 0) dict_set_expiry(dict, entry, 0);
     blob_free(mem, &entry->field);
     blob_free(mem, &entry->value);
     entry->used = false;
@@ -182,4 +207,43 @@ const DictEntry *dict_at(const Dict *dict, uint32_t index)
     const DictEntry *entry = dict_next(dict, &at);
     for (uint32_t i = 0; i < index; i++) entry = dict_next(dict, &at);
     return entry;
+}
+
+/* --- hash fields that expire --- */
+
+void dict_set_expiry(Dict *dict, DictEntry *entry, uint64_t expire_ms)
+{
+    if (entry->expire_ms != 0) dict->expiring--;
+    entry->expire_ms = expire_ms;
+    if (expire_ms == 0) return;
+    if (dict->expiring == 0 || expire_ms < dict->due_ms) dict->due_ms = expire_ms;
+    dict->expiring++;
+    dict->history.expiries = true;
+}
+
+uint32_t dict_expiring_count(const Dict *dict)
+{
+    return dict->expiring;
+}
+
+uint64_t dict_due_ms(const Dict *dict)
+{
+    return dict->expiring > 0 ? dict->due_ms : UINT64_MAX;
+}
+
+uint32_t dict_list_expired(Dict *dict, uint64_t now_ms, uint32_t most, Slices *names, Mem *mem)
+{
+    uint32_t at = 0, count = 0;
+    uint64_t due_ms = UINT64_MAX;
+    for (const DictEntry *entry; (entry = dict_next(dict, &at));) {
+        if (dict_entry_is_expired(entry, now_ms)) {
+            if (count == most) return count; /* the old bound still holds */
+            array_push(mem, names, blob_slice(entry->field));
+            count++;
+        } else if (entry->expire_ms != 0 && entry->expire_ms < due_ms) {
+            due_ms = entry->expire_ms;
+        }
+    }
+    dict->due_ms = due_ms;
+    return count;
 }

@@ -5,12 +5,16 @@
 #ifndef STORE_DICT_H
 #define STORE_DICT_H
 
+#include "sim/base/resp.h"
 #include "sim/store/value.h"
 
 typedef struct DictEntry {
     Blob field;
     Blob value;
-    double score; /* sorted sets */
+    union {
+        double score;       /* sorted sets */
+        uint64_t expire_ms; /* hashes: Unix ms, 0 for never; set by dict_set_expiry */
+    };
     uint64_t hash;
     bool used;
 } DictEntry;
@@ -20,6 +24,7 @@ typedef struct DictHistory {
     uint32_t most;    /* entries */
     uint32_t longest; /* bytes of a field or value */
     bool texts;       /* some field was no integer */
+    bool expiries;    /* some field had an expiry */
     uint8_t width;    /* bytes that the widest integer needs: 2, 4 or 8 */
 } DictHistory;
 
@@ -38,5 +43,22 @@ const DictEntry *dict_at(const Dict *dict, uint32_t index); /* the index-th in o
 uint64_t dict_bytes(const Dict *dict);                      /* fields and values */
 const DictHistory *dict_history(const Dict *dict);
 void dict_set_history(Dict *dict, DictHistory history); /* of a copy, before it is filled */
+uint64_t dict_field_bytes(const Dict *dict);
+/* The sizes of the fields, and of the values that are not empty, as elements of a listpack. */
+uint64_t dict_packed_bytes(const Dict *dict);
+
+/* --- hash fields that expire --- */
+
+static inline bool dict_entry_is_expired(const DictEntry *entry, uint64_t now_ms)
+{
+    return entry->expire_ms != 0 && entry->expire_ms < now_ms;
+}
+void dict_set_expiry(Dict *dict, DictEntry *entry, uint64_t expire_ms);
+uint32_t dict_expiring_count(const Dict *dict);
+/* No field expires earlier than this; UINT64_MAX if none has an expiry. */
+uint64_t dict_due_ms(const Dict *dict);
+/* Appends the names of up to `most` expired fields, which the caller must then remove. Returns their number. Each name
+ * is valid until its field is removed. */
+uint32_t dict_list_expired(Dict *dict, uint64_t now_ms, uint32_t most, Slices *names, Mem *mem);
 
 #endif

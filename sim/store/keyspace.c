@@ -9,6 +9,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
+#include "sim/store/dict.h"
 #include "sim/store/journal.h"
 
 #include <inttypes.h>
@@ -43,6 +44,7 @@ typedef struct Shared {
     bool wants_changes;
     KeyChanges changes;
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
+    FieldExpiry field_expiry;
 } Shared;
 
 struct Keyspace {
@@ -55,6 +57,7 @@ struct Keyspace {
     uint32_t places;
     uint32_t count, expires;
     SlotTable *slots; /* &no_keys until there is one */
+    ARRAY_OF(Key *) expiring_hashes;
     ARRAY_OF(Watch) watches;
     uint32_t watches_used;
     Journal journal;
@@ -117,6 +120,7 @@ static void free_database(Keyspace *keyspace)
         blob_free(keyspace->mem, &keyspace->watches.items[i].name);
     }
     array_deinit(keyspace->mem, &keyspace->watches);
+    array_deinit(keyspace->mem, &keyspace->expiring_hashes);
     keyspace_clear_libraries(keyspace);
     array_deinit(keyspace->mem, &keyspace->libraries);
     blob_free(keyspace->mem, &keyspace->open_slots);
@@ -265,6 +269,45 @@ KeyChanges *keyspace_changes(Keyspace *keyspace)
     return &keyspace->shared->changes;
 }
 
+/* --- hashes with fields that expire --- */
+
+static void track_fields(Keyspace *keyspace, Key *key)
+{
+    FieldExpiry *state = &keyspace->shared->field_expiry;
+    uint64_t due_ms = dict_due_ms(key->value.u.hash);
+    if (state->hash_count == 0 || due_ms < state->due_ms) state->due_ms = due_ms;
+    if (key->expiring_rank > 0) return;
+    array_push(keyspace->mem, &keyspace->expiring_hashes, key);
+    key->expiring_rank = keyspace->expiring_hashes.count;
+    state->hash_count++;
+}
+
+static void untrack_fields(Keyspace *keyspace, Key *key)
+{
+    if (key->expiring_rank == 0) return;
+    Key *last = keyspace->expiring_hashes.items[--keyspace->expiring_hashes.count];
+    keyspace->expiring_hashes.items[key->expiring_rank - 1] = last;
+    last->expiring_rank = key->expiring_rank;
+    key->expiring_rank = 0;
+    keyspace->shared->field_expiry.hash_count--;
+}
+
+uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace)
+{
+    return keyspace->expiring_hashes.count;
+}
+
+Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index)
+{
+    SIM_ASSERT(index < keyspace->expiring_hashes.count);
+    return keyspace->expiring_hashes.items[index];
+}
+
+FieldExpiry *keyspace_field_expiry(Keyspace *keyspace)
+{
+    return &keyspace->shared->field_expiry;
+}
+
 /* --- keys --- */
 
 static Slice name_of(const Key *key)
@@ -350,6 +393,7 @@ static uint64_t memory_of(const Key *key)
 static void unlink_key(Keyspace *keyspace, Key *key)
 {
     keyspace->shared->memory -= key->memory;
+    untrack_fields(keyspace, key);
     Key **place = place_of(keyspace, key->hash);
     while (*place != key) place = &(*place)->table_next;
     *place = key->table_next;
@@ -397,6 +441,8 @@ void keyspace_touch(Keyspace *keyspace, Key *key)
     uint64_t memory = memory_of(key);
     keyspace->shared->memory += memory - key->memory;
     key->memory = memory;
+    if (value_has_expiring_fields(&key->value)) track_fields(keyspace, key);
+    else untrack_fields(keyspace, key);
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
 }

@@ -32,6 +32,8 @@ typedef struct Key {
     uint64_t touched_ms; /* last access, for OBJECT IDLETIME */
     uint64_t memory;     /* what it counts in keyspace_memory */
     uint32_t used_min;   /* eviction.h: minute of the last use that was counted; 0 never */
+    uint32_t
+        expiring_rank; /* 1 + its index among the hashes with fields that expire; 0: it is none */
     uint8_t frequency;
     uint64_t hash;
     struct Key *slot_prev, *slot_next; /* keys of one slot, oldest first */
@@ -125,6 +127,15 @@ Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
 uint32_t *keyspace_expiry_place(Keyspace *keyspace); /* where the expiry cycle continues */
 /* All keys, slot by slot: the first after NULL; NULL at the end. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
+/* Hashes with fields that expire, as of their last keyspace_touch. The last takes the place of one that leaves. */
+uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
+Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);
+typedef struct FieldExpiry { /* of all databases */
+    uint32_t hash_count;
+    uint64_t due_ms;                    /* no field expires earlier */
+    uint64_t expired, expired_by_cycle; /* fields, for INFO */
+} FieldExpiry;
+FieldExpiry *keyspace_field_expiry(Keyspace *keyspace);
 /* WATCH: a watch is touched by every creation, change, expiry or deletion of its name, whether the
  * key exists or not (touchWatchedKey). Numbers are reused after keyspace_unwatch. */
 uint32_t keyspace_watch(Keyspace *keyspace, Slice name);

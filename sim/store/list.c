@@ -2,6 +2,7 @@
 #include "sim/store/list.h"
 
 #include "sim/base/assert.h"
+#include "sim/store/listpack.h"
 
 #include <string.h>
 
@@ -10,8 +11,23 @@ struct List {
     uint32_t capacity; /* a power of two, or 0 */
     uint32_t head;     /* place of the first */
     uint32_t count;
-    uint64_t bytes;
+    bool is_large;
+    uint64_t bytes, packed_bytes;
 };
+
+static void count_added(List *list, Slice bytes)
+{
+    list->bytes += bytes.size;
+    list->packed_bytes += listpack_word_size(bytes);
+    if (list->packed_bytes + LISTPACK_FRAME > LIST_NODE_BYTES) list->is_large = true;
+}
+
+static void count_removed(List *list, Blob blob)
+{
+    list->bytes -= blob.size;
+    list->packed_bytes -= listpack_word_size(blob_slice(blob));
+    if (list->packed_bytes + LISTPACK_FRAME <= LIST_NODE_BYTES / 2) list->is_large = false;
+}
 
 static uint32_t place_of(const List *list, uint32_t index)
 {
@@ -41,6 +57,16 @@ uint64_t list_bytes(const List *list)
     return list->bytes;
 }
 
+uint64_t list_packed_bytes(const List *list)
+{
+    return list->packed_bytes;
+}
+
+bool list_is_large(const List *list)
+{
+    return list->is_large;
+}
+
 Slice list_at(const List *list, uint32_t index)
 {
     SIM_ASSERT(index < list->count);
@@ -65,7 +91,7 @@ void list_push(List *list, ListEnd end, Slice bytes, Mem *mem)
     if (end == LIST_HEAD) list->head = (list->head + list->capacity - 1) & (list->capacity - 1);
     list->items[place_of(list, end == LIST_HEAD ? 0 : list->count)] = copy;
     list->count++;
-    list->bytes += bytes.size;
+    count_added(list, bytes);
 }
 
 Blob list_pop(List *list, ListEnd end)
@@ -74,7 +100,7 @@ Blob list_pop(List *list, ListEnd end)
     Blob blob = list->items[place_of(list, end == LIST_HEAD ? 0 : list->count - 1)];
     if (end == LIST_HEAD) list->head = (list->head + 1) & (list->capacity - 1);
     list->count--;
-    list->bytes -= blob.size;
+    count_removed(list, blob);
     return blob;
 }
 
@@ -83,7 +109,8 @@ void list_set(List *list, uint32_t index, Slice bytes, Mem *mem)
     SIM_ASSERT(index < list->count);
     Blob *item = &list->items[place_of(list, index)];
     Blob old = *item;
-    list->bytes = list->bytes - old.size + bytes.size;
+    count_removed(list, old);
+    count_added(list, bytes);
     *item = blob_copy(mem, bytes); /* first the copy: bytes may lie in the old one */
     blob_free(mem, &old);
 }
@@ -107,7 +134,7 @@ void list_remove(List *list, uint32_t index, Mem *mem)
         list->items[place_of(list, i)] = list->items[place_of(list, i + 1)];
     }
     list->count--;
-    list->bytes -= removed.size;
+    count_removed(list, removed);
     blob_free(mem, &removed);
 }
 

@@ -4,12 +4,17 @@
 
 #include "sim/store/value.h"
 
+#define LIST_NODE_BYTES 8192 /* list-max-listpack-size -2 */
+
 typedef enum ListEnd { LIST_HEAD, LIST_TAIL } ListEnd;
 
 List *list_create(Mem *mem);
 void list_destroy(List *list, Mem *mem);
 uint32_t list_count(const List *list);
 uint64_t list_bytes(const List *list);
+uint64_t list_packed_bytes(const List *list); /* of its elements in a listpack */
+/* It has outgrown one listpack of 8 KB, and has not shrunk to half of that since. */
+bool list_is_large(const List *list);
 Slice list_at(const List *list, uint32_t index);
 void list_push(List *list, ListEnd end, Slice bytes, Mem *mem);
 Blob list_pop(List *list, ListEnd end); /* the caller frees it; the list is not empty */

@@ -1,7 +1,9 @@
 /* number.c -- numbers in users' data: sums, and doubles as Redis reads and prints them. */
 #include "sim/store/number.h"
 
+#include "sim/config/rule.h"
 #include "sim/store/extended.h"
+#include "sim/store/grisu.h"
 
 #include <errno.h>
 #include <math.h>
@@ -51,6 +53,50 @@ bool number_read_double(Slice text, double *value)
 void number_append_double(Text *out, double value)
 {
     text_append(out, "%.17g", value); /* infinities come out as inf and -inf */
+}
+
+static void append_zeros(Text *out, int count)
+{
+    for (int i = 0; i < count; i++) text_append(out, "0");
+}
+
+/* Chooses between the plain and the scientific notation as the servers do. */
+static void append_decimal(Text *out, const Decimal *decimal)
+{
+    int point = decimal->count + decimal->exponent, magnitude = abs(point - 1);
+    if (decimal->exponent >= 0 && magnitude < decimal->count + 7) {
+        text_append(out, "%s", decimal->digits);
+        append_zeros(out, decimal->exponent);
+    } else if (decimal->exponent >= 0 || (decimal->exponent <= -7 && magnitude >= 4)) {
+        text_append(out, "%c%s%se%+d", decimal->digits[0], decimal->count > 1 ? "." : "",
+                    decimal->digits + 1, point - 1);
+    } else if (point > 0) {
+        text_append(out, "%.*s.%s", point, decimal->digits, decimal->digits + point);
+    } else {
+        text_append(out, "0.");
+        append_zeros(out, -point);
+        text_append(out, "%s", decimal->digits);
+    }
+}
+
+void number_append_shortest(Text *out, double value)
+{
+    if (isnan(value)) {
+        text_append(out, "nan");
+    } else if (isinf(value) ||
+               (value >= -0x1p62 && value <= 0x1p62 && value == (double)(int64_t)value)) {
+        text_append(out, "%.0f", value);
+    } else {
+        Decimal decimal = grisu_digits(value);
+        if (value < 0) text_append(out, "-");
+        append_decimal(out, &decimal);
+    }
+}
+
+void number_append_score(Text *out, double value, const Rules *rules)
+{
+    if (rule_on(rules, RULE_SHORTEST_SCORES)) number_append_shortest(out, value);
+    else number_append_double(out, value);
 }
 
 void number_append_decimals(Text *out, double value)

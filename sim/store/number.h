@@ -8,6 +8,7 @@
 
 #include "sim/base/slice.h"
 #include "sim/base/text.h"
+#include "sim/config/rules.h"
 
 /* a + b with 64 bits of mantissa, to 17 places without trailing zeros. NULL, or the text of the
  * error: "value is not a valid float" or "increment would produce NaN or Infinity". */
@@ -19,6 +20,10 @@ bool number_read_double(Slice text, double *value);
 /* As redis-server 7.0 prints a double (addReplyDouble): "%.17g", so 1.1 is 1.1000000000000001; inf,
  * -inf. */
 void number_append_double(Text *out, double value);
+/* As later versions do (d2string): with the fewest digits, so 1.1 stays 1.1. */
+void number_append_shortest(Text *out, double value);
+/* Whichever of the two a server with these rules uses. */
+void number_append_score(Text *out, double value, const Rules *rules);
 /* Seventeen decimals, zeros at the end left out (addReplyHumanLongDouble); no infinities. */
 void number_append_decimals(Text *out, double value);
 

@@ -82,6 +82,7 @@ static Dict *copy_dict(Mem *mem, const Dict *from)
         bool added;
         DictEntry *copy = dict_need(to, blob_slice(entry->field), &added, mem);
         dict_set_value(to, copy, blob_slice(entry->value), mem);
+        dict_set_expiry(to, copy, entry->expire_ms);
     }
     return to;
 }
@@ -130,6 +131,7 @@ static bool dicts_equal(const Dict *a, const Dict *b)
         const DictEntry *other = dict_find(b, blob_slice(entry->field));
         if (!other || !slice_equal(blob_slice(entry->value), blob_slice(other->value)))
             return false;
+        if (entry->expire_ms != other->expire_ms) return false;
     }
     return true;
 }
@@ -196,7 +198,7 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512, 64, 128, 64, 512};
+    static const ValueLimits usual = {512, 64, 128, 64, 512, 0, 0, PROFILE_REDIS_7_0};
     return value->limits ? value->limits : &usual;
 }
 
@@ -214,9 +216,41 @@ static bool is_small(const DictHistory *history, uint64_t entries, uint64_t long
     return history->most <= entries && history->longest <= longest;
 }
 
-static bool is_intset(const DictHistory *history, uint64_t entries)
+Profile value_version(const Value *value)
 {
-    return history->most <= entries && !history->texts;
+    return limits_of(value)->version;
+}
+
+bool value_is_intset(const Value *value)
+{
+    if (value->type != VALUE_SET) return false;
+    const DictHistory *history = dict_history(value->u.set);
+    return history->most <= limits_of(value)->set_entries && !history->texts;
+}
+
+bool value_has_expiring_fields(const Value *value)
+{
+    return value->type == VALUE_HASH && dict_expiring_count(value->u.hash) > 0;
+}
+
+/* Redis 7.0 has no compact encoding for sets of texts. */
+static bool is_small_set(const DictHistory *history, const ValueLimits *limits)
+{
+    return limits->version != PROFILE_REDIS_7_0 &&
+           is_small(history, limits->set_packed_entries, limits->set_packed_value);
+}
+
+/* Valkey has no compact encoding for fields that expire. */
+static bool is_small_hash(const DictHistory *history, const ValueLimits *limits)
+{
+    if (history->expiries && limits->version == PROFILE_VALKEY_9_1) return false;
+    return is_small(history, limits->hash_entries, limits->hash_value);
+}
+
+static const char *list_encoding(const Value *value)
+{
+    bool is_compact = value_version(value) != PROFILE_REDIS_7_0 && !list_is_large(value->u.list);
+    return is_compact ? "listpack" : "quicklist";
 }
 
 bool value_is_loose(const Value *value)
@@ -227,9 +261,9 @@ bool value_is_loose(const Value *value)
     case VALUE_STRING:
     case VALUE_LIST:
     case VALUE_STREAM: return false;
-    case VALUE_SET: return !is_intset(dict_history(value->u.set), limits->set_entries);
-    case VALUE_HASH:
-        return !is_small(dict_history(value->u.hash), limits->hash_entries, limits->hash_value);
+    case VALUE_SET:
+        return !value_is_intset(value) && !is_small_set(dict_history(value->u.set), limits);
+    case VALUE_HASH: return !is_small_hash(dict_history(value->u.hash), limits);
     case VALUE_ZSET:
         return !is_small(zset_history(value->u.zset), limits->zset_entries, limits->zset_value);
     }
@@ -241,9 +275,13 @@ const char *value_encoding(const Value *value)
     switch (value->type) {
     case VALUE_NONE: return "none";
     case VALUE_STRING: return string_encoding(blob_slice(value->u.string), value->form);
-    case VALUE_LIST: return "quicklist";
-    case VALUE_SET: return value_is_loose(value) ? "hashtable" : "intset";
-    case VALUE_HASH: return value_is_loose(value) ? "hashtable" : "listpack";
+    case VALUE_LIST: return list_encoding(value);
+    case VALUE_SET:
+        if (value_is_loose(value)) return "hashtable";
+        return value_is_intset(value) ? "intset" : "listpack";
+    case VALUE_HASH:
+        if (value_is_loose(value)) return "hashtable";
+        return dict_history(value->u.hash)->expiries ? "listpackex" : "listpack";
     case VALUE_ZSET: return value_is_loose(value) ? "skiplist" : "listpack";
     case VALUE_STREAM: return "stream";
     }

@@ -10,6 +10,7 @@
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
 #include "sim/base/text.h"
+#include "sim/config/rules.h"
 
 typedef enum ValueType {
     VALUE_NONE,
@@ -42,6 +43,8 @@ typedef enum StringForm {
  */
 typedef struct ValueLimits {
     uint64_t hash_entries, hash_value, zset_entries, zset_value, set_entries;
+    uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-* */
+    Profile version; /* whose encodings and memory layout values have */
 } ValueLimits;
 
 typedef struct Value {
@@ -77,10 +80,13 @@ const char *value_type_word(ValueType type);      /* "string", "list", ...; "non
 uint64_t value_bytes(const Value *value);
 /* The same with what its elements need beside their bytes. */
 uint64_t value_memory(const Value *value);
-/* OBJECT ENCODING as redis-server 7.0 says it. Simplified: a change of the limits counts for values
+/* OBJECT ENCODING in the version of its limits. Simplified: a change of the limits counts for values
  * that exist, too. */
 const char *value_encoding(const Value *value);
 /* Each element has memory of its own: a hashtable or skiplist. */
 bool value_is_loose(const Value *value);
+bool value_is_intset(const Value *value);
+bool value_has_expiring_fields(const Value *value);
+Profile value_version(const Value *value);
 
 #endif

@@ -1,0 +1,51 @@
+/* set_options.h -- the options that SET, GETEX and MSETEX share, and in Valkey also HSETEX and HGETEX
+ * (parseExtendedStringArgumentsOrReply). */
+#ifndef COMMANDS_SET_OPTIONS_H
+#define COMMANDS_SET_OPTIONS_H
+
+#include "sim/commands/command.h"
+#include "sim/commands/expiry.h"
+
+typedef enum SetOption {
+    SET_NX = 1 << 0,
+    SET_XX = 1 << 1,
+    SET_FNX = 1 << 2,
+    SET_FXX = 1 << 3,
+    SET_GET = 1 << 4,
+    SET_KEEPTTL = 1 << 5,
+    SET_PERSIST = 1 << 6,
+    SET_EX = 1 << 7,
+    SET_PX = 1 << 8,
+    SET_EXAT = 1 << 9,
+    SET_PXAT = 1 << 10,
+    SET_IFEQ = 1 << 11,
+    SET_IFNE = 1 << 12,
+    SET_IFDEQ = 1 << 13,
+    SET_IFDNE = 1 << 14,
+    SET_TIMES = SET_EX | SET_PX | SET_EXAT | SET_PXAT,
+    SET_COMPARISONS = SET_IFEQ | SET_IFNE | SET_IFDEQ | SET_IFDNE
+} SetOption;
+
+typedef struct SetOptions {
+    uint32_t given;     /* SetOption bits */
+    uint32_t time_at;   /* the argument after EX, PX, EXAT or PXAT */
+    uint64_t expire_ms; /* Unix ms; set once that argument has been read */
+    Slice operand;      /* of a comparison */
+} SetOptions;
+
+/* The SetOption that a word names, or 0. */
+uint32_t set_option_named(Slice word);
+/* Reads the arguments from `first` to before `end`. Returns false after replying with a syntax error. */
+bool set_options_read(Cmd *cmd, uint32_t first, uint32_t end, uint32_t allowed,
+                      SetOptions *options);
+/* Fills expire_ms if a time was given. Returns false after an error reply. */
+bool set_options_read_time(Cmd *cmd, ExpirySign sign, SetOptions *options);
+/* Propagates the command with its time as PXAT, and without the options in `omitted` that come before argument `end`. */
+void set_options_propagate(Cmd *cmd, const SetOptions *options, uint32_t omitted, uint32_t end);
+
+/* cmd_conditional.c: evaluates the comparison on a string key. COMPARISON_INVALID needs an error reply. */
+typedef enum Comparison { COMPARISON_FAILS, COMPARISON_HOLDS, COMPARISON_INVALID } Comparison;
+Comparison set_options_compare(const SetOptions *options, const Key *key);
+void set_options_reply_invalid(Cmd *cmd);
+
+#endif
