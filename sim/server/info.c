@@ -37,6 +37,11 @@ static void info_server(const Request *request, Text *out)
                 request->now_ms / 1000 & 0xffffff);
 }
 
+static bool has_slot_exports(const Request *request)
+{
+    return rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION);
+}
+
 static void info_clients(const Request *request, Text *out)
 {
     const Server *server = request->server;
@@ -54,11 +59,15 @@ static void info_clients(const Request *request, Text *out)
                 server->clients.count - slottask_client_count(server) + links,
                 2 * (server->parts.node->known.count - 1), server->parts.node->cfg.maxclients,
                 blocked, server->tracking.clients, timed);
+    if (has_slot_exports(request)) pause_append_info(server, request->now_ms, out);
 }
 
 static void info_persistence(const Request *request, Text *out)
 {
     persist_info(request->server, request->now_ms, request->env->now, out);
+    if (has_slot_exports(request))
+        text_append(out, "slot_migration_fork_in_progress:%d\r\n",
+                    slotmove_has_child(request->server));
 }
 
 /* Hundredths of a KiB in a second. */
@@ -82,6 +91,11 @@ static void append_traffic(const Request *request, Text *out)
                 "\r\n",
                 server->connections + syncs.accepted, totals.commands, rates.commands, totals.in,
                 totals.out, totals.repl_in, totals.repl_out);
+    if (has_slot_exports(request))
+        text_append(out,
+                    "total_net_cluster_slot_import_bytes:%" PRIu64
+                    "\r\ntotal_net_cluster_slot_export_bytes:%" PRIu64 "\r\n",
+                    server->usage.slots_in, server->usage.slots_out);
     append_kbps("input", rates.in, out);
     append_kbps("output", rates.out, out);
     append_kbps("input_repl", rates.repl_in, out);

@@ -3,6 +3,7 @@
  *
  * Of the allocator it knows as much as a redis-server that was built with that of the C library:
  * what it has asked for, and what the process has. */
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
@@ -110,8 +111,10 @@ void info_memory(const Request *request, Text *out)
     text_append(out, "mem_not_counted_for_evict:0\r\n");
     append_bytes("mem_replication_backlog", now.backlog, out);
     append_bytes("mem_total_replication_buffers", now.backlog, out);
-    text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\nmem_cluster_links:0\r\n"
-                     "mem_aof_buffer:0\r\nmem_allocator:libc\r\nactive_defrag_running:0\r\n"
+    text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\nmem_cluster_links:0\r\n");
+    if (rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION))
+        slotmove_append_memory(server, out);
+    text_append(out, "mem_aof_buffer:0\r\nmem_allocator:libc\r\nactive_defrag_running:0\r\n"
                      "lazyfree_pending_objects:0\r\n");
     append_bytes("lazyfreed_objects", keyspace_freed_aside(server->parts.keys), out);
 }

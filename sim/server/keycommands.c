@@ -99,29 +99,33 @@ static void append_zset(const Key *key, Text *out)
     }
 }
 
-static void append_field_times(const Key *key, Text *out)
+static void append_expiring_fields(const Key *key, Text *out)
 {
     uint32_t at = 0;
     for (const DictEntry *entry; (entry = dict_next(key->value.u.hash, &at));) {
         if (entry->expire_ms == 0) continue;
-        begin(out, "HPEXPIREAT", key, 4);
+        begin(out, "HSETEX", key, 6);
+        put_text(out, "PXAT");
         put_number(out, (int64_t)entry->expire_ms);
         put_text(out, "FIELDS");
         put_text(out, "1");
         put(out, blob_slice(entry->field));
+        put(out, blob_slice(entry->value));
     }
 }
 
 static void append_hash(const Key *key, Text *out)
 {
-    uint32_t at = 0, count = dict_count(key->value.u.hash);
-    for (uint32_t i = 0; i < count; i++) {
-        const DictEntry *entry = dict_next(key->value.u.hash, &at);
-        begin_batch(out, "HMSET", key, i, count);
+    const Dict *hash = key->value.u.hash;
+    uint32_t at = 0, count = dict_count(hash) - dict_expiring_count(hash);
+    if (value_has_expiring_fields(&key->value)) append_expiring_fields(key, out);
+    for (uint32_t i = 0; i < count;) {
+        const DictEntry *entry = dict_next(hash, &at);
+        if (entry->expire_ms != 0) continue;
+        begin_batch(out, "HMSET", key, i++, count);
         put(out, blob_slice(entry->field));
         put(out, blob_slice(entry->value));
     }
-    if (value_has_expiring_fields(&key->value)) append_field_times(key, out);
 }
 
 /* --- streams --- */

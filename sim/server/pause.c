@@ -3,6 +3,8 @@
 
 #include "sim/server/server_inside.h"
 
+#include <inttypes.h>
+
 static bool is_over(const Pause *pause, uint64_t now_ms)
 {
     return pause->kind == PAUSE_OFF || pause->until_ms < now_ms;
@@ -31,4 +33,31 @@ PauseKind pause_now(const Server *server, uint64_t now_ms)
         if (!is_over(pause, now_ms) && pause->kind > kind) kind = pause->kind;
     }
     return kind;
+}
+
+/* Of the pauses of the strictest kind, the one that lasts longest gives the reason. */
+void pause_append_info(const Server *server, uint64_t now_ms, Text *out)
+{
+    static const char *const actions[] = {"none", "write", "all"};
+    static const char *const reasons[PAUSE_PURPOSE_COUNT] = {
+        [PAUSE_BY_CLIENT] = "client_pause",
+        [PAUSE_BY_FAILOVER] = "failover_in_progress",
+        [PAUSE_BY_SLOTS] = "slot_migration_in_progress",
+    };
+    PauseKind kind = pause_now(server, now_ms);
+    const char *reason = "none";
+    uint64_t until_ms = now_ms;
+    for (uint32_t i = 0; kind != PAUSE_OFF && i < PAUSE_PURPOSE_COUNT; i++) {
+        const Pause *pause = &server->pauses[i];
+        if (pause->kind != kind || pause->until_ms < until_ms) continue;
+        until_ms = pause->until_ms;
+        reason = reasons[i];
+    }
+    if (kind == PAUSE_WRITES && shutdown_is_waiting(server)) { /* its pause has no end */
+        until_ms = INT64_MAX;
+        reason = "shutdown_in_progress";
+    }
+    text_append(
+        out, "paused_reason:%s\r\npaused_actions:%s\r\npaused_timeout_milliseconds:%" PRIu64 "\r\n",
+        reason, actions[kind], until_ms - now_ms);
 }

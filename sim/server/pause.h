@@ -6,6 +6,8 @@
 #ifndef SERVER_PAUSE_H
 #define SERVER_PAUSE_H
 
+#include "sim/base/text.h"
+
 #include <stdint.h>
 
 typedef struct Server Server;
@@ -28,5 +30,7 @@ void pause_begin(Server *server, PausePurpose purpose, Pause pause, uint64_t now
 void pause_end(Server *server, PausePurpose purpose);
 /* What is paused now; a SHUTDOWN that waits for replicas pauses writes, too. */
 PauseKind pause_now(const Server *server, uint64_t now_ms);
+/* The fields paused_* of Valkey's INFO clients. */
+void pause_append_info(const Server *server, uint64_t now_ms, Text *out);
 
 #endif

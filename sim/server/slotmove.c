@@ -4,6 +4,7 @@
 #include "sim/cluster/link.h"
 #include "sim/server/server_inside.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static const char *const state_words[] = {
@@ -120,6 +121,20 @@ bool slotmove_has_child(const Server *server)
         if (moves->items.items[i]->state == SLOTMOVE_SNAPSHOTTING) return true;
     }
     return false;
+}
+
+void slotmove_append_memory(const Server *server, Text *out)
+{
+    const SlotMoves *moves = &server->slotmoves;
+    uint64_t imported = 0, exported = 0;
+    for (uint32_t i = 0; moves->open > 0 && i < moves->items.count; i++) {
+        const Client *client = server_client(server, moves->items.items[i]->client);
+        if (client) imported += client->input.size;
+        exported += slotmove_waits(moves->items.items[i]);
+    }
+    text_append(out,
+                "mem_cluster_slot_import:%" PRIu64 "\r\nmem_cluster_slot_export:%" PRIu64 "\r\n",
+                imported, exported);
 }
 
 /* --- states --- */

@@ -65,7 +65,7 @@ typedef struct SlotExport {
     uint64_t paused_until_ms;     /* Unix ms */
     uint64_t streamed, confirmed; /* bytes of changes sent, and of these read by the target */
     uint64_t asked_at;            /* streamed, when the target was asked what it has read */
-    bool is_asked;
+    bool is_asked, is_granted;
     uint32_t greetings; /* ACKs that ask for nothing, and are not answered yet */
     OutputExcess excess;
     bool had_no_owner; /* some slots, for a time: DELSLOTS */
@@ -90,11 +90,10 @@ typedef struct SlotMove {
 
 /* Part of a Server. */
 typedef struct SlotMoves {
-    ARRAY_OF(SlotMove *) items;   /* the oldest first */
-    uint32_t open;                /* of them, not over */
-    uint32_t ready;               /* targets that were ready so far */
-    uint64_t bytes_in, bytes_out; /* on the connections of imports and exports, for INFO */
-    bool announces;               /* slots were taken over: all nodes hear of it in the next turn */
+    ARRAY_OF(SlotMove *) items; /* the oldest first */
+    uint32_t open;              /* of them, not over */
+    uint32_t ready;             /* targets that were ready so far */
+    bool announces;             /* slots were taken over: all nodes hear of it in the next turn */
     bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION */
 } SlotMoves;
 
@@ -108,6 +107,8 @@ void slotmove_feed(Server *server, const SlotChange *change, NodeEnv *env);
 void slotmove_end_feed(Server *server, NodeEnv *env);
 void slotmove_add_hidden(const Server *server, uint64_t *hidden); /* for slotkeys_hide */
 bool slotmove_has_child(const Server *server);
+/* The fields of INFO memory: bytes that wait in the connections of imports and exports. */
+void slotmove_append_memory(const Server *server, Text *out);
 /* Slots are on their way from here. */
 bool slotmove_exports(const Server *server);
 /* A primary has started: the unfinished imports of its data file have failed. */

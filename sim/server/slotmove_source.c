@@ -27,7 +27,8 @@ static void append_word(Text *out, const char *word)
 
 static void send_later(Server *server, const SlotExport *export, Slice bytes, SimSpan delay)
 {
-    server->slotmoves.bytes_out += bytes.size;
+    server->usage.out += bytes.size;
+    server->usage.slots_out += bytes.size;
     outbound_send_later(server, export->conn, bytes, delay);
 }
 
@@ -221,12 +222,24 @@ static bool is_paused(const SlotMove *move)
     return !move->is_import && (move->state == SLOTMOVE_PAUSED || move->state == SLOTMOVE_GRANTED);
 }
 
+/* After the grant, a claim for the slots is accepted whatever its epoch: the source may have taken a higher one
+ * meanwhile (Valkey: clusterSlotFailoverGranted). That is the meaning of the not-claiming bit (§6.10). */
+static void accept_any_claim(Node *node, SlotMove *move, bool accepts)
+{
+    move->export.is_granted = accepts;
+    for (uint32_t i = 0; i < BITSET_WORDS(SLOT_COUNT); i++) {
+        if (accepts) node->not_claiming[i] |= move->slots[i];
+        else node->not_claiming[i] &= ~move->slots[i];
+    }
+}
+
 void slotmove_close_export(Server *server, SlotMove *move)
 {
     const SlotMoves *moves = &server->slotmoves;
     SlotExport *export = &move->export;
     bool paused = false;
     disconnect(server, export);
+    if (export->is_granted) accept_any_claim(server->parts.node, move, false);
     slotkeys_deinit(&export->copy, server->mem);
     slotkeys_init(&export->copy, server->mem);
     for (uint32_t i = 0; i < moves->items.count; i++) paused |= is_paused(moves->items.items[i]);
@@ -321,6 +334,7 @@ static void grant(Server *server, SlotMove *move, NodeEnv *env)
     }
     if (*until_ms < now_ms + GRANT_PAUSE_MS) *until_ms = now_ms + GRANT_PAUSE_MS;
     pause_begin(server, PAUSE_BY_SLOTS, (Pause){PAUSE_WRITES, *until_ms}, now_ms);
+    accept_any_claim(server->parts.node, move, true);
     slotmove_enter(server, move, SLOTMOVE_GRANTED, env);
     send_word(server, move, "FAILOVER-GRANTED");
 }

@@ -22,7 +22,8 @@ typedef struct UsageSample {
 
 typedef struct Usage { /* part of a Server */
     uint64_t in, out, reads, writes;
-    SimSpan work, sockets; /* of the processor */
+    uint64_t slots_in, slots_out; /* of these bytes, those of Valkey's atomic slot migrations */
+    SimSpan work, sockets;        /* of the processor */
     uint64_t memory_peak;
     UsageSample samples[USAGE_SAMPLES]; /* of ticks, in turn */
     uint32_t next;
