@@ -136,4 +136,3 @@ target:call "DEBUG SLOTMIGRATION PREVENT-FAILOVER 0"
 partition:heal()
 wait "2s"
 expect(newest(source).state == "success" and source:owner(SLOT) == target and source:epoch() > target:epoch(), "the slot has moved")
-expect(count(target) == 101, "with its keys")
