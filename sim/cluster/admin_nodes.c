@@ -5,6 +5,7 @@
 #include "sim/cluster/epoch.h"
 #include "sim/cluster/handshake.h"
 #include "sim/cluster/link.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
@@ -58,6 +59,7 @@ void admin_meet(AdminCall *call)
     const AdminResolver *resolver = call->resolver;
     AddrId addr = resolver->resolve(resolver->state, ip, (uint16_t)port, (uint16_t)bus_port);
     /* OK says nothing: not even that this was the first MEET (§4.1). */
+    LOG_EVENT(call->env, LOG_MEET, .addr = addr);
     handshake_start(call->self, addr, FLAG_HANDSHAKE | FLAG_MEET, call->env);
     admin_ok(call);
 }
@@ -96,6 +98,7 @@ void admin_forget(AdminCall *call)
         admin_error(call, "Can't forget my master!");
         return;
     }
+    if (!(ref & PEER_HANDSHAKE)) LOG_EVENT(call->env, LOG_FORGET, .node = ref);
     if (!(ref & PEER_HANDSHAKE)) handshake_blacklist(self, ref, call->env);
     peer_remove(self, ref, call->env);
     self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
@@ -125,7 +128,9 @@ static void replicate_no_one(AdminCall *call)
     }
     if (!node_is_primary(self)) {
         array_clear(&self->open_slots);
+        LOG_EVENT(call->env, LOG_DETACH);
         become_empty_primary(self, ROLE_COMMAND, call->env);
+        LOG_EVENT(call->env, LOG_NEW_SHARD, .node = self->self);
         election_manual_reset(self, call->env);
         if (rule_on(call->env->rules, RULE_ROLE_TOLD)) self->before_sleep |= SLEEP_TELL;
         self->before_sleep |= SLEEP_STATE | SLEEP_SAVE;
@@ -183,7 +188,9 @@ static void reset(Node *self, NodeId identity, NodeEnv *env)
     if (identity != NODE_NONE) {
         self_set_epochs(self, 0, 0, env);
         node_become(self, identity, env);
+        LOG_EVENT(env, LOG_HARD_RESET, .node = identity);
     }
+    LOG_EVENT(env, LOG_NEW_SHARD, .node = self->self);
     self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
 }
 
@@ -200,6 +207,7 @@ void admin_reset(AdminCall *call)
     }
     const AdminResolver *resolver = call->resolver;
     NodeId identity = hard ? resolver->identify(resolver->state, call->self->host) : NODE_NONE;
+    LOG_EVENT(call->env, LOG_RESET);
     reset(call->self, identity, call->env);
     admin_ok(call);
 }
@@ -257,10 +265,17 @@ void admin_failover(AdminCall *call)
     election_manual_begin(self, env);
     switch (form) {
     case FORM_PLAIN:
+        LOG_EVENT(env, LOG_FAILOVER_ACCEPTED);
         link_send(self, node_me(self)->primary, link_build(self, MSG_MFSTART, 0, env), env);
         break;
-    case FORM_FORCE: election_manual_force(self, env); break;
+    case FORM_FORCE:
+        if (env->log)
+            LOG_EVENT(env,
+                      env->log->is_from_primary ? LOG_FAILOVER_BY_PRIMARY : LOG_FAILOVER_FORCED);
+        election_manual_force(self, env);
+        break;
     case FORM_TAKEOVER:
+        LOG_EVENT(env, LOG_TAKEOVER);
         epoch_bump(self, env);
         election_promote(self, env);
         break;
@@ -294,6 +309,7 @@ void admin_set_config_epoch(AdminCall *call)
         return;
     }
     peer_set_epoch(self, self->self, (uint64_t)epoch, call->env);
+    LOG_EVENT(call->env, LOG_EPOCH_SET, .numbers = {epoch});
     if (self->current_epoch < (uint64_t)epoch) {
         self_set_epochs(self, (uint64_t)epoch, self->last_vote_epoch, call->env);
     }

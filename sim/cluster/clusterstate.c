@@ -4,6 +4,7 @@
  * Redis: clusterUpdateState(). */
 #include "sim/cluster/clusterstate.h"
 
+#include "sim/cluster/decisionlog.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 
@@ -51,16 +52,17 @@ void clusterstate_update(Node *self, NodeEnv *env)
     /* 2. to 4. Each slot must have an owner, and no owner may be marked FAIL. */
     Census census = self->derived.census;
     bool is_covered = self->derived.assigned == SLOT_COUNT && census.failed_owners == 0;
-    ClusterState state = STATE_OK;
-    if (self->cfg.require_full_coverage && !is_covered) state = STATE_FAIL;
+    DownReason reason = self->cfg.require_full_coverage && !is_covered ? DOWN_UNCOVERED : DOWN_NOT;
 
     /* 5. Without a majority of the primaries it must not serve: the others may replace it. */
     if (census.reachable < clusterstate_quorum_of(census.size)) {
-        state = STATE_FAIL;
+        reason = DOWN_MINORITY;
         self->minority_ms = env->now_ms;
     }
 
     /* 6. The size counts from now on, even if the state has to wait. */
+    ClusterState state = reason == DOWN_NOT ? STATE_OK : STATE_FAIL;
     if (state != self->state && state == STATE_OK && !may_be_ok(self, env)) state = self->state;
+    decisionlog_state(self, state, reason, env);
     self_set_state(self, state, census.size, env);
 }

@@ -2,6 +2,7 @@
  * §4.9, §4.10). */
 #include "sim/cluster/epoch.h"
 
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
@@ -45,6 +46,7 @@ void epoch_on_collision(Node *self, NodeId sender, uint64_t sender_epoch, NodeEn
     note->u.EPOCH_COLLISION.peer = sender;
     note->u.EPOCH_COLLISION.epoch = self->current_epoch + 1;
     take_next_epoch(self, env);
+    LOG_EVENT(env, LOG_EPOCH_COLLISION, .node = sender, .numbers = {(int64_t)self->current_epoch});
     effect_push(env, (Effect){.kind = EFFECT_PERSIST, .u.fsync = 1});
 }
 
@@ -56,6 +58,7 @@ bool epoch_bump(Node *self, NodeEnv *env)
     TraceRecord *note = effect_note(env, TRACE_EPOCH_BUMPED);
     note->u.EPOCH_BUMPED.epoch = self->current_epoch + 1;
     take_next_epoch(self, env);
+    LOG_EVENT(env, LOG_EPOCH_BUMPED, .numbers = {(int64_t)self->current_epoch});
     self->before_sleep |= SLEEP_SAVE | SLEEP_FSYNC;
     return true;
 }

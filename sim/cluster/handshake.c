@@ -2,6 +2,7 @@
 #include "sim/cluster/handshake.h"
 
 #include "sim/cluster/link.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 
@@ -29,6 +30,7 @@ PeerRef handshake_on_pong(Node *self, PeerRef ref, const Msg *msg, NodeEnv *env)
     SIM_ASSERT(ref & PEER_HANDSHAKE);
     if (peer_known(self, msg->sender)) {
         /* It became known otherwise, by gossip: the temporary record was for nothing. */
+        LOG_EVENT(env, LOG_HANDSHAKE_NEEDLESS, .node = msg->sender);
         if (handshake_update_address(self, msg->sender, msg, env)) {
             self->before_sleep |= SLEEP_SAVE | SLEEP_STATE;
         }
@@ -47,6 +49,7 @@ bool handshake_update_address(Node *self, NodeId sender, const Msg *msg, NodeEnv
     if (peer->addr == msg->addr) return false;
     link_close(self, sender, env);
     peer_set_addr(self, sender, msg->addr, env);
+    LOG_EVENT(env, LOG_ADDRESS_UPDATED, .node = sender, .addr = msg->addr);
     peer_set_flags(self, sender, peer->flags & (uint16_t)~FLAG_NOADDR, env);
     const Peer *me = node_me(self);
     if (me->flags & FLAG_REPLICA && me->primary == sender) {

@@ -7,6 +7,7 @@
 #include "sim/cluster/election.h"
 
 #include "sim/cluster/link.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 
@@ -36,6 +37,7 @@ void election_on_mfstart(Node *self, const Msg *msg, LinkId link, NodeEnv *env)
 {
     SIM_ASSERT(peer_known(self, msg->sender));
     if (self->peers[msg->sender].primary != self->self) return;
+    LOG_EVENT(env, LOG_MANUAL_REQUESTED, .node = msg->sender);
     election_manual_begin(self, env);
     self->election.mf_replica = msg->sender;
     NodeMs until_ms = env->now_ms + 2 * (NodeMs)self->cfg.manual_failover_ms;
@@ -47,12 +49,12 @@ void election_on_mfstart(Node *self, const Msg *msg, LinkId link, NodeEnv *env)
 /* At the replica, on any header of its primary (§3.8 step 4). */
 void election_manual_offset(Node *self, const Msg *msg, NodeEnv *env)
 {
-    (void)env;
     Election *election = &self->election;
     if (election->mf_end_ms == 0 || election->mf_offset_known || node_is_primary(self)) return;
     if (node_me(self)->primary != msg->sender || !(msg->mflags & MFLAG_PAUSED)) return;
     election->mf_offset = msg->offset;
     election->mf_offset_known = true;
+    LOG_EVENT(env, LOG_MANUAL_OFFSET, .numbers = {(int64_t)msg->offset});
     self->before_sleep |= SLEEP_MANUAL;
 }
 
@@ -61,6 +63,7 @@ static void let_start(Node *self, NodeEnv *env)
     Election *election = &self->election;
     election->mf_can_start = true;
     if (election->auth_ms != 0 && rule_on(env->rules, RULE_ELECTION_RETRIED)) {
+        LOG_EVENT(env, LOG_ELECTION_REPLACED, .numbers = {(int64_t)election->epoch});
         election->auth_ms = 0; /* an election that runs makes room for this one */
         self_note_election(self, env);
     }
@@ -81,6 +84,7 @@ void election_manual_step(Node *self, NodeEnv *env)
     if (election->mf_end_ms == 0 || election->mf_can_start || !election->mf_offset_known) return;
     if (election->mf_offset == env->facts->repl_offset) {
         let_start(self, env);
+        LOG_EVENT(env, LOG_MANUAL_CAN_START);
     } else {
         self->before_sleep |= SLEEP_MANUAL;
     }
@@ -89,6 +93,7 @@ void election_manual_step(Node *self, NodeEnv *env)
 /* Redis: manualFailoverCheckTimeout(). */
 void election_manual_check(Node *self, NodeEnv *env)
 {
-    if (self->election.mf_end_ms != 0 && self->election.mf_end_ms < env->now_ms)
-        election_manual_reset(self, env);
+    if (self->election.mf_end_ms == 0 || self->election.mf_end_ms >= env->now_ms) return;
+    LOG_EVENT(env, LOG_MANUAL_TIMEOUT);
+    election_manual_reset(self, env);
 }

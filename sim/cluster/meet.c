@@ -4,6 +4,7 @@
 #include "sim/cluster/cron_due.h"
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/link.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 
@@ -20,8 +21,10 @@ PeerRef meet_handshake_of(const Node *self, LinkId link)
 static void reconnect(Node *self, NodeId sender, NodeEnv *env)
 {
     NodeMs age_ms = (NodeMs)clock_since(env->now_ms, self->peers[sender].created_ms);
-    if (rule_on(env->rules, RULE_MEET_REPEATED) && age_ms > cron_handshake_timeout_ms(self))
-        link_close(self, sender, env);
+    if (!rule_on(env->rules, RULE_MEET_REPEATED) || age_ms <= cron_handshake_timeout_ms(self))
+        return;
+    if (link_exists(&self->peers[sender])) LOG_EVENT(env, LOG_MEET_FROM_KNOWN, .node = sender);
+    link_close(self, sender, env);
 }
 
 void meet_receive(Node *self, NodeId sender, LinkId link, const Msg *msg, NodeEnv *env)
@@ -42,6 +45,7 @@ void meet_receive(Node *self, NodeId sender, LinkId link, const Msg *msg, NodeEn
 void meet_confirm(Node *self, NodeId sender, NodeEnv *env)
 {
     peer_set_flags(self, sender, self->peers[sender].flags & (uint16_t)~FLAG_MEET, env);
+    LOG_EVENT(env, LOG_HANDSHAKE_DONE, .node = sender);
 }
 
 void meet_reserve(Node *self, NodeEnv *env)
@@ -69,5 +73,6 @@ void meet_again(Node *self, NodeId node, NodeEnv *env)
     if (!peer->reads_light || !rule_on(env->rules, RULE_MEET_REPEATED)) return;
     *since_ms = env->now_ms;
     peer_set_flags(self, node, peer->flags | FLAG_MEET, env);
+    LOG_EVENT(env, LOG_MEET_AGAIN, .node = node);
     link_send_ping(self, node, LINK_NONE, MSG_MEET, env);
 }

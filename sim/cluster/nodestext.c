@@ -163,16 +163,12 @@ static SlotCounts count_slots(const Node *self)
 /* The bus messages by the names of the statistics (§3.3), those that never came left out. */
 static void append_messages(const uint64_t *counts, const char *direction, Text *out)
 {
-    static const char *const names[] = {"ping",    "pong",     "meet",        "fail",
-                                        "publish", "auth-req", "auth-ack",    "update",
-                                        "mfstart", "module",   "publishshard"};
-    _Static_assert(ARRAY_LENGTH(names) == MSG_PUBLISHSHARD + 1, "a name for each bus message");
     uint64_t total = 0;
-    for (uint32_t i = 0; i < ARRAY_LENGTH(names); i++) {
+    for (uint32_t i = 0; i <= MSG_PUBLISHSHARD; i++) {
         if (counts[i] == 0) continue;
         total += counts[i];
-        text_append(out, "cluster_stats_messages_%s_%s:%" PRIu64 "\r\n", names[i], direction,
-                    counts[i]);
+        text_append(out, "cluster_stats_messages_%s_%s:%" PRIu64 "\r\n", msg_kind_word((MsgKind)i),
+                    direction, counts[i]);
     }
     text_append(out, "cluster_stats_messages_%s:%" PRIu64 "\r\n", direction, total);
 }

@@ -1,6 +1,7 @@
 /* openslots.c -- see openslots.h. */
 #include "sim/cluster/openslots.h"
 
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
@@ -42,18 +43,25 @@ void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv
     for (uint32_t i = self->open_slots.count; i-- > 0;) {
         OpenSlot *open = &self->open_slots.items[i];
         if (!bitset_has(slots, open->slot)) continue;
-        if (!shard_is_same(self, open->importing ? open->node : self->self, owner))
+        if (!shard_is_same(self, open->importing ? open->node : self->self, owner)) {
+            LOG_EVENT(env, open->importing ? LOG_IMPORT_ENDED : LOG_MIGRATION_ENDED,
+                      .node = open->node, .numbers = {open->slot});
             array_remove(&self->open_slots, i);
-        else if (open->importing) open->node = owner;
+        } else if (open->importing && open->node != owner) {
+            LOG_EVENT(env, LOG_NEW_SOURCE, .node = owner, .numbers = {open->slot});
+            open->node = owner;
+        }
     }
 }
 
-static void follow_target(Node *self, OpenSlot *open, NodeId sender, uint64_t epoch)
+static void follow_target(Node *self, OpenSlot *open, NodeId sender, uint64_t epoch,
+                          const NodeEnv *env)
 {
     const Peer *before = &self->peers[open->node];
     if (open->node == sender || !shard_is_same(self, open->node, sender)) return;
     if (!(before->flags & FLAG_REPLICA) && before->epoch >= epoch) return;
     open->node = sender;
+    LOG_EVENT(env, LOG_NEW_TARGET, .node = sender, .numbers = {open->slot});
     self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
 }
 
@@ -65,8 +73,9 @@ void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, 
     for (uint32_t i = self->open_slots.count; i-- > 0;) {
         OpenSlot open = self->open_slots.items[i];
         if (bitset_has(claimed, open.slot)) continue;
-        if (!open.importing) follow_target(self, &self->open_slots.items[i], sender, epoch);
+        if (!open.importing) follow_target(self, &self->open_slots.items[i], sender, epoch, env);
         if (!open.importing || open.node != sender || !takes) continue;
+        LOG_EVENT(env, LOG_IMPORT_RELEASED, .node = sender, .numbers = {open.slot});
         array_remove(&self->open_slots, i);
         if (self->owner[open.slot] == self->self) continue;
         uint64_t one[BITSET_WORDS(SLOT_COUNT)] = {0};
@@ -78,7 +87,16 @@ void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, 
 void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env)
 {
     if (!rule_on(env->rules, RULE_SETSLOT_REPLICATED)) return;
+    int64_t imports = 0, migrations = 0;
     for (uint32_t i = 0; i < self->open_slots.count; i++) {
-        if (self->open_slots.items[i].node == before) self->open_slots.items[i].node = after;
+        OpenSlot *open = &self->open_slots.items[i];
+        if (open->node != before) continue;
+        open->node = after;
+        imports += open->importing;
+        migrations += !open->importing;
+        LOG_EVENT(env, open->importing ? LOG_NEW_SOURCE : LOG_NEW_TARGET, .node = after,
+                  .numbers = {open->slot});
     }
+    if (imports > 0) LOG_EVENT(env, LOG_NEW_SOURCES, .node = after, .numbers = {imports});
+    if (migrations > 0) LOG_EVENT(env, LOG_NEW_TARGETS, .node = after, .numbers = {migrations});
 }

@@ -6,6 +6,7 @@
  * hash-table order (§17.1). */
 #include "sim/cluster/election.h"
 
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/peers.h"
 #include "sim/config/rule.h"
 
@@ -128,6 +129,7 @@ bool election_migration_step(Node *self, NodeEnv *env)
     NodeId target = find_target(self, &attached, env);
     if (target == NODE_NONE || !am_candidate(self, &attached, attached.ok[mine], env)) return false;
     if (clock_since(env->now_ms, self->orphaned_ms[target]) <= ORPHANED_MIN_MS) return false;
+    LOG_EVENT(env, LOG_TO_ORPHAN, .node = target);
     election_follow(self, target, ROLE_MIGRATION, env);
     return false;
 }

@@ -1,6 +1,7 @@
 /* role.c -- see role.h. */
 #include "sim/cluster/role.h"
 
+#include "sim/cluster/decisionlog.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
@@ -12,6 +13,8 @@ static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     const Peer *peer = &self->peers[sender];
     bool is_promoted = (peer->flags & FLAG_REPLICA) != 0;
     peer_make_primary(self, sender, env);
+    if (is_promoted || peer->slots != msg->slots)
+        LOG_EVENT(env, LOG_TOPOLOGY_MISMATCH, .node = sender);
     if (is_promoted && peer->slots == msg->slots && rule_on(env->rules, RULE_FOLLOW_BY_SHARD))
         slots_on_claim(self, sender, msg->config_epoch, msg->slots, env);
     else slots_on_header(self, sender, msg, env);
@@ -21,7 +24,13 @@ static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
 static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t epoch, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];
-    if (peer->epoch > epoch || peer_shard_epoch(self, primary) > epoch) return false;
+    uint64_t latest = peer_shard_epoch(self, primary);
+    if (peer->epoch > latest) latest = peer->epoch;
+    if (latest > epoch) {
+        LOG_EVENT(env, LOG_STALE_DEMOTION, .node = sender,
+                  .numbers = {(int64_t)epoch, (int64_t)latest});
+        return false;
+    }
     if (self->peers[primary].flags & FLAG_REPLICA && primary != self->self)
         slots_hand_over(self, sender, primary, epoch, env);
     /* If `primary` was a primary already, the sender keeps its slots until another node claims them. */
@@ -36,6 +45,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     const Peer *peer = &self->peers[sender];
     NodeId primary = peer_known(self, msg->replica_of) ? msg->replica_of : NODE_NONE;
     bool is_new = primary != NODE_NONE && peer->primary != primary, has_passed = false;
+    if (peer->flags & FLAG_PRIMARY) decisionlog_demotion(self, msg, env);
     if (is_new && peer->flags & FLAG_PRIMARY) {
         if (!rule_on(env->rules, RULE_STALE_DEMOTION_DROPPED))
             has_passed = slots_on_demotion(self, sender, primary, msg->config_epoch, env);
@@ -44,6 +54,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
             return false;
     }
     peer_make_replica(self, sender, primary, env);
+    if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
     /* This compares the shard IDs from before the change, so it comes first. */
     if (has_passed || (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)))
         slots_follow_chain(self, env);

@@ -2,6 +2,7 @@
 #include "sim/gateway/control.h"
 
 #include "sim/base/quote.h"
+#include "sim/world/logs.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -18,6 +19,7 @@ static void append_nothing(const Slices *words, Text *line);
 static void append_nodes(const Slices *words, Text *line);
 static void append_text(const Slices *words, Text *line);
 static void append_conf(const Slices *words, Text *line);
+static void append_replacement(const Slices *words, Text *line);
 
 #define NODES "node names, as in n1 n2", append_nodes
 
@@ -30,6 +32,7 @@ static const Verb verbs[] = {
     {"cut", "isolate({})", 1, 64, NODES},
     {"heal", "heal()", 0, 0, "no arguments", append_nothing},
     {"addnode", "node {}", 0, 256, "a port and lines of redis.conf", append_conf},
+    {"replace", "{}", 2, 2, "a node name and the text of a redis.conf", append_replacement},
     {"say", "say(\"%s\", {})", 1, 1, "one argument; quote the text", append_text},
 };
 
@@ -77,13 +80,22 @@ static void append_conf(const Slices *words, Text *line)
     text_append(line, "\"\" }");
 }
 
+static void append_replacement(const Slices *words, Text *line)
+{
+    text_append(line, "find(");
+    quote_lua(line, words->items[2]);
+    text_append(line, "):restart { wipe = true, conf = ");
+    quote_lua(line, words->items[3]);
+    text_append(line, " }");
+}
+
 bool control_line(const Slices *words, Text *line, Error *err)
 {
     const Verb *verb = words->count > 1 ? find_verb(words->items[1]) : NULL;
     if (!verb)
-        return error_set(err,
-                         "expected SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
-                         "SLOTSCOPE KILL n2; CUT nodes, HEAL, ADDNODE, NODES, SAY text");
+        return error_set(
+            err, "expected SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
+                 "SLOTSCOPE KILL n2; CUT nodes, HEAL, REPLACE, PID, LOG, ADDNODE, NODES, SAY text");
     uint32_t given = words->count - 2;
     if (given < verb->least || given > verb->most)
         return error_set(err, "SLOTSCOPE %s takes %s", verb->word, verb->wants);
@@ -109,9 +121,8 @@ static const char *status_word(ProcessStatus status)
     return "dead";
 }
 
-bool control_answer(const Sim *sim, const Slices *words, Reply *reply)
+static void answer_nodes(const Sim *sim, Reply *reply)
 {
-    if (words->count != 2 || !slice_is(words->items[1], "nodes")) return false;
     uint32_t count = 0;
     for (uint32_t i = 0; i < sim_host_count(sim); i++) count += !sim_host_is_client(sim, (HostId)i);
     reply_array(reply, count);
@@ -122,5 +133,39 @@ bool control_answer(const Sim *sim, const Slices *words, Reply *reply)
         reply_bulk_format(reply, "%s %u %s", sim_host_name(sim, (HostId)i), port,
                           status_word(sim_host_status(sim, (HostId)i)));
     }
+}
+
+static void answer_log(const Sim *sim, const Slices *words, Reply *reply)
+{
+    for (uint32_t i = 0; words->count == 3 && i < sim_host_count(sim); i++) {
+        const ServerLog *log = sim_host_log(sim, (HostId)i);
+        if (!log || !slice_equal(words->items[2], slice_of(sim_host_name(sim, (HostId)i))))
+            continue;
+        reply_verbatim(reply, "txt", serverlog_since(log, 0));
+        return;
+    }
+    reply_error(reply, "ERR SLOTSCOPE log takes the name of one node that has started, as in n1");
+}
+
+static void answer_pid(Sim *sim, const Slices *words, Reply *reply)
+{
+    int64_t pid = 0;
+    Error err;
+    if (words->count != 3 || !slice_integer(words->items[2], &pid) || pid < 1 || pid > INT32_MAX) {
+        reply_error(reply, "ERR SLOTSCOPE pid takes one positive number");
+        return;
+    }
+    Command command = {.kind = CMD_NEXT_PID, .host = HOST_NONE, .u.number = (uint32_t)pid};
+    sim_submit(sim, &command, NULL, &err);
+    reply_status(reply, "OK");
+}
+
+bool control_answer(Sim *sim, const Slices *words, Reply *reply)
+{
+    if (words->count < 2) return false;
+    if (words->count == 2 && slice_is(words->items[1], "nodes")) answer_nodes(sim, reply);
+    else if (slice_is(words->items[1], "log")) answer_log(sim, words, reply);
+    else if (slice_is(words->items[1], "pid")) answer_pid(sim, words, reply);
+    else return false;
     return true;
 }

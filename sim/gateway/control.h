@@ -7,8 +7,7 @@
 
 /* False and *err when the words are no such request. */
 bool control_line(const Slices *words, Text *line, Error *err);
-/* SLOTSCOPE NODES: a line for each node with its name, port and process. False when the words ask
- * for something else. */
-bool control_answer(const Sim *sim, const Slices *words, Reply *reply);
+/* SLOTSCOPE NODES, LOG and PID, which need no Lua. False when the words ask for something else. */
+bool control_answer(Sim *sim, const Slices *words, Reply *reply);
 
 #endif

@@ -7,6 +7,7 @@
 #include "sim/gateway/split.h"
 #include "sim/trace/record.h"
 #include "sim/world/gate.h"
+#include "sim/world/logs.h"
 
 #include <string.h>
 #include <uv.h>
@@ -526,6 +527,7 @@ bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err)
 
 Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err)
 {
+    if (!sim_keep_logs(sim, err)) return NULL;
     Gateway *gateway = mem_alloc(NULL, sizeof(*gateway));
     gateway->sim = sim;
     gateway->config = *config;

@@ -1,8 +1,11 @@
 /* cluster.c -- CLUSTER: the node's own sub-commands (sim/cluster/admin.h), and those that look at
  * keys (§9.1, §11.1). */
 #include "sim/cluster/nodestext.h"
+#include "sim/cluster/serverlog.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
+
+#include <stdio.h>
 
 static bool read_slot(Slice word, int64_t *slot, Reply *reply)
 {
@@ -74,6 +77,26 @@ static void tell_info(const Request *request)
     text_deinit(&text);
 }
 
+/* Valkey logs who has sent a command that changes the cluster. Valkey: catClientInfoShortString(). */
+static void describe_client(const Request *request, ServerLog *log)
+{
+    const Server *server = request->server;
+    const Client *client = request->client;
+    bool hides = configure_has(server, "hide-user-data-from-log", "yes");
+    Slice user = client->user ? blob_slice(client->user->name) : slice_of("(superuser)");
+    Text text = {0};
+    text_append(&text, "id=%u addr=", client->shown_id);
+    client_append_addr(client->addr, &text);
+    text_append(&text, " laddr=");
+    client_append_addr(server->addrs[server->parts.listens], &text);
+    text_append(&text, " fd=%u ", client->shown_id);
+    if (hides) text_append(&text, "name=*redacted* user=*redacted*");
+    else text_append(&text, "name=%s user=%.*s", client->name, (int)user.size, user.chars);
+    snprintf(log->client, sizeof(log->client), "%s lib-name= lib-ver=", text_chars(&text));
+    log->is_from_primary = client == server->primary;
+    text_deinit(&text);
+}
+
 void do_cluster(Request *request)
 {
     Server *server = request->server;
@@ -91,6 +114,7 @@ void do_cluster(Request *request)
         return;
     }
     if (setslot_goes_first(request)) return;
+    if (request->env->log) describe_client(request, request->env->log);
     uint32_t errors = request->client->reply.errors;
     bool done = admin_cluster_command(server->parts.node, request->argc, request->argv,
                                       server->parts.resolver, server->addrs,

@@ -5,6 +5,7 @@
  * settings.def are checked and stored here, where the server reads those that it simulates. */
 #include "sim/base/assert.h"
 #include "sim/cluster/announce.h"
+#include "sim/cluster/serverlog.h"
 #include "sim/config/conffile.h"
 #include "sim/config/settings.h"
 #include "sim/server/field_expiry.h"
@@ -378,6 +379,9 @@ void config_set_all(Request *request)
     copyload_on_config(server);
     auth_on_config(server, configure_sets(request, "requirepass"));
     address_on_config(request, told_ip);
+    serverlog_set_level(request->env->log, configure_kept(server, "loglevel"));
+    serverlog_set_name(request->env->log,
+                       configure_kept(server, "cluster-announce-human-nodename"));
     on_settings(server);
     memory_make_room(server, request->now_ms, request->env);
     reply_status(&request->client->reply, "OK");

@@ -65,10 +65,12 @@ struct Server {
     bool port_is_new;        /* CONFIG SET port */
     AclUsers users;
     AclLog acl_log;
-    bool expiry_off;    /* DEBUG SET-ACTIVE-EXPIRE 0 */
-    bool wants_rewrite; /* CONFIG REWRITE: the world writes redis.conf */
-    bool wants_acks;    /* a client waits in WAIT: the replicas are asked before sleeping */
-    ServerExit exit;    /* the process ends after this turn */
+    bool expiry_off;       /* DEBUG SET-ACTIVE-EXPIRE 0 */
+    bool wants_rewrite;    /* CONFIG REWRITE: the world writes redis.conf */
+    bool wants_acks;       /* a client waits in WAIT: the replicas are asked before sleeping */
+    ServerExit exit;       /* the process ends after this turn */
+    bool restarts;         /* DEBUG RESTART: and starts again, ... */
+    SimSpan restart_delay; /* ... so much later */
     Persist persist;
     SimSpan copy_left, copy_slice; /* copyload.c; slice 0: no copy is being loaded */
     ARRAY_OF(Blob) logs;           /* lines that the world has not taken yet */

@@ -2,6 +2,7 @@
 #include "sim/gateway/control.h"
 #include "sim/gateway/gateway.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/log_files.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 #include "viz/text/narrate.h"
@@ -23,9 +24,19 @@ typedef struct Serving {
     Printer printer;
     Narrator *narrator;
     OutFile record;
+    LogFiles logs;
 } Serving;
 
 /* --- the run --- */
+
+/* Called before replies are sent: a client that has seen an event finds it in the log. */
+static void write_logs(Serving *serving)
+{
+    Error err = {{0}};
+    if (log_files_write(&serving->logs, script_sim(serving->script), &err)) return;
+    cli_refuse("%s; the nodes keep running, without log files", err.text);
+    serving->logs.folder = NULL;
+}
 
 static void run_to(void *state, SimTime time)
 {
@@ -38,6 +49,7 @@ static void run_to(void *state, SimTime time)
         cli_refuse("%s; the nodes keep running", err.text);
     serving->is_over = serving->is_over || status != SCRIPT_RUNNING;
     if (sim_now(sim) < time) sim_run_until(sim, time);
+    write_logs(serving);
 }
 
 /* --- what clients ask of us --- */
@@ -49,6 +61,7 @@ static bool obey(void *state, const Slices *words, Error *err)
     bool done =
         control_line(words, &line, err) && script_do(serving->script, text_chars(&line), err);
     text_deinit(&line);
+    write_logs(serving);
     return done;
 }
 
@@ -165,9 +178,13 @@ int cmd_serve(const CommandLine *line)
     int status = EXIT_BAD_INPUT;
     if (!find_nodes(line, &serving.found)) return status;
     allow_clients();
+    serving.logs.folder = line->values[OPTION_LOG].text;
+    if (serving.logs.folder && line->values[OPTION_VIEW].given)
+        return cli_refuse("--logs does not work with --view; the window shows the logs in a tab");
     if (line->values[OPTION_VIEW].given) return cli_start_view(line);
     output_protect(text_chars(&serving.found));
     bool fine = !record->given || outfile_open(&serving.record, record->text, &err);
+    fine = fine && (!serving.logs.folder || output_make_folder(serving.logs.folder, &err));
     interrupt_catch();
     if (fine && start(&serving, line, &err)) {
         say_hello(&serving, (uint16_t)port->number, line->operands.count + line->files.count == 0);
@@ -181,6 +198,7 @@ int cmd_serve(const CommandLine *line)
     gateway_destroy(serving.gateway);
     narrator_destroy(serving.narrator);
     outfile_abandon(&serving.record);
+    log_files_deinit(&serving.logs);
     script_destroy(serving.script);
     text_deinit(&serving.found);
     text_deinit(&serving.reproduce);

@@ -1,0 +1,123 @@
+/* logs.c -- see logs.h. */
+#include "sim/world/logs.h"
+
+#include "sim/cluster/logevent.h"
+#include "sim/config/conffile.h"
+#include "sim/world/process_inside.h"
+
+#include <string.h>
+
+/* --- the life of a process --- */
+
+static ServerLog *log_of(Sim *sim, HostId number)
+{
+    Host *host = world_host(sim, number);
+    if (host->log) return host->log;
+    host->log = mem_alloc(sim->mem, sizeof(*host->log));
+    *host->log = (ServerLog){.context = sim->logs, .text.mem = sim->mem};
+    while (sim->logs->logs.count <= number) array_push(sim->mem, &sim->logs->logs, NULL);
+    sim->logs->logs.items[number] = host->log;
+    return host->log;
+}
+
+static Slice conf_value(const Host *host, const char *name, const char *otherwise, ConfLine *line)
+{
+    Slice conf = {text_chars(&host->conf), host->conf.size};
+    return slice_of(conf_find(conf, name, line) ? line->value : otherwise);
+}
+
+void logs_on_start(Sim *sim, HostId number)
+{
+    if (!sim->logs) return;
+    Host *host = world_host(sim, number);
+    ServerLog *log = log_of(sim, number);
+    ConfLine line;
+    log->pid = host->pid;
+    log->is_replica = false;
+    log->refusal = log->down_reason = 0;
+    serverlog_set_level(log, conf_value(host, "loglevel", "notice", &line));
+    serverlog_set_name(log, conf_value(host, "cluster-announce-human-nodename", "", &line));
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    LOG_EVENT(&env, LOG_STARTING);
+}
+
+void logs_on_node(Sim *sim, HostId number, bool is_fresh, const NodeEnv *env)
+{
+    Host *host = world_host(sim, number);
+    if (!host->log) return;
+    host->log->node = host->node;
+    if (host->config.cluster_enabled)
+        LOG_EVENT(env, is_fresh ? LOG_NODES_CONF_MISSING : LOG_NODES_CONF_LOADED,
+                  .node = host->node->self);
+    LOG_EVENT(env, LOG_INITIALIZED);
+}
+
+void logs_on_exit(Sim *sim, HostId number, ExitReason reason)
+{
+    Host *host = world_host(sim, number);
+    if (!host->log) return;
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    if (reason == EXIT_SHUTDOWN) LOG_EVENT(&env, LOG_EXITING);
+    host->log->node = NULL;
+}
+
+/* --- switching them on --- */
+
+static void begin_logs(Sim *sim)
+{
+    sim->logs = mem_alloc(sim->mem, sizeof(*sim->logs));
+    *sim->logs = (LogContext){.addrs = sim->resolver.table,
+                              .world = sim,
+                              .unix_base_ms = trace_header(sim->trace)->unix_base_ms,
+                              .mem = sim->mem};
+}
+
+static void copy_log(Sim *sim, HostId number, const ServerLog *from)
+{
+    ServerLog *log = log_of(sim, number);
+    *log = *from;
+    log->context = sim->logs;
+    log->node = world_host(sim, number)->node;
+    log->text = (Text){.mem = sim->mem};
+    text_append_bytes(&log->text, text_chars(&from->text), from->text.size);
+    log->entries.items = NULL;
+    log->entries.count = log->entries.capacity = 0;
+    for (uint32_t i = 0; i < from->entries.count; i++)
+        array_push(sim->mem, &log->entries, from->entries.items[i]);
+}
+
+/* Brings `again` to the event at which `sim` stands. */
+static bool replay_until_now(Sim *again, const Sim *sim, Error *err)
+{
+    uint32_t next = 0;
+    if (!sim_replay_commands(again, sim->trace, &next, sim->now, err)) return false;
+    while (again->event_count < sim->event_count && sim_step(again, sim->now)) continue;
+    return true;
+}
+
+bool sim_keep_logs(Sim *sim, Error *err)
+{
+    if (sim->logs) return true;
+    if (sim->hosts.count == 0) {
+        begin_logs(sim);
+        return true;
+    }
+    SimConfig config = sim->config, first = sim_config_of(sim->trace);
+    config.seed = first.seed; /* commands may have changed these since */
+    config.rules = first.rules;
+    memcpy(config.profile, first.profile, sizeof(config.profile));
+    Sim *again = sim_create(&config, err);
+    if (!again) return false;
+    begin_logs(again);
+    bool is_done = replay_until_now(again, sim, err);
+    if (is_done) begin_logs(sim);
+    for (uint32_t i = 0; is_done && i < again->hosts.count; i++)
+        if (again->hosts.items[i].log) copy_log(sim, (HostId)i, again->hosts.items[i].log);
+    sim_destroy(again);
+    return is_done;
+}
+
+const ServerLog *sim_host_log(const Sim *sim, HostId host)
+{
+    return host < sim->hosts.count ? sim->hosts.items[host].log : NULL;
+}
