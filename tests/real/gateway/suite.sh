@@ -31,7 +31,7 @@ for tool in redis-cli redis-benchmark; do ln -s "$(command -v $tool)" "$work/src
 if [ -n "${SERVER:-}" ]; then
     ln -s "$(command -v "$SERVER")" "$work/src/redis-server"
 else
-    printf '#!/bin/sh\nexec python3 "%s" %s "$@"\n' "$stand_in" "$control" >"$work/src/redis-server"
+    printf '#!/bin/sh\nexec python3 -B "%s" %s "$@"\n' "$stand_in" "$control" >"$work/src/redis-server"
     chmod +x "$work/src/redis-server"
 fi
 echo 'title "A node that takes requests; the tests make the others"

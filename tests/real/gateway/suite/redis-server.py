@@ -9,43 +9,13 @@ it ends redis-server. A node that had this port before starts again, with its di
 import contextlib
 import os
 import signal
-import socket
 import sys
 import time
 
+from control import Control
+
 LOOK = 0.05  # seconds between two looks at the process
 ASK = 10  # looks at the process for each look at the node
-
-
-class Control:
-    """Requests to the gateway."""
-
-    def __init__(self, port: int) -> None:
-        self.stream = socket.create_connection(("127.0.0.1", port)).makefile("rwb")
-
-    def ask(self, *words: str) -> list[str]:
-        parts = [word.encode() for word in words]
-        self.stream.write(b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(part), part) for part in parts))
-        self.stream.flush()
-        return self.answer()
-
-    def answer(self) -> list[str]:
-        line = self.stream.readline().decode().rstrip("\r\n")
-        if line.startswith("-"):
-            sys.exit(line[1:])
-        if line.startswith("$"):
-            return [self.stream.read(int(line[1:]) + 2).decode().rstrip("\r\n")]
-        if line.startswith("*"):
-            return [text for _ in range(int(line[1:])) for text in self.answer()]
-        return [line]
-
-    def node_at(self, port: int) -> tuple[str, str]:
-        """Name and state of the node with that port, or two empty texts."""
-        for line in self.ask("SLOTSCOPE", "NODES"):
-            name, its_port, state = line.split()
-            if int(its_port) == port:
-                return name, state
-        return "", ""
 
 
 def read_conf(path: str) -> tuple[int, list[str]]:
