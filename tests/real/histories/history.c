@@ -1,6 +1,8 @@
 /* history.c -- a story as a text, read and written. */
 #include "tests/real/histories/histories.h"
 
+#include "sim/cluster/shard.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -198,14 +200,28 @@ uint32_t story_first_slot(const Story *story, uint32_t primary)
     return 16384 * (primary - story->empty) / (story->primaries - story->empty);
 }
 
+/* The first shard ID that the primary would draw as a virtual node. Real servers need one, too: Valkey
+ * 9.1.0 fails an assertion in SPUBLISH if its own line has none. */
+static void append_shard_id(const char *primary_id, Text *out)
+{
+    NodeEntry entry = {0};
+    Directory directory = {.nodes = {.items = &entry, .count = 1}};
+    char shard[NODE_ID_SIZE];
+    memcpy(entry.id, primary_id, NODE_ID_SIZE);
+    shard_text(1, &directory, shard);
+    text_append(out, ",,tls-port=0,shard-id=%.*s", NODE_ID_SIZE, shard);
+}
+
 void story_nodes_conf(const Story *story, const Names *names, uint32_t node, Text *out)
 {
     uint32_t nodes = story->primaries + story->replicas;
     for (uint32_t i = 0; i < nodes; i++) {
         bool primary = i < story->primaries;
         uint32_t of = primary ? i : i % story->primaries;
-        text_append(out, "%s %s:%s@%s %s%s %s 0 0 %u connected", names->ids[i], names->ips[i],
-                    names->ports[i], names->buses[i], i == node ? "myself," : "",
+        text_append(out, "%s %s:%s@%s", names->ids[i], names->ips[i], names->ports[i],
+                    names->buses[i]);
+        if (strcmp(story->profile, PROFILE_DEFAULT) != 0) append_shard_id(names->ids[of], out);
+        text_append(out, " %s%s %s 0 0 %u connected", i == node ? "myself," : "",
                     primary ? "master" : "slave", primary ? "-" : names->ids[of], of + 1);
         if (primary && i >= story->empty)
             text_append(out, " %u-%u", story_first_slot(story, i),

@@ -18,7 +18,7 @@ bool wire_open(Wire *wire, const char *ip, uint16_t port)
     int one = 1;
     address.sin_addr.s_addr = inet_addr(ip);
     wire_close(wire);
-    wire->socket = socket(AF_INET, SOCK_STREAM, 0);
+    wire->socket = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0); /* no server inherits it */
     if (connect(wire->socket, (struct sockaddr *)&address, sizeof(address)) != 0) {
         wire_close(wire);
         return false;

@@ -77,11 +77,11 @@ static void fail_over(Guess *guess, Text *out)
 static void end_process(Guess *guess, Text *out)
 {
     uint32_t node = running(guess);
-    const char *how =
-        PICK(guess, "kill", "kill", "kill", "stop", "SHUTDOWN", "SHUTDOWN NOSAVE", "SHUTDOWN SAVE");
+    const char *how = PICK(guess, "kill", "kill", "kill", "stop", "SHUTDOWN", "SHUTDOWN NOSAVE",
+                           "SHUTDOWN SAVE", "SHUTDOWN FAILOVER");
     text_append(out, "%c %s", name(node), how);
     if (strcmp(how, "stop") == 0) guess->stopped[node] = true;
-    else guess->down[node] = true;
+    else guess->down[node] = true; /* unless the version has no such option */
 }
 
 /* Away for a moment, or two at once. */
