@@ -634,6 +634,10 @@ function Node:info() end
 ---@return string
 function Node:conf() end
 
+---The server's log so far, in the format of redis-server.
+---@return string
+function Node:log() end
+
 ---@class Connection
 local Connection = {}
 

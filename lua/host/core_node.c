@@ -6,6 +6,7 @@
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
 #include "sim/server/server.h"
+#include "sim/world/logs.h"
 
 #include <string.h>
 
@@ -578,6 +579,21 @@ static int l_text(lua_State *L)
     return 1;
 }
 
+/* core.log(host) -> its log so far */
+static int l_log(lua_State *L)
+{
+    Error err = {{0}};
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    if (!sim_keep_logs(sim, &err))
+        return host_error(L, "log: the run cannot be replayed for its logs: %s", err.text);
+    const ServerLog *log = sim_host_log(sim, host);
+    Slice lines = log ? serverlog_since(log, 0) : slice_of("");
+    host_charge_query(L, lines.size, STEPS_MAX / 4 / HOSTS_MAX);
+    lua_pushlstring(L, lines.chars, lines.size);
+    return 1;
+}
+
 /* core.first_cluster(handle): the one that lines given by hand call c */
 static int l_first_cluster(lua_State *L)
 {
@@ -634,6 +650,7 @@ const luaL_Reg core_node_functions[] = {
     {"ready", l_ready},
     {"converged", l_converged},
     {"text", l_text},
+    {"log", l_log},
     {"first_cluster", l_first_cluster},
     {"belongs", l_belongs},
     {NULL, NULL},

@@ -291,6 +291,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
                       err.text);
     }
     if (slice_is(first, "bind") && words->count == 1) return true; /* no address at all */
+    if (is_save && words->count == 1) return reading->save_seen || add_save(reading, "", &err);
     bool many = setting->flags & SETTING_WORDS;
     bool is_short = slice_is(first, "oom-score-adj-values") && words->count != 4;
     if (words->count == 1 || is_short || (!many && words->count != 2)) {

@@ -25,6 +25,10 @@ function node_methods.nodes(self) return core.text("nodes", registry.self_host(s
 function node_methods.conf(self) return core.text("conf", registry.self_host(self, "conf")) end
 
 ---@param self Node
+---@return string
+function node_methods.log(self) return core.log(registry.self_host(self, "log")) end
+
+---@param self Node
 ---@return table<string, string|number>
 function node_methods.info(self)
   local info = {}
