@@ -3,31 +3,59 @@
  * function_lua.c). */
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
+#include "sim/server/version.h"
+#include "sim/store/number.h"
 
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define LOG_LEVELS 4
 
+static bool has_rule(lua_State *L, Rule rule)
+{
+    return rule_on(redis_state(L)->rules, rule);
+}
+
+/* Raises an error that may name a function as redis.NAME, which Valkey calls server.NAME. */
+static int raise_about(lua_State *L, const char *text)
+{
+    return redis_raise(
+        L, has_rule(L, RULE_SERVER_IN_SCRIPTS) ? luaL_gsub(L, text, "redis.", "server.") : text);
+}
+
 /* --- redis.call --- */
+
+static void append_argument(lua_State *L, lua_Number number, Text *out)
+{
+    if (isnan(number) || !has_rule(L, RULE_NEWER_SCRIPTS)) number_append_double(out, number);
+    else number_append_shortest(out, number + 0.0); /* -0 becomes 0 */
+}
 
 /* The arguments as words in a userdata of Lua's; *words is NULL after pushing an error. Numbers
  * become texts in the stack, so that all of them stay where they are. */
 static Slice *take_words(lua_State *L, int count)
 {
+    bool is_valkey = has_rule(L, RULE_REPLIES_OF_VALKEY);
     if (count == 0) {
-        redis_push_error(L,
-                         slice_of("Please specify at least one argument for this redis lib call"));
+        redis_push_error(
+            L,
+            slice_of(is_valkey ? "Please specify at least one argument for this call"
+                               : "Please specify at least one argument for this redis lib call"));
         return NULL;
     }
     for (int i = 1; i <= count; i++) {
         if (lua_type(L, i) == LUA_TNUMBER) {
             Text *digits = redis_scratch(L);
-            text_append(digits, "%.17g", lua_tonumber(L, i));
+            append_argument(L, lua_tonumber(L, i), digits);
             lua_pushlstring(L, text_chars(digits), digits->size);
             lua_replace(L, i);
         } else if (lua_type(L, i) != LUA_TSTRING) {
-            redis_push_error(L, slice_of("Lua redis lib command arguments must be strings or "
-                                         "integers"));
+            redis_push_error(
+                L, slice_of(is_valkey
+                                ? "Command arguments must be strings or integers"
+                                : "Lua redis lib command arguments must be strings or integers"));
             return NULL;
         }
     }
@@ -46,7 +74,7 @@ static int call(lua_State *L, bool raise)
     uint64_t steps = 0;
     Slice reply;
     if (!state->has_script)
-        return redis_raise(L, "redis.call/pcall can only be called inside a script invocation");
+        return raise_about(L, "redis.call/pcall can only be called inside a script invocation");
     int count = lua_gettop(L);
     Slice *words = take_words(L, count);
     if (!words) return raise ? lua_error(L) : 1;
@@ -104,7 +132,7 @@ static int l_sha1hex(lua_State *L)
 {
     char hex[SHA1_HEX_SIZE + 1];
     size_t size = 0;
-    if (lua_gettop(L) != 1) return redis_raise(L, "wrong number of arguments");
+    if (lua_gettop(L) != 1) return raise_about(L, "wrong number of arguments");
     const char *bytes = lua_tolstring(L, 1, &size);
     redis_charge(L, size / 8);
     sha1_hex((Slice){bytes ? bytes : "", (uint32_t)size}, hex);
@@ -117,10 +145,12 @@ static int l_sha1hex(lua_State *L)
 /* Simplified: a virtual server has no log file; the arguments are checked and the text is gone. */
 static int l_log(lua_State *L)
 {
-    if (lua_gettop(L) < 2) return redis_raise(L, "redis.log() requires two arguments or more.");
-    if (!lua_isnumber(L, 1)) return redis_raise(L, "First argument must be a number (log level).");
+    if (lua_gettop(L) < 2) return raise_about(L, "redis.log() requires two arguments or more.");
+    if (!lua_isnumber(L, 1)) return raise_about(L, "First argument must be a number (log level).");
     lua_Number level = lua_tonumber(L, 1);
-    if (level <= -1 || level >= LOG_LEVELS) return redis_raise(L, "Invalid debug level.");
+    if (level <= -1 || level >= LOG_LEVELS)
+        return raise_about(L, has_rule(L, RULE_NEWER_SCRIPTS) ? "Invalid log level."
+                                                              : "Invalid debug level.");
     return 0;
 }
 
@@ -128,10 +158,10 @@ static int l_setresp(lua_State *L)
 {
     ScriptState *state = redis_state(L);
     if (!state->has_script)
-        return redis_raise(L, "redis.setresp can only be called inside a script invocation");
-    if (lua_gettop(L) != 1) return redis_raise(L, "redis.setresp() requires one argument.");
+        return raise_about(L, "redis.setresp can only be called inside a script invocation");
+    if (lua_gettop(L) != 1) return raise_about(L, "redis.setresp() requires one argument.");
     lua_Number protocol = lua_tonumber(L, 1);
-    if (!(protocol >= 2 && protocol < 4)) return redis_raise(L, "RESP version must be 2 or 3.");
+    if (!(protocol >= 2 && protocol < 4)) return raise_about(L, "RESP version must be 2 or 3.");
     script_set_protocol(state->server, (uint8_t)protocol);
     return 0;
 }
@@ -140,11 +170,14 @@ static int l_set_repl(lua_State *L)
 {
     ScriptState *state = redis_state(L);
     if (!state->has_script)
-        return redis_raise(L, "redis.set_repl can only be called inside a script invocation");
-    if (lua_gettop(L) != 1) return redis_raise(L, "redis.set_repl() requires two arguments.");
+        return raise_about(L, "redis.set_repl can only be called inside a script invocation");
+    if (lua_gettop(L) != 1)
+        return raise_about(L, has_rule(L, RULE_NEWER_SCRIPTS)
+                                  ? "redis.set_repl() requires one argument."
+                                  : "redis.set_repl() requires two arguments.");
     lua_Number flags = lua_tonumber(L, 1);
     if (!(flags >= 0 && flags < 4))
-        return redis_raise(L, "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or "
+        return raise_about(L, "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or "
                               "REPL_NONE.");
     script_set_replication(state->server, (uint32_t)flags);
     return 0;
@@ -153,12 +186,16 @@ static int l_set_repl(lua_State *L)
 static int l_acl_check_cmd(lua_State *L)
 {
     if (!redis_state(L)->has_script)
-        return redis_raise(L, "redis.acl_check_cmd can only be called inside a script invocation");
-    Slice *words = take_words(L, lua_gettop(L));
+        return raise_about(L, "redis.acl_check_cmd can only be called inside a script invocation");
+    int count = lua_gettop(L);
+    Slice *words = take_words(L, count);
     if (!words) return lua_error(L);
-    if (!script_knows_command(words[0]))
-        return redis_raise(L, "Invalid command passed to redis.acl_check_cmd()");
-    lua_pushboolean(L, 1);
+    ScriptPermission permission = script_permission(redis_state(L)->server, words, (uint32_t)count);
+    if (permission == SCRIPT_UNKNOWN_COMMAND)
+        return raise_about(L, "Invalid command passed to redis.acl_check_cmd()");
+    if (permission == SCRIPT_WRONG_ARITY)
+        return raise_about(L, "Wrong number of args for redis.acl_check_cmd()");
+    lua_pushboolean(L, permission == SCRIPT_ALLOWED);
     return 1;
 }
 
@@ -181,6 +218,34 @@ static int l_debug(lua_State *L)
     return 0;
 }
 
+/* Sets PRODUCT_VERSION, and PRODUCT_VERSION_NUM with a byte for each part of the version. */
+static void set_version(lua_State *L, const char *product, const char *version)
+{
+    lua_Integer number = 0;
+    char *end;
+    for (const char *part = version; part; part = *end == '.' ? end + 1 : NULL)
+        number = number * 256 + strtol(part, &end, 10);
+    lua_pushfstring(L, "%s_VERSION_NUM", product);
+    lua_pushinteger(L, number);
+    lua_rawset(L, -3);
+    lua_pushfstring(L, "%s_VERSION", product);
+    lua_pushstring(L, version);
+    lua_rawset(L, -3);
+}
+
+static void set_versions(lua_State *L)
+{
+    const ServerVersion *version = version_of(redis_state(L)->rules);
+    if (!has_rule(L, RULE_SERVER_IN_SCRIPTS)) {
+        set_version(L, "REDIS", version->number);
+        return;
+    }
+    set_version(L, "REDIS", VERSION_REDIS_OF_VALKEY);
+    set_version(L, "VALKEY", version->number);
+    lua_pushstring(L, version->name);
+    lua_setfield(L, -2, "SERVER_NAME");
+}
+
 static void set_numbers(lua_State *L, bool replication)
 {
     static const struct {
@@ -196,10 +261,7 @@ static void set_numbers(lua_State *L, bool replication)
         lua_pushinteger(L, numbers[i].value);
         lua_setfield(L, -2, numbers[i].name);
     }
-    lua_pushinteger(L, 0x0007000f);
-    lua_setfield(L, -2, "REDIS_VERSION_NUM");
-    lua_pushliteral(L, "7.0.15");
-    lua_setfield(L, -2, "REDIS_VERSION");
+    set_versions(L);
 }
 
 void redis_api_push(lua_State *L, ScriptKind kind)
@@ -222,6 +284,31 @@ void redis_api_push(lua_State *L, ScriptKind kind)
     luaL_register(L, NULL, all);
     if (kind == SCRIPT_EVAL) luaL_register(L, NULL, eval);
     set_numbers(L, true);
+}
+
+void redis_api_alias(lua_State *L)
+{
+    if (!has_rule(L, RULE_SERVER_IN_SCRIPTS)) return;
+    lua_getfield(L, -1, "redis");
+    lua_setfield(L, -2, "server");
+}
+
+/* Simplified: counts from the start of the script, not of the process. */
+static int l_clock(lua_State *L)
+{
+    const ScriptState *state = redis_state(L);
+    uint64_t microseconds = (script_elapsed(state->server) + state->steps * SCRIPT_STEP) / SIM_US;
+    lua_pushnumber(L, (lua_Number)microseconds / 1e6);
+    return 1;
+}
+
+void redis_os_open(lua_State *L)
+{
+    if (!has_rule(L, RULE_NEWER_SCRIPTS)) return;
+    lua_newtable(L);
+    lua_pushcfunction(L, l_clock);
+    lua_setfield(L, -2, "clock");
+    lua_setfield(L, -2, "os");
 }
 
 /* --- redis.register_function --- */
@@ -324,12 +411,12 @@ static int l_register(lua_State *L)
     int count = lua_gettop(L);
     const char *against = NULL;
     if (state->library == 0)
-        return redis_raise(L,
+        return raise_about(L,
                            "redis.register_function can only be called on FUNCTION LOAD command");
     if (count < 1 || count > 2) against = "wrong number of arguments to redis.register_function";
     else against = count == 1 ? take_table(L, &registration) : take_positions(L, &registration);
     if (!against) against = script_register(state->server, &registration.function);
-    if (against) return redis_raise(L, against);
+    if (against) return raise_about(L, against);
     lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
     lua_rawgeti(L, -1, (int)state->library);
     lua_pushlstring(L, registration.function.name.chars, registration.function.name.size);

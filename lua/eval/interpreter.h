@@ -56,6 +56,7 @@ struct ScriptState {
     lua_State *L;
     Mem *mem;
     Server *server;
+    const Rules *rules;
     ScriptKind kind;
     bool has_script;      /* a script or a function is running or suspended */
     uint32_t library;     /* the library that FUNCTION LOAD is running; 0: none */
@@ -153,5 +154,8 @@ void redis_struct_open(lua_State *L);
 /* Pushes the table `redis` for running scripts, or for FUNCTION LOAD. */
 void redis_api_push(lua_State *L, ScriptKind kind);
 void redis_api_push_loading(lua_State *L);
+/* In Valkey, adds the name `server` for that table to the globals on top. */
+void redis_api_alias(lua_State *L);
+void redis_os_open(lua_State *L); /* changes the globals on top, if the version has os.clock */
 
 #endif

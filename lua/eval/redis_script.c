@@ -6,6 +6,7 @@
 
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 
@@ -17,6 +18,7 @@ static ScriptState *create(Mem *mem, ScriptKind kind, Server *server)
     state->mem = state->scratch.mem = mem;
     state->kind = kind;
     state->server = server;
+    state->rules = script_rules(server);
     state->random = RANDOM_START;
     redis_memory_open(state);
     lua_newtable(state->L);
@@ -54,6 +56,8 @@ static void take_error(lua_State *L, Text *out)
         lua_pushliteral(L, "err");
         lua_rawget(L, -2);
         lua_remove(L, -2);
+        if (!lua_isstring(L, -1) && rule_on(redis_state(L)->rules, RULE_NEWER_SCRIPTS))
+            text_append(out, "ERR unknown error");
     } else {
         text_append(out, "ERR ");
         if (lua_isboolean(L, -1)) text_append(out, lua_toboolean(L, -1) ? "true" : "false");
@@ -232,7 +236,10 @@ static bool go_on(ScriptState *state, Slice name, uint64_t steps, uint64_t *used
 
 static void kill_script(ScriptState *state)
 {
-    state->fatal = "Script killed by user with SCRIPT KILL...";
+    if (!rule_on(state->rules, RULE_REPLIES_OF_VALKEY))
+        state->fatal = "Script killed by user with SCRIPT KILL...";
+    else if (state->kind == SCRIPT_EVAL) state->fatal = "Script killed by user with SCRIPT KILL.";
+    else state->fatal = "Script killed by user with FUNCTION KILL.";
 }
 
 const struct ScriptEngine *redis_script_engine(void)

@@ -83,6 +83,7 @@ static void open_for_functions(lua_State *L)
     redis_api_push_loading(L);
     seal(L);
     lua_setfield(L, -2, "redis");
+    redis_api_alias(L);
     seal(L);
     lua_setfield(L, LUA_REGISTRYINDEX, LOADING_GLOBALS);
     lua_newtable(L);
@@ -107,9 +108,11 @@ void redis_sandbox_open(ScriptState *state)
     redis_json_open(L);
     redis_msgpack_open(L);
     redis_struct_open(L);
+    redis_os_open(L);
     redis_api_push(L, state->kind);
     lua_setfield(L, -2, "redis");
     protect(L);
+    redis_api_alias(L); /* only now, or its functions would be metered twice */
     lua_setfield(L, LUA_REGISTRYINDEX, REDIS_GLOBALS);
     if (state->kind == SCRIPT_FUNCTION) open_for_functions(L);
 }

@@ -276,7 +276,7 @@ static bool reply_special(lua_State *L, Reply *reply, uint8_t script_protocol)
         text_append_bytes(&reply->out, "+", 1);
         append_one_line(&reply->out, text, strlen(text));
     } else if (has_field(L, "double", LUA_TNUMBER)) {
-        number_append_double(&digits, lua_tonumber(L, -1));
+        number_append_score(&digits, lua_tonumber(L, -1), redis_state(L)->rules);
         reply_double_text(reply, text_chars(&digits));
         text_deinit(&digits);
     } else if (has_field(L, "big_number", LUA_TSTRING)) {

@@ -295,6 +295,7 @@ static const char *variable_flags(const CommandRow *row, const Slice *argv, uint
     if (command_is(row, COMMAND_SORT) && position > 1) return "OW update"; /* STORE */
     if (command_is(row, COMMAND_SET))
         return any_word_is(argv, argc, 3, "get") ? "RW access update" : "OW update";
+    if (command_is(row, COMMAND_DELEX)) return argc == 2 ? "RM delete" : "RW delete";
     if (!command_is(row, COMMAND_BITFIELD)) return NULL;
     bool writes = any_word_is(argv, argc, 2, "set") || any_word_is(argv, argc, 2, "incrby");
     return writes ? "RW access update" : "RO access";

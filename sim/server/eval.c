@@ -4,6 +4,7 @@
  * The cache belongs to the process and is neither replicated nor kept: after a restart EVALSHA
  * answers NOSCRIPT. */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/server/scripting_inside.h"
 
 #include <string.h>
@@ -54,10 +55,25 @@ static bool read_options(const Slices *parts, uint32_t *flags, Text *error)
     return true;
 }
 
+/* Checks "#!lua". Valkey looks for an engine of this name, in any case. */
+static bool check_engine(const Server *server, Slice word, Text *error)
+{
+    bool is_valkey = rule_on(script_rules(server), RULE_REPLIES_OF_VALKEY);
+    if (is_valkey ? slice_is(word, "#!lua") : slice_equal(word, slice_of("#!lua"))) return true;
+    if (is_valkey)
+        text_append(error, "Could not find scripting engine '%.*s'", (int)word.size - 2,
+                    word.chars + 2);
+    else
+        text_append(error, "Unexpected engine in script shebang: %.*s", (int)word.size, word.chars);
+    return false;
+}
+
 /* evalExtractShebangFlags: *skip is the size of the line, whose line feed stays so that lines keep
  * their numbers. False with Redis's sentence. */
-static bool read_shebang(Slice source, uint32_t *flags, uint32_t *skip, Text *error, Mem *mem)
+static bool read_shebang(const Server *server, Slice source, uint32_t *flags, uint32_t *skip,
+                         Text *error)
 {
+    Mem *mem = server->mem;
     Slices parts = {0};
     Text scratch = {.mem = mem};
     *flags = SCRIPT_COMPAT;
@@ -74,12 +90,8 @@ static bool read_shebang(Slice source, uint32_t *flags, uint32_t *skip, Text *er
     if (!fine || parts.count == 0) {
         text_append(error, "Invalid engine in script shebang");
         fine = false;
-    } else if (!slice_equal(parts.items[0], slice_of("#!lua"))) {
-        text_append(error, "Unexpected engine in script shebang: %.*s", (int)parts.items[0].size,
-                    parts.items[0].chars);
-        fine = false;
     } else {
-        fine = read_options(&parts, flags, error);
+        fine = check_engine(server, parts.items[0], error) && read_options(&parts, flags, error);
     }
     array_deinit(mem, &parts);
     text_deinit(&scratch);
@@ -129,7 +141,7 @@ bool eval_flags(const Request *request, uint32_t *flags)
     }
     if (names_sha(request)) return false;
     Text error = {.mem = mem};
-    bool fine = read_shebang(request->argv[1], flags, &skip, &error, mem);
+    bool fine = read_shebang(request->server, request->argv[1], flags, &skip, &error);
     text_deinit(&error);
     return fine;
 }
@@ -146,13 +158,14 @@ static bool add_script(Request *request, Slice source, CachedScript *script)
         *script = *cached;
         return true;
     }
-    bool fine = read_shebang(source, &script->flags, &skip, &error, server->mem);
+    bool fine = read_shebang(server, source, &script->flags, &skip, &error);
     if (!fine) {
         reply_error(&request->client->reply, "ERR %s", text_chars(&error));
     } else {
         ScriptState *state = scripting_state(server, SCRIPT_EVAL);
         fine = server->parts.scripts->compile(state, slice_of(script->sha), without(source, skip),
                                               &error);
+        if (fine) script->source = blob_copy(server->mem, source);
         if (fine) array_push(server->mem, &server->scripting->cache, *script);
         else
             reply_error(&request->client->reply, "ERR Error compiling script (new function): %s",
@@ -165,6 +178,8 @@ static bool add_script(Request *request, Slice source, CachedScript *script)
 void eval_flush(Server *server)
 {
     scripting_drop_state(server, SCRIPT_EVAL);
+    for (uint32_t i = 0; i < server->scripting->cache.count; i++)
+        blob_free(server->mem, &server->scripting->cache.items[i].source);
     array_clear(&server->scripting->cache);
 }
 
@@ -186,14 +201,21 @@ bool scripting_read_numkeys(Request *request, const char *not_a_number)
     return false;
 }
 
+static void reply_noscript(Request *request)
+{
+    bool is_valkey = rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY);
+    reply_error(&request->client->reply, "NOSCRIPT No matching script.%s",
+                is_valkey ? "" : " Please use EVAL.");
+}
+
 void do_eval(Request *request)
 {
-    CachedScript script = {{0}, 0};
+    CachedScript script = {.flags = 0};
     const CachedScript *cached = NULL;
     const char *name = request->row->name;
     if (scripting_refuse_engine(request)) return;
     if (names_sha(request) && request->argv[1].size != SHA1_HEX_SIZE) {
-        reply_error(&request->client->reply, "NOSCRIPT No matching script. Please use EVAL.");
+        reply_noscript(request);
         return;
     }
     if (!scripting_read_numkeys(request, "ERR value is not an integer or out of range")) return;
@@ -203,7 +225,7 @@ void do_eval(Request *request)
         read_sha(request->argv[1], script.sha);
         cached = find_script(request->server, script.sha);
         if (!cached) {
-            reply_error(&request->client->reply, "NOSCRIPT No matching script. Please use EVAL.");
+            reply_noscript(request);
             return;
         }
         script = *cached;
@@ -219,9 +241,18 @@ void do_eval(Request *request)
 
 void script_load(Request *request)
 {
-    CachedScript script = {{0}, 0};
+    CachedScript script = {.flags = 0};
     if (scripting_refuse_engine(request) || !add_script(request, request->argv[2], &script)) return;
     reply_bulk_text(&request->client->reply, script.sha);
+}
+
+void script_show(Request *request)
+{
+    char sha[SHA1_HEX_SIZE + 1];
+    const CachedScript *script =
+        read_sha(request->argv[2], sha) ? find_script(request->server, sha) : NULL;
+    if (script) reply_bulk(&request->client->reply, blob_slice(script->source));
+    else reply_noscript(request);
 }
 
 void script_exists(Request *request)

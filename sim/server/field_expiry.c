@@ -75,12 +75,13 @@ void field_expiry_reset_stats(Server *server)
     state->expired = state->expired_by_cycle = 0;
 }
 
-void field_expiry_info(const Server *server, const Rules *rules, Text *out)
+void field_expiry_info(const Server *server, Text *out)
 {
     const FieldExpiry *state = keyspace_field_expiry(server->parts.keys);
-    if (rule_on(rules, RULE_REPLIES_OF_VALKEY))
+    Profile version = server->parts.node->cfg.version;
+    if (version == PROFILE_VALKEY_9_1)
         text_append(out, "expired_fields:%" PRIu64 "\r\n", state->expired);
-    else if (rule_on(rules, RULE_REPLIES_OF_REDIS))
+    else if (version == PROFILE_REDIS_8_6)
         text_append(out, "expired_subkeys:%" PRIu64 "\r\nexpired_subkeys_active:%" PRIu64 "\r\n",
                     state->expired, state->expired_by_cycle);
 }

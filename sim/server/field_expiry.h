@@ -8,7 +8,7 @@
 void field_expiry_cycle(Server *server, uint64_t now_ms, NodeEnv *env);
 void field_expiry_reset_stats(Server *server);
 /* The lines for INFO stats. */
-void field_expiry_info(const Server *server, const Rules *rules, Text *out);
+void field_expiry_info(const Server *server, Text *out);
 /* The end of a database's line in INFO keyspace. */
 void field_expiry_info_keyspace(const Keyspace *keys, const Rules *rules, Text *out);
 

@@ -4,6 +4,7 @@
  * What the engine made of them belongs to the process and is made anew when the keyspace has
  * other libraries than those it was made of. */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 #include "sim/rdb/rdb_code.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/server/scripting_inside.h"
@@ -12,9 +13,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define NAME_RULE                                                                                  \
-    "Library names can only contain letters, numbers, or underscores(_) and must be at least one " \
+#define NAME_LIMITS                                                                                \
+    " names can only contain letters, numbers, or underscores(_) and must be at least one "        \
     "character long"
+#define NAME_RULE "Library" NAME_LIMITS
 
 /* --- libraries --- */
 
@@ -59,14 +61,25 @@ static bool same_in_any_case(Slice a, Slice b)
     return true;
 }
 
+/* Redis raises the error in the library's code. Valkey lets that run to its end. */
+static const char *refuse_function(Scripting *scripting, const char *text,
+                                   const char *text_of_valkey)
+{
+    if (!rule_on(&scripting->rules, RULE_REPLIES_OF_VALKEY)) return text;
+    if (!scripting->invalid_function) scripting->invalid_function = text_of_valkey;
+    return NULL;
+}
+
 const char *script_register(Server *server, const ScriptFunction *function)
 {
+    static const char duplicate[] = "Function already exists in the library";
     Library *library = server->scripting->loading;
     SIM_ASSERT(library);
-    if (!is_name(function->name)) return NAME_RULE;
+    if (!is_name(function->name))
+        return refuse_function(server->scripting, NAME_RULE, "Function" NAME_LIMITS);
     for (uint32_t i = 0; i < library->functions.count; i++) {
         if (slice_equal(blob_slice(library->functions.items[i].name), function->name))
-            return "Function already exists in the library";
+            return refuse_function(server->scripting, duplicate, duplicate);
     }
     Function added = {.name = blob_copy(server->mem, function->name),
                       .description = blob_copy(server->mem, function->description),
@@ -164,12 +177,15 @@ static bool load_code(Server *server, Slice source, uint32_t skip, uint64_t step
     ScriptState *state = scripting_state(server, SCRIPT_FUNCTION);
     library->number = ++scripting->libraries_made;
     scripting->loading = library;
+    scripting->invalid_function = NULL;
     bool fine = server->parts.scripts->load(state, library->number, without(source, skip), steps,
                                             &used, error);
     scripting->loading = NULL;
     server->extra_cost += used * SCRIPT_STEP;
-    if (fine && library->functions.count == 0) {
-        text_append(error, "No functions registered");
+    if (fine && (scripting->invalid_function || library->functions.count == 0)) {
+        text_append(error, "%s",
+                    scripting->invalid_function ? scripting->invalid_function
+                                                : "No functions registered");
         fine = false;
     }
     return fine;

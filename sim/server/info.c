@@ -2,6 +2,7 @@
  * server.c, replication.c). info_memory.c has INFO memory and MEMORY. */
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
+#include "sim/server/field_expiry.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 
@@ -114,6 +115,7 @@ static void append_keys(const Server *server, Text *out)
                 "total_eviction_exceeded_time:0\r\ncurrent_eviction_exceeded_time:0\r\n"
                 "keyspace_hits:%" PRIu64 "\r\nkeyspace_misses:%" PRIu64 "\r\n",
                 server->expired, server->evicted, server->hits, server->misses);
+    field_expiry_info(server, out);
     pubsub_info(server, out);
     text_append(out,
                 "latest_fork_usec:%" PRIu64 "\r\ntotal_forks:%" PRIu64
@@ -197,8 +199,10 @@ static void info_keyspace(const Request *request, Text *out)
             expires = keyspace_expires_count(keys);
         }
         if (count == 0) continue;
-        text_append(out, "db%" PRIu32 ":keys=%" PRIu32 ",expires=%" PRIu32 ",avg_ttl=0\r\n", db,
-                    count, expires);
+        text_append(out, "db%" PRIu32 ":keys=%" PRIu32 ",expires=%" PRIu32 ",avg_ttl=0", db, count,
+                    expires);
+        field_expiry_info_keyspace(keys, request->env->rules, out);
+        text_append(out, "\r\n");
     }
 }
 

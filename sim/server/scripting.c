@@ -15,7 +15,7 @@
 
 /* --- life --- */
 
-void scripting_create(Server *server)
+void scripting_create(Server *server, const Rules *rules)
 {
     Scripting *scripting = mem_alloc(server->mem, sizeof(*scripting));
     scripting->client = mem_alloc(server->mem, sizeof(Client));
@@ -23,6 +23,7 @@ void scripting_create(Server *server)
     scripting->client->reply.counts = &server->errors;
     scripting->client->in_multi = true; /* nothing blocks */
     scripting->run.stream.mem = scripting->exec.stream.mem = scripting->answer.mem = server->mem;
+    scripting->rules = *rules;
     server->scripting = scripting;
 }
 
@@ -327,13 +328,16 @@ void scripting_info(const Server *server, Text *out)
                 scripting->cache.count, functions, scripting->libraries.count);
 }
 
+#define BUSY_TEXT(server, command)                                                                 \
+    "BUSY " server " is busy running a script. You can only call " command                         \
+    " KILL or SHUTDOWN NOSAVE."
+
 const char *scripting_busy_text(const Server *server)
 {
-    return server->scripting->run.kind == SCRIPT_EVAL
-               ? "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
-                 "NOSAVE."
-               : "BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN "
-                 "NOSAVE.";
+    bool is_eval = server->scripting->run.kind == SCRIPT_EVAL;
+    if (rule_on(script_rules(server), RULE_REPLIES_OF_VALKEY))
+        return is_eval ? BUSY_TEXT("Valkey", "SCRIPT") : BUSY_TEXT("Valkey", "FUNCTION");
+    return is_eval ? BUSY_TEXT("Redis", "SCRIPT") : BUSY_TEXT("Redis", "FUNCTION");
 }
 
 /* SCRIPT KILL, FUNCTION KILL. */
@@ -378,14 +382,7 @@ static const char *refuse_cluster(Request *request)
                            .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES)};
     RedirectAnswer answer = redirect_decide(
         server->parts.node, server_keys(server, request->client), run->now_ms, &query, server->mem);
-    if (answer.what == REDIRECT_DOWN_READS)
-        return "Script attempted to execute a write command while the cluster is down and readonly";
-    if (answer.what == REDIRECT_DOWN)
-        return "Script attempted to execute a command while the cluster is down";
-    if (answer.what != REDIRECT_LOCAL)
-        return rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY)
-                   ? "Attempted to access a non local key in a cluster node"
-                   : "Script attempted to access a non local key in a cluster node";
+    if (answer.what != REDIRECT_LOCAL) return script_refusal_redirect(request, answer.what);
     if (run->flags & (SCRIPT_COMPAT | SCRIPT_CROSS_SLOT)) return NULL;
     KeyPositions keys = {0};
     command_keys(request->row, request->argv, request->argc, &keys, server->mem);
@@ -421,27 +418,22 @@ static const char *refuse_call(Request *request)
 {
     Server *server = request->server;
     Run *run = &server->scripting->run;
-    if (!request->row) return "Unknown Redis command called from script";
+    if (!request->row) return script_refusal_unknown(request);
     if (!newer_arity_ok(request->env->rules, request->row, request->argc))
-        return "Wrong number of args calling Redis command from script";
+        return script_refusal_arity(request);
     uint32_t flags = scripting_command_flags(request);
     uint32_t at;
     AclVerdict verdict = run->caller == server->primary
                              ? ACL_OK
                              : acl_judge(run->caller->user, request->row, request->argv,
                                          request->argc, &at, server->mem);
-    if (verdict != ACL_OK) acl_log_denied(request, verdict, request->argv[at]);
-    if (verdict == ACL_COMMAND)
-        return "The user executing the script can't run this command or subcommand";
-    if (verdict == ACL_KEY)
-        return "The user executing the script can't access at least one of the keys mentioned in "
-               "the command arguments";
-    if (verdict == ACL_CHANNEL)
-        return "The user executing the script can't publish to the channel mentioned in the "
-               "command";
+    if (verdict != ACL_OK) {
+        acl_log_denied(request, verdict, request->argv[at]);
+        return script_refusal_acl(request, verdict);
+    }
     /* Simplified: MIGRATE is refused, too; it would have to stop a script half-way. */
     if (flags & CF_NOSCRIPT || command_is(request->row, COMMAND_MIGRATE))
-        return "This Redis command is not allowed from script";
+        return script_refusal_noscript(request);
     if (is_stale(server) && !(flags & CF_STALE))
         return "Can not execute the command on a stale replica";
     const char *against = refuse_write(request, flags);
@@ -507,7 +499,27 @@ void script_set_replication(Server *server, uint32_t targets)
     server->scripting->run.targets = targets;
 }
 
-bool script_knows_command(Slice name)
+ScriptPermission script_permission(Server *server, const Slice *words, uint32_t count)
 {
-    return command_find(name) != NULL;
+    const Scripting *scripting = server->scripting;
+    uint32_t at;
+    const CommandRow *row = request_find_row(scripting->env, words, count);
+    if (!row) return SCRIPT_UNKNOWN_COMMAND;
+    const AclUser *user = scripting->run.caller->user;
+    if (newer_arity_ok(&scripting->rules, row, count))
+        return acl_judge(user, row, words, count, &at, server->mem) == ACL_OK ? SCRIPT_ALLOWED
+                                                                              : SCRIPT_DENIED;
+    if (rule_on(&scripting->rules, RULE_REPLIES_OF_REDIS)) return SCRIPT_WRONG_ARITY;
+    return !user || acl_allows_command(user, row, words, count) ? SCRIPT_ALLOWED : SCRIPT_DENIED;
+}
+
+const Rules *script_rules(const Server *server)
+{
+    return &server->scripting->rules;
+}
+
+SimSpan script_elapsed(const Server *server)
+{
+    const Scripting *scripting = server->scripting;
+    return scripting->env ? scripting->env->now - scripting->run.started : 0;
 }

@@ -11,6 +11,7 @@
  * suspended script, too, is only memory, and is put back in place with the rest of the Sim.
  *
  *   scripting.c  a run: checks, slices, SCRIPT KILL, what redis.call does
+ *   script_refusal.c  the errors of redis.call in each version
  *   eval.c       EVAL, EVALSHA, SCRIPT: the cache of scripts
  *   function.c   FCALL, FUNCTION: the libraries */
 #ifndef SERVER_SCRIPTING_H
@@ -19,6 +20,7 @@
 #include "sim/base/resp.h"
 #include "sim/base/sha1.h"
 #include "sim/base/time.h"
+#include "sim/config/rules.h"
 
 typedef struct Server Server;
 typedef struct ScriptState ScriptState; /* an interpreter; the engine's own */
@@ -82,7 +84,17 @@ void script_set_protocol(Server *server, uint8_t protocol);
 uint8_t script_protocol(const Server *server);
 /* redis.set_repl: what follows goes to replicas (bit 2), to the append-only file (bit 1). */
 void script_set_replication(Server *server, uint32_t targets);
-bool script_knows_command(Slice name); /* redis.acl_check_cmd: everybody may do everything */
+/* redis.acl_check_cmd */
+typedef enum ScriptPermission {
+    SCRIPT_ALLOWED,
+    SCRIPT_DENIED,
+    SCRIPT_UNKNOWN_COMMAND,
+    SCRIPT_WRONG_ARITY
+} ScriptPermission;
+ScriptPermission script_permission(Server *server, const Slice *words, uint32_t count);
+const Rules *script_rules(const Server *server);
+/* os.clock: how long the script had run when its current slice began. */
+SimSpan script_elapsed(const Server *server);
 /* redis.register_function while a library is loaded; NULL or Redis's sentence against it. */
 typedef struct ScriptFunction {
     Slice name, description;

@@ -10,6 +10,7 @@
 typedef struct CachedScript {
     char sha[SHA1_HEX_SIZE + 1];
     uint32_t flags;
+    Blob source;
 } CachedScript;
 
 typedef struct Function {
@@ -62,6 +63,8 @@ typedef struct Scripting {
     Run run;
     PausedExec exec;
     Text answer; /* of script_call */
+    Rules rules;
+    const char *invalid_function; /* Valkey reports it only when the library has been run */
 } Scripting;
 
 /* The interpreter, made at its first use. */
@@ -89,6 +92,13 @@ bool scripting_read_numkeys(Request *request, const char *not_a_number);
  * source in the request; false: there is neither. */
 bool eval_flags(const Request *request, uint32_t *flags);
 void eval_flush(Server *server);
+/* script_refusal.c: the errors of redis.call. The texts live until the next call; one that begins with '-' has a code. */
+const char *script_refusal_unknown(const Request *request);
+const char *script_refusal_arity(const Request *request);
+const char *script_refusal_noscript(const Request *request);
+const char *script_refusal_acl(const Request *request, AclVerdict verdict);
+const char *script_refusal_redirect(const Request *request, Redirect redirect);
+
 /* function.c */
 bool function_flags(const Request *request, uint32_t *flags);
 void function_clear(Server *server);

@@ -157,7 +157,7 @@ void server_endpoint(const Server *server, NodeId node, Text *out);
 void server_forget_if_gone(Server *server, Client *client);
 
 /* scripting.c */
-void scripting_create(Server *server);
+void scripting_create(Server *server, const Rules *rules);
 void scripting_destroy(Server *server);
 uint32_t scripting_command_flags(const Request *request);
 bool scripting_is_script(const Server *server,
@@ -229,7 +229,8 @@ bool configure_has(const Server *server, const char *name, const char *word);
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
 /* memory.c */
-#define MEMORY_STARTUP ((uint64_t)1600000) /* measured: 7.0.15 in cluster mode, without a key */
+#define MEMORY_STARTUP ((uint64_t)1600000)     /* measured: 7.0.15 in cluster mode, without a key */
+uint64_t memory_startup(const Server *server); /* of its version */
 uint64_t memory_used(const Server *server);
 uint64_t memory_data(const Server *server); /* of it: the keys */
 /* Evicts keys until maxmemory is kept; false when it cannot be. */

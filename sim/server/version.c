@@ -10,10 +10,9 @@ const ServerVersion *version_of(const Rules *rules)
                                NULL, NULL},
         [PROFILE_REDIS_8_6] = {"redis", "8.6.2", "Redis", "redis_version:8.6.2\r\n", "redis_mode",
                                "vectorset", ""},
-        /* For old clients, Valkey names the last version of Redis that it was made from. */
-        [PROFILE_VALKEY_9_1] = {
-            "valkey", "9.1.0", "Valkey",
-            "redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.0\r\n", "server_mode",
-            "lua", "lua"}};
+        [PROFILE_VALKEY_9_1] = {"valkey", "9.1.0", "Valkey",
+                                "redis_version:" VERSION_REDIS_OF_VALKEY
+                                "\r\nserver_name:valkey\r\nvalkey_version:9.1.0\r\n",
+                                "server_mode", "lua", "lua"}};
     return &versions[rules_version(rules)];
 }

@@ -4,6 +4,9 @@
 
 #include "sim/config/rules.h"
 
+/* For old clients, Valkey names the last version of Redis that it was made from. */
+#define VERSION_REDIS_OF_VALKEY "7.2.4"
+
 typedef struct ServerVersion {
     const char *name, *number;        /* "valkey", "9.1.0" */
     const char *title;                /* "Valkey" */
