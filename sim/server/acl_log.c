@@ -82,11 +82,16 @@ void acl_log_denied(const Request *request, AclVerdict verdict, Slice object)
     bool by_script = scripting_runs(server, request->client);
     const Client *client = by_script ? scripting_caller(server) : request->client;
     if (verdict == ACL_COMMAND) object = slice_of(request->row->name);
+    Usage *usage = &request->server->usage;
+    usage->denied_commands += verdict == ACL_COMMAND;
+    usage->denied_keys += verdict == ACL_KEY;
+    usage->denied_channels += verdict == ACL_CHANNEL;
     note(request, reasons[verdict], object, blob_slice(client->user->name));
 }
 
 void acl_log_login(const Request *request, Slice user)
 {
+    request->server->usage.denied_logins++;
     note(request, "auth", request->argv[0], user);
 }
 

@@ -51,5 +51,7 @@ bool server_is_over_limit(Server *server, ClientId id, uint64_t waits, SimTime n
         &config_of(server)->output[client->follower.is_on || client->is_internal ? OUTPUT_REPLICA
                                    : client_is_subscriber(client)                ? OUTPUT_PUBSUB
                                                                                  : OUTPUT_NORMAL];
-    return output_is_over(limit, &client->excess, waits, now / SIM_SEC);
+    if (!output_is_over(limit, &client->excess, waits, now / SIM_SEC)) return false;
+    usage_note_over_limit(server);
+    return true;
 }

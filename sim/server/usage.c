@@ -21,6 +21,11 @@ void usage_note_peak(Server *server)
     if (used > server->usage.memory_peak) server->usage.memory_peak = used;
 }
 
+void usage_note_over_limit(Server *server)
+{
+    server->usage.over_limit++;
+}
+
 void usage_on_cron(Server *server, const NodeEnv *env)
 {
     Usage *usage = &server->usage;

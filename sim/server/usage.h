@@ -25,12 +25,15 @@ typedef struct Usage { /* part of a Server */
     uint64_t slots_in, slots_out; /* of these bytes, those of Valkey's atomic slot migrations */
     SimSpan work, sockets;        /* of the processor */
     uint64_t memory_peak;
-    UsageSample samples[USAGE_SAMPLES]; /* of ticks, in turn */
+    uint64_t over_limit; /* connections closed by client-output-buffer-limit */
+    uint64_t denied_logins, denied_commands, denied_keys, denied_channels; /* by ACL rules */
+    UsageSample samples[USAGE_SAMPLES];                                    /* of ticks, in turn */
     uint32_t next;
 } Usage;
 
 void usage_on_cron(Server *server, const NodeEnv *env);
 void usage_note_peak(Server *server);
+void usage_note_over_limit(Server *server);
 UsageTotals usage_totals(const Server *server);
 /* How much the totals grow in a second. */
 UsageTotals usage_rates(const Server *server, const NodeEnv *env);

@@ -8,11 +8,12 @@
 #define VERSION_REDIS_OF_VALKEY "7.2.4"
 
 typedef struct ServerVersion {
-    const char *name, *number;        /* "valkey", "9.1.0" */
-    const char *title;                /* "Valkey" */
-    const char *info;                 /* its first lines in INFO */
-    const char *mode;                 /* the field of INFO that says "cluster" */
-    const char *module, *module_path; /* the built-in module; NULL if there is none */
+    const char *name, *number; /* "valkey", "9.1.0" */
+    const char *title;         /* "Valkey" */
+    const char *info;          /* its first lines in INFO */
+    const char *mode;          /* the field of INFO that says "cluster" */
+    /* The built-in module; NULL if there is none. */
+    const char *module, *module_path, *module_options;
 } ServerVersion;
 
 const ServerVersion *version_of(const Rules *rules);
