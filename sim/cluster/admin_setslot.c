@@ -1,11 +1,12 @@
 /* admin_setslot.c -- CLUSTER SETSLOT (§9.1, §9.2, §9.7).
  *
  * With the rule setslot-replicated (§13.5) the replicas carry it out first: setslot.c of the server asks
- * admin_setslot_allows, and gives the command to them. For a replica "mine" is what its primary has. */
+ * admin_setslot_allows, and gives the command to them. A replica does not check again who owns the slot. */
 #include "sim/cluster/admin_call.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/epoch.h"
 #include "sim/cluster/link.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/openslots.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/slots.h"
@@ -55,8 +56,8 @@ static bool find_target(AdminCall *call, NodeId *node)
 
 static bool check_open(AdminCall *call, SetSlot *wish)
 {
-    bool is_mine = call->self->owner[wish->slot] == node_owner_here(call->self);
-    if (wish->form == FORM_MIGRATING && !is_mine) {
+    bool is_mine = call->self->owner[wish->slot] == call->self->self;
+    if (wish->form == FORM_MIGRATING && !is_mine && node_is_primary(call->self)) {
         admin_error(call, "I'm not the owner of hash slot %u", wish->slot);
         return false;
     }
@@ -70,7 +71,7 @@ static bool check_open(AdminCall *call, SetSlot *wish)
 static bool check_node(AdminCall *call, SetSlot *wish)
 {
     const Node *self = call->self;
-    NodeId me = node_owner_here(self);
+    NodeId me = self->self;
     if (!admin_find_node(call, call->argv[4], &wish->node)) return false;
     if (self->peers[wish->node].flags & FLAG_REPLICA) {
         admin_error(call, "Target node is not a master");
@@ -178,20 +179,29 @@ static void assign(AdminCall *call, uint32_t slot, NodeId node)
 
     bool lost_last = was_mine && node != me && self->peers[me].slot_count == 0;
     if (lost_last && self->cfg.allow_replica_migration) {
+        LOG_EVENT(env, LOG_SET_LAST_SLOT, .node = node);
         election_follow(self, node, ROLE_LOST_SLOTS, env);
         self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
+    } else if (lost_last && node_is_primary(self)) {
+        LOG_EVENT(env, LOG_NOW_EMPTY, .node = node);
     }
     if (node != me || openslots_peer(self, slot, true) == NODE_NONE) return;
-    if (node == self->self) epoch_bump(self, env);
+    if (node == self->self && epoch_bump(self, env))
+        LOG_EVENT(env, LOG_IMPORT_EPOCH, .numbers = {slot});
     openslots_close(self, slot, true);
     if (node == self->self) link_broadcast_pong(self, PONG_TO_ALL, env);
 }
 
 void admin_setslot(AdminCall *call)
 {
-    SetSlot wish;
+    static const LogEvent events[] = {[FORM_MIGRATING] = LOG_SET_MIGRATING,
+                                      [FORM_IMPORTING] = LOG_SET_IMPORTING,
+                                      [FORM_STABLE] = LOG_SET_STABLE,
+                                      [FORM_NODE] = LOG_SET_NODE};
+    SetSlot wish = {.node = NODE_NONE};
     Node *self = call->self;
     if (!read(call, &wish)) return;
+    LOG_EVENT(call->env, events[wish.form], .node = wish.node, .numbers = {wish.slot});
     switch (wish.form) {
     case FORM_MIGRATING:
     case FORM_IMPORTING:

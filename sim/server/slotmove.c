@@ -143,6 +143,9 @@ void slotmove_enter(Server *server, SlotMove *move, SlotMoveState state, NodeEnv
 {
     Text peer = {.mem = server->mem};
     NodeId other = move->is_import ? move->source : move->target;
+    if (state != move->state)
+        slotmove_log(move, env, LL_NOTICE, "Slot migration {} state transition: %s -> %s",
+                     state_words[move->state], state_words[state]);
     move->state = state;
     move->updated_s = unix_ms(server, env) / 1000;
     bool is_known = other != NODE_NONE && server->parts.node->peers[other].used; /* FORGET */
@@ -193,8 +196,15 @@ void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const cha
                   !server->persist.is_loading;
     if (cleans) slotmove_enter(server, move, SLOTMOVE_CLEANING_UP, env);
     text_append(&move->message, "%s", message);
-    if (cleans) slotkeys_drop(server, move->slots, env);
+    if (cleans) {
+        slotmove_log(move, env, LL_NOTICE, "Cleaning up slot migration {} after %s",
+                     state_words[state]);
+        slotkeys_drop(server, move->slots, env);
+    }
     slotmove_enter(server, move, state, env);
+    slotmove_log(move, env, state == SLOTMOVE_FAILED ? LL_WARNING : LL_NOTICE,
+                 "Slot migration {} finished. State: %s, Message: %s", state_words[state],
+                 message[0] ? message : "none");
     server->slotmoves.open--;
     if (move->is_import) {
         if (!server_is_replica(server)) propagate_end(server, move, env);
@@ -273,6 +283,8 @@ static void keep_in_touch(Server *server, SlotMove *move, uint64_t now_ms, NodeE
     bool listens =
         move->state != SLOTMOVE_ON_PRIMARY && (move->is_import || move->state != SLOTMOVE_GRANTED);
     if (listens && clock_since(now_ms / 1000, move->heard_ms / 1000) > limit_s) {
+        slotmove_log(move, env, LL_WARNING,
+                     "Timing out slot migration {} after not receiving ack for too long");
         slotmove_end(server, move, SLOTMOVE_FAILED, "Timed out after too long with no interaction",
                      env);
         return;

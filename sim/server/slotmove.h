@@ -19,12 +19,14 @@
  *
  *   slotmove.c         the list, the end of a move, what both sides do     slotmove_cmd.c     what people ask for
  *   slotmove_source.c  snapshot, changes, pause                           slotmove_target.c  import, takeover
+ *   slotmove_log.c     lines of the server's log
  *
  * Replicas of the target hear of an import by the stream, so that a promoted one can clean up; so does a process that
  * loads a file or the snapshot of its primary (slotstates.h). */
 #ifndef SERVER_SLOTMOVE_H
 #define SERVER_SLOTMOVE_H
 
+#include "sim/cluster/serverlog.h"
 #include "sim/server/client.h"
 #include "sim/server/outbound.h"
 #include "sim/server/slotkeys.h"
@@ -118,7 +120,7 @@ void slotmove_clear(Server *server, NodeEnv *env);
 /* Adds an import that the primary, or an earlier process, has begun. `ranges` is "0-99 200-200". */
 void slotmove_track(Server *server, Slice name, Slice ranges, NodeEnv *env);
 /* Fails the import of this client if the reply in its buffer is an error. */
-void slotmove_check_reply(Server *server, Client *client);
+void slotmove_check_reply(Server *server, Client *client, const NodeEnv *env);
 /* The export connection with the smallest client ID above this one; NULL. */
 Client *slotmove_client_after(const Server *server, uint32_t shown_id);
 
@@ -130,6 +132,9 @@ static inline bool slotmove_is_open(const SlotMove *move)
 /* A move of these slots, the newest; slots and ranges are the caller's to fill in. */
 SlotMove *slotmove_add(Server *server, bool is_import, SlotMoveState state, NodeEnv *env);
 void slotmove_enter(Server *server, SlotMove *move, SlotMoveState state, NodeEnv *env);
+/* Writes a line to the server's log; the description of the migration replaces "{}". */
+void slotmove_log(const SlotMove *move, const NodeEnv *env, LogLevel level, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
 /* It is over, with this state; an import that has not succeeded deletes what has come. */
 void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const char *message,
                   NodeEnv *env);

@@ -3,6 +3,8 @@
 #include "sim/base/assert.h"
 #include "sim/server/server_inside.h"
 
+#include <inttypes.h>
+
 #define SOCKET_BYTES ((uint64_t)3900000) /* that the sockets of both sides take: sim/world/flow.c */
 
 #define CONFIRM_BYTES                                                                              \
@@ -166,6 +168,7 @@ static void disconnect(Server *server, SlotExport *export)
 static void lose_connection(Server *server, SlotMove *move, NodeEnv *env)
 {
     disconnect(server, &move->export);
+    slotmove_log(move, env, LL_NOTICE, "Slot migration {} connection lost");
     if (move->state != SLOTMOVE_GRANTED)
         slotmove_end(server, move, SLOTMOVE_FAILED, LOST_TARGET, env);
 }
@@ -210,6 +213,7 @@ void slotmove_start_snapshot(Server *server, NodeEnv *env)
         if (!first || move->export.ready < first->export.ready) first = move;
     }
     if (!first) return;
+    slotmove_log(first, env, LL_NOTICE, "Beginning snapshot of slot migration {}.");
     slotmove_enter(server, first, SLOTMOVE_SNAPSHOTTING, env);
     slotkeys_begin(server, &first->export.copy, first->slots, env->now);
     send_pieces(server, first, SLOTKEYS_AHEAD, env);
@@ -258,6 +262,10 @@ static void try_pause(Server *server, SlotMove *move, NodeEnv *env)
         if (slotmove_waits(move) > 0) ask(server, move);
         return;
     }
+    slotmove_log(move, env, LL_NOTICE,
+                 "Pausing writes (remaining_repl_size is %" PRIu64
+                 ") to allow slot migration {} to finalize failover.",
+                 slotmove_waits(move));
     move->export.paused_until_ms =
         now_ms + 2 * (uint64_t)server->parts.node->cfg.manual_failover_ms;
     pause_begin(server, PAUSE_BY_SLOTS, (Pause){PAUSE_WRITES, move->export.paused_until_ms},
@@ -290,6 +298,7 @@ static Ownership look_at_owners(const Node *node, SlotMove *move)
 /* The target owns the slots. The keys go in one piece: nobody is answered meanwhile. */
 static void succeed(Server *server, SlotMove *move, NodeEnv *env)
 {
+    slotmove_log(move, env, LL_NOTICE, "Slot migration {} slots are now owned by target node.");
     if (!server_is_replica(server)) slotkeys_drop(server, move->slots, env);
     slotmove_end(server, move, SLOTMOVE_SUCCESS, "", env);
 }
@@ -301,11 +310,19 @@ static bool pause_is_over(const Server *server, const SlotMove *move, const Node
 
 static void time_out(Server *server, SlotMove *move, NodeEnv *env)
 {
-    const char *message = "Timed out before streaming completed";
-    if (move->state == SLOTMOVE_GRANTED)
-        message = "Unpaused before migration completed (migration may have succeeded with lost "
-                  "writes)";
-    slotmove_end(server, move, SLOTMOVE_FAILED, message, env);
+    if (move->state == SLOTMOVE_PAUSED) {
+        slotmove_log(move, env, LL_WARNING, "Slot migration {} timed out during slot failover.");
+        slotmove_end(server, move, SLOTMOVE_FAILED, "Timed out before streaming completed", env);
+        return;
+    }
+    slotmove_log(move, env, LL_WARNING,
+                 "Write loss risk! During slot migration {}, new owner did not broadcast ownership "
+                 "before we unpaused ourselves. Any writes we have recorded since unpausing may be "
+                 "lost!");
+    slotmove_end(server, move, SLOTMOVE_FAILED,
+                 "Unpaused before migration completed (migration may have succeeded with lost "
+                 "writes)",
+                 env);
 }
 
 void slotmove_step_export(Server *server, SlotMove *move, NodeEnv *env)
@@ -314,6 +331,8 @@ void slotmove_step_export(Server *server, SlotMove *move, NodeEnv *env)
     if (owned == OWNED_BY_TARGET && !move->export.had_no_owner) {
         succeed(server, move, env);
     } else if (owned != OWNED_HERE || server_is_replica(server)) {
+        slotmove_log(move, env, LL_WARNING,
+                     "Slot migration {} contains slots that are no longer all owned by myself");
         slotmove_end(server, move, SLOTMOVE_FAILED, "Slots are no longer owned by myself", env);
     } else if (pause_is_over(server, move, env)) {
         time_out(server, move, env);
@@ -329,6 +348,9 @@ static void grant(Server *server, SlotMove *move, NodeEnv *env)
 {
     uint64_t now_ms = unix_ms(server, env), *until_ms = &move->export.paused_until_ms;
     if (pause_is_over(server, move, env)) {
+        slotmove_log(move, env, LL_WARNING,
+                     "Received CLUSTER SYNCSLOTS REQUEST-FAILOVER on slot migration {}, but we are "
+                     "not paused. Denying failover.");
         slotmove_end(server, move, SLOTMOVE_FAILED, "Unpaused before failover completed", env);
         return;
     }
@@ -355,6 +377,8 @@ static void on_word(Server *server, SlotMove *move, Slice word, NodeEnv *env)
         }
     } else if (move->state == SLOTMOVE_SNAPSHOTTING && slice_is(word, "request-pause")) {
         slotmove_enter(server, move, SLOTMOVE_REPLICATING, env);
+        slotmove_log(move, env, LL_NOTICE,
+                     "Slot migration {} snapshot finished, starting streaming.");
         slotmove_send_changes(server, move);
         try_pause(server, move, env);
     } else if (move->state == SLOTMOVE_PAUSED && slice_is(word, "request-failover")) {
@@ -377,6 +401,7 @@ static void on_reply(Server *server, SlotMove *move, Slice line, NodeEnv *env)
         return;
     }
     if (is_auth) {
+        slotmove_log(move, env, LL_NOTICE, "Successfully authenticated slot migration {}");
         establish(server, move, env);
         return;
     }
@@ -451,10 +476,10 @@ static void on_news(Server *server, const OutboundNews *news, NodeEnv *env)
         on_bytes(server, move, news->bytes, env);
     } else if (news->kind != CONN_UP) {
         on_closed(server, move, news->kind, env);
-    } else if (configure_kept(server, "masterauth").size > 0) {
-        authenticate(server, move, env);
     } else {
-        establish(server, move, env);
+        slotmove_log(move, env, LL_NOTICE, "Slot migration {} connection established.");
+        if (configure_kept(server, "masterauth").size > 0) authenticate(server, move, env);
+        else establish(server, move, env);
     }
 }
 
@@ -463,6 +488,9 @@ void slotmove_connect(Server *server, SlotMove *move, NodeEnv *env)
     const Node *node = server->parts.node;
     const AddrState *addr = &server->addrs[node->peers[move->target].addr];
     move->seen = node->peers[node->self].slots;
+    slotmove_log(move, env, LL_NOTICE, "Connecting slot migration {} (ip: %u.%u.%u.%u, port %u)",
+                 addr->ip >> 24, addr->ip >> 16 & 255, addr->ip >> 8 & 255, addr->ip & 255,
+                 addr->port);
     move->export.conn = outbound_open(server, addr->ip, addr->port, on_news);
     slotmove_enter(server, move, SLOTMOVE_CONNECTING, env);
 }

@@ -51,12 +51,19 @@ static void abort_import(SlotMove *move, Client *client, const char *failure)
     client->close_after_reply = true;
 }
 
-void slotmove_check_reply(Server *server, Client *client)
+void slotmove_check_reply(Server *server, Client *client, const NodeEnv *env)
 {
     const char *reply = text_chars(&client->reply.out);
     SlotMove *move = reply[0] == '-' ? of_client(server, client) : NULL;
     if (!move) return;
     bool is_oom = strncmp(reply, "-OOM ", 5) == 0;
+    if (is_oom) slotmove_log(move, env, LL_WARNING, "Slot migration {} failed due to OOM");
+    else
+        SERVER_LOG(env, LL_WARNING,
+                   "== CRITICAL == This slot-import-target is sending an error to its "
+                   "slot-import-source: '%.*s' after processing the command '%s'",
+                   (int)strcspn(reply, "\r"), reply,
+                   client->last ? client->last->name : "<unknown>");
     abort_import(move, client,
                  is_oom ? "Ran out of memory (OOM) during slot import"
                         : "Failed to process command during slot migration. Check logs for more "
@@ -132,6 +139,7 @@ static SlotMove *add_import(Server *server, const Establish *args, NodeEnv *env)
     move->was_told = args->is_tracked;
     move->source = args->source;
     move->target = server->parts.node->self;
+    slotmove_log(move, env, LL_NOTICE, "New slot import job created: {}.");
     slotmove_enter(server, move, state, env);
     slotkeys_hide(server);
     return move;
@@ -247,6 +255,10 @@ static void step(const Request *request, SlotMove *move)
     Slice word = request->argv[2];
     for (uint32_t i = 0; i < ARRAY_LENGTH(steps); i++) {
         if (move->state != steps[i].in || !slice_is(word, steps[i].word)) continue;
+        if (steps[i].next == SLOTMOVE_WAITING_FOR_PAUSED)
+            slotmove_log(move, request->env, LL_NOTICE,
+                         "Slot migration {} successfully received slot snapshot. Beginning "
+                         "incremental stream...");
         slotmove_enter(server, move, steps[i].next, request->env);
         if (steps[i].answer) say(server, move, steps[i].answer, request->env);
         return;
@@ -302,6 +314,9 @@ static void take_over(Server *server, SlotMove *move, NodeEnv *env)
 {
     slotkeys_take_over(server, move->slots, env);
     server->slotmoves.announces = true;
+    slotmove_log(
+        move, env, LL_NOTICE,
+        "Slot migration {} completed successfully. This node is now the owner of the slots");
     slotmove_end(server, move, SLOTMOVE_SUCCESS, "", env);
 }
 
@@ -336,6 +351,7 @@ void slotmove_step_import(Server *server, SlotMove *move, NodeEnv *env)
     } else if (source_lost(server->parts.node, move)) {
         problem = "Slots are no longer owned by source node";
     } else if (!client) {
+        slotmove_log(move, env, LL_NOTICE, "Slot migration {} connection lost");
         problem = "Connection lost to source. Check CLUSTER GETSLOTMIGRATIONS on the source node "
                   "for more information.";
     } else if (move->state == SLOTMOVE_GRANTED && !server->slotmoves.prevents_takeover) {
