@@ -3,6 +3,7 @@
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "sim/server/field_expiry.h"
+#include "sim/server/info_newer.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 
@@ -36,6 +37,7 @@ static void info_server(const Request *request, Text *out)
                 "lru_clock:%" PRIu64 "\r\nexecutable:redis-server\r\nconfig_file:\r\n"
                 "io_threads_active:0\r\n",
                 request->now_ms / 1000 & 0xffffff);
+    info_newer_server(request, out);
 }
 
 static bool has_slot_exports(const Request *request)
@@ -61,6 +63,7 @@ static void info_clients(const Request *request, Text *out)
                 2 * (server->parts.node->known.count - 1), server->parts.node->cfg.maxclients,
                 blocked, server->tracking.clients, timed);
     if (has_slot_exports(request)) pause_append_info(server, request->now_ms, out);
+    info_newer_clients(request, out);
 }
 
 static void info_persistence(const Request *request, Text *out)
@@ -142,6 +145,7 @@ static void info_stats(const Request *request, Text *out)
                 "\r\ntotal_writes_processed:%" PRIu64
                 "\r\nio_threaded_reads_processed:0\r\nio_threaded_writes_processed:0\r\n",
                 server->errors.total, server->usage.reads, server->usage.writes);
+    info_newer_stats(request, out);
 }
 
 static void append_cpu(const char *name, SimSpan span, Text *out)
@@ -163,8 +167,8 @@ static void info_cpu(const Request *request, Text *out)
 
 static void info_modules(const Request *request, Text *out)
 {
-    (void)request; /* there are none */
     text_append(out, "# Modules\r\n");
+    info_newer_modules(request, out);
 }
 
 static void info_latencystats(const Request *request, Text *out)
@@ -225,7 +229,7 @@ static void info_errorstats(const Request *request, Text *out)
     }
 }
 
-typedef enum Shown { SHOWN_ALWAYS, SHOWN_IN_ALL } Shown;
+typedef enum Shown { SHOWN_ALWAYS, SHOWN_IN_ALL, SHOWN_IN_ALL_OF_VALKEY } Shown;
 
 static const struct {
     const char *name;
@@ -244,17 +248,20 @@ static const struct {
     {"errorstats", SHOWN_ALWAYS, info_errorstats},
     {"latencystats", SHOWN_IN_ALL, info_latencystats},
     {"cluster", SHOWN_ALWAYS, info_cluster},
+    {"cluster_info", SHOWN_IN_ALL_OF_VALKEY, info_cluster_info},
     {"keyspace", SHOWN_ALWAYS, info_keyspace},
 };
 
 static bool section_wanted(const Request *request, uint32_t section)
 {
     bool is_default = sections[section].shown == SHOWN_ALWAYS;
-    bool is_modules = sections[section].append == info_modules; /* not in "all" */
+    if (sections[section].shown == SHOWN_IN_ALL_OF_VALKEY &&
+        !rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY))
+        return false;
     if (request->argc == 1) return is_default;
     for (uint32_t i = 1; i < request->argc; i++) {
         Slice word = request->argv[i];
-        if (slice_is(word, "everything") || (slice_is(word, "all") && !is_modules)) return true;
+        if (slice_is(word, "everything") || slice_is(word, "all")) return true;
         if (slice_is(word, "default") && is_default) return true;
         if (slice_is(word, sections[section].name)) return true;
     }
