@@ -41,6 +41,8 @@ bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *r
                           uint64_t *timeout_ms);
 /* A replica carries out the SETSLOT of its primary. */
 void admin_setslot_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);
+/* A replica carries out the CLUSTER FAILOVER that its primary sends at shutdown (§13.8). */
+void admin_failover_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);
 
 /* DEBUG CLUSTERLINK KILL to|from|all id: closes the node's links with another one. */
 void admin_debug_clusterlink(Node *self, Slice direction, Slice id, Reply *reply, NodeEnv *env);

@@ -216,13 +216,18 @@ void admin_reset(AdminCall *call)
 
 typedef enum FailoverForm { FORM_PLAIN, FORM_FORCE, FORM_TAKEOVER, FORM_WRONG } FailoverForm;
 
-static FailoverForm read_form(const AdminCall *call)
+/* Valkey accepts several options. *replica is the argument of REPLICAID, which only the own primary may give. */
+static FailoverForm read_form(const AdminCall *call, Slice *replica)
 {
-    if (call->argc == 2) return FORM_PLAIN;
-    if (call->argc > 3) return FORM_WRONG;
-    if (slice_is(call->argv[2], "force")) return FORM_FORCE;
-    if (slice_is(call->argv[2], "takeover")) return FORM_TAKEOVER;
-    return FORM_WRONG;
+    FailoverForm form = FORM_PLAIN;
+    for (uint32_t i = 2; i < call->argc; i++) {
+        bool has_id = call->obeys && i + 1 < call->argc && slice_is(call->argv[i], "replicaid");
+        if (has_id) *replica = call->argv[++i];
+        else if (slice_is(call->argv[i], "takeover")) form = FORM_TAKEOVER;
+        else if (!slice_is(call->argv[i], "force")) return FORM_WRONG;
+        else if (form == FORM_PLAIN) form = FORM_FORCE;
+    }
+    return form;
 }
 
 /* The refusals, in this order (§7); true when it may begin. */
@@ -256,9 +261,14 @@ void admin_failover(AdminCall *call)
 {
     Node *self = call->self;
     NodeEnv *env = call->env;
-    FailoverForm form = read_form(call);
-    if (call->argc > 3 && !rule_on(env->rules, RULE_REPLIES_OF_VALKEY)) {
+    Slice replica = {0};
+    FailoverForm form = read_form(call, &replica);
+    if (call->argc > 3 && !rule_on(env->rules, RULE_SHUTDOWN_FAILOVER)) {
         admin_wrong_form(call);
+        return;
+    }
+    if (replica.chars && admin_find(call, replica) != self->self) { /* all replicas receive it */
+        admin_ok(call);
         return;
     }
     if (!may_fail_over(call, form)) return;
@@ -282,6 +292,13 @@ void admin_failover(AdminCall *call)
     case FORM_WRONG: SIM_ASSERT(form != FORM_WRONG);
     }
     admin_ok(call);
+}
+
+void admin_failover_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env)
+{
+    AdminCall call = {
+        .self = self, .argc = argc, .argv = argv, .reply = reply, .env = env, .obeys = true};
+    admin_failover(&call);
 }
 
 /* --- epochs, nodes.conf --- */

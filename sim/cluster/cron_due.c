@@ -33,7 +33,7 @@ NodeMs cron_next_look(const Node *self, PeerRef ref, NodeMs now_ms)
     if (meet_is_watched(self, ref)) return now_ms;
     if (ref & PEER_HANDSHAKE) return peer->created_ms + cron_handshake_timeout_ms(self) + 1;
     if (peer->ping_sent_ms != 0) return next_look_pinged(self, peer);
-    return peer_pong_ms(self, ref) + self->cfg.node_timeout_ms / 2 + 1;
+    return peer_pong_ms(self, ref) + cron_ping_interval_ms(&self->cfg) + 1;
 }
 
 static uint8_t due_slice(NodeMs look_ms, NodeMs now_ms)
@@ -63,7 +63,7 @@ static bool put_off(Node *self, uint32_t order, NodeMs now_ms)
         return false;
     if (meet_is_watched(self, ref)) return false;
     /* Perhaps some ms too early, as it counts from the whole second. */
-    NodeMs look_ms = peer_pong_s(self, ref) * 1000 + self->cfg.node_timeout_ms / 2 + 1;
+    NodeMs look_ms = peer_pong_s(self, ref) * 1000 + cron_ping_interval_ms(&self->cfg) + 1;
     if (look_ms <= now_ms) return false;
     self->derived.due[order] = due_slice(look_ms, now_ms);
     return true;

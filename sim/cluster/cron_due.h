@@ -26,6 +26,14 @@ static inline NodeMs cron_handshake_timeout_ms(const Node *self)
     return timeout_ms > HANDSHAKE_TIMEOUT_MIN_MS ? timeout_ms : HANDSHAKE_TIMEOUT_MIN_MS;
 }
 
+/* A node is pinged when its last pong is older than this: cluster-ping-interval, or else T/2. */
+static inline NodeMs cron_ping_interval_ms(const NodeConfig *cfg)
+{
+    if (cfg->ping_interval_ms == 0) return cfg->node_timeout_ms / 2;
+    return cfg->ping_interval_ms < NODE_TIMEOUT_MAX_MS ? (NodeMs)cfg->ping_interval_ms
+                                                       : NODE_TIMEOUT_MAX_MS;
+}
+
 static inline NodeMs cron_later(NodeMs a, NodeMs b)
 {
     return a > b ? a : b;

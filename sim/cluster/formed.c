@@ -3,6 +3,7 @@
 
 #include "sim/cluster/clusterstate.h"
 #include "sim/cluster/hostname.h"
+#include "sim/cluster/cron_due.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
@@ -80,7 +81,7 @@ static void add_relations(Node *self, const FormedCluster *cluster, NodeEnv *env
  * timeout (§3.6), so the last pongs are spread evenly over that time. */
 static void add_links(Node *self, const FormedCluster *cluster, NodeEnv *env)
 {
-    uint32_t half_ms = self->cfg.node_timeout_ms / 2;
+    uint32_t half_ms = cron_ping_interval_ms(&self->cfg);
     for (uint32_t i = 0; i < cluster->count; i++) {
         if (i == cluster->me || cluster->outbound[i] == LINK_NONE) continue;
         NodeId node = cluster->members[i].node;

@@ -72,6 +72,7 @@ uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId recei
     NodeId drawn[NODES_MAX / 10 + 1];
     if (env->long_way || self->derived.unfit_count > 0 || self->derived.handshakes_live > 0)
         return GOSSIP_LONG_WAY;
+    if (wanted > ARRAY_LENGTH(drawn)) return GOSSIP_LONG_WAY;
     uint32_t count = draw_nodes(self, wanted, receiver, drawn, env);
     if (count == SAMPLE_REDO) return GOSSIP_LONG_WAY;
     gossip_write(self, msg, drawn, count, env);

@@ -235,6 +235,21 @@ static bool check_text(const char *name, const char *text, Error *err)
     return true;
 }
 
+/* shutdown-on-sigterm and shutdown-on-sigint, whose words are known. */
+static bool check_shutdown(const Setting *setting, const char *text, Error *err)
+{
+    bool has_save = false, has_nosave = false;
+    if (strncmp(setting->name, "shutdown-on-", strlen("shutdown-on-")) != 0) return true;
+    for (text += strspn(text, " "); *text; text += strspn(text, " ")) {
+        Slice word = {text, (uint32_t)strcspn(text, " ")};
+        has_save |= slice_is(word, "save");
+        has_nosave |= slice_is(word, "nosave");
+        text += word.size;
+    }
+    return !has_save || !has_nosave ||
+           error_set(err, "shutdown options SAVE and NOSAVE can't be used simultaneously");
+}
+
 bool setting_check(const Setting *setting, const char *text, Error *err)
 {
     int64_t number = 0;
@@ -264,8 +279,8 @@ bool setting_check(const Setting *setting, const char *text, Error *err)
         return text[strspn(text, "01234567")] == '\0' ||
                error_set(err, "argument couldn't be parsed as an octal number");
     case SETTING_ENUM:
-        return are_known(setting, text) ||
-               error_set(err, "argument(s) must be one of the following: %s", setting->words);
+        if (are_known(setting, text)) return check_shutdown(setting, text, err);
+        return error_set(err, "argument(s) must be one of the following: %s", setting->words);
     case SETTING_TEXT: return check_text(setting->name, text, err);
     }
     SIM_ASSERT(setting->kind <= SETTING_TEXT);

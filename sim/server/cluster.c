@@ -3,6 +3,7 @@
 #include "sim/cluster/nodestext.h"
 #include "sim/cluster/serverlog.h"
 #include "sim/config/rule.h"
+#include "sim/server/foreign.h"
 #include "sim/server/server_inside.h"
 
 #include <stdio.h>
@@ -17,6 +18,7 @@ static bool read_slot(Slice word, int64_t *slot, Reply *reply)
 /* Redis shows nothing of such a slot; Valkey tells its keys here. */
 static bool is_on_its_way(const Request *request, uint32_t slot)
 {
+    if (foreign_is_hidden(request, slot)) return true;
     return rule_on(request->env->rules, RULE_SLOT_IMPORT) &&
            keyspace_is_hidden(request->server->parts.keys, slot);
 }
@@ -115,6 +117,11 @@ void do_cluster(Request *request)
     }
     if (setslot_goes_first(request)) return;
     if (request->env->log) describe_client(request, request->env->log);
+    if (request->client == server->primary && slice_is(request->argv[1], "failover")) {
+        admin_failover_obey(server->parts.node, request->argc, request->argv,
+                            &request->client->reply, request->env);
+        return;
+    }
     uint32_t errors = request->client->reply.errors;
     bool done = admin_cluster_command(server->parts.node, request->argc, request->argv,
                                       server->parts.resolver, server->addrs,

@@ -5,6 +5,7 @@
  * Whether the disk is full stands in DataDisk.is_full. What redis-server logs about it each few
  * seconds is told once, until the next success. */
 #include "sim/cluster/nodestext.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <string.h>
@@ -94,7 +95,13 @@ bool server_nodes_fit(Server *server, const NodeEnv *env, Text *file)
 {
     const ServerParts *parts = &server->parts;
     nodestext_save(parts->node, env, server->addrs, parts->resolver->unix_base_ms, file);
-    return !parts->disk->is_full || file->size <= parts->disk->nodes_room;
+    if (!parts->disk->is_full) return true;
+    return !rule_on(env->rules, RULE_SAVE_RENAMES) && file->size <= parts->disk->nodes_room;
+}
+
+bool server_may_skip_nodes(const Server *server)
+{
+    return configure_has(server, "cluster-config-save-behavior", "best-effort");
 }
 
 bool diskerror_delays_save(const Server *server, uint64_t now_s)

@@ -3,6 +3,7 @@
 #include "sim/base/assert.h"
 #include "sim/cluster/verify.h"
 #include "sim/commands/expiry.h"
+#include "sim/config/rule.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/server/cost.h"
@@ -146,10 +147,11 @@ static void verify_slots(Server *server, NodeEnv *env)
             server_log(server, "I have keys for unassigned slot %u. Taking responsibility for it.",
                        verified->slot);
         } else {
-            server_log(server,
-                       "I have keys for slot %u, but the slot is assigned to another node. Setting "
-                       "it to importing state.",
-                       verified->slot);
+            server_log(
+                server, "I have keys for slot %u, but the slot is assigned to another node. %s",
+                verified->slot,
+                rule_on(env->rules, RULE_STRAY_KEYS_DELETED) ? "Deleting keys in the slot."
+                                                             : "Setting it to importing state.");
         }
     }
     array_deinit(server->mem, &changed);

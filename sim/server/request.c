@@ -3,7 +3,9 @@
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "sim/server/cost.h"
+#include "sim/server/foreign.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/slotkeys.h"
 #include "sim/server/unsimulated.h"
 #include "sim/server/version.h"
 #include "sim/store/journal.h"
@@ -444,7 +446,9 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
         .in_script = scripting_runs(server, request->client),
         .client = request->client,
     };
+    bool hides_more = foreign_hide(request);
     cmd_execute(&cmd, function);
+    if (hides_more) slotkeys_hide(server);
     if (cmd.blocked) blocked_on_keys(request, &cmd);
     if (cmd.dirty > 0 || cmd.expired > 0) server->keys_signalled = true;
     server->persist.dirty += cmd.dirty;

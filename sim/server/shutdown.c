@@ -1,10 +1,28 @@
 /* shutdown.c -- SHUTDOWN: replicas may catch up first, then the data is saved and the process ends
  * (redis-server 7.0: shutdownCommand, prepareForShutdown, finishShutdown). */
 #include "sim/base/assert.h"
+#include "sim/cluster/serverlog.h"
+#include "sim/config/rule.h"
+#include "sim/server/handover.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
 
-enum { SHUTDOWN_NOSAVE = 1, SHUTDOWN_SAVE = 2, SHUTDOWN_NOW = 4, SHUTDOWN_FORCE = 8 };
+enum {
+    SHUTDOWN_NOSAVE = 1,
+    SHUTDOWN_SAVE = 2,
+    SHUTDOWN_NOW = 4,
+    SHUTDOWN_FORCE = 8,
+    SHUTDOWN_SAFE = 16,
+    SHUTDOWN_FAILOVER = 32
+};
+
+/* The options of SHUTDOWN, which are also the values of shutdown-on-sigterm. */
+static const struct {
+    const char *word;
+    uint32_t flag;
+} OPTIONS[] = {{"nosave", SHUTDOWN_NOSAVE}, {"save", SHUTDOWN_SAVE},
+               {"now", SHUTDOWN_NOW},       {"force", SHUTDOWN_FORCE},
+               {"safe", SHUTDOWN_SAFE},     {"failover", SHUTDOWN_FAILOVER}};
 
 bool shutdown_is_waiting(const Server *server)
 {
@@ -42,9 +60,36 @@ static bool save(Server *server, NodeEnv *env)
     return forced;
 }
 
+/* SAFE refuses to end a primary with slots, unless FORCE is given, too. */
+static bool is_unsafe(Server *server, NodeEnv *env)
+{
+    uint32_t flags = server->persist.shutdown_flags;
+    Node *node = server->parts.node;
+    if (!(flags & SHUTDOWN_SAFE) || !server_in_cluster(server)) return false;
+    if (!node_is_primary(node) || node_me(node)->slot_count == 0) return false;
+    SERVER_LOG(env, LL_WARNING,
+               "This is a voting primary. Shutting down may cause the cluster to go down. %s",
+               flags & SHUTDOWN_FORCE ? "Exit anyway." : "Can't exit.");
+    return !(flags & SHUTDOWN_FORCE);
+}
+
+/* If the disk is full, the old nodes.conf stays and the shutdown goes on. */
+static void leave_cluster(Server *server, NodeEnv *env)
+{
+    if (server->persist.shutdown_flags & SHUTDOWN_FAILOVER) handover_at_shutdown(server, env);
+    if (!rule_on(env->rules, RULE_SHUTDOWN_SAVES_NODES)) return;
+    SERVER_LOG(env, LL_NOTICE, "Saving the cluster configuration file before exiting.");
+    if (!server->parts.disk->is_full)
+        effect_push(env, (Effect){.kind = EFFECT_PERSIST, .u.fsync = 1});
+}
+
 static void finish(Server *server, NodeEnv *env)
 {
     uint32_t flags = server->persist.shutdown_flags;
+    if (is_unsafe(server, env)) {
+        cancel(server, env);
+        return;
+    }
     persist_settle(server, env->now);
     if (server->persist.child.kind == CHILD_RDB) persist_stop_child(server);
     if (must_stay(server)) {
@@ -61,6 +106,7 @@ static void finish(Server *server, NodeEnv *env)
             return;
         }
     }
+    if (server_in_cluster(server)) leave_cluster(server, env);
     server->exit = SERVER_SHUTS_DOWN;
 }
 
@@ -85,12 +131,21 @@ void server_terminate(Server *server)
     server->persist.has_sigterm = true;
 }
 
+static uint32_t sigterm_flags(const Server *server)
+{
+    uint32_t flags = 0;
+    for (uint32_t i = 0; i < ARRAY_LENGTH(OPTIONS); i++) {
+        if (configure_has(server, "shutdown-on-sigterm", OPTIONS[i].word)) flags |= OPTIONS[i].flag;
+    }
+    return flags;
+}
+
 void shutdown_cron(Server *server, NodeEnv *env)
 {
     uint64_t now_ms = server_unix_ms(server->parts.unix_base_ms, env->now);
     if (server->persist.has_sigterm) {
         server->persist.has_sigterm = false;
-        if (!shutdown_is_waiting(server)) prepare(server, 0, now_ms, env);
+        if (!shutdown_is_waiting(server)) prepare(server, sigterm_flags(server), now_ms, env);
     }
     if (!shutdown_is_waiting(server)) return;
     if (now_ms < server->persist.shutdown_ms && !repl_all_acked(server->parts.repl)) return;
@@ -99,20 +154,14 @@ void shutdown_cron(Server *server, NodeEnv *env)
 
 static bool read_flags(const Request *request, uint32_t *flags, bool *abort)
 {
-    static const struct {
-        const char *word;
-        uint32_t flag;
-    } words[] = {{"nosave", SHUTDOWN_NOSAVE},
-                 {"save", SHUTDOWN_SAVE},
-                 {"now", SHUTDOWN_NOW},
-                 {"force", SHUTDOWN_FORCE}};
+    bool has_all = rule_on(request->env->rules, RULE_SHUTDOWN_FAILOVER);
     for (uint32_t i = 1; i < request->argc; i++) {
         uint32_t flag = 0;
-        for (uint32_t w = 0; w < ARRAY_LENGTH(words); w++) {
-            if (slice_is(request->argv[i], words[w].word)) flag = words[w].flag;
+        for (uint32_t w = 0; w < ARRAY_LENGTH(OPTIONS); w++) {
+            if (slice_is(request->argv[i], OPTIONS[w].word)) flag = OPTIONS[w].flag;
         }
         if (slice_is(request->argv[i], "abort")) *abort = true;
-        else if (flag == 0) return false;
+        else if (flag == 0 || (flag >= SHUTDOWN_SAFE && !has_all)) return false;
         *flags |= flag;
     }
     uint32_t both = SHUTDOWN_NOSAVE | SHUTDOWN_SAVE;
@@ -128,6 +177,8 @@ void do_shutdown(Request *request)
     Reply *reply = &request->client->reply;
     if (!read_flags(request, &flags, &abort)) {
         reply_error(reply, "ERR syntax error");
+    } else if (flags & SHUTDOWN_FAILOVER && !server_in_cluster(server)) {
+        reply_error(reply, "ERR SHUTDOWN FAILOVER is only supported in cluster mode.");
     } else if (abort && !shutdown_is_waiting(server)) {
         reply_error(reply, "ERR No shutdown in progress.");
     } else if (abort) {

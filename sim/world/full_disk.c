@@ -3,7 +3,8 @@
  *
  * nodes.conf is written in place. So a save fails only when the file needs one more block: then the
  * disk keeps the first part of the new text, and the process ends before anything leaves
- * (clusterSaveConfigOrDie). */
+ * (clusterSaveConfigOrDie). Newer versions write a new file: every save fails, and the old file stays. */
+#include "sim/config/rule.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 
@@ -70,17 +71,33 @@ static bool can_save(Sim *sim, HostId number)
     server_set_addrs(host->server, sim->addrs.items);
     text_clear(file);
     bool fits = server_nodes_fit(host->server, &env, file);
-    if (!fits) text_cut(file, host->data->nodes_room);
+    host->nodes_is_new = !fits && !rule_on(&host->rules, RULE_SAVE_RENAMES);
+    if (host->nodes_is_new) text_cut(file, host->data->nodes_room);
     else text_clear(file);
-    host->nodes_is_new = !fits;
     return fits;
+}
+
+/* cluster-config-save-behavior best-effort: the turn goes on without its saves. */
+static void skip_saves(Sim *sim, HostId number)
+{
+    for (uint32_t i = sim->effects.items.count; i-- > 0;) {
+        if (sim->effects.items.items[i].kind == EFFECT_PERSIST)
+            array_remove(&sim->effects.items, i);
+    }
+    TraceRecord record = {.type = TRACE_LOGGED};
+    record.u.LOGGED.text = trace_text(
+        "Cluster config updated even though writing the cluster config file to disk failed.");
+    world_note(sim, number, &record);
 }
 
 bool full_disk_ends(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);
     if (host->fails) return true;
-    if (host->data->is_full && saves(sim) && !can_save(sim, number)) {
+    bool has_failed = host->data->is_full && saves(sim) && !can_save(sim, number);
+    if (has_failed && host->disk.self != NODE_NONE && server_may_skip_nodes(host->server)) {
+        skip_saves(sim, number);
+    } else if (has_failed) {
         TraceRecord record = {.type = TRACE_LOGGED};
         record.u.LOGGED.text = trace_text("Fatal: can't update cluster config file.");
         world_note(sim, number, &record);

@@ -130,6 +130,7 @@ static void the_better_replica_asks_in_its_next_tick(void)
         memcpy(id, sim_node_id(fixture.sim, sim_host_node(fixture.sim, first)), NODE_ID_SIZE);
         const char *other = sim_node_id(fixture.sim, sim_host_node(fixture.sim, second));
         HostId better = memcmp(id, other, NODE_ID_SIZE) < 0 ? first : second;
+        fixture_call(&fixture, 0, "SET b 1"); /* a replica with offset 0 would wait */
         uint64_t mark = watch_mark(&fixture);
         fixture_run(&fixture, seed * 137 * SIM_MS);
         fixture_kill(&fixture, 0, false);

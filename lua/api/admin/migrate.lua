@@ -79,11 +79,12 @@ local function move_keys(state, from, to, slot, how)
   end
 end
 
--- A primary that has lost its last slot may already be a replica, and then refuses SETSLOT.
+-- A primary that has lost its last slot may already be a replica, and then refuses SETSLOT. In Valkey that can happen
+-- while it waits for its replicas, or they may leave first. The target's claim reaches it anyway, so valkey-cli goes on, too.
 local function assign_at_source(state, from, to, slot)
   if state.pace then core.sleep(state.pace) end
   local reply, err = ask(state, from, format("CLUSTER SETSLOT %d NODE %s", slot, to.id))
-  if reply or err:find("Please use SETSLOT only with masters", 1, true) then return end
+  if reply or err:find("Please use SETSLOT only with masters", 1, true) or err:find("^UNBLOCKED") or err:find("^NOREPLICAS") then return end
   admin.print_error(state, from, err)
   operation.stop(format("%s replied \"%s\" to CLUSTER SETSLOT", from.node.name, err))
 end

@@ -1,0 +1,49 @@
+/* foreign.c -- see foreign.h. */
+#include "sim/server/foreign.h"
+
+#include "sim/cluster/openslots.h"
+#include "sim/config/rule.h"
+
+static bool hides(const Request *request)
+{
+    return rule_on(request->env->rules, RULE_FOREIGN_KEYS_HIDDEN) &&
+           server_in_cluster(request->server);
+}
+
+static bool is_foreign(const Node *node, uint32_t slot)
+{
+    return node->owner[slot] != node_owner_here(node) &&
+           openslots_peer(node, slot, true) == NODE_NONE;
+}
+
+bool foreign_is_hidden(const Request *request, uint32_t slot)
+{
+    return hides(request) && is_foreign(request->server->parts.node, slot);
+}
+
+/* DBSIZE of a primary counts them all the same. */
+static bool lists_keys(const Request *request)
+{
+    if (command_is(request->row, COMMAND_DBSIZE)) return server_is_replica(request->server);
+    return command_is(request->row, COMMAND_KEYS) || command_is(request->row, COMMAND_SCAN) ||
+           command_is(request->row, COMMAND_RANDOMKEY);
+}
+
+bool foreign_hide(const Request *request)
+{
+    if (!hides(request) || !lists_keys(request)) return false;
+    Keyspace *keys = request->server->parts.keys;
+    if (keyspace_total_count(keys) == 0) return false;
+    const uint32_t *counts = keyspace_slot_counts(keys);
+    uint64_t hidden[BITSET_WORDS(SLOT_COUNT)] = {0};
+    bool has_more = false;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (counts[slot] == 0) continue;
+        bool was_hidden = keyspace_is_hidden(keys, slot);
+        if (!was_hidden && !is_foreign(request->server->parts.node, slot)) continue;
+        bitset_add(hidden, slot);
+        has_more |= !was_hidden;
+    }
+    if (has_more) keyspace_hide(keys, hidden);
+    return has_more;
+}

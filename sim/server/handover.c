@@ -1,0 +1,60 @@
+/* handover.c -- see handover.h. */
+#include "sim/server/handover.h"
+
+#include "sim/cluster/serverlog.h"
+#include "sim/rdb/rdb_version.h"
+#include "sim/server/server_inside.h"
+
+/* A real replica names its ID in the handshake; here its address stands for it. NODE_NONE: it is not in the table. */
+static NodeId node_at(const Node *node, AddrId addr, const Directory *directory)
+{
+    for (uint32_t i = 0; i < node->known.count; i++) {
+        PeerRef ref = node->known.items[i];
+        if (ref & PEER_HANDSHAKE || node->peers[ref].flags & FLAG_NOADDR) continue;
+        if (node->peers[ref].addr == addr || directory->nodes.items[ref].addr == addr) return ref;
+    }
+    return NODE_NONE;
+}
+
+/* Of several replicas that are up to date, the one that connected last. */
+static NodeId successor(const Server *server, const NodeEnv *env)
+{
+    const Repl *repl = server->parts.repl;
+    NodeId best = NODE_NONE;
+    for (uint32_t i = 0; i < repl_replica_count(repl); i++) {
+        ReplReplica replica = repl_replica(repl, i);
+        if (!replica.online || replica.acked != repl_offset(repl)) continue;
+        NodeId node = node_at(server->parts.node, replica.addr, env->directory);
+        if (node != NODE_NONE) best = node;
+    }
+    return best;
+}
+
+void handover_at_shutdown(Server *server, NodeEnv *env)
+{
+    Repl *repl = server->parts.repl;
+    if (!node_is_primary(server->parts.node)) return;
+    if (rdb_version_of(env->rules) == RDB_VERSION_VALKEY &&
+        repl_valkey_replicas(repl) < repl_acked_by(repl, 0)) {
+        SERVER_LOG(env, LL_NOTICE,
+                   "Unable to perform auto failover on shutdown since there are legacy replicas.");
+        return;
+    }
+    NodeId node = successor(server, env);
+    if (node == NODE_NONE) {
+        SERVER_LOG(env, LL_NOTICE,
+                   "Unable to find a replica to perform the auto failover on shutdown.");
+        return;
+    }
+    const char *id = env->directory->nodes.items[node].id;
+    Slice words[] = {slice_of("CLUSTER"),
+                     slice_of("FAILOVER"),
+                     slice_of("FORCE"),
+                     slice_of("REPLICAID"),
+                     {id, NODE_ID_SIZE}};
+    Text stream = {.mem = server->mem};
+    resp_request(&stream, words, ARRAY_LENGTH(words));
+    repl_append(repl, (Slice){text_chars(&stream), stream.size}, env);
+    text_deinit(&stream);
+    SERVER_LOG(env, LL_NOTICE, "Perform auto failover to replica %.40s on shutdown.", id);
+}
