@@ -96,7 +96,7 @@ Repl *repl_create(const NodeConfig *config, HostId host, AddrId addr, Keyspace *
     repl->no_replicas_since_s = repl_now_s(env);
     repl->primary = NODE_NONE;
     repl->noted_primary = NODE_NONE;
-    repl->link = LINK_NONE;
+    repl->link = repl->channel.link = LINK_NONE;
     return repl;
 }
 
@@ -111,6 +111,7 @@ void repl_destroy(Repl *repl, Mem *mem)
     blob_free(mem, &repl->own_password);
     blob_free(mem, &repl->primary_password);
     follow_drop_copy(repl, mem);
+    channel_free(repl, mem);
     for (uint32_t i = 0; i < repl->attached.count; i++) slow_drop(&repl->attached.items[i], mem);
     text_deinit(&repl->apply);
     text_deinit(&repl->applied);
@@ -205,6 +206,7 @@ void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
     repl->primary = primary;
     repl->primary_addr = addr;
     repl->was_copy_refused = false;
+    repl->attempts = 0;
     repl->state = REPL_CONNECT;
     follow_connect(repl, env);
     repl_note_changes(repl, env);
@@ -334,6 +336,26 @@ void repl_append(Repl *repl, Slice commands, NodeEnv *env)
     repl_note_changes(repl, env);
 }
 
+void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env)
+{
+    if (repl->primary != NODE_NONE || repl->has_backlog) return;
+    repl->offset += commands;
+    repl_note_changes(repl, env);
+}
+
+bool repl_set_fsynced(Repl *repl, bool has_aof, uint64_t offset)
+{
+    bool changes = has_aof != repl->has_aof || offset != repl->fsynced;
+    repl->has_aof = has_aof;
+    repl->fsynced = offset;
+    return changes;
+}
+
+bool repl_has_fsynced(const Repl *repl, uint64_t offset)
+{
+    return repl->has_aof && repl->fsynced >= offset;
+}
+
 uint32_t *repl_stream_database(Repl *repl)
 {
     return &repl->database;
@@ -343,19 +365,23 @@ uint32_t *repl_stream_database(Repl *repl)
 
 void repl_link_opened(Repl *repl, LinkId link)
 {
-    SIM_ASSERT(repl->state == REPL_CONNECTING && repl->link == LINK_NONE);
-    repl->link = link;
+    LinkId *opened = repl->channel.kind == CHANNEL_NONE ? &repl->link : &repl->channel.link;
+    SIM_ASSERT(repl->state == REPL_CONNECTING && *opened == LINK_NONE);
+    *opened = link;
 }
 
 void repl_on_link_up(Repl *repl, LinkId link, NodeEnv *env)
 {
-    if (link != repl->link || repl->state != REPL_CONNECTING) return;
-    follow_on_link_up(repl, env);
+    if (repl->state != REPL_CONNECTING) return;
+    if (link == repl->link) follow_on_link_up(repl, env);
+    else if (link == repl->channel.link) channel_on_link_up(repl, env);
 }
 
 void repl_on_link_down(Repl *repl, LinkId link, NodeEnv *env)
 {
-    if (link == repl->link) follow_on_link_down(repl, env);
+    if (repl_buffers_link(repl, link)) channel_on_main_down(repl, env);
+    else if (link == repl->channel.link) channel_on_link_down(repl, env);
+    else if (link == repl->link) follow_on_link_down(repl, env);
     else primary_on_link_down(repl, link, env);
     repl_note_changes(repl, env);
 }
@@ -363,7 +389,9 @@ void repl_on_link_down(Repl *repl, LinkId link, NodeEnv *env)
 void repl_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env)
 {
     SIM_ASSERT(msg->kind < REPLMSG_KIND_COUNT);
-    if (link == repl->link) follow_on_message(repl, msg, env);
+    if (repl_buffers_link(repl, link)) channel_on_main_message(repl, msg, env);
+    else if (link == repl->channel.link) channel_on_message(repl, msg, env);
+    else if (link == repl->link) follow_on_message(repl, msg, env);
     else primary_on_message(repl, link, msg, env);
     repl_note_changes(repl, env);
 }

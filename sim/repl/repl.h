@@ -50,8 +50,16 @@ typedef enum ReplMsgKind {
     REPLMSG_STREAM, /* primary -> replica: stream bytes, `offset` is the offset after them */
     REPLMSG_ACK,    /* replica -> primary: offset processed */
     REPLMSG_NOAUTH, /* primary -> replica: the password is missing, wrong, or one too many */
+    REPLMSG_USE_CHANNEL, /* primary -> replica: ask for the RDB on a second connection */
     REPLMSG_KIND_COUNT
 } ReplMsgKind;
+
+/* The protocols for a full synchronization over two connections; they are not compatible. */
+typedef enum ReplChannel { CHANNEL_NONE, CHANNEL_VALKEY, CHANNEL_REDIS } ReplChannel;
+
+/* Unread bytes that the kernels of both machines hold for a connection. Measured with Linux 6 on
+ * loopback: a stopped replica took 3.9 MB. */
+#define REPL_SOCKET_BYTES ((uint64_t)3900000)
 
 typedef struct ReplMsg {
     ReplMsgKind kind;
@@ -62,7 +70,11 @@ typedef struct ReplMsg {
     uint64_t data;     /* RDB, STREAM: size of the data set then */
     AddrId addr;       /* PING, CONF: where the replica listens */
     uint32_t database; /* FULLRESYNC: as ReplPoint.database */
-    uint8_t version;   /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
+    uint32_t client;   /* USE_CHANNEL, FULLRESYNC: ID of this connection; PSYNC: of the other one */
+    ReplChannel channel; /* CONF, USE_CHANNEL */
+    bool is_rdb_channel; /* CONF: this connection is for the RDB alone */
+    uint64_t fsynced;    /* ACK: the offset that the append-only file has on disk; 0: none */
+    uint8_t version;     /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
     Blob
         content; /* STREAM: pieces, repl_stream.c; last RDB: the keyspace, image.h; CONF: password */
 } ReplMsg;
@@ -128,12 +140,26 @@ void repl_save_done(Repl *repl, const DiskRdb *rdb, NodeEnv *env);
 bool repl_copy(const Repl *repl, Slice *image, uint64_t *data);
 void repl_load_copy(Repl *repl, NodeEnv *env); /* nothing happens if it was given up meanwhile */
 /* repl-diskless-load, in the order of its words. */
-typedef enum ReplLoad { REPL_LOAD_FILE, REPL_LOAD_WHEN_EMPTY, REPL_LOAD_ASIDE } ReplLoad;
+typedef enum ReplLoad {
+    REPL_LOAD_FILE,
+    REPL_LOAD_WHEN_EMPTY,
+    REPL_LOAD_ASIDE,
+    REPL_LOAD_FLUSH
+} ReplLoad;
 void repl_set_load(Repl *repl, ReplLoad load);
 /* A copy that is loaded as it comes: clients get -LOADING, or read the old data. */
 typedef enum ReplLoading { REPL_LOADS_NOTHING, REPL_LOADS, REPL_LOADS_ASIDE } ReplLoading;
 ReplLoading repl_loading(const Repl *repl);
 void repl_set_save_delay(Repl *repl, uint32_t delay_us); /* rdb-key-save-delay */
+/* dual-channel-replication-enabled or repl-rdb-channel, and replica-full-sync-buffer-limit (0: the
+ * hard output limit for replicas). */
+void repl_set_channel(Repl *repl, bool is_enabled, uint64_t buffer_limit);
+/* Whether this replica buffers what arrives on the link; it reads the link also while it loads. */
+bool repl_buffers_link(const Repl *repl, LinkId link);
+uint64_t repl_buffer_size(const Repl *repl);
+/* Bytes that have arrived on the link and that the replica does not read: its buffer is full. */
+uint64_t repl_unread(const Repl *repl, LinkId link);
+bool repl_loaded_from_file(const Repl *repl); /* in its last full synchronization */
 /* True once after a full synchronisation has replaced the data. */
 bool repl_take_replaced(Repl *repl);
 void repl_set_config(Repl *repl, const NodeConfig *config, const NodeEnv *env);
@@ -183,6 +209,13 @@ bool repl_next_apply(Repl *repl, Slice *commands);
 uint32_t *repl_stream_database(Repl *repl);
 /* WAIT: how many replicas acknowledged this offset. */
 uint32_t repl_acked_by(const Repl *repl, uint64_t offset);
+/* WAITAOF: how many replicas have this offset in their append-only files on disk, and whether this
+ * server has. The server reports its own file with repl_set_fsynced, which returns true on a change. */
+uint32_t repl_fsynced_by(const Repl *repl, uint64_t offset);
+bool repl_has_fsynced(const Repl *repl, uint64_t offset);
+bool repl_set_fsynced(Repl *repl, bool has_aof, uint64_t offset);
+/* Without a backlog, the offset of a primary counts the commands of its append-only file. */
+void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env);
 /* How many online replicas have said that they are Valkey (REPLCONF VERSION). */
 uint32_t repl_valkey_replicas(const Repl *repl);
 /* All servers of the run have got other rules: so its replicas have this version of the RDB format now. */
@@ -256,6 +289,7 @@ typedef struct ReplClient {
     LinkId link;
     AddrId addr;                 /* where the other server listens */
     bool is_primary, is_replica; /* neither: a replica that has not got an answer to PSYNC yet */
+    bool is_rdb_channel;         /* of Redis: flag C */
     bool waits;                  /* for the end of a pause */
     ReplMsgKind last;            /* what a replica said last */
     uint32_t age_s, idle_s;

@@ -33,6 +33,8 @@ static ReplClient attached_client(const Attached *attached, const NodeEnv *env)
                         .link = attached->link,
                         .addr = attached->addr,
                         .is_replica = is_replica,
+                        .is_rdb_channel =
+                            attached->is_rdb_channel && attached->channel == CHANNEL_REDIS,
                         .waits = attached->is_held,
                         .last = attached->last,
                         .age_s = repl_now_s(env) - attached->opened_s,

@@ -47,13 +47,14 @@ void replmsg_free(ReplPool *pool, ReplMsgId id)
 
 /* Without the digits of an offset; 0: depends on the content. */
 static const uint32_t WIRE_BYTES[REPLMSG_KIND_COUNT] = {
-    [REPLMSG_PING] = 14,     [REPLMSG_PONG] = 7,
+    [REPLMSG_PING] = 14,        [REPLMSG_PONG] = 7,
     [REPLMSG_CONF] = 112, /* listening-port, then capa eof psync2 */
-    [REPLMSG_CONF_OK] = 10,  [REPLMSG_PSYNC] = 70,
-    [REPLMSG_CONTINUE] = 52, [REPLMSG_FULLRESYNC] = 55,
-    [REPLMSG_NOLINK] = 62,   [REPLMSG_NEWLINE] = 1,
-    [REPLMSG_RDB] = 0,       [REPLMSG_STREAM] = 0,
-    [REPLMSG_ACK] = 36,      [REPLMSG_NOAUTH] = 34,
+    [REPLMSG_CONF_OK] = 10,     [REPLMSG_PSYNC] = 70,
+    [REPLMSG_CONTINUE] = 52,    [REPLMSG_FULLRESYNC] = 55,
+    [REPLMSG_NOLINK] = 62,      [REPLMSG_NEWLINE] = 1,
+    [REPLMSG_RDB] = 0,          [REPLMSG_STREAM] = 0,
+    [REPLMSG_ACK] = 36,         [REPLMSG_NOAUTH] = 34,
+    [REPLMSG_USE_CHANNEL] = 18,
 };
 
 uint32_t replmsg_clamp(uint64_t bytes)

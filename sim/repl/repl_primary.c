@@ -3,6 +3,7 @@
  *
  * A replica can be followed too, by the replicas it had before it was demoted: it passes on what it
  * receives. */
+#include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/repl_state.h"
 
@@ -100,7 +101,7 @@ void repl_send_stream(Repl *repl, NodeEnv *env)
     repl->has_unsent = false;
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         Attached *attached = &repl->attached.items[i];
-        if (attached->phase == ATTACH_ONLINE) serve(repl, attached, env);
+        if (attached->phase >= ATTACH_BUFFERING) serve(repl, attached, env);
     }
     trim_backlog(repl, env); /* of what was still to be sent */
 }
@@ -137,7 +138,10 @@ static void remove_attached(Repl *repl, uint32_t index, NodeEnv *env)
 void primary_on_link_down(Repl *repl, LinkId link, NodeEnv *env)
 {
     const Attached *attached = find(repl, link);
-    if (attached) remove_attached(repl, (uint32_t)(attached - repl->attached.items), env);
+    if (!attached) return;
+    bool was_channel = attached->is_rdb_channel;
+    remove_attached(repl, (uint32_t)(attached - repl->attached.items), env);
+    if (was_channel) sync_start_if_due(repl, env); /* its child has ended */
 }
 
 void primary_disconnect(Repl *repl, uint32_t index, NodeEnv *env)
@@ -177,8 +181,8 @@ bool repl_is_over_limit(Repl *repl, uint32_t index, uint64_t unread, NodeMs now_
     Attached *attached = replica_at(repl, index);
     OutputLimit limit = repl->cfg.output[OUTPUT_REPLICA];
     SIM_ASSERT(attached);
-    if (attached->phase == ATTACH_WAIT_START) return false;
-    uint64_t waits = attached->phase == ATTACH_ONLINE ? unread : repl->offset - attached->sent;
+    if (attached->phase <= ATTACH_WAIT_START || attached->is_claimed) return false;
+    uint64_t waits = attached->phase >= ATTACH_BUFFERING ? unread : repl->offset - attached->sent;
     /* A replica shares the backlog's memory: a smaller limit would gain nothing. */
     if (limit.hard > 0 && limit.hard < repl->cfg.repl_backlog_size)
         limit.hard = repl->cfg.repl_backlog_size;
@@ -196,6 +200,16 @@ bool primary_can_continue(const Repl *repl, const ReplHistory *id, uint64_t offs
     return repl->has_backlog && offset >= repl->backlog_start && offset <= repl->offset + 1;
 }
 
+static void begin_full_sync(Repl *repl, Attached *attached, NodeEnv *env)
+{
+    if (channel_is_agreed(repl, attached, env)) {
+        channel_offer(repl, attached, env);
+        return;
+    }
+    repl->stats.full++;
+    sync_ask(repl, attached, env);
+}
+
 static void on_psync(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv *env)
 {
     if (attached->phase != ATTACH_HANDSHAKE) return;
@@ -203,17 +217,20 @@ static void on_psync(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv
         repl_send(repl, attached->link, (ReplMsg){.kind = REPLMSG_NOLINK}, env);
         return;
     }
+    if (attached->is_rdb_channel) {
+        channel_on_request(repl, attached, msg, env);
+        return;
+    }
     if (!primary_can_continue(repl, &msg->history, msg->offset)) {
-        repl->stats.full++;
         repl->stats.partial_err += !repl_no_id(&msg->history);
-        sync_ask(repl, attached, env);
+        begin_full_sync(repl, attached, env);
         return;
     }
     repl->stats.partial_ok++;
-    attached->phase = ATTACH_ONLINE;
+    attached->phase = channel_claim(repl, msg->client) ? ATTACH_BUFFERING : ATTACH_ONLINE;
     attached->since_s = repl_now_s(env);
     attached->sent = msg->offset - 1;
-    attached->acked = msg->offset - 1;
+    if (attached->phase == ATTACH_ONLINE) attached->acked = msg->offset - 1;
     ReplMsg reply = {.kind = REPLMSG_CONTINUE, .history = repl->id, .data = repl->data};
     repl_send(repl, attached->link, reply, env);
     serve(repl, attached, env);
@@ -224,12 +241,16 @@ static void on_psync(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv
  */
 static void on_ack(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv *env)
 {
-    bool was_sending = attached->phase == ATTACH_SENDING || attached->phase == ATTACH_SENDING_FILE;
-    if (!was_sending && attached->phase != ATTACH_ONLINE) return;
+    AttachPhase before = attached->phase;
+    if (before < ATTACH_SENDING) return;
     attached->phase = ATTACH_ONLINE;
     attached->since_s = repl_now_s(env);
     if (msg->offset > attached->acked) attached->acked = msg->offset;
-    if (!was_sending) return;
+    if (msg->fsynced > attached->fsynced) attached->fsynced = msg->fsynced;
+    if (before == ATTACH_ONLINE) return;
+    bool pings = before != ATTACH_BUFFERING && repl->offset == 0 && repl->primary == NODE_NONE;
+    if (pings && rule_on(env->rules, RULE_FIRST_ACK_PINGS))
+        primary_append(repl, REPL_PING_BYTES, (Slice){0}, env);
     serve(repl, attached, env);
     primary_count_good(repl, env);
     sync_start_if_due(repl, env);
@@ -246,7 +267,8 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
 {
     Attached *attached = find(repl, link);
     if (!attached) {
-        if (msg->kind != REPLMSG_PING) return false; /* late, on a link that is given up */
+        bool is_first = msg->kind == REPLMSG_PING || msg->is_rdb_channel;
+        if (!is_first) return false; /* late, on a link that is given up */
         add_attached(repl, (Attached){.link = link, .addr = msg->addr}, env);
         attached = find(repl, link);
         repl->stats.accepted++;
@@ -261,6 +283,8 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     case REPLMSG_CONF:
         attached->addr = msg->addr;
         attached->version = msg->version;
+        attached->channel = msg->channel;
+        attached->is_rdb_channel = msg->is_rdb_channel;
         if (!slice_equal(blob_slice(msg->content), blob_slice(repl->own_password))) {
             repl_send(repl, link, (ReplMsg){.kind = REPLMSG_NOAUTH}, env);
             return true;
@@ -276,6 +300,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     case REPLMSG_NOLINK:
     case REPLMSG_NOAUTH:
     case REPLMSG_NEWLINE:
+    case REPLMSG_USE_CHANNEL:
     case REPLMSG_RDB:
     case REPLMSG_STREAM:
     case REPLMSG_KIND_COUNT: break; /* only a primary says these */
@@ -305,8 +330,9 @@ static bool is_silent(const Repl *repl, const Attached *attached, const NodeEnv 
 {
     uint64_t limit_s = repl->cfg.repl_timeout_s;
     if (attached->phase == ATTACH_WAIT_START || attached->phase == ATTACH_SAVING) return false;
-    if (attached->is_held) return false;
-    if (attached->phase != ATTACH_ONLINE && attached->phase != ATTACH_HANDSHAKE)
+    if (attached->is_held || attached->phase == ATTACH_BUFFERING) return false;
+    if (attached->phase <= ATTACH_WAIT_CHANNEL && channel_is_open_for(repl, attached)) return false;
+    if (attached->phase == ATTACH_SENDING || attached->phase == ATTACH_SENDING_FILE)
         limit_s *= 2 + repl->data / RDB_PIECE_BYTES;
     return clock_since(repl_now_s(env), attached->since_s) > limit_s;
 }
@@ -378,6 +404,16 @@ uint32_t repl_acked_by(const Repl *repl, uint64_t offset)
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         const Attached *attached = &repl->attached.items[i];
         if (attached->phase == ATTACH_ONLINE && attached->acked >= offset) count++;
+    }
+    return count;
+}
+
+uint32_t repl_fsynced_by(const Repl *repl, uint64_t offset)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        const Attached *attached = &repl->attached.items[i];
+        if (attached->phase == ATTACH_ONLINE && attached->fsynced >= offset) count++;
     }
     return count;
 }

@@ -19,6 +19,8 @@ void follow_connect(Repl *repl, NodeEnv *env)
     SIM_ASSERT(repl->state == REPL_CONNECT && repl->link == LINK_NONE);
     repl->state = REPL_CONNECTING;
     repl->step = FOLLOW_CONNECT;
+    repl->attempts++;
+    repl->attempts_total++;
     repl->last_io_s = repl_now_s(env);
     repl_wish(repl, (ReplWish){.kind = REPL_WISH_OPEN, .addr = repl->primary_addr}, env);
 }
@@ -30,6 +32,7 @@ static void lose_primary(Repl *repl, NodeEnv *env)
     repl->cached_id = repl->source_id;
     repl->cached_offset = repl->offset;
     repl->down_since_s = repl_now_s(env);
+    repl->attempts = 0;
 }
 
 /* A wish to open that nobody has carried out yet is taken back. */
@@ -51,13 +54,14 @@ void follow_stop(Repl *repl, NodeEnv *env)
 {
     follow_drop_copy(repl, env->mem);
     if (repl->state == REPL_CONNECTED) lose_primary(repl, env);
+    channel_stop(repl, env);
     if (repl->link != LINK_NONE) repl_close(repl, repl->link, env);
-    else forget_open_wish(repl);
+    forget_open_wish(repl);
     repl->link = LINK_NONE;
 }
 
 /* An attempt failed: try again at the next second. */
-static void give_up(Repl *repl, NodeEnv *env)
+void follow_give_up(Repl *repl, NodeEnv *env)
 {
     follow_stop(repl, env);
     repl->state = REPL_CONNECT;
@@ -90,6 +94,15 @@ void repl_drop_primary(Repl *repl, NodeEnv *env)
 }
 
 /* --- handshake --- */
+
+ReplMsg follow_conf(const Repl *repl, const NodeEnv *env)
+{
+    return (ReplMsg){.kind = REPLMSG_CONF,
+                     .addr = repl->addr,
+                     .channel = channel_kind(repl, env),
+                     .version = rdb_version_of(env->rules),
+                     .content = blob_copy(env->mem, blob_slice(repl->primary_password))};
+}
 
 static void ask_psync(Repl *repl, NodeEnv *env)
 {
@@ -126,11 +139,12 @@ static void on_continue(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl->offset = repl->cached_offset;
     repl->state = REPL_CONNECTED;
     repl->down_since_s = 0;
+    repl->up_since_s = repl_now_s(env);
     if (!repl->has_backlog) primary_create_backlog(repl, env->mem);
     note_synced(repl, false, env);
 }
 
-static void on_fullresync(Repl *repl, const ReplMsg *msg)
+void follow_on_fullresync(Repl *repl, const ReplMsg *msg)
 {
     repl->state = REPL_SYNC;
     repl->sync_id = msg->history;
@@ -143,7 +157,8 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg)
 
 static void send_ack(Repl *repl, uint64_t offset, NodeEnv *env)
 {
-    repl_send(repl, repl->link, (ReplMsg){.kind = REPLMSG_ACK, .offset = offset}, env);
+    ReplMsg ack = {.kind = REPLMSG_ACK, .offset = offset, .fsynced = repl->fsynced};
+    repl_send(repl, repl->link, ack, env);
 }
 
 /* What came is on the disk before it is loaded (repl-diskless-load disabled), as dump.rdb: a
@@ -171,6 +186,7 @@ static void take_history(Repl *repl, NodeEnv *env)
     repl_new_primary_client(repl, env);
     repl->state = REPL_CONNECTED;
     repl->down_since_s = 0;
+    repl->up_since_s = repl_now_s(env);
 }
 
 static void log_line(const char *text, NodeEnv *env)
@@ -189,7 +205,7 @@ static bool can_write(Repl *repl, NodeEnv *env)
                  env);
     repl->write_failed = !fits;
     if (fits) return true;
-    give_up(repl, env);
+    follow_give_up(repl, env);
     follow_connect(repl, env);
     return false;
 }
@@ -225,7 +241,7 @@ static void refuse_copy(Repl *repl, NodeEnv *env)
             .primary = repl->primary, .version = repl->sync_version, .emptied = is_emptied};
     }
     repl->was_copy_refused = true;
-    give_up(repl, env);
+    follow_give_up(repl, env);
 }
 
 /* All of the copy is there. */
@@ -244,8 +260,16 @@ static void open_copy(Repl *repl, NodeEnv *env)
     if (!repl->keys) repl_load_copy(repl, env);
 }
 
+void follow_open_if_due(Repl *repl, NodeEnv *env)
+{
+    bool waits_for_cron =
+        repl->loading == REPL_LOADS_NOTHING && rule_on(env->rules, RULE_COPY_WAITS);
+    if (repl->is_copy_waiting && !waits_for_cron && !channel_awaits_stream(repl))
+        open_copy(repl, env);
+}
+
 /* It is loaded from the disk when all is there, or as it comes. */
-static void on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+void follow_on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     aside_begin(repl, env);
     bool has_file = repl->loading == REPL_LOADS_NOTHING;
@@ -254,7 +278,7 @@ static void on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl->copy = blob_copy(env->mem, blob_slice(msg->content));
     repl->copy_data = msg->data;
     repl->is_copy_waiting = true;
-    if (!has_file || !rule_on(env->rules, RULE_COPY_WAITS)) open_copy(repl, env);
+    follow_open_if_due(repl, env);
 }
 
 bool repl_copy(const Repl *repl, Slice *image, uint64_t *data)
@@ -275,11 +299,14 @@ void repl_load_copy(Repl *repl, NodeEnv *env)
         SIM_ASSERT(loaded); /* written by image_save */
         journal_commit(repl->keys, KEY_SYNCED, 0);
     }
+    repl->has_loaded_file = repl->loading == REPL_LOADS_NOTHING;
+    repl->fsynced = 0; /* the append-only file has the old data */
     follow_drop_copy(repl, env->mem);
     repl->is_replaced = true;
     take_history(repl, env);
     note_synced(repl, true, env);
-    send_ack(repl, repl->offset, env);
+    if (channel_finish(repl, env)) send_ack(repl, repl->offset, env);
+    else follow_on_link_down(repl, env);
     repl_note_changes(repl, env);
 }
 
@@ -306,7 +333,7 @@ void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica
     repl_note_changes(replica, env);
 }
 
-static void on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     SIM_ASSERT(msg->offset == repl->offset + msg->stream);
     repl->data = msg->data;
@@ -323,12 +350,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     case REPLMSG_PONG:
         if (!connecting || repl->step != FOLLOW_PONG) return;
         repl->step = FOLLOW_CONF;
-        repl_send(repl, repl->link,
-                  (ReplMsg){.kind = REPLMSG_CONF,
-                            .addr = repl->addr,
-                            .version = rdb_version_of(env->rules),
-                            .content = blob_copy(env->mem, blob_slice(repl->primary_password))},
-                  env);
+        repl_send(repl, repl->link, follow_conf(repl, env), env);
         return;
     case REPLMSG_CONF_OK:
         if (connecting && repl->step == FOLLOW_CONF) ask_psync(repl, env);
@@ -337,17 +359,20 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         if (connecting && repl->step == FOLLOW_PSYNC) on_continue(repl, msg, env);
         return;
     case REPLMSG_FULLRESYNC:
-        if (connecting && repl->step == FOLLOW_PSYNC) on_fullresync(repl, msg);
+        if (connecting && repl->step == FOLLOW_PSYNC) follow_on_fullresync(repl, msg);
+        return;
+    case REPLMSG_USE_CHANNEL:
+        if (connecting && repl->step == FOLLOW_PSYNC) channel_begin(repl, msg, env);
         return;
     case REPLMSG_NOLINK:
     case REPLMSG_NOAUTH:
-        if (connecting) give_up(repl, env);
+        if (connecting) follow_give_up(repl, env);
         return;
     case REPLMSG_RDB:
-        if (repl->state == REPL_SYNC) on_rdb(repl, msg, env);
+        if (repl->state == REPL_SYNC) follow_on_rdb(repl, msg, env);
         return;
     case REPLMSG_STREAM:
-        if (repl->state == REPL_CONNECTED) on_stream(repl, msg, env);
+        if (repl->state == REPL_CONNECTED) follow_on_stream(repl, msg, env);
         return;
     case REPLMSG_NEWLINE:
     case REPLMSG_PING:
@@ -376,7 +401,7 @@ bool follow_asks_again(const Repl *repl)
 void follow_cron(Repl *repl, NodeEnv *env)
 {
     if (repl->primary == NODE_NONE) return;
-    if (repl->is_copy_waiting) {
+    if (repl->is_copy_waiting && !channel_awaits_stream(repl)) {
         open_copy(repl, env);
         return;
     }
@@ -386,7 +411,7 @@ void follow_cron(Repl *repl, NodeEnv *env)
         repl->state = REPL_CONNECT;
         follow_connect(repl, env);
     } else if (silent && repl->state != REPL_CONNECT) {
-        give_up(repl, env);
+        follow_give_up(repl, env);
     }
     if (repl->state == REPL_CONNECT) follow_connect(repl, env);
     if (repl->state == REPL_CONNECTED) send_ack(repl, repl->offset, env);

@@ -6,6 +6,7 @@
  *   repl_stream.c   contents of the stream       repl_msg.c      messages
  *   repl_text.c     INFO                            repl_outside.c  replicas that are no nodes
  *   repl_clients.c  what CLIENT shows and closes
+ *   channel_primary.c, channel_replica.c  a full synchronization over two connections
  *
  * Always holds: a primary has state REPL_NONE, primary NODE_NONE and no link. A replica that is
  * REPL_CONNECTED has processed exactly `offset` bytes of its primary's history. Words of Redis: id
@@ -21,10 +22,12 @@
 /* How far an inbound replication link has come. */
 typedef enum AttachPhase {
     ATTACH_HANDSHAKE,    /* not yet a replica */
+    ATTACH_WAIT_CHANNEL, /* Redis: a main connection before the fork for its RDB channel */
     ATTACH_WAIT_START,   /* asked for a full sync; the RDB is not begun (WAIT_BGSAVE_START) */
     ATTACH_SAVING,       /* a child writes the RDB to the disk first (WAIT_BGSAVE_END) */
     ATTACH_SENDING,      /* a child sends the RDB; the stream waits for the first ACK */
     ATTACH_SENDING_FILE, /* the same from the disk: no child is needed (SEND_BULK) */
+    ATTACH_BUFFERING,    /* gets the stream while the RDB goes over its RDB channel */
     ATTACH_ONLINE
 } AttachPhase;
 
@@ -42,7 +45,11 @@ typedef struct Attached {
     AttachPhase phase;
     uint8_t version; /* of the RDB format, as it said in the handshake */
     uint64_t sent;   /* stream offset up to which it was served */
-    uint64_t acked;
+    uint64_t acked, fsynced;
+    ReplChannel channel;       /* that it offered in the handshake */
+    bool is_rdb_channel;       /* this connection gets the RDB alone, ... */
+    uint32_t main_client;      /* ... for this main connection, ... */
+    bool is_claimed;           /* ... which gets the stream now */
     uint32_t since_s;          /* of the phase; ONLINE: of the last ACK */
     uint32_t client, opened_s; /* for CLIENT LIST */
     ReplMsgKind last;          /* what it said last */
@@ -53,7 +60,24 @@ typedef struct Attached {
 } Attached;
 
 /* Steps of REPL_CONNECTING. */
-typedef enum FollowStep { FOLLOW_CONNECT, FOLLOW_PONG, FOLLOW_CONF, FOLLOW_PSYNC } FollowStep;
+typedef enum FollowStep {
+    FOLLOW_CONNECT,
+    FOLLOW_PONG,
+    FOLLOW_CONF,
+    FOLLOW_PSYNC,
+    FOLLOW_CHANNEL
+} FollowStep;
+
+/* A replica's full synchronization over two connections. */
+typedef struct RdbChannel {
+    ReplChannel kind; /* CHANNEL_NONE: there is none */
+    LinkId link;      /* LINK_NONE before repl_link_opened, and after the RDB */
+    uint32_t main_client;
+    bool has_stream;          /* the primary sends it on the main connection */
+    bool is_main_closed;      /* and the replica has not noticed it yet */
+    ARRAY_OF(ReplMsg) buffer; /* of the stream, including what is unread (repl_unread) */
+    uint64_t bytes;           /* of stream in it */
+} RdbChannel;
 
 /* A part of the stream that is sent and stored as one: one propagated command or transaction, a
  * PING, or a length without content (repl_feed). */
@@ -115,7 +139,15 @@ struct Repl {
     Blob copy;
     uint64_t copy_data;
     ReplLoad load;
-    ReplLoading loading; /* in state REPL_SYNC */
+    ReplLoading loading;  /* in state REPL_SYNC */
+    bool has_loaded_file; /* repl_loaded_from_file */
+    RdbChannel channel;
+    bool is_channel_enabled;
+    uint64_t buffer_limit, buffer_peak;
+    bool has_aof;
+    uint64_t fsynced;                  /* repl_set_fsynced */
+    uint64_t attempts, attempts_total; /* to connect: since the link was last up; ever */
+    uint32_t up_since_s;
     uint32_t save_delay_us;
     uint32_t last_io_s, down_since_s;
 
@@ -169,10 +201,37 @@ void primary_adopt(Repl *repl, LinkId link, AddrId replica, NodeEnv *env);
 #define RDB_PIECE_BYTES ((uint64_t)1 << 20)
 /* PSYNC could not go on: the replica waits for a copy, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
+void sync_need_backlog(Repl *repl, NodeEnv *env); /* for the first replica */
 void sync_start_if_due(Repl *repl, NodeEnv *env); /* replicationStartPendingFork */
 /* The offset from which on replicas still have to get the stream: those that are getting a copy, and
  * all others in a turn that writes more than the backlog holds. UINT64_MAX: there are none. */
 uint64_t sync_first_unsent(const Repl *repl);
+
+/* channel_primary.c */
+/* Whether both sides want two connections; if so, channel_offer answers a PSYNC that cannot continue. */
+bool channel_is_agreed(const Repl *repl, const Attached *attached, const NodeEnv *env);
+void channel_offer(Repl *repl, Attached *attached, NodeEnv *env);
+void channel_on_request(Repl *repl, Attached *channel, const ReplMsg *msg,
+                        NodeEnv *env); /* PSYNC */
+void channel_on_fork(Repl *repl, Attached *channel, NodeEnv *env);
+/* A main connection continues from the file of the channel with this ID; false: there is none. */
+bool channel_claim(Repl *repl, uint32_t client);
+bool channel_is_open_for(const Repl *repl, const Attached *main_link);
+uint32_t channel_unclaimed_count(const Repl *repl);
+
+/* channel_replica.c */
+ReplChannel channel_kind(const Repl *repl, const NodeEnv *env);   /* that this server speaks */
+void channel_begin(Repl *repl, const ReplMsg *msg, NodeEnv *env); /* after USE_CHANNEL */
+void channel_on_link_up(Repl *repl, NodeEnv *env);
+void channel_on_link_down(Repl *repl, NodeEnv *env);
+void channel_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
+void channel_on_main_down(Repl *repl, NodeEnv *env);
+void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
+bool channel_awaits_stream(const Repl *repl); /* the main connection has no CONTINUE yet */
+/* The file is loaded: applies the buffer. False: the main connection has ended meanwhile. */
+bool channel_finish(Repl *repl, NodeEnv *env);
+void channel_stop(Repl *repl, NodeEnv *env); /* closes the channel, and drops the buffer */
+void channel_free(Repl *repl, Mem *mem);
 
 /* repl_aside.c: the copy begins to come. */
 void aside_begin(Repl *repl, NodeEnv *env);
@@ -196,7 +255,13 @@ void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
 void follow_drop_copy(Repl *repl, Mem *mem);
 void follow_attach_anew(Repl *repl, NodeEnv *env); /* replicationAttachToNewMaster */
 void follow_connect(Repl *repl, NodeEnv *env);     /* connectWithMaster */
-void follow_stop(Repl *repl, NodeEnv *env); /* closes the link; keeps what can be continued */
+void follow_stop(Repl *repl, NodeEnv *env);    /* closes the link; keeps what can be continued */
+void follow_give_up(Repl *repl, NodeEnv *env); /* the next attempt is made in the next second */
+ReplMsg follow_conf(const Repl *repl, const NodeEnv *env);
+void follow_on_fullresync(Repl *repl, const ReplMsg *msg);
+void follow_on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env);
+void follow_open_if_due(Repl *repl, NodeEnv *env); /* a copy that has arrived */
+void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env);
 void follow_on_link_up(Repl *repl, NodeEnv *env);
 void follow_on_link_down(Repl *repl, NodeEnv *env);
 void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);

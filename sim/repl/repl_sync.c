@@ -56,6 +56,7 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
                      .history = repl->id,
                      .offset = offset,
                      .database = repl->database,
+                     .client = attached->client,
                      .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
     repl_send(repl, attached->link, reply, env);
 }
@@ -80,10 +81,16 @@ void repl_set_child(Repl *repl, bool has_child)
     repl->has_child = has_child;
 }
 
-/* startBgsaveForReplication: all replicas that wait get the data set of this instant. */
-static void start(Repl *repl, NodeEnv *env)
+/* One child serves either RDB channels or ordinary replicas: the first in line decides. */
+static bool is_next(const Attached *attached, bool channels)
 {
-    if (!repl->cfg.repl_diskless) {
+    return attached->phase == ATTACH_WAIT_START && attached->is_rdb_channel == channels;
+}
+
+/* startBgsaveForReplication: all replicas that wait get the data set of this instant. */
+static void start(Repl *repl, bool channels, NodeEnv *env)
+{
+    if (!repl->cfg.repl_diskless && !channels) {
         repl->wants_save = true;
         return;
     }
@@ -94,46 +101,61 @@ static void start(Repl *repl, NodeEnv *env)
     }
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         Attached *attached = &repl->attached.items[i];
-        if (attached->phase != ATTACH_WAIT_START) continue;
+        if (!is_next(attached, channels)) continue;
         set_up(repl, attached, ATTACH_SENDING, repl->offset, env);
+        if (channels) channel_on_fork(repl, attached, env);
         Slice bytes = {(const char *)image.bytes, (uint32_t)image.size};
         send_rdb(repl, attached, bytes, repl->data, env);
     }
     bytes_deinit(&image);
 }
 
-static uint32_t longest_wait_s(const Repl *repl, const NodeEnv *env)
+/* The replicas for the next child. */
+typedef struct Waiting {
+    bool channels;
+    uint32_t count, longest_s;
+} Waiting;
+
+static Waiting find_waiting(const Repl *repl, const NodeEnv *env)
 {
-    uint32_t longest = 0;
+    Waiting waiting = {0};
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         const Attached *attached = &repl->attached.items[i];
-        if (attached->phase != ATTACH_WAIT_START) continue;
+        if (waiting.count == 0) waiting.channels = attached->is_rdb_channel;
+        if (!is_next(attached, waiting.channels)) continue;
         uint32_t waited_s = (uint32_t)clock_since(repl_now_s(env), attached->since_s);
-        if (waited_s > longest) longest = waited_s;
+        if (waited_s > waiting.longest_s) waiting.longest_s = waited_s;
+        waiting.count++;
     }
-    return longest;
+    return waiting;
 }
 
 /* shouldStartChildReplication: not before the first in line has waited for the diskless delay, so
  * that others can join, unless enough have come. Whole seconds, looked at once a second. */
 void sync_start_if_due(Repl *repl, NodeEnv *env)
 {
-    uint32_t waiting = count(repl, ATTACH_WAIT_START), enough = repl->cfg.repl_diskless_replicas;
-    if (waiting == 0 || repl->has_child || repl_has_child(repl)) return;
-    bool is_due = !repl->cfg.repl_diskless || (enough > 0 && waiting >= enough) ||
-                  longest_wait_s(repl, env) >= repl->cfg.repl_diskless_delay_s;
-    if (is_due) start(repl, env);
+    Waiting waiting = find_waiting(repl, env);
+    uint32_t enough = repl->cfg.repl_diskless_replicas;
+    if (waiting.count == 0 || repl->has_child || repl_has_child(repl)) return;
+    bool is_due = !repl->cfg.repl_diskless || (enough > 0 && waiting.count >= enough) ||
+                  waiting.longest_s >= repl->cfg.repl_diskless_delay_s;
+    if (is_due) start(repl, waiting.channels, env);
+}
+
+void sync_need_backlog(Repl *repl, NodeEnv *env)
+{
+    if (primary_replica_count(repl) == 1 && !repl->has_backlog) primary_begin_history(repl, env);
 }
 
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env)
 {
     attached->phase = ATTACH_WAIT_START;
     attached->since_s = repl_now_s(env);
-    if (primary_replica_count(repl) == 1 && !repl->has_backlog) primary_begin_history(repl, env);
+    sync_need_backlog(repl, env);
     /* A file on its way to the disk is for all. */
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         const Attached *other = &repl->attached.items[i];
-        if (other->phase != ATTACH_SAVING) continue;
+        if (other->phase != ATTACH_SAVING || attached->is_rdb_channel) continue;
         set_up(repl, attached, ATTACH_SAVING, other->sent, env);
         return;
     }
@@ -153,8 +175,7 @@ void repl_save_began(Repl *repl, NodeEnv *env)
     repl->wants_save = false;
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         Attached *attached = &repl->attached.items[i];
-        if (attached->phase == ATTACH_WAIT_START)
-            set_up(repl, attached, ATTACH_SAVING, repl->offset, env);
+        if (is_next(attached, false)) set_up(repl, attached, ATTACH_SAVING, repl->offset, env);
     }
 }
 
@@ -180,7 +201,7 @@ uint64_t sync_first_unsent(const Repl *repl)
     uint64_t first = UINT64_MAX;
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         const Attached *attached = &repl->attached.items[i];
-        bool follows = attached->phase >= ATTACH_SAVING;
+        bool follows = attached->phase >= ATTACH_SAVING && !attached->is_claimed;
         if (follows && attached->sent + 1 < first) first = attached->sent + 1;
     }
     return first;

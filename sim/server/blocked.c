@@ -6,6 +6,7 @@
 #include "sim/commands/cmd_stream.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
+#include "sim/server/wait.h"
 
 #include <string.h>
 
@@ -80,41 +81,13 @@ void blocked_on_replicas(Request *request, uint32_t count, uint64_t timeout_ms)
     request->server->wants_acks = true;
 }
 
-/* WAIT numreplicas timeout */
-void do_wait(Request *request)
+void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t timeout_ms)
 {
-    int64_t wanted, timeout;
     Client *client = request->client;
-    Server *server = request->server;
-    if (server_is_replica(server)) {
-        reply_error(
-            &client->reply,
-            "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 "
-            "if a replica is configured to be writable (which is not the default) writes to "
-            "replicas are just local and are not propagated.");
-        return;
-    }
-    if (!slice_integer(request->argv[1], &wanted)) {
-        reply_error(&client->reply, "ERR value is not an integer or out of range");
-        return;
-    }
-    if (!slice_integer(request->argv[2], &timeout)) {
-        reply_error(&client->reply, "ERR timeout is not an integer or out of range");
-        return;
-    }
-    if (timeout < 0) {
-        reply_error(&client->reply, "ERR timeout is negative");
-        return;
-    }
-    uint32_t have = repl_acked_by(server->parts.repl, client->write_offset);
-    if ((int64_t)have >= wanted || client->in_multi) {
-        reply_integer(&client->reply, have);
-        return;
-    }
-    wait_with_command(request, BLOCK_WAIT, timeout ? request->now_ms + (uint64_t)timeout : NEVER);
-    client->block_offset = client->write_offset;
-    client->block_count = wanted > UINT32_MAX ? UINT32_MAX : (uint32_t)wanted;
-    server->wants_acks = true;
+    wait_with_command(request, BLOCK_WAIT, timeout_ms ? request->now_ms + timeout_ms : NEVER);
+    client->block_offset = offset;
+    client->block_count = count;
+    request->server->wants_acks = true;
 }
 
 /* REPLCONF option value ... -- nodes talk to their primary in messages of their own (sim/repl/repl_msg.h); what comes
@@ -209,7 +182,7 @@ static void end_with_error(Server *server, Client *client, const char *problem, 
 static void answer_timeout(Server *server, Client *client, bool by_request, NodeEnv *env)
 {
     if (client->block == BLOCK_WAIT) {
-        reply_integer(&client->reply, repl_acked_by(server->parts.repl, client->block_offset));
+        wait_reply(server, client);
     } else if (client->block == BLOCK_SETSLOT) {
         reply_error(&client->reply, "NOREPLICAS Not enough good replicas to write.");
     } else if (command_is(client->blocked.row, COMMAND_BLMOVE) ||
@@ -304,11 +277,11 @@ void blocked_serve(Server *server, NodeEnv *env)
     server->keys_signalled = false;
     for (uint32_t i = 0; any && i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
-        bool is_setslot = client->block == BLOCK_SETSLOT;
-        if (client->block != BLOCK_WAIT && !is_setslot) continue;
-        if (repl_acked_by(server->parts.repl, client->block_offset) < client->block_count) continue;
-        if (is_setslot) run_again(server, client, env);
-        else answer_timeout(server, client, false, env); /* the same reply: the count */
+        if (client->block == BLOCK_WAIT && wait_is_over(server, client))
+            answer_timeout(server, client, false, env); /* the same reply: the count */
+        else if (client->block == BLOCK_SETSLOT &&
+                 repl_acked_by(server->parts.repl, client->block_offset) >= client->block_count)
+            run_again(server, client, env);
     }
     if (any) server->has_blocked = any_blocked(server);
     /* beforeSleep: one GETACK for all who wait; none while paused, it would move the offset. */

@@ -10,12 +10,20 @@
 
 #define INTERVAL_BYTES ((uint64_t)2 << 20) /* the default */
 
+static ReplLoad load_of(Slice word)
+{
+    if (slice_is(word, "disabled")) return REPL_LOAD_FILE;
+    if (slice_is(word, "on-empty-db")) return REPL_LOAD_WHEN_EMPTY;
+    return slice_is(word, "swapdb") ? REPL_LOAD_ASIDE : REPL_LOAD_FLUSH;
+}
+
 void copyload_on_config(Server *server)
 {
-    Slice load = configure_kept(server, "repl-diskless-load");
-    repl_set_load(server->parts.repl, slice_is(load, "swapdb")        ? REPL_LOAD_ASIDE
-                                      : slice_is(load, "on-empty-db") ? REPL_LOAD_WHEN_EMPTY
-                                                                      : REPL_LOAD_FILE);
+    repl_set_load(server->parts.repl, load_of(configure_kept(server, "repl-diskless-load")));
+    bool has_channel = configure_has(server, "repl-rdb-channel", "yes") ||
+                       configure_has(server, "dual-channel-replication-enabled", "yes");
+    repl_set_channel(server->parts.repl, has_channel,
+                     configure_number(server, "replica-full-sync-buffer-limit", 0));
     uint64_t delay_us = configure_number(server, "rdb-key-save-delay", 0);
     repl_set_save_delay(server->parts.repl, (uint32_t)delay_us);
 }

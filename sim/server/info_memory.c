@@ -111,6 +111,10 @@ void info_memory(const Request *request, Text *out)
     text_append(out, "mem_not_counted_for_evict:0\r\n");
     append_bytes("mem_replication_backlog", now.backlog, out);
     append_bytes("mem_total_replication_buffers", now.backlog, out);
+    if (rule_on(request->env->rules, RULE_RDB_CHANNEL))
+        append_bytes("mem_replica_full_sync_buffer", repl_buffer_size(server->parts.repl), out);
+    if (rule_on(request->env->rules, RULE_DUAL_CHANNEL))
+        append_bytes("mem_replicas_repl_buffer", repl_buffer_size(server->parts.repl), out);
     text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\nmem_cluster_links:0\r\n");
     if (rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION))
         slotmove_append_memory(server, out);

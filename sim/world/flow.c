@@ -1,7 +1,7 @@
 /* flow.c -- what a primary has written to a replica and the replica has not read yet
  * (client-output-buffer-limit, protocol.md §10.6).
  *
- * The kernels of both machines hold SOCKET_BUFFERS of it; the rest waits in the output buffer of
+ * The kernels of both machines hold REPL_SOCKET_BYTES of it; the rest waits in the output buffer of
  * the primary's process, is limited, and is lost when the process closes the connection or dies.
  * Simplified: the network has it all from the start, so that a closed connection over a slow path
  * ends only when that path has taken the lost part as well. */
@@ -9,9 +9,6 @@
 #include "sim/world/process_inside.h"
 
 #include <stdio.h>
-
-/* Measured with Linux 6 on loopback: a stopped replica took 3.9 MB. */
-#define SOCKET_BUFFERS ((uint64_t)3900000)
 
 static Flow *flow_of(Sim *sim, LinkId link)
 {
@@ -55,7 +52,7 @@ void flow_end(Sim *sim, LinkId link)
 {
     if (!is_stream(link)) return;
     Flow *flow = flow_of(sim, link);
-    if (flow->end == UINT64_MAX) flow->end = flow->taken + SOCKET_BUFFERS;
+    if (flow->end == UINT64_MAX) flow->end = flow->taken + REPL_SOCKET_BYTES;
 }
 
 /* What has reached the machine at the other end waits in the inbox of a process that does not read. */
@@ -76,7 +73,7 @@ uint64_t flow_bus_waits(const void *world, LinkId link)
 
 uint64_t flow_beyond_sockets(uint64_t unread)
 {
-    return unread > SOCKET_BUFFERS ? unread - SOCKET_BUFFERS : 0;
+    return unread > REPL_SOCKET_BYTES ? unread - REPL_SOCKET_BYTES : 0;
 }
 
 void flow_process_died(Sim *sim, const Host *host)
@@ -99,6 +96,14 @@ static void note_dropped(Sim *sim, HostId number, AddrId replica)
     world_note(sim, number, &record);
 }
 
+/* A replica whose buffer for a full synchronization is full leaves the rest unread. */
+static uint64_t left_unread(const Sim *sim, LinkId link)
+{
+    HostId reader = net_peer(sim->net, link);
+    const Repl *repl = reader == HOST_NONE ? NULL : sim->hosts.items[reader].repl;
+    return repl ? repl_unread(repl, link ^ 1) : 0;
+}
+
 bool flow_limit(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);
@@ -106,7 +111,8 @@ bool flow_limit(Sim *sim, HostId number)
     for (uint32_t i = repl_replica_count(host->repl); i-- > 0;) {
         ReplReplica replica = repl_replica(host->repl, i);
         const Flow *flow = flow_of(sim, replica.link);
-        uint64_t waits = flow_beyond_sockets(flow->sent - flow->taken);
+        uint64_t waits =
+            flow_beyond_sockets(flow->sent - flow->taken + left_unread(sim, replica.link));
         if (!repl_is_over_limit(host->repl, i, waits, process_clock(host, sim->now))) continue;
         NodeFacts facts;
         NodeEnv env = process_env(sim, host, &facts);

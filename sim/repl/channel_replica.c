@@ -1,0 +1,216 @@
+/* channel_replica.c -- a full synchronization over two connections, at the replica (protocol.md §13.3, §13.5).
+ *
+ * The RDB file arrives on a second connection, the RDB channel. The main connection carries the stream from the
+ * offset of that file, and the replica buffers it until it has loaded the file.
+ *
+ *     main:     PSYNC -> USE_CHANNEL                      Valkey: PSYNC -> CONTINUE      stream ...
+ *     channel:           connect, CONF -> CONF_OK, PSYNC -> FULLRESYNC, RDB ...          close
+ *
+ * Simplified: the replica starts to load only when the main connection has its CONTINUE, too. */
+#include "sim/config/rule.h"
+#include "sim/repl/repl_state.h"
+
+/* The buffer grows in blocks of these sizes, as INFO of the real servers shows. */
+#define BLOCK_OF_VALKEY 20464
+#define BLOCK_OF_REDIS  1048560
+
+void repl_set_channel(Repl *repl, bool is_enabled, uint64_t buffer_limit)
+{
+    repl->is_channel_enabled = is_enabled;
+    repl->buffer_limit = buffer_limit;
+}
+
+ReplChannel channel_kind(const Repl *repl, const NodeEnv *env)
+{
+    if (!repl->is_channel_enabled) return CHANNEL_NONE;
+    if (rule_on(env->rules, RULE_DUAL_CHANNEL)) return CHANNEL_VALKEY;
+    return rule_on(env->rules, RULE_RDB_CHANNEL) ? CHANNEL_REDIS : CHANNEL_NONE;
+}
+
+static void close_channel(Repl *repl, NodeEnv *env)
+{
+    if (repl->channel.link != LINK_NONE) repl_close(repl, repl->channel.link, env);
+    repl->channel.link = LINK_NONE;
+}
+
+/* --- the buffer --- */
+
+static uint64_t block_size(const Repl *repl)
+{
+    return repl->channel.kind == CHANNEL_VALKEY ? BLOCK_OF_VALKEY : BLOCK_OF_REDIS;
+}
+
+static uint64_t limit_of(const Repl *repl)
+{
+    return repl->buffer_limit > 0 ? repl->buffer_limit : repl->cfg.output[OUTPUT_REPLICA].hard;
+}
+
+/* The replica stops reading with the first full block above its limit. */
+static uint64_t capacity(const Repl *repl)
+{
+    if (limit_of(repl) == 0) return UINT64_MAX;
+    return (limit_of(repl) / block_size(repl) + 1) * block_size(repl);
+}
+
+static uint64_t unread(const Repl *repl)
+{
+    return repl->channel.bytes > capacity(repl) ? repl->channel.bytes - capacity(repl) : 0;
+}
+
+uint64_t repl_buffer_size(const Repl *repl)
+{
+    uint64_t block = block_size(repl), read = repl->channel.bytes - unread(repl);
+    return (read + block - 1) / block * block;
+}
+
+bool repl_buffers_link(const Repl *repl, LinkId link)
+{
+    return repl->channel.kind != CHANNEL_NONE && link == repl->link;
+}
+
+uint64_t repl_unread(const Repl *repl, LinkId link)
+{
+    return repl_buffers_link(repl, link) ? unread(repl) : 0;
+}
+
+static void buffer_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+{
+    ReplMsg copy = *msg;
+    copy.content = blob_copy(env->mem, blob_slice(msg->content));
+    array_push(env->mem, &repl->channel.buffer, copy);
+    repl->channel.bytes += msg->stream;
+    if (repl_buffer_size(repl) > repl->buffer_peak) repl->buffer_peak = repl_buffer_size(repl);
+}
+
+static void drop_last(RdbChannel *channel, Mem *mem)
+{
+    ReplMsg *last = &channel->buffer.items[--channel->buffer.count];
+    channel->bytes -= last->stream;
+    blob_free(mem, &last->content);
+}
+
+void channel_free(Repl *repl, Mem *mem)
+{
+    while (repl->channel.buffer.count > 0) drop_last(&repl->channel, mem);
+    array_deinit(mem, &repl->channel.buffer);
+    repl->channel = (RdbChannel){.link = LINK_NONE};
+}
+
+bool channel_finish(Repl *repl, NodeEnv *env)
+{
+    bool is_connected = !repl->channel.is_main_closed;
+    close_channel(repl, env);
+    for (uint32_t i = 0; i < repl->channel.buffer.count; i++)
+        follow_on_stream(repl, &repl->channel.buffer.items[i], env);
+    channel_free(repl, env->mem);
+    return is_connected;
+}
+
+/* --- the connections --- */
+
+void channel_begin(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+{
+    repl->step = FOLLOW_CHANNEL;
+    repl->channel = (RdbChannel){.kind = msg->channel,
+                                 .link = LINK_NONE,
+                                 .main_client = msg->client,
+                                 .has_stream = msg->channel == CHANNEL_REDIS};
+    repl_wish(repl, (ReplWish){.kind = REPL_WISH_OPEN, .addr = repl->primary_addr}, env);
+}
+
+void channel_on_link_up(Repl *repl, NodeEnv *env)
+{
+    ReplMsg conf = follow_conf(repl, env);
+    conf.is_rdb_channel = true;
+    conf.channel = repl->channel.kind;
+    repl_send(repl, repl->channel.link, conf, env);
+}
+
+void channel_stop(Repl *repl, NodeEnv *env)
+{
+    if (repl->channel.kind == CHANNEL_NONE) return;
+    close_channel(repl, env);
+    channel_free(repl, env->mem);
+}
+
+static void retry(Repl *repl, NodeEnv *env)
+{
+    bool was_transferring = repl->state == REPL_SYNC;
+    follow_give_up(repl, env);
+    if (was_transferring) follow_connect(repl, env);
+}
+
+void channel_on_link_down(Repl *repl, NodeEnv *env)
+{
+    repl->channel.link = LINK_NONE;
+    if (!repl->is_copy_waiting && !repl->has_copy) retry(repl, env);
+}
+
+/* A replica that has stopped reading, or is loading, notices the end only after the load. It has
+ * then what its socket took; the rest was in the output buffer of the primary. */
+void channel_on_main_down(Repl *repl, NodeEnv *env)
+{
+    repl->link = LINK_NONE;
+    if (unread(repl) == 0 && !repl->has_copy) {
+        retry(repl, env);
+        return;
+    }
+    while (unread(repl) > REPL_SOCKET_BYTES) drop_last(&repl->channel, env->mem);
+    repl->channel.is_main_closed = true;
+}
+
+bool channel_awaits_stream(const Repl *repl)
+{
+    return repl->channel.kind != CHANNEL_NONE && !repl->channel.has_stream;
+}
+
+/* Valkey asks for the stream as in a partial resynchronization, from the offset of the file. */
+static void on_fullresync(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+{
+    follow_on_fullresync(repl, msg);
+    if (repl->channel.kind != CHANNEL_VALKEY) return;
+    ReplMsg psync = {.kind = REPLMSG_PSYNC,
+                     .history = msg->history,
+                     .offset = msg->offset + 1,
+                     .client = msg->client};
+    repl_send(repl, repl->link, psync, env);
+}
+
+/* When all has arrived, the end of the channel ends the child process of the primary. */
+static void close_if_complete(Repl *repl, NodeEnv *env)
+{
+    bool has_file = repl->is_copy_waiting || repl->has_copy;
+    if (has_file && repl->channel.has_stream) close_channel(repl, env);
+}
+
+void channel_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+{
+    repl->last_io_s = repl_now_s(env);
+    if (msg->kind == REPLMSG_CONF_OK) {
+        ReplMsg psync = {.kind = REPLMSG_PSYNC, .client = repl->channel.main_client};
+        repl_send(repl, repl->channel.link, psync, env);
+    } else if (msg->kind == REPLMSG_FULLRESYNC) {
+        on_fullresync(repl, msg, env);
+    } else if (msg->kind == REPLMSG_RDB) {
+        repl->stats.received += msg->bytes;
+        follow_on_rdb(repl, msg, env);
+        close_if_complete(repl, env);
+    } else if (msg->kind == REPLMSG_NOAUTH || msg->kind == REPLMSG_NOLINK) {
+        retry(repl, env);
+    }
+}
+
+/* The stream does not count as progress of the transfer for repl-timeout. */
+void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
+{
+    if (msg->kind == REPLMSG_STREAM) {
+        repl->stats.received += msg->bytes;
+        buffer_stream(repl, msg, env);
+    } else if (msg->kind == REPLMSG_CONTINUE) {
+        repl->channel.has_stream = true;
+        close_if_complete(repl, env);
+        follow_open_if_due(repl, env);
+    } else if (msg->kind != REPLMSG_NEWLINE) {
+        retry(repl, env); /* the primary cannot continue from the file's offset */
+    }
+}

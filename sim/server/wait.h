@@ -1,0 +1,15 @@
+/* wait.h -- clients in WAIT and WAITAOF (protocol.md §10.4, §13.1). Both wait as BLOCK_WAIT. */
+#ifndef SERVER_WAIT_H
+#define SERVER_WAIT_H
+
+#include "sim/server/server_inside.h"
+
+/* blocked.c: the client waits for `count` replicas at `offset`; a timeout of 0 means for ever. */
+void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t timeout_ms);
+
+/* Whether a waiting client has its acknowledgements, or can never get them. */
+bool wait_is_over(const Server *server, const Client *client);
+/* Replies with what has been acknowledged so far. */
+void wait_reply(const Server *server, Client *client);
+
+#endif
