@@ -5,6 +5,7 @@
  * the primary's process, is limited, and is lost when the process closes the connection or dies.
  * Simplified: the network has it all from the start, so that a closed connection over a slow path
  * ends only when that path has taken the lost part as well. */
+#include "sim/server/usage.h"
 #include "sim/trace/record.h"
 #include "sim/world/process_inside.h"
 
@@ -117,6 +118,7 @@ bool flow_limit(Sim *sim, HostId number)
         NodeFacts facts;
         NodeEnv env = process_env(sim, host, &facts);
         note_dropped(sim, number, replica.addr);
+        usage_note_over_limit(host->server);
         repl_drop_replica(host->repl, replica.link, &env);
         any = true;
     }
