@@ -43,7 +43,8 @@ Key *cmd_lookup(Cmd *cmd, Slice name)
         cmd->misses++;
         keyspace_tell(cmd->keys, EVENT_MISS, "keymiss", name);
     }
-    if (key && !cmd->from_primary) key->touched_ms = cmd->now_ms;
+    if (key && !cmd->from_primary && !eviction_ignores_reads(cmd->cfg))
+        key->touched_ms = cmd->now_ms;
     if (key && !cmd->from_primary && cmd->cfg && eviction_counts_use(cmd->cfg))
         eviction_note_use(key, cmd->cfg, cmd->now_ms, cmd->rng);
     return key;
@@ -89,7 +90,8 @@ Key *cmd_need_type(Cmd *cmd, Slice name, ValueType type)
 
 void cmd_note_change(Cmd *cmd, Key *key)
 {
-    if (key->touched_ms == 0) key->touched_ms = cmd->now_ms; /* a new one */
+    bool is_new = key->touched_ms == 0;
+    if (is_new || eviction_ignores_reads(cmd->cfg)) key->touched_ms = cmd->now_ms;
     keyspace_touch(cmd->keys, key);
     if (cmd->dirty > 0) work_change(cmd_work(cmd), &key->value); /* the first is in the price */
     cmd->dirty++;

@@ -41,9 +41,9 @@ static const Directive DIRECTIVES[] = {
 #define INDEX_COUNT     (DIRECTIVE_COUNT + 2)
 
 static const char *const FSYNC_WORDS[] = {"no", "always", "everysec"};
-static const char *const POLICY_WORDS[] = {"noeviction",      "allkeys-lru",  "allkeys-lfu",
-                                           "allkeys-random",  "volatile-lru", "volatile-lfu",
-                                           "volatile-random", "volatile-ttl"};
+static const char *const POLICY_WORDS[] = {
+    "noeviction",   "allkeys-lru",     "allkeys-lfu",  "allkeys-random", "volatile-lru",
+    "volatile-lfu", "volatile-random", "volatile-ttl", "allkeys-lrm",    "volatile-lrm"};
 static const char *const OUTPUT_WORDS[] = {"normal", "slave", "pubsub"};
 static const SavePoints SAVE_DEFAULT = {{{3600, 1}, {300, 100}, {60, 10000}}, 3};
 

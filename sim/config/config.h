@@ -30,7 +30,9 @@ enum {
     POLICY_VOLATILE_LRU,
     POLICY_VOLATILE_LFU,
     POLICY_VOLATILE_RANDOM,
-    POLICY_VOLATILE_TTL
+    POLICY_VOLATILE_TTL,
+    POLICY_ALLKEYS_LRM, /* Redis 8.6: least recently modified */
+    POLICY_VOLATILE_LRM
 };
 
 /* `client-output-buffer-limit`: how much may wait for a client of each class before the server

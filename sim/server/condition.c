@@ -22,7 +22,7 @@ static bool is_out_of_memory(const Server *server)
     const NodeConfig *cfg = &server->parts.node->cfg;
     if (cfg->maxmemory == 0 || memory_used(server) <= cfg->maxmemory) return false;
     if (cfg->maxmemory_policy == POLICY_NOEVICTION) return true;
-    bool only_volatile = cfg->maxmemory_policy >= POLICY_VOLATILE_LRU;
+    bool only_volatile = eviction_is_volatile(cfg);
     if (only_volatile && keyspace_total_expires(server->parts.keys) == 0) return true;
     return memory_used(server) - memory_data(server) > cfg->maxmemory;
 }

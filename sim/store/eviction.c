@@ -16,6 +16,12 @@ bool eviction_counts_use(const NodeConfig *cfg)
            cfg->maxmemory_policy == POLICY_VOLATILE_LFU;
 }
 
+bool eviction_ignores_reads(const NodeConfig *cfg)
+{
+    return cfg && (cfg->maxmemory_policy == POLICY_ALLKEYS_LRM ||
+                   cfg->maxmemory_policy == POLICY_VOLATILE_LRM);
+}
+
 /* estimateObjectIdleTime: the clock of LRU has whole seconds in 24 bits, and is believed to have gone
  * round when it is behind. */
 uint64_t eviction_idle_s(const Key *key, uint64_t now_ms)
@@ -46,9 +52,10 @@ void eviction_note_use(Key *key, const NodeConfig *cfg, uint64_t now_ms, Rng *rn
 
 /* --- the pool --- */
 
-static bool is_volatile(const NodeConfig *cfg)
+bool eviction_is_volatile(const NodeConfig *cfg)
 {
-    return cfg->maxmemory_policy >= POLICY_VOLATILE_LRU;
+    return cfg->maxmemory_policy >= POLICY_VOLATILE_LRU &&
+           cfg->maxmemory_policy != POLICY_ALLKEYS_LRM;
 }
 
 static uint64_t score_of(const Key *key, const EvictionRound *round)
@@ -88,7 +95,7 @@ static void fill(EvictionPool *pool, const EvictionRound *round)
     if (wanted > SAMPLES_MAX) wanted = SAMPLES_MAX;
     for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
         uint32_t count =
-            keyspace_sample(keys, is_volatile(round->cfg), round->rng, samples, wanted);
+            keyspace_sample(keys, eviction_is_volatile(round->cfg), round->rng, samples, wanted);
         for (uint32_t i = 0; i < count; i++) offer(pool, samples[i], keyspace_number(keys), round);
     }
 }
@@ -103,7 +110,7 @@ static Key *take_best(EvictionPool *pool, const EvictionRound *round, uint32_t *
         Key *key = keys ? keyspace_find(keys, blob_slice(best->name)) : NULL;
         take_out(pool, pool->count - 1, round->mem);
         if (!key || keyspace_is_hidden(keys, key->slot)) continue;
-        if (key->expire_ms != 0 || !is_volatile(round->cfg)) return key;
+        if (key->expire_ms != 0 || !eviction_is_volatile(round->cfg)) return key;
     }
     return NULL;
 }
@@ -113,7 +120,8 @@ static Key *draw(const EvictionRound *round, uint32_t *db)
     Key *key;
     for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
         *db = keyspace_number(keys);
-        if (keyspace_sample(keys, is_volatile(round->cfg), round->rng, &key, 1)) return key;
+        if (keyspace_sample(keys, eviction_is_volatile(round->cfg), round->rng, &key, 1))
+            return key;
     }
     return NULL;
 }
@@ -122,7 +130,7 @@ static bool has_any(const EvictionRound *round)
 {
     for (const Keyspace *keys = round->keys; keys; keys = keyspace_next_database(keys)) {
         uint32_t expires, count = keyspace_seen_count(keys, &expires);
-        if (is_volatile(round->cfg) ? expires : count) return true;
+        if (eviction_is_volatile(round->cfg) ? expires : count) return true;
     }
     return false;
 }

@@ -41,5 +41,8 @@ void eviction_note_use(Key *key, const NodeConfig *cfg, uint64_t now_ms, Rng *rn
 uint64_t eviction_idle_s(const Key *key, uint64_t now_ms);
 uint8_t eviction_frequency(const Key *key, const NodeConfig *cfg, uint64_t now_ms);
 bool eviction_counts_use(const NodeConfig *cfg); /* the policy is one of LFU */
+/* Only a change resets the idle time of a key. `cfg` may be NULL. */
+bool eviction_ignores_reads(const NodeConfig *cfg);
+bool eviction_is_volatile(const NodeConfig *cfg); /* only keys with a TTL are evicted */
 
 #endif
