@@ -5,7 +5,7 @@
 #include "sim/twin/twin.h"
 
 #include "sim/base/quote.h"
-#include "sim/config/rules.h"
+#include "sim/config/config.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>
@@ -147,20 +147,33 @@ static void say_head(const Twin *twin, Text *out)
 /* --- the options of the cluster --- */
 
 /* Valkey names a version of Redis, too. Before 8 and 9 both elect nearly as Redis 7.0 does. */
+static Profile profile_of(const Twin *twin)
+{
+    if (twin->valkey >= 9) return PROFILE_VALKEY_9_1;
+    return twin->valkey == 0 && twin->redis >= 8 ? PROFILE_REDIS_8_6 : PROFILE_REDIS_7_0;
+}
+
 static void append_version(const Twin *twin, Text *out)
 {
-    Profile profile = PROFILE_REDIS_7_0;
-    if (twin->valkey >= 9) profile = PROFILE_VALKEY_9_1;
-    else if (twin->valkey == 0 && twin->redis >= 8) profile = PROFILE_REDIS_8_6;
-    if (profile != PROFILE_REDIS_7_0)
-        text_append(out, "  profile = \"%s\",\n", profile_name(profile));
+    if (profile_of(twin) != PROFILE_REDIS_7_0)
+        text_append(out, "  profile = \"%s\",\n", profile_name(profile_of(twin)));
+}
+
+static bool is_default(const Twin *twin, const TwinSetting *setting)
+{
+    char value[CONFIG_VALUE_SIZE];
+    uint32_t index;
+    NodeConfig defaults = config_default_of(profile_of(twin));
+    if (!config_find(setting->name, &index)) return false;
+    config_value_text(&defaults, index, value, sizeof(value));
+    return strcmp(value, setting->value) == 0;
 }
 
 static void append_settings(const Twin *twin, Text *out)
 {
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
-        if (setting->is_default) continue;
+        if (is_default(twin, setting)) continue;
         Text name = {0}, value = {0};
         bool is_timeout = strcmp(setting->name, "cluster-node-timeout") == 0;
         for (const char *at = is_timeout ? "node-timeout" : setting->name; *at != '\0'; at++)

@@ -38,21 +38,19 @@ static const char *find_name(Slice word)
     return NULL;
 }
 
-/* By the name of today; nothing for a value that is the default, or none that can be. */
+/* By the name of today; nothing for an invalid value. */
 static void keep(Twin *twin, const char *name, Slice value_word)
 {
     TwinSetting setting = {.differs = false};
     NodeConfig config = config_default();
-    char value[CONFIG_VALUE_SIZE], standard[CONFIG_VALUE_SIZE], given[TWIN_NAME_SIZE];
+    char value[CONFIG_VALUE_SIZE], given[TWIN_NAME_SIZE];
     uint32_t index;
     line_copy(value_word, given, sizeof(given));
     if (!config_find(name, &index)) return;
-    config_value_text(&config, index, standard, sizeof(standard));
     if (!config_set(&config, name, given, NULL)) return;
     config_value_text(&config, index, value, sizeof(value));
     line_copy(slice_of(config_name(index)), setting.name, sizeof(setting.name));
     line_copy(slice_of(value), setting.value, sizeof(setting.value));
-    setting.is_default = strcmp(value, standard) == 0;
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         TwinSetting *old = &twin->settings.items[i];
         if (strcmp(old->name, setting.name) != 0) continue;

@@ -67,8 +67,7 @@ typedef struct TwinKeys {
 /* A directive that all nodes have, from CONFIG GET or a redis.conf. */
 typedef struct TwinSetting {
     char name[48], value[TWIN_NAME_SIZE];
-    bool differs;    /* another node has another value */
-    bool is_default; /* it is what a virtual node has anyway */
+    bool differs; /* another node has another value */
 } TwinSetting;
 
 typedef struct TwinZone {
