@@ -1,7 +1,7 @@
 /* main.c -- `make stories`: random stories on real redis-servers and on virtual nodes.
  *
  *     build/stories [--profile NAME] [--seed N] [--count N] [--jobs N] [--port N]
- *                   [--shrink PLAYS] [--keep FOLDER]
+ *                   [--plays N] [--shrink PLAYS] [--keep FOLDER]
  *     build/stories --play FILE      this story instead of random ones
  *     build/stories --follow FILE    a recording, on virtual nodes only
  *
@@ -30,7 +30,7 @@
 #define FOLDER     "slotscope-stories-"
 
 typedef struct Options {
-    uint64_t seed, count, jobs, port, shrink;
+    uint64_t seed, count, jobs, port, plays, shrink;
     const char *profile, *play, *follow, *keep;
 } Options;
 
@@ -101,7 +101,11 @@ static void start_job(Job *job, uint64_t port, const Options *options, const cha
     setvbuf(stdout, NULL, _IOFBF, 1 << 16); /* what one story prints stays together */
     Story story;
     const char *file = options->follow ? options->follow : options->play;
-    Trial trial = {{folder, (uint16_t)port}, options->keep, root, (uint32_t)options->shrink};
+    Trial trial = {{folder, (uint16_t)port},
+                   options->keep,
+                   root,
+                   (uint32_t)options->plays,
+                   (uint32_t)options->shrink};
     if (!file) story_draw(&story, seed, options->profile);
     else if (!story_read(&story, file)) exit(END_IMPOSSIBLE);
     exit((int)(options->follow ? verdict_follow(&story) : verdict_play(&story, &trial)));
@@ -174,6 +178,9 @@ static bool read_option(const char *name, const char *value, Options *options)
     if (strcmp(name, "--play") == 0) options->play = value;
     else if (strcmp(name, "--follow") == 0) options->follow = value;
     else if (strcmp(name, "--shrink") == 0) return read_number(value, &options->shrink);
+    else if (strcmp(name, "--plays") == 0)
+        return read_number(value, &options->plays) && options->plays > 0 &&
+               options->plays <= PLAYS_MAX;
     else if (strcmp(name, "--port") == 0)
         return read_number(value, &options->port) && options->port >= 1024 &&
                options->port <= 30000;
@@ -192,9 +199,10 @@ static void print_tally(const Tally *tally, uint64_t ms)
     static const char *const words[END_COUNT] = {
         [END_DIFFERENT] = "differ",
         [END_ONCE] = "differed once, and not when they were played again",
-        [END_LATE] = "cannot be judged: this machine was too busy",
+        [END_UNDECIDED] = "are undecided: too few plays, or this machine was too busy",
         [END_IMPOSSIBLE] = "could not be played"};
-    uint64_t played = tally->ends[END_ALIKE] + tally->ends[END_DIFFERENT] + tally->ends[END_ONCE];
+    uint64_t played = tally->ends[END_ALIKE] + tally->ends[END_DIFFERENT] + tally->ends[END_ONCE] +
+                      tally->ends[END_UNDECIDED];
     printf("%" PRIu64 " stories played, %" PRIu64 " a minute\n", played, played * 60000 / (ms + 1));
     for (int i = 0; i < END_COUNT; i++)
         if (words[i] && (tally->ends[i] > 0 || i == END_DIFFERENT))
@@ -204,14 +212,19 @@ static void print_tally(const Tally *tally, uint64_t ms)
 
 int main(int argc, char **argv)
 {
-    Options options = {
-        .profile = PROFILE_DEFAULT, .seed = 1, .count = 500, .jobs = 24, .shrink = 24};
+    Options options = {.profile = PROFILE_DEFAULT,
+                       .seed = 1,
+                       .count = 500,
+                       .jobs = 24,
+                       .plays = PLAYS_MAX,
+                       .shrink = 24};
     options.port = PORT_FIRST + (uint64_t)getpid() % PORT_RUNS * JOBS_MAX * SITE_PORTS;
     for (int i = 1; i < argc; i += 2) {
         if (read_option(argv[i], argv[i + 1], &options)) continue;
         fprintf(stderr,
                 "stories: options are --profile NAME, --seed N, --count N, --jobs N (1 to %d), "
-                "--port N (1024 to 30000), --shrink PLAYS, --keep FOLDER, --play FILE, "
+                "--port N (1024 to 30000), --plays N (1 to 5), --shrink PLAYS, --keep FOLDER, "
+                "--play FILE, "
                 "--follow FILE\n",
                 JOBS_MAX);
         return 2;

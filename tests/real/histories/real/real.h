@@ -71,13 +71,23 @@ void shorten(Difference *difference, const Site *site, uint32_t attempts, uint32
 /* --- verdict.c --- */
 
 /* What a story's process ends with. */
-typedef enum End { END_ALIKE, END_DIFFERENT, END_IMPOSSIBLE, END_ONCE, END_LATE, END_COUNT } End;
+typedef enum End {
+    END_ALIKE,
+    END_DIFFERENT,
+    END_IMPOSSIBLE,
+    END_ONCE,
+    END_UNDECIDED,
+    END_COUNT
+} End;
+
+#define PLAYS_MAX 5
 
 typedef struct Trial {
     Site site;
     const char *keep; /* a folder for the recordings; NULL: none */
     const char
         *shared;     /* a folder of all jobs, where they note the differences that they shorten */
+    uint32_t plays;  /* for deciding whether a difference repeats; at most PLAYS_MAX */
     uint32_t shrink; /* plays for shortening a story that differs */
 } Trial;
 

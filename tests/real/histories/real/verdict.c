@@ -14,7 +14,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define PLAYS_MAX      5
 #define ATTEMPTS       24  /* other runs of the virtual nodes, in search of the real outcome */
 #define ATTEMPTS_AGAIN 160 /* in a story that has differed: the real outcome may be a rare one */
 
@@ -70,17 +69,17 @@ static bool is_first_of_its_kind(const Story *story, const char *shared)
 }
 
 /* `last` has the last play, and `odd` the last one before it that differed. */
-static End play_until_judged(const Story *story, const Site *site, Difference *last,
+static End play_until_judged(const Story *story, const Trial *trial, Difference *last,
                              Difference *odd)
 {
     uint32_t steps[PLAYS_MAX], count = 0; /* that have differed */
-    for (int play = 0; play < PLAYS_MAX; play++) {
+    for (uint32_t play = 0; play < trial->plays; play++) {
         if (play > 0) {
             difference_deinit(odd);
             *odd = *last;
             *last = (Difference){0};
         }
-        Outcome outcome = duel(story, site, play == 0 ? ATTEMPTS : ATTEMPTS_AGAIN, last);
+        Outcome outcome = duel(story, &trial->site, play == 0 ? ATTEMPTS : ATTEMPTS_AGAIN, last);
         if (outcome == OUTCOME_IMPOSSIBLE) return END_IMPOSSIBLE;
         if (outcome == OUTCOME_ALIKE) return count > 0 ? END_ONCE : END_ALIKE;
         if (outcome == OUTCOME_LATE) continue;
@@ -88,20 +87,20 @@ static End play_until_judged(const Story *story, const Site *site, Difference *l
             if (steps[i] == last->story.steps.count) return END_DIFFERENT;
         steps[count++] = last->story.steps.count;
     }
-    return END_LATE;
+    return END_UNDECIDED;
 }
 
 End verdict_play(const Story *story, const Trial *trial)
 {
     Difference last = {0}, odd = {0};
-    End end = play_until_judged(story, &trial->site, &last, &odd);
+    End end = play_until_judged(story, trial, &last, &odd);
     if (end == END_ALIKE || end == END_ONCE) keep(&last, trial->keep, "");
     if (end == END_ONCE) {
         print_difference(&odd, "differed at its last step, and not when it was played again:");
         keep(&odd, trial->keep, "once-");
-    } else if (end == END_LATE) {
-        print_difference(&last, "cannot be judged: this machine was too busy. Its last play:");
-        keep(&last, trial->keep, "late-");
+    } else if (end == END_UNDECIDED) {
+        print_difference(&last, "is undecided after all its plays; the last one differed here:");
+        keep(&last, trial->keep, "undecided-");
     } else if (end == END_DIFFERENT) {
         if (is_first_of_its_kind(&last.story, trial->shared))
             shorten(&last, &trial->site, ATTEMPTS, trial->shrink);
