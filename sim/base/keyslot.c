@@ -63,3 +63,28 @@ uint16_t keyslot_of(const char *key, uint32_t size)
     KeyPart part = keyslot_part(key, size);
     return keyslot_crc16(size ? key + part.start : key, part.size) & (SLOT_COUNT - 1);
 }
+
+int32_t keyslot_of_pattern(const char *pattern, uint32_t size)
+{
+    KeyPart part = keyslot_part(pattern, size);
+    for (uint32_t i = 0; i < part.start + part.size; i++) {
+        if (pattern[i] != '\0' && strchr("*?[\\", pattern[i])) return -1;
+    }
+    return keyslot_of(pattern, size);
+}
+
+/* Texts are tried by length, then in the order of their characters. Three characters reach every slot. */
+SlotTag keyslot_tag(uint16_t slot)
+{
+    static const char digits[] = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    const uint32_t base = sizeof(digits) - 1;
+    SlotTag tag = {{0}};
+    for (uint32_t size = 1, count = base; size < sizeof(tag.chars); size++, count *= base) {
+        for (uint32_t number = 0; number < count; number++) {
+            for (uint32_t i = size, rest = number; i-- > 0; rest /= base)
+                tag.chars[i] = digits[rest % base];
+            if (keyslot_crc16(tag.chars, size) % SLOT_COUNT == slot) return tag;
+        }
+    }
+    return tag;
+}

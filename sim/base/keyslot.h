@@ -16,5 +16,14 @@ uint16_t keyslot_crc16(const void *bytes, uint32_t size);
  * key. */
 KeyPart keyslot_part(const char *key, uint32_t size);
 uint16_t keyslot_of(const char *key, uint32_t size); /* 0..16383; keys are binary safe */
+/* The slot of all keys that a glob pattern can match, or -1 if they may be in several. Redis: patternHashSlot(). */
+int32_t keyslot_of_pattern(const char *pattern, uint32_t size);
+
+typedef struct SlotTag {
+    char chars[4];
+} SlotTag;
+
+/* The shortest text of digits and letters in this slot, as Valkey puts it in the cursors of CLUSTERSCAN. */
+SlotTag keyslot_tag(uint16_t slot);
 
 #endif

@@ -3,9 +3,14 @@
 
 #include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
 #define GROWS_DOUBLE ((uint64_t)1 << 20) /* a larger buffer grows by so many bytes instead */
 #define HEADER       10u                 /* bytes of a buffer that are not for data */
+
+#define RECEIVE_BUFFER 1024u /* of each link */
+#define EMPTY_BUFFER   64u   /* to send, as 7.0 counts it */
+#define EMPTY_QUEUE    48u   /* of shared blocks */
 
 /* The allocator has four sizes between a power of two and the next. */
 static uint64_t size_class(uint64_t bytes)
@@ -23,10 +28,56 @@ static uint64_t allocated_for(uint64_t used)
     return size_class(wanted + HEADER) - HEADER;
 }
 
+static uint64_t waiting_bytes(LinkId link, const NodeEnv *env)
+{
+    return env->link_waits && link != LINK_NONE ? env->link_waits(env->world, link) : 0;
+}
+
+/* A queue of shared blocks is charged for each of its messages in full. */
 SendBuf sendbuf_of(LinkId link, const NodeEnv *env)
 {
-    uint64_t used = env->link_waits && link != LINK_NONE ? env->link_waits(env->world, link) : 0;
-    return (SendBuf){used, allocated_for(used)};
+    uint64_t used = waiting_bytes(link, env);
+    if (rule_on(env->rules, RULE_SHARED_SEND_BLOCKS))
+        return (SendBuf){used + EMPTY_QUEUE, used + EMPTY_QUEUE, used > 0};
+    return (SendBuf){used, allocated_for(used), used > 0};
+}
+
+/* Simplified: with shared blocks, the longest queue is taken to contain the messages of all others. That holds for
+ * what is published, which is nearly all that can fill a queue. */
+static void add_link(LinkId link, const NodeEnv *env, LinkMemory *memory)
+{
+    bool shares = rule_on(env->rules, RULE_SHARED_SEND_BLOCKS);
+    if (link == LINK_NONE) return;
+    uint64_t waiting = waiting_bytes(link, env);
+    memory->fixed += RECEIVE_BUFFER + (shares ? EMPTY_QUEUE : EMPTY_BUFFER);
+    if (!shares) memory->queued += allocated_for(waiting);
+    else if (waiting > memory->queued) memory->queued = waiting;
+}
+
+/* The effects that send one message to several nodes are adjacent. */
+uint64_t sendbuf_fresh_bytes(const NodeEnv *env)
+{
+    bool shares = rule_on(env->rules, RULE_SHARED_SEND_BLOCKS);
+    uint64_t bytes = 0;
+    MsgId previous = MSG_NONE;
+    for (uint32_t i = 0; i < env->out->items.count; i++) {
+        const Effect *effect = &env->out->items.items[i];
+        if (effect->kind != EFFECT_SEND || (shares && effect->u.msg == previous)) continue;
+        previous = effect->u.msg;
+        bytes += msg_at(env->msgs, previous)->bytes;
+    }
+    return bytes;
+}
+
+LinkMemory sendbuf_memory(const Node *self, const NodeEnv *env)
+{
+    LinkMemory memory = {0};
+    for (uint32_t i = 0; i < self->known.count; i++) {
+        PeerRef ref = self->known.items[i];
+        add_link(node_link(self, ref), env, &memory);
+        if (!(ref & PEER_HANDSHAKE)) add_link(self->in_links[ref], env, &memory);
+    }
+    return memory;
 }
 
 static bool is_full(const Node *self, LinkId link, const NodeEnv *env, uint64_t *bytes)

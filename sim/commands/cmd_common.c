@@ -43,9 +43,10 @@ Key *cmd_lookup(Cmd *cmd, Slice name)
         cmd->misses++;
         keyspace_tell(cmd->keys, EVENT_MISS, "keymiss", name);
     }
-    if (key && !cmd->from_primary && !eviction_ignores_reads(cmd->cfg))
-        key->touched_ms = cmd->now_ms;
-    if (key && !cmd->from_primary && cmd->cfg && eviction_counts_use(cmd->cfg))
+    bool is_use =
+        key && !cmd->from_primary && (!cmd->no_touch || command_is(cmd->row, COMMAND_TOUCH));
+    if (is_use && !eviction_ignores_reads(cmd->cfg)) key->touched_ms = cmd->now_ms;
+    if (is_use && cmd->cfg && eviction_counts_use(cmd->cfg))
         eviction_note_use(key, cmd->cfg, cmd->now_ms, cmd->rng);
     return key;
 }

@@ -31,16 +31,11 @@ typedef ARRAY_OF(SortItem) SortItems;
 
 /* --- arguments --- */
 
-/* Are all keys of this pattern in one slot, and is it that of the sorted key? Redis: patternHashSlot(). */
+/* Are all keys of this pattern in one slot, and is it that of the sorted key? */
 static bool is_in_slot(const Cmd *cmd, Slice pattern)
 {
-    KeyPart part = keyslot_part(pattern.size ? pattern.chars : "", pattern.size);
-    for (uint32_t i = 0; i < part.start + part.size; i++) {
-        if (pattern.chars[i] != '\0' && strchr("*?[\\", pattern.chars[i])) return false;
-    }
     Slice key = cmd->argv[1];
-    return keyslot_of(pattern.size ? pattern.chars : "", pattern.size) ==
-           keyslot_of(key.size ? key.chars : "", key.size);
+    return keyslot_of_pattern(pattern.chars, pattern.size) == keyslot_of(key.chars, key.size);
 }
 
 static bool allows_pattern(Cmd *cmd, const char *option, Slice pattern)

@@ -72,6 +72,7 @@ struct Cmd {
     bool from_primary; /* the stream of the primary: nothing expires, everything is allowed */
     bool in_multi;     /* inside EXEC or a script: blocking commands do not block */
     bool in_script;
+    bool no_touch; /* CLIENT NO-TOUCH: look-ups leave the LRU and LFU data of keys unchanged */
     bool looks_up; /* a command that writes looks keys up as readers do: hits and misses count */
     const char *event; /* what notifications call the changes; NULL: by the row */
     void *client;      /* the server's Client; NULL in tests of the store alone */

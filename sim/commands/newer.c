@@ -14,6 +14,9 @@ typedef struct Newcomer {
 
 /* These exist wherever a scenario switches on their rule, whatever the version. */
 static const Newcomer commands[] = {
+    {"client|capa", RULE_CLIENT_CAPA},
+    {"client|no-touch", RULE_CLIENT_SETINFO},
+    {"client|setinfo", RULE_CLIENT_SETINFO},
     {"cluster|cancelslotmigrations", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|flushslot", RULE_FLUSHSLOT},
     {"cluster|getslotmigrations", RULE_ATOMIC_SLOT_MIGRATION},
@@ -23,6 +26,7 @@ static const Newcomer commands[] = {
     {"cluster|slot-stats", RULE_SLOT_STATS},
     {"cluster|syncslots", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|syncslots", RULE_SLOT_IMPORT},
+    {"clusterscan", RULE_CLUSTERSCAN},
     {"trimslots", RULE_SLOT_IMPORT},
 };
 

@@ -48,6 +48,7 @@ static const struct {
     {"cluster-slot-migration-max-archived-tasks", RULE_SLOT_IMPORT},
     {"cluster-slot-migration-sync-buffer-drain-timeout", RULE_SLOT_IMPORT},
     {"cluster-slot-migration-write-pause-timeout", RULE_SLOT_IMPORT},
+    {"cluster-slot-stats-enabled", RULE_SLOT_STATS},
     {"slot-migration-max-failover-repl-bytes", RULE_ATOMIC_SLOT_MIGRATION},
 };
 

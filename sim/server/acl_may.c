@@ -120,8 +120,6 @@ AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *ar
     if (!user) return ACL_OK;
     bool is_free = row->flags & CF_NO_AUTH;
     if (!is_free && !acl_allows_command(user, row, argv, argc)) return ACL_COMMAND;
-    bool is_sharded = command_is(row, COMMAND_SPUBLISH) || command_is(row, COMMAND_SSUBSCRIBE) ||
-                      command_is(row, COMMAND_SUNSUBSCRIBE);
-    if (!is_sharded && !keys_fit(user, row, argv, argc, at, mem)) return ACL_KEY;
+    if (command_has_keys(row) && !keys_fit(user, row, argv, argc, at, mem)) return ACL_KEY;
     return channels_fit(user, row, argv, argc, at) ? ACL_OK : ACL_CHANNEL;
 }

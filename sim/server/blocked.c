@@ -167,6 +167,7 @@ static void note_ended(Server *server, Client *client, bool failed, NodeEnv *env
 {
     PendingEnd end = {.time = env->now, .failed = failed, .env = env};
     SIM_ASSERT(client->block_cost <= env->now);
+    client->totals.commands++;
     pending_note(server, client, &client->blocked, env->now - client->block_cost, &end);
 }
 

@@ -50,6 +50,8 @@ void client_deinit(Client *client, Mem *mem)
     free_blobs(&client->channels, mem);
     free_blobs(&client->patterns, mem);
     free_blobs(&client->shard_channels, mem);
+    blob_free(mem, &client->lib_name);
+    blob_free(mem, &client->lib_version);
     pending_deinit(&client->blocked, mem);
     text_deinit(&client->tracking.own);
     text_deinit(&client->input);

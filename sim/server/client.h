@@ -54,6 +54,17 @@ typedef struct Follower { /* follower.c */
     uint64_t sent;     /* offset of the stream up to which it got all */
 } Follower;
 
+typedef struct ClientTotals { /* since it connected; CLIENT LIST */
+    uint64_t bytes_in, bytes_out, commands;
+} ClientTotals;
+
+typedef struct RequestUsage { /* of the request that it has sent last; slotusage.h */
+    bool has_slot;
+    uint16_t slot;
+    uint32_t bytes_in;
+    uint32_t reply_start; /* in Client.reply */
+} RequestUsage;
+
 typedef struct Client {
     ClientId id;       /* CLIENT_NONE: it has gone while its script runs on */
     ClientId number;   /* as `id` was at first */
@@ -82,6 +93,11 @@ typedef struct Client {
     const CommandRow *last; /* its last command; NULL */
     TrackingClient tracking;
     char name[64];
+    Blob lib_name, lib_version; /* CLIENT SETINFO */
+    bool no_touch;              /* CLIENT NO-TOUCH */
+    bool follows_redirects;     /* CLIENT CAPA redirect, which has no effect in cluster mode */
+    ClientTotals totals;
+    RequestUsage usage;
     ARRAY_OF(Pending) queued;
     ARRAY_OF(Watched) watched;
     Blobs channels, patterns, shard_channels;

@@ -4,6 +4,8 @@
  * The connections of replication are clients, too: a replica has the flag S, the primary M. They
  * belong to sim/repl; here they stand between the others, in the order in which all have come. */
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
+#include "sim/server/client_filter.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
@@ -24,21 +26,27 @@ typedef struct Connection {
 typedef struct Walk { /* over all, by number */
     Connection now;
     uint32_t clients, last_link; /* seen so far: how many; the number of the last */
+    uint32_t last_export;
 } Walk;
 
 static bool next_connection(const Request *request, Walk *walk)
 {
     const Server *server = request->server;
-    bool has_client = walk->clients < server->clients.count;
+    Client *client =
+        walk->clients < server->clients.count ? server->clients.items[walk->clients] : NULL;
+    Client *export = slotmove_client_after(server, walk->last_export);
     ReplClient link;
-    walk->now = (Connection){0};
-    if (has_client) walk->now.client = server->clients.items[walk->clients];
+    if (export && (!client || export->shown_id < client->shown_id)) client = export;
     bool has_link = repl_client_after(server->parts.repl, walk->last_link, request->env, &link);
-    if (has_link && (!has_client || link.id < walk->now.client->shown_id)) {
+    if (has_link && (!client || link.id < client->shown_id)) {
         walk->last_link = link.id;
         walk->now = (Connection){.link = link};
-    } else if (has_client) walk->clients++;
-    return has_client || has_link;
+        return true;
+    }
+    walk->now = (Connection){.client = client};
+    if (client && client == export) walk->last_export = export->shown_id;
+    else walk->clients++;
+    return client != NULL;
 }
 
 static uint32_t id_of(const Connection *connection)
@@ -54,6 +62,9 @@ uint32_t client_plain_links(const Server *server, const NodeEnv *env, uint32_t *
         count += !link.is_replica;
         *waiting += link.waits;
     }
+    for (const Client *export = slotmove_client_after(server, 0); export;
+         export = slotmove_client_after(server, export->shown_id))
+        count++;
     return count;
 }
 
@@ -89,14 +100,14 @@ static AddrState near_addr(const Server *server, const Connection *connection)
 static const AclUser *user_of(const Server *server, const Connection *connection)
 {
     if (!connection->client) return connection->link.is_primary ? NULL : auth_replica_user(server);
-    if (connection->client->is_internal) return NULL;
+    if (connection->client->is_internal || connection->client->exports) return NULL;
     if (connection->client->user) return connection->client->user;
     return acl_find(&server->users, slice_of("default"));
 }
 
 /* --- LIST, INFO, ID --- */
 
-static void append_flags(const Server *server, const Client *client, Text *out)
+static void append_client_flags(const Server *server, const Client *client, Text *out)
 {
     uint32_t before = out->size;
     TaskClient kind = slottask_client_kind(server, client);
@@ -111,84 +122,20 @@ static void append_flags(const Server *server, const Client *client, Text *out)
     if (client->close_after_reply) text_append(out, "c");
     if (client->readonly) text_append(out, "r");
     if (client->no_evict) text_append(out, "e");
+    if (client->no_touch) text_append(out, "T");
     if (client->imports) text_append(out, "i");
+    if (client->exports) text_append(out, "E");
     if (client->is_internal) text_append(out, "I");
     if (out->size == before) text_append(out, "N");
 }
 
-static void append_client(const Request *request, const Client *client, Text *out)
+static void append_flags(const Server *server, const Connection *connection, Text *out)
 {
-    text_append(out, " name=%s age=%" PRId64 " idle=%" PRId64 " flags=", client->name,
-                (int64_t)(request->now_ms - client->created_ms) / 1000,
-                (int64_t)(request->now_ms - client->last_ms) / 1000);
-    append_flags(request->server, client, out);
-    text_append(out,
-                " db=%u sub=%" PRIu32 " psub=%" PRIu32 " ssub=%" PRIu32 " multi=%" PRId64
-                " qbuf=%" PRIu32 " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=%" PRIu32
-                " oll=0 omem=0 tot-mem=0 events=r cmd=%s",
-                client->db, client->channels.count, client->patterns.count,
-                client->shard_channels.count, client->in_multi ? (int64_t)client->queued.count : -1,
-                client->input.size, client->reply.out.size,
-                client->last ? client->last->name : "NULL");
-}
-
-static const char *link_command(const Server *server, const ReplClient *link)
-{
-    if (link->is_primary) return server->primary->last ? server->primary->last->name : "NULL";
-    if (link->last == REPLMSG_PING) return "ping";
-    return link->last == REPLMSG_PSYNC ? "psync" : "replconf";
-}
-
-static void append_link(const Server *server, const ReplClient *link, Text *out)
-{
-    const char *flags = link->is_primary ? "M" : link->is_replica ? "S" : link->waits ? "b" : "N";
-    text_append(out,
-                " name= age=%" PRIu32 " idle=%" PRIu32 " flags=%s db=0 sub=0 psub=0 ssub=0 multi=-1"
-                " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0"
-                " oll=0 omem=0 tot-mem=0 events=r cmd=%s",
-                link->age_s, link->idle_s, flags, link_command(server, link));
-}
-
-/* One line of CLIENT LIST. Simplified: buffers count what waits in them, the sizes of their memory
- * are 0. */
-static void append_connection(const Request *request, const Connection *connection, Text *out)
-{
-    const Server *server = request->server;
-    const AclUser *user = user_of(server, connection);
-    Slice name = user ? blob_slice(user->name) : slice_of("(superuser)");
-    uint32_t id = id_of(connection);
-    text_append(out, "id=%" PRIu32 " addr=", id);
-    client_append_addr(far_addr(server, connection), out);
-    text_append(out, " laddr=");
-    client_append_addr(near_addr(server, connection), out);
-    text_append(out, " fd=%" PRIu32, id);
-    if (connection->client) append_client(request, connection->client, out);
-    else append_link(server, &connection->link, out);
-    text_append(out, " user=%.*s redir=%" PRId64 " resp=%u\n", (int)name.size, name.chars,
-                connection->client ? client_redirect(connection->client) : -1,
-                connection->client ? connection->client->protocol : 2);
-}
-
-typedef enum ClientType {
-    TYPE_NORMAL,
-    TYPE_PUBSUB,
-    TYPE_REPLICA,
-    TYPE_PRIMARY,
-    TYPE_ANY
-} ClientType;
-
-static bool read_type(Request *request, Slice word, ClientType *type)
-{
-    if (slice_is(word, "normal")) *type = TYPE_NORMAL;
-    else if (slice_is(word, "pubsub")) *type = TYPE_PUBSUB;
-    else if (slice_is(word, "replica") || slice_is(word, "slave")) *type = TYPE_REPLICA;
-    else if (slice_is(word, "master")) *type = TYPE_PRIMARY;
-    else {
-        reply_error(&request->client->reply, "ERR Unknown client type '%.*s'", (int)word.size,
-                    word.chars);
-        return false;
-    }
-    return true;
+    const ReplClient *link = &connection->link;
+    if (connection->client) append_client_flags(server, connection->client, out);
+    else if (link->is_primary) text_append(out, "M");
+    else if (link->is_replica) text_append(out, "S");
+    else text_append(out, link->waits ? "b" : "N");
 }
 
 /* getClientType */
@@ -199,6 +146,133 @@ static ClientType type_of(const Server *server, const Connection *connection)
     if (client) return client_is_subscriber(client) ? TYPE_PUBSUB : TYPE_NORMAL;
     if (connection->link.is_primary) return TYPE_PRIMARY;
     return connection->link.is_replica ? TYPE_REPLICA : TYPE_NORMAL;
+}
+
+/* The fields of a connection that filters compare and CLIENT LIST prints. */
+typedef struct Description {
+    FieldValue values[FIELD_COUNT];
+    Text addr, laddr, flags; /* the values refer to these */
+} Description;
+
+static Slice slice_of_text(const Text *text)
+{
+    return (Slice){text_chars(text), text->size};
+}
+
+static void describe_client(const Request *request, const Client *client, FieldValue *values)
+{
+    values[FIELD_DB].number = client->db;
+    values[FIELD_AGE].number = (int64_t)(request->now_ms - client->created_ms) / 1000;
+    values[FIELD_IDLE].number = (int64_t)(request->now_ms - client->last_ms) / 1000;
+    values[FIELD_NAME].text = slice_of(client->name);
+    values[FIELD_LIB_NAME].text = blob_slice(client->lib_name);
+    values[FIELD_LIB_VER].text = blob_slice(client->lib_version);
+    values[FIELD_CAPA].text = slice_of(client->follows_redirects ? "r" : "");
+}
+
+static void describe(const Request *request, const Connection *connection, Description *out)
+{
+    const Server *server = request->server;
+    const AclUser *user = user_of(server, connection);
+    FieldValue *values = out->values;
+    *out =
+        (Description){.addr.mem = server->mem, .laddr.mem = server->mem, .flags.mem = server->mem};
+    client_append_addr(far_addr(server, connection), &out->addr);
+    client_append_addr(near_addr(server, connection), &out->laddr);
+    append_flags(server, connection, &out->flags);
+    values[FIELD_ID].number = id_of(connection);
+    values[FIELD_TYPE].number = type_of(server, connection);
+    values[FIELD_AGE].number = connection->link.age_s;
+    values[FIELD_IDLE].number = connection->link.idle_s;
+    values[FIELD_ADDR].text = slice_of_text(&out->addr);
+    values[FIELD_LADDR].text = slice_of_text(&out->laddr);
+    values[FIELD_IP].text = (Slice){out->addr.chars, (uint32_t)strcspn(out->addr.chars, ":")};
+    values[FIELD_FLAGS].text = slice_of_text(&out->flags);
+    if (user) values[FIELD_USER].text = blob_slice(user->name);
+    if (connection->client) describe_client(request, connection->client, values);
+}
+
+static void description_deinit(Description *description)
+{
+    text_deinit(&description->addr);
+    text_deinit(&description->laddr);
+    text_deinit(&description->flags);
+}
+
+static bool is_selected(const Request *request, const ClientFilter *filter,
+                        const Connection *connection)
+{
+    Description description;
+    if (connection->client == request->client && filter->skips_caller) return false;
+    describe(request, connection, &description);
+    bool matches = client_filter_matches(filter, description.values);
+    description_deinit(&description);
+    return matches;
+}
+
+static const char *last_command(const Server *server, const Connection *connection)
+{
+    const ReplClient *link = &connection->link;
+    const Client *client = link->is_primary ? server->primary : connection->client;
+    if (client) return client->last ? client->last->name : "NULL";
+    if (link->last == REPLMSG_PING) return "ping";
+    return link->last == REPLMSG_PSYNC ? "psync" : "replconf";
+}
+
+static void append_field(const char *name, Slice value, Text *out)
+{
+    text_append(out, " %s=%.*s", name, (int)value.size, value.size > 0 ? value.chars : "");
+}
+
+/* Simplified: buffers count what waits in them, the sizes of their memory are 0. */
+static void append_state(const Rules *rules, const Client *client, Text *out)
+{
+    text_append(
+        out, " db=%" PRIu32 " sub=%" PRIu32 " psub=%" PRIu32 " ssub=%" PRIu32 " multi=%" PRId64,
+        client->db, client->channels.count, client->patterns.count, client->shard_channels.count,
+        client->in_multi ? (int64_t)client->queued.count : -1);
+    if (rule_on(rules, RULE_CLIENT_SETINFO))
+        text_append(out, " watch=%" PRIu32, client->watched.count);
+    text_append(out,
+                " qbuf=%" PRIu32 " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=%" PRIu32
+                " oll=0 omem=0 tot-mem=0 events=r",
+                client->input.size, client->reply.out.size);
+}
+
+static void append_newer_fields(const Rules *rules, const Client *client, Text *out)
+{
+    append_field("lib-name", blob_slice(client->lib_name), out);
+    append_field("lib-ver", blob_slice(client->lib_version), out);
+    if (rule_on(rules, RULE_REPLIES_OF_REDIS)) text_append(out, " io-thread=0");
+    text_append(out, " tot-net-in=%" PRIu64 " tot-net-out=%" PRIu64 " tot-cmds=%" PRIu64,
+                client->totals.bytes_in, client->totals.bytes_out, client->totals.commands);
+}
+
+/* One line of CLIENT LIST. A replication link has the state of a client that has done nothing. */
+static void append_connection(const Request *request, const Connection *connection, Text *out)
+{
+    static const Client idle = {.protocol = 2};
+    const Client *client = connection->client ? connection->client : &idle;
+    const Rules *rules = request->env->rules;
+    Description description;
+    describe(request, connection, &description);
+    const FieldValue *values = description.values;
+    text_append(out,
+                "id=%" PRIu32 " addr=%s laddr=%s fd=%" PRIu32 " name=%s age=%" PRId64
+                " idle=%" PRId64 " flags=%s",
+                id_of(connection), description.addr.chars, description.laddr.chars,
+                id_of(connection), client->name, values[FIELD_AGE].number,
+                values[FIELD_IDLE].number, description.flags.chars);
+    if (rule_on(rules, RULE_CLIENT_CAPA)) append_field("capa", values[FIELD_CAPA].text, out);
+    append_state(rules, client, out);
+    text_append(out, " cmd=%s", last_command(request->server, connection));
+    append_field(
+        "user",
+        values[FIELD_USER].text.size > 0 ? values[FIELD_USER].text : slice_of("(superuser)"), out);
+    text_append(out, " redir=%" PRId64 " resp=%u", client_redirect(client), client->protocol);
+    if (rule_on(rules, RULE_CLIENT_SETINFO)) append_newer_fields(rules, client, out);
+    text_append(out, "\n");
+    description_deinit(&description);
 }
 
 /* CLIENT LIST ID id...: in the order of the arguments. */
@@ -216,23 +290,36 @@ static bool append_by_id(Request *request, Text *out)
     return true;
 }
 
+/* Redis lists by one type; Valkey takes the filters of CLIENT KILL. Returns false after an error reply. */
+static bool read_list_filter(Request *request, ClientFilter *filter)
+{
+    if (request->argc == 2) return true;
+    if (request->argc > 3 && rule_on(request->env->rules, RULE_CLIENT_FILTERS))
+        return client_filter_read(request, filter);
+    if (request->argc == 4 && slice_is(request->argv[2], "type"))
+        return client_filter_read(request, filter);
+    reply_error(&request->client->reply, "ERR syntax error");
+    return false;
+}
+
+static bool append_selected(Request *request, Text *out)
+{
+    ClientFilter filter = {0};
+    bool is_valid = read_list_filter(request, &filter);
+    for (Walk walk = {0}; is_valid && next_connection(request, &walk);) {
+        if (is_selected(request, &filter, &walk.now)) append_connection(request, &walk.now, out);
+    }
+    client_filter_deinit(&filter, request->server->mem);
+    return is_valid;
+}
+
 void client_list(Request *request)
 {
     Text out = {.mem = request->server->mem};
-    ClientType type = TYPE_ANY;
-    bool by_id = request->argc > 3 && slice_is(request->argv[2], "id");
-    bool by_type = request->argc == 4 && slice_is(request->argv[2], "type");
-    if (request->argc > 2 && !by_id && !by_type) {
-        reply_error(&request->client->reply, "ERR syntax error");
-        return;
-    }
-    if (by_type && !read_type(request, request->argv[3], &type)) return;
-    bool fine = true;
-    if (by_id) fine = append_by_id(request, &out);
-    for (Walk walk = {0}; !by_id && next_connection(request, &walk);)
-        if (type == TYPE_ANY || type == type_of(request->server, &walk.now))
-            append_connection(request, &walk.now, &out);
-    if (fine) reply_verbatim(&request->client->reply, "txt", (Slice){text_chars(&out), out.size});
+    bool by_id = request->argc > 3 && slice_is(request->argv[2], "id") &&
+                 !rule_on(request->env->rules, RULE_CLIENT_FILTERS);
+    if (by_id ? append_by_id(request, &out) : append_selected(request, &out))
+        reply_verbatim(&request->client->reply, "txt", slice_of_text(&out));
     text_deinit(&out);
 }
 
@@ -258,97 +345,14 @@ void client_id(Request *request)
 
 /* --- KILL --- */
 
-typedef struct Victims {
-    Slice addr, laddr;
-    bool by_addr, by_laddr, spare_me;
-    ClientType type;
-    int64_t id;          /* 0 any */
-    const AclUser *user; /* NULL any */
-} Victims;
-
-static bool read_yes_no(Request *request, Slice word, bool *value)
-{
-    *value = slice_is(word, "yes");
-    if (*value || slice_is(word, "no")) return true;
-    reply_error(&request->client->reply, "ERR syntax error");
-    return false;
-}
-
-static bool read_victim_id(Request *request, Slice word, int64_t *id)
-{
-    if (slice_integer(word, id) && *id > 0) return true;
-    reply_error(&request->client->reply, "ERR client-id should be greater than 0");
-    return false;
-}
-
-static bool read_user(Request *request, Slice word, const AclUser **user)
-{
-    *user = acl_find(&request->server->users, word);
-    if (*user) return true;
-    reply_error(&request->client->reply, "ERR No such user '%.*s'", (int)word.size, word.chars);
-    return false;
-}
-
-static bool read_victims(Request *request, Victims *victims)
-{
-    for (uint32_t i = 2; i < request->argc; i += 2) {
-        Slice option = request->argv[i];
-        if (i + 1 == request->argc) {
-            reply_error(&request->client->reply, "ERR syntax error");
-            return false;
-        }
-        Slice value = request->argv[i + 1];
-        bool fine = true;
-        if (slice_is(option, "id")) fine = read_victim_id(request, value, &victims->id);
-        else if (slice_is(option, "type")) fine = read_type(request, value, &victims->type);
-        else if (slice_is(option, "user")) fine = read_user(request, value, &victims->user);
-        else if (slice_is(option, "skipme")) fine = read_yes_no(request, value, &victims->spare_me);
-        else if (slice_is(option, "addr")) {
-            victims->by_addr = true;
-            victims->addr = value;
-        } else if (slice_is(option, "laddr")) {
-            victims->by_laddr = true;
-            victims->laddr = value;
-        } else {
-            reply_error(&request->client->reply, "ERR syntax error");
-            fine = false;
-        }
-        if (!fine) return false;
-    }
-    return true;
-}
-
-static bool has_addr(Request *request, AddrState addr, Slice wanted)
-{
-    Text text = {.mem = request->server->mem};
-    client_append_addr(addr, &text);
-    bool same = slice_equal((Slice){text_chars(&text), text.size}, wanted);
-    text_deinit(&text);
-    return same;
-}
-
-static bool is_victim(Request *request, const Victims *victims, const Connection *connection)
-{
-    const Server *server = request->server;
-    const Client *client = connection->client;
-    if (client && client->close_after_reply) return false;
-    if (client == request->client && victims->spare_me) return false;
-    if (victims->by_addr && !has_addr(request, far_addr(server, connection), victims->addr))
-        return false;
-    if (victims->by_laddr && !has_addr(request, near_addr(server, connection), victims->laddr))
-        return false;
-    if (victims->type != TYPE_ANY && victims->type != type_of(server, connection)) return false;
-    if (victims->id != 0 && victims->id != id_of(connection)) return false;
-    return !victims->user || victims->user == user_of(server, connection);
-}
-
-static uint32_t kill_victims(Request *request, const Victims *victims)
+static uint32_t kill_selected(Request *request, const ClientFilter *filter)
 {
     Server *server = request->server;
     uint32_t killed = 0;
     for (Walk walk = {0}; next_connection(request, &walk);) {
         Client *client = walk.now.client;
-        if (!is_victim(request, victims, &walk.now)) continue;
+        if ((client && client->close_after_reply) || !is_selected(request, filter, &walk.now))
+            continue;
         if (client) client->close_after_reply = true;
         else repl_close_client(server->parts.repl, walk.now.link.id, request->env);
         if (client && client != request->client) server_flush(server, client, request->env);
@@ -359,13 +363,15 @@ static uint32_t kill_victims(Request *request, const Victims *victims)
 
 void client_kill(Request *request)
 {
-    Victims victims = {.spare_me = true, .type = TYPE_ANY};
+    ClientFilter filter = {.skips_caller = request->argc > 3};
     Reply *reply = &request->client->reply;
     if (request->argc == 3) { /* the old form: an address; one may kill oneself */
-        victims = (Victims){.by_addr = true, .addr = request->argv[2], .type = TYPE_ANY};
-        if (kill_victims(request, &victims) > 0) reply_status(reply, "OK");
+        filter.fields[FIELD_ADDR][0] =
+            (FieldFilter){.is_set = true, .value.text = request->argv[2]};
+        if (kill_selected(request, &filter) > 0) reply_status(reply, "OK");
         else reply_error(reply, "ERR No such client");
-    } else if (read_victims(request, &victims)) {
-        reply_integer(reply, kill_victims(request, &victims));
+    } else if (client_filter_read(request, &filter)) {
+        reply_integer(reply, kill_selected(request, &filter));
     }
+    client_filter_deinit(&filter, request->server->mem);
 }

@@ -99,6 +99,25 @@ static void describe_client(const Request *request, ServerLog *log)
     text_deinit(&text);
 }
 
+/* The slot that CLUSTER SETSLOT ... NODE names, if this node's shard owns it; otherwise -1. */
+static int32_t own_slot_named(const Request *request)
+{
+    const Node *node = request->server->parts.node;
+    int64_t slot;
+    bool names_owner = slice_is(request->argv[1], "setslot") && slice_is(request->argv[3], "node");
+    if (!names_owner || !slice_integer(request->argv[2], &slot) || slot < 0 || slot >= SLOT_COUNT)
+        return -1;
+    return node->owner[slot] == node_owner_here(node) ? (int32_t)slot : -1;
+}
+
+/* SETSLOT NODE deletes a slot and adds it again, even if its owner stays the same. */
+static void note_reassignment(const Request *request, int32_t slot_before)
+{
+    if (slot_before < 0 || own_slot_named(request) != slot_before) return;
+    pubsub_drop_slot(request->server, (uint16_t)slot_before, request->env);
+    slotusage_reset_slot(request->server, (uint16_t)slot_before);
+}
+
 void do_cluster(Request *request)
 {
     Server *server = request->server;
@@ -115,7 +134,11 @@ void do_cluster(Request *request)
         tell_info(request);
         return;
     }
-    if (setslot_goes_first(request)) return;
+    int32_t own_slot = own_slot_named(request);
+    if (setslot_goes_first(request)) {
+        if (request->client == server->primary) note_reassignment(request, own_slot);
+        return;
+    }
     if (request->env->log) describe_client(request, request->env->log);
     if (request->client == server->primary && slice_is(request->argv[1], "failover")) {
         admin_failover_obey(server->parts.node, request->argc, request->argv,
@@ -128,6 +151,8 @@ void do_cluster(Request *request)
                                       &request->client->reply, request->env);
     if (slice_is(request->argv[1], "reset") && request->client->reply.errors == errors)
         slottask_stop(server, "CLUSTER RESET", request->env);
+    if (request->client->reply.errors == errors) note_reassignment(request, own_slot);
+    slotusage_check_owners(server, request->env);
     server->addrs = server->parts.resolver->table(server->parts.resolver->state); /* after MEET */
     if (done) return;
     if (slice_is(request->argv[1], "countkeysinslot")) count_keys(request);

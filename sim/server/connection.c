@@ -50,6 +50,7 @@ void do_reset(Request *request)
     monitor_end(server, client);
     tracking_end(server, client);
     client->asking = client->readonly = client->replies_off = client->no_evict = false;
+    client->no_touch = false;
     client->reply_skip = SKIP_NONE;
     client->db = 0;
     client->protocol = client->reply.protocol = 2;
@@ -60,16 +61,29 @@ void do_reset(Request *request)
 
 /* --- HELLO --- */
 
-static bool hello_options(Request *request)
+typedef struct HelloOptions {
+    const Slice *login; /* user and password; NULL */
+    const Slice *name;  /* NULL */
+} HelloOptions;
+
+/* Redis 7.0 applies each option as it reads it. Newer versions check all of them first, and set the name only for a
+ * client that has authenticated. Returns false after an error reply. */
+static bool read_hello_options(Request *request, HelloOptions *deferred)
 {
     Client *client = request->client;
+    bool defers = rule_on(request->env->rules, RULE_CLIENT_SETINFO);
     for (uint32_t i = 2; i < request->argc; i++) {
         uint32_t more = request->argc - i - 1;
+        const Slice *values = &request->argv[i + 1];
         if (slice_is(request->argv[i], "auth") && more >= 2) {
-            if (!auth_login(request, request->argv[i + 1], request->argv[i + 2])) return false;
+            if (defers) deferred->login = values;
+            else if (!auth_login(request, values[0], values[1])) return false;
             i += 2;
         } else if (slice_is(request->argv[i], "setname") && more >= 1) {
-            if (!client_set_name(client, request->argv[++i])) return false;
+            if (!client_check_name(client, values[0])) return false;
+            if (defers) deferred->name = values;
+            else client_set_name(client, values[0]);
+            i++;
         } else {
             reply_error(&client->reply, "ERR Syntax error in HELLO option '%.*s'",
                         (int)request->argv[i].size, request->argv[i].chars);
@@ -79,9 +93,35 @@ static bool hello_options(Request *request)
     return true;
 }
 
+static void reply_hello(Request *request)
+{
+    Reply *reply = &request->client->reply;
+    bool has_zones = rule_on(request->env->rules, RULE_AVAILABILITY_ZONE);
+    Slice zone = has_zones ? configure_kept(request->server, "availability-zone") : (Slice){0};
+    reply_map(reply, zone.size > 0 ? 8 : 7);
+    reply_bulk_text(reply, "server");
+    reply_bulk_text(reply, version_of(request->env->rules)->name);
+    reply_bulk_text(reply, "version");
+    reply_bulk_text(reply, version_of(request->env->rules)->number);
+    reply_bulk_text(reply, "proto");
+    reply_integer(reply, reply->protocol);
+    reply_bulk_text(reply, "id");
+    reply_integer(reply, request->client->shown_id);
+    reply_bulk_text(reply, "mode");
+    reply_bulk_text(reply, server_in_cluster(request->server) ? "cluster" : "standalone");
+    reply_bulk_text(reply, "role");
+    reply_bulk_text(reply, server_is_replica(request->server) ? "replica" : "master");
+    reply_bulk_text(reply, "modules");
+    reply_array(reply, 0);
+    if (zone.size == 0) return;
+    reply_bulk_text(reply, "availability_zone");
+    reply_bulk(reply, zone);
+}
+
 void do_hello(Request *request)
 {
     int64_t version = request->client->protocol;
+    HelloOptions options = {0};
     Client *client = request->client;
     Reply *reply = &client->reply;
     if (request->argc > 1) {
@@ -93,25 +133,13 @@ void do_hello(Request *request)
             reply_error(reply, "NOPROTO unsupported protocol version");
             return;
         }
-        if (!hello_options(request)) return;
     }
+    if (!read_hello_options(request, &options)) return;
+    if (options.login && !auth_login(request, options.login[0], options.login[1])) return;
     if (auth_refuses_hello(request)) return;
+    if (options.name) client_set_name(client, *options.name);
     client->protocol = reply->protocol = (uint8_t)version;
-    reply_map(reply, 7);
-    reply_bulk_text(reply, "server");
-    reply_bulk_text(reply, version_of(request->env->rules)->name);
-    reply_bulk_text(reply, "version");
-    reply_bulk_text(reply, version_of(request->env->rules)->number);
-    reply_bulk_text(reply, "proto");
-    reply_integer(reply, version);
-    reply_bulk_text(reply, "id");
-    reply_integer(reply, client->shown_id);
-    reply_bulk_text(reply, "mode");
-    reply_bulk_text(reply, server_in_cluster(request->server) ? "cluster" : "standalone");
-    reply_bulk_text(reply, "role");
-    reply_bulk_text(reply, server_is_replica(request->server) ? "replica" : "master");
-    reply_bulk_text(reply, "modules");
-    reply_array(reply, 0);
+    reply_hello(request);
 }
 
 /* --- errors about sub-commands --- */

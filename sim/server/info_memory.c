@@ -3,11 +3,13 @@
  *
  * Of the allocator it knows as much as a redis-server that was built with that of the C library:
  * what it has asked for, and what the process has. */
+#include "sim/cluster/sendbuf.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 /* Measured: what a process of 7.0.15 has beside the memory that it has asked for, and its Lua. */
 #define PROCESS_MEMORY   ((uint64_t)8400000)
@@ -19,18 +21,27 @@
 #define SLOT_OVERHEAD    16
 
 typedef struct MemoryFigures {
-    uint64_t used, peak, startup, backlog, dataset, overhead, resident;
+    uint64_t used, peak, startup, backlog, dataset, overhead, resident, links;
 } MemoryFigures;
 
-/* Memory that was used once stays with the process. */
-static MemoryFigures figures_of(Server *server)
+void memory_measure_links(Server *server, const NodeEnv *env)
 {
+    server->link_memory = sendbuf_memory(server->parts.node, env).queued;
+}
+
+/* Memory that was used once stays with the process. */
+static MemoryFigures figures_of(const Request *request)
+{
+    Server *server = request->server;
+    LinkMemory links = sendbuf_memory(server->parts.node, request->env);
+    server->link_memory = links.queued;
     usage_note_peak(server);
     MemoryFigures figures = {.used = memory_used(server),
                              .peak = server->usage.memory_peak,
                              .startup = MEMORY_STARTUP,
                              .backlog = repl_backlog_used(server->parts.repl),
                              .dataset = memory_data(server)};
+    figures.links = links.fixed + links.queued + sendbuf_fresh_bytes(request->env);
     figures.overhead = figures.used - figures.dataset;
     figures.resident = figures.peak + PROCESS_MEMORY;
     return figures;
@@ -96,7 +107,7 @@ static void append_limits(const Server *server, Text *out)
 void info_memory(const Request *request, Text *out)
 {
     Server *server = request->server;
-    MemoryFigures now = figures_of(server);
+    MemoryFigures now = figures_of(request);
     text_append(out, "# Memory\r\n");
     append_used(&now, out);
     append_bytes("allocator_allocated", now.used, out);
@@ -115,7 +126,8 @@ void info_memory(const Request *request, Text *out)
         append_bytes("mem_replica_full_sync_buffer", repl_buffer_size(server->parts.repl), out);
     if (rule_on(request->env->rules, RULE_DUAL_CHANNEL))
         append_bytes("mem_replicas_repl_buffer", repl_buffer_size(server->parts.repl), out);
-    text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\nmem_cluster_links:0\r\n");
+    text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\n");
+    append_bytes("mem_cluster_links", now.links, out);
     if (rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION))
         slotmove_append_memory(server, out);
     text_append(out, "mem_aof_buffer:0\r\nmem_allocator:libc\r\nactive_defrag_running:0\r\n"
@@ -159,10 +171,10 @@ static uint32_t tell_databases(Reply *reply, const Server *server)
 
 void memory_stats(Request *request)
 {
-    static const char *const none[] = {"clients.slaves", "clients.normal", "cluster.links",
-                                       "aof.buffer",     "lua.caches",     "functions.caches"};
+    static const char *const parts[] = {"clients.slaves", "clients.normal", "cluster.links",
+                                        "aof.buffer",     "lua.caches",     "functions.caches"};
     Reply *reply = &request->client->reply;
-    MemoryFigures now = figures_of(request->server);
+    MemoryFigures now = figures_of(request);
     uint64_t keys = keyspace_total_count(request->server->parts.keys),
              data = now.used - now.startup;
     uint32_t mark = reply_mark(reply);
@@ -170,7 +182,8 @@ void memory_stats(Request *request)
     tell(reply, "total.allocated", now.used);
     tell(reply, "startup.allocated", now.startup);
     tell(reply, "replication.backlog", now.backlog);
-    for (uint32_t i = 0; i < ARRAY_LENGTH(none); i++) tell(reply, none[i], 0);
+    for (uint32_t i = 0; i < ARRAY_LENGTH(parts); i++)
+        tell(reply, parts[i], strcmp(parts[i], "cluster.links") == 0 ? now.links : 0);
     uint32_t databases = tell_databases(reply, request->server);
     tell(reply, "overhead.total", now.overhead);
     tell(reply, "keys.count", keys);
@@ -197,7 +210,7 @@ void memory_stats(Request *request)
 /* getMemoryDoctorReport, as far as a virtual node can have such troubles. The sentences are ours. */
 void memory_doctor(Request *request)
 {
-    MemoryFigures now = figures_of(request->server);
+    MemoryFigures now = figures_of(request);
     const char *report = "No problem was found in the use of memory.\n";
     if (now.used < DOCTOR_MIN)
         report = "The server uses less than 5 MB of memory. That is too little for a diagnosis.\n";
@@ -217,6 +230,11 @@ void memory_malloc_stats(Request *request)
 void memory_purge(Request *request)
 {
     reply_status(&request->client->reply, "OK");
+}
+
+uint64_t memory_of_key(const Key *key)
+{
+    return 48 + key->size + value_bytes(&key->value);
 }
 
 /* MEMORY USAGE key [SAMPLES count] */
@@ -239,6 +257,6 @@ void memory_usage(Request *request)
         }
     }
     const Key *key = keyspace_find(server_keys(request->server, request->client), request->argv[2]);
-    if (key) reply_integer(reply, (int64_t)(48 + key->size + value_bytes(&key->value)));
+    if (key) reply_integer(reply, (int64_t)memory_of_key(key));
     else reply_null(reply);
 }

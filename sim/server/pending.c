@@ -35,5 +35,6 @@ void pending_note(Server *server, Client *client, const Pending *pending, SimTim
                        .env = end->env,
                        .now_ms = server_unix_ms(server->parts.unix_base_ms, started)};
     callstats_called(&request, end->time - started, end->failed);
+    slotusage_add_time(server, client, end->time - started);
     slowlog_note(&request, end->time - started);
 }

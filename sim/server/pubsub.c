@@ -151,8 +151,9 @@ void pubsub_leave_all(Server *server, Client *client)
 
 /* --- publishing --- */
 
-static void push_message(Server *server, Client *client, const char *what, const Slice *pattern,
-                         Slice channel, Slice message, NodeEnv *env)
+/* Returns the size of the message. */
+static uint32_t push_message(Server *server, Client *client, const char *what, const Slice *pattern,
+                             Slice channel, Slice message, NodeEnv *env)
 {
     Reply push = {.out = {.mem = server->mem}, .protocol = client->protocol};
     reply_push(&push, pattern ? 4 : 3);
@@ -160,8 +161,10 @@ static void push_message(Server *server, Client *client, const char *what, const
     if (pattern) reply_bulk(&push, *pattern);
     reply_bulk(&push, channel);
     reply_bulk(&push, message);
-    server_push(server, client, (Slice){text_chars(&push.out), push.out.size}, env);
+    uint32_t size = push.out.size;
+    server_push(server, client, (Slice){text_chars(&push.out), size}, env);
     reply_deinit(&push);
+    return size;
 }
 
 /* To the subscribers of this node; returns how many got it (a pattern counts once more). */
@@ -172,8 +175,9 @@ static uint32_t deliver(Server *server, bool sharded, Slice channel, Slice messa
         Client *client = server->clients.items[i];
         const Blobs *list = sharded ? &client->shard_channels : &client->channels;
         if (find(list, channel, &index)) {
-            push_message(server, client, sharded ? "smessage" : "message", NULL, channel, message,
-                         env);
+            uint32_t size = push_message(server, client, sharded ? "smessage" : "message", NULL,
+                                         channel, message, env);
+            if (sharded) slotusage_add_output(server, slot_of(channel), size);
             receivers++;
         }
         for (uint32_t p = 0; !sharded && p < client->patterns.count; p++) {
@@ -197,6 +201,8 @@ static void publish(Request *request, bool sharded)
     uint32_t receivers = deliver(request->server, sharded, channel, message, request->env);
     link_publish(request->server->parts.node, sharded ? MSG_PUBLISHSHARD : MSG_PUBLISH, channel,
                  message, request->env);
+    memory_measure_links(request->server, request->env);
+    request->server->has_published = true;
     reply_integer(&request->client->reply, receivers);
 }
 
@@ -213,7 +219,7 @@ void do_spublish(Request *request)
 /* --- slots that move away --- */
 
 /* removeChannelsInSlot: the subscribers are told. */
-static void drop_channels(Server *server, uint16_t slot, NodeEnv *env)
+void pubsub_drop_slot(Server *server, uint16_t slot, NodeEnv *env)
 {
     for (uint32_t i = 0; i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
@@ -255,7 +261,7 @@ void pubsub_check_slots(Server *server, NodeEnv *env)
         *watched = shard_slot_now(node, slot);
         if (!is_lost) continue;
         array_remove(&server->shard_slots, i);
-        drop_channels(server, slot, env);
+        pubsub_drop_slot(server, slot, env);
     }
 }
 

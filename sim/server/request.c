@@ -406,11 +406,13 @@ void request_answer(Request *request)
     Slice *words = resolve(request);
     client->last = request->row;
     if (request->row) request->flags = scripting_command_flags(request);
+    slotusage_begin(request);
     if (!refuse(request)) {
         if (blocked_is_paused(request->server, request)) blocked_by_pause(request);
         else if (queues(request)) multi_queue(request);
         else call_now(request);
     }
+    slotusage_end(request);
     if (words) mem_free(request->server->mem, words, request->argc * sizeof(*words));
     /* resetClient: ASKING is for one command, a refused one too, unless a transaction is open; a
      * command that waits still needs it when it runs again. */
@@ -443,6 +445,7 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
         .is_paused = pause_now(server, request->now_ms) != PAUSE_OFF,
         .from_primary = request->client == server->primary || request->client->imports,
         .in_multi = request->client->in_multi,
+        .no_touch = server->current->no_touch,
         .in_script = scripting_runs(server, request->client),
         .client = request->client,
     };
@@ -520,6 +523,7 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     if (!is_script) monitor_show(request);
     notify_publish(server, request->env);
     tracking_remember(request);
+    server->current->totals.commands += request->client->block == BLOCK_NONE;
     server->current = outer;
     uint32_t now = request->client->reply.out.size;
     bool nests = command_is(request->row, COMMAND_EXEC);
@@ -531,6 +535,8 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     bool waits = request->client->block != BLOCK_NONE || migrate_is_running(server) ||
                  server_is_in_script(server);
     if (waits) request->client->block_cost = cost;
+    if (request->client->block == BLOCK_NONE) slotusage_on_call(request, size);
+    if (!waits && !outer) slotusage_add_time(server, request->client, cost);
     if (!waits) callstats_called(request, cost, request->client->reply.errors > errors);
     if (!waits && request->client->id != CLIENT_NONE) slowlog_note(request, cost);
 }
@@ -549,6 +555,7 @@ void server_propagate(Server *server, const Text *stream, uint32_t commands, boo
         resp_request(&whole, exec, 1);
         bytes = (Slice){text_chars(&whole), whole.size};
     }
+    slotusage_add_replication(server, bytes.size);
     persist_feed(server, bytes);
     repl_append(server->parts.repl, bytes, env);
     text_deinit(&whole);

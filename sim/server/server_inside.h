@@ -13,6 +13,7 @@
 #include "sim/server/slotmove.h"
 #include "sim/server/slottask.h"
 #include "sim/server/slottrim.h"
+#include "sim/server/slotusage.h"
 #include "sim/server/slowlog.h"
 #include "sim/server/usage.h"
 #include "sim/store/eviction.h"
@@ -85,6 +86,9 @@ struct Server {
     Client *importer; /* carries out what comes from the source of a slot migration; NULL */
     SlowLog slowlog;
     CallStats callstats;
+    SlotUsage slot_usage;
+    uint64_t link_memory; /* of the send buffers of the bus, as last measured */
+    bool has_published;   /* since the last tick */
     Tracking tracking;
     Usage usage;
     bool tracks_latency;    /* latency-tracking */
@@ -201,7 +205,8 @@ void client_append_line(const Request *request, Client *client, Text *out);
 int64_t client_redirect(const Client *client); /* client_tracking.c: CLIENT GETREDIR */
 
 /* client_command.c */
-bool client_set_name(Client *client, Slice name); /* false after an error reply */
+bool client_check_name(Client *client, Slice name); /* false after an error reply */
+bool client_set_name(Client *client, Slice name);   /* false after an error reply */
 
 /* configure.c: directives that are not in NodeConfig */
 /* rename.c */
@@ -232,11 +237,14 @@ uint64_t configure_number(const Server *server, const char *name, uint64_t other
 #define MEMORY_STARTUP ((uint64_t)1600000)     /* measured: 7.0.15 in cluster mode, without a key */
 uint64_t memory_startup(const Server *server); /* of its version */
 uint64_t memory_used(const Server *server);
+/* Send buffers are part of the used memory. Each call walks over all links. */
+void memory_measure_links(Server *server, const NodeEnv *env);
 uint64_t memory_data(const Server *server); /* of it: the keys */
 /* Evicts keys until maxmemory is kept; false when it cannot be. */
 bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env);
 void memory_append_human(uint64_t bytes, Text *out);
 
+uint64_t memory_of_key(const Key *key);              /* info_memory.c: MEMORY USAGE */
 void info_memory(const Request *request, Text *out); /* info_memory.c */
 
 /* forks.c */
@@ -305,6 +313,8 @@ void debug_digest_value(Request *request);
 /* pubsub.c */
 void pubsub_info(const Server *server, Text *out);
 void pubsub_leave_all(Server *server, Client *client);
+void pubsub_drop_slot(Server *server, uint16_t slot,
+                      NodeEnv *env);                   /* ends its sharded subscriptions */
 void pubsub_check_slots(Server *server, NodeEnv *env); /* channels whose slot went elsewhere */
 
 /* Propagates these words as what the command did: for the server's own commands that write. */

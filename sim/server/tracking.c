@@ -127,6 +127,7 @@ void tracking_remember(const Request *request)
     if (!(row->flags & CF_READONLY) || command_is(row, COMMAND_EVAL_RO) ||
         command_is(row, COMMAND_EVALSHA_RO) || command_is(row, COMMAND_FCALL_RO))
         return;
+    if (!command_has_keys(row)) return;
     if (client->tracking.opt_in && !client->tracking.caches) return;
     if (client->tracking.opt_out && client->tracking.caches) return;
     KeyPositions keys = {0};

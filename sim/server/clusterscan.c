@@ -1,0 +1,244 @@
+/* clusterscan.c -- CLUSTERSCAN: one cursor for the keys of all nodes (protocol.md §13.6).
+ *
+ * A cursor is "fingerprint-{tag}-number". It is routed like a key, so its hash tag leads the client to the owner of
+ * the slot. The number is a position in that slot, and the fingerprint identifies the hash seed to which the position
+ * belongs: another process scans the slot from its beginning.
+ *
+ * The position of a key is a hash of its name, so a key that exists throughout a scan of one process is returned once. */
+#include "sim/base/hash.h"
+#include "sim/base/keyslot.h"
+#include "sim/server/server_inside.h"
+#include "sim/store/glob.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define POSITION_COUNT   ((uint64_t)1 << 32) /* in each slot */
+#define FINGERPRINT_SIZE 6
+#define DEFAULT_COUNT    10
+#define NO_SLOT          (-1)
+
+typedef struct Scan {
+    int64_t count;
+    bool has_pattern;
+    Slice pattern;
+    ValueType type;       /* VALUE_NONE: any */
+    int32_t wanted_slot;  /* SLOT */
+    int32_t pattern_slot; /* the only slot in which MATCH can find keys */
+    uint64_t seed;
+    char fingerprint[FINGERPRINT_SIZE + 1];
+    uint32_t slot; /* of the cursor */
+    uint64_t position;
+} Scan;
+
+/* --- options and cursor; each function returns false after an error reply --- */
+
+static bool refuse(Request *request, const char *text)
+{
+    reply_error(&request->client->reply, "ERR %s", text);
+    return false;
+}
+
+static bool read_slot(Request *request, Slice word, Scan *scan)
+{
+    int64_t slot;
+    if (scan->wanted_slot != NO_SLOT)
+        return refuse(request, "SLOT option can only be specified once");
+    if (!slice_integer(word, &slot) || slot < 0 || slot >= SLOT_COUNT)
+        return refuse(request, "Invalid or out of range slot");
+    scan->wanted_slot = (int32_t)slot;
+    return true;
+}
+
+static bool read_type(Request *request, Slice word, Scan *scan)
+{
+    for (int type = VALUE_NONE + 1; type <= VALUE_STREAM; type++) {
+        scan->type = (ValueType)type;
+        if (slice_is(word, value_type_word(scan->type))) return true;
+    }
+    reply_error(&request->client->reply, "ERR unknown type name '%.*s'", (int)word.size,
+                word.chars);
+    return false;
+}
+
+static bool read_option(Request *request, Slice option, Slice value, Scan *scan)
+{
+    if (slice_is(option, "slot")) return read_slot(request, value, scan);
+    if (slice_is(option, "count")) {
+        if (!slice_integer(value, &scan->count))
+            return refuse(request, "value is not an integer or out of range");
+        return scan->count > 0 || refuse(request, "syntax error");
+    }
+    if (slice_is(option, "match")) {
+        scan->has_pattern = true;
+        scan->pattern = value;
+        scan->pattern_slot = keyslot_of_pattern(value.chars, value.size);
+        return true;
+    }
+    return slice_is(option, "type") ? read_type(request, value, scan)
+                                    : refuse(request, "syntax error");
+}
+
+static bool read_options(Request *request, Scan *scan)
+{
+    for (uint32_t i = 2; i < request->argc; i += 2) {
+        Slice option = request->argv[i];
+        if (slice_is(option, "novalues"))
+            return refuse(request, "NOVALUES option can only be used in HSCAN");
+        if (slice_is(option, "noscores"))
+            return refuse(request, "NOSCORES option can only be used in ZSCAN");
+        if (i + 1 == request->argc) return refuse(request, "syntax error");
+        if (!read_option(request, option, request->argv[i + 1], scan)) return false;
+    }
+    return true;
+}
+
+/* Removes the text up to the first hyphen, and the hyphen. False if there is none. */
+static bool take_part(Slice *rest, Slice *part)
+{
+    const char *hyphen = rest->size > 0 ? memchr(rest->chars, '-', rest->size) : NULL;
+    if (!hyphen) return false;
+    *part = (Slice){rest->chars, (uint32_t)(hyphen - rest->chars)};
+    *rest = (Slice){hyphen + 1, rest->size - part->size - 1};
+    return true;
+}
+
+static bool read_unsigned(Slice text, uint64_t *number)
+{
+    *number = 0;
+    for (uint32_t i = 0; i < text.size; i++) {
+        uint64_t digit = (uint64_t)(text.chars[i] - '0');
+        if (digit > 9 || *number > (UINT64_MAX - digit) / 10) return false;
+        *number = *number * 10 + digit;
+    }
+    return text.size > 0;
+}
+
+static bool read_cursor(Request *request, Scan *scan)
+{
+    Slice rest = request->argv[1], fingerprint, tag;
+    uint64_t number;
+    if (!take_part(&rest, &fingerprint) || !take_part(&rest, &tag) || !read_unsigned(rest, &number))
+        return refuse(request, "Invalid cursor");
+    scan->slot = keyslot_of(tag.chars, tag.size);
+    if (scan->wanted_slot != NO_SLOT && scan->wanted_slot != (int32_t)scan->slot)
+        return refuse(request, "Cursor slot mismatch with SLOT argument");
+    bool is_own =
+        slice_equal(fingerprint, slice_of(scan->fingerprint)) && number % SLOT_COUNT == scan->slot;
+    scan->position = is_own ? number / SLOT_COUNT % POSITION_COUNT : 0;
+    return true;
+}
+
+/* Nodes with the same hash-seed continue each other's scans. */
+static void find_seed(const Server *server, Scan *scan)
+{
+    Slice given = configure_kept(server, "hash-seed");
+    scan->seed = given.size > 0 ? hash_bytes(HASH_START, given.chars, given.size)
+                                : server->parts.node->bucket_seed;
+    uint64_t bits = hash_u64(HASH_START, scan->seed);
+    for (uint32_t i = 0; i < FINGERPRINT_SIZE; i++, bits >>= 6)
+        scan->fingerprint[i] = (char)('0' + (bits & 63));
+}
+
+/* --- replies --- */
+
+/* The cursor for the beginning of a slot, which any node accepts; "0" for SLOT_COUNT, the end of the scan. */
+static void reply_start_of(Reply *reply, uint32_t slot)
+{
+    if (slot == SLOT_COUNT) reply_bulk_text(reply, "0");
+    else reply_bulk_format(reply, "0-{%s}-0", keyslot_tag((uint16_t)slot).chars);
+}
+
+static void reply_without_keys(Reply *reply, uint32_t next_slot)
+{
+    reply_array(reply, 2);
+    reply_start_of(reply, next_slot);
+    reply_array(reply, 0);
+}
+
+static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
+{
+    if (key_is_expired(key, request->now_ms)) return false;
+    if (scan->has_pattern && !glob_matches(scan->pattern, (Slice){key->name, key->size}))
+        return false;
+    return scan->type == VALUE_NONE || scan->type == key->value.type;
+}
+
+typedef ARRAY_OF(const Key *) Keys;
+
+/* Advances through as many positions of the slot as are expected to hold `count` keys. Returns how many they held. */
+static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Keys *found)
+{
+    Keyspace *keys = server_keys(request->server, request->client);
+    uint32_t size = keyspace_count_of_slot(keys, (uint16_t)scan->slot), sampled = 0;
+    uint64_t end = count < size ? scan->position + POSITION_COUNT * count / size : POSITION_COUNT;
+    for (const Key *key = keyspace_first_of_slot(keys, (uint16_t)scan->slot); key;
+         key = key->slot_next) {
+        uint64_t position = hash_u64(scan->seed, key->hash) % POSITION_COUNT;
+        if (position < scan->position || position >= end) continue;
+        sampled++;
+        if (is_wanted(request, scan, key)) array_push(request->server->mem, found, key);
+    }
+    work_add(keyspace_work(keys), WORK_KEY, sampled);
+    scan->slot += end >= POSITION_COUNT;
+    scan->position = end >= POSITION_COUNT ? 0 : end;
+    return sampled;
+}
+
+static void skip_empty_slots(const Keyspace *keys, uint32_t last, Scan *scan)
+{
+    while (scan->slot <= last && (keyspace_count_of_slot(keys, (uint16_t)scan->slot) == 0 ||
+                                  keyspace_is_hidden(keys, scan->slot))) {
+        scan->slot++;
+        scan->position = 0;
+    }
+}
+
+/* Scans one slot if an option names it, and otherwise the adjacent slots with the same owner. */
+static void scan_range(Request *request, Scan *scan)
+{
+    const NodeId *owner = request->server->parts.node->owner;
+    const Keyspace *keys = server_keys(request->server, request->client);
+    Reply *reply = &request->client->reply;
+    bool is_one_slot = scan->wanted_slot != NO_SLOT || scan->pattern_slot != NO_SLOT;
+    uint32_t last = scan->slot;
+    Keys found = {0};
+    while (!is_one_slot && last + 1 < SLOT_COUNT && owner[last + 1] == owner[scan->slot]) last++;
+    skip_empty_slots(keys, last, scan);
+    for (int64_t left = scan->count; left > 0 && scan->slot <= last;
+         skip_empty_slots(keys, last, scan))
+        left -= scan_slot(request, scan, (uint64_t)left, &found);
+    reply_array(reply, 2);
+    if (scan->slot > last) reply_start_of(reply, is_one_slot ? SLOT_COUNT : last + 1);
+    else
+        reply_bulk_format(reply, "%s-{%s}-%" PRIu64, scan->fingerprint,
+                          keyslot_tag((uint16_t)scan->slot).chars,
+                          scan->position * SLOT_COUNT + scan->slot);
+    reply_array(reply, found.count);
+    for (uint32_t i = 0; i < found.count; i++)
+        reply_bulk(reply, (Slice){found.items[i]->name, found.items[i]->size});
+    array_deinit(request->server->mem, &found);
+}
+
+/* CLUSTERSCAN cursor [MATCH pattern] [COUNT count] [TYPE type] [SLOT slot] */
+void do_clusterscan(Request *request)
+{
+    Scan scan = {.count = DEFAULT_COUNT, .wanted_slot = NO_SLOT, .pattern_slot = NO_SLOT};
+    Reply *reply = &request->client->reply;
+    if (!server_in_cluster(request->server)) {
+        reply_cluster_disabled(request);
+        return;
+    }
+    if (!read_options(request, &scan)) return;
+    int32_t only = scan.pattern_slot != NO_SLOT ? scan.pattern_slot : scan.wanted_slot;
+    bool is_impossible = scan.wanted_slot != NO_SLOT && scan.wanted_slot != only;
+    uint32_t first = is_impossible ? SLOT_COUNT : only == NO_SLOT ? 0 : (uint32_t)only;
+    if (slice_is(request->argv[1], "0")) {
+        reply_without_keys(reply, first);
+        return;
+    }
+    find_seed(request->server, &scan);
+    if (!read_cursor(request, &scan)) return;
+    if (only == NO_SLOT || first == scan.slot) scan_range(request, &scan);
+    else reply_without_keys(reply, first > scan.slot ? first : SLOT_COUNT);
+}
