@@ -2,6 +2,7 @@
  * §9.3). */
 #include "sim/cluster/announce.h"
 #include "sim/cluster/hostname.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 void address_read_endpoint(Server *server)
@@ -76,6 +77,8 @@ void address_on_config(Request *request, bool told_ip)
     bool is_address = configure_sets(request, "cluster-announce-ip") ||
                       configure_sets(request, "cluster-announce-port") ||
                       configure_sets(request, "cluster-announce-bus-port");
+    is_address |=
+        configure_sets(request, "port") && rule_on(request->env->rules, RULE_NEW_PORT_ANNOUNCED);
     if (is_address) announce(server, told_ip, request->env);
     if (!configure_sets(request, "cluster-announce-hostname")) return;
     world->rename(world->state, node->host, configure_kept(server, "cluster-announce-hostname"));
