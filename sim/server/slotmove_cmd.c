@@ -140,7 +140,10 @@ static bool check_others(const Request *request, const Wishes *wishes, const Wis
 static bool read_wish(const Request *request, uint32_t *at, const Wishes *wishes, Wish *wish)
 {
     NodeId owner = NODE_NONE;
-    if (!slice_is(request->argv[*at], "slotsrange")) return refuse(request, "syntax error");
+    Slice word = request->argv[*at];
+    /* valkey-cli 9.1 sends the word with its NUL, at which the server stops comparing. */
+    if (word.size > 0 && word.chars[word.size - 1] == '\0') word.size--;
+    if (!slice_is(word, "slotsrange")) return refuse(request, "syntax error");
     ++*at;
     if (!slotmove_read_ranges(request, at, wish->slots, &wish->ranges, &owner)) return false;
     if (owner != request->server->parts.node->self)
