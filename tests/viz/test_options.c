@@ -86,7 +86,7 @@ static void choices_match_the_enumerations(void)
 
     CU_ASSERT_EQUAL(parsed.options.app.theme, THEME_CONTRAST);
     CU_ASSERT_EQUAL(parsed.options.app.lens, LENS_CLIENT);
-    CU_ASSERT_EQUAL(parsed.options.app.tab, DOCK_COUNT - 1);
+    CU_ASSERT_EQUAL(parsed.options.app.tab, DOCK_EVENTS);
     command_line_deinit(&parsed.line);
 }
 

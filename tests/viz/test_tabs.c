@@ -183,11 +183,32 @@ static void tabs_are_legible_throughout_a_failover(void)
         go(&bench, i % 2 ? vote.time : i * SIM_SEC / 2);
         bench.app.ui.selected = (HostId)(i / 2);
         bench.app.ui.chosen_message = i % 2 ? vote.seq : 0;
-        for (DockTab tab = DOCK_SEQUENCE; tab <= DOCK_EVENTS; tab++) {
+        for (DockTab tab = DOCK_SEQUENCE; tab <= DOCK_LOG; tab++) {
             check_legible(&bench, 1920, 1080, tab);
             check_legible(&bench, 1280, 720, tab);
         }
     }
+    bench_close(&bench);
+}
+
+static void the_log_follows_the_cursor_and_a_change_of_the_past(void)
+{
+    Bench bench;
+    bench_open_at(&bench, CLUSTER CRASH, END);
+    bench.app.ui.selected = 1;
+    press_with(&bench, 'i', MODIFIER_SHIFT);
+    finish_search(&bench);
+    CU_ASSERT_TRUE(shows(&bench, "Failover auth granted to"));
+
+    go(&bench, SIM_SEC / 2);
+    CU_ASSERT_TRUE(shows(&bench, "Ready to accept connections"));
+    CU_ASSERT_FALSE(shows(&bench, "Failover auth granted to"));
+
+    type(&bench, "k");
+    go(&bench, END);
+    finish_search(&bench);
+    CU_ASSERT_TRUE(shows(&bench, "Ready to accept connections"));
+    CU_ASSERT_FALSE(shows(&bench, "Failover auth granted to"));
     bench_close(&bench);
 }
 
@@ -415,6 +436,7 @@ void test_tabs_suite(void)
     CU_ADD_TEST(suite, sequence_steps_through_its_messages);
     CU_ADD_TEST(suite, sequence_shows_requests_of_clients);
     CU_ADD_TEST(suite, tabs_are_legible_throughout_a_failover);
+    CU_ADD_TEST(suite, the_log_follows_the_cursor_and_a_change_of_the_past);
     CU_ADD_TEST(suite, a_small_window_opens_the_tabs_with_the_mouse);
     CU_ADD_TEST(suite, the_filter_takes_letters_and_selects_events);
     CU_ADD_TEST(suite, events_are_named_as_at_their_own_time);

@@ -222,7 +222,9 @@ static bool view_key(App *app, const Input *input)
         app->ui.slot_layout = app->ui.slot_layout == SLOTS_HILBERT ? SLOTS_TAPE : SLOTS_HILBERT;
         return true;
     case 't': keys_show_heat(app, ((int)heat_mode(&app->model, &app->ui) + 1) % 3); return true;
-    case 'i': keys_show_tab(app, DOCK_INSPECTOR, false); return true;
+    case 'i':
+        keys_show_tab(app, input->modifiers & MODIFIER_SHIFT ? DOCK_LOG : DOCK_INSPECTOR, false);
+        return true;
     case 'b': keys_show_tab(app, DOCK_AGREEMENT, false); return true;
     case 'w': keys_show_tab(app, DOCK_WHY, false); return true;
     case 'x':

@@ -250,7 +250,8 @@ static void on_wheel(App *app, const Input *input, const Layout *layout)
         if (input->by.y == 0 || tabs_wheel(app, input->by.y < 0 ? 1 : -1)) return;
         if (ui->dock == DOCK_SOURCE && ui->dock_first == 0 && ui->source_line > 0)
             ui->dock_first = ui->source_line;
-        bool is_down = ui->dock == DOCK_COMMANDS ? input->by.y > 0 : input->by.y < 0;
+        bool is_newest_last = ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG;
+        bool is_down = is_newest_last ? input->by.y > 0 : input->by.y < 0;
         if (ui->dock == DOCK_CONSOLE) console_scroll(app, input->by.y > 0 ? 3 : -3);
         else if (is_down) ui->dock_first += 3; /* of commands the newest stand below */
         else ui->dock_first = ui->dock_first > 3 ? ui->dock_first - 3 : 0;

@@ -28,6 +28,7 @@ void tabs_frame(App *app)
 {
     app->ui.tabs = &app->tabs.ui;
     if (tabs_is_shown(app, DOCK_SEQUENCE)) tab_sequence_frame(app);
+    if (tabs_is_shown(app, DOCK_LOG)) tab_log_frame(app);
     if (tabs_is_shown(app, DOCK_EVENTS)) tab_events_frame(app);
     else app->tabs.ui.events.has_focus = false;
 }
@@ -35,7 +36,8 @@ void tabs_frame(App *app)
 bool tabs_are_busy(const App *app)
 {
     const TabsUi *ui = &app->tabs.ui;
-    return (ui->sequence.search.is_pending && tabs_is_shown(app, DOCK_SEQUENCE)) ||
+    return (ui->log.status == LOG_TAB_PENDING && tabs_is_shown(app, DOCK_LOG)) ||
+           (ui->sequence.search.is_pending && tabs_is_shown(app, DOCK_SEQUENCE)) ||
            (ui->events.search.is_pending && tabs_is_shown(app, DOCK_EVENTS));
 }
 
@@ -50,6 +52,7 @@ void tabs_forget_run(App *app)
     Tabs *tabs = &app->tabs;
     forget_searches(tabs);
     tab_why_forget(app);
+    tab_log_forget(app);
     tabs->ui.events.top = tabs->clicked = 0;
     if (tabs->names) state_deinit(tabs->names);
     mem_free(NULL, tabs->names, sizeof(*tabs->names));

@@ -1,4 +1,4 @@
-/* tabs.h -- the tabs Sequence, Events and Why?: their searches and their input. */
+/* tabs.h -- the tabs Sequence, Events, Why? and Log: their searches and their input. */
 #ifndef APP_TABS_H
 #define APP_TABS_H
 
@@ -6,7 +6,8 @@
 #include "viz/panels/dock/tabs.h"
 #include "viz/sdl/input.h"
 
-typedef struct Why Why; /* tab_why.c */
+typedef struct Why Why;             /* tab_why.c */
+typedef struct LogReplay LogReplay; /* tab_log.c */
 
 typedef struct Tabs {
     TabsUi ui;
@@ -15,6 +16,7 @@ typedef struct Tabs {
     uint64_t clicked;  /* the list stands still while the cursor is at this record; 0: none */
     TraceState *names; /* of a later moment than the cursor; NULL until that is needed */
     Why *why;          /* NULL before the first diagnosis */
+    LogReplay *log;    /* NULL until a log is shown */
 } Tabs;
 
 /* tabs.c */
@@ -42,6 +44,10 @@ bool tab_events_has_focus(const App *app);
 EditLine *tab_events_line(App *app);               /* the filter while it has the focus, or NULL */
 bool tab_events_key(App *app, const Input *input); /* false: it has no focus */
 bool tab_events_text(App *app, const char *chars);
+
+/* tab_log.c */
+void tab_log_frame(App *app);
+void tab_log_forget(App *app);
 
 /* tab_why.c */
 bool tab_why_has_work(const App *app);

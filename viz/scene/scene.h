@@ -21,6 +21,7 @@ typedef enum DockTab {
     DOCK_COMMANDS,
     DOCK_SEQUENCE,
     DOCK_EVENTS,
+    DOCK_LOG,
     DOCK_COUNT
 } DockTab;
 typedef enum SlotLayout { SLOTS_AUTO, SLOTS_TAPE, SLOTS_HILBERT } SlotLayout;

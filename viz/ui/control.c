@@ -11,7 +11,7 @@
 #define SEGMENT_PADDING 14
 #define TAB_PADDING     24
 #define TAB_GAP         28
-#define TAB_GAP_MIN     12
+#define TAB_GAP_MIN     8
 #define FILTER_HEIGHT   28
 #define HOVER_MIX       0.07f /* how far a fill moves towards the text when the mouse is over it */
 

@@ -17,9 +17,11 @@
 #define CAPTION_WIDTH     190.0f
 
 static const char *const titles[DOCK_COUNT] = {
-    [DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",          [DOCK_AGREEMENT] = "Agreement",
-    [DOCK_METRICS] = "Metrics",     [DOCK_CONSOLE] = "Console",   [DOCK_SOURCE] = "Source",
-    [DOCK_COMMANDS] = "Commands",   [DOCK_SEQUENCE] = "Sequence", [DOCK_EVENTS] = "Events"};
+    [DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",
+    [DOCK_AGREEMENT] = "Agreement", [DOCK_METRICS] = "Metrics",
+    [DOCK_CONSOLE] = "Console",     [DOCK_SOURCE] = "Source",
+    [DOCK_COMMANDS] = "Commands",   [DOCK_SEQUENCE] = "Sequence",
+    [DOCK_EVENTS] = "Events",       [DOCK_LOG] = "Log"};
 
 const char *dock_faction_letter(uint32_t faction)
 {
@@ -69,6 +71,7 @@ void dock_caption(const Scene *scene, Text *out)
     switch (scene->ui->dock) {
     case DOCK_INSPECTOR:
     case DOCK_WHY:
+    case DOCK_LOG:
     case DOCK_CONSOLE: address_caption(scene, out); break;
     case DOCK_AGREEMENT:
         if (factions > 0) text_append(out, "%u faction%s", factions, factions == 1 ? "" : "s");
@@ -130,6 +133,9 @@ void dock_draw(const Scene *scene, Rect rect)
     case DOCK_EVENTS:
         if (scene->ui->tabs) dock_events(scene, rest);
         break;
+    case DOCK_LOG:
+        if (scene->ui->tabs) dock_log(scene, rest);
+        break;
     case DOCK_COUNT: break;
     }
     draw_unclip(scene->draw.list);
@@ -137,8 +143,8 @@ void dock_draw(const Scene *scene, Rect rect)
 
 bool scene_dock_is_tall(const UiState *ui)
 {
-    return !ui->dock_follows &&
-           (ui->dock == DOCK_WHY || ui->dock == DOCK_SEQUENCE || ui->dock == DOCK_EVENTS);
+    return !ui->dock_follows && (ui->dock == DOCK_WHY || ui->dock == DOCK_SEQUENCE ||
+                                 ui->dock == DOCK_EVENTS || ui->dock == DOCK_LOG);
 }
 
 Rect scene_dock_rect(const UiState *ui, const Layout *layout)

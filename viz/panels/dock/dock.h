@@ -35,6 +35,7 @@ void dock_source(const Scene *scene, Rect rect);   /* source.c */
 void dock_commands(const Scene *scene, Rect rect); /* commands.c */
 void dock_sequence(const Scene *scene, Rect rect); /* sequence.c */
 void dock_events(const Scene *scene, Rect rect);   /* events.c */
+void dock_log(const Scene *scene, Rect rect);      /* log.c */
 
 /* chain.c: the causes of one event. Returns the y below it. */
 #define CHAIN_HEIGHT_MAX 600.0f

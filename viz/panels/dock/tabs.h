@@ -1,4 +1,4 @@
-/* tabs.h -- the state of the tabs Sequence, Events and Why?, and what a click in the dock can do.
+/* tabs.h -- the state of the tabs Sequence, Events, Why? and Log, and what a click in the dock can do.
  *
  * The app owns the state and updates it before a frame (viz/app/tabs.h); the tabs only draw it. */
 #ifndef PANELS_DOCK_TABS_H
@@ -51,11 +51,19 @@ typedef struct WhyUi {
     bool is_slow; /* it is updated only in a pause */
 } WhyUi;
 
+typedef enum LogTabStatus { LOG_TAB_READY, LOG_TAB_PENDING, LOG_TAB_UNAVAILABLE } LogTabStatus;
+
+typedef struct LogUi {
+    const struct ServerLog *log; /* of the selected node; it may go beyond the cursor. NULL: none */
+    LogTabStatus status;
+} LogUi;
+
 struct TabsUi {
     bool hides_routine; /* traffic_is_routine */
     SequenceUi sequence;
     EventsUi events;
     WhyUi why;
+    LogUi log;
 };
 
 /* The actions of hits in the dock, with their arguments. */

@@ -389,7 +389,7 @@ static const KeyRow right_keys[] = {
     {"Up Down", "move through the slots; Esc ends"},
     {"F V", "what if? compare a branch; lesson mode"},
     {"H T", "slot layout (rows, Hilbert); heat map"},
-    {"I B W", "Inspector, Agreement, Why?"},
+    {"I B W", "Inspector (Shift: Log), Agreement, Why?"},
     {"X /", "Sequence; Events, with its filter"},
     {"4 .. 9 0", "select a tab (Shift: enlarged)"},
     {"F9 F10 F11", "text size; theme; full screen"},

@@ -1,0 +1,131 @@
+/* log.c -- the Log tab: the log of the selected node up to the cursor, newest last.
+ *
+ * The time of the run stands in place of the PID and the date. IDs are abbreviated, and long lines are wrapped. */
+#include "viz/panels/dock/dock.h"
+
+#include "sim/cluster/serverlog.h"
+#include "viz/ui/label.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#define PADDING_X    24.0f
+#define PADDING_Y    10.0f
+#define TIME_WIDTH   74.0f
+#define MARKS_WIDTH  34.0f
+#define MESSAGE_SIZE 1024u
+#define ID_DIGITS    8u
+#define COLUMNS_MIN  20u
+#define COLUMNS_MAX  255u
+
+/* Writes the message of an entry to `chars`, with the first digits of each ID of a node, shard or history. */
+static Slice message_of(const ServerLog *log, const LogEntry *entry, char chars[MESSAGE_SIZE])
+{
+    const char *line = log->text.chars + entry->start;
+    uint32_t size = 0, digits = 0;
+    for (uint32_t i = entry->message; i < entry->size && size < MESSAGE_SIZE; i++) {
+        chars[size++] = (unsigned char)line[i] < ' ' ? ' ' : line[i];
+        digits = isxdigit((unsigned char)line[i]) ? digits + 1 : 0;
+        if (digits == NODE_ID_SIZE) size -= NODE_ID_SIZE - ID_DIGITS;
+    }
+    return (Slice){chars, size};
+}
+
+/* Takes one row off the front of the message; it ends at a blank if there is one. */
+static Slice take_row(Slice *message, uint32_t columns)
+{
+    uint32_t size = message->size;
+    if (size > columns) {
+        for (size = columns; size > 0 && message->chars[size] != ' ';) size--;
+        if (size == 0) size = columns;
+    }
+    Slice row = {message->chars, size};
+    uint32_t taken = size + (size < message->size && message->chars[size] == ' ');
+    *message = (Slice){message->chars + taken, message->size - taken};
+    return row;
+}
+
+static uint32_t count_rows(Slice message, uint32_t columns)
+{
+    uint32_t rows = 1;
+    for (take_row(&message, columns); message.size > 0; rows++) take_row(&message, columns);
+    return rows;
+}
+
+/* The first of the entries before `end` that fit into so many rows; the last one always does. */
+static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows, uint32_t columns)
+{
+    uint32_t first = end;
+    char chars[MESSAGE_SIZE];
+    for (uint32_t used = 0; first > 0; first--) {
+        used += count_rows(message_of(log, &log->entries.items[first - 1], chars), columns);
+        if (used > rows && first < end) break;
+    }
+    return first;
+}
+
+/* Draws from `row` downwards, and moves it below the entry. */
+static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogEntry *entry,
+                       uint32_t columns)
+{
+    const Theme *theme = ui->theme;
+    Color ink = entry->level == LL_WARNING  ? theme->text
+                : entry->level == LL_NOTICE ? theme->text2
+                                            : theme->text3;
+    float y = label_middle(ui, *row, TYPE_TABLE);
+    label_drawf(ui, (Point){row->x, y}, ALIGN_LEFT, TYPE_TABLE, theme->text3, "%.3f",
+                (double)entry->time / 1e9);
+    label_drawf(ui, (Point){row->x + TIME_WIDTH, y}, ALIGN_LEFT, TYPE_TABLE, ink, "%c %c",
+                entry->role, SERVERLOG_MARKS[entry->level]);
+    char whole[MESSAGE_SIZE];
+    Slice message = message_of(log, entry, whole);
+    do {
+        Slice part = take_row(&message, columns);
+        char chars[COLUMNS_MAX + 1];
+        snprintf(chars, sizeof(chars), "%.*s", (int)part.size, part.chars);
+        Point at = {row->x + TIME_WIDTH + MARKS_WIDTH, label_middle(ui, *row, TYPE_TABLE)};
+        label_draw(ui, at, ALIGN_LEFT, TYPE_TABLE, ink, chars);
+        row->y += row->h;
+    } while (message.size > 0);
+}
+
+/* The entries before `count`, without the newest UiState.dock_first of them. */
+static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint32_t count)
+{
+    const Ui *ui = &scene->draw;
+    float pitch = type_style(TYPE_TABLE, ui->projector).line;
+    float fit =
+        (inside.w - TIME_WIDTH - MARKS_WIDTH) * 10 / label_width(ui, TYPE_TABLE, "0123456789");
+    uint32_t columns = fit > COLUMNS_MAX   ? COLUMNS_MAX
+                       : fit > COLUMNS_MIN ? (uint32_t)fit
+                                           : COLUMNS_MIN;
+    uint32_t rows = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
+    uint32_t end = count > scene->ui->dock_first ? count - scene->ui->dock_first : 1;
+    while (end < count && first_fitting(log, end + 1, rows, columns) == 0) end++;
+    Rect row = {inside.x, inside.y, inside.w, pitch};
+    for (uint32_t i = first_fitting(log, end, rows, columns); i < end; i++)
+        draw_entry(ui, &row, log, &log->entries.items[i], columns);
+}
+
+void dock_log(const Scene *scene, Rect rect)
+{
+    const LogUi *tab = &scene->ui->tabs->log;
+    const ServerLog *log = tab->log;
+    uint32_t count = 0;
+    if (log)
+        array_search(count, 0, log->entries.count,
+                     log->entries.items[count].time <= scene->model->time);
+    if (count > 0) draw_log(scene, rect_inset(rect, PADDING_X, PADDING_Y), log, count);
+    else if (tab->status == LOG_TAB_PENDING)
+        dock_sentence(scene, rect, "Replaying the run for its logs.");
+    else if (tab->status == LOG_TAB_UNAVAILABLE)
+        dock_sentence(scene, rect,
+                      "Logs come from a replay, and this version does not reproduce the trace.");
+    else if (log && log->dropped > 0)
+        dock_sentence(
+            scene, rect,
+            "The log keeps only its latest lines, and those up to this time were dropped.");
+    else if (log) dock_sentence(scene, rect, "This node has logged nothing yet.");
+    else dock_sentence(scene, rect, "Select a node to read its log.");
+}
