@@ -65,7 +65,7 @@ static void append_fact(const NodeEnv *env, const LogFacts *facts, Slice name, T
 
 static void write_row(const NodeEnv *env, const Row *row, const LogFacts *facts)
 {
-    static const char marks[] = ".-*#";
+    static const char marks[] = SERVERLOG_MARKS;
     const char *mark = strchr(marks, row->levels[rules_version(env->rules)]), *at = row->text;
     if (!mark || !serverlog_wants(env, (LogLevel)(mark - marks))) return;
     Text line = {0};

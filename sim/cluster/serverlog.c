@@ -4,6 +4,7 @@
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -50,6 +51,28 @@ static void drop_older_half(ServerLog *log)
     log->dropped += gone;
 }
 
+static uint64_t unix_ms_of(const NodeEnv *env)
+{
+    return env->log->context->unix_base_ms + env->now_ms - NODE_CLOCK_BASE_MS;
+}
+
+static LogEntry begin_line(const NodeEnv *env, LogLevel level)
+{
+    ServerLog *log = env->log;
+    if (log->text.size > SERVERLOG_BYTES_MAX) drop_older_half(log);
+    LogEntry entry = {.time = env->now, .start = log->text.size, .level = level};
+    text_append(&log->text, "%u:", log->pid);
+    return entry;
+}
+
+static void end_line(ServerLog *log, LogEntry entry, const char *message)
+{
+    entry.message = log->text.size - entry.start;
+    text_append(&log->text, "%s\n", message);
+    entry.size = log->text.size - entry.start - 1;
+    array_push(log->context->mem, &log->entries, entry);
+}
+
 void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)
 {
     ServerLog *log = env->log;
@@ -59,15 +82,21 @@ void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...
     vsnprintf(message, sizeof(message), format, args);
     va_end(args);
 
-    if (log->text.size > SERVERLOG_BYTES_MAX) drop_older_half(log);
-    LogEntry entry = {.time = env->now, .start = log->text.size, .level = level};
-    text_append(&log->text, "%u:%c ", log->pid, log->is_replica ? 'S' : 'M');
-    append_date(log->context->unix_base_ms + env->now_ms - NODE_CLOCK_BASE_MS, &log->text);
-    text_append(&log->text, " %c ", ".-*#"[level]);
-    entry.message = log->text.size - entry.start;
-    text_append(&log->text, "%s\n", message);
-    entry.size = log->text.size - entry.start - 1;
-    array_push(log->context->mem, &log->entries, entry);
+    LogEntry entry = begin_line(env, level);
+    entry.role = log->is_replica ? 'S' : 'M';
+    if (log->is_child) entry.role = 'C';
+    text_append(&log->text, "%c ", entry.role);
+    append_date(unix_ms_of(env), &log->text);
+    text_append(&log->text, " %c ", SERVERLOG_MARKS[level]);
+    end_line(log, entry, message);
+}
+
+void serverlog_write_signal(const NodeEnv *env, const char *message)
+{
+    LogEntry entry = begin_line(env, LL_WARNING);
+    entry.role = ' ';
+    text_append(&env->log->text, "signal-handler (%" PRIu64 ") ", unix_ms_of(env) / 1000);
+    end_line(env->log, entry, message);
 }
 
 /* --- parts of a line --- */

@@ -16,12 +16,14 @@
 
 /* The values of `loglevel`. */
 typedef enum LogLevel { LL_DEBUG, LL_VERBOSE, LL_NOTICE, LL_WARNING, LL_NOTHING } LogLevel;
+#define SERVERLOG_MARKS ".-*#" /* by LogLevel */
 
 typedef struct LogEntry {
     SimTime time;
     uint32_t start, size; /* in ServerLog.text, without the newline that follows */
     uint32_t message;     /* offset of the message in the line */
     LogLevel level;
+    char role; /* M, S or C; a blank: written by the signal handler */
 } LogEntry;
 
 /* What the logs of one run share. */
@@ -40,6 +42,7 @@ typedef struct ServerLog {
     LogLevel level;
     uint32_t pid;
     bool is_replica;                /* the letter of the role: S, or M */
+    bool is_child;                  /* C in their place */
     char name[SERVERLOG_NAME_SIZE]; /* cluster-announce-human-nodename */
     char client[256];     /* who has sent the last CLUSTER command, as Valkey describes a client */
     bool is_from_primary; /* it came with the replication stream */
@@ -61,6 +64,8 @@ static inline bool serverlog_wants(const NodeEnv *env, LogLevel level)
     (serverlog_wants(env, level) ? serverlog_write(env, level, __VA_ARGS__) : (void)0)
 void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* A warning in the format of the signal handler, which has neither role nor date. */
+void serverlog_write_signal(const NodeEnv *env, const char *message);
 
 /* Parts of a line. Valid only in the arguments of SERVER_LOG. */
 typedef struct LogWords {

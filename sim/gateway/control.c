@@ -93,9 +93,10 @@ bool control_line(const Slices *words, Text *line, Error *err)
 {
     const Verb *verb = words->count > 1 ? find_verb(words->items[1]) : NULL;
     if (!verb)
-        return error_set(
-            err, "expected SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
-                 "SLOTSCOPE KILL n2; CUT nodes, HEAL, REPLACE, PID, LOG, ADDNODE, NODES, SAY text");
+        return error_set(err,
+                         "expected SLOTSCOPE KILL, TERMINATE, RESTART, FREEZE or THAW nodes, as in "
+                         "SLOTSCOPE KILL n2; CUT nodes, HEAL, REPLACE, PID, LOG, NODESCONF, "
+                         "ADDNODE, NODES, SAY text");
     uint32_t given = words->count - 2;
     if (given < verb->least || given > verb->most)
         return error_set(err, "SLOTSCOPE %s takes %s", verb->word, verb->wants);
@@ -135,16 +136,25 @@ static void answer_nodes(const Sim *sim, Reply *reply)
     }
 }
 
-static void answer_log(const Sim *sim, const Slices *words, Reply *reply)
+/* LOG and NODESCONF: a file of one node. */
+static void answer_file(Sim *sim, const Slices *words, Reply *reply)
 {
-    for (uint32_t i = 0; words->count == 3 && i < sim_host_count(sim); i++) {
-        const ServerLog *log = sim_host_log(sim, (HostId)i);
-        if (!log || !slice_equal(words->items[2], slice_of(sim_host_name(sim, (HostId)i))))
-            continue;
+    Text text = {0};
+    if (words->count == 3) text_append_bytes(&text, words->items[2].chars, words->items[2].size);
+    HostId host = sim_find_host(sim, text_chars(&text));
+    const ServerLog *log = sim_host_log(sim, host);
+    text_clear(&text);
+    if (!log) {
+        reply_error(
+            reply,
+            "ERR SLOTSCOPE LOG and NODESCONF take the name of one node that has started, as in n1");
+    } else if (slice_is(words->items[1], "log")) {
         reply_verbatim(reply, "txt", serverlog_since(log, 0));
-        return;
+    } else {
+        sim_conf_text(sim, host, &text);
+        reply_verbatim(reply, "txt", (Slice){text_chars(&text), text.size});
     }
-    reply_error(reply, "ERR SLOTSCOPE log takes the name of one node that has started, as in n1");
+    text_deinit(&text);
 }
 
 static void answer_pid(Sim *sim, const Slices *words, Reply *reply)
@@ -164,7 +174,8 @@ bool control_answer(Sim *sim, const Slices *words, Reply *reply)
 {
     if (words->count < 2) return false;
     if (words->count == 2 && slice_is(words->items[1], "nodes")) answer_nodes(sim, reply);
-    else if (slice_is(words->items[1], "log")) answer_log(sim, words, reply);
+    else if (slice_is(words->items[1], "log") || slice_is(words->items[1], "nodesconf"))
+        answer_file(sim, words, reply);
     else if (slice_is(words->items[1], "pid")) answer_pid(sim, words, reply);
     else return false;
     return true;

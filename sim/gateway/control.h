@@ -7,7 +7,7 @@
 
 /* False and *err when the words are no such request. */
 bool control_line(const Slices *words, Text *line, Error *err);
-/* SLOTSCOPE NODES, LOG and PID, which need no Lua. False when the words ask for something else. */
+/* SLOTSCOPE NODES, LOG, NODESCONF and PID, which need no Lua. False when the words ask for something else. */
 bool control_answer(Sim *sim, const Slices *words, Reply *reply);
 
 #endif

@@ -27,10 +27,11 @@ bool databases_check_loaded(Server *server, const NodeEnv *env)
     bool is_valkey = rule_on(env->rules, RULE_REPLIES_OF_VALKEY);
     if (server_in_cluster(server) && !is_valkey && !rule_on(env->rules, RULE_REPLIES_OF_REDIS))
         server_log(
-            server,
+            server, SERVER_WARNING
             "You can't have keys in a DB different than DB 0 when in Cluster mode. Exiting.");
     else
         server_log(server,
+                   SERVER_WARNING
                    "FATAL: Data file was created with a %s server configured to handle more than "
                    "%u databases. Exiting",
                    is_valkey ? "Valkey" : "Redis", keyspace_database_count(server->parts.keys));

@@ -56,7 +56,7 @@ bool diskerror_refuses(Request *request, const char **why)
     bool is_ping = command_is(request->row, COMMAND_PING);
     if (is_ping || is_yes(server, "replica-ignore-disk-write-errors")) return false;
     if (server->exit == SERVER_STAYS)
-        server_log(server, "Replica was unable to write command to disk.");
+        server_log(server, SERVER_WARNING "Replica was unable to write command to disk.");
     server->exit = SERVER_FAILS;
     return true;
 }
@@ -66,10 +66,11 @@ void diskerror_on_child(Server *server, ChildKind kind, bool failed)
     Persist *persist = &server->persist;
     bool *was = kind == CHILD_RDB ? &persist->save_failed : &persist->rewrite_failed;
     if (failed && !*was)
-        server_log(server, kind == CHILD_RDB
-                               ? "Write error saving DB on disk(fflush): No space left on device"
-                               : "Write error writing append only file on disk: No space left on "
-                                 "device");
+        server_log(server, kind == CHILD_RDB ? SERVER_WARNING
+                               "Write error saving DB on disk(fflush): No space left on device"
+                                             : SERVER_WARNING
+                               "Write error writing append only file on disk: No space left on "
+                               "device");
     *was = failed;
     if (kind == CHILD_AOF) persist->rewrite_failures = failed ? persist->rewrite_failures + 1 : 0;
 }
@@ -79,13 +80,14 @@ bool diskerror_on_write(Server *server, uint64_t file_size, uint64_t bytes)
     Persist *persist = &server->persist;
     bool fits = !server->parts.disk->is_full || bytes <= disk_block_rest(file_size);
     if (fits && persist->write_failed)
-        server_log(server, "AOF write error looks solved, Redis can write again.");
+        server_log(server, SERVER_WARNING "AOF write error looks solved, Redis can write again.");
     if (!fits && !persist->write_failed)
-        server_log(server, "Error writing to the AOF file: No space left on device");
+        server_log(server, SERVER_WARNING "Error writing to the AOF file: No space left on device");
     persist->write_failed = !fits;
     if (!fits && server->parts.node->cfg.appendfsync == FSYNC_ALWAYS) {
-        server_log(server, "Can't recover from AOF write error when the AOF fsync policy is "
-                           "'always'. Exiting...");
+        server_log(server,
+                   SERVER_WARNING "Can't recover from AOF write error when the AOF fsync policy is "
+                                  "'always'. Exiting...");
         server->exit = SERVER_FAILS;
     }
     return fits;

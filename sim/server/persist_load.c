@@ -1,6 +1,7 @@
 /* persist_load.c -- reading at the start what the disk has, and whether the keys fit the slots
  * (persist.h; redis-server 7.0: loadDataFromDisk; protocol.md §2.7, §2.8). */
 #include "sim/base/assert.h"
+#include "sim/cluster/logevent.h"
 #include "sim/cluster/verify.h"
 #include "sim/commands/expiry.h"
 #include "sim/config/rule.h"
@@ -11,6 +12,8 @@
 #include "sim/server/server_inside.h"
 #include "sim/server/slotstates.h"
 #include "sim/store/journal.h"
+
+#include <stdio.h>
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {
@@ -99,18 +102,23 @@ void persist_read_aof(Server *server, NodeEnv *env)
     server->persist.is_loading = was_loading;
 }
 
-static void log_loaded(Server *server, const char *from)
+/* The trace has the line only if the data took some time to load. */
+static void log_loaded(Server *server, const char *from, bool is_traced, const NodeEnv *env)
 {
+    char seconds[32];
     uint64_t ms = (server->persist.load_span + 500 * SIM_US) / SIM_MS;
-    server_log(server, "DB loaded from %s: %llu.%03llu seconds", from,
-               (unsigned long long)(ms / 1000), (unsigned long long)(ms % 1000));
+    snprintf(seconds, sizeof(seconds), "%llu.%03llu", (unsigned long long)(ms / 1000),
+             (unsigned long long)(ms % 1000));
+    if (is_traced) server_log(server, "DB loaded from %s: %s seconds", from, seconds);
+    LOG_EVENT(env, LOG_DB_LOADED, .texts = {from, seconds});
 }
 
 static void load_aof(Server *server, NodeEnv *env)
 {
     DiskAof *aof = &server->parts.disk->aof;
     if (!aof->exists && server->parts.disk->is_full) {
-        server_log(server, "Write error writing append only file on disk: No space left on device");
+        server_log(server, SERVER_WARNING
+                   "Write error writing append only file on disk: No space left on device");
         server->exit = SERVER_FAILS;
         return;
     }
@@ -119,7 +127,7 @@ static void load_aof(Server *server, NodeEnv *env)
     if (aof->base.size + aof->tail.size == 0) return;
     persist_read_aof(server, env);
     repl_restore(server->parts.repl, &(ReplPoint){0}, aof->data, !server_is_replica(server), env);
-    log_loaded(server, "append only file");
+    log_loaded(server, "append only file", true, env);
 }
 
 static void load_rdb(Server *server, NodeEnv *env)
@@ -133,7 +141,7 @@ static void load_rdb(Server *server, NodeEnv *env)
     if (expired.size > 0)
         repl_append(server->parts.repl, (Slice){text_chars(&expired), expired.size}, env);
     text_deinit(&expired);
-    if (server->persist.load_span > 0) log_loaded(server, "disk");
+    log_loaded(server, "disk", server->persist.load_span > 0, env);
 }
 
 static void verify_slots(Server *server, NodeEnv *env)
@@ -146,12 +154,15 @@ static void verify_slots(Server *server, NodeEnv *env)
         if (verified->is_taken) {
             server_log(server, "I have keys for unassigned slot %u. Taking responsibility for it.",
                        verified->slot);
+            LOG_EVENT(env, LOG_SLOT_ADOPTED, .numbers = {verified->slot});
         } else {
-            server_log(
-                server, "I have keys for slot %u, but the slot is assigned to another node. %s",
-                verified->slot,
-                rule_on(env->rules, RULE_STRAY_KEYS_DELETED) ? "Deleting keys in the slot."
-                                                             : "Setting it to importing state.");
+            const char *remedy = rule_on(env->rules, RULE_STRAY_KEYS_DELETED)
+                                     ? "Deleting keys in the slot."
+                                     : "Setting it to importing state.";
+            LOG_EVENT(env, LOG_STRAY_KEYS, .numbers = {verified->slot}, .texts = {remedy});
+            server_log(server,
+                       "I have keys for slot %u, but the slot is assigned to another node. %s",
+                       verified->slot, remedy);
         }
     }
     array_deinit(server->mem, &changed);
@@ -173,9 +184,9 @@ bool persist_can_load(const Server *server, const NodeEnv *env)
 /* protocol.md §13.7 */
 static void refuse_file(Server *server, const NodeEnv *env)
 {
-    server_log(server, "%s", rdb_version_complaint(unreadable_version(server, env)));
+    server_log(server, SERVER_WARNING "%s", rdb_version_complaint(unreadable_version(server, env)));
     if (!server->parts.node->cfg.appendonly)
-        server_log(server, "Fatal error loading the DB%s. Exiting.",
+        server_log(server, SERVER_WARNING "Fatal error loading the DB%s. Exiting.",
                    rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument"
                                                              : ", check server logs");
     server->exit = SERVER_FAILS;

@@ -1,7 +1,7 @@
 /* shutdown.c -- SHUTDOWN: replicas may catch up first, then the data is saved and the process ends
  * (redis-server 7.0: shutdownCommand, prepareForShutdown, finishShutdown). */
 #include "sim/base/assert.h"
-#include "sim/cluster/serverlog.h"
+#include "sim/cluster/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/server/handover.h"
 #include "sim/server/persist.h"
@@ -53,9 +53,13 @@ static bool must_stay(Server *server)
 static bool save(Server *server, NodeEnv *env)
 {
     server_log(server, "Saving the final RDB snapshot before exiting.");
-    if (persist_save(server, &server->persist.waits, env)) return true;
+    LOG_EVENT(env, LOG_FINAL_SAVE);
+    if (persist_save(server, &server->persist.waits, env)) {
+        LOG_EVENT(env, LOG_DB_SAVED);
+        return true;
+    }
     bool forced = server->persist.shutdown_flags & SHUTDOWN_FORCE;
-    server_log(server, "Error trying to save the DB%s",
+    server_log(server, SERVER_WARNING "Error trying to save the DB%s",
                forced ? ". Exit anyway." : ", can't exit.");
     return forced;
 }
@@ -86,6 +90,10 @@ static void leave_cluster(Server *server, NodeEnv *env)
 static void finish(Server *server, NodeEnv *env)
 {
     uint32_t flags = server->persist.shutdown_flags;
+    const Repl *repl = server->parts.repl;
+    if (repl_replica_count(repl) > 0)
+        LOG_EVENT(env, LOG_SHUTDOWN_REPLICAS,
+                  .numbers = {repl_acked_by(repl, repl_offset(repl)), repl_replica_count(repl)});
     if (is_unsafe(server, env)) {
         cancel(server, env);
         return;
@@ -93,7 +101,7 @@ static void finish(Server *server, NodeEnv *env)
     persist_settle(server, env->now);
     if (server->persist.child.kind == CHILD_RDB) persist_stop_child(server);
     if (must_stay(server)) {
-        server_log(server, "Writing initial AOF, can't exit.");
+        server_log(server, SERVER_WARNING "Writing initial AOF, can't exit.");
         cancel(server, env);
         return;
     }
@@ -116,12 +124,14 @@ static void prepare(Server *server, uint32_t flags, uint64_t now_ms, NodeEnv *en
     uint64_t patience_ms = (uint64_t)server->parts.node->cfg.shutdown_timeout_s * 1000;
     if (server->persist.is_loading) flags = (flags & ~(uint32_t)SHUTDOWN_SAVE) | SHUTDOWN_NOSAVE;
     server->persist.shutdown_flags = flags;
+    LOG_EVENT(env, LOG_SHUTDOWN);
     if (flags & SHUTDOWN_NOW || patience_ms == 0 || repl_all_acked(repl)) {
         finish(server, env);
         return;
     }
     server->persist.shutdown_ms = now_ms + patience_ms;
     server_log(server, "Waiting for replicas before shutting down.");
+    LOG_EVENT(env, LOG_SHUTDOWN_WAITS);
     repl_want_acks(repl, env);
 }
 

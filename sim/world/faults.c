@@ -1,6 +1,7 @@
 /* faults.c -- what happens to processes, disks and the network. */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
+#include "sim/world/logs.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -36,6 +37,7 @@ uint32_t command_terminate(Sim *sim, const Command *command)
     Host *host = world_host(sim, command->host);
     host->quiet = false; /* its next tick has something to do */
     server_terminate(host->server);
+    logs_on_sigterm(sim, command->host);
     return 0;
 }
 

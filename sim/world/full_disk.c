@@ -7,6 +7,7 @@
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
+#include "sim/world/logs.h"
 
 static uint32_t whole_blocks(uint32_t size)
 {
@@ -77,6 +78,14 @@ static bool can_save(Sim *sim, HostId number)
     return fits;
 }
 
+static void warn(Sim *sim, HostId number, const char *text)
+{
+    TraceRecord record = {.type = TRACE_LOGGED};
+    record.u.LOGGED.text = trace_text(text);
+    world_note(sim, number, &record);
+    logs_on_error(sim, number, slice_of(text));
+}
+
 /* cluster-config-save-behavior best-effort: the turn goes on without its saves. */
 static void skip_saves(Sim *sim, HostId number)
 {
@@ -84,10 +93,8 @@ static void skip_saves(Sim *sim, HostId number)
         if (sim->effects.items.items[i].kind == EFFECT_PERSIST)
             array_remove(&sim->effects.items, i);
     }
-    TraceRecord record = {.type = TRACE_LOGGED};
-    record.u.LOGGED.text = trace_text(
-        "Cluster config updated even though writing the cluster config file to disk failed.");
-    world_note(sim, number, &record);
+    warn(sim, number,
+         "Cluster config updated even though writing the cluster config file to disk failed.");
 }
 
 bool full_disk_ends(Sim *sim, HostId number)
@@ -98,9 +105,7 @@ bool full_disk_ends(Sim *sim, HostId number)
     if (has_failed && host->disk.self != NODE_NONE && server_may_skip_nodes(host->server)) {
         skip_saves(sim, number);
     } else if (has_failed) {
-        TraceRecord record = {.type = TRACE_LOGGED};
-        record.u.LOGGED.text = trace_text("Fatal: can't update cluster config file.");
-        world_note(sim, number, &record);
+        warn(sim, number, "Fatal: can't update cluster config file.");
         host->fails = true;
     }
     if (server_wants_exit(host->server) == SERVER_FAILS) host->fails = true;

@@ -3,6 +3,7 @@
 
 #include "sim/cluster/logevent.h"
 #include "sim/config/conffile.h"
+#include "sim/server/version.h"
 #include "sim/world/process_inside.h"
 
 #include <string.h>
@@ -26,6 +27,34 @@ static Slice conf_value(const Host *host, const char *name, const char *otherwis
     return slice_of(conf_find(conf, name, line) ? line->value : otherwise);
 }
 
+static void log_mode(const Host *host, const NodeEnv *env)
+{
+    SERVER_LOG(env, LL_NOTICE, "Running mode=%s, port=%u.",
+               host->config.cluster_enabled ? "cluster" : "standalone", host->port);
+}
+
+static void log_start(const Host *host, const NodeEnv *env)
+{
+    const ServerVersion *version = version_of(env->rules);
+    bool is_oldest = rules_version(env->rules) == PROFILE_REDIS_7_0;
+    bool is_fresh = host->disk.self == NODE_NONE;
+    LogLevel level = is_oldest ? LL_WARNING : LL_NOTICE;
+    host->log->is_child =
+        rules_version(env->rules) != PROFILE_VALKEY_9_1; /* Redis has not noted its PID yet */
+    SERVER_LOG(env, level, "oO0OoO0OoO0Oo %s is starting oO0OoO0OoO0Oo", version->title);
+    SERVER_LOG(env, level,
+               "%s version=%s, bits=64, commit=00000000, modified=0, pid=%u, just started",
+               version->title, version->number, host->pid);
+    SERVER_LOG(env, level, "Configuration loaded");
+    host->log->is_child = false;
+    if (!is_oldest) log_mode(host, env);
+    if (host->config.cluster_enabled)
+        LOG_EVENT(env, is_fresh ? LOG_NODES_CONF_MISSING : LOG_NODES_CONF_LOADED,
+                  .node = host->identity);
+    if (is_oldest) log_mode(host, env);
+    LOG_EVENT(env, LOG_INITIALIZED);
+}
+
 void logs_on_start(Sim *sim, HostId number)
 {
     if (!sim->logs) return;
@@ -38,18 +67,30 @@ void logs_on_start(Sim *sim, HostId number)
     serverlog_set_level(log, conf_value(host, "loglevel", "notice", &line));
     serverlog_set_name(log, conf_value(host, "cluster-announce-human-nodename", "", &line));
     NodeEnv env = process_env_with(sim, host, &host->facts);
-    LOG_EVENT(&env, LOG_STARTING);
+    log_start(host, &env);
 }
 
-void logs_on_node(Sim *sim, HostId number, bool is_fresh, const NodeEnv *env)
+void logs_on_error(Sim *sim, HostId number, Slice text)
+{
+    if (!sim->logs) return;
+    Host *host = world_host(sim, number);
+    log_of(sim, number)->pid = host->pid;
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    SERVER_LOG(&env, LL_WARNING, "%.*s", (int)text.size, text.chars);
+}
+
+void logs_on_sigterm(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);
-    if (!host->log) return;
-    host->log->node = host->node;
-    if (host->config.cluster_enabled)
-        LOG_EVENT(env, is_fresh ? LOG_NODES_CONF_MISSING : LOG_NODES_CONF_LOADED,
-                  .node = host->node->self);
-    LOG_EVENT(env, LOG_INITIALIZED);
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    if (serverlog_wants(&env, LL_WARNING))
+        serverlog_write_signal(&env, "Received SIGTERM scheduling shutdown...");
+}
+
+void logs_on_node(Sim *sim, HostId number)
+{
+    Host *host = world_host(sim, number);
+    if (host->log) host->log->node = host->node;
 }
 
 void logs_on_exit(Sim *sim, HostId number, ExitReason reason)

@@ -14,9 +14,12 @@ bool sim_keep_logs(Sim *sim, Error *err);
 /* NULL if the run keeps no logs, or no server has started on the host. */
 const ServerLog *sim_host_log(const Sim *sim, HostId host);
 
-/* For sim/world: a process starts, and has read its configuration; it has created its node; it ends. */
+/* For sim/world, in the life of a process: it has read its files; it has created its node; it gets SIGTERM; it ends. */
 void logs_on_start(Sim *sim, HostId number);
-void logs_on_node(Sim *sim, HostId number, bool is_fresh, const NodeEnv *env);
+void logs_on_node(Sim *sim, HostId number);
+void logs_on_sigterm(Sim *sim, HostId number);
 void logs_on_exit(Sim *sim, HostId number, ExitReason reason);
+/* Logs a warning, also about a process that refuses to start. */
+void logs_on_error(Sim *sim, HostId number, Slice text);
 
 #endif

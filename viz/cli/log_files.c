@@ -8,7 +8,8 @@
 
 static bool is_log(const char *head)
 {
-    return strstr(head, ":M ") != NULL || strstr(head, ":S ") != NULL;
+    return strstr(head, ":M ") != NULL || strstr(head, ":S ") != NULL ||
+           strstr(head, ":C ") != NULL;
 }
 
 static bool is_anything(const char *head)

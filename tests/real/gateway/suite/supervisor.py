@@ -7,7 +7,8 @@ The tests start, signal and watch processes, and read their standard output. So 
 - When a node ends by itself, the supervisor kills its process.
 - `slotscope serve --logs` appends a node's log to the standard output of its process, before it sends the replies that follow.
 
-A server that starts again in the same folder is the same node, with its nodes.conf and its data.
+A server that starts again in the same folder is the same node, with its nodes.conf and its data. These lie on its virtual disk.
+For a unit that reads nodes.conf, the supervisor copies that file to the real disk.
 """
 import contextlib
 import os
@@ -44,8 +45,8 @@ def is_alive(pid: int) -> bool:
 
 
 class Supervisor:
-    def __init__(self, program: Path, work: Path, port: int) -> None:
-        self.program, self.work, self.port = program, work, port
+    def __init__(self, program: Path, work: Path, port: int, copies_nodes_conf: bool) -> None:
+        self.program, self.work, self.port, self.copies_nodes_conf = program, work, port, copies_nodes_conf
         self.pipe = os.open(work / "events", os.O_RDWR | os.O_NONBLOCK)
         self.gateway: subprocess.Popen[bytes] | None = None
         self.control: Control | None = None
@@ -149,6 +150,9 @@ class Supervisor:
             elif is_dead and (server.was_dead or server.is_terminated):
                 self.end(server)
             server.was_dead = is_dead
+        for folder, node in self.nodes.items() if self.copies_nodes_conf else ():
+            with contextlib.suppress(IsADirectoryError, Refused):
+                (self.work / folder / "nodes.conf").write_text(self.ask("NODESCONF", node)[0] + "\n")
 
     def step(self) -> None:
         """Waits for events for a short time, and handles them."""

@@ -70,7 +70,8 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
     command = ["tclsh", "tests/test_helper.tcl", "--single", f"unit/cluster/{unit}", "--clients", "1", "--durable", "--dont-clean"]
     command += ["--baseport", str(port + RUNNER_PORTS), "--portcount", str(PORTS - RUNNER_PORTS)]
     command += ["--only", "/" + settings.only] if settings.only else []
-    supervisor = Supervisor(settings.program, work, port + RUNNER_PORTS - 1)
+    reads_nodes_conf = "cluster-config-file" in (work / f"tests/unit/cluster/{unit}.tcl").read_text()
+    supervisor = Supervisor(settings.program, work, port + RUNNER_PORTS - 1, reads_nodes_conf)
     deadline = time.monotonic() + settings.limit_s
     with open(work / "output", "wb") as output:
         runner = subprocess.Popen(command, cwd=work, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
@@ -80,10 +81,10 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
             supervisor.step()
         return "slotscope serve has crashed" if supervisor.crashes else "time limit" if runner.poll() is None else ""
     finally:
-        supervisor.close()
         with contextlib.suppress(ProcessLookupError):
             os.killpg(runner.pid, signal.SIGKILL)
         runner.wait()
+        supervisor.close()
 
 
 def count(output: str, steps: int, remark: str) -> Result:
