@@ -213,6 +213,22 @@ static bool check_percentiles(const char *name, const char *text, Error *err)
     return in_range || error_set(err, "%s parameters should sit between [0.0,100.0]", name);
 }
 
+/* oom-score-adj-values: of a primary, a replica and a child process. */
+static bool check_scores(const char *text, Error *err)
+{
+    uint32_t count = 0;
+    bool in_range = true;
+    for (; *text; text += strspn(text, " "), count++) {
+        int64_t score;
+        Slice word = {text, (uint32_t)strcspn(text, " ")};
+        in_range = in_range && slice_integer(word, &score) && score >= -2000 && score <= 2000;
+        text += word.size;
+    }
+    if (count != 3) return error_set(err, "wrong number of arguments");
+    return in_range ||
+           error_set(err, "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
+}
+
 /* Texts that are more than any text. */
 static bool check_text(const char *name, const char *text, Error *err)
 {
@@ -226,6 +242,7 @@ static bool check_text(const char *name, const char *text, Error *err)
         return error_set(err, "%s can't be a path, just a dirname", name);
     if (strcmp(name, "notify-keyspace-events") == 0 && text[strspn(text, events)])
         return error_set(err, "Invalid event class character. Use '%s'.", events);
+    if (strcmp(name, "oom-score-adj-values") == 0) return check_scores(text, err);
     if (strcmp(name, "latency-tracking-info-percentiles") == 0)
         return check_percentiles(name, text, err);
     if (strcmp(name, "cluster-announce-hostname") == 0 && strlen(text) >= HOST_NAME_SIZE)
@@ -273,7 +290,8 @@ bool setting_check(const Setting *setting, const char *text, Error *err)
         if (text[0] && text[strspn(text, "0123456789")] == '\0') {
             if (!config_read_size(text, &size)) size = UINT64_MAX; /* strtoull */
         } else if (!config_read_size(text, &size)) {
-            return error_set(err, "argument must be a memory value");
+            return error_set(err, "argument must be a memory%s value",
+                             setting->min == -100 ? " or percent" : "");
         }
         return in_limits(setting, false, size, err);
     case SETTING_OCTAL:
