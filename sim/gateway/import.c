@@ -1,6 +1,10 @@
 /* import.c -- see import.h. */
 #include "sim/gateway/import.h"
 
+#include "sim/world/import.h"
+
+#include <inttypes.h>
+
 static HostId first_node(const Sim *sim)
 {
     for (uint32_t i = 0; i < sim_host_count(sim); i++)
@@ -10,7 +14,23 @@ static HostId first_node(const Sim *sim)
     return HOST_NONE;
 }
 
-bool import_rdb(Sim *sim, const char *path, const ByteWriter *contents, Error *err)
+static void warn_of_losses(const ImportLosses *losses, const char *path, Text *warnings)
+{
+    uint64_t skipped = losses->skipped.count, hashes = losses->timeless_hashes;
+    if (skipped > 0)
+        text_append(warnings,
+                    "warning: --rdb %s: skipped %" PRIu64 " %s whose type is not simulated%s %s\n",
+                    path, skipped, skipped == 1 ? "key" : "keys",
+                    skipped == 1 ? ":" : ", beginning with", losses->skipped.first);
+    if (hashes > 0)
+        text_append(warnings,
+                    "warning: --rdb %s: the fields of %" PRIu64
+                    " %s lost their expiry, which Redis 7.0 does not have: "
+                    "use the profile redis-8.6 or valkey-9.1 to keep it\n",
+                    path, hashes, hashes == 1 ? "hash" : "hashes");
+}
+
+bool import_rdb(Sim *sim, const char *path, const ByteWriter *contents, Text *warnings, Error *err)
 {
     Error why = {{0}};
     Command command = {.kind = CMD_IMPORT,
@@ -18,5 +38,8 @@ bool import_rdb(Sim *sim, const char *path, const ByteWriter *contents, Error *e
                        .text = {(const char *)contents->bytes, (uint32_t)contents->size}};
     if (command.host == HOST_NONE)
         return error_set(err, "--rdb %s: no node is running at the start of the scenario", path);
-    return sim_submit(sim, &command, NULL, &why) || error_set(err, "--rdb %s: %s", path, why.text);
+    if (!sim_submit(sim, &command, NULL, &why))
+        return error_set(err, "--rdb %s: %s", path, why.text);
+    warn_of_losses(import_losses(sim), path, warnings);
+    return true;
 }

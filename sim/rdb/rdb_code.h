@@ -12,6 +12,7 @@
 
 /* What stands before a part of a file that is no key; numbers below them are types of values. */
 typedef enum RdbMark {
+    RDB_SLOT_IMPORT = 243, /* Valkey 9 */
     RDB_SLOT_SIZES = 244,  /* Redis 7.4 */
     RDB_LIBRARY = 245,     /* of functions (FUNCTION2) */
     RDB_LIBRARY_OLD = 246, /* of a release candidate of 7.0 */

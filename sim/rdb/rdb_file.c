@@ -2,7 +2,7 @@
 #include "sim/rdb/rdb_file.h"
 
 #include "sim/base/crc64.h"
-#include "sim/rdb/rdb_value.h"
+#include "sim/rdb/rdb_skip.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -122,10 +122,10 @@ static bool read_start(Reading *reading, Slice file)
     if (version < 1)
         return error_set(reading->err, "this is not an RDB file: no version follows the word %s",
                          word);
-    if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS, (uint32_t)version))
+    if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_NEWEST, (uint32_t)version))
         return error_set(
             reading->err,
-            "the file has RDB version %d, from a server newer than Redis 8.6 and Valkey 9.1. A "
+            "the file has RDB version %d, from a server newer than Redis 8.8 and Valkey 9.1. A "
             "client can copy the keys instead",
             (int)version);
     reading->version = (uint32_t)version;
@@ -157,21 +157,6 @@ static bool read_about(Reading *reading)
     return true;
 }
 
-/* A module's own data; no module is here that could use it. */
-static bool skip_module(Reading *reading)
-{
-    enum { END, SIGNED, UNSIGNED, FLOAT, DOUBLE, STRING };
-    ByteReader *in = &reading->in;
-    rdb_get_length(in); /* which module */
-    for (uint64_t part; !in->failed && (part = rdb_get_length(in)) != END;) {
-        if (part == SIGNED || part == UNSIGNED) rdb_get_length(in);
-        else if (part == FLOAT || part == DOUBLE) rdb_get_raw(in, part == FLOAT ? 4 : 8);
-        else if (part == STRING) rdb_get_string(in, &reading->other);
-        else in->failed = true;
-    }
-    return !in->failed || refuse_cut(reading, "the data of a module");
-}
-
 static bool read_library(Reading *reading)
 {
     Slice source = rdb_get_string(&reading->in, &reading->other);
@@ -189,18 +174,35 @@ static void append_name(Text *out, Slice name)
     text_append(out, name.size > NAME_SHOWN ? "...\"" : "\"");
 }
 
-static bool refuse_value(Reading *reading, uint8_t type, Slice name)
+static bool refuse_value(Reading *reading, Slice name)
 {
     Text shown = {0};
     append_name(&shown, name);
-    if (type == RDB_MODULE || type == RDB_MODULE_2)
-        error_set(reading->err,
-                  "%s holds a module value, and modules are not supported: delete the key, and "
-                  "save again",
-                  text_chars(&shown));
-    else refuse_cut(reading, text_chars(&shown));
+    refuse_cut(reading, text_chars(&shown));
     text_deinit(&shown);
     return false;
+}
+
+/* A value does not begin with its size, so only one of a known format can be skipped. */
+static bool skip_key(Reading *reading, RdbType type, Slice name)
+{
+    char type_name[RDB_TYPE_NAME_SIZE];
+    RdbSkipped *skipped = &reading->about->skipped;
+    Text shown = {0};
+    bool is_known = rdb_skip_value(&reading->in, type, type_name, &reading->other);
+    if (reading->in.failed) return refuse_value(reading, name);
+    append_name(&shown, name);
+    if (!is_known)
+        error_set(reading->err,
+                  "%s at byte %zu has the unknown type %d, or the file is corrupt: copy it again, "
+                  "or delete the key and save again",
+                  text_chars(&shown), reading->in.at, (int)type % RDB_VALKEY);
+    else if (skipped->count++ == 0)
+        snprintf(skipped->first, sizeof(skipped->first), "%.70s of type %s", text_chars(&shown),
+                 type_name);
+    text_deinit(&shown);
+    reading->expire_ms = 0;
+    return is_known;
 }
 
 static bool read_key(Reading *reading, uint8_t mark)
@@ -210,6 +212,7 @@ static bool read_key(Reading *reading, uint8_t mark)
     RdbType type = rdb_type_named(mark, reading->version);
     Slice name = rdb_get_string(in, &reading->name);
     if (in->failed) return refuse_cut(reading, "the name of a key");
+    if (!rdb_type_is_simulated(type)) return skip_key(reading, type, name);
     size_t start = in->at;
     rdb_get_value(in, type, &value, reading->mem);
     Slice body = {(const char *)in->bytes + start, (uint32_t)(in->at - start)};
@@ -221,7 +224,7 @@ static bool read_key(Reading *reading, uint8_t mark)
     }
     RdbKey key = {reading->database, name, reading->expire_ms, (uint8_t)type, body, &value};
     reading->expire_ms = 0;
-    bool fine = in->failed ? refuse_value(reading, mark, name)
+    bool fine = in->failed ? refuse_value(reading, name)
                            : reading->reader->take_key(reading->reader->state, &key, reading->err);
     value_free(reading->mem, &value);
     return fine;
@@ -233,7 +236,13 @@ static bool read_part(Reading *reading, uint8_t mark)
     ByteReader *in = &reading->in;
     switch (mark) {
     case RDB_LIBRARY: return read_library(reading);
-    case RDB_MODULE_AUX: return skip_module(reading);
+    case RDB_MODULE_AUX:
+        rdb_skip_module_data(in, &reading->other);
+        return !in->failed || refuse_cut(reading, "the data of a module");
+    case RDB_SLOT_IMPORT:
+        if (reading->version != RDB_VERSION_VALKEY) return read_key(reading, mark);
+        rdb_skip_slot_import(in, &reading->other);
+        break;
     case RDB_AUX: return read_about(reading);
     case RDB_IDLE: rdb_get_length(in); break;
     case RDB_FREQUENCY: bytes_get_u8(in); break;

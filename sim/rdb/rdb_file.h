@@ -1,4 +1,4 @@
-/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what servers up to Redis 8.6 and
+/* rdb_file.h -- whole RDB files: dump.rdb as redis-server 7.0 writes it, and what servers up to Redis 8.8 and
  * Valkey 9.1 have written (rdb.c, rdbSaveRio and rdbLoadRio). */
 #ifndef RDB_RDB_FILE_H
 #define RDB_RDB_FILE_H
@@ -6,12 +6,21 @@
 #include "sim/base/error.h"
 #include "sim/rdb/rdb.h"
 
+#define RDB_SKIPPED_SIZE 96
+
+/* Keys whose type is not simulated. */
+typedef struct RdbSkipped {
+    uint64_t count;
+    char first[RDB_SKIPPED_SIZE]; /* key "name" of type vectorset */
+} RdbSkipped;
+
 /* What a file says about the server that wrote it. */
 typedef struct RdbAbout {
     uint64_t unix_s;
     uint64_t memory;     /* that it used */
     const char *history; /* replication ID; NULL: the file is not for a replica */
     uint64_t offset;     /* the stream goes on behind it */
+    RdbSkipped skipped;  /* while reading */
 } RdbAbout;
 
 typedef enum RdbContents { RDB_ALL_DATA, RDB_FUNCTIONS_ONLY } RdbContents;

@@ -141,9 +141,7 @@ void rdb_get_expiring_hash(ByteReader *in, RdbType type, Dict *hash, Mem *mem)
     else
         for (uint64_t count = rdb_get_count(in); count > 0 && !in->failed; count--)
             get_field(&reading, type, earliest_ms);
-    DictHistory history = *dict_history(hash);
-    history.expiries = true;
-    dict_set_history(hash, history);
+    dict_note_expiries(hash);
     text_deinit(&reading.words[0]);
     text_deinit(&reading.words[1]);
 }

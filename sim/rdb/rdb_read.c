@@ -164,7 +164,8 @@ uint8_t rdb_type_since(RdbType type)
     if (type <= RDB_STREAM_LISTPACKS_2) return RDB_VERSION;
     if (type <= RDB_STREAM_LISTPACKS_3) return RDB_VERSION_COMMON;
     if (type <= RDB_HASH_LISTPACK_EX) return RDB_VERSION_FIELDS;
-    return type < RDB_VALKEY ? RDB_VERSION_REDIS : RDB_VERSION_VALKEY;
+    if (type == RDB_STREAM_LISTPACKS_4) return RDB_VERSION_REDIS;
+    return type < RDB_VALKEY ? RDB_VERSION_NEWEST : RDB_VERSION_VALKEY;
 }
 
 static ValueType type_of(int type)
@@ -194,9 +195,15 @@ static ValueType type_of(int type)
     case RDB_STREAM_LISTPACKS:
     case RDB_STREAM_LISTPACKS_2:
     case RDB_STREAM_LISTPACKS_3:
-    case RDB_STREAM_LISTPACKS_4: return VALUE_STREAM;
+    case RDB_STREAM_LISTPACKS_4:
+    case RDB_STREAM_LISTPACKS_5: return VALUE_STREAM;
     default: return VALUE_NONE;
     }
+}
+
+bool rdb_type_is_simulated(RdbType type)
+{
+    return type_of((int)type) != VALUE_NONE;
 }
 
 static void read_value(Reading *reading, RdbType type, Value *value)
@@ -226,6 +233,7 @@ static void read_value(Reading *reading, RdbType type, Value *value)
     case RDB_STREAM_LISTPACKS_2:
     case RDB_STREAM_LISTPACKS_3:
     case RDB_STREAM_LISTPACKS_4:
+    case RDB_STREAM_LISTPACKS_5:
         rdb_get_stream(reading->in, type, value->u.stream, reading->mem);
         break;
     case RDB_HASH_METADATA_RC:
@@ -234,6 +242,7 @@ static void read_value(Reading *reading, RdbType type, Value *value)
     case RDB_HASH_LISTPACK_EX:
     case RDB_HASH_2: rdb_get_expiring_hash(reading->in, type, value->u.hash, reading->mem); break;
     case RDB_VALKEY:
+    case RDB_ARRAY:
     case RDB_MODULE:
     case RDB_MODULE_2: reading->in->failed = true; break;
     }

@@ -35,6 +35,8 @@ typedef enum RdbType {
     RDB_HASH_METADATA = 24,
     RDB_HASH_LISTPACK_EX = 25,
     RDB_STREAM_LISTPACKS_4 = 26, /* version 13: and what producers have added, against duplicates */
+    RDB_STREAM_LISTPACKS_5 = 27, /* version 14: and pending entries without a consumer */
+    RDB_ARRAY = 28,
     RDB_VALKEY = 256, /* is added to the numbers from 22 on, which mean something else in Valkey */
     RDB_HASH_2 = RDB_VALKEY + 22
 } RdbType;
@@ -43,6 +45,8 @@ typedef enum RdbType {
 RdbType rdb_type_named(uint8_t byte, uint32_t version);
 /* The first version that has this type, or RDB_VERSION if that has it. */
 uint8_t rdb_type_since(RdbType type);
+
+bool rdb_type_is_simulated(RdbType type);
 
 /* The lowest byte of the type is written. Versions 10 and 11 omit the expiry of fields. */
 RdbType rdb_type_of(const Value *value, uint8_t version);

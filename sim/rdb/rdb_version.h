@@ -11,6 +11,7 @@
 #define RDB_VERSION_COMMON 11 /* of Redis 7.2 and Valkey 8 */
 #define RDB_VERSION_FIELDS 12 /* of Redis 7.4, in which hash fields can expire */
 #define RDB_VERSION_REDIS  13 /* of Redis 8.6 */
+#define RDB_VERSION_NEWEST 14 /* of Redis 8.8: only files that the user imports may have it */
 #define RDB_VERSION_VALKEY 80 /* of Valkey 9 */
 
 /* What a server with these rules writes. */

@@ -1,7 +1,9 @@
 /* import.c -- the keys of a real dump.rdb come into the run: each goes to the node that owns its
  * slot, as RESTORE, and so to the replicas of that node, too. It takes the nodes no time. */
+#include "sim/world/import.h"
+
 #include "sim/base/keyslot.h"
-#include "sim/rdb/rdb_file.h"
+#include "sim/store/dict.h"
 #include "sim/store/select.h"
 #include "sim/world/carry.h"
 
@@ -15,6 +17,7 @@ typedef struct Import {
     bool is_check;
     Text *commands; /* by host: what it has not been given yet */
     ByteWriter payload;
+    uint64_t timeless_hashes;
 } Import;
 
 /* Less than the smallest backlog: it must hold all of it until the replicas have got it. */
@@ -89,14 +92,49 @@ static void add(Import *import, const Host *host, uint32_t database, const Slice
     if (database > 0) select_append(commands, 0);
 }
 
+static uint64_t unix_ms(const Import *import)
+{
+    return trace_header(import->sim->trace)->unix_base_ms + import->sim->now / SIM_MS;
+}
+
 /* A file from the future, for the clock of this run: its keys live on for as long as they had when it was written. */
 static uint64_t expiry_now(const Import *import, uint64_t expire_ms)
 {
-    uint64_t now_ms = trace_header(import->sim->trace)->unix_base_ms + import->sim->now / SIM_MS,
-             written_ms = import->about.unix_s * 1000;
+    uint64_t now_ms = unix_ms(import), written_ms = import->about.unix_s * 1000;
     if (expire_ms == 0 || written_ms <= now_ms) return expire_ms;
     uint64_t ahead_ms = written_ms - now_ms;
     return expire_ms > ahead_ms ? expire_ms - ahead_ms : 1;
+}
+
+/* Shifts the times of the fields like those of keys, and removes the fields that have expired. */
+static void update_fields(const Import *import, Dict *hash)
+{
+    Slices expired = {0};
+    uint32_t at = 0;
+    for (const DictEntry *entry; (entry = dict_next(hash, &at));)
+        dict_set_expiry(hash, dict_find(hash, blob_slice(entry->field)),
+                        expiry_now(import, entry->expire_ms));
+    dict_list_expired(hash, unix_ms(import), UINT32_MAX, &expired, NULL);
+    for (uint32_t i = 0; i < expired.count; i++) dict_remove(hash, expired.items[i], NULL);
+    array_deinit(NULL, &expired);
+}
+
+/* Writes the payload of RESTORE for this host. Returns false if nothing is left of the key. */
+static bool make_payload(Import *import, Host *host, const RdbKey *key)
+{
+    import->payload.size = 0;
+    if (!value_has_expiring_fields(key->value)) {
+        bytes_put_u8(&import->payload, key->type);
+        bytes_put_raw(&import->payload, key->body.chars, key->body.size);
+        rdb_seal(&import->payload, 0, RDB_VERSION);
+        return true;
+    }
+    update_fields(import, key->value->u.hash);
+    if (value_count(key->value) == 0) return false;
+    uint8_t version = rdb_version_of(&host->rules);
+    import->timeless_hashes += version == RDB_VERSION && value_has_expiring_fields(key->value);
+    rdb_dump(key->value, version, &import->payload);
+    return true;
 }
 
 static bool take_key(void *state, const RdbKey *key, Error *err)
@@ -105,10 +143,7 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
     char digits[24];
     Host *host = host_for(import, key, err);
     if (!host || import->is_check) return host != NULL;
-    import->payload.size = 0;
-    bytes_put_u8(&import->payload, key->type);
-    bytes_put_raw(&import->payload, key->body.chars, key->body.size);
-    rdb_seal(&import->payload, 0, RDB_VERSION);
+    if (!make_payload(import, host, key)) return true;
     snprintf(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
     Slice words[] = {
         slice_of("RESTORE"), key->name,
@@ -160,10 +195,16 @@ uint32_t command_import(Sim *sim, const Command *command)
         .sim = sim, .host = command->host, .commands = mem_alloc(NULL, hosts * sizeof(Text))};
     bool fine = read_file(&import, command->text, &err);
     SIM_ASSERT(fine); /* allow_import has read it */
+    sim->import_losses = (ImportLosses){import.about.skipped, import.timeless_hashes};
     for (uint32_t i = 0; i < hosts; i++) {
         give(&import, (HostId)i);
         text_deinit(&import.commands[i]);
     }
     mem_free(NULL, import.commands, hosts * sizeof(Text));
     return 0;
+}
+
+const ImportLosses *import_losses(const Sim *sim)
+{
+    return &sim->import_losses;
 }

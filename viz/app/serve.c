@@ -7,6 +7,7 @@
 #include "viz/app/serve.h"
 #include "viz/os/files.h"
 #include "viz/os/interrupt.h"
+#include "viz/os/report.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -57,8 +58,11 @@ Gateway *serve_open(App *app, const Options *options, Error *err)
     source_run(&app->source, 1);
     for (uint32_t i = 0; i < options->rdb_count; i++) {
         ByteWriter rdb = {0};
+        Text warnings = {0};
         bool ok = file_read(options->rdb[i], TRACE_SIZE_MAX, &rdb, err) &&
-                  import_rdb(script_sim(app->source.script), options->rdb[i], &rdb, err);
+                  import_rdb(script_sim(app->source.script), options->rdb[i], &rdb, &warnings, err);
+        report_print(stderr, "%s", text_chars(&warnings));
+        text_deinit(&warnings);
         bytes_deinit(&rdb);
         if (!ok) return NULL;
     }

@@ -5,6 +5,7 @@
 #include "viz/os/wrong_file.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
+#include "viz/os/report.h"
 
 #include <uv.h>
 
@@ -34,8 +35,11 @@ bool cli_import(const CommandLine *line, Script *script, Error *err)
     bool ok = true;
     for (uint32_t i = 0; ok && i < line->files.count; i++) {
         ByteWriter rdb = {0};
+        Text warnings = {0};
         ok = file_read(line->files.items[i], TRACE_SIZE_MAX, &rdb, err) &&
-             import_rdb(script_sim(script), line->files.items[i], &rdb, err);
+             import_rdb(script_sim(script), line->files.items[i], &rdb, &warnings, err);
+        report_print(stderr, "%s", text_chars(&warnings));
+        text_deinit(&warnings);
         bytes_deinit(&rdb);
     }
     return ok;

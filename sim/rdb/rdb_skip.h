@@ -1,0 +1,15 @@
+/* rdb_skip.h -- steps over the parts of an RDB file that virtual nodes cannot hold. Invalid bytes set in->failed. */
+#ifndef RDB_RDB_SKIP_H
+#define RDB_RDB_SKIP_H
+
+#include "sim/rdb/rdb_value.h"
+
+#define RDB_TYPE_NAME_SIZE 10
+
+/* Skips a value of a module or an array, and writes the name of its type as TYPE would. Returns false, and reads
+ * nothing, for other types. */
+bool rdb_skip_value(ByteReader *in, RdbType type, char name[RDB_TYPE_NAME_SIZE], Text *scratch);
+void rdb_skip_module_data(ByteReader *in, Text *scratch); /* RDB_MODULE_AUX */
+void rdb_skip_slot_import(ByteReader *in, Text *scratch); /* RDB_SLOT_IMPORT */
+
+#endif
