@@ -37,6 +37,12 @@ static Change change_to(const Cmd *cmd, uint64_t expire_ms)
     return (Change){.kind = CHANGE_EXPIRE, .expire_ms = expire_ms > 0 ? expire_ms : 1};
 }
 
+/* Redis converts a small hash to listpackex before it looks at the fields. */
+static void prepare_encoding(Fields *fields)
+{
+    if (fields->key && expire_on_access(fields->cmd)) dict_note_expiries(fields->key->value.u.hash);
+}
+
 static FieldResult apply(Fields *fields, Change *change, DictEntry *entry, Slice name)
 {
     Cmd *cmd = fields->cmd;
@@ -96,6 +102,7 @@ void cmd_hexpire(Cmd *cmd)
     FieldArgs args;
     if (!field_args_of_hexpire(cmd, &fields, &args)) return;
     Change change = change_to(cmd, args.options.expire_ms);
+    prepare_encoding(&fields);
     reply_array(cmd->reply, args.count);
     for (uint32_t i = args.first; i < args.first + args.count; i++) {
         DictEntry *entry = fields_find(&fields, cmd->argv[i]);
@@ -129,7 +136,10 @@ void cmd_hgetex(Cmd *cmd)
     FieldArgs args;
     Change change = {.kind = CHANGE_PERSIST};
     if (!field_args_of_hgetex(cmd, &fields, &args)) return;
-    if (args.options.given & SET_TIMES) change = change_to(cmd, args.options.expire_ms);
+    if (args.options.given & SET_TIMES) {
+        change = change_to(cmd, args.options.expire_ms);
+        prepare_encoding(&fields);
+    }
     reply_array(cmd->reply, args.count);
     for (uint32_t i = args.first; i < args.first + args.count; i++) {
         DictEntry *entry = fields_read(&fields, cmd->argv[i]);
@@ -220,6 +230,7 @@ void cmd_hsetex(Cmd *cmd)
         if (args.options.given & SET_TIMES) change = change_to(cmd, args.options.expire_ms);
         for (uint32_t i = 0; i < args.count; i++)
             set_field(&fields, &args.options, &change, &cmd->argv[args.first + 2 * i]);
+        if (args.options.given & SET_TIMES) prepare_encoding(&fields);
         fields_notify(&fields, "hset");
         bool is_valkey = !expire_on_access(cmd);
         if (change.kind == CHANGE_EXPIRE || (change.kind == CHANGE_DELETE && is_valkey))

@@ -3,6 +3,7 @@
 #include "sim/commands/expiry.h"
 #include "sim/commands/scan.h"
 #include "sim/store/eviction.h"
+#include "sim/store/footprint.h"
 #include "sim/store/glob.h"
 
 #include "sim/base/array.h"
@@ -231,13 +232,13 @@ void cmd_persist(Cmd *cmd)
 
 #define SHARED_INTEGERS 10000
 
-/* Small numbers are objects that all keys share. */
+/* In Redis 7.0, small numbers are objects that all keys share. */
 static bool is_shared(const Value *value)
 {
     int64_t number;
-    return value->type == VALUE_STRING && value->form == STRING_WRITTEN &&
-           slice_integer(blob_slice(value->u.string), &number) && number >= 0 &&
-           number < SHARED_INTEGERS;
+    return value_version(value) == PROFILE_REDIS_7_0 && value->type == VALUE_STRING &&
+           value->form == STRING_WRITTEN && slice_integer(blob_slice(value->u.string), &number) &&
+           number >= 0 && number < SHARED_INTEGERS;
 }
 
 void cmd_object(Cmd *cmd)
@@ -247,7 +248,7 @@ void cmd_object(Cmd *cmd)
     if (!key || key_is_expired(key, cmd->now_ms)) {
         reply_null(cmd->reply);
     } else if (slice_is(what, "encoding")) {
-        reply_bulk_text(cmd->reply, value_encoding(&key->value));
+        reply_bulk_text(cmd->reply, footprint_encoding(key));
     } else if (slice_is(what, "refcount")) {
         reply_integer(cmd->reply, is_shared(&key->value) ? INT32_MAX : 1);
     } else if (cmd->cfg && eviction_counts_use(cmd->cfg)) {

@@ -134,7 +134,7 @@ static bool add_pairs(const Slice *argv, uint32_t argc, KeyPositions *out, Mem *
 {
     int64_t count;
     if (argc < 2 || !slice_integer(argv[1], &count)) return false;
-    if (count < 1 || count > (argc - 2) / 2) return false;
+    if (count < 1 || count > (argc - 1) / 2) return false;
     for (uint32_t i = 0; i < (uint32_t)count; i++) array_push(mem, out, 2 + 2 * i);
     return true;
 }

@@ -154,7 +154,6 @@ static bool redis_read_option(Cmd *cmd, uint32_t *at, uint32_t allowed, SetOptio
     uint32_t option = set_option_named(cmd->argv[*at]) & (HGETEX_OPTIONS | HSETEX_OPTIONS);
     uint32_t conditions = SET_FNX | SET_FXX;
     if (option == 0) return redis_refuse_word(cmd, cmd->argv[*at]);
-    if (!(option & allowed)) return refuse(cmd, "unknown argument");
     if (option & conditions && options->given & conditions)
         return refuse(cmd, "Only one of FXX or FNX arguments can be specified");
     if (!(option & conditions) && options->given & ~conditions) {
@@ -184,7 +183,8 @@ static bool redis_read_options(Cmd *cmd, uint32_t allowed, uint32_t step, FieldA
         }
         if (!redis_read_count(cmd, &at, step, "invalid number of fields", args)) return false;
     }
-    return args->first > 0 || refuse(cmd, REDIS_NO_KEYWORD);
+    if (args->first == 0) return refuse(cmd, REDIS_NO_KEYWORD);
+    return (args->options.given & ~allowed) == 0 || refuse(cmd, "unknown argument");
 }
 
 /* --- by command --- */

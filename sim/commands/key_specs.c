@@ -32,7 +32,7 @@ static bool find_range(const KeySpec *spec, const Slice *argv, uint32_t argc, in
         if (*first + spec->a >= argc) return false;
         if (!slice_integer(argv[*first + spec->a], &count) || count < 0) return false;
         *first += spec->b;
-        *last = *first + count - 1;
+        *last = *first + (count < argc ? count - 1 : argc) * spec->c;
     } else if (spec->a >= 0) *last = *first + spec->a;
     else if (spec->c == 0) *last = (int64_t)argc + spec->a;
     else *last = *first + ((int64_t)argc - *first) / spec->c + spec->a;

@@ -275,7 +275,8 @@ void configure_keyspaces(Server *server)
                           .set_packed_entries =
                               configure_number(server, "set-max-listpack-entries", 0),
                           .set_packed_value = configure_number(server, "set-max-listpack-value", 0),
-                          .version = server->parts.node->cfg.version};
+                          .version = server->parts.node->cfg.version,
+                          .is_cluster = server_in_cluster(server)};
     keyspace_set_limits(server->parts.keys, &limits);
 }
 

@@ -9,9 +9,18 @@ uint64_t memory_data(const Server *server)
     return keyspace_memory(server->parts.keys);
 }
 
+/* Measured in cluster mode, without a key. */
+uint64_t memory_startup(const Server *server)
+{
+    static const uint64_t bytes[PROFILE_COUNT] = {[PROFILE_REDIS_7_0] = MEMORY_STARTUP,
+                                                  [PROFILE_REDIS_8_6] = 2260000,
+                                                  [PROFILE_VALKEY_9_1] = 2500000};
+    return bytes[server->parts.node->cfg.version];
+}
+
 uint64_t memory_used(const Server *server)
 {
-    return MEMORY_STARTUP + repl_backlog_used(server->parts.repl) + memory_data(server);
+    return memory_startup(server) + repl_backlog_used(server->parts.repl) + memory_data(server);
 }
 
 uint64_t server_memory(const Server *server)

@@ -221,6 +221,11 @@ void dict_set_expiry(Dict *dict, DictEntry *entry, uint64_t expire_ms)
     dict->history.expiries = true;
 }
 
+void dict_note_expiries(Dict *dict)
+{
+    dict->history.expiries = true;
+}
+
 uint32_t dict_expiring_count(const Dict *dict)
 {
     return dict->expiring;

@@ -54,6 +54,7 @@ static inline bool dict_entry_is_expired(const DictEntry *entry, uint64_t now_ms
     return entry->expire_ms != 0 && entry->expire_ms < now_ms;
 }
 void dict_set_expiry(Dict *dict, DictEntry *entry, uint64_t expire_ms);
+void dict_note_expiries(Dict *dict); /* in its history, though no field may have one */
 uint32_t dict_expiring_count(const Dict *dict);
 /* No field expires earlier than this; UINT64_MAX if none has an expiry. */
 uint64_t dict_due_ms(const Dict *dict);

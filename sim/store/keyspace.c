@@ -10,6 +10,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
 #include "sim/store/dict.h"
+#include "sim/store/footprint.h"
 #include "sim/store/journal.h"
 
 #include <inttypes.h>
@@ -45,6 +46,7 @@ typedef struct Shared {
     KeyChanges changes;
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
     FieldExpiry field_expiry;
+    uint32_t used_slots; /* slots with keys, counted once for each database */
 } Shared;
 
 struct Keyspace {
@@ -375,6 +377,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     key->slot_prev = keyspace->slots->last[key->slot];
     if (key->slot_prev) key->slot_prev->slot_next = key;
     else keyspace->slots->first[key->slot] = key;
+    keyspace->shared->used_slots += !key->slot_prev;
     keyspace->slots->last[key->slot] = key;
     keyspace->slots->counts[key->slot]++;
     if (keyspace->number != 0) keyspace->shared->first->slots->counts[key->slot]++;
@@ -384,15 +387,10 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     return key;
 }
 
-/* Name, entry in the tables, object; what a value's elements need beside their bytes. */
-static uint64_t memory_of(const Key *key)
-{
-    return 64 + key->size + value_memory(&key->value);
-}
-
 static void unlink_key(Keyspace *keyspace, Key *key)
 {
     keyspace->shared->memory -= key->memory;
+    keyspace->shared->used_slots -= !key->slot_prev && !key->slot_next;
     untrack_fields(keyspace, key);
     Key **place = place_of(keyspace, key->hash);
     while (*place != key) place = &(*place)->table_next;
@@ -438,7 +436,7 @@ void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits)
 void keyspace_touch(Keyspace *keyspace, Key *key)
 {
     if (keyspace->shared->has_limits) key->value.limits = &keyspace->shared->limits;
-    uint64_t memory = memory_of(key);
+    uint64_t memory = footprint_of_key(key);
     keyspace->shared->memory += memory - key->memory;
     key->memory = memory;
     if (value_has_expiring_fields(&key->value)) track_fields(keyspace, key);
@@ -526,7 +524,7 @@ Forks *keyspace_forks(Keyspace *keyspace)
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data)
 {
     Forks *forks = &keyspace->shared->forks;
-    uint64_t mibs = (keyspace->shared->memory + data) / (1024 * 1024);
+    uint64_t mibs = (keyspace_memory(keyspace) + data) / (1024 * 1024);
     forks->latest = forks->mib * mibs;
     forks->count++;
     work_add(&keyspace->shared->work, WORK_FORKED, forks->mib_work * mibs);
@@ -688,7 +686,10 @@ Key *keyspace_next(const Keyspace *keyspace, const Key *key)
 
 uint64_t keyspace_memory(const Keyspace *keyspace)
 {
-    return keyspace->shared->memory;
+    const Shared *shared = keyspace->shared;
+    TableUse use = {shared->limits.is_cluster ? shared->used_slots : 0,
+                    keyspace_total_expires(keyspace)};
+    return shared->memory + footprint_of_tables(shared->limits.version, use);
 }
 
 uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, Key **keys,

@@ -39,6 +39,11 @@ uint64_t zset_bytes(const Zset *zset)
     return dict_bytes(zset->members) + 8 * (uint64_t)zset->items.count;
 }
 
+const Dict *zset_members(const Zset *zset)
+{
+    return zset->members;
+}
+
 const DictHistory *zset_history(const Zset *zset)
 {
     return dict_history(zset->members);
