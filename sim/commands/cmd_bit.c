@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 
 #include <string.h>
 
@@ -115,30 +116,53 @@ static BitRange cut_range(int64_t start, int64_t end, int64_t total, bool in_bit
     return range;
 }
 
+typedef struct BitArguments {
+    int64_t start, end;
+    bool in_bits;
+} BitArguments;
+
+/* [start [end [BYTE|BIT]]] from argument `first` on. */
+static bool read_range(Cmd *cmd, uint32_t first, BitArguments *given)
+{
+    uint32_t count = cmd->argc - first;
+    bool is_count = command_is(cmd->row, COMMAND_BITCOUNT);
+    bool needs_end = is_count && !rule_on(cmd->rules, RULE_ARGUMENTS_OF_VALKEY);
+    if (count > 3 || (count == 1 && needs_end)) {
+        cmd_reply_syntax(cmd);
+        return false;
+    }
+    if (count > 0 && !cmd_integer(cmd, first, &given->start)) return false;
+    if (!needs_end && !read_unit(cmd, first + 2, &given->in_bits)) return false;
+    if (count > 1 && !cmd_integer(cmd, first + 1, &given->end)) return false;
+    /* Redis 7.0 has replied before it looks at the unit of such a range. */
+    bool is_reversed = given->start < 0 && given->end < 0 && given->start > given->end;
+    if (is_reversed && !rule_on(cmd->rules, RULE_ARGUMENTS_FIRST)) return true;
+    return !needs_end || read_unit(cmd, first + 2, &given->in_bits);
+}
+
+/* The key, or NULL if it is missing, and the range. False after an error reply. */
+static bool read_key_and_range(Cmd *cmd, uint32_t first, const Key **key, BitArguments *given)
+{
+    bool wrong, range_first = rule_on(cmd->rules, RULE_ARGUMENTS_FIRST);
+    *given = (BitArguments){.end = -1};
+    if (range_first && !read_range(cmd, first, given)) return false;
+    *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
+    return !wrong && (range_first || !*key || read_range(cmd, first, given));
+}
+
 void cmd_bitcount(Cmd *cmd)
 {
-    bool wrong, in_bits = false;
-    int64_t start = 0, end = -1, count = 0;
-    const Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
-    if (wrong) return;
-    if (!key) {
+    BitArguments given;
+    const Key *key;
+    int64_t count = 0;
+    if (!read_key_and_range(cmd, 2, &key, &given)) return;
+    if (!key || (given.start < 0 && given.end < 0 && given.start > given.end)) {
         reply_integer(cmd->reply, 0);
         return;
     }
     Slice bytes = blob_slice(key->value.u.string);
-    if (cmd->argc == 3 || cmd->argc > 5) {
-        cmd_reply_syntax(cmd);
-        return;
-    }
-    if (cmd->argc > 3) {
-        if (!cmd_integer(cmd, 2, &start) || !cmd_integer(cmd, 3, &end)) return;
-        if (start < 0 && end < 0 && start > end) {
-            reply_integer(cmd->reply, 0);
-            return;
-        }
-        if (!read_unit(cmd, 4, &in_bits)) return;
-    }
-    BitRange range = cut_range(start, end, (int64_t)bytes.size * (in_bits ? 8 : 1), in_bits);
+    BitRange range = cut_range(given.start, given.end,
+                               (int64_t)bytes.size * (given.in_bits ? 8 : 1), given.in_bits);
     if (range.any) work_add(cmd_work(cmd), WORK_KIB, (uint64_t)(range.last - range.first) / 8192);
     for (int64_t bit = range.first; range.any && bit <= range.last; bit++)
         count += bit_at(bytes, (uint64_t)bit);
@@ -156,28 +180,22 @@ static int64_t find_bit(Slice bytes, bool on, const BitRange *range)
 
 void cmd_bitpos(Cmd *cmd)
 {
-    bool wrong, in_bits = false;
-    int64_t on, start = 0, end = -1;
+    BitArguments given;
+    const Key *key;
+    int64_t on;
     if (!cmd_integer(cmd, 2, &on)) return;
     if (on != 0 && on != 1) {
         reply_error(cmd->reply, "ERR The bit argument must be 1 or 0.");
         return;
     }
-    const Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
-    if (wrong) return;
+    if (!read_key_and_range(cmd, 3, &key, &given)) return;
     if (!key) {
         reply_integer(cmd->reply, on ? -1 : 0);
         return;
     }
-    if (cmd->argc > 6) {
-        cmd_reply_syntax(cmd);
-        return;
-    }
-    if (cmd->argc > 3 && !cmd_integer(cmd, 3, &start)) return;
-    if (!read_unit(cmd, 5, &in_bits)) return;
-    if (cmd->argc > 4 && !cmd_integer(cmd, 4, &end)) return;
     Slice bytes = blob_slice(key->value.u.string);
-    BitRange range = cut_range(start, end, (int64_t)bytes.size * (in_bits ? 8 : 1), in_bits);
+    BitRange range = cut_range(given.start, given.end,
+                               (int64_t)bytes.size * (given.in_bits ? 8 : 1), given.in_bits);
     range.end_given = cmd->argc > 4;
     int64_t found = find_bit(bytes, on == 1, &range);
     if (found > range.first)

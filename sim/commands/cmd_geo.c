@@ -2,6 +2,7 @@
  * (redis-server 7.0: geo.c). */
 #include "sim/commands/cmd_zset.h"
 #include "sim/store/number.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -86,7 +87,8 @@ bool geo_find_place(const Key *key, Slice member, Place *place)
 static void reply_degrees(Cmd *cmd, double degrees)
 {
     Text digits = {.mem = cmd->mem};
-    number_append_decimals(&digits, degrees);
+    if (rule_on(cmd->rules, RULE_REPLIES_OF_REDIS)) number_append_shortest(&digits, degrees);
+    else number_append_decimals(&digits, degrees);
     work_add(cmd_work(cmd), WORK_DEGREE, 1);
     reply_double_text(cmd->reply, text_chars(&digits));
     text_deinit(&digits);

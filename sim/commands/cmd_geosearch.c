@@ -4,6 +4,7 @@
 #include "sim/store/geo_area.h"
 #include "sim/store/geo_order.h"
 #include "sim/store/number.h"
+#include "sim/config/rule.h"
 
 typedef enum Centre { CENTRE_NONE, CENTRE_MEMBER, CENTRE_PLACE } Centre;
 
@@ -23,7 +24,7 @@ typedef struct Search {
 
 static bool read_number(Cmd *cmd, uint32_t arg, const char *name, double *value)
 {
-    if (number_read_double(cmd->argv[arg], value)) return true;
+    if (number_read_argument(cmd->argv[arg], value, cmd->rules)) return true;
     reply_error(cmd->reply, "ERR need numeric %s", name);
     return false;
 }
@@ -57,7 +58,10 @@ static bool read_member(Cmd *cmd, uint32_t arg, Search *search)
     search->centre = CENTRE_MEMBER;
     if (!search->key || geo_find_place(search->key, cmd->argv[arg], &search->area.centre))
         return true;
-    reply_error(cmd->reply, "ERR could not decode requested zset member");
+    Slice member = cmd->argv[arg];
+    if (rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY))
+        reply_error(cmd->reply, "ERR member %.*s does not exist", (int)member.size, member.chars);
+    else reply_error(cmd->reply, "ERR could not decode requested zset member");
     return false;
 }
 
@@ -130,6 +134,9 @@ static Taken take_option(Cmd *cmd, uint32_t *i, Search *search)
 static bool check_options(Cmd *cmd, const Search *search)
 {
     Slice name = cmd->argv[0];
+    const char *shapes = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY)
+                             ? "BYRADIUS, BYBOX and BYPOLYGON"
+                             : "BYRADIUS and BYBOX";
     if (search->store && (search->with_distance || search->with_hash || search->with_place))
         reply_error(cmd->reply,
                     "ERR %s is not compatible with WITHDIST, WITHHASH and WITHCOORD options",
@@ -139,7 +146,7 @@ static bool check_options(Cmd *cmd, const Search *search)
                     "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for %.*s",
                     (int)name.size, name.chars);
     else if (search->is_searching && !search->has_size)
-        reply_error(cmd->reply, "ERR exactly one of BYRADIUS and BYBOX can be specified for %.*s",
+        reply_error(cmd->reply, "ERR exactly one of %s can be specified for %.*s", shapes,
                     (int)name.size, name.chars);
     else if (search->any && search->count == 0)
         reply_error(cmd->reply, "ERR the ANY argument requires COUNT argument");

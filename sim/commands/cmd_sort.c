@@ -129,13 +129,13 @@ static Slice look_up(Cmd *cmd, Slice pattern, Slice element)
 }
 
 /* As strtod reads it: blanks before it and nothing at all (0) are allowed. */
-static bool read_score(SortItem *item)
+static bool read_score(const Cmd *cmd, SortItem *item)
 {
     Slice text = item->weight;
     while (text.size > 0 && (*text.chars == ' ' || (*text.chars >= '\t' && *text.chars <= '\r')))
         text = (Slice){text.chars + 1, text.size - 1};
     if (item->weight.size == 0) return true;
-    return number_read_double(text, &item->score);
+    return number_read_argument(text, &item->score, cmd->rules);
 }
 
 static int compare_text(const void *a, const void *b)
@@ -175,7 +175,7 @@ static bool sort_items(Cmd *cmd, const SortOptions *options, SortItems *items)
     for (uint32_t i = 0; i < items->count; i++) {
         SortItem *item = &items->items[i];
         item->weight = look_up(cmd, options->by ? *options->by : slice_of("#"), item->text);
-        if (options->alpha || read_score(item)) continue;
+        if (options->alpha || read_score(cmd, item)) continue;
         reply_error(cmd->reply, "ERR One or more scores can't be converted into double");
         return false;
     }

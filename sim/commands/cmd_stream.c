@@ -2,6 +2,7 @@
 #include "sim/commands/cmd_stream.h"
 
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -430,7 +431,10 @@ void cmd_xsetid(Cmd *cmd)
     }
     StreamHistory *history = xstream_history(key->value.u.stream);
     const StreamEntry *last = xstream_last(key->value.u.stream);
-    if (last && xstream_id_compare(set.id, last->id) < 0)
+    if (rule_on(cmd->rules, RULE_NEWER_STREAMS) &&
+        xstream_id_compare(set.id, history->max_deleted) < 0)
+        problem = "ID specified in XSETID is smaller than current max_deleted_entry_id";
+    else if (last && xstream_id_compare(set.id, last->id) < 0)
         problem = "ID specified in XSETID is smaller than the target stream top item";
     else if (last && set.added != -1 && xstream_count(key->value.u.stream) > (uint64_t)set.added)
         problem = "entries_added specified in XSETID is smaller than the target stream length";

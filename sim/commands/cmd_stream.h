@@ -27,6 +27,8 @@ void reply_stream_range(Cmd *cmd, const Stream *stream, StreamId low, StreamId h
 XGroup *cmd_group(Cmd *cmd, Stream **stream);
 /* The consumer, made if there is none, seen now. */
 XConsumer *cmd_consumer(Cmd *cmd, XGroup *group, Slice name, bool *added);
+/* The entry becomes pending for this consumer, which counts as its activity. */
+void cmd_give_pending(Cmd *cmd, XGroup *group, XPending *pending, XConsumer *consumer);
 /* What replicas get: an XCLAIM that makes the entry pending as it is here; XGROUP SETID. */
 void propagate_pending(Cmd *cmd, Slice key, const XGroup *group, const XPending *pending);
 void propagate_last(Cmd *cmd, Slice key, const XGroup *group);

@@ -3,6 +3,8 @@
 #include "sim/commands/cmd_stream.h"
 
 #include "sim/base/assert.h"
+#include "sim/config/rule.h"
+#include "sim/commands/stream_lag.h"
 
 /* When a client waits without COUNT: XREAD_BLOCKED_DEFAULT_COUNT. */
 #define WAITING_COUNT "1000"
@@ -41,6 +43,14 @@ static bool read_streams(Cmd *cmd, uint32_t first, ReadOptions *options)
     bool is_balanced = (cmd->argc - first) % 2 == 0;
     if (is_balanced && (!options->for_group || options->group)) return true;
     if (is_balanced) reply_error(cmd->reply, "ERR Missing GROUP option for XREADGROUP");
+    else if (rule_on(cmd->rules, RULE_NEWER_STREAMS))
+        reply_error(
+            cmd->reply,
+            "ERR Unbalanced '%s' list of streams: for each stream key an ID%s must be specified.",
+            cmd->row->name,
+            options->for_group                           ? " or '>'"
+            : rule_on(cmd->rules, RULE_STREAMS_OF_REDIS) ? ", '+', or '$'"
+                                                         : " or '$'");
     else
         reply_error(
             cmd->reply,
@@ -103,6 +113,18 @@ static bool reply_no_group(Cmd *cmd, Slice key, Slice group)
     return false;
 }
 
+/* For "+". Valkey goes by the last ID that was added, even if that entry has been deleted. */
+static StreamId before_latest(const Cmd *cmd, const Key *key)
+{
+    const StreamEntry *last = key ? xstream_last(key->value.u.stream) : NULL;
+    if (!last) return (StreamId){0};
+    StreamId id = rule_on(cmd->rules, RULE_STREAMS_OF_REDIS)
+                      ? last->id
+                      : xstream_history(key->value.u.stream)->last;
+    xstream_id_previous(&id);
+    return id;
+}
+
 /* The ID after which a client wants the entries of stream `i`. */
 static bool read_after(Cmd *cmd, const ReadOptions *options, uint32_t i, StreamId *after)
 {
@@ -114,16 +136,20 @@ static bool read_after(Cmd *cmd, const ReadOptions *options, uint32_t i, StreamI
     if (options->for_group && !group_of(cmd, options, key))
         return reply_no_group(cmd, name, cmd->argv[options->group]);
     bool is_last = slice_is(word, "$"), is_new = slice_is(word, ">");
-    if (is_last && !options->for_group) {
+    bool is_latest = slice_is(word, "+") && rule_on(cmd->rules, RULE_NEWER_STREAMS);
+    if (is_latest && !options->for_group) {
+        *after = before_latest(cmd, key);
+    } else if (is_last && !options->for_group) {
         *after = key ? xstream_history(key->value.u.stream)->last : (StreamId){0};
     } else if (is_new && options->for_group) {
         *after = NEW_ENTRIES;
-    } else if (is_last) {
+    } else if (is_last || is_latest) {
         reply_error(
             cmd->reply,
-            "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the "
+            "ERR The %c ID is meaningless in the context of XREADGROUP: you want to read the "
             "history of this consumer by specifying a proper ID, or use the > ID to get new "
-            "messages. The $ ID would just return an empty result set.");
+            "messages. The %c ID would just return an empty result set.",
+            word.chars[0], word.chars[0]);
         return false;
     } else if (is_new) {
         reply_error(
@@ -170,16 +196,8 @@ static void reply_history(Cmd *cmd, const Stream *stream, XGroup *group, uint32_
     reply_array_at(cmd->reply, mark, found);
 }
 
-/* The group has read up to this entry. */
-static void advance(XGroup *group, const Stream *stream, StreamId id)
-{
-    if (group->read != XGROUP_READ_UNKNOWN && !xstream_has_gap(stream, id)) group->read++;
-    else group->read = xstream_ordinal(stream, id);
-    group->last = id;
-}
-
 /* What nobody got yet. Replicas get an XCLAIM for each entry, or with NOACK the last ID. */
-static void reply_new(Cmd *cmd, Slice key, const Stream *stream, XGroup *group, XConsumer *consumer,
+static void reply_new(Cmd *cmd, Slice key, Stream *stream, XGroup *group, XConsumer *consumer,
                       const ReadOptions *options)
 {
     uint32_t mark = reply_mark(cmd->reply), found = 0;
@@ -188,21 +206,21 @@ static void reply_new(Cmd *cmd, Slice key, const Stream *stream, XGroup *group, 
     StreamPlace place = xstream_seek(stream, start);
     for (const StreamEntry *entry; (options->count == 0 || found < options->count) &&
                                    (entry = xstream_next(stream, &place));) {
-        advance(group, stream, entry->id);
+        stream_lag_advance(group, stream, entry->id, cmd->rules);
         reply_stream_entry(cmd, entry);
         found++;
         if (options->noack) continue;
         XPending *pending = xgroup_need_pending(group, entry->id, cmd->mem);
-        xgroup_give(group, pending, consumer);
+        cmd_give_pending(cmd, group, pending, consumer);
         pending->given_ms = cmd->now_ms;
         pending->times = 1;
         propagate_pending(cmd, key, group, pending);
     }
     reply_array_at(cmd->reply, mark, found);
-    if (options->noack) propagate_last(cmd, key, group);
+    if (options->noack || rule_on(cmd->rules, RULE_NEWER_STREAMS)) propagate_last(cmd, key, group);
 }
 
-static void reply_to_consumer(Cmd *cmd, const Key *key, const ReadOptions *options, StreamId after)
+static XConsumer *see_consumer(Cmd *cmd, const Key *key, const ReadOptions *options)
 {
     bool added;
     Slice name = {key->name, key->size}, who = cmd->argv[options->group + 1];
@@ -211,6 +229,14 @@ static void reply_to_consumer(Cmd *cmd, const Key *key, const ReadOptions *optio
     Slice words[] = {slice_of("XGROUP"), slice_of("CREATECONSUMER"), name, blob_slice(group->name),
                      who};
     if (added && options->noack) cmd_propagate(cmd, words, ARRAY_LENGTH(words));
+    return consumer;
+}
+
+static void reply_to_consumer(Cmd *cmd, const Key *key, const ReadOptions *options, StreamId after)
+{
+    Slice name = {key->name, key->size};
+    XGroup *group = group_of(cmd, options, key);
+    XConsumer *consumer = see_consumer(cmd, key, options);
     cmd->dirty++;
     if (xstream_id_compare(after, NEW_ENTRIES) == 0) {
         reply_new(cmd, name, key->value.u.stream, group, consumer, options);
@@ -238,6 +264,8 @@ static uint32_t serve(Cmd *cmd, const ReadOptions *options, const StreamId *afte
     for (uint32_t i = 0; i < options->keys; i++) {
         const Key *key = cmd_lookup(cmd, cmd->argv[options->first + i]);
         StreamId start = after[i];
+        if (key && options->for_group && rule_on(cmd->rules, RULE_NEWER_STREAMS))
+            see_consumer(cmd, key, options);
         if (!is_served(cmd, key, options, start)) continue;
         served++;
         if (cmd->reply->protocol == 2) reply_array(cmd->reply, 2);
@@ -296,6 +324,10 @@ void cmd_stream_wait_words(Cmd *cmd, Slices *words, Text *ids, uint32_t *first)
             const Key *key = keyspace_find(cmd->keys, cmd->argv[i - options.keys]);
             StreamId last = key ? xstream_history(key->value.u.stream)->last : (StreamId){0};
             word = cmd_stream_id_text(last, room);
+            room += STREAM_ID_SIZE;
+        } else if (i >= options.first + options.keys && slice_is(word, "+")) {
+            word = cmd_stream_id_text(
+                before_latest(cmd, keyspace_find(cmd->keys, cmd->argv[i - options.keys])), room);
             room += STREAM_ID_SIZE;
         }
         array_push(cmd->mem, words, word);

@@ -1,6 +1,8 @@
 /* cmd_xclaim.c -- XCLAIM and XAUTOCLAIM: pending entries go to another consumer (redis-server 7.0: t_stream.c). */
 #include "sim/commands/cmd_stream.h"
 
+#include "sim/config/rule.h"
+
 #define CLAIM_COUNT    100 /* of XAUTOCLAIM, unless given */
 #define CLAIM_ATTEMPTS 10  /* entries looked at for each that may be claimed */
 #define CLAIM_MOST     (INT64_MAX / 16)
@@ -37,7 +39,7 @@ static void take(Cmd *cmd, XGroup *group, XPending *pending, const StreamEntry *
                  const Claim *claim)
 {
     bool added;
-    xgroup_give(group, pending, cmd_consumer(cmd, group, cmd->argv[3], &added));
+    cmd_give_pending(cmd, group, pending, cmd_consumer(cmd, group, cmd->argv[3], &added));
     pending->given_ms = (uint64_t)claim->given_ms;
     if (claim->times >= 0) pending->times = (uint64_t)claim->times;
     else if (!claim->just_id) pending->times++;
@@ -45,6 +47,13 @@ static void take(Cmd *cmd, XGroup *group, XPending *pending, const StreamEntry *
     else reply_stream_entry(cmd, entry);
     propagate_pending(cmd, cmd->argv[1], group, pending);
     cmd->dirty++;
+}
+
+/* Redis 7.0 creates the consumer only when it claims an entry. */
+static void see_consumer(Cmd *cmd, XGroup *group)
+{
+    bool added;
+    if (rule_on(cmd->rules, RULE_NEWER_STREAMS)) cmd_consumer(cmd, group, cmd->argv[3], &added);
 }
 
 static bool is_idle(const Cmd *cmd, const XPending *pending, const Claim *claim)
@@ -102,6 +111,7 @@ void cmd_xclaim(Cmd *cmd)
     if (!read_claim(cmd, end, &claim, &last)) return;
     bool moves = xstream_id_compare(last, group->last) > 0;
     if (moves) group->last = last;
+    see_consumer(cmd, group);
     cmd_propagate_nothing(cmd);
     uint32_t mark = reply_mark(cmd->reply);
     uint64_t before = cmd->dirty;
@@ -187,6 +197,7 @@ void cmd_xautoclaim(Cmd *cmd)
                     "ERR Insufficient memory, failed allocating transient memory, COUNT too high.");
         return;
     }
+    see_consumer(cmd, group);
     cmd_propagate_nothing(cmd);
     Reply claimed = *cmd->reply,
           gone = {.out = {.mem = cmd->mem}, .protocol = cmd->reply->protocol};

@@ -2,6 +2,8 @@
  * t_stream.c). */
 #include "sim/commands/cmd_stream.h"
 
+#include "sim/config/rule.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -29,10 +31,17 @@ XConsumer *cmd_consumer(Cmd *cmd, XGroup *group, Slice name, bool *added)
     *added = !consumer;
     if (!consumer) {
         consumer = xgroup_add_consumer(group, name, cmd->mem);
+        if (rule_on(cmd->rules, RULE_NEWER_STREAMS)) consumer->active_ms = -1;
         cmd->dirty++;
     }
     consumer->seen_ms = cmd->now_ms;
     return consumer;
+}
+
+void cmd_give_pending(Cmd *cmd, XGroup *group, XPending *pending, XConsumer *consumer)
+{
+    xgroup_give(group, pending, consumer);
+    if (rule_on(cmd->rules, RULE_NEWER_STREAMS)) consumer->active_ms = (int64_t)cmd->now_ms;
 }
 
 void propagate_pending(Cmd *cmd, Slice key, const XGroup *group, const XPending *pending)

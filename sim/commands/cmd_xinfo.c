@@ -1,6 +1,9 @@
 /* cmd_xinfo.c -- XINFO (redis-server 7.0: t_stream.c). */
 #include "sim/commands/cmd_stream.h"
 
+#include "sim/config/rule.h"
+#include "sim/commands/stream_lag.h"
+
 static const Key *find_stream(Cmd *cmd)
 {
     bool wrong;
@@ -29,14 +32,12 @@ static void reply_known(Reply *reply, const char *name, bool known, int64_t valu
 }
 
 /* streamReplyWithCGLag: entries that nobody has got yet, where that can be told. */
-static void reply_read_and_lag(Reply *reply, Stream *stream, const XGroup *group)
+static void reply_read_and_lag(Cmd *cmd, Stream *stream, const XGroup *group)
 {
-    int64_t added = (int64_t)xstream_history(stream)->added, read = group->read;
-    if (read == XGROUP_READ_UNKNOWN || xstream_has_gap(stream, group->last))
-        read = xstream_ordinal(stream, group->last);
-    reply_known(reply, "entries-read", group->read != XGROUP_READ_UNKNOWN, group->read);
-    reply_known(reply, "lag", added == 0 || read != XGROUP_READ_UNKNOWN,
-                added == 0 ? 0 : added - read);
+    int64_t lag;
+    bool is_known = stream_lag(group, stream, cmd->rules, &lag);
+    reply_known(cmd->reply, "entries-read", group->read != XGROUP_READ_UNKNOWN, group->read);
+    reply_known(cmd->reply, "lag", is_known, lag);
 }
 
 void cmd_xinfo_groups(Cmd *cmd)
@@ -53,8 +54,13 @@ void cmd_xinfo_groups(Cmd *cmd)
         reply_field(cmd->reply, "consumers", group->consumers.count);
         reply_field(cmd->reply, "pending", group->pending.count);
         reply_id_field(cmd->reply, "last-delivered-id", group->last);
-        reply_read_and_lag(cmd->reply, key->value.u.stream, group);
+        reply_read_and_lag(cmd, key->value.u.stream, group);
     }
+}
+
+static int64_t time_since(const Cmd *cmd, uint64_t then_ms)
+{
+    return cmd->now_ms > then_ms ? (int64_t)(cmd->now_ms - then_ms) : 0;
 }
 
 void cmd_xinfo_consumers(Cmd *cmd)
@@ -68,16 +74,19 @@ void cmd_xinfo_consumers(Cmd *cmd)
                     cmd->argv[2].chars);
         return;
     }
+    bool has_active = rule_on(cmd->rules, RULE_NEWER_STREAMS);
     reply_array(cmd->reply, group->consumers.count);
     for (uint32_t i = 0; i < group->consumers.count; i++) {
         const XConsumer *consumer = &group->consumers.items[i];
-        reply_map(cmd->reply, 3);
+        reply_map(cmd->reply, 3 + has_active);
         reply_bulk_text(cmd->reply, "name");
         reply_bulk(cmd->reply, blob_slice(consumer->name));
         reply_field(cmd->reply, "pending", consumer->pending);
-        reply_field(cmd->reply, "idle",
-                    cmd->now_ms > consumer->seen_ms ? (int64_t)(cmd->now_ms - consumer->seen_ms)
-                                                    : 0);
+        int64_t active_ms = xconsumer_active_ms(consumer);
+        reply_field(cmd->reply, "idle", time_since(cmd, consumer->seen_ms));
+        if (has_active)
+            reply_field(cmd->reply, "inactive",
+                        active_ms < 0 ? -1 : time_since(cmd, (uint64_t)active_ms));
     }
 }
 
@@ -102,23 +111,26 @@ static void reply_pending(Reply *reply, const XGroup *group, const XConsumer *on
     reply_array_at(reply, mark, found);
 }
 
-static void reply_whole_group(Reply *reply, Stream *stream, const XGroup *group, uint64_t most)
+static void reply_whole_group(Cmd *cmd, Stream *stream, const XGroup *group, uint64_t most)
 {
+    Reply *reply = cmd->reply;
+    bool has_active = rule_on(cmd->rules, RULE_NEWER_STREAMS);
     reply_map(reply, 7);
     reply_bulk_text(reply, "name");
     reply_bulk(reply, blob_slice(group->name));
     reply_id_field(reply, "last-delivered-id", group->last);
-    reply_read_and_lag(reply, stream, group);
+    reply_read_and_lag(cmd, stream, group);
     reply_field(reply, "pel-count", group->pending.count);
     reply_pending(reply, group, NULL, most);
     reply_bulk_text(reply, "consumers");
     reply_array(reply, group->consumers.count);
     for (uint32_t i = 0; i < group->consumers.count; i++) {
         const XConsumer *consumer = &group->consumers.items[i];
-        reply_map(reply, 4);
+        reply_map(reply, 4 + has_active);
         reply_bulk_text(reply, "name");
         reply_bulk(reply, blob_slice(consumer->name));
         reply_field(reply, "seen-time", (int64_t)consumer->seen_ms);
+        if (has_active) reply_field(reply, "active-time", xconsumer_active_ms(consumer));
         reply_field(reply, "pel-count", consumer->pending);
         reply_pending(reply, group, consumer, most);
     }
@@ -130,6 +142,13 @@ static void reply_end(Cmd *cmd, const char *name, const StreamEntry *entry)
     if (entry) reply_stream_entry(cmd, entry);
     else reply_null(cmd->reply);
 }
+
+/* Idempotent producers are not simulated, so every stream has the defaults and has seen none. */
+static const struct {
+    const char *name;
+    int64_t value;
+} producer_fields[] = {{"idmp-duration", 100}, {"idmp-maxsize", 100}, {"pids-tracked", 0},
+                       {"iids-tracked", 0},    {"iids-added", 0},     {"iids-duplicates", 0}};
 
 void cmd_xinfo_stream(Cmd *cmd)
 {
@@ -149,7 +168,9 @@ void cmd_xinfo_stream(Cmd *cmd)
     const StreamHistory *history = xstream_history(stream);
     const StreamEntry *first = xstream_first(stream);
     const XGroups *groups = xstream_groups(stream);
-    reply_map(reply, full ? 9 : 10);
+    uint32_t producers =
+        rule_on(cmd->rules, RULE_STREAMS_OF_REDIS) ? ARRAY_LENGTH(producer_fields) : 0;
+    reply_map(reply, (full ? 9 : 10) + producers);
     reply_field(reply, "length", xstream_count(stream));
     reply_field(reply, "radix-tree-keys", xstream_nodes(stream));
     reply_field(reply, "radix-tree-nodes", xstream_tree_nodes(stream));
@@ -157,6 +178,8 @@ void cmd_xinfo_stream(Cmd *cmd)
     reply_id_field(reply, "max-deleted-entry-id", history->max_deleted);
     reply_field(reply, "entries-added", (int64_t)history->added);
     reply_id_field(reply, "recorded-first-entry-id", first ? first->id : (StreamId){0});
+    for (uint32_t i = 0; i < producers; i++)
+        reply_field(reply, producer_fields[i].name, producer_fields[i].value);
     if (!full) {
         reply_field(reply, "groups", groups->count);
         reply_end(cmd, "first-entry", first);
@@ -168,5 +191,5 @@ void cmd_xinfo_stream(Cmd *cmd)
     reply_bulk_text(reply, "groups");
     reply_array(reply, groups->count);
     for (uint32_t i = 0; i < groups->count; i++)
-        reply_whole_group(reply, stream, &groups->items[i], (uint64_t)most);
+        reply_whole_group(cmd, stream, &groups->items[i], (uint64_t)most);
 }

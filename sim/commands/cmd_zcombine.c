@@ -45,7 +45,9 @@ static bool read_source(Cmd *cmd, Slice name, Source *source)
 static bool read_weights(Cmd *cmd, uint32_t at, Combination *combination)
 {
     for (uint32_t i = 0; i < combination->sources.count; i++) {
-        if (number_read_double(cmd->argv[at + i], &combination->sources.items[i].weight)) continue;
+        if (number_read_argument(cmd->argv[at + i], &combination->sources.items[i].weight,
+                                 cmd->rules))
+            continue;
         reply_error(cmd->reply, "ERR weight value is not a float");
         return false;
     }

@@ -33,7 +33,7 @@ static bool read_score_bound(Cmd *cmd, Slice text, ScoreBound *bound)
     bound->exclusive = text.size > 0 && text.chars[0] == '(';
     if (bound->exclusive) text = (Slice){text.chars + 1, text.size - 1};
     bound->score = 0;
-    if (text.size == 0 || number_read_double(text, &bound->score)) return true;
+    if (text.size == 0 || number_read_argument(text, &bound->score, cmd->rules)) return true;
     reply_error(cmd->reply, "ERR min or max is not a float");
     return false;
 }

@@ -28,7 +28,7 @@ void zset_reply_score(Cmd *cmd, double score)
 
 bool zset_read_score(Cmd *cmd, Slice text, double *score)
 {
-    if (number_read_double(text, score)) return true;
+    if (number_read_argument(text, score, cmd->rules)) return true;
     reply_error(cmd->reply, "ERR value is not a valid float");
     return false;
 }
@@ -183,17 +183,29 @@ void cmd_zmscore(Cmd *cmd)
     for (uint32_t i = 2; i < cmd->argc; i++) reply_score_of(cmd, key, cmd->argv[i]);
 }
 
+/* Only the arity of newer versions admits WITHSCORE. */
 void cmd_zrank(Cmd *cmd)
 {
-    bool wrong, reverse = slice_is(cmd->argv[0], "zrevrank");
+    bool wrong, reverse = slice_is(cmd->argv[0], "zrevrank"), with_score = cmd->argc == 4;
     uint32_t rank;
+    if (cmd->argc > 4) {
+        reply_error(cmd->reply, "ERR wrong number of arguments for '%s' command", cmd->row->name);
+        return;
+    }
+    if (with_score && !slice_is(cmd->argv[3], "withscore")) {
+        cmd_reply_syntax(cmd);
+        return;
+    }
     const Key *key = zset_find_key(cmd, cmd->argv[1], &wrong);
     if (wrong) return;
     if (!key || !zset_rank(key->value.u.zset, cmd->argv[2], &rank)) {
-        reply_null(cmd->reply);
+        if (with_score) reply_null_array(cmd->reply);
+        else reply_null(cmd->reply);
         return;
     }
+    if (with_score) reply_array(cmd->reply, 2);
     reply_integer(cmd->reply, reverse ? zset_count(key->value.u.zset) - 1 - rank : rank);
+    if (with_score) zset_reply_score(cmd, zset_at(key->value.u.zset, rank).score);
 }
 
 /* --- popping --- */

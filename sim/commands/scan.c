@@ -35,6 +35,7 @@ bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options)
         valid = digit <= 9 && cursor <= (UINT64_MAX - digit) / 10;
         cursor = cursor * 10 + digit;
     }
+    if (rule_on(cmd->rules, RULE_ARGUMENTS_FIRST) && (negative || text.size == 0)) valid = false;
     *options = (ScanOptions){.count = 10, .cursor = negative ? 0 - cursor : cursor};
     if (!valid) reply_error(cmd->reply, "ERR invalid cursor");
     return valid;
@@ -74,7 +75,12 @@ bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options)
             options->has_pattern = true;
             options->pattern = cmd->argv[i + 1];
         } else if (has_value && slice_is(cmd->argv[i], "type") && slice_is(cmd->argv[0], "scan")) {
-            read_type(cmd->argv[i + 1], options);
+            Slice type = cmd->argv[i + 1];
+            read_type(type, options);
+            if (options->type_is_unknown && rule_on(cmd->rules, RULE_ARGUMENTS_OF_VALKEY)) {
+                reply_error(cmd->reply, "ERR unknown type name '%.*s'", (int)type.size, type.chars);
+                return false;
+            }
         } else {
             cmd_reply_syntax(cmd);
             return false;

@@ -82,7 +82,7 @@ static void put_consumer(const XGroup *group, const XConsumer *consumer, RdbType
 {
     rdb_put_string(out, blob_slice(consumer->name));
     bytes_put_u64(out, consumer->seen_ms);
-    if (type >= RDB_STREAM_LISTPACKS_3) bytes_put_u64(out, consumer->seen_ms);
+    if (type >= RDB_STREAM_LISTPACKS_3) bytes_put_u64(out, (uint64_t)xconsumer_active_ms(consumer));
     rdb_put_length(out, consumer->pending);
     for (uint32_t i = 0; i < group->pending.count; i++)
         if (group->pending.items[i].consumer == consumer->number)
@@ -273,7 +273,7 @@ static void get_consumer(ByteReader *in, RdbType type, XGroup *group, Text *scra
 {
     Slice name = rdb_get_string(in, scratch);
     uint64_t seen_ms = bytes_get_u64(in);
-    if (type >= RDB_STREAM_LISTPACKS_3) bytes_get_u64(in); /* when it last got an entry */
+    int64_t active_ms = type >= RDB_STREAM_LISTPACKS_3 ? (int64_t)bytes_get_u64(in) : 0;
     uint64_t count = rdb_get_length(in);
     if (in->failed || xgroup_consumer(group, name)) {
         in->failed = true;
@@ -281,6 +281,7 @@ static void get_consumer(ByteReader *in, RdbType type, XGroup *group, Text *scra
     }
     XConsumer *consumer = xgroup_add_consumer(group, name, mem);
     consumer->seen_ms = seen_ms;
+    consumer->active_ms = active_ms;
     for (; count > 0 && !in->failed; count--) {
         XPending *pending = xgroup_pending(group, get_raw_id(in));
         if (in->failed || !pending || pending->consumer != 0) in->failed = true;

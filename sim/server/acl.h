@@ -67,5 +67,9 @@ bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice 
 /* *at: the argument that is refused. */
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
                      uint32_t *at, Mem *mem);
+/* Why a request is denied, in the words of the rule noperm-names-user. `object` is the key or channel, or NULL
+ * to conceal it. */
+void acl_append_denial(Text *out, const AclUser *user, const CommandRow *row, AclVerdict verdict,
+                       const Slice *object);
 
 #endif

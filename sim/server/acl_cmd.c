@@ -1,5 +1,6 @@
 /* acl_cmd.c -- ACL and its sub-commands, but for LOG (acl.h; redis-server 7.0: aclCommand). */
 #include "sim/commands/command_about.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
 #include <stdio.h>
@@ -178,6 +179,15 @@ void acl_deluser(Request *request)
 
 /* --- the rest --- */
 
+static void reply_denial(Reply *reply, const AclUser *user, const CommandRow *row,
+                         AclVerdict verdict, const Slice *object)
+{
+    Text text = {.mem = reply->out.mem};
+    acl_append_denial(&text, user, row, verdict, object);
+    reply_bulk(reply, (Slice){text_chars(&text), text.size});
+    text_deinit(&text);
+}
+
 void acl_dryrun(Request *request)
 {
     uint32_t at;
@@ -198,6 +208,8 @@ void acl_dryrun(Request *request)
     } else {
         AclVerdict verdict = acl_judge(user, row, argv, argc, &at, request->server->mem);
         if (verdict == ACL_OK) reply_status(reply, "OK");
+        else if (rule_on(request->env->rules, RULE_NOPERM_NAMES_USER))
+            reply_denial(reply, user, row, verdict, &argv[at]);
         else if (verdict == ACL_COMMAND)
             reply_bulk_format(reply, "This user has no permissions to run the '%s' command",
                               row->name);
@@ -234,9 +246,11 @@ void acl_genpass(Request *request)
 
 void acl_no_file(Request *request)
 {
+    const char *product = rule_on(request->env->rules, RULE_REPLIES_OF_VALKEY) ? "" : "Redis ";
     reply_error(&request->client->reply,
-                "ERR This Redis instance is not configured to use an ACL file. You may want to "
+                "ERR This %sinstance is not configured to use an ACL file. You may want to "
                 "specify users via the ACL SETUSER command and then issue a CONFIG REWRITE "
-                "(assuming you have a Redis configuration file set) in order to store users in the "
-                "Redis configuration.");
+                "(assuming you have a %sconfiguration file set) in order to store users in the "
+                "%sconfiguration.",
+                product, product, product);
 }

@@ -70,7 +70,7 @@ static bool scan_command(const Node *self, const Keyspace *keys, uint64_t now_ms
         Slice key = command->argv[at.items[i]];
         if (!found->any) {
             take_first(self, query, key, found);
-            fine = found->owner != NODE_NONE;
+            fine = found->owner != NODE_NONE || query->crossslot_first;
         } else if (!slice_equal(key, found->first)) {
             found->crossing = keyslot_of(key.size ? key.chars : "", key.size) != found->slot;
             found->several = true;
@@ -176,6 +176,8 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
         if (scan_command(self, current, now_ms, query, command, sharded, &found, mem)) continue;
         return answer(found.crossing ? REDIRECT_CROSSSLOT : REDIRECT_NOT_SERVED, &found, NODE_NONE);
     }
+    if (found.any && found.owner == NODE_NONE)
+        return answer(REDIRECT_NOT_SERVED, &found, NODE_NONE);
     if (query->is_queued) found.missing = 0;
     if (!found.any) return answer(REDIRECT_LOCAL, &found, self->self); /* row 4 */
     if (crosses && (found.migrating_to != NODE_NONE || found.importing_from != NODE_NONE))

@@ -34,7 +34,8 @@ typedef struct RedirectQuery {
     bool readonly; /* the client sent READONLY */
     bool
         is_queued; /* for a transaction, and only EXEC looks where the keys are: rule exec-finds-keys */
-    bool has_pubsub;    /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
+    bool has_pubsub;      /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
+    bool crossslot_first; /* CROSSSLOT is found before an unassigned slot: rule crossslot-first */
     bool knows_open;    /* a replica knows the open slots of its primary: rule setslot-replicated */
     bool has_databases; /* rule cluster-databases */
 } RedirectQuery;

@@ -127,6 +127,14 @@ static bool refuse_in_multi(Request *request)
     return true;
 }
 
+static void reject_naming_user(Request *request, AclVerdict verdict)
+{
+    Text text = {.mem = request->server->mem};
+    acl_append_denial(&text, request->client->user, request->row, verdict, NULL);
+    reject(request, "NOPERM %s", text_chars(&text));
+    text_deinit(&text);
+}
+
 static bool refuse_permission(Request *request)
 {
     static const char *const words[] = {"", "", "keys", "channels"};
@@ -137,7 +145,8 @@ static bool refuse_permission(Request *request)
         acl_judge(user, request->row, request->argv, request->argc, &at, request->server->mem);
     if (verdict == ACL_OK) return false;
     acl_log_denied(request, verdict, request->argv[at]);
-    if (verdict == ACL_COMMAND)
+    if (rule_on(request->env->rules, RULE_NOPERM_NAMES_USER)) reject_naming_user(request, verdict);
+    else if (verdict == ACL_COMMAND)
         reject(request, "NOPERM this user has no permissions to run the '%s' command",
                request->row->name);
     else
@@ -163,6 +172,7 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                                          multi_has(request->client, CF_PUBSUB) &&
                                          rule_on(request->env->rules, RULE_PUBSUB_ROUTES_EXEC),
                            .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES),
+                           .crossslot_first = rule_on(request->env->rules, RULE_CROSSSLOT_FIRST),
                            .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
     return redirect_decide(server->parts.node, server_keys(server, request->client),
                            request->now_ms, &query, server->mem);

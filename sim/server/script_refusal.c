@@ -61,16 +61,8 @@ const char *script_refusal_acl(const Request *request, AclVerdict verdict)
 {
     if (!rule_on(request->env->rules, RULE_NEWER_SCRIPTS)) return acl_refusal_of_7_0(verdict);
     Text *answer = empty_answer(request);
-    Blob user = scripting_caller(request->server)->user->name;
     text_append(answer, "ACL failure in script: ");
-    if (verdict == ACL_COMMAND)
-        text_append(answer, "User %.*s has no permissions to run the '%s' command", (int)user.size,
-                    user.chars, request->row->name);
-    else
-        text_append(answer, "No permissions to access %s",
-                    verdict == ACL_KEY       ? "a key"
-                    : verdict == ACL_CHANNEL ? "a channel"
-                                             : "database");
+    acl_append_denial(answer, scripting_caller(request->server)->user, request->row, verdict, NULL);
     return text_chars(answer);
 }
 

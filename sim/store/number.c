@@ -50,6 +50,13 @@ bool number_read_double(Slice text, double *value)
     return *end == '\0' && end != chars && !isnan(*value) && !beyond;
 }
 
+bool number_read_argument(Slice text, double *value, const Rules *rules)
+{
+    if (!number_read_double(text, value)) return false;
+    bool is_hexadecimal = memchr(text.chars, 'x', text.size) || memchr(text.chars, 'X', text.size);
+    return !is_hexadecimal || !rule_on(rules, RULE_ARGUMENTS_OF_VALKEY);
+}
+
 void number_append_double(Text *out, double value)
 {
     text_append(out, "%.17g", value); /* infinities come out as inf and -inf */

@@ -17,6 +17,8 @@ bool number_is_infinite(Slice text); /* "inf", "-infinity", ... in letters of ei
 
 /* A score: "1.5", "-inf", "+inf", "inf", "3e5". False for anything else, NaN included. */
 bool number_read_double(Slice text, double *value);
+/* The same in an argument of a server with these rules: Valkey reads no hexadecimal numbers. */
+bool number_read_argument(Slice text, double *value, const Rules *rules);
 /* As redis-server 7.0 prints a double (addReplyDouble): "%.17g", so 1.1 is 1.1000000000000001; inf,
  * -inf. */
 void number_append_double(Text *out, double value);

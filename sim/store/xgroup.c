@@ -154,6 +154,9 @@ void xgroup_remove_pending(XGroup *group, XPending *pending)
 
 /* --- copies --- */
 
+/* A bit in the time at which a consumer was seen: its active time follows. Images of Redis 7.0 have none. */
+#define HAS_ACTIVE_TIME (UINT64_C(1) << 63)
+
 void xgroups_write(const XGroups *groups, ByteWriter *out)
 {
     bytes_put_varint(out, groups->count);
@@ -166,7 +169,9 @@ void xgroups_write(const XGroups *groups, ByteWriter *out)
         for (uint32_t k = 0; k < group->consumers.count; k++) {
             const XConsumer *consumer = &group->consumers.items[k];
             bytes_put_text(out, consumer->name.chars, consumer->name.size);
-            bytes_put_varint(out, consumer->seen_ms);
+            uint64_t seen_ms = consumer->seen_ms & ~HAS_ACTIVE_TIME;
+            bytes_put_varint(out, seen_ms | (consumer->active_ms != 0 ? HAS_ACTIVE_TIME : 0));
+            if (consumer->active_ms != 0) bytes_put_varint(out, (uint64_t)consumer->active_ms);
         }
         bytes_put_varint(out, group->pending.count);
         for (uint32_t k = 0; k < group->pending.count; k++) {
@@ -195,8 +200,12 @@ static void read_group(ByteReader *in, XGroup *group, Mem *mem)
     for (uint64_t count = bytes_get_varint(in); count > 0 && !in->failed; count--) {
         Slice name = get_name(in);
         uint64_t seen_ms = bytes_get_varint(in);
+        int64_t active_ms = seen_ms & HAS_ACTIVE_TIME ? (int64_t)bytes_get_varint(in) : 0;
         if (xgroup_consumer(group, name)) in->failed = true;
-        if (!in->failed) xgroup_add_consumer(group, name, mem)->seen_ms = seen_ms;
+        if (in->failed) return;
+        XConsumer *consumer = xgroup_add_consumer(group, name, mem);
+        consumer->seen_ms = seen_ms & ~HAS_ACTIVE_TIME;
+        consumer->active_ms = active_ms;
     }
     for (uint64_t count = bytes_get_varint(in); count > 0 && !in->failed; count--) {
         StreamId id = xstream_id_read(in);

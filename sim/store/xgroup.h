@@ -12,8 +12,14 @@ typedef struct XConsumer {
     uint32_t number; /* from 1: pending entries name it */
     uint32_t pending;
     uint64_t seen_ms;
+    int64_t active_ms; /* when it last got an entry; -1: never; 0: Redis 7.0 has not recorded it */
     Blob name;
 } XConsumer;
+
+static inline int64_t xconsumer_active_ms(const XConsumer *consumer)
+{
+    return consumer->active_ms != 0 ? consumer->active_ms : (int64_t)consumer->seen_ms;
+}
 
 typedef struct XPending {
     StreamId id;
