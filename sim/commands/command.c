@@ -250,6 +250,7 @@ bool command_keys(const CommandRow *row, const Slice *argv, uint32_t argc, KeyPo
 
 bool command_has_keys(const CommandRow *row)
 {
-    if (row->flags & CF_SHARDED) return false; /* channels are no keys */
+    if (row->flags & CF_SHARDED) return false;              /* channels are no keys */
+    if (command_is(row, COMMAND_CLUSTERSCAN)) return false; /* its cursor is only routed like one */
     return row->first > 0 || (row->flags & CF_MOVABLE);
 }

@@ -52,6 +52,8 @@ static void append_value(const Request *request, uint32_t setting, Text *out)
         text_append(out, "%s", value);
     } else if (strcmp(setting_at(setting)->name, "port") == 0) {
         text_append(out, "%u", server->addrs[server->parts.listens].port);
+    } else if (strcmp(setting_at(setting)->name, SLOT_STATS_DIRECTIVE) == 0) {
+        slotusage_append_config(server, out);
     } else if (strcmp(setting_at(setting)->name, "notify-keyspace-events") == 0) {
         events_append_letters(events_read(kept), out);
     } else {
@@ -183,6 +185,9 @@ static bool take_text(Request *request, uint32_t setting, uint32_t at, const cha
     Error err = {{0}};
     Slice name = slice_of(slice_is(request->argv[at], row->old_name) ? row->old_name : row->name);
     if (!setting_check(row, value, &err)) return failed(request, name, err.text);
+    if (strcmp(row->name, SLOT_STATS_DIRECTIVE) == 0 &&
+        !slotusage_can_enable(request, slice_of(value)))
+        return failed(request, name, "memory tracking cannot be enabled at runtime");
     if (!setting_is_possible(setting, value))
         return failed(request, name, "this feature is not simulated by Slotscope");
     if (obeyed(setting_at(setting)->name, &index) &&
@@ -285,6 +290,7 @@ static void on_settings(Server *server)
 {
     notify_on_config(server);
     tracking_on_config(server);
+    slotusage_on_config(server);
     configure_keyspaces(server);
     server->tracks_latency = slice_is(configure_kept(server, "latency-tracking"), "yes");
 }
@@ -398,6 +404,7 @@ void config_resetstat(Request *request)
     field_expiry_reset_stats(server);
     repl_reset_stats(server->parts.repl);
     callstats_clear(&server->callstats, server->mem);
+    slotusage_reset(server);
     array_clear(&server->errors.words);
     server->errors.total = 0;
     server->usage.in = server->usage.out = server->usage.reads = server->usage.writes = 0;

@@ -20,7 +20,8 @@ uint64_t memory_startup(const Server *server)
 
 uint64_t memory_used(const Server *server)
 {
-    return memory_startup(server) + repl_backlog_used(server->parts.repl) + memory_data(server);
+    return memory_startup(server) + repl_backlog_used(server->parts.repl) + server->link_memory +
+           memory_data(server);
 }
 
 uint64_t server_memory(const Server *server)
