@@ -5,6 +5,7 @@
  *
  * In Redis the main connection is a replica from the start, and the channel names it. In Valkey the main connection
  * remains a plain client, and later sends a second PSYNC that names the channel. */
+#include "sim/cluster/logevent.h"
 #include "sim/repl/repl_state.h"
 
 static Attached *find_client(Repl *repl, uint32_t client)
@@ -23,6 +24,7 @@ bool channel_is_agreed(const Repl *repl, const Attached *attached, const NodeEnv
 
 void channel_offer(Repl *repl, Attached *attached, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_CHANNEL_OFFERED, .addr = attached->addr);
     attached->since_s = repl_now_s(env);
     if (attached->channel == CHANNEL_REDIS) {
         repl->stats.full++;
@@ -49,6 +51,8 @@ void channel_on_request(Repl *repl, Attached *channel, const ReplMsg *msg, NodeE
 
 void channel_on_fork(Repl *repl, Attached *channel, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_CHANNEL_OFFSET_SENT, .addr = channel->addr,
+              .numbers = {(int64_t)channel->sent, channel->client});
     if (channel->channel != CHANNEL_REDIS) return;
     Attached *main_link = find_client(repl, channel->main_client);
     channel->is_claimed = true;

@@ -7,6 +7,7 @@
  *     channel:           connect, CONF -> CONF_OK, PSYNC -> FULLRESYNC, RDB ...          close
  *
  * Simplified: the replica starts to load only when the main connection has its CONTINUE, too. */
+#include "sim/cluster/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/repl/repl_state.h"
 
@@ -78,7 +79,10 @@ static void buffer_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     ReplMsg copy = *msg;
     copy.content = blob_copy(env->mem, blob_slice(msg->content));
     array_push(env->mem, &repl->channel.buffer, copy);
+    bool was_full = unread(repl) > 0;
     repl->channel.bytes += msg->stream;
+    if (!was_full && unread(repl) > 0)
+        LOG_EVENT(env, LOG_CHANNEL_BUFFER_FULL, .numbers = {(int64_t)limit_of(repl)});
     if (repl_buffer_size(repl) > repl->buffer_peak) repl->buffer_peak = repl_buffer_size(repl);
 }
 
@@ -98,6 +102,8 @@ void channel_free(Repl *repl, Mem *mem)
 
 bool channel_finish(Repl *repl, NodeEnv *env)
 {
+    if (repl->channel.kind == CHANNEL_NONE) return true;
+    LOG_EVENT(env, LOG_CHANNEL_BUFFER_APPLIED);
     bool is_connected = !repl->channel.is_main_closed;
     close_channel(repl, env);
     for (uint32_t i = 0; i < repl->channel.buffer.count; i++)
@@ -110,6 +116,7 @@ bool channel_finish(Repl *repl, NodeEnv *env)
 
 void channel_begin(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_CHANNEL_BEGUN);
     repl->step = FOLLOW_CHANNEL;
     repl->channel = (RdbChannel){.kind = msg->channel,
                                  .link = LINK_NONE,
@@ -129,6 +136,7 @@ void channel_on_link_up(Repl *repl, NodeEnv *env)
 void channel_stop(Repl *repl, NodeEnv *env)
 {
     if (repl->channel.kind == CHANNEL_NONE) return;
+    LOG_EVENT(env, LOG_CHANNEL_ABORTED);
     close_channel(repl, env);
     channel_free(repl, env->mem);
 }
@@ -136,6 +144,7 @@ void channel_stop(Repl *repl, NodeEnv *env)
 static void retry(Repl *repl, NodeEnv *env)
 {
     bool was_transferring = repl->state == REPL_SYNC;
+    if (was_transferring) LOG_EVENT(env, LOG_TRANSFER_FAILED);
     follow_give_up(repl, env);
     if (was_transferring) follow_connect(repl, env);
 }
@@ -169,6 +178,8 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     follow_on_fullresync(repl, msg);
     if (repl->channel.kind != CHANNEL_VALKEY) return;
+    LOG_EVENT(env, LOG_CHANNEL_PSYNC_TRIED, .texts = {repl_history_text(&msg->history).chars},
+              .numbers = {(int64_t)msg->offset + 1});
     ReplMsg psync = {.kind = REPLMSG_PSYNC,
                      .history = msg->history,
                      .offset = msg->offset + 1,
@@ -207,6 +218,7 @@ void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         repl->stats.received += msg->bytes;
         buffer_stream(repl, msg, env);
     } else if (msg->kind == REPLMSG_CONTINUE) {
+        LOG_EVENT(env, LOG_CHANNEL_CONTINUED);
         repl->channel.has_stream = true;
         close_if_complete(repl, env);
         follow_open_if_due(repl, env);

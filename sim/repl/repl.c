@@ -2,6 +2,7 @@
  * §10).
  *
  * Redis: replication.c, whose function names are cited. */
+#include "sim/cluster/logevent.h"
 #include "sim/repl/repl_state.h"
 #include "sim/store/journal.h"
 #include "sim/store/select.h"
@@ -192,7 +193,7 @@ void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_pri
 
 /* replicationSetMaster: own replicas stay, in the hope that they can go on with the same history.
  */
-void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
+static void follow(Repl *repl, NodeId primary, AddrId addr, bool keeps_history, NodeEnv *env)
 {
     SIM_ASSERT(primary != NODE_NONE);
     if (repl->primary == NODE_NONE) { /* replicationCacheMasterUsingMyself */
@@ -203,21 +204,28 @@ void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
     } else {
         follow_stop(repl, env);
     }
+    bool was_primary = repl->primary == NODE_NONE;
     repl->primary = primary;
+    repl_log_role(repl, env);
+    if (was_primary && keeps_history) LOG_EVENT(env, LOG_OWN_HISTORY_CACHED);
     repl->primary_addr = addr;
     repl->was_copy_refused = false;
     repl->attempts = 0;
     repl->state = REPL_CONNECT;
+    if (!keeps_history) repl->cached = false;
     follow_connect(repl, env);
     repl_note_changes(repl, env);
+}
+
+void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
+{
+    follow(repl, primary, addr, true, env);
 }
 
 void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
 {
     bool is_current = repl->primary == NODE_NONE || repl->state == REPL_CONNECTED;
-    repl_follow(repl, primary, addr, env);
-    if (is_current) repl->cached = false;
-    repl_note_changes(repl, env);
+    follow(repl, primary, addr, !is_current, env);
 }
 
 /* replicationUnsetMaster: the siblings and the old primary can continue from the present offset by
@@ -225,14 +233,18 @@ void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
 void repl_promote(Repl *repl, NodeEnv *env)
 {
     if (repl->primary == NODE_NONE) return;
-    follow_stop(repl, env);
-    repl->cached = false;
     repl->primary = NODE_NONE;
+    repl_log_role(repl, env);
+    follow_stop(repl, env);
+    if (repl->cached) LOG_EVENT(env, LOG_CACHED_DISCARDED);
+    repl->cached = false;
     repl->primary_addr = ADDR_NONE;
     repl->state = REPL_NONE;
     repl->id2 = repl->id;
     repl->id2_end = repl->offset + 1;
     repl->id = repl_draw_id(env);
+    LOG_EVENT(env, LOG_SECOND_ID_SET, .numbers = {(int64_t)repl->id2_end},
+              .texts = {repl_history_text(&repl->id2).chars, repl_history_text(&repl->id).chars});
     repl->is_selected = false;
     primary_disconnect_all(repl, env);
     repl->no_replicas_since_s = repl_now_s(env);

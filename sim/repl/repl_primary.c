@@ -3,6 +3,7 @@
  *
  * A replica can be followed too, by the replicas it had before it was demoted: it passes on what it
  * receives. */
+#include "sim/cluster/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/repl_state.h"
@@ -57,6 +58,8 @@ void primary_begin_history(Repl *repl, NodeEnv *env)
     repl->id2 = (ReplHistory){{0}};
     repl->id2_end = 0;
     primary_create_backlog(repl, env->mem);
+    LOG_EVENT(env, LOG_BACKLOG_CREATED,
+              .texts = {repl_history_text(&repl->id).chars, repl_history_text(&repl->id2).chars});
 }
 
 void primary_drop_backlog(Repl *repl)
@@ -126,6 +129,7 @@ bool repl_has_unsent(const Repl *repl)
 
 static void remove_attached(Repl *repl, uint32_t index, NodeEnv *env)
 {
+    repl_log_lost_replica(&repl->attached.items[index], env);
     slow_drop(&repl->attached.items[index], env->mem);
     bool was_replica = repl->attached.items[index].phase != ATTACH_HANDSHAKE;
     blob_free(env->mem, &repl->attached.items[index].held.content);
@@ -162,6 +166,7 @@ void repl_drop_replica(Repl *repl, LinkId link, NodeEnv *env)
 {
     const Attached *attached = find(repl, link);
     SIM_ASSERT(attached);
+    LOG_EVENT(env, LOG_REPLICA_OVER_LIMIT, .addr = attached->addr);
     primary_disconnect(repl, (uint32_t)(attached - repl->attached.items), env);
 }
 
@@ -217,16 +222,20 @@ static void on_psync(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv
         repl_send(repl, attached->link, (ReplMsg){.kind = REPLMSG_NOLINK}, env);
         return;
     }
+    LOG_EVENT(env, LOG_SYNC_ASKED, .addr = attached->addr);
     if (attached->is_rdb_channel) {
         channel_on_request(repl, attached, msg, env);
         return;
     }
     if (!primary_can_continue(repl, &msg->history, msg->offset)) {
+        repl_log_refusal(repl, attached, msg, env);
         repl->stats.partial_err += !repl_no_id(&msg->history);
         begin_full_sync(repl, attached, env);
         return;
     }
     repl->stats.partial_ok++;
+    LOG_EVENT(env, LOG_PSYNC_ACCEPTED, .addr = attached->addr,
+              .numbers = {(int64_t)(repl->offset + 1 - msg->offset), (int64_t)msg->offset});
     attached->phase = channel_claim(repl, msg->client) ? ATTACH_BUFFERING : ATTACH_ONLINE;
     attached->since_s = repl_now_s(env);
     attached->sent = msg->offset - 1;
@@ -248,6 +257,7 @@ static void on_ack(Repl *repl, Attached *attached, const ReplMsg *msg, NodeEnv *
     if (msg->offset > attached->acked) attached->acked = msg->offset;
     if (msg->fsynced > attached->fsynced) attached->fsynced = msg->fsynced;
     if (before == ATTACH_ONLINE) return;
+    LOG_EVENT(env, LOG_REPLICA_ONLINE, .addr = attached->addr);
     bool pings = before != ATTACH_BUFFERING && repl->offset == 0 && repl->primary == NODE_NONE;
     if (pings && rule_on(env->rules, RULE_FIRST_ACK_PINGS))
         primary_append(repl, REPL_PING_BYTES, (Slice){0}, env);
@@ -358,6 +368,7 @@ static void expire_backlog(Repl *repl, NodeEnv *env)
     repl->id2 = (ReplHistory){{0}};
     repl->id2_end = 0;
     primary_drop_backlog(repl);
+    LOG_EVENT(env, LOG_BACKLOG_FREED, .numbers = {repl->cfg.repl_backlog_ttl_s});
 }
 
 void primary_cron(Repl *repl, NodeEnv *env)
@@ -369,7 +380,12 @@ void primary_cron(Repl *repl, NodeEnv *env)
         repl_send(repl, attached->link, (ReplMsg){.kind = REPLMSG_NEWLINE}, env);
     }
     for (uint32_t i = repl->attached.count; i-- > 0;) {
-        if (is_silent(repl, &repl->attached.items[i], env)) primary_disconnect(repl, i, env);
+        const Attached *attached = &repl->attached.items[i];
+        if (!is_silent(repl, attached, env)) continue;
+        if (attached->phase != ATTACH_HANDSHAKE)
+            LOG_EVENT(env, LOG_REPLICA_TIMEOUT, .addr = attached->addr,
+                      .texts = {attached->phase == ATTACH_ONLINE ? "streaming" : "full"});
+        primary_disconnect(repl, i, env);
     }
     expire_backlog(repl, env);
     sync_start_if_due(repl, env);

@@ -6,6 +6,7 @@
  *
  * Whatever fails before CONNECTED leads back to CONNECT, and the next attempt is made by the cron
  * of each second; an established link that breaks is opened again at once. */
+#include "sim/cluster/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
@@ -14,8 +15,9 @@
 #include "sim/store/journal.h"
 #include "sim/trace/record.h"
 
-void follow_connect(Repl *repl, NodeEnv *env)
+static void open_link(Repl *repl, LogEvent event, NodeEnv *env)
 {
+    LOG_EVENT(env, event, .addr = repl->primary_addr);
     SIM_ASSERT(repl->state == REPL_CONNECT && repl->link == LINK_NONE);
     repl->state = REPL_CONNECTING;
     repl->step = FOLLOW_CONNECT;
@@ -25,9 +27,15 @@ void follow_connect(Repl *repl, NodeEnv *env)
     repl_wish(repl, (ReplWish){.kind = REPL_WISH_OPEN, .addr = repl->primary_addr}, env);
 }
 
+void follow_connect(Repl *repl, NodeEnv *env)
+{
+    open_link(repl, LOG_SYNC_CONNECTING, env);
+}
+
 /* replicationCacheMaster: what was processed so far can be continued. */
 static void lose_primary(Repl *repl, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_PRIMARY_LOST);
     repl->cached = true;
     repl->cached_id = repl->source_id;
     repl->cached_offset = repl->offset;
@@ -69,6 +77,7 @@ void follow_give_up(Repl *repl, NodeEnv *env)
 
 void follow_on_link_up(Repl *repl, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_SYNC_CONNECTED);
     repl->step = FOLLOW_PONG;
     repl->last_io_s = repl_now_s(env);
     repl_send(repl, repl->link, (ReplMsg){.kind = REPLMSG_PING, .addr = repl->addr}, env);
@@ -77,11 +86,12 @@ void follow_on_link_up(Repl *repl, NodeEnv *env)
 void follow_on_link_down(Repl *repl, NodeEnv *env)
 {
     bool was_connected = repl->state == REPL_CONNECTED;
+    repl_log_link_down(repl, env);
     if (was_connected) lose_primary(repl, env);
     follow_drop_copy(repl, env->mem);
     repl->link = LINK_NONE;
     repl->state = REPL_CONNECT;
-    if (was_connected) follow_connect(repl, env);
+    if (was_connected) open_link(repl, LOG_SYNC_RECONNECTING, env);
 }
 
 void repl_drop_primary(Repl *repl, NodeEnv *env)
@@ -89,7 +99,7 @@ void repl_drop_primary(Repl *repl, NodeEnv *env)
     if (repl->state != REPL_CONNECTED) return;
     follow_stop(repl, env);
     repl->state = REPL_CONNECT;
-    follow_connect(repl, env);
+    open_link(repl, LOG_SYNC_RECONNECTING, env);
     repl_note_changes(repl, env);
 }
 
@@ -111,6 +121,8 @@ static void ask_psync(Repl *repl, NodeEnv *env)
         msg.history = repl->cached_id;
         msg.offset = repl->cached_offset + 1;
     }
+    LOG_EVENT(env, repl->cached ? LOG_PSYNC_TRIED : LOG_PSYNC_IMPOSSIBLE,
+              .texts = {repl_history_text(&msg.history).chars}, .numbers = {(int64_t)msg.offset});
     repl->step = FOLLOW_PSYNC;
     repl_send(repl, repl->link, msg, env);
 }
@@ -128,7 +140,9 @@ static void note_synced(const Repl *repl, bool full, NodeEnv *env)
 static void on_continue(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     SIM_ASSERT(repl->cached);
+    LOG_EVENT(env, LOG_PSYNC_SUCCEEDED);
     if (!repl_same_id(&msg->history, &repl->cached_id)) {
+        LOG_EVENT(env, LOG_PRIMARY_ID_CHANGED, .texts = {repl_history_text(&msg->history).chars});
         repl->id2 = repl->cached_id;
         repl->id2_end = repl->offset + 1;
         repl->id = msg->history;
@@ -141,6 +155,7 @@ static void on_continue(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl->down_since_s = 0;
     repl->up_since_s = repl_now_s(env);
     if (!repl->has_backlog) primary_create_backlog(repl, env->mem);
+    LOG_EVENT(env, LOG_PSYNC_FINISHED);
     note_synced(repl, false, env);
 }
 
@@ -191,6 +206,7 @@ static void take_history(Repl *repl, NodeEnv *env)
 
 static void log_line(const char *text, NodeEnv *env)
 {
+    SERVER_LOG(env, LL_WARNING, "%s", text);
     effect_note(env, TRACE_LOGGED)->u.LOGGED.text = trace_text(text);
 }
 
@@ -214,6 +230,7 @@ static bool can_write(Repl *repl, NodeEnv *env)
  * offset 0. */
 void follow_attach_anew(Repl *repl, NodeEnv *env)
 {
+    if (repl->cached) LOG_EVENT(env, LOG_CACHED_DISCARDED);
     repl->cached = false;
     primary_disconnect_all(repl, env);
 }
@@ -251,6 +268,7 @@ static void open_copy(Repl *repl, NodeEnv *env)
     follow_attach_anew(repl, env);
     if (repl->disk && repl->loading == REPL_LOADS_NOTHING)
         keep_rdb(repl, blob_slice(repl->copy), repl->copy_data, env);
+    LOG_EVENT(env, LOG_SYNC_LOADING);
     if (!rdb_version_reads(rdb_version_of(env->rules), repl->sync_version)) {
         refuse_copy(repl, env);
         return;
@@ -304,6 +322,7 @@ void repl_load_copy(Repl *repl, NodeEnv *env)
     follow_drop_copy(repl, env->mem);
     repl->is_replaced = true;
     take_history(repl, env);
+    LOG_EVENT(env, LOG_SYNC_FINISHED);
     note_synced(repl, true, env);
     if (channel_finish(repl, env)) send_ack(repl, repl->offset, env);
     else follow_on_link_down(repl, env);
@@ -321,6 +340,7 @@ void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica
     if (replica->keys) image_save(replica->keys, &image);
     replica->primary = identity;
     replica->primary_addr = primary->addr;
+    repl_log_role(replica, env);
     replica->link = replica_end;
     replica->last_io_s = repl_now_s(env);
     replica->sync_id = primary->id;
@@ -349,6 +369,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     switch (msg->kind) {
     case REPLMSG_PONG:
         if (!connecting || repl->step != FOLLOW_PONG) return;
+        LOG_EVENT(env, LOG_SYNC_PONG);
         repl->step = FOLLOW_CONF;
         repl_send(repl, repl->link, follow_conf(repl, env), env);
         return;
@@ -359,13 +380,17 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         if (connecting && repl->step == FOLLOW_PSYNC) on_continue(repl, msg, env);
         return;
     case REPLMSG_FULLRESYNC:
-        if (connecting && repl->step == FOLLOW_PSYNC) follow_on_fullresync(repl, msg);
+        if (!connecting || repl->step != FOLLOW_PSYNC) return;
+        LOG_EVENT(env, LOG_FULL_SYNC_BEGUN, .texts = {repl_history_text(&msg->history).chars},
+                  .numbers = {(int64_t)msg->offset});
+        follow_on_fullresync(repl, msg);
         return;
     case REPLMSG_USE_CHANNEL:
         if (connecting && repl->step == FOLLOW_PSYNC) channel_begin(repl, msg, env);
         return;
     case REPLMSG_NOLINK:
     case REPLMSG_NOAUTH:
+        if (connecting && msg->kind == REPLMSG_NOLINK) LOG_EVENT(env, LOG_PSYNC_LATER);
         if (connecting) follow_give_up(repl, env);
         return;
     case REPLMSG_RDB:
@@ -406,10 +431,11 @@ void follow_cron(Repl *repl, NodeEnv *env)
         return;
     }
     bool silent = clock_since(repl_now_s(env), repl->last_io_s) > repl->cfg.repl_timeout_s;
+    if (silent) repl_log_timeout(repl, env);
     if (silent && repl->state == REPL_CONNECTED) {
         follow_stop(repl, env);
         repl->state = REPL_CONNECT;
-        follow_connect(repl, env);
+        open_link(repl, LOG_SYNC_RECONNECTING, env);
     } else if (silent && repl->state != REPL_CONNECT) {
         follow_give_up(repl, env);
     }

@@ -272,6 +272,18 @@ void follow_cron(Repl *repl, NodeEnv *env);
 void repl_new_primary_client(Repl *repl, const NodeEnv *env); /* replicationCreateMasterClient */
 void repl_hold_message(Attached *attached, const ReplMsg *msg, Mem *mem);
 
+/* repl_log.c */
+typedef struct HistoryText {
+    char chars[REPL_ID_SIZE + 1];
+} HistoryText;
+HistoryText repl_history_text(const ReplHistory *id);
+void repl_log_refusal(const Repl *repl, const Attached *attached, const ReplMsg *psync,
+                      const NodeEnv *env); /* why it cannot continue */
+void repl_log_lost_replica(const Attached *attached, const NodeEnv *env);
+void repl_log_timeout(const Repl *repl, const NodeEnv *env);   /* of the link to the primary */
+void repl_log_link_down(const Repl *repl, const NodeEnv *env); /* before it was established */
+void repl_log_role(const Repl *repl, const NodeEnv *env);      /* the letter in each line */
+
 /* repl_msg.c */
 uint32_t replmsg_wire_bytes(const ReplMsg *msg);
 uint32_t replmsg_clamp(uint64_t bytes); /* at most 4 GB count on the wire */

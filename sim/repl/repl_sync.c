@@ -5,6 +5,7 @@
  *
  * A child process makes the copy, and a server has one child at a time: nothing starts while BGSAVE
  * or a rewrite of the append-only file runs. */
+#include "sim/cluster/logevent.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
@@ -94,6 +95,8 @@ static void start(Repl *repl, bool channels, NodeEnv *env)
         repl->wants_save = true;
         return;
     }
+    LOG_EVENT(env, LOG_SYNC_BGSAVE,
+              .texts = {"replicas sockets", channels ? "dual-channel" : "normal sync"});
     ByteWriter image = {.mem = env->mem};
     if (repl->keys) {
         image_save(repl->keys, &image);
@@ -161,6 +164,7 @@ void sync_ask(Repl *repl, Attached *attached, NodeEnv *env)
     }
     if (!repl->cfg.repl_diskless || repl->cfg.repl_diskless_delay_s == 0)
         sync_start_if_due(repl, env);
+    else LOG_EVENT(env, LOG_SYNC_DELAYED);
 }
 
 /* --- by way of the disk --- */
@@ -172,6 +176,7 @@ bool repl_wants_save(const Repl *repl)
 
 void repl_save_began(Repl *repl, NodeEnv *env)
 {
+    LOG_EVENT(env, LOG_SYNC_BGSAVE, .texts = {"disk", "normal sync"});
     repl->wants_save = false;
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         Attached *attached = &repl->attached.items[i];

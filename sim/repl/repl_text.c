@@ -13,8 +13,7 @@ static void append_ip(const AddrState *addrs, AddrId addr, Text *out)
 
 static void append_hex(const ReplHistory *id, Text *out)
 {
-    for (uint32_t i = 0; i < ARRAY_LENGTH(id->words); i++)
-        text_append(out, "%08" PRIx32, id->words[i]);
+    text_append(out, "%s", repl_history_text(id).chars);
 }
 
 void repl_append_id(const Repl *repl, Text *out)
