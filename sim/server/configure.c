@@ -408,7 +408,7 @@ void config_resetstat(Request *request)
     array_clear(&server->errors.words);
     server->errors.total = 0;
     server->usage.in = server->usage.out = server->usage.reads = server->usage.writes = 0;
-    server->usage.memory_peak = 0;
+    server->usage.slots_in = server->usage.slots_out = server->usage.memory_peak = 0;
     reply_status(&request->client->reply, "OK");
 }
 

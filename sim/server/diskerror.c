@@ -52,7 +52,8 @@ bool diskerror_refuses(Request *request, const char **why)
 {
     Server *server = request->server;
     *why = diskerror_misconf(server);
-    if (!*why || request->client != server->primary) return *why != NULL;
+    bool must_obey = request->client == server->primary || request->client->imports;
+    if (!*why || !must_obey) return *why != NULL;
     bool is_ping = command_is(request->row, COMMAND_PING);
     if (is_ping || is_yes(server, "replica-ignore-disk-write-errors")) return false;
     if (server->exit == SERVER_STAYS)

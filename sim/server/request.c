@@ -251,9 +251,9 @@ static bool refuse_disk(Request *request)
 {
     const char *why;
     if (!writes(request) && !command_is(request->row, COMMAND_PING)) return false;
-    if (request->client->imports) return false;
     if (!diskerror_refuses(request, &why)) return false;
-    if (request->client != request->server->primary) reject(request, "%s", why + 1);
+    if (request->client != request->server->primary && !request->client->imports)
+        reject(request, "%s", why + 1);
     return true;
 }
 
