@@ -44,11 +44,11 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
 {
     const Peer *peer = &self->peers[sender];
     NodeId primary = peer_known(self, msg->replica_of) ? msg->replica_of : NODE_NONE;
-    bool is_new = primary != NODE_NONE && peer->primary != primary, has_passed = false;
+    bool is_new = primary != NODE_NONE && peer->primary != primary;
     if (peer->flags & FLAG_PRIMARY) decisionlog_demotion(self, msg, env);
     if (is_new && peer->flags & FLAG_PRIMARY) {
         if (!rule_on(env->rules, RULE_STALE_DEMOTION_DROPPED))
-            has_passed = slots_on_demotion(self, sender, primary, msg->config_epoch, env);
+            slots_on_demotion(self, sender, primary, msg->config_epoch, env);
         else if (shard_is_same(self, sender, primary) &&
                  !demote_in_shard(self, sender, primary, msg->config_epoch, env))
             return false;
@@ -56,8 +56,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     peer_make_replica(self, sender, primary, env);
     if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
     /* This compares the shard IDs from before the change, so it comes first. */
-    if (has_passed || (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)))
-        slots_follow_chain(self, env);
+    if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);
     if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
         shard_hear(self, sender, shard_of(self, primary), env);
     if (!rule_on(env->rules, RULE_VOTER_UPDATES)) slots_on_header(self, sender, msg, env);

@@ -1,6 +1,7 @@
 /* data.c -- the data side's part of a turn: what the node wishes of it, and what it wishes of the
  * network. */
 #include "sim/config/rule.h"
+#include "sim/server/persist.h"
 #include "sim/server/slotkeys.h"
 #include "sim/trace/record.h"
 #include "sim/world/watch.h"
@@ -71,7 +72,10 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
         break;
     case EFFECT_PROMOTED:
     case EFFECT_REPL_STOP: repl_promote(host->repl, &env); break;
-    case EFFECT_FLUSH: repl_flush(host->repl); break;
+    case EFFECT_FLUSH:
+        repl_flush(host->repl);
+        if (rule_on(env.rules, RULE_RESET_SAVES_RDB)) persist_on_flushall(host->server, &env);
+        break;
     case EFFECT_PAUSE_WRITES:
         repl_pause_writes(host->repl, effect->u.until_ms, &env);
         server_pause_writes(host->server, effect->u.until_ms, &env);

@@ -68,6 +68,7 @@ void follower_close(Follower *follower)
 {
     keep_checkpoints(follower, 0);
     array_deinit(NULL, &follower->checkpoints);
+    text_deinit(&follower->logs);
     virtual_close(&follower->cluster);
 }
 
@@ -132,6 +133,8 @@ bool follower_search(Follower *follower, const Story *story, uint32_t count, uin
         if (found || follower->checkpoints.count - 1 < furthest) continue;
         text_clear(why);
         text_append(why, "%s", text_chars(&latest));
+        text_clear(&follower->logs);
+        virtual_logs(&follower->cluster, &follower->logs);
     }
     follower->cluster.side.jitter_ms = 0;
     text_deinit(&latest);

@@ -182,6 +182,7 @@ typedef struct Virtual {
 /* The cluster of a story, all processes just started. `chance` gives other random numbers. */
 void virtual_open(Virtual *cluster, const Story *story, uint64_t chance);
 void virtual_close(Virtual *cluster);
+void virtual_logs(const Virtual *cluster, Text *out); /* each line after its node, in lower case */
 /* Runs until the state is worth reading again, and returns the ms that passed: until a node changes
  * its view of the cluster, or else for about as long as the state has been the same (`quiet_ms`). */
 uint32_t virtual_run_to_change(Virtual *cluster, uint32_t quiet_ms);
@@ -200,6 +201,7 @@ typedef struct Follower {
     Virtual cluster;
     ARRAY_OF(Checkpoint) checkpoints; /* by step */
     uint32_t attempts;
+    Text logs; /* of the run whose difference the last search reported */
 } Follower;
 
 void follower_open(Follower *follower, const Story *story);

@@ -3,6 +3,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/world/gate.h"
+#include "sim/world/logs.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -206,6 +207,7 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
     config.sim.trace_level = 0;
     configure(story, &config.node);
     cluster->fixture = fixture_open(&config);
+    sim_keep_logs(cluster->fixture.sim, NULL);
     sim_gate_listen(cluster->fixture.sim, false);
     for (uint32_t i = 0; i < nodes; i++) {
         Command add = {.kind = CMD_HOST_ADD, .host = HOST_NONE};
@@ -232,6 +234,18 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
 void virtual_close(Virtual *cluster)
 {
     if (cluster->fixture.sim) fixture_close(&cluster->fixture);
+}
+
+void virtual_logs(const Virtual *cluster, Text *out)
+{
+    for (HostId host = 0; host < cluster->side.nodes; host++) {
+        const ServerLog *log = sim_host_log(cluster->fixture.sim, host);
+        Slice lines = log ? serverlog_since(log, 0) : slice_of("");
+        for (uint32_t i = 0; i < lines.size; i++) {
+            if (i == 0 || lines.chars[i - 1] == '\n') text_append(out, "%c ", 'a' + host);
+            text_append_bytes(out, &lines.chars[i], 1);
+        }
+    }
 }
 
 /* A hash of what the nodes believe, which is far cheaper than rest_read. It only decides when to read. */

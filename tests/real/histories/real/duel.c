@@ -144,6 +144,7 @@ Outcome duel(const Story *story, const Site *site, uint32_t attempts, Difference
         outcome = duel.late ? OUTCOME_LATE : OUTCOME_DIFFERENT;
         story_keep_first(&result->story, i + 1); /* nothing after the difference matters */
         servers_logs(&duel.real, &result->logs);
+        text_append(&result->logs, "%s", text_chars(&duel.follower.logs));
     }
     servers_close(&duel.real);
     follower_close(&duel.follower);

@@ -128,7 +128,9 @@ static void move_slot(Guess *guess, Text *out)
     if (parts > 2) {
         text_append(out, " ; %c MIGRATE @ip%c @port%c \"\" 0 2000 %sKEYS {%c}s {%c}n {%c}l", a, b,
                     b, PICK(guess, "", "REPLACE ", "COPY "), key, key, key);
-        text_append(out, " ; %c GET {%c}s ; %c ASKING ; %c GET {%c}s", a, key, b, b, key);
+        /* A MIGRATE that times out blocks its node, and the next request would race with the bus. */
+        text_append(out, " ; pause 20 ; %c GET {%c}s ; %c ASKING ; %c GET {%c}s", a, key, b, b,
+                    key);
     }
     if (parts > 3)
         text_append(out, " ; %c MIGRATE @ip%c @port%c \"\" 0 2000 KEYS {%c}h {%c}t {%c}z", a, b, b,

@@ -45,7 +45,7 @@ void step_give_slot(Guess *guess, Text *out)
     text_append(out, "%c CLUSTER SETSLOT %u MIGRATING @id%c ; ", a, slot, b);
     text_append(out, "%c MIGRATE @ip%c @port%c \"\" 0 2000 KEYS ", a, b, b);
     append_data(guess, tag, "$s $n $l $h $t $z $q $w $x", out);
-    text_append(out, " ; %c CLUSTER SETSLOT %u NODE @id%c", b, slot, b);
+    text_append(out, " ; pause 20 ; %c CLUSTER SETSLOT %u NODE @id%c", b, slot, b);
     text_append(out, " ; pause 200 ; %c CLUSTER SETSLOT %u NODE @id%c", a, slot, b);
     guess->owner[tag] = to;
 }
