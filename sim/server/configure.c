@@ -7,6 +7,7 @@
 #include "sim/cluster/announce.h"
 #include "sim/cluster/serverlog.h"
 #include "sim/config/conffile.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 #include "sim/server/field_expiry.h"
 #include "sim/server/server_inside.h"
@@ -396,6 +397,14 @@ void config_set_all(Request *request)
 
 /* --- RESETSTAT, REWRITE --- */
 
+static void reset_bus_stats(Node *node)
+{
+    memset(node->sent, 0, sizeof(node->sent));
+    memset(node->received, 0, sizeof(node->received));
+    node->sent_bytes = node->received_bytes = (BusBytes){0};
+    node->links_overflowed = 0;
+}
+
 void config_resetstat(Request *request)
 {
     Server *server = request->server;
@@ -409,6 +418,9 @@ void config_resetstat(Request *request)
     server->errors.total = 0;
     server->usage.in = server->usage.out = server->usage.reads = server->usage.writes = 0;
     server->usage.slots_in = server->usage.slots_out = server->usage.memory_peak = 0;
+    server->usage.over_limit = 0;
+    if (rule_on(request->env->rules, RULE_RESETSTAT_CLEARS_BUS))
+        reset_bus_stats(server->parts.node);
     reply_status(&request->client->reply, "OK");
 }
 
