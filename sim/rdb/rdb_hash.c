@@ -113,7 +113,8 @@ static void get_listpack(Reading *reading)
         int64_t time = -1;
         if (!packed_next(&packed, &value)) reading->in->failed = true;
         DictEntry *entry = add_field(reading, field, value);
-        set_time(reading, packed_next_integer(&packed, &time) ? entry : NULL, (uint64_t)time);
+        bool has_time = packed_next_integer(&packed, &time);
+        set_time(reading, has_time ? entry : NULL, (uint64_t)time);
     }
     if (packed.in.failed) reading->in->failed = true;
 }

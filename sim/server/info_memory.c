@@ -6,6 +6,7 @@
 #include "sim/cluster/sendbuf.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
+#include "sim/store/footprint.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -38,7 +39,7 @@ static MemoryFigures figures_of(const Request *request)
     usage_note_peak(server);
     MemoryFigures figures = {.used = memory_used(server),
                              .peak = server->usage.memory_peak,
-                             .startup = MEMORY_STARTUP,
+                             .startup = memory_startup(server),
                              .backlog = repl_backlog_used(server->parts.repl),
                              .dataset = memory_data(server)};
     figures.links = links.fixed + links.queued + sendbuf_fresh_bytes(request->env);
@@ -234,7 +235,7 @@ void memory_purge(Request *request)
 
 uint64_t memory_of_key(const Key *key)
 {
-    return 48 + key->size + value_bytes(&key->value);
+    return footprint_reported(key);
 }
 
 /* MEMORY USAGE key [SAMPLES count] */
