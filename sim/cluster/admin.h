@@ -22,8 +22,8 @@ typedef struct AdminResolver {
     AddrId (*resolve)(void *state, uint32_t ip, uint16_t port, uint16_t bus_port);
     /* The process of this host listens at another port for clients; ADDR_NONE: somebody has it. */
     AddrId (*listen)(void *state, HostId host, uint16_t port);
-    /* The process of this host announces another name; empty: none. */
-    void (*rename)(void *state, HostId host, Slice name);
+    /* The process of this host announces these labels: LABEL_COUNT values of directives (labels.h). */
+    void (*set_labels)(void *state, HostId host, const Slice *values);
     const AddrState *(*table)(void *state); /* by AddrId; `resolve` may have moved it */
     uint64_t
         unix_base_ms; /* Unix time of virtual time 0, for the times of CLUSTER NODES and LINKS */

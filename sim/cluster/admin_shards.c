@@ -3,9 +3,10 @@
  * In 7.0 a shard is a primary with its replicas. Since 7.2 it is all nodes with the same shard ID: a
  * primary that has failed stays in the list beside its successor. */
 #include "sim/cluster/admin_call.h"
-#include "sim/cluster/hostname.h"
+#include "sim/cluster/labels.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
+#include "sim/config/rule.h"
 
 typedef ARRAY_OF(NodeId) Members;
 
@@ -37,8 +38,10 @@ static void list_node(AdminCall *call, NodeId node)
     const char *health = "online";
     if (peer->flags & FLAG_FAIL) health = "fail";
     else if (is_replica && admin_offset(call, node) == 0) health = "loading";
-    const char *host_name = hostname_in(&call->self->host_names, node);
-    reply_map(call->reply, 6 + (uint32_t)(port != 0) + (uint32_t)(host_name != NULL));
+    const char *host_name = labels_get(&call->self->labels, node, LABEL_HOSTNAME);
+    const char *zone = labels_get(&call->self->labels, node, LABEL_ZONE);
+    reply_map(call->reply,
+              6 + (uint32_t)(zone != NULL) + (uint32_t)(port != 0) + (uint32_t)(host_name != NULL));
     reply_bulk_text(call->reply, "id");
     reply_bulk_format(call->reply, "%.40s", call->env->directory->nodes.items[node].id);
     if (port != 0) {
@@ -48,7 +51,7 @@ static void list_node(AdminCall *call, NodeId node)
     reply_bulk_text(call->reply, "ip");
     reply_bulk_text(call->reply, ip.chars);
     reply_bulk_text(call->reply, "endpoint");
-    reply_bulk_text(call->reply, hostname_endpoint(call->self, ip.chars, host_name));
+    reply_bulk_text(call->reply, labels_endpoint(call->self, node, ip.chars));
     if (host_name) {
         reply_bulk_text(call->reply, "hostname");
         reply_bulk_text(call->reply, host_name);
@@ -59,16 +62,26 @@ static void list_node(AdminCall *call, NodeId node)
     reply_integer(call->reply, (int64_t)admin_offset(call, node));
     reply_bulk_text(call->reply, "health");
     reply_bulk_text(call->reply, health);
+    if (!zone) return;
+    reply_bulk_text(call->reply, "availability-zone");
+    reply_bulk_text(call->reply, zone);
 }
 
 static void list_shard(AdminCall *call, SlotsId slots, const Members *members)
 {
-    reply_map(call->reply, 2);
+    ShardId shard = shard_of(call->self, members->items[0]);
+    bool has_id = shard != SHARD_ID_NONE && rule_on(call->env->rules, RULE_REPLIES_OF_VALKEY);
+    reply_map(call->reply, has_id ? 3 : 2);
     reply_bulk_text(call->reply, "slots");
     list_slots(call, slots);
     reply_bulk_text(call->reply, "nodes");
     reply_array(call->reply, members->count);
     for (uint32_t i = 0; i < members->count; i++) list_node(call, members->items[i]);
+    if (!has_id) return;
+    char id[NODE_ID_SIZE];
+    shard_text(shard, call->env->directory, id);
+    reply_bulk_text(call->reply, "id");
+    reply_bulk(call->reply, (Slice){id, NODE_ID_SIZE});
 }
 
 /* --- 7.0: a primary with its replicas --- */

@@ -2,8 +2,8 @@
 #include "sim/cluster/formed.h"
 
 #include "sim/cluster/clusterstate.h"
-#include "sim/cluster/hostname.h"
 #include "sim/cluster/cron_due.h"
+#include "sim/cluster/labels.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
@@ -33,7 +33,7 @@ static void add_member(Node *self, const FormedCluster *cluster, uint32_t index,
     flags |= is_self ? FLAG_MYSELF : member->flags;
     if (flags & FLAG_REPLICA) flags &= (uint16_t)~FLAG_PRIMARY; /* a replica of nobody, long dead */
     peer_add(self, member->node, is_self ? member->addr : member->seen, flags, env);
-    if (env->directory->has_host_names) hostname_hear(self, member->node, env);
+    if (env->directory->has_labels) labels_hear(self, member->node, env);
     if (flags & FLAG_FAIL) self->peers[member->node].fail_ms = env->now_ms;
     peer_set_epoch(self, member->node, believed_epoch(cluster, index), env);
 }

@@ -4,7 +4,7 @@
  * look alike. */
 #include "sim/cluster/nodestext.h"
 
-#include "sim/cluster/hostname.h"
+#include "sim/cluster/labels.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/config/rule.h"
@@ -47,7 +47,10 @@ void nodestext_line(const NodesLine *line, Text *out)
     text_append(out, ":%u@%u%s%s", line->addr.port, line->addr.bus_port,
                 line->host_name || line->shard_id ? "," : "",
                 line->host_name ? line->host_name : "");
-    if (line->shard_id) text_append(out, ",tls-port=0,shard-id=%.40s", line->shard_id);
+    if (line->shard_id) {
+        labels_append_fields(line->labels, line->node, out);
+        text_append(out, ",shard-id=%.40s", line->shard_id);
+    }
     text_append(out, " ");
     nodestext_flags(line->flags, out);
     text_append(out, " %.40s %" PRIu64 " %" PRIu64 " %" PRIu64 " %s",
@@ -96,7 +99,7 @@ static uint64_t shown_epoch(const Node *self, const Peer *peer)
     return has_primary ? self->peers[peer->primary].epoch : peer->epoch;
 }
 
-/* `shard_id`: NULL for clients, who do not see it. */
+/* `shard_id`: NULL for clients, who do not see it, and who see the address that a node announces for them. */
 static void append_record(Node *self, PeerRef ref, const char *shard_id, const NodeEnv *env,
                           const AddrState *addrs, uint64_t unix_base_ms, Text *out)
 {
@@ -109,8 +112,10 @@ static void append_record(Node *self, PeerRef ref, const char *shard_id, const N
     NodesLine line = {
         .id = ref & PEER_HANDSHAKE ? id : entries[ref].id,
         .addr = addrs[peer->addr],
-        .host_name = ref & PEER_HANDSHAKE ? NULL : hostname_in(&self->host_names, ref),
+        .host_name = labels_get(&self->labels, ref, LABEL_HOSTNAME),
         .shard_id = shard_id,
+        .labels = &self->labels,
+        .node = ref,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms = nodestext_unix_ms(peer->ping_sent_ms, unix_base_ms),
@@ -120,6 +125,7 @@ static void append_record(Node *self, PeerRef ref, const char *shard_id, const N
         .slots = bitpool_words(env->slots, peer->slots),
     };
     if (is_self && !self->knows_ip) line.addr.ip = 0;
+    if (!shard_id) line.addr = labels_client_addr(&self->labels, ref, line.addr);
     nodestext_line(&line, out);
     if (is_self)
         append_open_slots(self->open_slots.items, self->open_slots.count, env->directory, out);
@@ -244,8 +250,10 @@ static void append_disk_line(const NodeDisk *disk, NodeId node, const Directory 
     NodesLine line = {
         .id = entries[node].id,
         .addr = addrs[peer->addr],
-        .host_name = hostname_in(&disk->host_names, node),
+        .host_name = labels_get(&disk->labels, node, LABEL_HOSTNAME),
         .shard_id = peer->shard == SHARD_ID_NONE ? NULL : shard_id,
+        .labels = &disk->labels,
+        .node = node,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms =

@@ -11,10 +11,12 @@
 /* One line of CLUSTER NODES (§11.4) without open slots and line end, from plain values: whoever has
  * a record of any kind (truth, belief, disk) fills one in. */
 typedef struct NodesLine {
-    const char *id;            /* NODE_ID_SIZE digits */
-    AddrState addr;            /* ip 0: unknown, printed as nothing */
-    const char *host_name;     /* NULL: none */
-    const char *shard_id;      /* in nodes.conf of versions that have them; NULL: none */
+    const char *id;           /* NODE_ID_SIZE digits */
+    AddrState addr;           /* ip 0: unknown, printed as nothing */
+    const char *host_name;    /* NULL: none */
+    const char *shard_id;     /* in nodes.conf of versions that have them; NULL: none */
+    const LabelTable *labels; /* with a shard ID: the labels of `node`; NULL: none */
+    NodeId node;
     uint16_t flags;            /* FLAG_* */
     const char *primary_id;    /* NULL: "-" */
     uint64_t ping_ms, pong_ms; /* Unix time; 0 never */

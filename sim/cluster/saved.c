@@ -1,7 +1,7 @@
 /* saved.c -- what nodes.conf says while its node runs (saved.h). */
 #include "sim/cluster/saved.h"
 
-#include "sim/cluster/hostname.h"
+#include "sim/cluster/labels.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 
@@ -89,7 +89,7 @@ void node_save(Node *self, NodeDisk *disk, Mem *mem)
     array_clear(&self->derived.saved);
     disk->self = self->self;
     disk->knows_ip = self->knows_ip;
-    if (self->host_names.size > 0) hostname_copy(&disk->host_names, &self->host_names, mem);
+    if (self->labels.size > 0) labels_copy(&disk->labels, &self->labels, mem);
     array_clear(&disk->lines);
     disk->current_epoch = self->current_epoch;
     disk->last_vote_epoch = self->last_vote_epoch;
@@ -101,7 +101,7 @@ void node_save(Node *self, NodeDisk *disk, Mem *mem)
 
 void node_disk_deinit(NodeDisk *disk, Mem *mem)
 {
-    hostname_deinit(&disk->host_names, mem);
+    labels_deinit(&disk->labels, mem);
     array_deinit(mem, &disk->lines);
     array_deinit(mem, &disk->peers);
     array_deinit(mem, &disk->open_slots);

@@ -41,6 +41,12 @@ static const struct {
     const char *name;
     Rule rule;
 } of_rules[] = {
+    {"availability-zone", RULE_AVAILABILITY_ZONE},
+    {"cluster-announce-client-ipv4", RULE_CLIENT_ADDRESS},
+    {"cluster-announce-client-ipv6", RULE_CLIENT_ADDRESS},
+    {"cluster-announce-client-port", RULE_CLIENT_ADDRESS},
+    {"cluster-announce-client-tls-port", RULE_CLIENT_ADDRESS},
+    {"cluster-announce-human-nodename", RULE_HUMAN_NODENAME},
     {"cluster-blacklist-ttl", RULE_REPLIES_OF_VALKEY},
     {"cluster-manual-failover-timeout", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster-slot-migration-handoff-max-lag-bytes", RULE_SLOT_IMPORT},
@@ -229,6 +235,40 @@ static bool check_scores(const char *text, Error *err)
            error_set(err, "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
 }
 
+/* As inet_pton reads it: eight groups of hexadecimal digits, or fewer and one "::". The last two may be an IPv4 address. */
+static bool is_ipv6(const char *text)
+{
+    uint32_t groups = 0, ip;
+    bool has_gap = strncmp(text, "::", 2) == 0;
+    for (text += has_gap ? 2 : 0; *text;) {
+        size_t digits = strspn(text, "0123456789abcdefABCDEF");
+        if (slice_ip(slice_of(text), &ip)) return has_gap ? groups < 6 : groups == 6;
+        if (digits == 0 || digits > 4) return false;
+        groups++;
+        text += digits;
+        if (*text == '\0') break;
+        if (*text++ != ':' || *text == '\0' || (*text == ':' && has_gap)) return false;
+        has_gap |= *text == ':';
+        text += *text == ':';
+    }
+    return has_gap ? groups < 8 : groups == 8;
+}
+
+/* What newer versions announce beside the host name. Each may be empty. */
+static bool check_announced(const char *name, const char *text, Error *err)
+{
+    uint32_t ip;
+    if (text[0] == '\0') return true;
+    if (strcmp(name, "cluster-announce-client-ipv4") == 0 && !slice_ip(slice_of(text), &ip))
+        return error_set(err, "Invalid IPv4 address");
+    if (strcmp(name, "cluster-announce-client-ipv6") == 0 && !is_ipv6(text))
+        return error_set(err, "Invalid IPv6 address");
+    if (strcmp(name, "cluster-announce-human-nodename") == 0 &&
+        strpbrk(text, "!#$%&()*+;<>?@[]^{|}~"))
+        return error_set(err, "Announced human node name contained invalid character");
+    return true;
+}
+
 /* Texts that are more than any text. */
 static bool check_text(const char *name, const char *text, Error *err)
 {
@@ -250,7 +290,7 @@ static bool check_text(const char *name, const char *text, Error *err)
     if (strcmp(name, "cluster-announce-hostname") == 0 && text[strspn(text, letters)])
         return error_set(err,
                          "Hostnames may only contain alphanumeric characters, hyphens or dots");
-    return true;
+    return check_announced(name, text, err);
 }
 
 /* shutdown-on-sigterm and shutdown-on-sigint, whose words are known. */

@@ -1,7 +1,8 @@
 /* address.c -- where a server listens and what it tells of that, by CONFIG SET (protocol.md §4.5,
  * §9.3). */
 #include "sim/cluster/announce.h"
-#include "sim/cluster/hostname.h"
+#include "sim/cluster/labels.h"
+#include "sim/cluster/nodestext.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 
@@ -12,6 +13,16 @@ void address_read_endpoint(Server *server)
     if (slice_is(kept, "hostname")) type = ENDPOINT_HOSTNAME;
     if (slice_is(kept, "unknown-endpoint")) type = ENDPOINT_UNKNOWN;
     server->parts.node->endpoint = type;
+}
+
+void server_endpoint(const Server *server, NodeId node, Text *out)
+{
+    const Node *self = server->parts.node;
+    AddrState addr = labels_client_addr(&self->labels, node, server->addrs[self->peers[node].addr]);
+    Text ip = {.mem = server->mem};
+    nodestext_ip(addr.ip, &ip); /* nothing for a node whose address is not known (noaddr) */
+    text_append(out, "%s:%u", labels_endpoint(self, node, text_chars(&ip)), addr.port);
+    text_deinit(&ip);
 }
 
 /* What the packets of the cluster bus say (deriveAnnouncedPorts). */
@@ -67,11 +78,24 @@ static void announce(Server *server, bool told_ip, NodeEnv *env)
     announce_change(node, told_id, own_id, knows_ip, env);
 }
 
+static void announce_labels(const Request *request)
+{
+    Node *node = request->server->parts.node;
+    const AdminResolver *world = request->server->parts.resolver;
+    Slice values[LABEL_COUNT];
+    bool has_changed = false;
+    for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+        values[i] = configure_kept(request->server, label_directive((Label)i));
+        has_changed |= configure_sets(request, label_directive((Label)i));
+    }
+    if (!has_changed) return;
+    world->set_labels(world->state, node->host, values);
+    labels_hear(node, node->self, request->env);
+}
+
 void address_on_config(Request *request, bool told_ip)
 {
     Server *server = request->server;
-    Node *node = server->parts.node;
-    const AdminResolver *world = server->parts.resolver;
     address_read_endpoint(server);
     if (!server_in_cluster(server)) return;
     bool is_address = configure_sets(request, "cluster-announce-ip") ||
@@ -80,7 +104,5 @@ void address_on_config(Request *request, bool told_ip)
     is_address |=
         configure_sets(request, "port") && rule_on(request->env->rules, RULE_NEW_PORT_ANNOUNCED);
     if (is_address) announce(server, told_ip, request->env);
-    if (!configure_sets(request, "cluster-announce-hostname")) return;
-    world->rename(world->state, node->host, configure_kept(server, "cluster-announce-hostname"));
-    hostname_hear(node, node->self, request->env);
+    announce_labels(request);
 }

@@ -54,9 +54,9 @@ static const AddrState *table(void *sim)
     return ((const Sim *)sim)->addrs.items;
 }
 
-static void rename_host(void *sim, HostId host, Slice name)
+static void set_labels(void *sim, HostId host, const Slice *values)
 {
-    world_set_host_name(sim, world_host(sim, host), name);
+    world_set_labels(sim, world_host(sim, host), values);
 }
 
 static NodeId identify(void *state, HostId host)
@@ -72,7 +72,7 @@ AdminResolver call_resolver(Sim *sim)
     return (AdminResolver){.state = sim,
                            .identify = identify,
                            .resolve = resolve,
-                           .rename = rename_host,
+                           .set_labels = set_labels,
                            .listen = listen_at,
                            .table = table,
                            .unix_base_ms = trace_header(sim->trace)->unix_base_ms};

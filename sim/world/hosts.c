@@ -1,5 +1,6 @@
 /* hosts.c -- machines come into a run: nodes and clients, their addresses, identities and zones. */
 #include "sim/cluster/announce.h"
+#include "sim/cluster/labels.h"
 #include "sim/config/conffile.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
@@ -50,6 +51,20 @@ static Slice conf_value(const Host *host, const char *name, ConfLine *line)
     return conf_find(conf, name, line) ? slice_of(line->value) : (Slice){0};
 }
 
+static void read_labels(Sim *sim, Host *host)
+{
+    Slice conf = {text_chars(&host->conf), host->conf.size}, values[LABEL_COUNT] = {{0}};
+    ConfLine line, last[LABEL_COUNT];
+    while (conf_next(&conf, &line)) {
+        for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+            if (!slice_is(slice_of(line.name), label_directive((Label)i))) continue;
+            last[i] = line;
+            values[i] = slice_of(last[i].value);
+        }
+    }
+    world_set_labels(sim, host, values);
+}
+
 void world_read_told(Sim *sim, Host *host)
 {
     uint32_t ip;
@@ -61,7 +76,7 @@ void world_read_told(Sim *sim, Host *host)
     AddrState told = announce_addr(listens, &words);
     host->tells_ip = announce_ip(words.ip, &ip);
     host->told = world_addr(sim, told.ip, told.port, told.bus_port);
-    world_set_host_name(sim, host, conf_value(host, "cluster-announce-hostname", &lines[0]));
+    read_labels(sim, host);
 }
 
 /* Where the process of a host listens; for a client's machine without ports. */
@@ -95,27 +110,18 @@ NodeId world_new_identity(Sim *sim, HostId host)
     return world_name_identity(sim, host, id);
 }
 
-/* The old one is freed with the run: somebody may still believe in it. */
-void world_set_host_name(Sim *sim, Host *host, Slice name)
+void world_set_labels(Sim *sim, Host *host, const Slice *values)
 {
-    const char *old = host->host_name;
-    if (name.size == 0) host->host_name = NULL;
-    else if (!old || !slice_equal(name, slice_of(old))) {
-        char *chars = mem_alloc(sim->mem, name.size + 1);
-        memcpy(chars, name.chars, name.size);
-        chars[name.size] = '\0';
-        host->host_name = chars;
-    }
-    sim->directory.has_host_names |= host->host_name != NULL;
+    host->labels = labels_make(values, host->labels, sim->mem);
+    sim->directory.has_labels |= host->labels != NULL;
     if (host->identity != NODE_NONE)
-        sim->directory.nodes.items[host->identity].host_name = host->host_name;
+        sim->directory.nodes.items[host->identity].labels = host->labels;
 }
 
 NodeId world_name_identity(Sim *sim, HostId host, const char *id)
 {
-    NodeEntry entry = {.host = host,
-                       .addr = world_host(sim, host)->told,
-                       .host_name = world_host(sim, host)->host_name};
+    NodeEntry entry = {
+        .host = host, .addr = world_host(sim, host)->told, .labels = world_host(sim, host)->labels};
     SIM_ASSERT(sim->directory.nodes.count < NODES_MAX);
     memcpy(entry.id, id, NODE_ID_SIZE);
     array_push(sim->mem, &sim->directory.nodes, entry);

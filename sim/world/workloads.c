@@ -2,6 +2,7 @@
  * connections is told to it (sim/client/workload.h). */
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
+#include "sim/cluster/labels.h"
 #include "sim/commands/command.h"
 #include "sim/trace/record.h"
 #include "sim/client/last_error.h"
@@ -26,7 +27,8 @@ static NodeAddress look_up(const Sim *sim, HostId from, const Workload *workload
     Slice name = workload_name(workload, address.ip);
     NodeAddress found = address;
     for (uint32_t i = 0; name.size > 0 && i < sim->hosts.count; i++) {
-        const char *announced = sim->hosts.items[i].host_name;
+        const Labels *labels = sim->hosts.items[i].labels;
+        const char *announced = labels ? labels->values[LABEL_HOSTNAME] : NULL;
         if (!announced || !slice_equal(name, slice_of(announced))) continue;
         AddrState at = nat_address(sim, from, (HostId)i);
         if (found.ip == address.ip || at.port == address.port) found.ip = at.ip;

@@ -1,0 +1,177 @@
+/* labels.c -- see labels.h. */
+#include "sim/cluster/labels.h"
+
+#include "sim/config/rule.h"
+
+#include <string.h>
+
+#define EXTENSION_HEADER_BYTES 8u
+#define EXTENSION_ALIGNMENT    8u
+#define PORT_BYTES             2u
+
+static const struct {
+    const char *directive, *field; /* in redis.conf and in nodes.conf */
+    Rule rule;                     /* RULE_COUNT: all versions have it */
+    bool is_port;
+} rows[LABEL_COUNT] = {
+    [LABEL_HOSTNAME] = {"cluster-announce-hostname", NULL, RULE_COUNT, false},
+    [LABEL_NODENAME] = {"cluster-announce-human-nodename", "nodename", RULE_HUMAN_NODENAME, false},
+    [LABEL_CLIENT_IPV4] = {"cluster-announce-client-ipv4", "client-ipv4", RULE_CLIENT_ADDRESS,
+                           false},
+    [LABEL_CLIENT_IPV6] = {"cluster-announce-client-ipv6", "client-ipv6", RULE_CLIENT_ADDRESS,
+                           false},
+    [LABEL_CLIENT_PORT] = {"cluster-announce-client-port", "client-tcp-port", RULE_CLIENT_ADDRESS,
+                           true},
+    [LABEL_CLIENT_TLS_PORT] = {"cluster-announce-client-tls-port", "client-tls-port",
+                               RULE_CLIENT_ADDRESS, true},
+    [LABEL_ZONE] = {"availability-zone", "availability-zone", RULE_AVAILABILITY_ZONE, false},
+};
+
+const char *label_directive(Label label)
+{
+    return rows[label].directive;
+}
+
+/* --- the labels of one node --- */
+
+static bool is_set(uint32_t label, Slice value)
+{
+    return value.size > 0 && !(rows[label].is_port && slice_is(value, "0"));
+}
+
+static bool has_values(const Labels *labels, const Slice *values)
+{
+    for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+        const char *value = labels ? labels->values[i] : NULL;
+        if (value ? !slice_equal(slice_of(value), values[i]) : is_set(i, values[i])) return false;
+    }
+    return true;
+}
+
+const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem)
+{
+    if (has_values(NULL, values)) return NULL;
+    if (has_values(old, values)) return old;
+    Labels *labels = mem_alloc(mem, sizeof(*labels));
+    for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+        if (!is_set(i, values[i])) continue;
+        char *chars = mem_alloc(mem, values[i].size + 1);
+        memcpy(chars, values[i].chars, values[i].size);
+        chars[values[i].size] = '\0';
+        labels->values[i] = chars;
+    }
+    return labels;
+}
+
+/* --- the table of a node --- */
+
+static const Labels *labels_of(const LabelTable *table, PeerRef ref)
+{
+    return !(ref & PEER_HANDSHAKE) && ref < table->size ? table->items[ref] : NULL;
+}
+
+const char *labels_get(const LabelTable *table, PeerRef ref, Label label)
+{
+    const Labels *labels = labels_of(table, ref);
+    return labels && (table->understood >> label & 1) ? labels->values[label] : NULL;
+}
+
+void labels_forget(LabelTable *table, NodeId node)
+{
+    if (node < table->size) table->items[node] = NULL;
+}
+
+static void resize(LabelTable *table, uint32_t size, Mem *mem)
+{
+    size_t item_size = sizeof(const Labels *);
+    table->items = (const Labels **)mem_resize(mem, (void *)table->items, table->size * item_size,
+                                               size * item_size);
+    for (uint32_t i = table->size; i < size; i++) table->items[i] = NULL;
+    table->size = size;
+}
+
+void labels_deinit(LabelTable *table, Mem *mem)
+{
+    mem_free(mem, (void *)table->items, table->size * sizeof(const Labels *));
+    *table = (LabelTable){0};
+}
+
+void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem)
+{
+    labels_deinit(to, mem);
+    if (from->size == 0) return;
+    resize(to, from->size, mem);
+    for (uint32_t i = 0; i < from->size; i++) to->items[i] = from->items[i];
+    to->understood = from->understood;
+}
+
+/* --- heartbeats --- */
+
+static uint32_t understood_under(const Rules *rules)
+{
+    uint32_t bits = 0;
+    for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+        if (rows[i].rule == RULE_COUNT || rule_on(rules, rows[i].rule)) bits |= 1u << i;
+    }
+    return bits;
+}
+
+/* Since 7.2 a change is saved; in 7.0 a host name waits for the next save.
+ * Simplified: the labels are those that the sender announces now, not when the packet left. */
+void labels_hear(Node *self, NodeId sender, NodeEnv *env)
+{
+    LabelTable *table = &self->labels;
+    const Labels *labels = env->directory->nodes.items[sender].labels;
+    table->understood = understood_under(env->rules);
+    if (labels_of(table, sender) == labels) return;
+    if (sender >= table->size) resize(table, (sender / 16u + 1) * 16, env->mem);
+    table->items[sender] = labels;
+    if (rule_on(env->rules, RULE_HUMAN_NODENAME)) self->before_sleep |= SLEEP_SAVE;
+}
+
+uint32_t labels_bytes(const Node *self)
+{
+    uint32_t bytes = 0;
+    for (uint32_t i = 0; i < LABEL_COUNT; i++) {
+        const char *value = labels_get(&self->labels, self->self, (Label)i);
+        if (!value) continue;
+        uint32_t size = rows[i].is_port ? PORT_BYTES : (uint32_t)strlen(value) + 1;
+        bytes += EXTENSION_HEADER_BYTES +
+                 (size + EXTENSION_ALIGNMENT - 1) / EXTENSION_ALIGNMENT * EXTENSION_ALIGNMENT;
+    }
+    return bytes;
+}
+
+/* --- what clients and nodes.conf show --- */
+
+static void append_field(const LabelTable *table, NodeId node, Label label, Text *out)
+{
+    const char *value = table ? labels_get(table, node, label) : NULL;
+    if (value) text_append(out, ",%s=%s", rows[label].field, value);
+}
+
+void labels_append_fields(const LabelTable *table, NodeId node, Text *out)
+{
+    for (uint32_t i = LABEL_ZONE; i > LABEL_NODENAME; i--) append_field(table, node, (Label)i, out);
+    text_append(out, ",tls-port=0");
+    append_field(table, node, LABEL_NODENAME, out);
+}
+
+/* Every simulated client connects over IPv4 without TLS, so it is never given the other two labels. */
+AddrState labels_client_addr(const LabelTable *table, PeerRef ref, AddrState addr)
+{
+    const char *ip_text = labels_get(table, ref, LABEL_CLIENT_IPV4);
+    const char *port_text = labels_get(table, ref, LABEL_CLIENT_PORT);
+    uint32_t ip;
+    int64_t port;
+    if (ip_text && slice_ip(slice_of(ip_text), &ip)) addr.ip = ip;
+    if (port_text && slice_integer(slice_of(port_text), &port)) addr.port = (uint16_t)port;
+    return addr;
+}
+
+const char *labels_endpoint(const Node *self, NodeId node, const char *ip)
+{
+    const char *name = labels_get(&self->labels, node, LABEL_HOSTNAME);
+    if (self->endpoint == ENDPOINT_HOSTNAME) return name ? name : "?";
+    return self->endpoint == ENDPOINT_IP ? ip : "";
+}

@@ -1,0 +1,52 @@
+/* labels.h -- what a node announces about itself in the extensions of its heartbeats: host name, node name, address for
+ * clients and availability zone (protocol.md §3.4, §13.1, §13.5, §13.6).
+ *
+ * A node learns the labels of another one from its PINGs and PONGs, and forgets those that they no longer have. Few
+ * clusters use labels, so a node that has learned none keeps no table. */
+#ifndef CLUSTER_LABELS_H
+#define CLUSTER_LABELS_H
+
+#include "sim/base/text.h"
+#include "sim/cluster/node.h"
+
+typedef enum Label {
+    LABEL_HOSTNAME,
+    LABEL_NODENAME,
+    LABEL_CLIENT_IPV4,
+    LABEL_CLIENT_IPV6,
+    LABEL_CLIENT_PORT,
+    LABEL_CLIENT_TLS_PORT,
+    LABEL_ZONE,
+    LABEL_COUNT
+} Label;
+
+/* Immutable, and freed only with the run: other nodes may still refer to an old set. */
+struct Labels {
+    const char *values[LABEL_COUNT]; /* NULL: not set */
+};
+
+const char *label_directive(Label label);
+/* The set with these values of the directives (LABEL_COUNT of them): NULL if none is set, and `old` if it is equal. */
+const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
+
+/* NULL if the node has not announced it, or if the owner of the table does not understand that extension. */
+const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
+void labels_forget(LabelTable *table, NodeId node);
+void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem);
+void labels_deinit(LabelTable *table, Mem *mem);
+
+/* A PING, PONG or MEET of a known node has arrived (clusterProcessPingExtensions), or the node's own labels have
+ * changed. */
+void labels_hear(Node *self, NodeId sender, NodeEnv *env);
+/* The size of the extensions in each heartbeat of this node. */
+uint32_t labels_bytes(const Node *self);
+/* The fields of a line of nodes.conf between the host name and the shard ID, each after a comma. */
+void labels_append_fields(const LabelTable *table, NodeId node, Text *out);
+
+/* The address at which clients are to reach a node: `addr`, unless it announces another IP or port for them. */
+AddrState labels_client_addr(const LabelTable *table, PeerRef ref, AddrState addr);
+/* Where clients are sent to find a node, by cluster-preferred-endpoint-type (§9.3): its IP, its host name or "?", or
+ * "" for "where you are". */
+const char *labels_endpoint(const Node *self, NodeId node, const char *ip);
+
+#endif
