@@ -5,6 +5,7 @@
 #include "sim/analysis/branch/losses.h"
 #include "sim/base/resp.h"
 #include "sim/world/credentials.h"
+#include "sim/world/databases.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -181,6 +182,13 @@ static int l_credentials(lua_State *L)
     return 2;
 }
 
+/* core.databases(host) -> how many databases its server has; 1 while it is down */
+static int l_databases(lua_State *L)
+{
+    lua_pushinteger(L, sim_database_count(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
 /* core.has_replication_password(replica, primary) -> false when it needs a masterauth and has none */
 static int l_has_replication_password(lua_State *L)
 {
@@ -241,5 +249,6 @@ const luaL_Reg core_call_functions[] = {{"ledger", l_ledger},
                                         {"connect", l_connect},
                                         {"disconnect", l_disconnect},
                                         {"credentials", l_credentials},
+                                        {"databases", l_databases},
                                         {"has_replication_password", l_has_replication_password},
                                         {NULL, NULL}};

@@ -2,6 +2,7 @@
  * now, by the costs that commands have (sim/server/cost.h, sim/store/work.h); nothing is tried out. */
 #include "sim/server/cost.h"
 #include "sim/store/keyspace.h"
+#include "sim/world/databases.h"
 #include "sim/world/world.h"
 
 /* Measured on virtual nodes, for a small string in a MIGRATE of many; test_forecast compares. */
@@ -13,13 +14,11 @@ static SimSpan slowed(const Host *host, SimSpan span)
     return span * CORE_USUAL / host->core_permille * host->slow_permille / 1000;
 }
 
-void sim_slot_cost(const Sim *sim, HostId from, HostId to, uint16_t slot, uint32_t pipeline,
-                   SlotCost *cost)
+static void add_keys(const Host *source, const Host *target, const Key *key, uint32_t pipeline,
+                     SlotCost *cost)
 {
-    const Host *source = &sim->hosts.items[from], *target = &sim->hosts.items[to];
     SimSpan batch = 0;
-    *cost = (SlotCost){0};
-    const Key *key = source->keys ? keyspace_first_of_slot(source->keys, slot) : NULL;
+    uint32_t count = 0;
     for (; key; key = key->slot_next) {
         Work reading = {0}, building = {0};
         uint64_t bytes = value_bytes(&key->value), kib = COST_KIB * ((bytes + 1023) / 1024);
@@ -31,7 +30,8 @@ void sim_slot_cost(const Sim *sim, HostId from, HostId to, uint16_t slot, uint32
             COST_ARRIVES + kib + cost_of_large(bytes, COST_READ) + work_take(&building);
         leaves = slowed(source, leaves);
         arrives = slowed(target, arrives);
-        if (cost->keys++ % pipeline == 0) {
+        cost->keys++;
+        if (count++ % pipeline == 0) {
             cost->migrates++;
             batch = 0;
         }
@@ -41,6 +41,21 @@ void sim_slot_cost(const Sim *sim, HostId from, HostId to, uint16_t slot, uint32
         batch += leaves + arrives;
         if (batch > cost->longest) cost->longest = batch;
     }
+}
+
+void sim_slot_cost(const Sim *sim, HostId from, HostId to, uint16_t slot, uint32_t pipeline,
+                   SlotCost *cost)
+{
+    const Host *source = &sim->hosts.items[from], *target = &sim->hosts.items[to];
+    *cost = (SlotCost){0};
+    for (const Keyspace *keys = source->keys; keys; keys = keyspace_next_database(keys))
+        add_keys(source, target, keyspace_first_of_slot(keys, slot), pipeline, cost);
+}
+
+uint32_t sim_database_count(const Sim *sim, HostId host)
+{
+    const Keyspace *keys = sim->hosts.items[host].keys;
+    return keys ? keyspace_database_count(keys) : 1;
 }
 
 SimSpan sim_way(const Sim *sim, HostId from, HostId to)

@@ -2,7 +2,7 @@
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local object, tables = require "base.object", require "base.tables"
-local registry = require "hosts.registry"
+local databases, registry = require "hosts.databases", require "hosts.registry"
 local executor, fix, operation = require "admin.executor", require "admin.fix", require "admin.operation"
 local session, topology = require "admin.session", require "admin.topology"
 local fail, shown, format, put = errors.fail, errors.shown, string.format, operation.put
@@ -14,7 +14,12 @@ local weigh = {}
 function weigh.keys(state, owner)
   local weights = {}
   for slot = 0, 16383 do
-    if owner[slot] then weights[slot] = session.request(state, owner[slot].node, format("CLUSTER COUNTKEYSINSLOT %d", slot)) end
+    local node = owner[slot] and owner[slot].node
+    if node and databases.count(node) > 1 then -- COUNTKEYSINSLOT counts in one database only
+      weights[slot] = core.slot_cost(registry.node_hosts[node], registry.node_hosts[node], slot, 10)
+    elseif node then
+      weights[slot] = session.request(state, node, format("CLUSTER COUNTKEYSINSLOT %d", slot))
+    end
   end
   return weights
 end

@@ -14,7 +14,14 @@ local function how(state, more)
   return more
 end
 
-local function keys_at(state, member, slot) return try(state, member, format("CLUSTER COUNTKEYSINSLOT %d", slot)) end
+local function keys_at(state, member, slot)
+  return migration.sum_databases(state, member, function() return try(state, member, format("CLUSTER COUNTKEYSINSLOT %d", slot)) end)
+end
+
+local function lists_keys(state, member, slot, count)
+  return migration.sum_databases(state, member, function() return #try(state, member, format("CLUSTER GETKEYSINSLOT %d %d", slot, count)) end) > 0
+end
+
 local function close(state, member, slot) try(state, member, format("CLUSTER SETSLOT %d STABLE", slot)) end
 local function has(member, slot) return tables.find(member.ranges, function(range) return slot >= range[1] and slot <= range[2] end) end
 local function mark_of(marks, slot) return tables.find(marks, function(mark) return mark.slot == slot end) end
@@ -148,7 +155,7 @@ end
 
 -- Only a migrating node, which is the owner or has no keys: no key has moved.
 local function close_source(state, slot, source, owner)
-  if source ~= owner and #try(state, source, format("CLUSTER GETKEYSINSLOT %d 10", slot)) > 0 then return false end
+  if source ~= owner and lists_keys(state, source, slot, 10) then return false end
   put(state, ">>> Case 4: Closing slot %d on %s\n", slot, source.address)
   close(state, source, slot)
   return true
@@ -208,7 +215,7 @@ local kinds = {
 }
 
 local function holders_of(state, slot)
-  return tables.filter(admin.primaries(state), function(member) return #try(state, member, format("CLUSTER GETKEYSINSLOT %d 1", slot)) > 0 end)
+  return tables.filter(admin.primaries(state), function(member) return lists_keys(state, member, slot, 1) end)
 end
 
 local function fix_holes(state, owner)

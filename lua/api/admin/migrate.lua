@@ -1,11 +1,20 @@
 -- Moves one slot with its keys, as redis-cli does (docs/protocol.md §9.9).
 local core = require "core"
 local resp, tables = require "base.resp", require "base.tables"
-local credentials = require "hosts.credentials"
+local credentials, databases = require "hosts.credentials", require "hosts.databases"
 local admin, operation = require "admin.cli", require "admin.operation"
 local format, put, ask, try = string.format, operation.put, admin.ask, admin.try
 
 local migration = {}
+
+---Adds up what `visit` returns in each database of the member.
+---@param state table
+---@param member table
+---@param visit fun(database: integer): integer
+---@return integer
+function migration.sum_databases(state, member, visit)
+  return databases.sum(member.node, function(line) try(state, member, line) end, visit)
+end
 
 local function paced(state, member, line)
   if state.pace then core.sleep(state.pace) end
@@ -16,18 +25,20 @@ local function setslot(state, member, slot, word, peer)
   return paced(state, member, format("CLUSTER SETSLOT %d %s %s", slot, word, peer.id))
 end
 
-local function migrate(state, from, to, names, replace)
+local function migrate(state, from, to, names, database, replace)
   if state.pace then core.sleep(state.pace) end
-  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace))
+  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database))
 end
 
 -- The keys exist on the target. Equal values are replaced; different ones only with the option `replace`.
-local function must_replace(state, from, to, names, how)
+local function must_replace(state, from, to, names, database, how)
   put(state, "\n*** Target key exists\n")
   if not how.replace then
     put(state, "*** Checking key values on both nodes...\n")
     local line, differ = "DEBUG DIGEST-VALUE " .. table.concat(names, " "), {}
+    if database > 0 then try(state, to, "SELECT " .. database) end
     local here, there = try(state, from, line), try(state, to, line)
+    if database > 0 then try(state, to, "SELECT 0") end
     for i, value in ipairs(here) do
       if value ~= there[i] and value:find "[^0]" and there[i]:find "[^0]" then differ[#differ + 1] = names[i] end
     end
@@ -45,10 +56,10 @@ local function is_served(state, member, slot)
 end
 
 -- Retries a failed MIGRATE where redis-cli does.
-local function migrate_again(state, from, to, slot, names, how, err)
+local function migrate_again(state, from, to, slot, names, database, how, err)
   local busy = err:find("BUSYKEY", 1, true) ~= nil
   if busy then
-    must_replace(state, from, to, names, how)
+    must_replace(state, from, to, names, database, how)
   elseif not is_served(state, from, slot) then
     if how.fix then
       put(state, "*** Slot was not served, setting owner to node %s.\n", to.address)
@@ -57,18 +68,18 @@ local function migrate_again(state, from, to, slot, names, how, err)
   else
     return nil, err
   end
-  return migrate(state, from, to, names, busy)
+  return migrate(state, from, to, names, database, busy)
 end
 
--- Moves the keys in batches and prints a dot for each. Returns their number.
-local function move_keys(state, from, to, slot, how)
+-- Moves the keys of the selected database in batches and prints a dot for each. Returns their number.
+local function move_keys(state, from, to, slot, database, how)
   local keys = 0
   while true do
     local names = paced(state, from, format("CLUSTER GETKEYSINSLOT %d %d", slot, how.pipeline or 10))
     if #names == 0 then return keys end
     for i, name in ipairs(names) do names[i] = resp.quoted(name) end
-    local reply, err = migrate(state, from, to, names)
-    if not reply then reply, err = migrate_again(state, from, to, slot, names, how, err) end
+    local reply, err = migrate(state, from, to, names, database)
+    if not reply then reply, err = migrate_again(state, from, to, slot, names, database, how, err) end
     if not reply then
       put(state, "\n")
       admin.print_error(state, from, err)
@@ -102,7 +113,7 @@ function migration.move(state, from, to, slot, how)
     setslot(state, to, slot, "IMPORTING", from)
     setslot(state, from, slot, "MIGRATING", to)
   end
-  local keys = move_keys(state, from, to, slot, how)
+  local keys = migration.sum_databases(state, from, function(database) return move_keys(state, from, to, slot, database, how) end)
   if not how.quiet then put(state, "\n") end
   if not how.cold then
     setslot(state, to, slot, "NODE", to)

@@ -2,6 +2,7 @@
 local core = require "core"
 local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
 local credentials, registry, tables = require "hosts.credentials", require "hosts.registry", require "base.tables"
+local databases = require "hosts.databases"
 local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
 
 -- Sends a command as an administrator. An error reply ends the scenario.
@@ -96,8 +97,17 @@ end
 ---@param method string
 ---@param line string
 ---@param advice string? what the warning adds to the error
-local function send_or_warn(node, method, line, advice)
-  local reply, err = resp.result(core.call(resp.TIMEOUT, line, registry.node_hosts[node], nil, false, true))
+---@param database integer? default 0
+local function send_or_warn(node, method, line, advice, database)
+  local reply, err
+  if (database or 0) == 0 then
+    reply, err = resp.result(core.call(resp.TIMEOUT, line, registry.node_hosts[node], nil, false, true))
+  else
+    local conn = core.connect(registry.node_hosts[node], nil, true)
+    reply, err = resp.result(core.call(resp.TIMEOUT, "SELECT " .. database, nil, conn))
+    if not err then reply, err = resp.result(core.call(resp.TIMEOUT, line, nil, conn)) end
+    core.disconnect(conn)
+  end
   if not err then return reply end
   core.warn(core.caller(), format("%s of %s failed", method, node), err .. (advice or ""))
   return nil, err
@@ -175,6 +185,21 @@ function node_methods.migrate(self, to, ...)
   return send_or_warn(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
 end
 
+---@param from Node
+---@param to Node
+---@param slot integer
+---@param database integer
+---@return string? error
+local function migrate_database(from, to, slot, database)
+  while true do
+    local keys, err = send_or_warn(from, "migrate_keys", format("CLUSTER GETKEYSINSLOT %d 100", slot), nil, database)
+    if not keys or #keys == 0 then return err end
+    local line = credentials.migrate_line(to, tables.map(keys, resp.quoted), nil, true, database)
+    err = select(2, send_or_warn(from, "migrate_keys", line, credentials.migrate_advice(to), database))
+    if err then return err end
+  end
+end
+
 ---@param self Node
 ---@param to Node
 ---@param slot integer
@@ -184,12 +209,9 @@ function node_methods.migrate_keys(self, to, slot)
   registry.self_host(self, "migrate_keys")
   registry.host_of(to, "migrate_keys: the target")
   slot = check.integer(slot, 0, 16383, "migrate_keys: the slot")
-  while true do
-    local keys, err = send_or_warn(self, "migrate_keys", format("CLUSTER GETKEYSINSLOT %d 100", slot))
-    if not keys then return nil, err end
-    if #keys == 0 then return "OK" end
-    local line = credentials.migrate_line(to, tables.map(keys, resp.quoted), nil, true)
-    err = select(2, send_or_warn(self, "migrate_keys", line, credentials.migrate_advice(to)))
+  for database = 0, databases.count(self) - 1 do
+    local err = migrate_database(self, to, slot, database)
     if err then return nil, err end
   end
+  return "OK"
 end

@@ -46,11 +46,13 @@ end
 ---@param keys string[] quoted
 ---@param login Credentials? nil: the target's own
 ---@param replace boolean?
+---@param database integer? default 0
 ---@return string
-function credentials.migrate_line(target, keys, login, replace)
+function credentials.migrate_line(target, keys, login, replace, database)
   login = login or credentials.of(target, "migrate") or nil
   local auth = login and credentials.auth_line(login):gsub("^AUTH", login.user and "AUTH2" or "AUTH") .. " " or ""
-  return format("MIGRATE %s %d \"\" 0 60000 %s%sKEYS %s", target.ip, target.port, replace and "REPLACE " or "", auth, table.concat(keys, " "))
+  return format("MIGRATE %s %d \"\" %d 60000 %s%sKEYS %s", target.ip, target.port, database or 0, replace and "REPLACE " or "", auth,
+    table.concat(keys, " "))
 end
 
 ---What to do when a MIGRATE without given credentials has failed; "" when credentials are not the cause.
