@@ -31,6 +31,7 @@ static void free_user(AclUser *user, Mem *mem)
     array_deinit(mem, &user->keys);
     array_deinit(mem, &user->channels);
     array_deinit(mem, &user->rules);
+    array_deinit(mem, &user->databases);
     array_deinit(mem, &user->passwords);
     blob_free(mem, &user->secret);
     blob_free(mem, &user->name);
@@ -45,6 +46,9 @@ static AclUser copy_of(const AclUser *user, Mem *mem)
     memset(&copy.keys, 0, sizeof(copy.keys));
     memset(&copy.channels, 0, sizeof(copy.channels));
     memset(&copy.rules, 0, sizeof(copy.rules));
+    memset(&copy.databases, 0, sizeof(copy.databases));
+    for (uint32_t i = 0; i < user->databases.count; i++)
+        array_push(mem, &copy.databases, user->databases.items[i]);
     for (uint32_t i = 0; i < user->passwords.count; i++)
         array_push(mem, &copy.passwords, user->passwords.items[i]);
     for (uint32_t i = 0; i < user->keys.count; i++) {
@@ -324,7 +328,8 @@ static void reset(AclUser *user, Mem *mem)
     set_all_keys(user, false, mem);
     set_all_channels(user, false, mem);
     set_all_commands(user, false, mem);
-    user->is_on = user->skips_sanitizing = false;
+    array_clear(&user->databases);
+    user->is_on = user->skips_sanitizing = user->has_database_list = false;
     user->sanitizes = true;
 }
 
@@ -351,19 +356,12 @@ static bool set_by_word(AclUser *user, Slice word, Mem *mem)
     return true;
 }
 
-static bool is_about_databases(Slice word)
-{
-    return slice_is(word, "alldbs") || slice_is(word, "resetdbs") ||
-           (word.size >= 3 && slice_is((Slice){word.chars, 3}, "db="));
-}
-
 static bool set_rule(AclUser *user, Slice word, Error *err, Mem *mem)
 {
     if (word.size == 0) return true;
     if (set_by_word(user, word, mem)) return true;
-    if (user->version == PROFILE_VALKEY_9_1 && is_about_databases(word))
-        return slice_is(word, "alldbs") ||
-               error_set(err, "Slotscope does not simulate permissions for single databases");
+    if (user->version == PROFILE_VALKEY_9_1 && acl_is_database_rule(word))
+        return acl_set_databases(user, word, err, mem);
     switch (word.chars[0]) {
     case '>':
     case '<':
@@ -445,6 +443,9 @@ void acl_describe(const AclUser *user, Text *out)
         acl_describe_patterns(user, true, out);
         text_append(out, " ");
     }
-    if (user->version == PROFILE_VALKEY_9_1) text_append(out, "alldbs ");
+    if (user->version == PROFILE_VALKEY_9_1) {
+        acl_describe_databases(user, "resetdbs", out);
+        text_append(out, " ");
+    }
     acl_describe_rules(user, out);
 }

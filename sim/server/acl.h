@@ -3,6 +3,7 @@
  *   acl.c      users and their rules, as `user` lines and ACL SETUSER give them
  *   acl_tell.c the rules of commands as redis-server tells them
  *   acl_may.c  may this user run this command, with these keys and channels?
+ *   acl_databases.c  the databases that a user of Valkey may use
  *   acl_cmd.c  ACL LIST, SETUSER and the others
  *   auth.c     AUTH, and who may not speak yet
  *
@@ -40,6 +41,8 @@ typedef struct AclUser {
     Blob secret; /* the last password that was given as it is */
     ARRAY_OF(AclPattern) keys, channels;
     ARRAY_OF(AclRule) rules;
+    bool has_database_list;       /* false: alldbs */
+    ARRAY_OF(uint32_t) databases; /* ascending */
 } AclUser;
 
 typedef ARRAY_OF(AclUser *) AclUsers; /* by name; one of them is `default` */
@@ -60,13 +63,23 @@ void acl_describe_patterns(const AclUser *user, bool channels, Text *out);
 void acl_describe_rules(const AclUser *user, Text *out); /* acl_tell.c */
 bool acl_knows_category(Slice name);
 
+/* acl_databases.c */
+typedef struct AclDatabase { /* in which a command runs, and how many the server has */
+    uint32_t number, count;
+} AclDatabase;
+bool acl_is_database_rule(Slice word);
+bool acl_set_databases(AclUser *user, Slice word, Error *err, Mem *mem);
+void acl_describe_databases(const AclUser *user, const char *if_none, Text *out);
+bool acl_allows_databases(const AclUser *user, const CommandRow *row, const Slice *argv,
+                          uint32_t argc, AclDatabase current, uint32_t *at);
+
 /* acl_may.c; NULL is somebody who may do everything. */
-typedef enum AclVerdict { ACL_OK, ACL_COMMAND, ACL_KEY, ACL_CHANNEL } AclVerdict;
+typedef enum AclVerdict { ACL_OK, ACL_COMMAND, ACL_KEY, ACL_CHANNEL, ACL_DATABASE } AclVerdict;
 bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice *argv,
                         uint32_t argc);
 /* *at: the argument that is refused. */
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
-                     uint32_t *at, Mem *mem);
+                     AclDatabase database, uint32_t *at, Mem *mem);
 /* Why a request is denied, in the words of the rule noperm-names-user. `object` is the key or channel, or NULL
  * to conceal it. */
 void acl_append_denial(Text *out, const AclUser *user, const CommandRow *row, AclVerdict verdict,

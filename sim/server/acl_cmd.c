@@ -77,7 +77,8 @@ void acl_getuser(Request *request)
     reply_text(reply, &text);
     if (has_databases) {
         reply_bulk_text(reply, "databases");
-        reply_bulk_text(reply, "alldbs");
+        acl_describe_databases(user, "", &text);
+        reply_text(reply, &text);
     }
     reply_bulk_text(reply, "selectors");
     reply_array(reply, 0);
@@ -206,7 +207,9 @@ void acl_dryrun(Request *request)
     } else if (!newer_arity_ok(request->env->rules, row, argc)) {
         reply_arity(reply, row->name);
     } else {
-        AclVerdict verdict = acl_judge(user, row, argv, argc, &at, request->server->mem);
+        AclVerdict verdict =
+            acl_judge(user, row, argv, argc, databases_current(request->server, request->client),
+                      &at, request->server->mem);
         if (verdict == ACL_OK) reply_status(reply, "OK");
         else if (rule_on(request->env->rules, RULE_NOPERM_NAMES_USER))
             reply_denial(reply, user, row, verdict, &argv[at]);

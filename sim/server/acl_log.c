@@ -77,11 +77,11 @@ static void note(const Request *request, const char *reason, Slice object, Slice
 
 void acl_log_denied(const Request *request, AclVerdict verdict, Slice object)
 {
-    static const char *const reasons[] = {"", "command", "key", "channel"};
+    static const char *const reasons[] = {"", "command", "key", "channel", "database"};
     const Server *server = request->server;
     bool by_script = scripting_runs(server, request->client);
     const Client *client = by_script ? scripting_caller(server) : request->client;
-    if (verdict == ACL_COMMAND) object = slice_of(request->row->name);
+    if (object.chars == request->argv[0].chars) object = slice_of(request->row->name);
     Usage *usage = &request->server->usage;
     usage->denied_commands += verdict == ACL_COMMAND;
     usage->denied_keys += verdict == ACL_KEY;

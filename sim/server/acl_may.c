@@ -114,10 +114,12 @@ static bool channels_fit(const AclUser *user, const CommandRow *row, const Slice
 }
 
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
-                     uint32_t *at, Mem *mem)
+                     AclDatabase database, uint32_t *at, Mem *mem)
 {
     *at = 0;
     if (!user) return ACL_OK;
+    if (!acl_allows_databases(user, row, argv, argc, database, at)) return ACL_DATABASE;
+    *at = 0;
     bool is_free = row->flags & CF_NO_AUTH;
     if (!is_free && !acl_allows_command(user, row, argv, argc)) return ACL_COMMAND;
     if (command_has_keys(row) && !keys_fit(user, row, argv, argc, at, mem)) return ACL_KEY;

@@ -2,6 +2,7 @@
 #include "sim/commands/cmd_database.h"
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
+#include "sim/store/select.h"
 
 void databases_init(Server *server, const NodeEnv *env)
 {
@@ -10,6 +11,18 @@ void databases_init(Server *server, const NodeEnv *env)
     else if (rule_on(env->rules, RULE_CLUSTER_DATABASES))
         count = configure_number(server, "cluster-databases", 1);
     keyspace_set_database_count(server->parts.keys, (uint32_t)count);
+}
+
+AclDatabase databases_current(const Server *server, const Client *client)
+{
+    AclDatabase current = {client->db, keyspace_database_count(server->parts.keys)};
+    if (!client->user || !client->user->has_database_list) return current;
+    for (uint32_t i = 0; i < client->queued.count; i++) {
+        uint32_t number = 0;
+        if (select_read(&client->queued.items[i].words, &number) && number < current.count)
+            current.number = number;
+    }
+    return current;
 }
 
 static bool has_keys_out_of_range(const Keyspace *keys)

@@ -142,7 +142,8 @@ static bool refuse_permission(Request *request)
     const AclUser *user = request->client->user;
     if (!user || request->client == request->server->primary) return false;
     AclVerdict verdict =
-        acl_judge(user, request->row, request->argv, request->argc, &at, request->server->mem);
+        acl_judge(user, request->row, request->argv, request->argc,
+                  databases_current(request->server, request->client), &at, request->server->mem);
     if (verdict == ACL_OK) return false;
     acl_log_denied(request, verdict, request->argv[at]);
     if (rule_on(request->env->rules, RULE_NOPERM_NAMES_USER)) reject_naming_user(request, verdict);
@@ -376,11 +377,15 @@ static bool queues(const Request *request)
     return true;
 }
 
-/* WAIT waits for all that was written before the end of its client's last command (c->woff). */
+/* WAIT waits for all that was written before the end of its client's last command (c->woff); in
+ * newer versions, of its last command that wrote. */
 static void call_now(Request *request)
 {
+    uint64_t before = repl_offset(request->server->parts.repl);
     request_call(request);
-    request->client->write_offset = repl_offset(request->server->parts.repl);
+    uint64_t after = repl_offset(request->server->parts.repl);
+    if (after != before || !rule_on(request->env->rules, RULE_WAIT_OWN_WRITES))
+        request->client->write_offset = after;
 }
 
 const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc)
@@ -568,6 +573,8 @@ void server_propagate(Server *server, const Text *stream, uint32_t commands, boo
     slotusage_add_replication(server, bytes.size);
     persist_feed(server, bytes);
     repl_append(server->parts.repl, bytes, env);
+    if (server->persist.aof != AOF_OFF && rule_on(env->rules, RULE_FSYNC_ACKS))
+        repl_count_unreplicated(server->parts.repl, commands + (whole.size > 0 ? 2 : 0), env);
     text_deinit(&whole);
 }
 

@@ -423,10 +423,11 @@ static const char *refuse_call(Request *request)
         return script_refusal_arity(request);
     uint32_t flags = scripting_command_flags(request);
     uint32_t at;
-    AclVerdict verdict = run->caller == server->primary
-                             ? ACL_OK
-                             : acl_judge(run->caller->user, request->row, request->argv,
-                                         request->argc, &at, server->mem);
+    AclVerdict verdict =
+        run->caller == server->primary
+            ? ACL_OK
+            : acl_judge(run->caller->user, request->row, request->argv, request->argc,
+                        databases_current(server, server->scripting->client), &at, server->mem);
     if (verdict != ACL_OK) {
         acl_log_denied(request, verdict, request->argv[at]);
         return script_refusal_acl(request, verdict);
@@ -507,8 +508,11 @@ ScriptPermission script_permission(Server *server, const Slice *words, uint32_t 
     if (!row) return SCRIPT_UNKNOWN_COMMAND;
     const AclUser *user = scripting->run.caller->user;
     if (newer_arity_ok(&scripting->rules, row, count))
-        return acl_judge(user, row, words, count, &at, server->mem) == ACL_OK ? SCRIPT_ALLOWED
-                                                                              : SCRIPT_DENIED;
+        return acl_judge(user, row, words, count,
+                         databases_current(server, server->scripting->client), &at,
+                         server->mem) == ACL_OK
+                   ? SCRIPT_ALLOWED
+                   : SCRIPT_DENIED;
     if (rule_on(&scripting->rules, RULE_REPLIES_OF_REDIS)) return SCRIPT_WRONG_ARITY;
     return !user || acl_allows_command(user, row, words, count) ? SCRIPT_ALLOWED : SCRIPT_DENIED;
 }

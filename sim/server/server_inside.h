@@ -132,6 +132,8 @@ typedef void ServerFunction(Request *request);
 
 /* databases.c */
 void databases_init(Server *server, const NodeEnv *env);
+/* Where the next command of the client runs: in MULTI, after the SELECT commands that are queued. */
+AclDatabase databases_current(const Server *server, const Client *client);
 /* After loading: false, and the process exits, if keys are in a database that the server lacks. */
 bool databases_check_loaded(Server *server, const NodeEnv *env);
 
