@@ -35,3 +35,13 @@ step "A destination that refuses writes takes the slot without its keys"
 c.n1:call "CONFIG SET min-replicas-to-write 2"
 import(c.n1)
 expect(c:owner(SLOT) == c.n1 and count(c.n1) == 0 and count(c.n3) == 0, "the keys are lost")
+
+step "A destination whose last save has failed crashes"
+c.n1:call "CONFIG SET min-replicas-to-write 0"
+c.n1:call "SET {b}new 1"
+c.n2:call 'CONFIG SET save "1000 1"'
+c.n2:fill_disk()
+c.n2:call "BGSAVE"
+wait "1s"
+import(c.n2)
+expect(c.n2:call "PING" == nil and c:owner(SLOT) == c.n1 and count(c.n1) == 1, "the source keeps the slot")
