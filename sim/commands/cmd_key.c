@@ -110,10 +110,15 @@ void cmd_randomkey(Cmd *cmd)
 
 static bool scan_takes(Cmd *cmd, const ScanOptions *options, Key *key)
 {
-    if (keyspace_is_hidden(cmd->keys, key->slot)) return false;
     if (!cmd_unless_expired(cmd, key) || options->type_is_unknown) return false;
     if (options->has_pattern && !glob_matches(options->pattern, name_of(key))) return false;
     return !options->type || slice_is(slice_of(options->type), value_type_word(key->value.type));
+}
+
+/* A hidden slot counts as empty. */
+static Key *first_visible(const Keyspace *keys, uint32_t slot)
+{
+    return keyspace_is_hidden(keys, slot) ? NULL : keyspace_first_of_slot(keys, (uint16_t)slot);
 }
 
 /* The cursor is the slot to go on with: a slot is given whole, so that a key that is there all the
@@ -128,7 +133,7 @@ void cmd_scan(Cmd *cmd)
     int64_t looked = 0;
     Reply names = {.out = {.mem = cmd->mem}, .protocol = cmd->reply->protocol};
     for (; slot < SLOT_COUNT && looked < options.count; slot++) {
-        for (Key *next, *key = keyspace_first_of_slot(cmd->keys, (uint16_t)slot); key; key = next) {
+        for (Key *next, *key = first_visible(cmd->keys, slot); key; key = next) {
             next = key->slot_next;
             looked++;
             if (!scan_takes(cmd, &options, key)) continue;
@@ -138,7 +143,7 @@ void cmd_scan(Cmd *cmd)
     }
     work_add(cmd_work(cmd), WORK_KEY, (uint64_t)looked);
     /* Empty slots behind the last one looked at need no call of their own. */
-    while (slot < SLOT_COUNT && !keyspace_first_of_slot(cmd->keys, (uint16_t)slot)) slot++;
+    while (slot < SLOT_COUNT && !first_visible(cmd->keys, slot)) slot++;
     reply_array(cmd->reply, 2);
     reply_bulk_format(cmd->reply, "%" PRIu32, slot % SLOT_COUNT);
     reply_array(cmd->reply, given);

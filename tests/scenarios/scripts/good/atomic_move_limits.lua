@@ -49,6 +49,8 @@ source:call "DEBUG SET-ACTIVE-EXPIRE 0"
 source:call "SET {b}old 1 PX 1"
 migrate(true)
 target:call "SET {c}own 1"
+local scan = target:call "SCAN 0"
+expect(scan[1] == "0" and #scan[2] == 1, "imported keys do not count as work of SCAN: %s", scan)
 target:call "CONFIG SET maxmemory-policy allkeys-lru maxmemory 1"
 wait "1s"
 expect(count(target) == 101 and target:call "DBSIZE" == 0, "only the target's own key is evicted")
