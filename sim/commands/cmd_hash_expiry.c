@@ -136,10 +136,8 @@ void cmd_hgetex(Cmd *cmd)
     FieldArgs args;
     Change change = {.kind = CHANGE_PERSIST};
     if (!field_args_of_hgetex(cmd, &fields, &args)) return;
-    if (args.options.given & SET_TIMES) {
-        change = change_to(cmd, args.options.expire_ms);
-        prepare_encoding(&fields);
-    }
+    if (args.options.given & SET_TIMES) change = change_to(cmd, args.options.expire_ms);
+    if (args.options.given != 0) prepare_encoding(&fields);
     reply_array(cmd->reply, args.count);
     for (uint32_t i = args.first; i < args.first + args.count; i++) {
         DictEntry *entry = fields_read(&fields, cmd->argv[i]);

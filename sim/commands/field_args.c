@@ -156,7 +156,8 @@ static bool redis_read_option(Cmd *cmd, uint32_t *at, uint32_t allowed, SetOptio
     if (option == 0) return redis_refuse_word(cmd, cmd->argv[*at]);
     if (option & conditions && options->given & conditions)
         return refuse(cmd, "Only one of FXX or FNX arguments can be specified");
-    if (!(option & conditions) && options->given & ~conditions) {
+    uint32_t excluded = option & SET_TIMES ? ~conditions : option | SET_TIMES;
+    if (!(option & conditions) && options->given & excluded) {
         reply_error(cmd->reply,
                     "ERR Only one of EX, PX, EXAT, PXAT or %s arguments can be specified",
                     allowed & SET_PERSIST ? "PERSIST" : "KEEPTTL");

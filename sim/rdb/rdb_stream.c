@@ -289,6 +289,21 @@ static void get_consumer(ByteReader *in, RdbType type, XGroup *group, Text *scra
     }
 }
 
+/* Entries that XNACK has released. Simplified: they belong to a consumer with an empty name. */
+static void get_released(ByteReader *in, XGroup *group, Mem *mem)
+{
+    for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--) {
+        XPending *pending = xgroup_pending(group, get_raw_id(in));
+        if (in->failed || !pending || pending->consumer != 0) {
+            in->failed = true;
+            return;
+        }
+        XConsumer *consumer = xgroup_consumer(group, slice_of(""));
+        xgroup_give(group, pending,
+                    consumer ? consumer : xgroup_add_consumer(group, slice_of(""), mem));
+    }
+}
+
 static void get_group(ByteReader *in, RdbType type, Stream *stream, Text *scratch, Mem *mem)
 {
     Slice name = rdb_get_string(in, scratch);
@@ -304,6 +319,7 @@ static void get_group(ByteReader *in, RdbType type, Stream *stream, Text *scratc
     get_pending(in, group, mem);
     for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--)
         get_consumer(in, type, group, scratch, mem);
+    if (type == RDB_STREAM_LISTPACKS_5) get_released(in, group, mem);
     for (uint32_t i = 0; i < group->pending.count; i++)
         if (group->pending.items[i].consumer == 0) in->failed = true;
 }
@@ -329,7 +345,8 @@ void rdb_get_stream(ByteReader *in, RdbType type, Stream *stream, Mem *mem)
     Text scratch = {.mem = mem};
     for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--)
         get_node(in, stream, mem);
-    if (rdb_get_length(in) != stream->count) in->failed = true;
+    rdb_get_length(
+        in); /* the length: old servers have saved a wrong one, and newer ones accept that */
     StreamHistory *history = &stream->history;
     history->last = get_id(in);
     history->added = stream->count;
@@ -343,6 +360,6 @@ void rdb_get_stream(ByteReader *in, RdbType type, Stream *stream, Mem *mem)
         in->failed = true;
     for (uint64_t count = rdb_get_length(in); count > 0 && !in->failed; count--)
         get_group(in, type, stream, &scratch, mem);
-    if (type == RDB_STREAM_LISTPACKS_4) skip_producers(in, &scratch);
+    if (type >= RDB_STREAM_LISTPACKS_4) skip_producers(in, &scratch);
     text_deinit(&scratch);
 }

@@ -46,7 +46,9 @@ static void mix_zset(uint8_t digest[SHA1_SIZE], const Zset *zset, const Request 
     for (uint32_t i = 0; i < zset_count(zset); i++) {
         ZsetItem item = zset_at(zset, i);
         text_clear(&score);
-        number_append_score(&score, item.score, request->env->rules);
+        if (rule_on(request->env->rules, RULE_SHORTEST_SCORES))
+            number_append_grisu(&score, item.score);
+        else number_append_double(&score, item.score);
         add_pair(digest, item.member, (Slice){text_chars(&score), score.size}, false);
     }
     text_deinit(&score);

@@ -86,18 +86,24 @@ static void append_decimal(Text *out, const Decimal *decimal)
     }
 }
 
-void number_append_shortest(Text *out, double value)
+void number_append_grisu(Text *out, double value)
 {
     if (isnan(value)) {
         text_append(out, "nan");
-    } else if (isinf(value) ||
-               (value >= -0x1p62 && value <= 0x1p62 && value == (double)(int64_t)value)) {
-        text_append(out, "%.0f", value);
+    } else if (isinf(value) || fpclassify(value) == FP_ZERO) {
+        number_append_double(out, value);
     } else {
         Decimal decimal = grisu_digits(value);
         if (value < 0) text_append(out, "-");
         append_decimal(out, &decimal);
     }
+}
+
+void number_append_shortest(Text *out, double value)
+{
+    bool is_integer = value >= -0x1p62 && value <= 0x1p62 && value == (double)(int64_t)value;
+    if (is_integer) text_append(out, "%.0f", value);
+    else number_append_grisu(out, value);
 }
 
 void number_append_score(Text *out, double value, const Rules *rules)

@@ -24,7 +24,9 @@ bool number_read_argument(Slice text, double *value, const Rules *rules);
 void number_append_double(Text *out, double value);
 /* As later versions do (d2string): with the fewest digits, so 1.1 stays 1.1. */
 void number_append_shortest(Text *out, double value);
-/* Whichever of the two a server with these rules uses. */
+/* The same without the exception for integers, so 1e15 is 1e+15 (fpconv_dtoa). */
+void number_append_grisu(Text *out, double value);
+/* The form of scores in the replies of a server with these rules. */
 void number_append_score(Text *out, double value, const Rules *rules);
 /* Seventeen decimals, zeros at the end left out (addReplyHumanLongDouble); no infinities. */
 void number_append_decimals(Text *out, double value);

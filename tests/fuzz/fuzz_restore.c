@@ -88,18 +88,25 @@ static Slice with_trailer(Slice body, ByteWriter *out)
     return (Slice){(const char *)out->bytes, (uint32_t)out->size};
 }
 
-static void check_value(const Value *value)
+static void check_round_trip(const Value *value, uint8_t version)
 {
     ByteWriter dumped = {0};
     Value again;
     SIM_ASSERT(value->type != VALUE_NONE);
-    rdb_dump(value, RDB_VERSION, &dumped);
+    rdb_dump(value, version, &dumped);
     Slice payload = {(const char *)dumped.bytes, (uint32_t)dumped.size};
-    RdbVerdict verdict = rdb_restore(payload, RDB_VERSION_REDIS, &again, NULL);
+    RdbVerdict verdict = rdb_restore(payload, version, &again, NULL);
     SIM_ASSERT(verdict == RDB_FINE && value_equal(value, &again));
     SIM_ASSERT(value_bytes(value) == value_bytes(&again));
     value_free(NULL, &again);
     bytes_deinit(&dumped);
+}
+
+static void check_value(const Value *value)
+{
+    if (!value_has_expiring_fields(value)) check_round_trip(value, RDB_VERSION);
+    check_round_trip(value, RDB_VERSION_REDIS);
+    check_round_trip(value, RDB_VERSION_VALKEY);
 }
 
 /* --- commands --- */
@@ -181,7 +188,8 @@ static void run_commands(Choices *choices, Keyspace *keys)
 static void try_payload(Slice payload, Choices choices)
 {
     Value value;
-    if (rdb_restore(payload, RDB_VERSION_REDIS, &value, NULL) != RDB_FINE) {
+    if (rdb_restore(payload, RDB_VERSION_VALKEY, &value, NULL) != RDB_FINE &&
+        rdb_restore(payload, RDB_VERSION_REDIS, &value, NULL) != RDB_FINE) {
         SIM_ASSERT(value.type == VALUE_NONE);
         return;
     }

@@ -38,9 +38,9 @@ static bool add_key(KeySet *set, TraceText key)
 /* Commands after which there usually is a key. */
 static bool makes_key(TraceText command)
 {
-    static const char *const words[] = {"set",    "setnx", "setex",  "mset",  "getset", "incr",
-                                        "incrby", "decr",  "append", "hset",  "lpush",  "rpush",
-                                        "sadd",   "zadd",  "geoadd", "pfadd", "xadd",   "restore"};
+    static const char *const words[] = {
+        "set",   "setnx", "setex", "mset", "getset", "incr",  "incrby", "decr",    "append", "hset",
+        "lpush", "rpush", "sadd",  "zadd", "geoadd", "pfadd", "xadd",   "restore", "hsetex"};
     TraceText word = request_word(command, 0);
     for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
         if (request_is_word(word, words[i])) return true;

@@ -36,8 +36,22 @@ expect(c:owner(slot_of "later"):call("TTL", "later") > 0, "a key keeps its time 
 END
 for version in redis-8.6 valkey-9.1; do
     wants 0 run data.lua --rdb "$here/files/$version.rdb"
-    wants 2 run data.lua --rdb "$here/files/$version-hexpire.rdb"
-    holds "$version: the hash whose fields expire is not named" grep -q 'key "fields" is a hash with field expiry' err
+    wants 0 run data.lua --rdb "$here/files/$version-hexpire.rdb"
+    holds "$version: no warning that Redis 7.0 drops the expiry of fields" grep -q 'the fields of 1 hash lost their expiry' err
+done
+
+# The file of Redis 8.8.0 also has two arrays, a vector set, an entry released by XNACK, and a field with 60 s to live.
+cat >newer.lua <<'END'
+local fields, released = c:owner(slot_of "fields"), c:owner(slot_of "released")
+expect(released:call "XPENDING released g"[1] == 1, "the released entry is pending")
+expect(fields:call "HTTL fields FIELDS 1 token"[1] > 50, "the field keeps its time to live")
+wait "60s"
+expect(flat(fields:call "HGETALL fields") == "name shop", "the field expires")
+END
+for version in redis-8.6 valkey-9.1; do
+    { echo "profile '$version'"; cat data.lua newer.lua; } >"$version.lua"
+    wants 0 run "$version.lua" --rdb "$here/files/redis-8.8.rdb"
+    holds "$version: the skipped keys are not counted" grep -q 'skipped 3 keys whose type is not simulated, beginning with key' err
 done
 
 verdict "versions and upgrades beside real servers"
