@@ -1,6 +1,7 @@
 /* serverlog.c -- see serverlog.h. Redis: serverLogRaw(). */
 #include "sim/cluster/serverlog.h"
 
+#include "sim/cluster/labels.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 
@@ -112,19 +113,15 @@ LogWords serverlog_addr(const NodeEnv *env, AddrId addr)
     return words;
 }
 
-/* Simplified: the name is the one that the node has now, not the last one that a heartbeat has brought. */
 LogWords serverlog_node(const NodeEnv *env, NodeId node)
 {
     const Node *self = env->log->node;
-    const LogContext *context = env->log->context;
     const NodeEntry *entry = &env->directory->nodes.items[node];
-    const ServerLog *its =
-        entry->host < context->logs.count ? context->logs.items[entry->host] : NULL;
-    const char *name = its ? its->name : "";
+    const char *name = self ? labels_get(&self->labels, node, LABEL_NODENAME) : NULL;
     Profile version = rules_version(env->rules);
     bool is_known = self && peer_known(self, node);
     LogWords words, addr = serverlog_addr(env, is_known ? self->peers[node].addr : entry->addr);
-    if (name[0] == '\0' && version == PROFILE_VALKEY_9_1) name = addr.chars;
+    if (!name) name = version == PROFILE_VALKEY_9_1 ? addr.chars : "";
     if (version == PROFILE_REDIS_7_0)
         snprintf(words.chars, sizeof(words.chars), "%.40s", entry->id);
     else snprintf(words.chars, sizeof(words.chars), "%.40s (%.127s)", entry->id, name);
@@ -146,12 +143,6 @@ void serverlog_set_level(ServerLog *log, Slice word)
     static const char *const words[] = {"debug", "verbose", "notice", "warning", "nothing"};
     for (uint32_t i = 0; log && i < ARRAY_LENGTH(words); i++)
         if (slice_is(word, words[i])) log->level = (LogLevel)i;
-}
-
-void serverlog_set_name(ServerLog *log, Slice name)
-{
-    if (log)
-        snprintf(log->name, sizeof(log->name), "%.*s", (int)name.size, name.size ? name.chars : "");
 }
 
 /* --- reading --- */

@@ -28,7 +28,6 @@ typedef struct LogEntry {
 
 /* What the logs of one run share. */
 typedef struct LogContext {
-    ARRAY_OF(struct ServerLog *) logs; /* by HostId; NULL: no server has started there */
     const AddrState *(*addrs)(void *world);
     void *world;
     uint64_t unix_base_ms;
@@ -41,9 +40,8 @@ typedef struct ServerLog {
     const struct Node *node; /* of the running process; NULL if there is none */
     LogLevel level;
     uint32_t pid;
-    bool is_replica;                /* the letter of the role: S, or M */
-    bool is_child;                  /* C in their place */
-    char name[SERVERLOG_NAME_SIZE]; /* cluster-announce-human-nodename */
+    bool is_replica;      /* the letter of the role: S, or M */
+    bool is_child;        /* C in their place */
     char client[256];     /* who has sent the last CLUSTER command, as Valkey describes a client */
     bool is_from_primary; /* it came with the replication stream */
     uint8_t refusal;      /* the last "Currently unable to failover", as ElectRefusal */
@@ -76,9 +74,8 @@ LogWords serverlog_node(const NodeEnv *env, NodeId node);
 LogWords serverlog_shard(const NodeEnv *env, NodeId node); /* the ID of its shard */
 LogWords serverlog_addr(const NodeEnv *env, AddrId addr);  /* "10.0.0.2:6379" */
 
-/* Takes over the values of loglevel and cluster-announce-human-nodename. `log` may be NULL. */
+/* Takes over the value of loglevel. `log` may be NULL. */
 void serverlog_set_level(ServerLog *log, Slice word);
-void serverlog_set_name(ServerLog *log, Slice name);
 
 /* Lines since the beginning of the run, including the dropped ones. */
 uint64_t serverlog_count(const ServerLog *log);

@@ -388,8 +388,6 @@ void config_set_all(Request *request)
     auth_on_config(server, configure_sets(request, "requirepass"));
     address_on_config(request, told_ip);
     serverlog_set_level(request->env->log, configure_kept(server, "loglevel"));
-    serverlog_set_name(request->env->log,
-                       configure_kept(server, "cluster-announce-human-nodename"));
     on_settings(server);
     memory_make_room(server, request->now_ms, request->env);
     reply_status(&request->client->reply, "OK");

@@ -16,15 +16,7 @@ static ServerLog *log_of(Sim *sim, HostId number)
     if (host->log) return host->log;
     host->log = mem_alloc(sim->mem, sizeof(*host->log));
     *host->log = (ServerLog){.context = sim->logs, .text.mem = sim->mem};
-    while (sim->logs->logs.count <= number) array_push(sim->mem, &sim->logs->logs, NULL);
-    sim->logs->logs.items[number] = host->log;
     return host->log;
-}
-
-static Slice conf_value(const Host *host, const char *name, const char *otherwise, ConfLine *line)
-{
-    Slice conf = {text_chars(&host->conf), host->conf.size};
-    return slice_of(conf_find(conf, name, line) ? line->value : otherwise);
 }
 
 static void log_mode(const Host *host, const NodeEnv *env)
@@ -64,8 +56,8 @@ void logs_on_start(Sim *sim, HostId number)
     log->pid = host->pid;
     log->is_replica = false;
     log->refusal = log->down_reason = 0;
-    serverlog_set_level(log, conf_value(host, "loglevel", "notice", &line));
-    serverlog_set_name(log, conf_value(host, "cluster-announce-human-nodename", "", &line));
+    Slice conf = {text_chars(&host->conf), host->conf.size};
+    serverlog_set_level(log, slice_of(conf_find(conf, "loglevel", &line) ? line.value : "notice"));
     NodeEnv env = process_env_with(sim, host, &host->facts);
     log_start(host, &env);
 }

@@ -40,6 +40,11 @@ class Result:
     failures: list[str]
     remark: str
 
+    @property
+    def counted(self) -> int:
+        """The passed steps for the total. Loops can make more steps than valkey_units.txt lists; these must not hide a failure."""
+        return max(min(self.passed, self.steps - len(self.failures)), 0)
+
 
 def read_units() -> dict[str, int]:
     rows = [line.split() for line in (HERE / "valkey_units.txt").read_text().splitlines() if not line.startswith("#")]
@@ -152,8 +157,8 @@ def main(arguments: list[str]) -> int:
         if not settings.is_real:  # a build meanwhile does not disturb the run
             settings.program = Path(shutil.copy(settings.program, folder))
         results = list(pool.map(lambda unit: run_unit(unit, units[unit], ports, settings), chosen))
-    passed, steps = sum(result.passed for result in results), sum(result.steps for result in results)
-    whole = sum(result.passed >= result.steps and not result.failures for result in results)
+    passed, steps = sum(result.counted for result in results), sum(result.steps for result in results)
+    whole = sum(result.counted == result.steps for result in results)
     print(f"{passed} of {steps} steps passed; {whole} of {len(results)} units passed completely")
     return 0 if whole == len(results) else 1
 
