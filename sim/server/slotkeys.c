@@ -65,10 +65,20 @@ void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTi
     array_push(server->mem, &copy->pieces, copy->keys.size);
 }
 
+/* With rdb-key-save-delay: the piece that fills the child's buffer in which this one ends, or the last. */
+static uint32_t flushed_with(const SlotCopy *copy, uint32_t piece)
+{
+    const uint32_t *ends = copy->pieces.items;
+    uint32_t buffer = (piece > 0 ? ends[piece - 1] : 0) / SLOTKEYS_PIECE_BYTES;
+    while (piece + 1 < copy->pieces.count && ends[piece] / SLOTKEYS_PIECE_BYTES == buffer) piece++;
+    return piece;
+}
+
 /* When the child has this piece ready. */
 static SimSpan delay_of(const SlotCopy *copy, uint32_t piece, SimTime now)
 {
-    SimTime ready = copy->began + CHILD_BEGINS + piece * copy->key_delay;
+    uint32_t sleeps = copy->is_buffered && copy->key_delay > 0 ? flushed_with(copy, piece) : piece;
+    SimTime ready = copy->began + CHILD_BEGINS + sleeps * copy->key_delay;
     SimSpan delay = ready > now && copy->key_delay > 0 ? ready - now : 0;
     if (piece == 0 && copy->key_delay == 0) delay = CHILD_BEGINS;
     return piece + 1 == copy->pieces.count ? delay + CHILD_ENDS : delay;

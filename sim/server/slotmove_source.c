@@ -215,6 +215,7 @@ void slotmove_start_snapshot(Server *server, NodeEnv *env)
     if (!first) return;
     slotmove_log(first, env, LL_NOTICE, "Beginning snapshot of slot migration {}.");
     slotmove_enter(server, first, SLOTMOVE_SNAPSHOTTING, env);
+    first->export.copy.is_buffered = true;
     slotkeys_begin(server, &first->export.copy, first->slots, env->now);
     send_pieces(server, first, SLOTKEYS_AHEAD, env);
 }
