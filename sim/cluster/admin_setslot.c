@@ -189,7 +189,9 @@ static void assign(AdminCall *call, uint32_t slot, NodeId node)
     if (node == self->self && epoch_bump(self, env))
         LOG_EVENT(env, LOG_IMPORT_EPOCH, .numbers = {slot});
     openslots_close(self, slot, true);
-    if (node == self->self) link_broadcast_pong(self, PONG_TO_ALL, env);
+    if (node != self->self) return;
+    if (rule_on(env->rules, RULE_SETSLOT_REPLICATED)) self->before_sleep |= SLEEP_TELL;
+    else link_broadcast_pong(self, PONG_TO_ALL, env);
 }
 
 void admin_setslot(AdminCall *call)

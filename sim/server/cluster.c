@@ -118,6 +118,15 @@ static void note_reassignment(const Request *request, int32_t slot_before)
     slotusage_reset_slot(request->server, (uint16_t)slot_before);
 }
 
+/* A SETSLOT that has waited for the replicas runs after the cluster's work in this turn of the event loop. So its
+ * broadcast waits for the next event, up to 100 ms (§13.5). */
+static void defer_broadcast(Server *server)
+{
+    Node *node = server->parts.node;
+    server->slotmoves.announces |= (node->before_sleep & SLEEP_TELL) != 0;
+    node->before_sleep &= ~(uint32_t)SLEEP_TELL;
+}
+
 void do_cluster(Request *request)
 {
     Server *server = request->server;
@@ -154,6 +163,7 @@ void do_cluster(Request *request)
     if (request->client->reply.errors == errors) note_reassignment(request, own_slot);
     slotusage_check_owners(server, request->env);
     server->addrs = server->parts.resolver->table(server->parts.resolver->state); /* after MEET */
+    if (request->replicated) defer_broadcast(server);
     if (done) return;
     if (slice_is(request->argv[1], "countkeysinslot")) count_keys(request);
     else if (slice_is(request->argv[1], "getkeysinslot")) get_keys(request);

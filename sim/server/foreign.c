@@ -10,9 +10,18 @@ static bool hides(const Request *request)
            server_in_cluster(request->server);
 }
 
+/* The primary at the top of this node's chain of replicas. Beliefs can form a cycle, so the walk is bounded. */
+static NodeId top_primary(const Node *node)
+{
+    NodeId top = node->self;
+    for (uint32_t i = 0; i < node->known.count && node->peers[top].primary != NODE_NONE; i++)
+        top = node->peers[top].primary;
+    return top;
+}
+
 static bool is_foreign(const Node *node, uint32_t slot)
 {
-    return node->owner[slot] != node_owner_here(node) &&
+    return node->owner[slot] != top_primary(node) &&
            openslots_peer(node, slot, true) == NODE_NONE;
 }
 

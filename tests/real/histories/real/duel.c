@@ -143,6 +143,7 @@ Outcome duel(const Story *story, const Site *site, uint32_t attempts, Difference
         if (play_step(&duel, &result->story, i, &result->why)) continue;
         outcome = duel.late ? OUTCOME_LATE : OUTCOME_DIFFERENT;
         story_keep_first(&result->story, i + 1); /* nothing after the difference matters */
+        if (duel.late) text_append(&result->story.about, "this machine was late\n");
         servers_logs(&duel.real, &result->logs);
         text_append(&result->logs, "%s", text_chars(&duel.follower.logs));
     }
