@@ -113,6 +113,7 @@ void repl_destroy(Repl *repl, Mem *mem)
     blob_free(mem, &repl->primary_password);
     follow_drop_copy(repl, mem);
     channel_free(repl, mem);
+    paused_drop(repl, mem);
     for (uint32_t i = 0; i < repl->attached.count; i++) slow_drop(&repl->attached.items[i], mem);
     text_deinit(&repl->apply);
     text_deinit(&repl->applied);
@@ -412,6 +413,7 @@ bool repl_skip_tick(Repl *repl)
 {
     bool alone = repl->primary == NODE_NONE && repl->attached.count == 0 && !repl->has_backlog;
     if (repl->paused_until_ms || repl->save_delay_us > 0 || follow_asks_again(repl)) return false;
+    if (repl->paused_stream.count > 0) return false;
     bool full = repl->ticks % TICKS_PER_CRON == 0;
     if (full && !alone) return false;
     repl->ticks++;
@@ -423,6 +425,7 @@ void repl_on_cron(Repl *repl, NodeEnv *env)
 {
     if (repl->paused_until_ms && !is_paused(repl, env)) release_held(repl, env);
     slow_go_on(repl, env);
+    paused_go_on(repl, env);
     if (follow_asks_again(repl)) {
         follow_connect(repl, env);
         repl_note_changes(repl, env);

@@ -36,7 +36,8 @@ void follow_connect(Repl *repl, NodeEnv *env)
 static void lose_primary(Repl *repl, NodeEnv *env)
 {
     LOG_EVENT(env, LOG_PRIMARY_LOST);
-    repl->cached = true;
+    repl->cached = repl->paused_stream.count == 0; /* a blocked client is not cached */
+    paused_drop(repl, env->mem);
     repl->cached_id = repl->source_id;
     repl->cached_offset = repl->offset;
     repl->down_since_s = repl_now_s(env);
@@ -397,7 +398,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         if (repl->state == REPL_SYNC) follow_on_rdb(repl, msg, env);
         return;
     case REPLMSG_STREAM:
-        if (repl->state == REPL_CONNECTED) follow_on_stream(repl, msg, env);
+        if (repl->state == REPL_CONNECTED) paused_on_stream(repl, msg, env);
         return;
     case REPLMSG_NEWLINE:
     case REPLMSG_PING:

@@ -16,6 +16,7 @@
 #define REPL_STATE_H
 
 #include "sim/repl/repl.h"
+#include "sim/repl/repl_pause.h"
 
 #define REPL_PING_BYTES 14 /* of stream: *1 $4 PING, §10.1 */
 
@@ -154,6 +155,8 @@ struct Repl {
     uint32_t client_ids;                             /* given so far */
     uint32_t primary_client, primary_client_since_s; /* it lives as long as the history goes on */
     bool holds_handshakes;
+    StreamPause stream_pause;
+    ARRAY_OF(ReplMsg) paused_stream; /* what has come from the primary during that pause */
 
     Blob own_password, primary_password;
 

@@ -5,6 +5,7 @@
 #include "sim/base/keyslot.h"
 #include "sim/commands/cmd_stream.h"
 #include "sim/config/rule.h"
+#include "sim/repl/repl_pause.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/wait.h"
 
@@ -241,6 +242,18 @@ static bool any_blocked(const Server *server)
     return false;
 }
 
+/* CLIENT PAUSE also holds the stream of this node's primary. */
+static void pause_primary(Server *server, uint64_t now_ms, const NodeEnv *env)
+{
+    const Pause *pause = &server->pauses[PAUSE_BY_CLIENT];
+    StreamPause stream = {.is_total = pause->kind == PAUSE_ALL};
+    if (pause->kind != PAUSE_OFF && pause->until_ms > now_ms) {
+        uint64_t until_ms = env->now_ms + (pause->until_ms - now_ms);
+        stream.until_ms = until_ms < UINT32_MAX ? (NodeMs)until_ms : UINT32_MAX;
+    }
+    repl_pause_stream(server->parts.repl, stream);
+}
+
 /* Whoever waits for what has come: in the order in which they began to wait, which is that of their
  * commands; clients are in the order they connected, so the oldest wait is searched. */
 void blocked_serve(Server *server, NodeEnv *env)
@@ -249,6 +262,7 @@ void blocked_serve(Server *server, NodeEnv *env)
     PauseKind paused = pause_now(server, now_ms);
     server->holds_replicas = paused == PAUSE_ALL;
     repl_hold_handshakes(server->parts.repl, server->holds_replicas, env);
+    pause_primary(server, now_ms, env);
     bool any = server->has_blocked; /* else thousands of idle clients are not looked at */
     if (any) end_timeouts(server, now_ms, env);
     server->pause_ended = false;

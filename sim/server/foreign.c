@@ -21,8 +21,7 @@ static NodeId top_primary(const Node *node)
 
 static bool is_foreign(const Node *node, uint32_t slot)
 {
-    return node->owner[slot] != top_primary(node) &&
-           openslots_peer(node, slot, true) == NODE_NONE;
+    return node->owner[slot] != top_primary(node) && openslots_peer(node, slot, true) == NODE_NONE;
 }
 
 bool foreign_is_hidden(const Request *request, uint32_t slot)

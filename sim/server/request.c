@@ -238,7 +238,9 @@ static bool refuse_memory(Request *request)
     if (request->client == server->importer) return false; /* Redis imports beyond maxmemory */
     server->is_full = !memory_make_room(server, request->now_ms, request->env);
     if (!server->is_full) return false;
-    bool grows = request->flags & CF_DENYOOM || request->client->in_multi;
+    bool is_queued =
+        request->client->in_multi && !rule_on(request->env->rules, RULE_MULTI_WHEN_FULL);
+    bool grows = request->flags & CF_DENYOOM || is_queued;
     for (uint32_t i = 0; i < ARRAY_LENGTH(end); i++)
         grows = grows && !command_is(request->row, end[i]);
     if (command_is(request->row, COMMAND_EXEC)) grows = multi_has(request->client, CF_DENYOOM);

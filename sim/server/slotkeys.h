@@ -29,7 +29,8 @@ typedef struct SlotCopy {
     SimTime began;
     SimSpan
         key_delay; /* rdb-key-save-delay: the child sends each key by itself, so much after the one before */
-    bool is_buffered; /* ... unless it fills a buffer of SLOTKEYS_PIECE_BYTES first, as that of Valkey does */
+    bool
+        is_buffered; /* ... unless it fills a buffer of SLOTKEYS_PIECE_BYTES first, as that of Valkey does */
     Text changes;         /* since it began, and not sent yet */
     uint32_t selected;    /* the database that the last SELECT has chosen */
     uint32_t restore_max; /* keycommands_append */

@@ -342,7 +342,8 @@ void slotmove_step_import(Server *server, SlotMove *move, NodeEnv *env)
     if (client) move->heard_ms = client->last_ms;
     if (move->state == SLOTMOVE_ON_PRIMARY) {
         /* A promotion takes effect in the stream after its turn, and FINISH must be in the stream. */
-        if (!is_replica && repl_primary(server->parts.repl) == NODE_NONE) problem = "A failover occurred during slot import";
+        if (!is_replica && repl_primary(server->parts.repl) == NODE_NONE)
+            problem = "A failover occurred during slot import";
     } else if (is_replica) { /* the new primary will say how it ends */
         slotmove_close_import(server, move, env);
         move->was_demoted = true;

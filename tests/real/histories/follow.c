@@ -82,7 +82,7 @@ void follower_begin_step(Follower *follower)
  * so that their ticks have other phases. */
 static void go_back(Follower *follower, const Story *story, uint32_t step)
 {
-    static const uint32_t jitters_ms[] = {1, 0, 3, 1, 10};
+    static const uint32_t jitters_ms[] = {3, 0, 10, 1, 10};
     Virtual *cluster = &follower->cluster;
     uint32_t attempt = ++follower->attempts;
     if (step == 0) {
@@ -96,7 +96,7 @@ static void go_back(Follower *follower, const Story *story, uint32_t step)
         Command reseed = {.kind = CMD_RESEED, .host = HOST_NONE, .u.number = attempt};
         fixture_submit(&cluster->fixture, &reseed);
     }
-    cluster->side.jitter_ms = jitters_ms[attempt % ARRAY_LENGTH(jitters_ms)];
+    virtual_set_jitter(cluster, jitters_ms[attempt % ARRAY_LENGTH(jitters_ms)]);
     cluster->side.jitter = rng_derive(story->seed, "story-jitter", attempt);
 }
 
@@ -136,7 +136,7 @@ bool follower_search(Follower *follower, const Story *story, uint32_t count, uin
         text_clear(&follower->logs);
         virtual_logs(&follower->cluster, &follower->logs);
     }
-    follower->cluster.side.jitter_ms = 0;
+    virtual_set_jitter(&follower->cluster, 0);
     text_deinit(&latest);
     return found;
 }

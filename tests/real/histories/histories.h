@@ -182,6 +182,8 @@ typedef struct Virtual {
 /* The cluster of a story, all processes just started. `chance` gives other random numbers. */
 void virtual_open(Virtual *cluster, const Story *story, uint64_t chance);
 void virtual_close(Virtual *cluster);
+/* From now on acts and packets are delayed by up to so much, as on a busy machine. */
+void virtual_set_jitter(Virtual *cluster, uint32_t ms);
 void virtual_logs(const Virtual *cluster, Text *out); /* each line after its node, in lower case */
 /* Runs until the state is worth reading again, and returns the ms that passed: until a node changes
  * its view of the cluster, or else for about as long as the state has been the same (`quiet_ms`). */

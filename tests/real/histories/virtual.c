@@ -236,6 +236,15 @@ void virtual_close(Virtual *cluster)
     if (cluster->fixture.sim) fixture_close(&cluster->fixture);
 }
 
+void virtual_set_jitter(Virtual *cluster, uint32_t ms)
+{
+    Command path = {
+        .kind = CMD_NET_PROFILE, .host = HOST_NONE, .u.profile = sim_config_default().net};
+    path.u.profile.jitter += ms * SIM_MS;
+    fixture_submit(&cluster->fixture, &path);
+    cluster->side.jitter_ms = ms;
+}
+
 void virtual_logs(const Virtual *cluster, Text *out)
 {
     for (HostId host = 0; host < cluster->side.nodes; host++) {
