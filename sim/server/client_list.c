@@ -134,7 +134,7 @@ static void append_flags(const Server *server, const Connection *connection, Tex
     const ReplClient *link = &connection->link;
     if (connection->client) append_client_flags(server, connection->client, out);
     else if (link->is_primary) text_append(out, "M");
-    else if (link->is_replica) text_append(out, "S");
+    else if (link->is_replica) text_append(out, link->is_rdb_channel ? "SC" : "S");
     else text_append(out, link->waits ? "b" : "N");
 }
 
