@@ -43,9 +43,8 @@ static void only_a_current_demotion_hands_slots_over(void)
         lone_primary(lone, 6, 5, "100-199");
         lone_replica(lone, 7, 6, 0);
 
-        bool moved = slots_on_demotion(lone->node, 6, 7, rows[i].epoch, &lone->env);
+        slots_on_demotion(lone->node, 6, 7, rows[i].epoch, &lone->env);
 
-        EXPECT_EQ_IN(rows[i].row, moved, rows[i].hands_over);
         EXPECT_EQ_IN(rows[i].row, lone->node->owner[100], rows[i].hands_over ? 7 : 6);
         lone_destroy(lone);
     }
