@@ -12,9 +12,9 @@ uint64_t password_hash(Slice password)
     return password.size == 0 ? 0 : crc64_of(password.chars, password.size) | 1;
 }
 
-bool maxmemory_is_below_startup(uint64_t maxmemory)
+bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version)
 {
-    return maxmemory > 0 && maxmemory < MEMORY_STARTUP;
+    return maxmemory > 0 && maxmemory < memory_startup(version);
 }
 
 static bool is_out_of_memory(const Server *server)

@@ -4,6 +4,7 @@
 
 #include "sim/base/slice.h"
 #include "sim/base/time.h"
+#include "sim/config/rules.h"
 #include "sim/server/pause.h"
 
 typedef struct ServerCondition {
@@ -21,6 +22,6 @@ typedef struct ServerCondition {
 ServerCondition server_condition(const Server *server, SimTime now);
 uint64_t password_hash(Slice password); /* 0 for the empty one */
 /* Is maxmemory so low that even a server without keys exceeds it? */
-bool maxmemory_is_below_startup(uint64_t maxmemory);
+bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version);
 
 #endif

@@ -10,18 +10,18 @@ uint64_t memory_data(const Server *server)
 }
 
 /* Measured in cluster mode, without a key. */
-uint64_t memory_startup(const Server *server)
+uint64_t memory_startup(Profile version)
 {
-    static const uint64_t bytes[PROFILE_COUNT] = {[PROFILE_REDIS_7_0] = MEMORY_STARTUP,
+    static const uint64_t bytes[PROFILE_COUNT] = {[PROFILE_REDIS_7_0] = 1600000,
                                                   [PROFILE_REDIS_8_6] = 2260000,
                                                   [PROFILE_VALKEY_9_1] = 2500000};
-    return bytes[server->parts.node->cfg.version];
+    return bytes[version];
 }
 
 uint64_t memory_used(const Server *server)
 {
-    return memory_startup(server) + repl_backlog_used(server->parts.repl) + server->link_memory +
-           memory_data(server);
+    return memory_startup(server->parts.node->cfg.version) + repl_backlog_used(server->parts.repl) +
+           server->link_memory + memory_data(server);
 }
 
 uint64_t server_memory(const Server *server)

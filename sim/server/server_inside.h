@@ -236,8 +236,7 @@ bool configure_has(const Server *server, const char *name, const char *word);
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
 /* memory.c */
-#define MEMORY_STARTUP ((uint64_t)1600000)     /* measured: 7.0.15 in cluster mode, without a key */
-uint64_t memory_startup(const Server *server); /* of its version */
+uint64_t memory_startup(Profile version);
 uint64_t memory_used(const Server *server);
 /* Send buffers are part of the used memory. Each call walks over all links. */
 void memory_measure_links(Server *server, const NodeEnv *env);

@@ -218,7 +218,9 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
 {
     const NodeConfig *config = &details->config;
     if (config->maxmemory == 0) return false;
-    if (host->oom_at > limit_set_at || maxmemory_is_below_startup(config->maxmemory)) return true;
+    if (host->oom_at > limit_set_at ||
+        maxmemory_is_below_startup(config->maxmemory, rules_version(&details->rules)))
+        return true;
     return host->refused_at > limit_set_at && config->maxmemory_policy == POLICY_NOEVICTION &&
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
