@@ -37,6 +37,10 @@ static void info_server(const Request *request, Text *out)
                 "lru_clock:%" PRIu64 "\r\nexecutable:redis-server\r\nconfig_file:\r\n"
                 "io_threads_active:0\r\n",
                 request->now_ms / 1000 & 0xffffff);
+    if (rule_on(request->env->rules, RULE_AVAILABILITY_ZONE)) {
+        Slice zone = configure_kept(server, "availability-zone");
+        text_append(out, "availability_zone:%.*s\r\n", (int)zone.size, zone.chars);
+    }
     if (shutdown_is_waiting(request->server)) {
         text_append(out, "shutdown_in_milliseconds:%" PRId64 "\r\n",
                     (int64_t)(request->server->persist.shutdown_ms - request->now_ms));

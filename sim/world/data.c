@@ -66,7 +66,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     NodeEnv env = process_env(sim, host, &facts);
     switch (effect->kind) {
     case EFFECT_REPLICATE:
-        if (repl_primary(host->repl) == NODE_NONE) server_on_demotion(host->server, &env);
+        server_on_new_primary(host->server, &env);
         if (effect->u.anew) repl_follow_anew(host->repl, effect->node, effect->addr, &env);
         else repl_follow(host->repl, effect->node, effect->addr, &env);
         break;
