@@ -40,7 +40,7 @@ for _, version in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
 
   local pop = block(old, "BLPOP {06S}list 0")
   local acks = block(old, "WAIT 5 0")
-  local reader = block(sibling, "XREAD BLOCK 0 STREAMS {06S}stream 0", true)
+  local reader = block(old, "XREAD BLOCK 0 STREAMS {06S}stream 0", true)
   new:connect():call("SSUBSCRIBE", CHANNEL)
   wait "200ms"
   new:call "CLUSTER FAILOVER"
@@ -51,8 +51,7 @@ for _, version in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
     expect(acks.reply == nil and reader.reply == nil, "WAIT and a READONLY reader stay blocked")
     expect(counts:find "rejected_calls=1,failed_calls=0", "%s", counts)
   else
-    expect(was_disconnected(pop) and was_disconnected(acks), "the old primary disconnects its blocked clients")
-    expect(was_disconnected(reader), "so does a replica that gets a new primary: %s", reader.reply)
+    expect(was_disconnected(pop) and was_disconnected(acks) and was_disconnected(reader), "all are disconnected")
     expect(counts:find("rejected_calls=0,failed_calls=" .. (is_old_version and 0 or 1)), "%s", counts)
   end
   expect(has_subscriber(new) == is_old_version, "only in 7.0 does a promoted replica keep its subscribers")
@@ -61,9 +60,19 @@ for _, version in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
   new:call("CLUSTER", "SETSLOT", 0, "NODE", (new:call "CLUSTER MYID"))
   expect(not has_subscriber(new), "SETSLOT NODE ends subscriptions even if the owner stays")
 
+  sibling:call("CLUSTER", "REPLICATE", (new:call "CLUSTER MYID")) -- in Redis 8.6 it may still follow the old primary
+  reader = block(sibling, "XREAD BLOCK 0 STREAMS {06S}stream 0", true)
   sibling:connect():call("SSUBSCRIBE", CHANNEL)
+  wait "10ms"
+  expect(has_subscriber(sibling), "a replica accepts subscribers")
   sibling:call("CLUSTER", "REPLICATE", (other:call "CLUSTER MYID"))
   expect(has_subscriber(sibling) == is_old_version, "only in 7.0 does a replica keep them in another shard")
+  wait "10ms"
+  if version == "valkey-9.1" then
+    expect(reader.reply:find "^MOVED 0 " and reader.is_open, "a replica redirects its reader: %s", reader.reply)
+  else
+    expect(was_disconnected(reader), "a replica that gets a new primary disconnects its reader: %s", reader.reply)
+  end
 
   old:connect():call("SSUBSCRIBE", CHANNEL)
   old:call "CLUSTER RESET SOFT"
