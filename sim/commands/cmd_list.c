@@ -2,6 +2,7 @@
  * command that has to wait says so in cmd->block; sim/server runs it again when a key has come. */
 #include "sim/commands/command.h"
 #include "sim/commands/timeout.h"
+#include "sim/config/rule.h"
 #include "sim/store/list.h"
 
 #include "sim/base/array.h"
@@ -245,6 +246,12 @@ void cmd_lrem(Cmd *cmd)
     bool wrong;
     int64_t count, removed = 0;
     if (!cmd_integer(cmd, 2, &count)) return;
+    if (count == INT64_MIN && rule_on(cmd->rules, RULE_ARGUMENTS_FIRST)) {
+        reply_error(cmd->reply,
+                    "ERR value is out of range, value must between %" PRId64 " and %" PRId64,
+                    -INT64_MAX, INT64_MAX);
+        return;
+    }
     Key *key = find_list(cmd, cmd->argv[1], &wrong);
     if (wrong) return;
     List *list = key ? key->value.u.list : NULL;

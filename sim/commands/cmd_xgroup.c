@@ -137,6 +137,13 @@ static bool find_group(Cmd *cmd, GroupCall *call)
     return false;
 }
 
+/* Redis 8 limits ENTRIESREAD to the number of entries that were ever added. */
+static int64_t entries_read(const Cmd *cmd, const GroupCall *call)
+{
+    int64_t added = (int64_t)xstream_history(call->key->value.u.stream)->added;
+    return rule_on(cmd->rules, RULE_STREAMS_OF_REDIS) && call->read > added ? added : call->read;
+}
+
 /* XGROUP CREATE key group id|$ [MKSTREAM] [ENTRIESREAD n] */
 void cmd_xgroup_create(Cmd *cmd)
 {
@@ -162,7 +169,7 @@ void cmd_xgroup_create(Cmd *cmd)
     }
     XGroup *group = xgroup_add(xstream_groups(call.key->value.u.stream), cmd->argv[3], cmd->mem);
     group->last = last;
-    group->read = call.read;
+    group->read = entries_read(cmd, &call);
     cmd->dirty++;
     cmd_tell_change(cmd, call.key);
     reply_status(cmd->reply, "OK");
@@ -183,7 +190,7 @@ void cmd_xgroup_setid(Cmd *cmd)
     else if (slice_is(cmd->argv[4], "+")) last = XSTREAM_ID_MAX;
     else if (!cmd_stream_id(cmd, cmd->argv[4], &last)) return;
     call.group->last = last;
-    call.group->read = call.read;
+    call.group->read = entries_read(cmd, &call);
     cmd->dirty++;
     cmd_tell_change(cmd, call.key);
     reply_status(cmd->reply, "OK");

@@ -20,13 +20,18 @@ static bool any_watch_is_dirty(const Request *request)
     return false;
 }
 
+bool multi_is_aborted(const Request *request)
+{
+    return request->client->multi_failed || any_watch_is_dirty(request);
+}
+
 /* What will not be executed is not kept (queueMultiCommand). */
 void multi_queue(Request *request)
 {
     Mem *mem = request->server->mem;
     Pending queued;
     reply_status(&request->client->reply, "QUEUED");
-    if (request->client->multi_failed || any_watch_is_dirty(request)) return;
+    if (multi_is_aborted(request)) return;
     pending_init(&queued, request->row, request->argv, request->argc, mem);
     queued.flags = request->flags;
     array_push(mem, &request->client->queued, queued);

@@ -184,7 +184,9 @@ static RedirectAnswer ask_for_queued(const Request *request)
 {
     ARRAY_OF(RedirectCommand) commands = {0};
     Mem *mem = request->server->mem;
-    for (uint32_t i = 0; i < request->client->queued.count; i++) {
+    bool is_emptied =
+        rule_on(request->env->rules, RULE_ABORT_EMPTIES_QUEUE) && multi_is_aborted(request);
+    for (uint32_t i = 0; i < request->client->queued.count && !is_emptied; i++) {
         const Pending *queued = &request->client->queued.items[i];
         RedirectCommand one = {queued->row, queued->words.items, queued->words.count,
                                queued->flags};

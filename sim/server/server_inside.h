@@ -323,7 +323,8 @@ void request_also(Request *request, const Slice *words, uint32_t count);
 
 /* multi.c */
 void multi_queue(Request *request);
-void multi_fail(Client *client);                      /* flagTransaction */
+bool multi_is_aborted(const Request *request); /* by an error, or by a change of a watched key */
+void multi_fail(Client *client);               /* flagTransaction */
 bool multi_has(const Client *client, uint32_t flags); /* a queued command with one of these */
 /* EXEC goes on after a script that took longer than its slice. */
 void multi_go_on(Server *server, Client *client, NodeEnv *env);

@@ -44,10 +44,11 @@ static void print_words(const Slices *words)
 /* The other node learns of it some time later, with a ping. */
 static bool is_news(const Slices *words)
 {
-    if (words->count < 3 || !slice_is(words->items[0], "cluster")) return false;
+    if (words->count < 2 || !slice_is(words->items[0], "cluster")) return false;
     bool gives = words->count > 3 && slice_is(words->items[1], "setslot") &&
                  slice_is(words->items[3], "node");
-    return gives || slice_is(words->items[1], "addslots") || slice_is(words->items[1], "replicate");
+    return gives || slice_is(words->items[1], "addslots") ||
+           slice_is(words->items[1], "replicate") || slice_is(words->items[1], "reset");
 }
 
 /* How long nodes take to act on a request after its reply, in milliseconds. */
