@@ -94,7 +94,11 @@ static void describe_client(const Request *request, ServerLog *log)
     text_append(&text, " fd=%u ", client->shown_id);
     if (hides) text_append(&text, "name=*redacted* user=*redacted*");
     else text_append(&text, "name=%s user=%.*s", client->name, (int)user.size, user.chars);
-    snprintf(log->client, sizeof(log->client), "%s lib-name= lib-ver=", text_chars(&text));
+    text_append(&text, " lib-name=");
+    text_append_bytes(&text, client->lib_name.chars, client->lib_name.size);
+    text_append(&text, " lib-ver=");
+    text_append_bytes(&text, client->lib_version.chars, client->lib_version.size);
+    snprintf(log->client, sizeof(log->client), "%s", text_chars(&text));
     log->is_from_primary = client == server->primary;
     text_deinit(&text);
 }

@@ -25,7 +25,7 @@ static Slice message_of(const ServerLog *log, const LogEntry *entry, char chars[
     const char *line = log->text.chars + entry->start;
     uint32_t size = 0, digits = 0;
     for (uint32_t i = entry->message; i < entry->size && size < MESSAGE_SIZE; i++) {
-        chars[size++] = (unsigned char)line[i] < ' ' ? ' ' : line[i];
+        chars[size++] = (char)((unsigned char)line[i] < ' ' ? ' ' : line[i]);
         digits = isxdigit((unsigned char)line[i]) ? digits + 1 : 0;
         if (digits == NODE_ID_SIZE) size -= NODE_ID_SIZE - ID_DIGITS;
     }
