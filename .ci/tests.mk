@@ -138,18 +138,35 @@ fidelity-share: packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
 	$(OUT)/fidelity $$($(OUT)/fidelity --list | .ci/share.sh 12)
 
+# The real servers of the newer profiles. REDIS= and VALKEY= name others.
+SERVERS := $(CURDIR)/build/servers
+REDIS ?= $(SERVERS)/redis/bin/redis-server
+VALKEY ?= $(SERVERS)/valkey/bin/valkey-server
+.PHONY: servers
+servers: $(REDIS) $(VALKEY)
+$(SERVERS)/redis/bin/redis-server:
+	@.ci/servers.sh redis-server=8.6.2 $(SERVERS)/redis REDIS
+$(SERVERS)/valkey/bin/valkey-server:
+	@.ci/servers.sh valkey-server=9.1.0 $(SERVERS)/valkey VALKEY
+# What a comparison with the version in PROFILE needs, and its environment.
+REAL_PROFILE := $(or $(PROFILE),redis-7.0)
+REAL_SERVER := $(if $(filter redis-8.6,$(PROFILE)),$(REDIS)) $(if $(filter valkey-9.1,$(PROFILE)),$(VALKEY))
+REAL_ENV := REDIS="$(abspath $(REDIS))" VALKEY="$(abspath $(VALKEY))"
+
 # The same requests to a real redis-server (a package of Debian) and to a virtual node.
 $(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: compare
-compare: packages
+compare: packages $(REAL_SERVER)
 	@.ci/packages.sh compare
-	@$(MAKE) $(SUB) $(OUT)/compare $(OUT)/operators
-	$(OUT)/compare --count $(or $(N),20000) $(sort $(wildcard tests/real/replies/*.grammar))
-	$(OUT)/operators $(sort $(wildcard tests/real/operators/cases/*.txt))
+	@$(MAKE) $(SUB) $(OUT)/slotscope $(OUT)/compare $(OUT)/operators
+	$(REAL_ENV) $(OUT)/compare --profile $(REAL_PROFILE) --count $(or $(N),20000) --seed $(or $(SEED),1) \
+	  $(sort $(wildcard tests/real/replies/*.grammar))
+	$(REAL_ENV) $(OUT)/operators --profile $(REAL_PROFILE) --program $(OUT)/slotscope $(sort $(wildcard tests/real/operators/cases/*.txt))
+	$(REAL_ENV) PROFILE=$(REAL_PROFILE) tests/real/gateway/verbs.sh $(OUT)
 
 # redis-cli --cluster on real servers, beside what is recorded of it; `make test` has ours beside that.
-OPERATOR_SRC := tests/real/operators/real/main.c tests/real/operators/cases.c tests/real/replies/real.c tests/real/replies/wire.c
+OPERATOR_SRC := $(call find,tests/real/operators/real) tests/real/operators/cases.c tests/real/replies/real.c tests/real/replies/wire.c
 $(OUT)/operators: $(call obj,$(OPERATOR_SRC)) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 
@@ -163,28 +180,16 @@ calibrate: packages
 	@$(MAKE) $(SUB) $(OUT)/calibrate
 	$(OUT)/calibrate tests/real/calibrate/ratios.txt
 
-# The real servers of the newer profiles. REDIS= and VALKEY= name others.
-SERVERS := $(CURDIR)/build/servers
-REDIS ?= $(SERVERS)/redis/bin/redis-server
-VALKEY ?= $(SERVERS)/valkey/bin/valkey-server
-.PHONY: servers
-servers: $(REDIS) $(VALKEY)
-$(SERVERS)/redis/bin/redis-server:
-	@.ci/servers.sh redis-server=8.6.2 $(SERVERS)/redis REDIS
-$(SERVERS)/valkey/bin/valkey-server:
-	@.ci/servers.sh valkey-server=9.1.0 $(SERVERS)/valkey VALKEY
-
 # Random stories of a small cluster, on real redis-servers and on virtual nodes.
 STORY_SRC := $(call find,tests/real/histories/real) $(filter-out tests/real/histories/test_%,$(call find,tests/real/histories)) \
   $(filter-out tests/real/replies/main.c,$(call find,tests/real/replies))
 $(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: stories
-stories: packages $(if $(filter redis-8.6,$(PROFILE)),$(REDIS)) $(if $(filter valkey-9.1,$(PROFILE)),$(VALKEY))
+stories: packages $(REAL_SERVER)
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/stories
-	REDIS="$(abspath $(REDIS))" VALKEY="$(abspath $(VALKEY))" \
-	  $(OUT)/stories --profile $(or $(PROFILE),redis-7.0) --count $(or $(N),500) --seed $(or $(SEED),1)
+	$(REAL_ENV) $(OUT)/stories --profile $(REAL_PROFILE) --count $(or $(N),500) --seed $(or $(SEED),1)
 
 # What real client libraries do in trouble, and whether ours can do the same.
 HABIT_SRC := $(call find,tests/real/clients/real) $(filter-out tests/real/clients/test_%,$(call find,tests/real/clients))

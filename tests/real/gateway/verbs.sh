@@ -2,8 +2,16 @@
 # Every verb of redis-cli --cluster, against virtual nodes behind real ports and against redis-servers: the same text, up to IDs, ports and
 # times, and which replica belongs to whom.
 #   [PORT=17400] tests/real/gateway/verbs.sh BUILD     (a multiple of 10)
+# PROFILE=redis-8.6 or valkey-9.1 takes the server in REDIS or VALKEY, and the command line tool beside it.
 set -u
 PATH=$PWD/tests/real/bin:$PATH
+profile=${PROFILE:-redis-7.0} primaries=masters
+case $profile in
+redis-8.6) server=$REDIS ;;
+valkey-9.1) server=$VALKEY primaries=primaries ;;
+*) server=redis-server ;;
+esac
+cli=${server%-server}-cli
 program=$PWD/$1/slotscope
 work=$(mktemp -d)
 suite=gateway
@@ -24,7 +32,7 @@ cat >seven.lua <<'END'
 title "Seven fresh nodes"
 for _ = 1, 7 do node { conf = "cluster-node-timeout 2000\nrepl-diskless-sync-delay 0" } end
 END
-"$program" serve seven.lua --port "$ours" >serve.log 2>&1 &
+"$program" serve seven.lua --port "$ours" --profile "$profile" >serve.log 2>&1 &
 started="$started $!"
 for i in 0 1 2 3 4 5 6; do
     mkdir "real$i"
@@ -35,21 +43,21 @@ repl-diskless-sync-delay 0
 dir $work/real$i
 save \"\"
 bind 127.0.0.1" >"real$i.conf"
-    redis-server "real$i.conf" >/dev/null 2>&1 &
+    "$server" "real$i.conf" >/dev/null 2>&1 &
     started="$started $!"
 done
 for port in $real $ours; do
     for _ in $(seq 100); do
-        redis-cli -p $((port + 6)) PING >/dev/null 2>&1 && break
+        "$cli" -p $((port + 6)) PING >/dev/null 2>&1 && break
         sleep 0.1
     done
 done
 
 # IDs, ports, colours and times are those of no run; the lines of replicas and what depends on their order go.
 plain() {
-    sed -E -e 's/\x1b\[[0-9;]*m//g' -e 's/[0-9a-f]{40}/ID/g' -e 's/[0-9a-f]{8}\.\.\./ID.../g' -e "s/127\.0\.0\.1:17[45]0([0-9])/n\1/g" \
-        -e "s/17[45]0([0-9])/n\1/g" -e 's/^\.+$/./' -e '/^\.?$/d' |
-        grep -vE '^(S: |   replicates |Adding replica|>>> Trying to optimize|\[OK\] Perfect|\[WARNING\] Some slaves|.*slots: \(0 slots\) slave)'
+    sed -E -e 's/\x1b\[[0-9;]*m//g' -e 's/[0-9a-f]{40}/ID/g' -e 's/[0-9a-f]{8}\.\.\./ID.../g' -e "s/127\.0\.0\.1:($((real / 10))|$((ours / 10)))([0-9])/n\2/g" \
+        -e "s/\b($((real / 10))|$((ours / 10)))([0-9])\b/n\2/g" -e 's/^\.+$/./' -e '/^\.?$/d' |
+        grep -vE '^(S: |   replicates |Adding replica|>>> Trying to optimize|\[OK\] Perfect|\[WARNING\] Some (slaves|replicas)|.*slots: \(0 slots\) (slave|replica))'
 }
 
 # Nodes are listed in the order of their IDs, and who gives one slot more than the others depends on it, too: so lines are sorted, and
@@ -66,14 +74,14 @@ both() {
         words=""
         for word in "$@"; do words="$words $(echo "$word" | sed -E "s/@([0-9])/127.0.0.1:$((port / 10))\1/")"; done
         # shellcheck disable=SC2086
-        timeout 60 redis-cli $words 2>&1 </dev/null | plain | $numbers | sort >"$name.$port"
+        timeout 60 "$cli" $words 2>&1 </dev/null | plain | $numbers | sort >"$name.$port"
     done
     cmp -s "$name.$real" "$name.$ours" && return
     fail "$name: redis-servers and virtual nodes answer differently"
     diff "$name.$real" "$name.$ours" | head -20
 }
 
-id_of() { redis-cli -p "$1" CLUSTER MYID; }
+id_of() { "$cli" -p "$1" CLUSTER MYID; }
 
 # settle COUNT: until so many nodes know each other, say ok and have their copies
 settle() {
@@ -81,8 +89,8 @@ settle() {
         for _ in $(seq 150); do
             ready=0
             for i in 0 1 2 3 4 5 6; do
-                about=$(redis-cli -p $((port + i)) CLUSTER INFO 2>/dev/null | tr -d '\r')
-                link=$(redis-cli -p $((port + i)) INFO replication 2>/dev/null | tr -d '\r')
+                about=$("$cli" -p $((port + i)) CLUSTER INFO 2>/dev/null | tr -d '\r')
+                link=$("$cli" -p $((port + i)) INFO replication 2>/dev/null | tr -d '\r')
                 case "$about" in *cluster_state:ok*cluster_known_nodes:"$1"*) ;; *) continue ;; esac
                 case "$link" in *role:master* | *master_link_status:up*) ready=$((ready + 1)) ;; esac
             done
@@ -95,45 +103,64 @@ settle() {
 
 both create --cluster create @0 @1 @2 @3 @4 @5 --cluster-replicas 1 --cluster-yes
 settle 6
-both set -c -p @0 SET foo bar
+both set -c -u redis://@0 SET foo bar
 for port in $real $ours; do
-    for i in $(seq 200); do echo "SET key:$i $i"; done | redis-cli -c -p "$port" >/dev/null
+    for i in $(seq 200); do echo "SET key:$i $i"; done | "$cli" -c -p "$port" >/dev/null
 done
 both info --cluster info @0
 both check --cluster check @0
 both add-node --cluster add-node @6 @0
 settle 7
 numbers=rough
-both rebalance --cluster rebalance @0 --cluster-use-empty-masters --cluster-pipeline 10
+both rebalance --cluster rebalance @0 "--cluster-use-empty-$primaries" --cluster-pipeline 10
 settle 7
 both info-after --cluster info @0
-both call --cluster call @0 DBSIZE --cluster-only-masters
+both call --cluster call @0 DBSIZE "--cluster-only-$primaries"
 both set-timeout --cluster set-timeout @0 3000
 numbers=exact
 
 # reshard and del-node want IDs
 for port in $real $ours; do
     last=$(id_of $((port + 6))) first=$(id_of $port)
-    redis-cli --cluster reshard "127.0.0.1:$port" --cluster-from "$last" --cluster-to "$first" --cluster-slots 4096 --cluster-yes 2>&1 |
+    "$cli" --cluster reshard "127.0.0.1:$port" --cluster-from "$last" --cluster-to "$first" --cluster-slots 4096 --cluster-yes 2>&1 |
         plain | sort >"reshard.$port"
 done
 checks=$((checks + 1))
 cmp -s reshard.$real reshard.$ours || { fail "reshard differs"; diff reshard.$real reshard.$ours | head; }
 settle 7
 for port in $real $ours; do
-    redis-cli --cluster del-node "127.0.0.1:$port" "$(id_of $((port + 6)))" 2>&1 | plain | sort >"del-node.$port"
+    "$cli" --cluster del-node "127.0.0.1:$port" "$(id_of $((port + 6)))" 2>&1 | plain | sort >"del-node.$port"
 done
 checks=$((checks + 1))
 cmp -s del-node.$real del-node.$ours || { fail "del-node differs"; diff del-node.$real del-node.$ours | head; }
 
 # a slot that is half-moved is mended
 for port in $real $ours; do
-    redis-cli -p $((port + 1)) CLUSTER SETSLOT 100 IMPORTING "$(id_of $port)" >/dev/null
-    redis-cli -p "$port" CLUSTER SETSLOT 100 MIGRATING "$(id_of $((port + 1)))" >/dev/null
+    "$cli" -p $((port + 1)) CLUSTER SETSLOT 100 IMPORTING "$(id_of $port)" >/dev/null
+    "$cli" -p "$port" CLUSTER SETSLOT 100 MIGRATING "$(id_of $((port + 1)))" >/dev/null
 done
 both check-open --cluster check @0
 both fix --cluster fix @0
 settle 6
 both check-mended --cluster check @0
 
-verdict "redis-cli on virtual nodes and on redis-servers"
+# import copies the keys of a standalone server, which is a real one for both; MIGRATE carries its DUMP payloads.
+mkdir source
+"$server" --port $((real + 9)) --bind 127.0.0.1 --dir source --save "" >/dev/null 2>&1 &
+started="$started $!"
+for _ in $(seq 100); do "$cli" -p $((real + 9)) PING >/dev/null 2>&1 && break; sleep 0.1; done
+printf 'SET {i}s text\nRPUSH {i}l a b\nSADD {i}S a b\nHSET {i}h a b\nZADD {i}z 1.5 a\nXADD {i}x 1-1 a b\n' | "$cli" -p $((real + 9)) >/dev/null
+both import --cluster import @0 --cluster-from "127.0.0.1:$((real + 9))" --cluster-copy
+both imported -c -u redis://@0 EXISTS '{i}s' '{i}l' '{i}S' '{i}h' '{i}z' '{i}x'
+
+# backup fetches an RDB file from each primary. The real server checks the files, and counts their keys.
+for port in $real $ours; do
+    mkdir "backup$port"
+    "$cli" --cluster backup "127.0.0.1:$port" "backup$port" >"backup$port/output" 2>&1 || fail "backup fails: $(tail -1 "backup$port/output")"
+    for file in "backup$port"/*.rdb; do "${server%-server}-check-rdb" "$file"; done |
+        awk '/keys read/ { keys += $2 } /RDB looks OK/ { files++ } END { print files + 0 " files, " keys + 0 " keys" }' >"backup.$port"
+done
+checks=$((checks + 1))
+[ "$(cat "backup.$real" "backup.$ours" | uniq)" = "3 files, 207 keys" ] || fail "backups differ: $(cat "backup.$real" "backup.$ours")"
+
+verdict "$(basename "$cli") on virtual nodes and on real servers of $profile"

@@ -15,7 +15,7 @@
  *
  *   cases.c   the text, and what is compared of it
  *   ours.c    a case played by virtual nodes: `make test` compares it with what was recorded
- *   real/     a case played by redis-cli on real redis-servers: `make compare` */
+ *   real/     a case played by each version's own tool, on real servers and on virtual nodes: `make compare` */
 #ifndef REAL_OPERATORS_OPERATORS_H
 #define REAL_OPERATORS_OPERATORS_H
 

@@ -110,6 +110,8 @@ void real_choose_ports(uint16_t first);
 /* The version of the servers that start from now on: Debian's for redis-7.0, and otherwise the program
  * in REDIS or VALKEY, which make sets. False with a sentence on stderr. */
 bool real_choose_profile(const char *profile);
+/* The command line tool of that version, which lies beside its server. */
+const char *real_cli(void);
 const char *real_ip(const Real *real); /* 127.0.0.1, until it moves */
 uint16_t real_port(const Real *real);
 uint16_t real_bus(const Real *real);

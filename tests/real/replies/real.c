@@ -63,6 +63,15 @@ bool real_choose_profile(const char *profile)
     return false;
 }
 
+const char *real_cli(void)
+{
+    static char path[512];
+    const char *server = strrchr(program, '-');
+    if (strcmp(program, DEBIAN_PROGRAM) == 0 || !server) return "redis-cli";
+    snprintf(path, sizeof(path), "%.*s-cli", (int)(server - program), program);
+    return path;
+}
+
 static uint16_t free_port(void)
 {
     int one = 1;

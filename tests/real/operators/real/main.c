@@ -1,54 +1,19 @@
-/* main.c -- the cases played by redis-cli on real redis-servers, and compared with what is recorded.
+/* main.c -- the cases played by the command line tool of a version on its real servers and on virtual nodes.
  *
- *     build/operators [--record] CASE...
+ *     build/operators [--profile NAME] [--program SLOTSCOPE] [--port FIRST] [--record] CASE...
  *
- * What redis-cli sends is read from its system calls (strace), for redis-servers do not show the
+ * Both must make the tool send and print the same. With redis-7.0 that must also be what the case has
+ * recorded. What the tool sends is read from its system calls (strace), for redis-servers do not show the
  * commands of administrators to MONITOR. */
-#include "tests/real/operators/operators.h"
-#include "tests/real/replies/compare.h"
+#include "tests/real/operators/real/side.h"
 
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define FILES_MAX 64
-
-typedef struct Servers {
-    Real *reals[CASE_NODES_MAX];
-    CaseNames names;
-    const char *folder;
-} Servers;
-
-/* --- servers --- */
-
-static void read_id(Servers *servers, uint32_t node)
-{
-    Slices words = {0};
-    Text reply = {0};
-    array_push(NULL, &words, slice_of("CLUSTER"));
-    array_push(NULL, &words, slice_of("MYID"));
-    if (real_ask(servers->reals[node], &words, &reply))
-        sscanf(text_chars(&reply), "$40\r\n%40s", servers->names.id[node]);
-    array_deinit(NULL, &words);
-    text_deinit(&reply);
-}
-
-static bool open_servers(Servers *servers, uint32_t nodes)
-{
-    CaseNames *names = &servers->names;
-    names->nodes = nodes;
-    for (uint32_t i = 0; i < nodes; i++) {
-        servers->reals[i] = real_prepare(servers->folder);
-        if (!servers->reals[i]) return false;
-        if (!real_run(servers->reals[i], "cluster-node-timeout 2000\nrepl-diskless-sync-delay 0\n"))
-            return false;
-        snprintf(names->ip[i], sizeof(names->ip[i]), "127.0.0.1");
-        snprintf(names->port[i], sizeof(names->port[i]), "%u", real_port(servers->reals[i]));
-        read_id(servers, i);
-    }
-    return true;
-}
+/* `fix` gives a slot without keys to a random primary, so both sides are played until two runs are equal. */
+#define ATTEMPTS 8
 
 /* --- what strace saw --- */
 
@@ -173,21 +138,22 @@ static void run(const char *command, Text *printed)
     pclose(pipe);
 }
 
-static void play_step(Servers *servers, CaseStep *step)
+static void play_step(Side *side, CaseStep *step)
 {
-    const CaseNames *names = &servers->names;
+    const CaseNames *names = &side->names;
     Text arguments = {0}, command = {0}, printed = {0}, commands = {0};
     char calls[200];
-    snprintf(calls, sizeof(calls), "%s/calls", real_directory(servers->reals[0]));
+    snprintf(calls, sizeof(calls), "%s/calls", side->folder);
     if (strncmp(step->line, "wait ", 5) == 0) {
         poll(NULL, 0, (int)(strtod(step->line + 5, NULL) * 1000));
     } else if (strncmp(step->line, "ask ", 4) == 0) {
         put_arguments(names, step->line + 7, &arguments);
-        text_append(&command, "redis-cli -p %s %s", names->port[step->line[5] - '1'],
+        text_append(&command, "'%s' -p %s %s", real_cli(), names->port[step->line[5] - '1'],
                     text_chars(&arguments));
         run(text_chars(&command), &printed);
     } else {
-        put_arguments(names, step->line, &arguments);
+        text_append(&arguments, "'%s'", real_cli());
+        put_arguments(names, step->line + strlen("redis-cli"), &arguments);
         text_append(&command,
                     "yes yes | TERM=dumb strace -f -s 200000 -e trace=connect,sendto -o %s stdbuf "
                     "-o0 %s 2>&1",
@@ -213,49 +179,98 @@ static bool write_text(const char *path, const Text *text)
     return written;
 }
 
-/* The recorded file, and what redis-cli does today. */
-static bool show_difference(const char *path, const char *folder, const Text *now)
+static void print_difference(const char *folder, const Text *wanted, const Text *found)
 {
     Text command = {0}, printed = {0};
-    char fresh[200];
-    snprintf(fresh, sizeof(fresh), "%s/now", folder);
-    if (write_text(fresh, now)) {
-        text_append(&command, "diff -u '%s' '%s' | head -40", path, fresh);
+    char first[96], second[96];
+    snprintf(first, sizeof(first), "%s/wanted", folder);
+    snprintf(second, sizeof(second), "%s/found", folder);
+    if (write_text(first, wanted) && write_text(second, found)) {
+        text_append(&command, "diff -u '%s' '%s' | head -60", first, second);
         run(text_chars(&command), &printed);
     }
-    printf("%s: %s\n%s", path,
-           printed.size > 0 ? "redis-cli does something else today" : "as recorded",
-           text_chars(&printed));
-    bool same = printed.size == 0;
+    printf("%s", text_chars(&printed));
     text_deinit(&command);
     text_deinit(&printed);
-    return same;
 }
 
-static bool play(const char *path, bool record)
+static bool is_same(const Text *a, const Text *b)
 {
-    Case story;
-    Text text = {0};
-    Servers servers = {.folder = "/tmp"};
-    if (!case_read(&story, path)) return false;
-    bool fine = open_servers(&servers, story.nodes);
-    for (uint32_t i = 0; fine && i < story.steps.count; i++)
-        play_step(&servers, &story.steps.items[i]);
-    case_write(&story, &text);
-    if (fine && record) fine = write_text(path, &text);
-    else if (fine) fine = show_difference(path, real_directory(servers.reals[0]), &text);
-    for (uint32_t i = 0; i < story.nodes; i++) {
-        if (servers.reals[i]) real_stop(servers.reals[i]);
+    return strcmp(text_chars(a), text_chars(b)) == 0;
+}
+
+/* Plays the case on real servers, or with `options` on virtual nodes. If `wanted` is given, prints how the
+ * result differs from it. Exits if the nodes do not start. */
+static void play(Case *story, const SideOptions *options, const Text *wanted, Text *result)
+{
+    Side side;
+    bool is_open = options ? side_open_virtual(&side, story->nodes, options)
+                           : side_open_real(&side, story->nodes);
+    for (uint32_t i = 0; is_open && i < story->steps.count; i++)
+        play_step(&side, &story->steps.items[i]);
+    case_write(story, result);
+    if (is_open && wanted) print_difference(side.folder, wanted, result);
+    side_close(&side);
+    if (!is_open) exit(2);
+}
+
+static bool check(const char *path, Case *story, const SideOptions *options)
+{
+    Text recorded = {0}, real[ATTEMPTS] = {{0}}, ours[ATTEMPTS] = {{0}};
+    bool has_recording = strcmp(options->profile, PROFILE_DEFAULT) == 0, agree = false;
+    case_write(story, &recorded);
+    for (uint32_t i = 0; i < ATTEMPTS && !agree; i++) {
+        play(story, NULL, has_recording ? &recorded : NULL, &real[i]);
+        play(story, options, i + 1 == ATTEMPTS ? &real[i] : NULL, &ours[i]);
+        for (uint32_t k = 0; k <= i; k++)
+            agree |= is_same(&real[k], &ours[i]) || is_same(&real[i], &ours[k]);
     }
-    case_deinit(&story);
+    bool is_current = !has_recording || is_same(&recorded, &real[0]);
+    printf("%s (%s): virtual nodes %s%s\n", path, options->profile, agree ? "agree" : "DIFFER",
+           is_current ? "" : "; real servers DIFFER from the recording");
+    for (uint32_t i = 0; i < ATTEMPTS; i++) {
+        text_deinit(&real[i]);
+        text_deinit(&ours[i]);
+    }
+    text_deinit(&recorded);
+    return agree && is_current;
+}
+
+static bool record(const char *path, Case *story)
+{
+    Text text = {0};
+    play(story, NULL, NULL, &text);
+    bool written = write_text(path, &text);
     text_deinit(&text);
-    return fine;
+    return written;
 }
 
 int main(int argc, char **argv)
 {
-    bool fine = argc > 1, record = argc > 1 && strcmp(argv[1], "--record") == 0;
-    for (int i = record ? 2 : 1; i < argc; i++) fine = play(argv[i], record) && fine;
-    if (argc < 2) fprintf(stderr, "usage: operators [--record] CASE...\n");
+    SideOptions options = {.profile = PROFILE_DEFAULT, .program = "build/slotscope", .port = 17600};
+    bool fine = true, records = false;
+    int at = 1;
+    for (; at + 1 < argc && strncmp(argv[at], "--", 2) == 0; at++) {
+        if (strcmp(argv[at], "--record") == 0) records = true;
+        else if (strcmp(argv[at], "--profile") == 0) options.profile = argv[++at];
+        else if (strcmp(argv[at], "--program") == 0) options.program = argv[++at];
+        else if (strcmp(argv[at], "--port") == 0) options.port = (uint16_t)atoi(argv[++at]);
+        else break;
+    }
+    if (at == argc || argv[at][0] == '-' ||
+        (records && strcmp(options.profile, PROFILE_DEFAULT) != 0)) {
+        fprintf(stderr,
+                "usage: operators [--profile NAME] [--program SLOTSCOPE] [--port FIRST] CASE...\n"
+                "       operators --record CASE...\n");
+        return 2;
+    }
+    if (!real_choose_profile(options.profile)) return 2;
+    real_choose_ports((uint16_t)(options.port + CASE_NODES_MAX));
+    for (; at < argc; at++) {
+        Case story;
+        if (!case_read(&story, argv[at])) return 2;
+        fine &= records ? record(argv[at], &story) : check(argv[at], &story, &options);
+        case_deinit(&story);
+    }
     return fine ? 0 : 1;
 }
