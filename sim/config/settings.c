@@ -83,6 +83,7 @@ const Setting *setting_in(uint32_t index, Profile version)
 /* The rule that brings the directive, or RULE_COUNT. */
 static Rule rule_of(uint32_t index)
 {
+    if (settings[index].status == SETTING_VARIANT) return RULE_COUNT;
     for (uint32_t i = 0; i < ARRAY_LENGTH(of_rules); i++) {
         if (strcmp(of_rules[i].name, settings[index].name) == 0) return of_rules[i].rule;
     }
