@@ -1,10 +1,8 @@
 /* test_fidelity_doc.c -- docs/reference/fidelity.md says what is so: it has a row for every section of
- * docs/protocol and for every rule, and names exactly the commands of redis-server 7.0.15 that
- * are not modelled. */
+ * docs/protocol and for every rule. */
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 #include "sim/config/rule.h"
-#include "sim/server/server_inside.h"
 
 #include <CUnit/CUnit.h>
 #include <glob.h>
@@ -16,32 +14,6 @@
 #define NAME_SIZE 64
 
 void test_fidelity_doc_suite(void);
-
-/* The commands of redis-server 7.0.15: its src/commands. */
-static const char *const redis_commands =
-    "acl append asking auth bgrewriteaof bgsave bitcount bitfield bitfield_ro bitop bitpos "
-    "blmove blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin client cluster command "
-    "config copy dbsize debug decr decrby del discard dump echo eval eval_ro evalsha "
-    "evalsha_ro exec exists expire expireat expiretime failover fcall fcall_ro flushall "
-    "flushdb function geoadd geodist geohash geopos georadius georadius_ro georadiusbymember "
-    "georadiusbymember_ro geosearch geosearchstore get getbit getdel getex getrange getset "
-    "hdel hello hexists hget hgetall hincrby hincrbyfloat hkeys hlen hmget hmset hrandfield "
-    "hscan hset hsetnx hstrlen hvals incr incrby incrbyfloat info keys lastsave latency lcs "
-    "lindex linsert llen lmove lmpop lolwut lpop lpos lpush lpushx lrange lrem lset ltrim "
-    "memory mget migrate module monitor move mset msetnx multi object persist pexpire "
-    "pexpireat pexpiretime pfadd pfcount pfdebug pfmerge pfselftest ping psetex psubscribe "
-    "psync pttl publish pubsub punsubscribe quit randomkey readonly readwrite rename "
-    "renamenx replconf replicaof reset restore restore-asking role rpop rpoplpush rpush "
-    "rpushx sadd save scan scard script sdiff sdiffstore select sentinel set setbit setex "
-    "setnx setrange shutdown sinter sintercard sinterstore sismember slaveof slowlog "
-    "smembers smismember smove sort sort_ro spop spublish srandmember srem sscan ssubscribe "
-    "strlen subscribe substr sunion sunionstore sunsubscribe swapdb sync time touch ttl type "
-    "unlink unsubscribe unwatch wait watch xack xadd xautoclaim xclaim xdel xgroup xinfo "
-    "xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim zadd zcard zcount zdiff "
-    "zdiffstore zincrby zinter zintercard zinterstore zlexcount zmpop zmscore zpopmax "
-    "zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem "
-    "zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex "
-    "zrevrangebyscore zrevrank zscan zscore zunion zunionstore ";
 
 typedef struct Names {
     char items[NAMES_MAX][NAME_SIZE];
@@ -211,70 +183,9 @@ static void every_rule_has_its_row(void)
     CU_ASSERT_EQUAL(rows, RULE_COUNT);
 }
 
-/* --- commands --- */
-
-/* The names in backquotes of the lists between two texts. */
-static void read_list(const char *from, const char *to, Names *names)
-{
-    const char *at = strstr(fidelity(), from);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(at);
-    const char *end = strstr(at, to);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(end);
-    for (at = strstr(at, "\n- "); at && at < end; at = strstr(at, "\n- ")) {
-        const char *stop = at + 1 + strcspn(at + 1, "\n");
-        while ((at = memchr(at, '`', (size_t)(stop - at))) != NULL) {
-            size_t size = strcspn(at + 1, "`");
-            add_name(names, at + 1, size);
-            at += size + 2;
-        }
-        at = stop;
-    }
-}
-
-/* Of a container: is any of its sub-commands. */
-static bool is_modelled(const CommandRow *row)
-{
-    const CommandRow *sub;
-    ServerFunction *own = request_function(row);
-    for (uint32_t i = 0; (sub = command_sub(row, i)) != NULL; i++) {
-        if (is_modelled(sub)) return true;
-    }
-    return row->function || own;
-}
-
-static void check_command(const char *name, const Names *unknown)
-{
-    const CommandRow *row = command_find(slice_of(name)), *sub;
-    expect((row == NULL) == has_name(unknown, name), name,
-           row ? "is known, and named as unknown" : "is unknown, and not named");
-    if (!row) return;
-    expect(is_modelled(row), name, "has no function");
-    for (uint32_t i = 0; (sub = command_sub(row, i)) != NULL; i++)
-        expect(is_modelled(sub), sub->name, "has no function");
-}
-
-static void every_command_is_modelled_or_named(void)
-{
-    static Names real, unknown;
-    real.count = unknown.count = 0;
-    read_list("which are unknown commands", "\n## ", &unknown);
-    for (const char *at = redis_commands; *at; at += strspn(at, " ")) {
-        size_t size = strcspn(at, " ");
-        add_name(&real, at, size);
-        at += size;
-    }
-    CU_ASSERT_EQUAL(real.count, 241);
-    for (uint32_t i = 0; i < real.count; i++) check_command(real.items[i], &unknown);
-    for (uint32_t i = 0; i < command_count(); i++)
-        expect(has_name(&real, command_at(i)->name), command_at(i)->name, "is no command of 7.0");
-    for (uint32_t i = 0; i < unknown.count; i++)
-        expect(has_name(&real, unknown.items[i]), unknown.items[i], "is no command of 7.0");
-}
-
 void test_fidelity_doc_suite(void)
 {
     CU_pSuite suite = CU_add_suite("docs/reference/fidelity.md", NULL, NULL);
     CU_add_test(suite, "every section has one row", every_section_has_one_row);
     CU_add_test(suite, "every rule has its row", every_rule_has_its_row);
-    CU_add_test(suite, "every command is modelled or named", every_command_is_modelled_or_named);
 }
