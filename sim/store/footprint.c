@@ -16,7 +16,7 @@
 #define QUICKLIST_NODE_SIZE 40
 #define INTSET_HEADER       8
 #define PACKED_TIME_SIZE    10 /* an expiry in a listpack; "never" takes 2 bytes */
-#define PACKED_SCORE_SIZE   4  /* an average: 2 for a small integer, up to 26 for a fraction */
+#define PACKED_SCORE_SIZE   3  /* an average: 2 for a small integer, up to 26 for a fraction */
 #define STREAM_SIZE         180
 #define STREAM_NODE_SIZE    60 /* its share of the radix tree */
 
@@ -35,7 +35,7 @@ typedef struct Layout {
 } Layout;
 
 static const Layout layouts[PROFILE_COUNT] = {
-    [PROFILE_REDIS_8_6] = {15, 2600, 120, 96, 6, 50, 560, 18, 6, 60},
+    [PROFILE_REDIS_8_6] = {15, 2600, 120, 96, 6, 39, 560, 18, 6, 24},
     [PROFILE_VALKEY_9_1] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
