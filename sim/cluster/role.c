@@ -31,8 +31,10 @@ static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t 
                   .numbers = {(int64_t)epoch, (int64_t)latest});
         return false;
     }
-    if (self->peers[primary].flags & FLAG_REPLICA && primary != self->self)
+    if (self->peers[primary].flags & FLAG_REPLICA) {
         slots_hand_over(self, sender, primary, epoch, env);
+        if (primary == self->self) effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
+    }
     /* If `primary` was a primary already, the sender keeps its slots until another node claims them. */
     uint16_t flags = peer->flags & (uint16_t) ~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
     peer_set_flags(self, sender, flags | FLAG_REPLICA, env);

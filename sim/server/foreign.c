@@ -29,10 +29,12 @@ bool foreign_is_hidden(const Request *request, uint32_t slot)
     return hides(request) && is_foreign(request->server->parts.node, slot);
 }
 
-/* DBSIZE of a primary counts them all the same. */
+/* DBSIZE of a primary counts them all the same, unless it has an import task. */
 static bool lists_keys(const Request *request)
 {
-    if (command_is(request->row, COMMAND_DBSIZE)) return server_is_replica(request->server);
+    const SlotTask *task = request->server->slottasks.active;
+    if (command_is(request->row, COMMAND_DBSIZE))
+        return server_is_replica(request->server) || (task && task->is_import);
     return command_is(request->row, COMMAND_KEYS) || command_is(request->row, COMMAND_SCAN) ||
            command_is(request->row, COMMAND_RANDOMKEY);
 }

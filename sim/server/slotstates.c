@@ -61,7 +61,6 @@ static void load(Server *server, Origin origin, NodeEnv *env)
     bool adopts = origin == FROM_PRIMARY && rule_on(env->rules, RULE_SETSLOT_REPLICATED) &&
                   !node_is_primary(node);
     slotmove_clear(server, env);
-    if (adopts) array_clear(&node->open_slots);
     while (in.at < in.size) {
         uint64_t record = bytes_get_varint(&in);
         if (record == RECORD_IMPORT) {
@@ -72,8 +71,9 @@ static void load(Server *server, Origin origin, NodeEnv *env)
             if (origin == FROM_PRIMARY) slottask_track_import(server, ranges);
         } else {
             NodeId peer = (NodeId)bytes_get_varint(&in);
-            if (adopts && peer_known(node, peer))
-                openslots_open(node, (uint32_t)(record >> 1), peer, record & 1, env);
+            /* Valkey makes a record without address and role for a node that it does not know. */
+            if (adopts && !peer_known(node, peer)) peer_add(node, peer, ADDR_NONE, 0, env);
+            if (adopts) openslots_open(node, (uint32_t)(record >> 1), peer, record & 1, env);
         }
     }
     if (adopts) node->before_sleep |= SLEEP_SAVE;

@@ -319,6 +319,8 @@ void slottask_start_import(Server *server, SlotTask *task, NodeEnv *env)
         connect_channel(server, task, &task->main, on_main_news);
         task->main.state = TASK_NONE; /* the task's own state tells how far it is */
         slotkeys_hide(server);
+        if (server->parts.node->peers[source].flags & FLAG_NOADDR)
+            slottask_fail(server, task, env, "the source node has no address");
     }
     text_deinit(&why);
 }

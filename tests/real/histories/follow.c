@@ -45,6 +45,8 @@ static bool follow_step(Virtual *cluster, const Step *step, Text *why)
             alike = false;
         }
     }
+    due += step->lag_ms * SIM_MS;
+    if (alike && sim_now(cluster->fixture.sim) < due) sim_run_until(cluster->fixture.sim, due);
     text_deinit(&replies);
     text_deinit(&state);
     return alike;

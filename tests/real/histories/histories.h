@@ -11,7 +11,7 @@
  *     conf appendonly yes           a line of everybody's redis.conf
  *     grain 30 75                   see "fill"; 1 1 without this line
  *     begin                         the first step: all have started
- *       took 2150                   ms until everything was at rest
+ *       took 2150 +12               ms until everything was at rest, and from then to the next step
  *       A sees A primary 1 0-5460, ...    only what has changed since the step before
  *     A SET {a}s 5 ; A WAIT 1 500   what node A is asked, twice
  *       = +OK                       the replies
@@ -49,7 +49,7 @@
 typedef struct Step {
     char *acts;
     bool played; /* the rest is filled in */
-    uint32_t took_ms;
+    uint32_t took_ms, lag_ms;
     char *replies; /* a line each */
     char *state;   /* the whole of rest.c */
 } Step;

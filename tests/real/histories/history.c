@@ -100,7 +100,9 @@ void story_write(const Story *story, Text *out)
         text_append(out, "%s\n", step->acts);
         if (!step->played) continue;
         write_lines(step->replies, "  = ", out);
-        text_append(out, "  took %u\n", step->took_ms);
+        text_append(out, "  took %u", step->took_ms);
+        if (step->lag_ms > 0) text_append(out, " +%u", step->lag_ms);
+        text_append(out, "\n");
         rest_changes(before, step->state, "  ", out);
         before = step->state;
     }
@@ -114,7 +116,8 @@ static void read_told(Step *step, const char *line, Text *replies, Text *changes
 {
     step->played = true;
     if (strncmp(line, "= ", 2) == 0) text_append(replies, "%s\n", line + 2);
-    else if (sscanf(line, "took %u", &step->took_ms) != 1) text_append(changes, "%s\n", line);
+    else if (sscanf(line, "took %u +%u", &step->took_ms, &step->lag_ms) < 1)
+        text_append(changes, "%s\n", line);
 }
 
 static void end_step(Story *story, Text *replies, Text *changes)

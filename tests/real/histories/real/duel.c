@@ -119,6 +119,8 @@ static bool play_step(Duel *duel, Story *story, uint32_t index, Text *why)
         }
         if (possible && round + 1 < ROUNDS) alike = rest(duel, BRIEF_MS, step, &replies, why);
     }
+    catch_up(duel);
+    step->lag_ms = elapsed(duel) - step->took_ms;
     text_deinit(&replies);
     return possible;
 }
@@ -145,6 +147,8 @@ Outcome duel(const Story *story, const Site *site, uint32_t attempts, Difference
         story_keep_first(&result->story, i + 1); /* nothing after the difference matters */
         if (duel.late) text_append(&result->story.about, "this machine was late\n");
         servers_logs(&duel.real, &result->logs);
+        if (strstr(text_chars(&result->logs), "=== ASSERTION FAILED ==="))
+            outcome = OUTCOME_CRASHED;
         text_append(&result->logs, "%s", text_chars(&duel.follower.logs));
     }
     servers_close(&duel.real);

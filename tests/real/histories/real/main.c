@@ -200,9 +200,10 @@ static void print_tally(const Tally *tally, uint64_t ms)
         [END_DIFFERENT] = "differ",
         [END_ONCE] = "differed once, and not when they were played again",
         [END_UNDECIDED] = "are undecided: too few plays, or this machine was too busy",
+        [END_CRASHED] = "made a real server fail an assertion",
         [END_IMPOSSIBLE] = "could not be played"};
     uint64_t played = tally->ends[END_ALIKE] + tally->ends[END_DIFFERENT] + tally->ends[END_ONCE] +
-                      tally->ends[END_UNDECIDED];
+                      tally->ends[END_UNDECIDED] + tally->ends[END_CRASHED];
     printf("%" PRIu64 " stories played, %" PRIu64 " a minute\n", played, played * 60000 / (ms + 1));
     for (int i = 0; i < END_COUNT; i++)
         if (words[i] && (tally->ends[i] > 0 || i == END_DIFFERENT))

@@ -52,7 +52,8 @@ void relay_stop(pid_t pid);
 typedef enum Outcome {
     OUTCOME_ALIKE,
     OUTCOME_DIFFERENT,
-    OUTCOME_LATE, /* something differed, and this machine was too busy to judge it */
+    OUTCOME_LATE,    /* something differed, and this machine was too busy to judge it */
+    OUTCOME_CRASHED, /* a real server failed an assertion of its own */
     OUTCOME_IMPOSSIBLE
 } Outcome;
 
@@ -76,6 +77,7 @@ typedef enum End {
     END_DIFFERENT,
     END_IMPOSSIBLE,
     END_ONCE,
+    END_CRASHED,
     END_UNDECIDED,
     END_COUNT
 } End;

@@ -126,8 +126,12 @@ static void move_slot(Guess *guess, Text *out)
                 "%c CLUSTER SETSLOT %u IMPORTING @id%c ; %c CLUSTER SETSLOT %u MIGRATING @id%c", b,
                 slot, a, a, slot, b);
     if (parts > 2) {
+        /* A node that migrates to itself blocks. Whether it then reads its own RESTORE before the
+         * news of a failover depends on the kernel, so that RESTORE must not replace anything. */
+        const char *option = PICK(guess, "", "REPLACE ", "COPY ");
+        if (from == to && option[0] == 'R') option = "";
         text_append(out, " ; %c MIGRATE @ip%c @port%c \"\" 0 2000 %sKEYS {%c}s {%c}n {%c}l", a, b,
-                    b, PICK(guess, "", "REPLACE ", "COPY "), key, key, key);
+                    b, option, key, key, key);
         /* A MIGRATE that times out blocks its node, and the next request would race with the bus. */
         text_append(out, " ; pause 20 ; %c GET {%c}s ; %c ASKING ; %c GET {%c}s", a, key, b, b,
                     key);

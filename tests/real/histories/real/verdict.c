@@ -81,6 +81,7 @@ static End play_until_judged(const Story *story, const Trial *trial, Difference 
         }
         Outcome outcome = duel(story, &trial->site, play == 0 ? ATTEMPTS : ATTEMPTS_AGAIN, last);
         if (outcome == OUTCOME_IMPOSSIBLE) return END_IMPOSSIBLE;
+        if (outcome == OUTCOME_CRASHED) return END_CRASHED;
         if (outcome == OUTCOME_ALIKE) return count > 0 ? END_ONCE : END_ALIKE;
         if (outcome == OUTCOME_LATE) continue;
         for (uint32_t i = 0; i < count; i++)
@@ -101,6 +102,9 @@ End verdict_play(const Story *story, const Trial *trial)
     } else if (end == END_UNDECIDED) {
         print_difference(&last, "is undecided after all its plays; the last one differed here:");
         keep(&last, trial->keep, "undecided-");
+    } else if (end == END_CRASHED) {
+        print_difference(&last, "made a real server fail an assertion:");
+        keep(&last, trial->keep, "crashed-");
     } else if (end == END_DIFFERENT) {
         if (is_first_of_its_kind(&last.story, trial->shared))
             shorten(&last, &trial->site, ATTEMPTS, trial->shrink);
