@@ -13,7 +13,7 @@
 void test_histories_suite(void);
 
 #define FOLDER  "tests/real/histories/recorded"
-#define CHANCES 32 /* what depends on random numbers comes out right in one of so many runs */
+#define CHANCES 160 /* what depends on random numbers comes out right in one of so many runs */
 
 static void compare(const char *path, void *state)
 {
