@@ -2,6 +2,7 @@
  * (survey.h; protocol.md §5.1 to §5.5, §6.1 to §6.6). */
 #include "sim/analysis/diagnosis/survey.h"
 
+#include "sim/cluster/cron_due.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/failure.h"
 #include "sim/config/rule.h"
@@ -51,13 +52,14 @@ SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node)
     if (is_flagged(survey, observer, node, FLAG_PFAIL | FLAG_FAIL)) return 0;
     HostId host = survey->nodes[observer].host;
     PeerTimes times = facts_peer_times(survey->facts, host, node);
-    uint64_t timeout_ms = survey_details(survey, observer)->config.node_timeout_ms;
+    const NodeConfig *config = &survey_details(survey, observer)->config;
+    uint64_t timeout_ms = config->node_timeout_ms;
     uint64_t ping_ms = times.ping_ms;
     if (ping_ms == 0) {
         /* The kernel closes the links of a crashed process, and reconnecting counts as a ping. */
         bool is_closed =
             !survey->nodes[node].has_process && !survey_details(survey, node)->has_no_power;
-        ping_ms = is_closed ? times.data_ms : times.pong_ms + timeout_ms / 2;
+        ping_ms = is_closed ? times.data_ms : times.pong_ms + cron_ping_interval_ms(config);
         if (!is_closed) ping_ms = span_max(ping_ms, times.data_ms);
     }
     return until_ms(survey, observer, span_max(ping_ms, times.data_ms) + timeout_ms) + TICK;
@@ -114,6 +116,15 @@ static bool counts_quorum(const Survey *survey, NodeId observer, const uint64_t 
     return count >= survey->quorum;
 }
 
+/* Valkey needs no reports if it finds another node at the address, which it does with its next link (§13.8). */
+static bool finds_replaced(const Survey *survey, NodeId observer, NodeId node)
+{
+    return rule_on(&survey_details(survey, observer)->rules, RULE_NOADDR_FAILS) &&
+           survey_belief(survey, observer, node)->known &&
+           !is_flagged(survey, observer, node, FLAG_NOADDR) &&
+           loses_address(survey, observer, node);
+}
+
 /* A node that marks it by its own count tells all to which it has a link. */
 static void predict_marks(Survey *survey, NodeId node)
 {
@@ -121,6 +132,7 @@ static void predict_marks(Survey *survey, NodeId node)
     SimSpan suspected_in = find_reporters(survey, node, reporters);
     Member *member = &survey->nodes[node];
     uint32_t marked_now = 0;
+    bool has_replaced = false;
     for (EACH_NODE(observer, &survey->members)) {
         if (!survey->nodes[observer].runs || observer == node) continue;
         if (is_flagged(survey, observer, node, FLAG_FAIL)) {
@@ -128,15 +140,20 @@ static void predict_marks(Survey *survey, NodeId node)
             marked_now += survey_is_on_main_side(survey, observer);
             continue;
         }
-        if (suspected_in == SPAN_NEVER || !survey_will_suspect(survey, observer, node) ||
-            !counts_quorum(survey, observer, reporters))
-            continue;
+        bool is_replaced = finds_replaced(survey, observer, node);
+        bool is_counted = suspected_in != SPAN_NEVER &&
+                          survey_will_suspect(survey, observer, node) &&
+                          counts_quorum(survey, observer, reporters);
+        if (!is_replaced && !is_counted) continue;
+        has_replaced |= is_replaced;
         bitset_add(marks, observer);
         const uint64_t *told = matrix_row(&survey->links, observer);
         for (uint32_t i = 0; i < survey->marks.words; i++) marks[i] |= told[i];
-        member->failed_in =
-            suspected_in + span_min(survey_timeout(survey, observer) / 8, REPORT_DELAY);
+        if (is_counted)
+            member->failed_in =
+                suspected_in + span_min(survey_timeout(survey, observer) / 8, REPORT_DELAY);
     }
+    if (has_replaced) member->failed_in = span_min(member->failed_in, TICK);
     bitset_remove(marks, node);
     if (marked_now > 0 && (member->failed_in == SPAN_NEVER || marked_now >= survey->quorum))
         member->failed_in = 0;
