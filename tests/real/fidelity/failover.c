@@ -50,15 +50,12 @@ void fidelity_failover(FidelityReport *report, const char *file, uint32_t seeds)
     Trial trial = {.series = series_open(file, "runs"),
                    .has_quick_ack = strstr(file, "quickack") != NULL};
     bool is_valkey = trial.series.is_valkey;
-    /* Two real series of Valkey differ by more than the test of Kolmogorov and Smirnov allows
-     * (docs/reference/fidelity.md). */
-    Verdict times = is_valkey ? VERDICT_CLOSE : VERDICT_TIMES;
     const Figure figures[] = {
-        {"first PFAIL", is_valkey ? "suspect_first_poll" : "pfail_first_log", times},
-        {"FAIL at majority", "fail_majority_masters_log", times},
-        {"election start", "election_start_log", times},
-        {"election won", "won_log", times},
-        {"all agree", "agree_all_poll", times},
+        {"first PFAIL", is_valkey ? "suspect_first_poll" : "pfail_first_log", VERDICT_TIMES},
+        {"FAIL at majority", "fail_majority_masters_log", VERDICT_TIMES},
+        {"election start", "election_start_log", VERDICT_TIMES},
+        {"election won", "won_log", VERDICT_TIMES},
+        {"all agree", "agree_all_poll", VERDICT_TIMES},
         {"back as replica", "back_reconf_replica_log", VERDICT_MEDIAN},
     };
     trial_play(&trial, strstr(file, "stop") ? stop_one : kill_one, seeds, figures,

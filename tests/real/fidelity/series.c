@@ -92,7 +92,6 @@ static bool agree(const Series *series, Verdict verdict, Samples *real, Samples 
     bool is_close = apart <= TOLERANCE * series->timeout_ms;
     switch (verdict) {
     case VERDICT_TIMES: return is_close && samples_ks(real, ours) > ALPHA;
-    case VERDICT_CLOSE:
     case VERDICT_MEDIAN: return is_close;
     case VERDICT_RANGE: /* the median has sorted them */
         return samples_median(ours) >= real->values.items[0] &&
@@ -106,7 +105,6 @@ static bool agree(const Series *series, Verdict verdict, Samples *real, Samples 
 static void compare(const Series *series, const Figure *figure, FidelityReport *report)
 {
     static const char *const wanted[] = {[VERDICT_TIMES] = "median within 5% of T, KS p > 0.01",
-                                         [VERDICT_CLOSE] = "median within 5% of T",
                                          [VERDICT_MEDIAN] = "median within 5% of T",
                                          [VERDICT_RANGE] = "median within the measured range",
                                          [VERDICT_EQUAL] = "equal medians",
@@ -124,8 +122,7 @@ static void compare(const Series *series, const Figure *figure, FidelityReport *
     }
     add_runs(&ours, series->ours, figure->key);
     append_figure(&ours, figure->verdict, &right);
-    if (figure->verdict == VERDICT_TIMES || figure->verdict == VERDICT_CLOSE)
-        text_append(&right, " p=%.3f", samples_ks(&real, &ours));
+    if (figure->verdict == VERDICT_TIMES) text_append(&right, " p=%.3f", samples_ks(&real, &ours));
     report_row(report, figure->name, text_chars(&left), text_chars(&right),
                agree(series, figure->verdict, &real, &ours), wanted[figure->verdict]);
     text_deinit(&left);

@@ -28,7 +28,6 @@ void series_note(Series *series, const char *key, double value);
 
 typedef enum Verdict {
     VERDICT_TIMES, /* ms: the medians within 5% of T, and the distributions alike */
-    VERDICT_CLOSE, /* ms: the medians decide, and the report tells how alike the distributions are */
     VERDICT_MEDIAN, /* ms: the medians only, where the speed of the machine shapes the distribution */
     VERDICT_RANGE, /* ms: our median lies between the fastest and the slowest real run */
     VERDICT_EQUAL, /* a count: equal medians */
