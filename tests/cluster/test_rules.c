@@ -8,6 +8,7 @@
 #include <CUnit/CUnit.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 void test_rules_suite(void);
@@ -224,44 +225,128 @@ static uint64_t life_of_commands(const Rules *rules)
     return close_with_hash(&fixture);
 }
 
-/* What only a client notices is in no trace: the replies count here. Slot 3300 (b) is moving. */
-static uint64_t life_of_replies(const Rules *rules)
+/* --- scripted histories --- */
+
+static uint64_t hash_reply(uint64_t hash, const char *reply)
 {
-    static const char *const lines[] = {
-        "SADD b a",         "DUMP b", "SORT {b}list BY {b}*", "SELECT 1",
-        "COPY b {b}2 DB 1", "MULTI",  "GET {b}missing",       "EXEC"};
-    Fixture fixture = open_synced(rules, 3, 1);
-    uint32_t connection = fixture_connect(&fixture, 0);
-    uint64_t hash = 0;
-    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
-        if (strcmp(lines[i], "MULTI") == 0)
-            fixture_call(&fixture, 0, "CLUSTER SETSLOT 3300 MIGRATING %s", id_of(&fixture, 1));
-        const char *reply = fixture_conn_call(&fixture, connection, "%s", lines[i]);
-        for (; *reply != '\0'; reply++) hash = hash_u64(hash, (uint8_t)*reply);
+    for (; *reply != '\0'; reply++) hash = hash_u64(hash, (uint8_t)*reply);
+    return hash;
+}
+
+/* Replaces $0 to $5 with the IDs of these hosts. */
+static void expand(Fixture *fixture, const char *step, Text *line)
+{
+    text_clear(line);
+    for (; *step != '\0'; step++) {
+        if (*step == '$') text_append(line, "%.40s", id_of(fixture, (HostId)(*++step - '0')));
+        else text_append(line, "%c", *step);
     }
-    fixture_call(&fixture, 3, "CLUSTER FAILOVER FORCE");
-    fixture_run(&fixture, SIM_SEC);
+}
+
+/* One step of rule_histories.def. Replies are in no trace, so they go into the hash that is returned. */
+static uint64_t play_step(Fixture *fixture, uint32_t *connections, const char *step, uint64_t hash)
+{
+    HostId host = (HostId)(step[0] - '0');
+    const char *rest = step + 2;
+    Command call = {.kind = CMD_CALL, .host = host, .text = slice_of(rest)};
+    if (step[0] == '+') {
+        fixture_run(fixture, strtoull(step + 1, NULL, 10) * SIM_MS);
+    } else if (step[1] == '&') {
+        fixture_submit(fixture, &call);
+    } else if (step[1] == '|') {
+        uint64_t others = strtoull(rest, NULL, 8);
+        fixture_fault(fixture, 1u << host, others, (NetRule){.cut = true});
+    } else if (step[1] == '!') {
+        if (strcmp(rest, "kill") == 0) fixture_kill(fixture, host, false);
+        else fixture_command(fixture, strcmp(rest, "wipe") == 0 ? CMD_WIPE : CMD_START, host);
+        connections[host] = UINT32_MAX;
+    } else {
+        if (connections[host] == UINT32_MAX) connections[host] = fixture_connect(fixture, host);
+        hash = hash_reply(hash, fixture_conn_call(fixture, connections[host], "%s", rest));
+    }
+    return hash;
+}
+
+static uint64_t play(const char *const *steps, const Rules *rules)
+{
+    FixtureConfig config = fixture_config(23, 3, 1, T_MS);
+    config.sim.rules = *rules;
+    config.sim.trace_level = 2;
+    config.formed = true;
+    Fixture fixture = fixture_open(&config);
+    uint32_t connections[6];
+    Text line = {0};
+    uint64_t hash = 0;
+    memset(connections, 0xFF, sizeof(connections));
+    for (; *steps; steps++) {
+        expand(&fixture, *steps, &line);
+        hash = play_step(&fixture, connections, text_chars(&line), hash);
+    }
+    text_deinit(&line);
     return hash_u64(hash, close_with_hash(&fixture));
 }
 
+/* In the first version that has the rule, as some rules depend on others; in 7.0 if none has it. */
+static Rules rules_around(Rule rule)
+{
+    Rules rules;
+    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
+        rules_profile(profile_name(profile), &rules, NULL);
+        if (rule_on(&rules, rule)) return rules;
+    }
+    rules_profile(PROFILE_DEFAULT, &rules, NULL);
+    return rules;
+}
+
+#define STEPS_MAX 24
+
+static const struct {
+    Rule rule;
+    const char *steps[STEPS_MAX + 1];
+} HISTORIES[] = {
+#define HISTORY(NAME, ...) {RULE_##NAME, {__VA_ARGS__}},
+#include "tests/cluster/rule_histories.def"
+#undef HISTORY
+};
+
+static bool changes_its_history(const char *const *steps, Rule rule)
+{
+    Rules rules = rules_around(rule), other = rules;
+    rule_toggle(&other, rule);
+    return play(steps, &rules) != play(steps, &other);
+}
+
+static uint64_t (*const LIVES[])(const Rules *) = {
+    life_of_failovers,  life_of_votes,    life_of_two_elections, life_of_slots,
+    life_of_replicas,   life_of_a_return, life_of_two_failures,  life_of_a_fresh_replica,
+    life_of_open_slots, life_of_commands};
+
+static bool changes_a_life(const Rules *standard, const uint64_t *hashes, Rule rule)
+{
+    Rules other = *standard;
+    rule_toggle(&other, rule);
+    for (size_t i = 0; i < ARRAY_LENGTH(LIVES); i++) {
+        if (LIVES[i](&other) != hashes[i]) return true;
+    }
+    return false;
+}
+
+/* A rule with a row in rule_histories.def must change that history. Any other must change one of the lives of 7.0. */
 static void every_rule_makes_a_difference(void)
 {
-    static uint64_t (*const lives[])(const Rules *) = {
-        life_of_failovers,  life_of_votes,    life_of_two_elections, life_of_slots,
-        life_of_replicas,   life_of_a_return, life_of_two_failures,  life_of_a_fresh_replica,
-        life_of_open_slots, life_of_commands, life_of_replies};
     Rules standard;
     CU_ASSERT_TRUE_FATAL(rules_profile("redis-7.0", &standard, NULL));
-    uint64_t hashes[ARRAY_LENGTH(lives)];
-    for (size_t i = 0; i < ARRAY_LENGTH(lives); i++) hashes[i] = lives[i](&standard);
+    uint64_t hashes[ARRAY_LENGTH(LIVES)];
+    for (size_t i = 0; i < ARRAY_LENGTH(LIVES); i++) hashes[i] = LIVES[i](&standard);
 
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
-        Rules other = standard;
-        rule_toggle(&other, rule);
-        bool differs = false;
-        for (size_t i = 0; i < ARRAY_LENGTH(lives) && !differs; i++)
-            differs = lives[i](&other) != hashes[i];
-        if (!differs) fprintf(stderr, "\nrule %s changes nothing\n", rule_name(rule));
+        size_t row = 0;
+        while (row < ARRAY_LENGTH(HISTORIES) && HISTORIES[row].rule != rule) row++;
+        bool differs = row < ARRAY_LENGTH(HISTORIES)
+                           ? changes_its_history(HISTORIES[row].steps, rule)
+                           : changes_a_life(&standard, hashes, rule);
+        if (!differs)
+            fprintf(stderr, "\nrule %s changes nothing: see rule_histories.def\n", rule_name(rule));
         CU_ASSERT_TRUE(differs);
     }
 }
