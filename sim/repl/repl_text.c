@@ -58,8 +58,9 @@ static void append_replica_side(const Repl *repl, const AddrState *addrs, const 
         text_append(out, "master_last_io_seconds_ago:-1\r\n");
     }
     text_append(out, "master_sync_in_progress:%d\r\n", repl->state == REPL_SYNC);
+    uint64_t offset = is_up || repl->cached ? repl_offset(repl) : 1; /* 1: it has no history */
     text_append(out, "slave_read_repl_offset:%" PRIu64 "\r\nslave_repl_offset:%" PRIu64 "\r\n",
-                repl_offset(repl), repl_offset(repl));
+                offset, offset);
     append_buffer(repl, env, out);
     if (!is_up) {
         int64_t down_s = repl->down_since_s ? (int32_t)(repl_now_s(env) - repl->down_since_s) : -1;

@@ -1,9 +1,10 @@
 -- A full synchronization over two connections (protocol.md §13.3, §13.5). The counts and states are those of real servers.
 local VERSIONS = {
   { profile = "redis-8.6", conf = "", buffer = "replica_full_sync_buffer", full = "2097120", partial = "0", lines = 1,
-    state = "state=send_bulk_and_stream", off = "repl-rdb-channel no" },
+    state = "state=send_bulk_and_stream", off = "repl-rdb-channel no", flush = "flushdb" },
   { profile = "valkey-9.1", conf = "dual-channel-replication-enabled yes\n", buffer = "replicas_repl_buffer", full = "1064128",
-    partial = "1", lines = 2, state = "state=bg_transfer,offset=0,lag=0,type=main-channel", off = "dual-channel-replication-enabled no" },
+    partial = "1", lines = 2, state = "state=bg_transfer,offset=0,lag=0,type=main-channel", off = "dual-channel-replication-enabled no",
+    flush = "flush-before-load" },
 }
 local function info(node, name) return node:call("INFO"):match("\n" .. name .. ":([^\r]+)") end
 
@@ -47,7 +48,7 @@ for _, version in ipairs(VERSIONS) do
   expect(primary:call "INFO replication":find(version.state, 1, true), "%s", primary:call "INFO replication")
   expect(tonumber(info(primary, "connected_slaves")) == version.lines, "listed connections")
   expect(info(replica, version.buffer .. "_size") == version.full, "buffered: %s", info(replica, version.buffer .. "_size"))
-  expect(info(replica, "slave_repl_offset") == "0" and primary:call "WAIT 1 1" == 0, "nothing is applied or acknowledged")
+  expect(replica:call "DBSIZE" == 0 and primary:call "WAIT 1 1" == 0, "nothing is applied or acknowledged")
   expect(info(primary, "sync_partial_ok") == version.partial, "Valkey counts the main connection as a partial resynchronization")
   finish(replica, "1", "buffered")
 
@@ -72,6 +73,15 @@ for _, version in ipairs(VERSIONS) do
     expect(#ids == 2 and primary:call("CLIENT", "KILL", "ID", ids[which]) == 1, "two connections")
     finish(replica, "2", "connection " .. which .. " lost")
   end
+
+  -- This replica deletes its keys, and gives up its history, as soon as the file begins to arrive.
+  replica = begin_sync("repl-diskless-load " .. version.flush)
+  expect(wait_until(function() return replica:replication() == "connected" end, "5s"), "in sync")
+  primary:call "DEBUG CHANGE-REPL-ID"
+  primary:call "CLIENT KILL TYPE replica"
+  wait "50ms"
+  expect(info(replica, "db0") == nil and info(replica, "slave_repl_offset") == "1", "flushed before the load")
+  finish(replica, "2", "flushed")
 
   -- The replica keeps reading while it loads, for 2 s here.
   replica = begin_sync "key-load-delay 20000 loading-process-events-interval-bytes 1024 client-output-buffer-limit \"replica 0 0 0\""
