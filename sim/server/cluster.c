@@ -18,7 +18,7 @@ static bool read_slot(Slice word, int64_t *slot, Reply *reply)
 /* Redis shows nothing of such a slot; Valkey tells its keys here. */
 static bool is_on_its_way(const Request *request, uint32_t slot)
 {
-    if (foreign_is_hidden(request, slot)) return true;
+    if (foreign_is_hidden(request->server, slot, request->env)) return true;
     return rule_on(request->env->rules, RULE_SLOT_IMPORT) &&
            keyspace_is_hidden(request->server->parts.keys, slot);
 }

@@ -4,10 +4,9 @@
 #include "sim/cluster/openslots.h"
 #include "sim/config/rule.h"
 
-static bool hides(const Request *request)
+static bool hides(const Server *server, const NodeEnv *env)
 {
-    return rule_on(request->env->rules, RULE_FOREIGN_KEYS_HIDDEN) &&
-           server_in_cluster(request->server);
+    return rule_on(env->rules, RULE_FOREIGN_KEYS_HIDDEN) && server_in_cluster(server);
 }
 
 /* The primary at the top of this node's chain of replicas. Beliefs can form a cycle, so the walk is bounded. */
@@ -24,9 +23,9 @@ static bool is_foreign(const Node *node, uint32_t slot)
     return node->owner[slot] != top_primary(node) && openslots_peer(node, slot, true) == NODE_NONE;
 }
 
-bool foreign_is_hidden(const Request *request, uint32_t slot)
+bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env)
 {
-    return hides(request) && is_foreign(request->server->parts.node, slot);
+    return hides(server, env) && is_foreign(server->parts.node, slot);
 }
 
 /* DBSIZE of a primary counts them all the same, unless it has an import task. */
@@ -39,10 +38,10 @@ static bool lists_keys(const Request *request)
            command_is(request->row, COMMAND_RANDOMKEY);
 }
 
-bool foreign_hide(const Request *request)
+bool foreign_hide_keys(Server *server, const NodeEnv *env)
 {
-    if (!hides(request) || !lists_keys(request)) return false;
-    Keyspace *keys = request->server->parts.keys;
+    if (!hides(server, env)) return false;
+    Keyspace *keys = server->parts.keys;
     if (keyspace_total_count(keys) == 0) return false;
     const uint32_t *counts = keyspace_slot_counts(keys);
     uint64_t hidden[BITSET_WORDS(SLOT_COUNT)] = {0};
@@ -50,10 +49,16 @@ bool foreign_hide(const Request *request)
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (counts[slot] == 0) continue;
         bool was_hidden = keyspace_is_hidden(keys, slot);
-        if (!was_hidden && !is_foreign(request->server->parts.node, slot)) continue;
+        if (!was_hidden && !is_foreign(server->parts.node, slot)) continue;
         bitset_add(hidden, slot);
         has_more |= !was_hidden;
     }
     if (has_more) keyspace_hide(keys, hidden);
     return has_more;
+}
+
+bool foreign_hide(const Request *request)
+{
+    return hides(request->server, request->env) && lists_keys(request) &&
+           foreign_hide_keys(request->server, request->env);
 }

@@ -1,6 +1,7 @@
 /* memory.c -- maxmemory: what a server counts as used, and what it does when that is too much
  * (protocol.md §10.6; redis-server 7.0: evict.c, performEvictions). */
 #include "sim/server/cost.h"
+#include "sim/server/foreign.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/select.h"
 
@@ -58,14 +59,19 @@ bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env)
                            .rng = env->rng,
                            .mem = server->mem};
     uint32_t evicted = 0, db;
-    bool fits = false;
+    bool fits = false, hid = false;
     while (!fits) {
         Key *key = eviction_choose(&server->eviction, &round, &db);
         if (!key) break;
+        if (!hid && foreign_is_hidden(server, key->slot, env)) {
+            hid = foreign_hide_keys(server, env); /* only now, because it looks at every slot */
+            if (hid) continue;
+        }
         evict(server, db, key, &stream);
         evicted++;
         fits = memory_used(server) <= cfg->maxmemory;
     }
+    if (hid) slotkeys_hide(server);
     server->extra_cost += cost_of_work(server); /* not the command's own */
     if (evicted > 0) server_propagate(server, &stream, evicted, false, env);
     notify_publish(server, env);
