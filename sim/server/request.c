@@ -78,6 +78,10 @@ static bool refuse_unknown(Request *request)
         reply_unknown_subcommand(reply, request->argv[1], name);
         return true;
     }
+    if (request->argc == 1 && rule_on(request->env->rules, RULE_REPLIES_OF_REDIS)) {
+        reply_error(reply, "ERR unknown command '%.*s'", shown(name), name.chars);
+        return true;
+    }
     for (uint32_t i = 1; i < request->argc && words.size < 128; i++) {
         uint32_t room = 128 - words.size, size = request->argv[i].size;
         text_append(&words, "'%.*s' ", (int)(size < room ? size : room), request->argv[i].chars);

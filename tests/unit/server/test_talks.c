@@ -134,6 +134,8 @@ static void append_all(Talk *talk, char besides, Text *out)
         Talker *talker = &talk->talkers[i];
         Text shown = {0};
         append_heard(talk, text_chars(&talker->heard), &shown);
+        while (shown.size > 0 && shown.chars[shown.size - 1] == ' ') /* as record.py strips it */
+            text_cut(&shown, shown.size - 1);
         if (shown.size > 0 && besides != (char)('a' + i))
             text_append(out, "%c: %s\n", (char)('a' + i), text_chars(&shown));
         text_clear(&talker->heard);
