@@ -226,6 +226,27 @@ static void join_nodes(Text *text)
 
 /* --- what differs by chance --- */
 
+void case_sort_keys(Text *text)
+{
+    Lines lines = {0}, keys = {0};
+    split(text, &lines);
+    text_clear(text);
+    for (uint32_t i = 0; i < lines.count; i++) {
+        char *list = strstr(lines.items[i], " MIGRATE ") ? strstr(lines.items[i], " KEYS ") : NULL;
+        if (list) list[strlen(" KEYS")] = '\0';
+        text_append(text, "%s", lines.items[i]);
+        array_clear(&keys);
+        for (char *key = list ? strtok(list + strlen(" KEYS "), " ") : NULL; key;
+             key = strtok(NULL, " "))
+            array_push(NULL, &keys, key);
+        if (keys.count > 0) qsort(keys.items, keys.count, sizeof(char *), by_text);
+        for (uint32_t k = 0; k < keys.count; k++) text_append(text, " %s", keys.items[k]);
+        text_append(text, "\n");
+    }
+    array_deinit(NULL, &keys);
+    drop(&lines);
+}
+
 /* In capitals, but for names of nodes: redis-cli has CLUSTER in both ways. */
 static void put_word(const char *word, size_t size, Text *out)
 {

@@ -51,6 +51,9 @@ typedef struct CaseNames {
 /* The lines of `commands` ("n1 CLUSTER NODES") and of `printed`, comparable. */
 void case_see(const CaseNames *names, const Text *commands, const Text *printed, Text *seen);
 
+/* Sorts the keys of each MIGRATE. After 7.0 a server lists the keys of a slot in the order of a hash table. */
+void case_sort_keys(Text *text);
+
 /* Plays the case on virtual nodes: `seen` of each step is new. False with a sentence on stderr. */
 bool case_play(Case *story);
 

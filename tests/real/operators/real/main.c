@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* `fix` gives a slot without keys to a random primary, so both sides are played until two runs are equal. */
 #define ATTEMPTS 8
@@ -179,17 +180,19 @@ static bool write_text(const char *path, const Text *text)
     return written;
 }
 
-static void print_difference(const char *folder, const Text *wanted, const Text *found)
+static void print_difference(const Text *wanted, const Text *found)
 {
     Text command = {0}, printed = {0};
-    char first[96], second[96];
-    snprintf(first, sizeof(first), "%s/wanted", folder);
-    snprintf(second, sizeof(second), "%s/found", folder);
+    char first[] = "/tmp/slotscope-wanted-XXXXXX", second[] = "/tmp/slotscope-found-XXXXXX";
+    close(mkstemp(first));
+    close(mkstemp(second));
     if (write_text(first, wanted) && write_text(second, found)) {
         text_append(&command, "diff -u '%s' '%s' | head -60", first, second);
         run(text_chars(&command), &printed);
     }
     printf("%s", text_chars(&printed));
+    unlink(first);
+    unlink(second);
     text_deinit(&command);
     text_deinit(&printed);
 }
@@ -199,9 +202,8 @@ static bool is_same(const Text *a, const Text *b)
     return strcmp(text_chars(a), text_chars(b)) == 0;
 }
 
-/* Plays the case on real servers, or with `options` on virtual nodes. If `wanted` is given, prints how the
- * result differs from it. Exits if the nodes do not start. */
-static void play(Case *story, const SideOptions *options, const Text *wanted, Text *result)
+/* Plays the case on real servers, or with `options` on virtual nodes. Exits if the nodes do not start. */
+static void play(Case *story, const SideOptions *options, Text *result)
 {
     Side side;
     bool is_open = options ? side_open_virtual(&side, story->nodes, options)
@@ -209,7 +211,6 @@ static void play(Case *story, const SideOptions *options, const Text *wanted, Te
     for (uint32_t i = 0; is_open && i < story->steps.count; i++)
         play_step(&side, &story->steps.items[i]);
     case_write(story, result);
-    if (is_open && wanted) print_difference(side.folder, wanted, result);
     side_close(&side);
     if (!is_open) exit(2);
 }
@@ -220,12 +221,18 @@ static bool check(const char *path, Case *story, const SideOptions *options)
     bool has_recording = strcmp(options->profile, PROFILE_DEFAULT) == 0, agree = false;
     case_write(story, &recorded);
     for (uint32_t i = 0; i < ATTEMPTS && !agree; i++) {
-        play(story, NULL, has_recording ? &recorded : NULL, &real[i]);
-        play(story, options, i + 1 == ATTEMPTS ? &real[i] : NULL, &ours[i]);
+        play(story, NULL, &real[i]);
+        play(story, options, &ours[i]);
+        if (!has_recording) {
+            case_sort_keys(&real[i]);
+            case_sort_keys(&ours[i]);
+        }
         for (uint32_t k = 0; k <= i; k++)
             agree |= is_same(&real[k], &ours[i]) || is_same(&real[i], &ours[k]);
     }
     bool is_current = !has_recording || is_same(&recorded, &real[0]);
+    if (!is_current) print_difference(&recorded, &real[0]);
+    if (!agree) print_difference(&real[0], &ours[0]);
     printf("%s (%s): virtual nodes %s%s\n", path, options->profile, agree ? "agree" : "DIFFER",
            is_current ? "" : "; real servers DIFFER from the recording");
     for (uint32_t i = 0; i < ATTEMPTS; i++) {
@@ -239,7 +246,7 @@ static bool check(const char *path, Case *story, const SideOptions *options)
 static bool record(const char *path, Case *story)
 {
     Text text = {0};
-    play(story, NULL, NULL, &text);
+    play(story, NULL, &text);
     bool written = write_text(path, &text);
     text_deinit(&text);
     return written;
