@@ -151,6 +151,7 @@ function faults.publish(nodes, options)
     local is_server = registry.is_node(registry.by_host[host])
     local err = core.publish(host, options.ip or "", is_server and port + next_one or 0, is_server and bus_port + next_one or 0, options.hairpin ~= false)
     if err then fail("publish: %s", err) end
+    if is_server then registry.published[options.ip .. ":" .. port + next_one] = registry.by_host[host] end
     next_one = is_server and next_one + 1 or next_one
   end
 end

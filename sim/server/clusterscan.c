@@ -164,10 +164,8 @@ static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
     return scan->type == VALUE_NONE || scan->type == key->value.type;
 }
 
-typedef ARRAY_OF(const Key *) Keys;
-
 /* Advances through as many positions of the slot as are expected to hold `count` keys. Returns how many they held. */
-static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Keys *found)
+static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Slices *found)
 {
     Keyspace *keys = server_keys(request->server, request->client);
     uint32_t size = keyspace_count_of_slot(keys, (uint16_t)scan->slot), sampled = 0;
@@ -177,7 +175,8 @@ static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Keys *fo
         uint64_t position = hash_u64(scan->seed, key->hash) % POSITION_COUNT;
         if (position < scan->position || position >= end) continue;
         sampled++;
-        if (is_wanted(request, scan, key)) array_push(request->server->mem, found, key);
+        if (is_wanted(request, scan, key))
+            array_push(request->server->mem, found, (Slice){key->name, key->size});
     }
     work_add(keyspace_work(keys), WORK_KEY, sampled);
     scan->slot += end >= POSITION_COUNT;
@@ -202,7 +201,7 @@ static void scan_range(Request *request, Scan *scan)
     Reply *reply = &request->client->reply;
     bool is_one_slot = scan->wanted_slot != NO_SLOT || scan->pattern_slot != NO_SLOT;
     uint32_t last = scan->slot;
-    Keys found = {0};
+    Slices found = {0};
     while (!is_one_slot && last + 1 < SLOT_COUNT && owner[last + 1] == owner[scan->slot]) last++;
     skip_empty_slots(keys, last, scan);
     for (int64_t left = scan->count; left > 0 && scan->slot <= last;
@@ -215,8 +214,7 @@ static void scan_range(Request *request, Scan *scan)
                           keyslot_tag((uint16_t)scan->slot).chars,
                           scan->position * SLOT_COUNT + scan->slot);
     reply_array(reply, found.count);
-    for (uint32_t i = 0; i < found.count; i++)
-        reply_bulk(reply, (Slice){found.items[i]->name, found.items[i]->size});
+    for (uint32_t i = 0; i < found.count; i++) reply_bulk(reply, found.items[i]);
     array_deinit(request->server->mem, &found);
 }
 

@@ -120,6 +120,7 @@ local function node_at(ip, port)
     local machine = registry.by_host[host]
     if machine.ip == ip and tostring(machine.port or "") == port then return machine end
   end
+  return registry.published[ip .. ":" .. port]
 end
 
 -- Skips a node that is unreachable or flagged as failing.

@@ -11,6 +11,7 @@ registry.fields = {} -- node -> its readable fields: name, zone, ip, port
 registry.expected_status = {} -- host number -> the state in which the scenario left its process
 registry.files = { conf = {}, others = {}, profile = {} } -- by host number: redis.conf, the files that it may include, the profile
 registry.taken_ips = {}
+registry.published = {} -- external "ip:port" -> node
 registry.node_count = 0
 registry.host_count = 0 -- nodes and clients
 registry.zone_names = {} -- in the order of their first use

@@ -27,6 +27,7 @@ local outside = c:client { name = "outside", rate = 20 }
 wait "2s"
 expect(outside.acked > 0 and outside.failed == 0 and c:converged(), "%d writes, %d failures", outside.acked, outside.failed)
 outside:stop()
+expect(c:check(), "an operator finds the nodes at the addresses in CLUSTER NODES")
 
 step "nodes.conf keeps both addresses, and a restarted node knows them at once"
 local fields = ":6379@16379,,availability-zone=south,client-tcp-port=7003,client-ipv4=192.0.2.10,tls-port=0,nodename=carol,shard-id="

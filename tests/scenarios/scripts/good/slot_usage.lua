@@ -59,7 +59,7 @@ for _, each in ipairs(c.nodes) do each:kill() end
 for version, copies in pairs { ["redis-7.0"] = 2, ["valkey-9.1"] = 1 } do
   step("Messages that wait for two frozen nodes, in " .. version)
   c = cluster { primaries = 3, node_timeout = "15s", formed = true, profile = version }
-  local publisher, message = c.nodes[1], ("x"):rep(1000000)
+  local publisher = c.nodes[1]
   ---@param field string
   ---@return number?
   local function memory(field) return tonumber(publisher:call "INFO memory":match(field .. ":(%d+)")) end
@@ -67,7 +67,7 @@ for version, copies in pairs { ["redis-7.0"] = 2, ["valkey-9.1"] = 1 } do
   expect(idle == (copies == 2 and 4352 or 4288), "four idle links take %d bytes", idle)
   c.nodes[2]:freeze()
   c.nodes[3]:freeze()
-  for _ = 1, 10 do publisher:call("PUBLISH", "news", message) end
+  publisher:call("EVAL", "local text = string.rep(string.rep('x', 1000), 1000) for i = 1, 10 do redis.call('PUBLISH', 'news', text) end", 0)
   wait "200ms"
   local queued = memory "mem_cluster_links" - idle
   expect(queued > copies * 6e6 and queued < copies * 8e6, "the kernels take up to 4 of 10 MB, and %d bytes wait", queued)
