@@ -123,11 +123,11 @@ bool follower_search(Follower *follower, const Story *story, uint32_t count, uin
     /* Most differences are decided in their own step, and some long before it. */
     static const uint32_t steps_back[] = {0, 0, 1, UINT32_MAX, 0, 2, 0, 4};
     Text latest = {0};
-    uint32_t furthest = 0, failures = 0;
+    uint32_t furthest = 0, failures = follower->attempts; /* a second search goes on in the cycle */
     bool found = false;
     for (uint32_t i = 0; i < attempts && !found; i++) {
         uint32_t failed = follower->checkpoints.count - 1;
-        uint32_t turn = failed >= furthest ? failures++ : i;
+        uint32_t turn = failed >= furthest ? failures++ : follower->attempts;
         uint32_t back = steps_back[turn % ARRAY_LENGTH(steps_back)];
         go_back(follower, story, back < failed ? failed - back : 0);
         found = follow_on(follower, story, count, &latest);

@@ -6,6 +6,7 @@
 
 #define MARGIN_MS   150  /* after virtual nodes would be at rest */
 #define PATIENCE_MS 8000 /* so much later the real ones may be */
+#define SAMPLES     4    /* of the real state within that time, for a search each */
 #define BRIEF_MS    750  /* after so long, other runs of the virtual nodes are tried first */
 #define GLANCE_MS   250
 #define LATE_MS     200 /* how much later than asked this machine may do something */
@@ -90,11 +91,12 @@ static bool search(Duel *duel, const Story *story, uint32_t index, uint32_t atte
     return true;
 }
 
-/* The real servers may be much later than the virtual nodes. */
+/* The real servers may be much later than the virtual nodes, or never at rest: a forgotten node of Valkey
+ * joins and is removed again for a minute. */
 static void wait_for_real(Duel *duel, Step *step, const Text *replies)
 {
     Text state = {0};
-    duel->real.side.kind->wait(&duel->real.side, PATIENCE_MS);
+    duel->real.side.kind->wait(&duel->real.side, PATIENCE_MS / (SAMPLES - 1));
     uint32_t took_ms = elapsed(duel);
     rest_read(&duel->real.side, LOOK_WHOLE, &state);
     step_record(step, took_ms, replies, &state);
@@ -112,10 +114,10 @@ static bool play_step(Duel *duel, Story *story, uint32_t index, Text *why)
     alike &= rest(duel, BRIEF_MS, step, &replies, why);
     bool possible = true;
     for (int round = 0; !alike && possible && round < ROUNDS; round++) {
-        possible = search(duel, story, index, duel->attempts / 2, why);
-        if (!possible) {
-            wait_for_real(duel, step, &replies);
-            possible = search(duel, story, index, duel->attempts / 2, why);
+        possible = false;
+        for (int sample = 0; !possible && sample < SAMPLES; sample++) {
+            if (sample > 0) wait_for_real(duel, step, &replies);
+            possible = search(duel, story, index, duel->attempts / SAMPLES, why);
         }
         if (possible && round + 1 < ROUNDS) alike = rest(duel, BRIEF_MS, step, &replies, why);
     }
