@@ -23,7 +23,11 @@ static bool append(const char *folder, const char *node, Slice lines, bool is_fi
 {
     char name[64];
     snprintf(name, sizeof(name), "%s.log", node);
-    FILE *file = output_append_in(folder, name, is_first ? is_log : is_anything, err);
+    if (is_first && !output_check_in(folder, name, is_log, err))
+        return error_set(
+            err, "%s/%s is not a log that can be continued; move it, or choose another folder",
+            folder, name);
+    FILE *file = output_append_in(folder, name, is_anything, err);
     if (!file) return false;
     bool is_whole = fwrite(lines.chars, 1, lines.size, file) == lines.size;
     return (fclose(file) == 0 && is_whole) ||

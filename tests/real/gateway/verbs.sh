@@ -32,7 +32,7 @@ cat >seven.lua <<'END'
 title "Seven fresh nodes"
 for _ = 1, 7 do node { conf = "cluster-node-timeout 2000\nrepl-diskless-sync-delay 0" } end
 END
-"$program" serve seven.lua --port "$ours" --profile "$profile" >serve.log 2>&1 &
+"$program" serve seven.lua --port "$ours" --profile "$profile" --logs logs >serve.log 2>&1 &
 started="$started $!"
 for i in 0 1 2 3 4 5 6; do
     mkdir "real$i"
@@ -162,5 +162,20 @@ for port in $real $ours; do
 done
 checks=$((checks + 1))
 [ "$(cat "backup.$real" "backup.$ours" | uniq)" = "3 files, 207 keys" ] || fail "backups differ: $(cat "backup.$real" "backup.$ours")"
+
+# The log and the files of a node, and a new node in its place
+control() { "$cli" -p "$ours" SLOTSCOPE "$@"; }
+checks=$((checks + 5))
+old=$(id_of $((ours + 6)))
+control PID 4711 >/dev/null
+control REPLACE n7 "loglevel warning" >/dev/null
+sleep 0.2
+"$cli" -p $((ours + 6)) DEBUG LOG hello >/dev/null
+new=$(id_of $((ours + 6)))
+"$cli" -p $((ours + 6)) INFO server | grep -q '^process_id:4711' || fail "the new node does not have the PID"
+if [ "$new" = "$old" ] || ! control NODESCONF n7 | grep -q "^$new .*myself"; then fail "REPLACE has not made a new node"; fi
+[ "$(control LOG n7)" = "$(cat logs/n7.log)" ] || fail "--logs and SLOTSCOPE LOG differ"
+if ! grep -q '^4711:M .* # DEBUG LOG: hello' logs/n7.log || grep -q '^4711:.* \* ' logs/n7.log; then fail "the log does not obey loglevel"; fi
+control LOG n9 | grep -q "name of one node" || fail "SLOTSCOPE LOG accepts an unknown node"
 
 verdict "$(basename "$cli") on virtual nodes and on real servers of $profile"

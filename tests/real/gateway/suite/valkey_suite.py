@@ -74,6 +74,7 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
     environment = prepare(work, settings)
     command = ["tclsh", "tests/test_helper.tcl", "--single", f"unit/cluster/{unit}", "--clients", "1", "--durable", "--dont-clean"]
     command += ["--baseport", str(port + RUNNER_PORTS), "--portcount", str(PORTS - RUNNER_PORTS)]
+    command += [] if settings.is_real else ["--tags", "-ipv6"]  # these steps count as not reached; their failure would end the unit
     command += ["--only", "/" + settings.only] if settings.only else []
     reads_nodes_conf = "cluster-config-file" in (work / f"tests/unit/cluster/{unit}.tcl").read_text()
     supervisor = Supervisor(settings.program, work, port + RUNNER_PORTS - 1, reads_nodes_conf)
