@@ -30,7 +30,9 @@ def read_rows(path: Path) -> list[list[str]]:
 
 
 def pairs(reply: Reply) -> dict[str, Reply]:
-    return dict(zip(reply[::2], reply[1::2], strict=True))
+    result = dict(zip(reply[::2], reply[1::2], strict=True))
+    assert 2 * len(result) == len(reply), f"a name occurs twice: {reply}"
+    return result
 
 
 def flat(reply: Reply) -> str:
