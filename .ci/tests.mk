@@ -214,6 +214,15 @@ compare-versions: servers
 	@.ci/packages.sh compare
 	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
 
+# Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
+.PHONY: record-coverage coverage-tables
+record-coverage: servers
+	@.ci/packages.sh compare
+	tests/real/coverage/coverage_tables.py record $(if $(PORT),--port $(PORT)) tests/real/bin/redis-server "$(REDIS)" "$(VALKEY)"
+coverage-tables: packages
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/coverage/coverage_tables.py write $(OUT)
+
 # An application on virtual nodes and on redis-servers, in trouble.
 .PHONY: compare-applications
 compare-applications: packages
