@@ -94,8 +94,8 @@ static uint64_t list_size(const Meter *meter, const List *list)
 {
     uint64_t bytes = list_packed_bytes(list), count = list_count(list);
     if (!list_is_large(list)) return block(meter, LISTPACK_FRAME + bytes);
-    uint64_t each = average(bytes, count),
-             per_node = each < LIST_NODE_BYTES ? (LIST_NODE_BYTES - LISTPACK_FRAME) / each : 1;
+    uint64_t each = average(bytes, count), room = LIST_NODE_BYTES - LISTPACK_FRAME;
+    uint64_t per_node = each > 0 && each < room ? room / each : 1;
     uint64_t full = QUICKLIST_NODE_SIZE + block(meter, LISTPACK_FRAME + per_node * each);
     uint64_t rest = count % per_node;
     return QUICKLIST_SIZE + count / per_node * full +

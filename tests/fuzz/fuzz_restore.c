@@ -11,7 +11,7 @@
 #include "sim/rdb/rdb.h"
 
 #define COMMANDS_MAX 8 /* in one input */
-#define ARGS_MAX     12
+#define ARGS_MAX     13
 #define NOW_MS       UINT64_C(1700000000000)
 
 /* The words commands are made of: keys, numbers at their limits, ranges, options. */

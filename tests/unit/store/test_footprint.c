@@ -1,6 +1,9 @@
 /* test_footprint.c -- the memory of keys is near that of real servers (tests/real/calibrate/memory.txt). */
 #include "tests/support/dialog.h"
 
+#include "sim/store/keyspace.h"
+#include "sim/store/list.h"
+
 #include <CUnit/CUnit.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -99,8 +102,26 @@ static void keys_take_as_much_memory_as_measured(void)
     compare_profile("valkey-9.1", 2);
 }
 
+/* With its header, such an element does not quite fit into a node of a list. */
+static void elements_as_large_as_a_list_node_are_counted(void)
+{
+    Keyspace *keys = keyspace_create(NULL);
+    static const char element[LIST_NODE_BYTES - 10] = {0};
+    keyspace_set_limits(keys, &(ValueLimits){.version = PROFILE_VALKEY_9_1});
+    Key *key = keyspace_add(keys, slice_of("list"));
+    key->value = value_create(NULL, VALUE_LIST);
+
+    for (int i = 0; i < 2; i++)
+        list_push(key->value.u.list, LIST_TAIL, (Slice){element, sizeof(element)}, NULL);
+    keyspace_touch(keys, key);
+
+    CU_ASSERT_TRUE(keyspace_memory(keys) > 2 * sizeof(element));
+    keyspace_destroy(keys);
+}
+
 void test_footprint_suite(void)
 {
     CU_pSuite suite = CU_add_suite("footprint", NULL, NULL);
     CU_ADD_TEST(suite, keys_take_as_much_memory_as_measured);
+    CU_ADD_TEST(suite, elements_as_large_as_a_list_node_are_counted);
 }
