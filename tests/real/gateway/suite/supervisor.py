@@ -21,7 +21,7 @@ from pathlib import Path
 
 from control import Control, Refused
 
-POLL_S = 0.04
+POLL_S, EXIT_POLL_S = 0.25, 0.03  # between two looks at the nodes; the second while one is shutting down
 SIGNALS = {"STOP": "FREEZE", "CONT": "THAW", "KILL": "KILL", "9": "KILL", "SEGV": "KILL"}
 
 
@@ -156,12 +156,13 @@ class Supervisor:
 
     def step(self) -> None:
         """Waits for events for a short time, and handles them."""
-        ready = select.select([self.pipe], [], [], POLL_S)[0]
+        pause = EXIT_POLL_S if any(server.is_terminated or server.was_dead for server in self.servers.values()) else POLL_S
+        ready = select.select([self.pipe], [], [], pause)[0]
         for line in [*(os.read(self.pipe, 65536).decode().splitlines() if ready else []), ""]:
             try:
                 if line:
                     self.on_event(*line.split())
-                elif time.monotonic() - self.polled >= POLL_S:
+                elif time.monotonic() - self.polled >= pause:
                     self.poll()
             except ConnectionError:
                 self.crashes += 1

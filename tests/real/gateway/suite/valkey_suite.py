@@ -101,6 +101,8 @@ def count(output: str, steps: int, remark: str) -> Result:
     texts = [f"{name.partition(' in tests/')[0]}: {reason}"[:240] for name, reason in errors]
     others = [text for text, counts in zip(texts, is_step, strict=True) if not counts]
     failures = [text for text, counts in zip(texts, is_step, strict=True) if counts]
+    if not remark and not errors and "Test Summary" not in output:
+        remark = "Valkey's test runner has failed; LOGS keeps its output"
     return Result(steps, len(passed), failures, "; ".join(filter(None, [remark, *others[:1]])))
 
 
