@@ -38,9 +38,11 @@ static void set_clock(Fixture *fixture, HostId host, bool behind, SimSpan by)
 
 /* A cluster joins, rests, loses a primary and a link for a while, rests again, and two
  * clocks jump. */
-static Outcome life(uint64_t seed, uint8_t level, uint32_t primaries, bool long_way)
+static Outcome life(const char *profile, uint64_t seed, uint8_t level, uint32_t primaries,
+                    bool long_way)
 {
     FixtureConfig config = fixture_config(seed, primaries, 1, 2000);
+    fixture_choose_profile(&config, profile);
     config.sim.trace_level = level;
     Fixture fixture = fixture_open(&config);
     fixture.sim->long_way = long_way;
@@ -56,6 +58,7 @@ static Outcome life(uint64_t seed, uint8_t level, uint32_t primaries, bool long_
     fixture_run(&fixture, SIM_SEC);
     fixture_command(&fixture, CMD_THAW, 3);
     fixture_call(&fixture, 1, "CLUSTER FORGET %s", sim_node_id(fixture.sim, 2));
+    fixture_call(&fixture, 5, "CLUSTER RESET SOFT"); /* Valkey sends it MEET */
     fixture_run(&fixture, 20 * SIM_SEC);
     set_clock(&fixture, 1, true, 5 * SIM_SEC);
     set_clock(&fixture, 4, false, 70 * SIM_SEC);
@@ -68,13 +71,18 @@ static Outcome life(uint64_t seed, uint8_t level, uint32_t primaries, bool long_
 static void a_run_by_the_long_way_gives_the_same_trace(void)
 {
     static const struct {
+        const char *profile;
         uint64_t seed;
         uint8_t level;
         uint32_t primaries;
-    } rows[] = {{1, 1, 3}, {2, 2, 3}, {3, 1, 20}, {4, 2, 20}};
+    } rows[] = {{"redis-7.0", 1, 1, 3},  {"redis-7.0", 2, 2, 3}, {"redis-7.0", 3, 1, 20},
+                {"redis-7.0", 4, 2, 20}, {"redis-8.6", 5, 2, 3}, {"valkey-9.1", 6, 2, 3},
+                {"valkey-9.1", 7, 2, 8}};
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-        Outcome brief = life(rows[i].seed, rows[i].level, rows[i].primaries, false);
-        Outcome long_way = life(rows[i].seed, rows[i].level, rows[i].primaries, true);
+        Outcome brief =
+            life(rows[i].profile, rows[i].seed, rows[i].level, rows[i].primaries, false);
+        Outcome long_way =
+            life(rows[i].profile, rows[i].seed, rows[i].level, rows[i].primaries, true);
         CU_ASSERT_EQUAL(brief.trace, long_way.trace);
         CU_ASSERT_EQUAL(brief.events, long_way.events);
         CU_ASSERT_EQUAL(brief.bytes, long_way.bytes);
