@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define RUNS_MAX 30
 #define LIMIT    (60 * SIM_SEC)
@@ -50,9 +51,10 @@ static uint32_t play_cluster(Trial *trial, TrialRun *run, uint32_t seed)
     trial->rng = rng_derive(seed, "drill", 0);
     /* Gossip tells of pongs in whole seconds: where the servers start within one is part of the draw. */
     config.start = rng_below64(&trial->rng, SIM_SEC);
-    /* Most measured runs of Valkey are late ones of a long series, in which every node has been restarted. So the nodes do
+    /* Most measured runs of the newer versions are late ones of a long series, in which every node has been restarted. So the nodes do
      * not send their random pings at the same moment of a second, and the first ping to a dead node comes sooner. */
-    if (series->is_valkey && series->again) config.between = rng_below64(&trial->rng, SIM_SEC);
+    if (series->again && strcmp(series->profile, PROFILE_DEFAULT) != 0)
+        config.between = rng_below64(&trial->rng, SIM_SEC);
     trial->fixture = fixture_open(&config);
     bool is_fine = fixture_create(&trial->fixture, LIMIT) && come_together(trial);
     for (int i = 0; is_fine && i < cJSON_GetArraySize(series->runs) && i < RUNS_MAX; i++) {
