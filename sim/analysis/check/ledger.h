@@ -29,7 +29,7 @@ typedef enum LossWindow {
     LOSS_TWO_OWNERS,  /* 7: the slot went to another owner by its epoch */
     LOSS_EMPTY_START, /* 8: the primary restarted without its data */
     LOSS_RANK,        /* 9: a replica was promoted that was behind another one */
-    LOSS_MIGRATION,   /* 10: the target of a migration died */
+    LOSS_MIGRATION,   /* 10: the target of a migration died, or refused the keys */
     LOSS_UNREADABLE, /* 11: the promoted replica had deleted its keys for a copy that it cannot read */
     LOSS_WINDOWS
 } LossWindow;

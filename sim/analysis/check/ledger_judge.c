@@ -39,6 +39,7 @@ typedef struct Trail {
     bool emptied;         /* the owner restarted, or took the data of another, meanwhile */
     SimTime emptied_at;   /* when it first did */
     bool migrated;        /* the slot was given to the owner by a migration */
+    HostId importer;      /* the last target of an atomic migration of the slot */
     SimTime *holds_since; /* by host; 0 not for certain */
 } Trail;
 
@@ -254,7 +255,7 @@ static void begin_trail(Judge *judge, Lost *lost)
     HostId by = lost->write.by;
     uint16_t slot = judge->ledger->keys.items[lost->write.key].slot;
     SimTime now = judge->state.time;
-    Trail trail = {.lost = lost, .owner = by};
+    Trail trail = {.lost = lost, .owner = by, .importer = HOST_NONE};
     if (by == HOST_NONE || by >= judge->state.hosts.count) return;
     trail.owner_node = judge->state.hosts.items[by].node;
     HostId best = HOST_NONE;
@@ -353,6 +354,14 @@ static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
         if (!claims(judge, host, slot)) drop_holder(trail, host);
         break;
     }
+    case TRACE_ATOMIC_MIGRATION: {
+        SlotsId slots = record->u.ATOMIC_MIGRATION.slots;
+        uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
+        if (record->u.ATOMIC_MIGRATION.importing && slots != SLOTS_EMPTY &&
+            bitset_has(bitpool_words(judge->state.slots, slots), slot))
+            trail->importer = host;
+        break;
+    }
     case TRACE_PEER_SLOTS:
     case TRACE_PEER_EPOCH:
     case TRACE_PEER_FLAGS:
@@ -370,7 +379,8 @@ static void end_trail(const Judge *judge, Trail *trail)
     bool is_empty = (trail->emptied && trail->holds_since[trail->owner] == 0) ||
                     !lives(judge, trail->owner) ||
                     judge->state.hosts.items[trail->owner].node != trail->owner_node;
-    if (trail->migrated) window = is_empty ? LOSS_MIGRATION : LOSS_TWO_OWNERS;
+    bool was_imported = trail->importer == trail->owner; /* so it has refused the key */
+    if (trail->migrated) window = is_empty || was_imported ? LOSS_MIGRATION : LOSS_TWO_OWNERS;
     else if (is_empty) window = LOSS_EMPTY_START;
     conclude(trail, window, HOST_NONE, trail->emptied ? trail->emptied_at : judge->state.time);
 }
@@ -501,6 +511,7 @@ static bool matters(const Judge *judge, const TraceRecord *record)
     case TRACE_ELECTION_WON:
     case TRACE_ROLE_CHANGED:
     case TRACE_DATA_DROPPED:
+    case TRACE_ATOMIC_MIGRATION:
     case TRACE_CALL_SENT:
     case TRACE_REQUEST_SENT: return true;
     case TRACE_PEER_SLOTS: about = record->u.PEER_SLOTS.peer; break;

@@ -32,9 +32,14 @@ wait "1s"
 expect(count(c.n3) == 100 and count(replica) == 100, "the import completes with all keys")
 
 step "A destination that refuses writes takes the slot without its keys"
+local shop = c:client { rate = 100, keys = "{b}order:{1..20}", mix = { set = 1 } }
+wait "200ms"
+shop:stop()
 c.n1:call "CONFIG SET min-replicas-to-write 2"
 import(c.n1)
 expect(c:owner(SLOT) == c.n1 and count(c.n1) == 0 and count(c.n3) == 0, "the keys are lost")
+local ledger = shop:ledger()
+expect(ledger.lost > 0 and ledger.by_window[10] == ledger.lost, "the ledger names the migration")
 
 step "A destination whose last save has failed crashes"
 c.n1:call "CONFIG SET min-replicas-to-write 0"
