@@ -47,6 +47,7 @@ fetch cjson cjson
 fetch utf8proc utf8proc
 mkdir -p "$folder/include/cjson"
 cp -p "$folder/source/cjson/cJSON.h" "$folder/include/cjson/"
+cp -p /usr/include/xxhash.h "$folder/include/"
 # Debian's luaconf.h wants to know for which machine it is.
 for version in 5.1 5.4; do
     header=$folder/include/lua$version-deb-multiarch.h
