@@ -129,15 +129,17 @@ static void add_host(Replay *replay, HostId host)
              sim_node_id(replay->sim, sim_host_node(replay->sim, host)));
 }
 
-/* Epochs as the measured cluster had them: 1, 2, 3 for the primaries, currentEpoch 5. */
-static void build(Replay *replay)
+/* Epochs as the measured cluster had them: 1, 2, 3 for the primaries, currentEpoch 5. In Valkey's, n3 had
+ * that one, so its BUMPEPOCH took none. */
+static void build(Replay *replay, bool is_valkey)
 {
     for (HostId i = 0; i < REPLAY_HOSTS; i++) add_host(replay, i);
     for (HostId i = 0; i < 3; i++) {
         replay_tell(replay, i, "CLUSTER ADDSLOTSRANGE %u %u", (16384 * i + 1) / 3,
                     i == 2 ? 16383 : (16384 * (i + 1) + 1) / 3 - 1);
     }
-    for (HostId i = 0; i < 5; i++) replay_tell(replay, i, "CLUSTER SET-CONFIG-EPOCH %u", i + 1);
+    uint32_t epochs[] = {1, 2, 3, is_valkey ? 5 : 4, is_valkey ? 4 : 5};
+    for (HostId i = 0; i < 5; i++) replay_tell(replay, i, "CLUSTER SET-CONFIG-EPOCH %u", epochs[i]);
     for (HostId i = 1; i < 6; i++) replay_tell(replay, i, "CLUSTER MEET 127.0.0.1 7000");
     replay_wait(replay, 5 * SIM_SEC);
     for (HostId i = 3; i < 6; i++)
@@ -233,7 +235,7 @@ static Replay open_by_rules(const Rules *rules)
     config.trace_level = 1;
     config.scripts = redis_script_engine();
     Replay replay = {.sim = sim_create(&config, &err)};
-    build(&replay);
+    build(&replay, rules_version(rules) == PROFILE_VALKEY_9_1);
     return replay;
 }
 
