@@ -130,6 +130,25 @@ check("a new epoch on a full disk", { "running", "dead", "dead" }, function(vers
   return first:status(), c
 end)
 
+-- It first hears of the second winner, whose shard ID it does not know yet. If the first winner returned at the same moment,
+-- its claim would arrive first, and the node would follow it, as real servers do.
+check("a primary misses two failovers", { "replica", "replica", "primary" }, function(version)
+  local c, first, second = start(version, 1, { cluster_allow_replica_migration = false })
+  first:kill()
+  wait "5s"
+  local third = join(c, version)
+  wait "2s"
+  third:replicate(second)
+  wait "3s"
+  second:kill()
+  wait "5s"
+  first:restart()
+  wait "150ms"
+  second:restart()
+  wait "1s"
+  return first:role(), c
+end)
+
 -- Only Valkey has the following.
 local c, first, replica = start("valkey-9.1", 1, { node_timeout = "15s" })
 expect(select(2, first:call "SHUTDOWN SAFE") == "ERR Errors trying to SHUTDOWN. Check logs.", "SAFE keeps a primary with slots")
