@@ -500,6 +500,9 @@ static void take(Gateway *gateway, uint32_t wait_ms)
 static bool give(Gateway *gateway, Error *err)
 {
     GateNews news;
+    bool fine = follow_processes(gateway, err) || gateway->has_begun;
+    gateway->has_begun = true;
+    if (gateway->config.before_replies) gateway->config.before_replies(gateway->config.state);
     while (sim_gate_next(gateway->sim, &news)) {
         Client *client =
             news.conn < gateway->by_conn.count ? gateway->by_conn.items[news.conn] : NULL;
@@ -509,8 +512,6 @@ static bool give(Gateway *gateway, Error *err)
         if (news.bytes.size > 0) send_bytes(client, news.bytes);
         if (news.ended) end(client, news.unread);
     }
-    bool fine = follow_processes(gateway, err) || gateway->has_begun;
-    gateway->has_begun = true;
     return fine;
 }
 

@@ -24,6 +24,8 @@ typedef struct GatewayConfig {
     void (*run)(void *state, SimTime until); /* brings the run there */
     /* A request that begins with SLOTSCOPE: false and *err when it is refused. */
     bool (*obey)(void *state, const Slices *words, Error *err);
+    /* Called in each turn when the ports are up to date, and before replies are sent. May be NULL. */
+    void (*before_replies)(void *state);
 } GatewayConfig;
 
 typedef struct Gateway Gateway; /* opaque; sim/gateway/gateway.c */

@@ -29,9 +29,10 @@ typedef struct Serving {
 
 /* --- the run --- */
 
-/* Called before replies are sent: a client that has seen an event finds it in the log. */
-static void write_logs(Serving *serving)
+/* A client that has seen an event finds it in the log, and a node that has logged its start accepts connections. */
+static void write_logs(void *state)
 {
+    Serving *serving = state;
     Error err = {{0}};
     if (log_files_write(&serving->logs, script_sim(serving->script), &err)) return;
     cli_refuse("%s; the nodes keep running, without log files", err.text);
@@ -49,7 +50,6 @@ static void run_to(void *state, SimTime time)
         cli_refuse("%s; the nodes keep running", err.text);
     serving->is_over = serving->is_over || status != SCRIPT_RUNNING;
     if (sim_now(sim) < time) sim_run_until(sim, time);
-    write_logs(serving);
 }
 
 /* --- what clients ask of us --- */
@@ -61,7 +61,6 @@ static bool obey(void *state, const Slices *words, Error *err)
     bool done =
         control_line(words, &line, err) && script_do(serving->script, text_chars(&line), err);
     text_deinit(&line);
-    write_logs(serving);
     return done;
 }
 
@@ -127,7 +126,8 @@ static bool start(Serving *serving, const CommandLine *line, Error *err)
                             .records = serving->record.stream != NULL,
                             .state = serving,
                             .run = run_to,
-                            .obey = obey};
+                            .obey = obey,
+                            .before_replies = write_logs};
     serving->gateway = gateway_create(script_sim(serving->script), &config, err);
     if (serving->gateway && !is_loopback(address))
         fprintf(stderr,
