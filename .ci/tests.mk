@@ -1,6 +1,10 @@
 # tests.mk -- tests, lints, benchmarks and comparisons with real servers; included by the Makefile.
 
 $(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
+# The suites spend their time in the libraries, so optimising their own code would only slow the build.
+ifeq ($(MODE),release)
+$(call obj,$(call under,tests/unit tests/cluster tests/scenarios)): EXTRA += -O0 -Wno-format-truncation
+endif
 
 LIBSUPPORT := $(OUT)/libsupport.a
 $(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support)))
