@@ -43,7 +43,7 @@ static bool is_triggered(Node *self, const Attached *attached)
         PeerRef ref = self->known.items[i];
         if (ref & PEER_HANDSHAKE) continue;
         const Peer *peer = &self->peers[ref];
-        if (!is_working_primary(peer)) continue;
+        if (!is_working_primary(peer) || peer->flags & FLAG_NOADDR) continue;
         uint32_t ok = attached->ok[ref];
         if (ok == 0 && peer->slot_count > 0 && (peer->flags & FLAG_MIGRATE_TO)) orphans++;
         if (ok > max) max = ok;
