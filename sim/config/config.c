@@ -426,10 +426,15 @@ static bool no_such_directive(Profile version, const char *name, Error *err)
 
 static bool of_other_version(Profile version, uint32_t index, const char *name, Error *err)
 {
-    Profile other = 0;
-    while (!setting_is_named(setting_in(index, other), slice_of(name))) other++;
-    return error_set(err, "%s has no directive '%s'; remove it, or choose the profile \"%s\"",
-                     profile_name(version), name, profile_name(other));
+    const char *others[PROFILE_COUNT] = {"", ""};
+    uint32_t count = 0;
+    for (Profile other = 0; other < PROFILE_COUNT; other++) {
+        if (setting_is_named(setting_in(index, other), slice_of(name)))
+            others[count++] = profile_name(other);
+    }
+    return error_set(err, "%s has no directive '%s'; remove it, or choose the profile \"%s%s%s\"",
+                     profile_name(version), name, others[0], count > 1 ? "\" or \"" : "",
+                     others[1]);
 }
 
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err)

@@ -79,7 +79,7 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
     if (repair->is_tested) text_append_span(result, repair->takes);
     text_append(result, ". %s",
                 repair->loss.size > 0 ? text_chars(&repair->loss)
-                : repair->is_tested   ? "No key of this run is lost."
+                : repair->is_tested   ? "It loses no key of this run."
                                       : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
