@@ -337,7 +337,8 @@ static void end_interrupted(Server *server, Client *client, NodeEnv *env)
 {
     bool is_error = rule_on(env->rules, RULE_UNBLOCK_ERROR_COUNTED);
     bool is_rejected = is_error && rule_on(env->rules, RULE_BLOCKED_REDIRECTED);
-    note_ended(server, client, is_error && !is_rejected, env);
+    /* A SHUTDOWN that waits for replicas keeps no command, and has been counted. */
+    if (client->block != BLOCK_SHUTDOWN) note_ended(server, client, is_error && !is_rejected, env);
     if (is_rejected) callstats_rejected(&(Request){.server = server, .row = client->blocked.row});
     unblock(server, client);
     server_flush(server, client, env);
