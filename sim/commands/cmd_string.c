@@ -148,10 +148,12 @@ void cmd_getex(Cmd *cmd)
     bool wrong;
     SetOptions options = {0};
     if (!set_options_read(cmd, 2, cmd->argc, SET_TIMES | SET_PERSIST, &options)) return;
+    bool time_first = rule_on(cmd->rules, RULE_ARGUMENTS_OF_VALKEY);
+    if (time_first && !set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     cmd->looks_up = true;
     Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
     if (wrong) return;
-    if (key && !set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
+    if (key && !time_first && !set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     reply_string(cmd, key);
     if (!key) return;
     if (options.given & SET_TIMES) expiry_apply(cmd, key, options.expire_ms);

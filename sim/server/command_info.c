@@ -312,6 +312,7 @@ static const char *flags_of_key(const CommandRow *row, const Slice *argv, uint32
         bool begins = next->begin == KEY_BEGIN_INDEX && (uint32_t)next->position <= position;
         if (begins || (next->begin == KEY_BEGIN_KEYWORD && position > 1)) spec = next;
     }
+    if (command_is(row, COMMAND_MIGRATE)) spec = command_key_spec(row, 0); /* never "incomplete" */
     return spec ? spec->flags : "";
 }
 
