@@ -11,4 +11,6 @@ for _, version in ipairs { "redis-7.0", "redis-8.6" } do
   heir:call "CLUSTER FAILOVER TAKEOVER"
   wait "1s"
   expect(not reply and tostring(problem):find "UNBLOCKED", "%s interrupts the SHUTDOWN: %s", version, problem)
+  expect(primary:primary() == heir, "the old primary follows the new one")
+  expect(heir:call "GET {b}key" == "1", "which has the key")
 end
