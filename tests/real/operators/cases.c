@@ -233,16 +233,18 @@ void case_sort_keys(Text *text)
     text_clear(text);
     for (uint32_t i = 0; i < lines.count; i++) {
         char *list = strstr(lines.items[i], " MIGRATE ") ? strstr(lines.items[i], " KEYS ") : NULL;
-        if (list) list[strlen(" KEYS")] = '\0';
+        uint32_t before = keys.count;
+        if (list) {
+            *list = '\0';
+            for (char *key = strtok(list + strlen(" KEYS "), " "); key; key = strtok(NULL, " "))
+                array_push(NULL, &keys, key);
+        }
         text_append(text, "%s", lines.items[i]);
-        array_clear(&keys);
-        for (char *key = list ? strtok(list + strlen(" KEYS "), " ") : NULL; key;
-             key = strtok(NULL, " "))
-            array_push(NULL, &keys, key);
-        if (keys.count > 0) qsort(keys.items, keys.count, sizeof(char *), by_text);
-        for (uint32_t k = 0; k < keys.count; k++) text_append(text, " %s", keys.items[k]);
+        if (list) text_append(text, " with %u keys", keys.count - before);
         text_append(text, "\n");
     }
+    if (keys.count > 0) qsort(keys.items, keys.count, sizeof(char *), by_text);
+    for (uint32_t i = 0; i < keys.count; i++) text_append(text, "migrated %s\n", keys.items[i]);
     array_deinit(NULL, &keys);
     drop(&lines);
 }

@@ -51,7 +51,8 @@ typedef struct CaseNames {
 /* The lines of `commands` ("n1 CLUSTER NODES") and of `printed`, comparable. */
 void case_see(const CaseNames *names, const Text *commands, const Text *printed, Text *seen);
 
-/* Sorts the keys of each MIGRATE. After 7.0 a server lists the keys of a slot in the order of a hash table. */
+/* Leaves each MIGRATE the number of its keys, and lists all keys at the end, sorted. After 7.0 a server returns
+ * the keys of a slot in the order of a hash table, which decides the batches. */
 void case_sort_keys(Text *text);
 
 /* Plays the case on virtual nodes: `seen` of each step is new. False with a sentence on stderr. */
