@@ -137,8 +137,9 @@ static void move_slot(Guess *guess, Text *out)
                     key);
     }
     if (parts > 3)
-        text_append(out, " ; %c MIGRATE @ip%c @port%c \"\" 0 2000 KEYS {%c}h {%c}t {%c}z", a, b, b,
-                    key, key, key);
+        text_append(out,
+                    " ; %c MIGRATE @ip%c @port%c \"\" 0 2000 KEYS {%c}h {%c}t {%c}z ; pause 20", a,
+                    b, b, key, key, key);
     if (parts > 4) text_append(out, " ; %c CLUSTER SETSLOT %u NODE @id%c", b, slot, b);
     if (parts > 5) text_append(out, " ; pause 200 ; %c CLUSTER SETSLOT %u NODE @id%c", a, slot, b);
     if (parts > 4) guess->owner[tag] = to;
