@@ -11,6 +11,6 @@ for _, version in ipairs { "redis-7.0", "redis-8.6" } do
   heir:call "CLUSTER FAILOVER TAKEOVER"
   wait "1s"
   expect(not reply and tostring(problem):find "UNBLOCKED", "%s interrupts the SHUTDOWN: %s", version, problem)
-  expect(primary:primary() == heir, "the old primary follows the new one")
-  expect(heir:call "GET {b}key" == "1", "which has the key")
+  expect(primary:status() == "dead", "the old primary still exits, as it has no replicas left")
+  expect(heir:call "GET {b}key" == "1", "the new primary has the key")
 end
