@@ -79,7 +79,7 @@ words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h
 # shellcheck disable=SC2086
 words 'T''ODO|F''IXME|X''XX' "unfinished work without an issue" $sources
 # shellcheck disable=SC2086
-words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/sweep/|^sim/analysis/branch/|^sim/store/(zset|geohash|hll|number|dict|geo_|angle)|^sim/commands/(cmd_z|cmd_geo|cmd_sort|hll|timeout)|^sim/rdb/(rdb|image)|^sim/server/debug|^sim/plan/' | sort)
+words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/sweep/|^sim/analysis/branch/|^sim/store/(zset|geohash|hll|number|grisu|dict|geo_|angle)|^sim/commands/(cmd_z|cmd_geo|cmd_sort|hll|timeout)|^sim/rdb/(rdb|image)|^sim/server/debug|^sim/plan/' | sort)
 
 [ "$found" = 0 ] && echo "lint: layers, symbols, comments, width and words are as they should be"
 exit $found

@@ -1,4 +1,5 @@
-/* meet.h -- receiving MEET, and how Valkey repairs a membership that only one side knows (protocol.md §4.2, §13.8). */
+/* meet.h -- receiving MEET, and how Valkey repairs a membership that only one side knows (protocol.md §4.2,
+ * §13.8). */
 #ifndef CLUSTER_MEET_H
 #define CLUSTER_MEET_H
 

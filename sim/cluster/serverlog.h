@@ -57,7 +57,8 @@ static inline bool serverlog_wants(const NodeEnv *env, LogLevel level)
     return env->log && level >= env->log->level;
 }
 
-/* Writes a line: SERVER_LOG(env, LL_NOTICE, "Migrating slot %u to node %s", slot, serverlog_node(env, target).chars). */
+/* Writes a line: SERVER_LOG(env, LL_NOTICE, "Migrating slot %u to node %s", slot, serverlog_node(env,
+ * target).chars). */
 #define SERVER_LOG(env, level, ...)                                                                \
     (serverlog_wants(env, level) ? serverlog_write(env, level, __VA_ARGS__) : (void)0)
 void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)

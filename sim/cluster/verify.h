@@ -13,8 +13,9 @@ typedef struct VerifiedSlot { /* a slot that did not fit */
 typedef ARRAY_OF(VerifiedSlot) VerifiedSlots;
 
 /* A primary with keys (`slot_keys`, SLOT_COUNT of them) in a slot without owner takes the slot; in
- * a slot of another node it marks the slot as importing from there, or deletes the keys (stray-keys-deleted). Replicas are left alone. What
- * changed is appended to *changed, in the order of the slots, and saved with fsync. */
+ * a slot of another node it marks the slot as importing from there, or deletes the keys (stray-keys-deleted).
+ * Replicas are left alone. What changed is appended to *changed, in the order of the slots, and saved with
+ * fsync. */
 void node_verify_data(Node *self, const uint32_t *slot_keys, VerifiedSlots *changed, NodeEnv *env);
 
 #endif

@@ -19,7 +19,8 @@ uint32_t set_option_named(Slice word)
     return 0;
 }
 
-/* The options that must not precede this one. Redis accepts NX or XX after a comparison, and the same comparison twice. */
+/* The options that must not precede this one. Redis accepts NX or XX after a comparison, and the same
+ * comparison twice. */
 static uint32_t excluded_by(const Cmd *cmd, uint32_t option)
 {
     uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ : 0;

@@ -40,7 +40,8 @@ bool set_options_read(Cmd *cmd, uint32_t first, uint32_t end, uint32_t allowed,
                       SetOptions *options);
 /* Fills expire_ms if a time was given. Returns false after an error reply. */
 bool set_options_read_time(Cmd *cmd, ExpirySign sign, SetOptions *options);
-/* Propagates the command with its time as PXAT, and without the options in `omitted` that come before argument `end`. */
+/* Propagates the command with its time as PXAT, and without the options in `omitted` that come before argument
+ * `end`. */
 void set_options_propagate(Cmd *cmd, const SetOptions *options, uint32_t omitted, uint32_t end);
 
 /* cmd_conditional.c: evaluates the comparison on a string key. COMPARISON_INVALID needs an error reply. */

@@ -236,7 +236,8 @@ static bool check_scores(const char *text, Error *err)
            error_set(err, "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
 }
 
-/* As inet_pton reads it: eight groups of hexadecimal digits, or fewer and one "::". The last two may be an IPv4 address. */
+/* As inet_pton reads it: eight groups of hexadecimal digits, or fewer and one "::". The last two may be an IPv4
+ * address. */
 static bool is_ipv6(const char *text)
 {
     uint32_t groups = 0, ip;

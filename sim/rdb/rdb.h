@@ -4,8 +4,9 @@
  *   packed.h     small values as blocks         lzf.h        compression
  *   rdb_version.h  who reads what
  *
- * Bytes are those that the server of that version writes, apart from the order of a hash table, and from the nodes of a list that
- * has more than 8 KB and did not grow at its tail alone. Nodes among themselves use images (image.h). */
+ * Bytes are those that the server of that version writes, apart from the order of a hash table, and from the
+ * nodes of a list that has more than 8 KB and did not grow at its tail alone. Nodes among themselves use images
+ * (image.h). */
 #ifndef RDB_RDB_H
 #define RDB_RDB_H
 

@@ -4,8 +4,8 @@
  *   RDB_HASH_LISTPACK_EX   the earliest time; a listpack of name, value and time, sorted by time
  *   RDB_HASH_2 (Valkey)    the count; for each field its name, value and time
  *
- * In RDB_HASH_METADATA a time is 1 + its distance from the earliest. "Never" is 0 in Redis and -1 in Valkey. The release
- * candidates of Redis 7.4 wrote no earliest time. */
+ * In RDB_HASH_METADATA a time is 1 + its distance from the earliest. "Never" is 0 in Redis and -1 in Valkey.
+ * The release candidates of Redis 7.4 wrote no earliest time. */
 #include "sim/rdb/packed.h"
 #include "sim/rdb/rdb_value.h"
 #include "sim/store/dict.h"

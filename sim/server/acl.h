@@ -3,6 +3,7 @@
  *   acl.c      users and their rules, as `user` lines and ACL SETUSER give them
  *   acl_tell.c the rules of commands as redis-server tells them
  *   acl_may.c  may this user run this command, with these keys and channels?
+ *   acl_denial.c  the text of a permission error
  *   acl_databases.c  the databases that a user of Valkey may use
  *   acl_cmd.c  ACL LIST, SETUSER and the others
  *   auth.c     AUTH, and who may not speak yet

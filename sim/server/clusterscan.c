@@ -4,7 +4,8 @@
  * the slot. The number is a position in that slot, and the fingerprint identifies the hash seed to which the position
  * belongs: another process scans the slot from its beginning.
  *
- * The position of a key is a hash of its name, so a key that exists throughout a scan of one process is returned once. */
+ * The position of a key is a hash of its name, so a key that exists throughout a scan of one process is
+ * returned once. */
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
 #include "sim/server/server_inside.h"

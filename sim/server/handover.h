@@ -1,4 +1,5 @@
-/* handover.h -- a primary that shuts down orders a replica to take over (protocol.md §13.8; rule failover-at-shutdown). */
+/* handover.h -- a primary that shuts down orders a replica to take over (protocol.md §13.8; rule
+ * failover-at-shutdown). */
 #ifndef SERVER_HANDOVER_H
 #define SERVER_HANDOVER_H
 

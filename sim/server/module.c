@@ -1,4 +1,5 @@
-/* module.c -- MODULE: a virtual node lists the built-in module of its version, and can load none (redis-server 7.0: module.c). */
+/* module.c -- MODULE: a virtual node lists the built-in module of its version, and can load none (redis-server
+ * 7.0: module.c). */
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 

@@ -92,7 +92,8 @@ bool scripting_read_numkeys(Request *request, const char *not_a_number);
  * source in the request; false: there is neither. */
 bool eval_flags(const Request *request, uint32_t *flags);
 void eval_flush(Server *server);
-/* script_refusal.c: the errors of redis.call. The texts live until the next call; one that begins with '-' has a code. */
+/* script_refusal.c: the errors of redis.call. The texts live until the next call; one that begins with '-' has
+ * a code. */
 const char *script_refusal_unknown(const Request *request);
 const char *script_refusal_arity(const Request *request);
 const char *script_refusal_noscript(const Request *request);

@@ -1,5 +1,5 @@
-/* slotstats.c -- single slots: CLUSTER SLOT-STATS reports their keys and their usage (slotusage.h), and FLUSHSLOT deletes
- * their keys (protocol.md §13.3, §13.6). */
+/* slotstats.c -- single slots: CLUSTER SLOT-STATS reports their keys and their usage (slotusage.h), and
+ * FLUSHSLOT deletes their keys (protocol.md §13.3, §13.6). */
 #include "sim/config/rule.h"
 #include "sim/server/server_inside.h"
 

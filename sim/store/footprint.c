@@ -39,8 +39,8 @@ static const Layout layouts[PROFILE_COUNT] = {
     [PROFILE_VALKEY_9_1] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
-/* How blocks are counted. MEMORY USAGE of Redis leaves out the rounding of most blocks, and assumes an entry of 24 bytes
- * for every element of a table. */
+/* How blocks are counted. MEMORY USAGE of Redis leaves out the rounding of most blocks, and assumes an entry of
+ * 24 bytes for every element of a table. */
 typedef struct Meter {
     const Layout *layout;
     bool is_valkey, is_nominal;

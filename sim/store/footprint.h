@@ -1,8 +1,8 @@
 /* footprint.h -- the memory that keys take in a real server of the version of their keyspace.
  *
- * For Redis 8.6 and Valkey 9.1 it adds up the blocks of a key, each rounded to a size class of jemalloc. The elements of
- * a value all count with the average size. tests/real/calibrate/memory.txt has the measurements that the constants were
- * fitted to. Redis 7.0 has a simpler estimate. */
+ * For Redis 8.6 and Valkey 9.1 it adds up the blocks of a key, each rounded to a size class of jemalloc. The
+ * elements of a value all count with the average size. tests/real/calibrate/memory.txt has the measurements
+ * that the constants were fitted to. Redis 7.0 has a simpler estimate. */
 #ifndef STORE_FOOTPRINT_H
 #define STORE_FOOTPRINT_H
 

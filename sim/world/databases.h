@@ -1,4 +1,5 @@
-/* databases.h -- how many databases a node has, for the operations of a scenario. valkey-cli reads this with CONFIG GET. */
+/* databases.h -- how many databases a node has, for the operations of a scenario. valkey-cli reads this with
+ * CONFIG GET. */
 #ifndef WORLD_DATABASES_H
 #define WORLD_DATABASES_H
 

@@ -51,8 +51,9 @@ static uint32_t play_cluster(Trial *trial, TrialRun *run, uint32_t seed)
     trial->rng = rng_derive(seed, "drill", 0);
     /* Gossip tells of pongs in whole seconds: where the servers start within one is part of the draw. */
     config.start = rng_below64(&trial->rng, SIM_SEC);
-    /* Most measured runs of the newer versions are late ones of a long series, in which every node has been restarted. So the nodes do
-     * not send their random pings at the same moment of a second, and the first ping to a dead node comes sooner. */
+    /* Most measured runs of the newer versions are late ones of a long series, in which every node has been
+     * restarted. So the nodes do not send their random pings at the same moment of a second, and the first ping
+     * to a dead node comes sooner. */
     if (series->again && strcmp(series->profile, PROFILE_DEFAULT) != 0)
         config.between = rng_below64(&trial->rng, SIM_SEC);
     trial->fixture = fixture_open(&config);
