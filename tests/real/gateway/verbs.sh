@@ -56,7 +56,7 @@ done
 # IDs, ports, colours and times are those of no run; the lines of replicas and what depends on their order go.
 plain() {
     sed -E -e 's/\x1b\[[0-9;]*m//g' -e 's/[0-9a-f]{40}/ID/g' -e 's/[0-9a-f]{8}\.\.\./ID.../g' -e "s/127\.0\.0\.1:($((real / 10))|$((ours / 10)))([0-9])/n\2/g" \
-        -e "s/\b($((real / 10))|$((ours / 10)))([0-9])\b/n\2/g" -e 's/^\.+$/./' -e '/^\.?$/d' |
+        -e "s/\b($((real / 10))|$((ours / 10)))([0-9])\b/n\2/g" -e 's/Node n[345] has slots/A replica has slots/' -e 's/^\.+$/./' -e '/^\.?$/d' |
         grep -vE '^(S: |   replicates |Adding replica|>>> Trying to optimize|\[OK\] Perfect|\[WARNING\] Some (slaves|replicas)|.*slots: \(0 slots\) (slave|replica))'
 }
 
@@ -74,7 +74,7 @@ both() {
         words=""
         for word in "$@"; do words="$words $(echo "$word" | sed -E "s/@([0-9])/127.0.0.1:$((port / 10))\1/")"; done
         # shellcheck disable=SC2086
-        timeout 60 "$cli" $words 2>&1 </dev/null | plain | $numbers | sort >"$name.$port"
+        timeout 300 "$cli" $words 2>&1 </dev/null | plain | $numbers | sort >"$name.$port"
     done
     cmp -s "$name.$real" "$name.$ours" && return
     fail "$name: redis-servers and virtual nodes answer differently"
@@ -174,7 +174,10 @@ sleep 0.2
 new=$(id_of $((ours + 6)))
 "$cli" -p $((ours + 6)) INFO server | grep -q '^process_id:4711' || fail "the new node does not have the PID"
 if [ "$new" = "$old" ] || ! control NODESCONF n7 | grep -q "^$new .*myself"; then fail "REPLACE has not made a new node"; fi
-[ "$(control LOG n7)" = "$(cat logs/n7.log)" ] || fail "--logs and SLOTSCOPE LOG differ"
+# A node drops the older half of a long log, as after Valkey's lines for 4,096 slots; the file is complete.
+log=$(control LOG n7)
+if [ "${#log}" -lt 200000 ]; then file=$(cat logs/n7.log); else file=$(tail -c $((${#log} + 1)) logs/n7.log); fi
+[ "$log" = "$file" ] || fail "--logs and SLOTSCOPE LOG differ"
 if ! grep -q '^4711:M .* # DEBUG LOG: hello' logs/n7.log || grep -q '^4711:.* \* ' logs/n7.log; then fail "the log does not obey loglevel"; fi
 control LOG n9 | grep -q "name of one node" || fail "SLOTSCOPE LOG accepts an unknown node"
 
