@@ -338,6 +338,7 @@ void slottask_on_cron(Server *server, NodeEnv *env)
 void slottask_before_sleep(Server *server, NodeEnv *env)
 {
     SlotTask *task = server->slottasks.active;
+    server->slottasks.abandoned = NULL;
     if (server->slottasks.told && !server_is_replica(server)) finish_told(server);
     if (task && task->is_import) slottask_step_import(server, task, env);
     else if (task) slottask_step_migrate(server, task, env);

@@ -106,7 +106,9 @@ typedef enum TaskPoint {
 
 /* Part of a Server. */
 typedef struct SlotTasks {
-    SlotTask *active;          /* NULL: none */
+    SlotTask *active; /* NULL: none */
+    const SlotTask *
+        abandoned; /* a failed migration that this turn has cancelled, because its slots are gone */
     ARRAY_OF(SlotTask *) past; /* completed or cancelled, the oldest first */
     bool has_child;            /* it sends keys, or its end is not noticed yet */
     SimTime child_until;       /* 0: it is not known yet */
@@ -151,6 +153,9 @@ void slottask_complete(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
 /* CLUSTER SYNCSLOTS CONF ASM-TASK: a replica hears it. */
 void slottask_take_told(Server *server, Slice words);
+/* True if this node has just lost all slots of a failed migration, and `lost` has no others.
+ * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden (§13.4). */
+bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost);
 /* A replica has synchronized with a primary that imports these slots. */
 void slottask_track_import(Server *server, Slice ranges);
 /* CLUSTER SYNCSLOTS; from the words of a request on. */

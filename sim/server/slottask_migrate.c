@@ -306,6 +306,18 @@ static Owners look_at_owners(const Node *node, SlotTask *task)
     return here + elsewhere == 0 ? DEST_HAS_ALL : CHANGED;
 }
 
+bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost)
+{
+    const SlotTask *task = server->slottasks.abandoned;
+    const Node *node = server->parts.node;
+    if (!task) return false;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        bool is_of_task = bitset_has(task->slots, slot);
+        if (is_of_task ? node->owner[slot] == node->self : bitset_has(lost, slot)) return false;
+    }
+    return true;
+}
+
 void slottask_step_migrate(Server *server, SlotTask *task, NodeEnv *env)
 {
     Owners owners = look_at_owners(server->parts.node, task);
@@ -315,6 +327,7 @@ void slottask_step_migrate(Server *server, SlotTask *task, NodeEnv *env)
     } else if (owners == DEST_HAS_ALL && task->state == TASK_STREAM_EOF) {
         slottask_complete(server, task, env);
     } else if (owners != AS_BEFORE) {
+        if (task->state == TASK_FAILED) server->slottasks.abandoned = task;
         slottask_cancel(server, task, "slots configuration updated", env);
     } else if (task->state == TASK_HANDOFF && client) {
         Text bytes = {.mem = server->mem};

@@ -3,6 +3,7 @@
 #include "sim/config/rule.h"
 #include "sim/server/persist.h"
 #include "sim/server/slotkeys.h"
+#include "sim/server/slottask.h"
 #include "sim/trace/record.h"
 #include "sim/world/watch.h"
 #include "sim/world/world.h"
@@ -49,7 +50,7 @@ static void drop_keys(const Sim *sim, Host *host, SlotsId slots, NodeEnv *env)
 {
     const uint64_t *words = bitpool_words(sim->slots, slots);
     if (rule_on(env->rules, RULE_LOST_KEYS_TOLD)) {
-        slotkeys_drop(host->server, words, env);
+        if (!slottask_keeps_lost_keys(host->server, words)) slotkeys_drop(host->server, words, env);
         return;
     }
     for (uint32_t s = bitset_next(words, SLOT_COUNT, 0); s < SLOT_COUNT;
