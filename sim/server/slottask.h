@@ -154,7 +154,7 @@ void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
 /* CLUSTER SYNCSLOTS CONF ASM-TASK: a replica hears it. */
 void slottask_take_told(Server *server, Slice words);
 /* True if this node has just lost all slots of a failed migration, and `lost` has no others.
- * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden (§13.4). */
+ * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden. */
 bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost);
 /* A replica has synchronized with a primary that imports these slots. */
 void slottask_track_import(Server *server, Slice ranges);
