@@ -309,7 +309,7 @@ void blocked_serve(Server *server, NodeEnv *env)
 /* --- slots that are served elsewhere now (§9.5) --- */
 
 /* clusterRedirectBlockedClientIfNeeded: true after a reply that ends the wait. */
-static bool redirect_blocked(Server *server, Client *client)
+static bool redirect_blocked(Server *server, Client *client, const NodeEnv *env)
 {
     const Node *node = server->parts.node;
     Text endpoint = {.mem = server->mem};
@@ -320,8 +320,9 @@ static bool redirect_blocked(Server *server, Client *client)
     if (node->state != STATE_OK) answer.what = REDIRECT_DOWN;
     else if (answer.node == NODE_NONE) answer.what = REDIRECT_NOT_SERVED;
     else if (answer.node != node->self && !redirect_is_importing(node, slot)) {
-        bool reads = !(client->blocked.row->flags & CF_WRITE) && client->readonly &&
-                     node->peers[node->self].primary == answer.node;
+        NodeId owner = redirect_read_owner(node, rule_on(env->rules, RULE_READS_FOLLOW_CHAIN));
+        bool reads =
+            !(client->blocked.row->flags & CF_WRITE) && client->readonly && owner == answer.node;
         if (!reads) answer.what = REDIRECT_MOVED;
     }
     if (answer.what == REDIRECT_LOCAL) return false;
@@ -350,7 +351,7 @@ void blocked_on_cron(Server *server, NodeEnv *env)
 {
     for (uint32_t i = 0; i < server->clients.count; i++) {
         Client *client = server->clients.items[i];
-        if (client->block == BLOCK_KEYS && redirect_blocked(server, client))
+        if (client->block == BLOCK_KEYS && redirect_blocked(server, client, env))
             end_interrupted(server, client, env);
     }
 }

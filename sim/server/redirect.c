@@ -22,6 +22,11 @@ bool redirect_is_importing(const Node *self, uint16_t slot)
     return openslots_peer(self, slot, true) != NODE_NONE;
 }
 
+NodeId redirect_read_owner(const Node *self, bool follows_chain)
+{
+    return follows_chain ? node_top_primary(self) : node_owner_here(self);
+}
+
 /* Do the marks of open slots count? For a replica that knows them, only when it may answer reads. */
 static bool marks_count(const Node *self, const RedirectQuery *query)
 {
@@ -31,7 +36,8 @@ static bool marks_count(const Node *self, const RedirectQuery *query)
 /* The owner of the slots that I serve: myself or my primary. */
 static bool serves(const Node *self, const RedirectQuery *query, NodeId owner)
 {
-    return owner == self->self || (query->knows_open && self->peers[self->self].primary == owner);
+    return owner == self->self ||
+           (query->knows_open && redirect_read_owner(self, query->follows_chain) == owner);
 }
 
 static void take_first(const Node *self, const RedirectQuery *query, Slice key, Keys *found)
@@ -148,7 +154,8 @@ static RedirectAnswer decide_slot(const Node *self, const RedirectQuery *query, 
     }
     const Peer *me = &self->peers[self->self];
     bool may_read = query->readonly || flags & CF_SHARDED;
-    if (me->flags & FLAG_REPLICA && !writes && may_read && me->primary == found->owner) {
+    if (me->flags & FLAG_REPLICA && !writes && may_read &&
+        redirect_read_owner(self, query->follows_chain) == found->owner) {
         return answer(REDIRECT_LOCAL, found, self->self);
     }
     if (found->owner == self->self) return answer(REDIRECT_LOCAL, found, self->self);

@@ -38,6 +38,7 @@ typedef struct RedirectQuery {
     bool crossslot_first; /* CROSSSLOT is found before an unassigned slot: rule crossslot-first */
     bool knows_open;    /* a replica knows the open slots of its primary: rule setslot-replicated */
     bool has_databases; /* rule cluster-databases */
+    bool follows_chain; /* rule reads-follow-chain */
 } RedirectQuery;
 
 typedef struct RedirectAnswer {
@@ -49,6 +50,8 @@ typedef struct RedirectAnswer {
 RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t now_ms,
                                const RedirectQuery *query, Mem *mem);
 bool redirect_is_importing(const Node *self, uint16_t slot);
+/* The primary whose slots this node may read: itself, unless it is a replica. */
+NodeId redirect_read_owner(const Node *self, bool follows_chain);
 /* Writes the error reply; nothing for REDIRECT_LOCAL. `endpoint` is "10.0.0.2:6379". */
 void redirect_reply(const RedirectAnswer *answer, const char *endpoint, Reply *reply);
 

@@ -177,6 +177,7 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                                          multi_has(request->client, CF_PUBSUB) &&
                                          rule_on(request->env->rules, RULE_PUBSUB_ROUTES_EXEC),
                            .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES),
+                           .follows_chain = rule_on(request->env->rules, RULE_READS_FOLLOW_CHAIN),
                            .crossslot_first = rule_on(request->env->rules, RULE_CROSSSLOT_FIRST),
                            .knows_open = rule_on(request->env->rules, RULE_SETSLOT_REPLICATED)};
     return redirect_decide(server->parts.node, server_keys(server, request->client),

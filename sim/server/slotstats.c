@@ -117,7 +117,7 @@ static void tell(Request *request, const SlotRow *rows, uint32_t count)
 static uint32_t find_own(const Request *request, uint32_t first, uint32_t last, SlotRow *rows)
 {
     const Node *node = request->server->parts.node;
-    NodeId owner = node_owner_here(node);
+    NodeId owner = node_top_primary(node);
     uint32_t count = 0;
     for (uint32_t slot = first; slot <= last; slot++) {
         if (node->owner[slot] == owner) rows[count++] = (SlotRow){.slot = (uint16_t)slot};
