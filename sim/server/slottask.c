@@ -193,7 +193,9 @@ void slottask_stop(Server *server, const char *reason, NodeEnv *env)
 
 void slottask_on_demotion(Server *server, NodeEnv *env)
 {
-    slottask_stop(server, "switching to replica", env);
+    /* A source is demoted because it has lost its slots, and that ends its task first. */
+    bool is_source = server->slottasks.active && !server->slottasks.active->is_import;
+    slottask_stop(server, is_source ? "slots configuration updated" : "switching to replica", env);
     slottrim_forget(server); /* its primary says what to delete */
     slotkeys_hide(server);
 }
@@ -205,7 +207,8 @@ void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env)
 {
     Text words = {.mem = server->mem}, stream = {.mem = server->mem};
     const NodeEntry *entries = env->directory->nodes.items;
-    if (server_is_replica(server)) return;
+    /* A demoted source still propagates the end of its task, so it needs a full synchronization. */
+    if (task->is_import && server_is_replica(server)) return;
     /* A manual failover waits for an offset that stands still (§7). */
     if (server->pauses[PAUSE_BY_FAILOVER].kind != PAUSE_OFF) return;
     text_append(&words, "%.*s:%.*s:%.*s:%s:%s:%s", NODE_ID_SIZE, task->id, NODE_ID_SIZE,
