@@ -306,6 +306,8 @@ Script *script_create(const char *name, const char *source, size_t size,
     config.seed = options->seed;
     config.reproduce = options->reproduce;
     config.scripts = redis_script_engine();
+    config.skips_keyframes = options->skips_keyframes;
+    config.spill = options->spill;
     if (options->has_level) config.trace_level = options->level;
     if (!choose_profile(script, &config, err)) {
         mem_free(NULL, script, sizeof(*script));

@@ -57,6 +57,8 @@ typedef struct ScriptOptions {
     ScriptPause pause;
     ScriptTry attempt;
     ScriptWatchdog *watchdog; /* NULL: none */
+    bool skips_keyframes;     /* this and the next: as in SimConfig */
+    const SpillDevice *spill;
 } ScriptOptions;
 
 typedef struct Script Script; /* opaque; lua/host/script.c */

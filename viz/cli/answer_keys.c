@@ -60,7 +60,7 @@ static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercis
 
 static bool run_play(KeyRun *run, Error *err)
 {
-    run->script = origin_begin(&run->origin, 1, err);
+    run->script = origin_begin_search(&run->origin, err);
     if (!run->script) return false;
     script_begin_grading(run->script);
     if (!origin_end(&run->origin, run->script, err)) return false;

@@ -10,6 +10,7 @@
 #include "viz/cli/runs.h"
 #include "viz/cli/sweep_folder.h"
 #include "viz/os/child.h"
+#include "viz/os/spill_file.h"
 
 #include "lua/host/script.h"
 
@@ -41,7 +42,9 @@ static void prepare(Drilling *drilling, uint64_t seed)
                              .level = 1,
                              .settings = drilling->settings,
                              .setting_count = drilling->setting_count,
-                             .reproduce = drilling->runs.path};
+                             .reproduce = drilling->runs.path,
+                             .skips_keyframes = true,
+                             .spill = spill_file_device()};
     const ByteWriter *source = &drilling->runs.source;
     drilling->script = script_create(drilling->runs.path, (const char *)source->bytes, source->size,
                                      &options, &drilling->mistake);

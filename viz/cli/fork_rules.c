@@ -139,7 +139,7 @@ static bool play_all(Search *search, Error *err)
                  .take = take,
                  .tick = show_progress,
                  .stop = &interrupt_signal};
-    search->script = origin_begin(question->origin, 1, err);
+    search->script = origin_begin_search(question->origin, err);
     bool fine = search->script && script_run(search->script, question->at, err) != SCRIPT_FAILED;
     fine = fine && pool_run(&pool, err);
     script_destroy(search->script);

@@ -111,7 +111,7 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
 static bool look(Search *search, const OddsNumbers *wanted, Error *err)
 {
     bool fine = true;
-    search->script = origin_begin(&search->origin, 1, err);
+    search->script = origin_begin_search(&search->origin, err);
     if (!search->script) return false;
     for (uint32_t i = 0; fine && i < wanted->count && !interrupt_signal; i++)
         fine = play_moment(search, &search->odds.moments.items[wanted->items[i]], err);

@@ -4,6 +4,7 @@
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
 #include "viz/cli/replay.h"
+#include "viz/os/spill_file.h"
 
 #include <string.h>
 
@@ -80,17 +81,35 @@ void origin_deinit(Origin *origin)
     bytes_deinit(&origin->source);
 }
 
+static ScriptOptions options_of(const Origin *origin, uint8_t level)
+{
+    return (ScriptOptions){.seed = origin->seed,
+                           .has_level = level != ORIGIN_ALL,
+                           .level = level,
+                           .tells_lag = true,
+                           .settings = origin->settings,
+                           .setting_count = origin->setting_count,
+                           .reproduce = text_chars(&origin->reproduce),
+                           .spill = spill_file_device()};
+}
+
+static Script *begin(const Origin *origin, const ScriptOptions *options, Error *err)
+{
+    return script_create(text_chars(&origin->path), (const char *)origin->source.bytes,
+                         origin->source.size, options, err);
+}
+
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
 {
-    ScriptOptions options = {.seed = origin->seed,
-                             .has_level = level != ORIGIN_ALL,
-                             .level = level,
-                             .tells_lag = true,
-                             .settings = origin->settings,
-                             .setting_count = origin->setting_count,
-                             .reproduce = text_chars(&origin->reproduce)};
-    return script_create(text_chars(&origin->path), (const char *)origin->source.bytes,
-                         origin->source.size, &options, err);
+    ScriptOptions options = options_of(origin, level);
+    return begin(origin, &options, err);
+}
+
+Script *origin_begin_search(const Origin *origin, Error *err)
+{
+    ScriptOptions options = options_of(origin, 1);
+    options.skips_keyframes = true;
+    return begin(origin, &options, err);
 }
 
 bool origin_end(const Origin *origin, Script *script, Error *err)

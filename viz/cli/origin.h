@@ -27,6 +27,8 @@ void origin_deinit(Origin *origin);
 /* At time 0, with a trace of that level. NULL and *err for a mistake in it. */
 #define ORIGIN_ALL 3 /* messages, too, unless the cluster is so large that nobody wants them */
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
+/* The same for a run whose trace is neither written nor shown: level 1, without keyframes. */
+Script *origin_begin_search(const Origin *origin, Error *err);
 /* Runs it until it has ended. False and *err when it fails, or does not end within an hour. */
 bool origin_end(const Origin *origin, Script *script, Error *err);
 

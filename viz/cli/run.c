@@ -8,6 +8,7 @@
 #include "viz/cli/prompt.h"
 #include "viz/cli/replay.h"
 #include "viz/os/files.h"
+#include "viz/os/spill_file.h"
 #include "viz/text/metrics.h"
 #include "viz/text/narrate.h"
 #include "viz/text/summary.h"
@@ -99,7 +100,9 @@ static bool start(Run *run, const CommandLine *line, Error *err)
                              .has_level = values[OPTION_LEVEL].given,
                              .level = (uint8_t)values[OPTION_LEVEL].number,
                              .settings = line->settings.items,
-                             .setting_count = line->settings.count};
+                             .setting_count = line->settings.count,
+                             .skips_keyframes = !run->trace.stream,
+                             .spill = spill_file_device()};
     run_command_line(&run->reproduce, "run", run->path, options.seed, options.settings,
                      options.setting_count);
     for (uint32_t i = 0; i < line->files.count; i++) {

@@ -6,6 +6,7 @@
 #include "viz/cli/runs.h"
 #include "viz/cli/sweep_folder.h"
 #include "viz/cli/sweep_print.h"
+#include "viz/os/spill_file.h"
 
 #include "lua/host/script.h"
 
@@ -33,7 +34,9 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
                              .tells_lag = true,
                              .settings = settings,
                              .setting_count = count,
-                             .reproduce = runs->path};
+                             .reproduce = runs->path,
+                             .skips_keyframes = true,
+                             .spill = spill_file_device()};
     const char *text = (const char *)runs->source.bytes;
     Script *script = script_create(runs->path, text, runs->source.size, &options, &err);
     if (!script) {

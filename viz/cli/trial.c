@@ -100,7 +100,7 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
     origin.source = (ByteWriter){0};
     bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
     origin.source.size--; /* the NUL is not counted */
-    Script *script = origin_begin(&origin, 1, err);
+    Script *script = origin_begin_search(&origin, err);
     bytes_deinit(&origin.source);
     if (!script) return NULL;
     const Sim *sim = script_sim(script);

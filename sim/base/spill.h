@@ -1,0 +1,34 @@
+/* spill.h -- storage outside the memory of the process, for bytes that are written once and rarely read.
+ *
+ * The libraries use no files, so the program provides a SpillDevice (viz/os/spill_file.h). Without one, or when it is
+ * full, the owner of the bytes keeps them in memory: spilling never changes a result. */
+#ifndef BASE_SPILL_H
+#define BASE_SPILL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+typedef struct SpillFile SpillFile; /* defined by the device */
+
+typedef struct SpillDevice {
+    SpillFile *(*open)(void); /* NULL: there is no storage */
+    /* Appends at `offset`, the size of all successful writes so far. False: nothing was stored. */
+    bool (*write)(SpillFile *file, uint64_t offset, const void *bytes, size_t size);
+    /* Reads the bytes of one write. It does not return on failure. */
+    void (*read)(SpillFile *file, uint64_t offset, void *bytes, size_t size);
+    void (*close)(SpillFile *file);
+    size_t threshold; /* the first bytes stay in memory, so that a small run opens no file */
+} SpillDevice;
+
+typedef struct Spill Spill;
+
+Spill *spill_create(const SpillDevice *device); /* borrows it; NULL for NULL */
+void spill_destroy(Spill *spill);
+
+/* Stores a copy of the bytes and sets *offset. False, also for a NULL spill: the caller keeps them. */
+bool spill_put(Spill *spill, const void *bytes, size_t size, uint64_t *offset);
+/* Reads back the bytes of one spill_put. */
+void spill_get(Spill *spill, uint64_t offset, void *bytes, size_t size);
+
+#endif
