@@ -39,6 +39,7 @@ typedef struct LogReading {
 
 typedef struct Log {
     Mem *mem;
+    Spill *spill; /* borrowed; may be NULL */
     ARRAY_OF(LogChunk) chunks;
     ARRAY_OF(LogPlace) index;
     uint64_t count;      /* records */

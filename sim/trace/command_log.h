@@ -1,0 +1,43 @@
+/* command_log.h -- the encoded commands of a trace: append at the end, read anywhere. Private to sim/trace.
+ *
+ * Commands lie in blocks. A full block is offered to the spill, and read back when one of its commands is wanted. */
+#ifndef TRACE_COMMAND_LOG_H
+#define TRACE_COMMAND_LOG_H
+
+#include "sim/base/array.h"
+#include "sim/base/bytes.h"
+#include "sim/base/spill.h"
+
+/* Its commands, followed by a uint32_t for each but the first: where that one starts. */
+typedef struct CommandBlock {
+    uint64_t first;  /* the index of its first command */
+    uint64_t offset; /* in the spill */
+    uint8_t *bytes;  /* NULL: it is in the spill */
+    uint32_t size, count;
+} CommandBlock;
+
+/* The spilled block that was read last. */
+typedef struct CommandCache {
+    ByteWriter bytes;
+    uint64_t offset;
+} CommandCache;
+
+typedef struct CommandLog {
+    Mem *mem;
+    Spill *spill; /* borrowed; may be NULL */
+    uint32_t count;
+    ARRAY_OF(CommandBlock) blocks;
+    ByteWriter open;           /* the commands after those of the blocks ... */
+    ARRAY_OF(uint32_t) starts; /* ... and where each starts */
+    CommandCache *cache;       /* apart, so that reading leaves the log const */
+} CommandLog;
+
+void command_log_init(CommandLog *log, Mem *mem);
+void command_log_deinit(CommandLog *log);
+void command_log_append(CommandLog *log, const void *bytes, uint32_t size);
+/* The bytes are valid until the next call for this log. */
+const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *size);
+/* Keeps only the first `count` commands. */
+void command_log_cut(CommandLog *log, uint32_t count);
+
+#endif
