@@ -204,6 +204,10 @@ void line_machine(const Machine *machine, Text *out)
         text_append(out, ", fork_time = ");
         line_span(machine->fork_time, out);
     }
+    if (machine->fsync_time > 0) {
+        text_append(out, ", fsync_time = ");
+        line_span(machine->fsync_time, out);
+    }
     text_append(out, " }");
 }
 

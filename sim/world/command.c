@@ -216,7 +216,10 @@ static void put_machine(ByteWriter *out, const Machine *machine)
     bytes_put_varint(out, machine->bytes_per_s);
     bytes_put_varint(out, machine->boot_time);
     bytes_put_varint(out, machine->price);
-    if (machine->fork_time > 0) bytes_put_varint(out, machine->fork_time); /* since then */
+    /* Older traces end here, or after fork_time. */
+    if (machine->fork_time > 0 || machine->fsync_time > 0)
+        bytes_put_varint(out, machine->fork_time);
+    if (machine->fsync_time > 0) bytes_put_varint(out, machine->fsync_time);
 }
 
 static void put_addr(ByteWriter *out, const AddrState *addr)
@@ -483,6 +486,7 @@ static bool get_machine(ByteReader *in, Machine *machine)
     machine->boot_time = bytes_get_varint(in);
     machine->price = bytes_get_varint(in);
     if (!get_later(in, 0, MACHINE_FORK_MAX, &machine->fork_time)) return false;
+    if (!get_later(in, 0, MACHINE_FSYNC_MAX, &machine->fsync_time)) return false;
     return speed <= CORE_PERMILLE_MAX && cores <= MACHINE_CORES_MAX;
 }
 

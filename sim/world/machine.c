@@ -36,7 +36,8 @@ void machine_bill(Sim *sim, HostId number, bool runs)
 static bool is_other_hardware(const Machine *a, const Machine *b)
 {
     return a->core_permille != b->core_permille || a->cores != b->cores || a->memory != b->memory ||
-           a->bytes_per_s != b->bytes_per_s || a->fork_time != b->fork_time;
+           a->bytes_per_s != b->bytes_per_s || a->fork_time != b->fork_time ||
+           a->fsync_time != b->fsync_time;
 }
 
 bool allow_machine(Sim *sim, const Command *command, Error *err)
@@ -54,6 +55,8 @@ bool allow_machine(Sim *sim, const Command *command, Error *err)
         return error_set(err, "a machine sends at least %d bytes per second", MACHINE_RATE_MIN);
     if (machine->fork_time > MACHINE_FORK_MAX)
         return error_set(err, "fork() takes at most 10 s for each GB");
+    if (machine->fsync_time > MACHINE_FSYNC_MAX)
+        return error_set(err, "fsync() takes at most 10 s");
     if (machine->price > MACHINE_PRICE_MAX || machine->boot_time > SIM_TIME_MAX)
         return error_set(err, "the price or the boot time of a machine is too large");
     bool is_up = host_has_process(host) || host->booting;

@@ -17,6 +17,7 @@
 #define MACHINE_MEMORY_MIN (UINT64_C(1) << 20)
 #define MACHINE_RATE_MIN   1000
 #define MACHINE_FORK_MAX   (10 * SIM_SEC)
+#define MACHINE_FSYNC_MAX  (10 * SIM_SEC)
 
 typedef struct Machine {
     uint32_t core_permille; /* speed of a core: CORE_USUAL is usual */
@@ -26,7 +27,13 @@ typedef struct Machine {
     SimSpan boot_time;      /* from its power until its process starts */
     uint64_t price;         /* of an hour, in millionths */
     SimSpan fork_time;      /* of a process, for each GB of its data; 0: FORK_MIB */
+    SimSpan fsync_time;     /* 0: SimConfig.fsync */
 } Machine;
+
+static inline SimSpan machine_fsync_time(const Machine *machine, SimSpan usual)
+{
+    return machine->fsync_time > 0 ? machine->fsync_time : usual;
+}
 
 /* The bill of a machine: it is paid for as long as it has power. */
 typedef struct MachineBill {
