@@ -1,0 +1,37 @@
+# lto.mk -- link-time optimisation of the simulator in release builds; included by the Makefile.
+#
+# The objects of libsim are optimised together once, into one ordinary object. So every program gets the optimised
+# code without a slow link of its own, `make lint` sees the library's real symbols, and the `pow` of lua/host stays an
+# ordinary definition. `make LTO=` turns this off, which makes a rebuild after a small change much faster.
+LTO ?= yes
+
+# The flags for compiling and for merging. Fat objects keep the warnings that gcc finds only while it optimises.
+LTO_COMPILE_gcc := -flto -ffat-lto-objects
+LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -r -nostdlib
+LTO_COMPILE_clang := -flto
+LTO_MERGE_clang := -flto -r -nostdlib
+
+# $(call lto_works,KIND) is KIND if the compiler and the linker can merge an empty file with its flags.
+lto_works = $(shell folder=$$(mktemp -d) && { \
+  $(CC) -Werror $(LTO_COMPILE_$(1)) -x c -c -o $$folder/a.o /dev/null && \
+  $(CC) -Werror $(LTO_MERGE_$(1)) -o $$folder/b.o $$folder/a.o && echo $(1); rm -r $$folder; } 2>/dev/null)
+LTO_KIND := $(and $(LTO),$(filter release,$(MODE)),$(or $(call lto_works,gcc),$(call lto_works,clang)))
+
+SIM_OBJ := $(call obj,$(SIM_SRC))
+ifeq ($(LTO_KIND),)
+$(LIBSIM): $(SIM_OBJ)
+else
+$(SIM_OBJ): private CFLAGS_ALL += $(LTO_COMPILE_$(LTO_KIND))
+$(LIBSIM): $(OUT)/obj/sim.o
+$(OUT)/obj/sim.o: $(SIM_OBJ)
+	@echo "optimise $(LIBSIM)"
+	$(Q)$(CC) $(OPT_$(MODE)) -ffp-contract=off $(CFLAGS) $(LTO_MERGE_$(LTO_KIND)) -o $@ $^
+endif
+
+# The objects are compiled again when the setting changes.
+LTO_STAMP := $(OUT)/obj/lto-$(or $(LTO_KIND),off).stamp
+$(SIM_OBJ): $(LTO_STAMP)
+$(LTO_STAMP):
+	@mkdir -p $(@D)
+	@rm -f $(@D)/lto-*.stamp
+	@touch $@
