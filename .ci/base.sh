@@ -1,7 +1,6 @@
 #!/bin/sh
 # Builds programs of an older commit and prints the folder they are in: a git work tree under build/base, which is kept.
 #   .ci/base.sh OUT COMMIT PROGRAM...     OUT: build or build/MODE, as for today's programs
-# Today's benchmarks are put into that tree, so that both commits are measured by the same ones.
 set -eu
 out=$1
 base=$2
@@ -19,12 +18,6 @@ tree=build/base/$(printf %.12s "$commit")
 if [ ! -e "$tree/.git" ]; then
     why=$(git worktree add --force --detach "$tree" "$commit" 2>&1) || refuse "BASE=$base: no work tree: $why"
 fi
-fixture=tests/support
-[ -d "$tree/$fixture" ] || fixture=tests/fixture # its folder in the releases
-for file in tests/bench/*; do
-    sed "s|tests/support/|$fixture/|" "$file" >build/base/copy
-    cmp -s build/base/copy "$tree/$file" || cp build/base/copy "$tree/$file"
-done
 programs=
 for program; do programs="$programs $out/$program"; done
 mode=${out#build}

@@ -13,6 +13,7 @@
 #   .ci/packages.sh machines  also GNU parallel and an ssh server (Debian starts it as a service)
 #   .ci/packages.sh web      also emscripten, and the sources of Lua and cJSON into build/web
 #   .ci/packages.sh browser  also Chromium
+#   .ci/packages.sh bench    also Python and GNU time
 #   .ci/packages.sh deb      also what `make deb` needs
 #   .ci/packages.sh --fonts  only prints the fonts that the view needs, for the .deb
 set -eu
@@ -29,6 +30,7 @@ test) want="$want redis-tools python3 poppler-utils" ;;
 compare) want="$want redis-tools strace" ;;
 addresses) want="$want redis-tools iproute2" ;;
 lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;
+bench) want="$want python3 time" ;;
 deb) want="$want dpkg-dev" ;;
 browser) want="$want chromium" ;;
 web)

@@ -198,7 +198,7 @@ stories: packages $(REAL_SERVER)
 # What real client libraries do in trouble, and whether ours can do the same.
 HABIT_SRC := $(call find,tests/real/clients/real) $(filter-out tests/real/clients/test_%,$(call find,tests/real/clients))
 $(OUT)/habits: $(call obj,$(HABIT_SRC)) $(LIBSIM)
-	$(call link)
+	$(call link,$(CJSON_PKG))
 .PHONY: compare-clients
 compare-clients: packages
 	@.ci/packages.sh clients
@@ -254,11 +254,16 @@ side-programs: $(addprefix $(OUT)/,$(BENCH)) $(OUT)/fidelity $(OUT)/compare $(OU
 
 # The programs of the commit BASE come first, so that a name that is no commit is refused at once.
 OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
+# The benchmarks of single components run only without BASE and ONLY.
+BENCH_PROGRAMS := $(if $(BASE)$(ONLY),,$(addprefix $(OUT)/,$(BENCH)))
 .PHONY: bench
 bench: packages
-	@$(if $(BASE),$(OLDER) bench_cluster bench_clients >/dev/null)
-	@$(MAKE) $(SUB) $(addprefix $(OUT)/,$(BENCH))
-	@CC="$(CC)" .ci/bench.sh $(OUT) "$(BASE)" $(BENCH)
+	@.ci/packages.sh bench
+	@$(if $(BASE),$(OLDER) slotscope slotscope-view >/dev/null)
+	@$(MAKE) $(SUB) programs $(BENCH_PROGRAMS)
+	@tests/bench/workloads.py $(OUT)/slotscope $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
+	  $(if $(ONLY),--only "$(ONLY)") $(if $(LONG),--long) $(if $(N),--rounds "$(N)") $(if $(LIMIT),--limit "$(LIMIT)")
+	@$(foreach program,$(BENCH_PROGRAMS),printf '\n== %s\n' $(program) && $(program) &&) true
 
 # redis-benchmark on virtual nodes and on redis-servers; docs/internals/performance.md has the last figures.
 .PHONY: bench-gateway

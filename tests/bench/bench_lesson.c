@@ -15,6 +15,7 @@
 
 #include <glob.h>
 #include <math.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 

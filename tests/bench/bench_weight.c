@@ -38,10 +38,9 @@ static double cost_of(uint32_t loops, uint32_t weight, SimSpan span, double *rat
     return spent * 1e6 / count;
 }
 
-int main(int argc, char **argv)
+int main(void)
 {
     double rate, full_rate;
-    read_turns(argc, argv);
     double light = cost_of(1500, 1000, SIM_SEC, &rate);
     double full = cost_of(1500, 1, SIM_SEC / 50, &full_rate);
     figure("100 primaries: million operations a simulated s", rate / MILLION, 5);

@@ -1,0 +1,181 @@
+#!/usr/bin/env python3
+"""Measures the CPU time and peak memory of `slotscope` on whole workloads, and prints a Markdown table.
+
+With --base, the program of an older commit runs each workload in turn with the current one, and the table has ratios.
+Exit status: 1 if the current program fails a workload or exceeds the limit, 2 for invalid arguments.
+"""
+
+import argparse
+import os
+import resource
+import signal
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+
+SCENARIOS = Path(__file__).resolve().parent / "workloads"
+RDB_KEYS = 250_000
+
+
+@dataclass(frozen=True)
+class Workload:
+    name: str
+    description: str
+    command: str  # a word that ends in .lua is a file of SCENARIOS; other files are in the working folder
+    status: int = 0
+    is_long: bool = False
+    needs: str = ""  # the workload that writes its input
+
+
+TRACE = "zone-loss.trace"
+WORKLOADS = [
+    Workload("empty", "An empty scenario", "run empty.lua --quiet"),
+    Workload("capacity", "Lesson 19's rebalances and saturated clients", "run capacity.lua --story"),
+    Workload("reshard", "4,096 slots move; 200,000 keys in all", "run reshard.lua --story"),
+    Workload("drill", "A drill of 10 nodes, 2 seeds", "drill zones.lua --seeds 1..2 --jobs 1", status=1),
+    Workload("sweep", "A failover of 10 nodes, 100 seeds", "sweep failover.lua --seeds 1..100 --jobs 1"),
+    Workload("requests", "90 minutes of 100 requests per second", "run requests.lua --story"),
+    Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --quiet --rdb ../dump.rdb --set keys={RDB_KEYS}"),
+    Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
+    Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
+    Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
+    Workload("create", "300 nodes are joined", "run idle.lua --quiet --set nodes=300 --set formed=false --set time=15s"),
+    Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),
+    Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
+    Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
+    Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua --quiet", is_long=True),
+    Workload("day", "A day of 100 requests per second", "run requests.lua --story --set time=1d", is_long=True),
+]
+
+
+@dataclass(frozen=True)
+class Usage:
+    seconds: float
+    mebibytes: float
+    is_complete: bool  # otherwise the limit has ended the run, and the figures are lower bounds
+
+
+class WorkloadError(Exception):
+    pass
+
+
+def write_rdb(path: Path) -> None:
+    """Strings of 100 bytes. The checksum 0 means that the file has none."""
+    with path.open("wb") as out:
+        out.write(b"REDIS0010\xfe\x00")
+        for i in range(RDB_KEYS):
+            key, value = b"user:%d" % i, (b"value:%d;" % i * 13)[:100]
+            out.write(b"\x00" + bytes([len(key)]) + key + b"\x40\x64" + value)
+        out.write(b"\xff" + bytes(8))
+
+
+def measure(program: Path, workload: Workload, folder: Path, limit: int) -> Usage:
+    """GNU time measures the memory, because a child of Python starts with Python's peak."""
+    words = [str(SCENARIOS / word) if word.endswith(".lua") else word for word in workload.command.split()]
+    with (folder / "output").open("wb") as output:
+        child = subprocess.Popen(
+            ["time", "--format=%M", "--output=memory", str(program), *words],
+            cwd=folder,
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (limit, limit)),
+        )
+        _, wait_status, used = os.wait4(child.pid, 0)
+    child.returncode = os.waitstatus_to_exitcode(wait_status)
+    seconds = used.ru_utime + used.ru_stime
+    is_cut_off = child.returncode == 128 + signal.SIGKILL and seconds > 0.9 * limit
+    if child.returncode != workload.status and not is_cut_off:
+        lines = (folder / "output").read_text(errors="replace").strip().splitlines() or ["no output"]
+        raise WorkloadError(f"{workload.name}: {program} exited with status {child.returncode}: {lines[-1]}")
+    return Usage(seconds, int((folder / "memory").read_text().split()[-1]) / 1024, not is_cut_off)
+
+
+def measure_in_turn(programs: dict[Path, Path], workload: Workload, rounds: int, limit: int) -> list[Usage]:
+    """For each working folder and its program, the round with the least CPU time."""
+    results = [[measure(program, workload, folder, limit) for folder, program in programs.items()] for _ in range(rounds)]
+    return [min(column, key=lambda usage: usage.seconds) for column in zip(*results, strict=True)]
+
+
+def figure(value: float, unit: str, is_exact: bool = True) -> str:
+    decimals = 3 if value < 0.1 else 2 if value < 1 else 1 if value < 20 else 0
+    return f"{'' if is_exact else 'over '}{value:,.{decimals}f}{unit}"
+
+
+def cells(values: list[float], exact: list[bool], unit: str) -> list[str]:
+    """The figure of each program; of two, also their ratio."""
+    row = [figure(value, unit, is_exact) for value, is_exact in zip(values, exact, strict=True)]
+    if len(values) == 2:
+        row.append(figure(values[0] / values[1], "", exact[0]) if exact[1] and values[1] > 0 else "")
+    return row
+
+
+def print_row(row: list[str]) -> None:
+    print(f"| {' | '.join(row)} |", flush=True)
+
+
+def print_heading(base: str | None) -> None:
+    figures = ["CPU time", "Peak memory"]
+    if base:
+        figures = [cell for name in figures for cell in (f"{name}, {base}", name, "Ratio")]
+    print_row(["Workload", "Description", *figures])
+    print("|---|---|" + "--:|" * len(figures))
+
+
+def run_all(programs: dict[Path, Path], workloads: list[Workload], rounds: int, limit: int) -> bool:
+    has_passed = True
+    for workload in workloads:
+        try:
+            usages = measure_in_turn(programs, workload, 1 if workload.is_long else rounds, limit)
+        except WorkloadError as error:
+            print(f"slotscope: {error}", file=sys.stderr)
+            has_passed = False
+            continue
+        exact = [usage.is_complete for usage in usages]
+        seconds = cells([usage.seconds for usage in usages], exact, " s")
+        memory = cells([usage.mebibytes for usage in usages], exact, " MiB")
+        print_row([f"`{workload.name}`", workload.description, *seconds, *memory])
+        has_passed = has_passed and exact[-1]
+    if all((folder / TRACE).exists() for folder in programs):
+        sizes = [(folder / TRACE).stat().st_size / 1e6 for folder in programs]
+        old = f" ({figure(sizes[0], ' MB')} before, a ratio of {figure(sizes[0] / sizes[1], '')})" if sizes[1:] else ""
+        print(f"\nThe trace of `zone-loss` has {figure(sizes[-1], ' MB')}{old}.")
+    return has_passed
+
+
+def select(only: str, has_long: bool, parser: argparse.ArgumentParser) -> list[Workload]:
+    names = set(only.replace(",", " ").split())
+    known = [workload.name for workload in WORKLOADS]
+    for name in sorted(names - set(known)):
+        parser.error(f"there is no workload {name}; choose from {', '.join(known)}")
+    names |= {workload.needs for workload in WORKLOADS if workload.name in names}
+    return [each for each in WORKLOADS if (each.name in names if names else has_long or not each.is_long)]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=Path, help="slotscope, with slotscope-view beside it")
+    parser.add_argument("--base", nargs=2, metavar=("NAME", "PROGRAM"), help="the program to compare with")
+    parser.add_argument("--only", default="", help="names of workloads, separated by commas")
+    parser.add_argument("--long", action="store_true", help="include the workloads that take minutes")
+    parser.add_argument("--rounds", type=int, default=3, help="runs of each short workload; the fastest counts")
+    parser.add_argument("--limit", type=int, default=300, help="CPU seconds after which a run is ended")
+    options = parser.parse_args()
+    if options.rounds < 1 or options.limit < 1:
+        parser.error("--rounds and --limit must be at least 1")
+    workloads = select(options.only, options.long, parser)
+    paths = [Path(options.base[1]), options.program] if options.base else [options.program]
+    with tempfile.TemporaryDirectory() as work:
+        programs = {Path(work, str(i)): path.resolve() for i, path in enumerate(paths)}
+        for folder in programs:
+            folder.mkdir()
+        if any(workload.name == "rdb" for workload in workloads):
+            write_rdb(Path(work, "dump.rdb"))
+        print_heading(options.base and options.base[0])
+        return 0 if run_all(programs, workloads, options.rounds, options.limit) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,2 @@
+-- The fixed cost of a run.
+report("seed", seed)
