@@ -4,34 +4,45 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/duration.h"
+#include "sim/base/format.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-static void reserve(Text *text, uint32_t extra)
+#define FORMAT_BUFFER_SIZE 512 /* a longer text is formatted twice */
+
+static void grow(Text *text, uint32_t extra)
 {
-    SIM_ASSERT(extra < UINT32_MAX / 4 && text->size < UINT32_MAX / 4);
-    if (text->size + extra + 1 <= text->capacity) return;
     uint32_t grown = text->capacity < 64 ? 64 : text->capacity;
     while (grown < text->size + extra + 1) grown *= 2;
     text->chars = mem_resize(text->mem, text->chars, text->capacity, grown);
     text->capacity = grown;
 }
 
+static inline void reserve(Text *text, uint32_t extra)
+{
+    SIM_ASSERT(extra < UINT32_MAX / 4 && text->size < UINT32_MAX / 4);
+    if (text->size + extra + 1 > text->capacity) grow(text, extra);
+}
+
 void text_append(Text *text, const char *format, ...)
 {
-    va_list args, again;
+    char buffer[FORMAT_BUFFER_SIZE];
+    va_list args;
     va_start(args, format);
-    va_copy(again, args);
-    int size = vsnprintf(NULL, 0, format, args);
+    uint32_t size = (uint32_t)format_into_v(buffer, sizeof(buffer), format, args);
     va_end(args);
-    SIM_ASSERT(size >= 0);
-    reserve(text, (uint32_t)size);
-    vsnprintf(text->chars + text->size, (size_t)size + 1, format, again);
-    va_end(again);
-    text->size += (uint32_t)size;
+    if (size < sizeof(buffer)) {
+        text_append_bytes(text, buffer, size);
+        return;
+    }
+    reserve(text, size);
+    va_start(args, format);
+    vsnprintf(text->chars + text->size, (size_t)size + 1, format, args);
+    va_end(args);
+    text->size += size;
 }
 
 void text_append_bytes(Text *text, const void *bytes, uint32_t size)

@@ -1,4 +1,5 @@
 /* keys.c -- which keys a workload reads and writes. */
+#include "sim/base/format.h"
 #include "sim/client/workload_inside.h"
 
 #include <inttypes.h>
@@ -49,8 +50,8 @@ bool keys_read(Slice text, KeyPattern *keys, Error *err)
 void keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE])
 {
     if (keys->has_number)
-        snprintf(text, KEY_TEXT_SIZE, "%s%" PRIu64 "%s", keys->before, number, keys->after);
-    else snprintf(text, KEY_TEXT_SIZE, "%s", keys->before);
+        format_into(text, KEY_TEXT_SIZE, "%s%" PRIu64 "%s", keys->before, number, keys->after);
+    else format_into(text, KEY_TEXT_SIZE, "%s", keys->before);
 }
 
 uint16_t keys_slot(const KeyPattern *keys, uint64_t number)

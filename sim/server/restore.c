@@ -1,10 +1,10 @@
 /* restore.c -- DUMP and RESTORE (protocol.md §9.6; redis-server 7.0: cluster.c). */
 #include "sim/base/assert.h"
+#include "sim/base/format.h"
 #include "sim/rdb/rdb.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 /* The key if it exists for a reader. */
 static Key *find_key(const Request *request, Slice name)
@@ -104,7 +104,7 @@ static void restore_value(Request *request, Value *value, const RestoreOptions *
     keyspace_tell(keys, EVENT_GENERIC, "restore", name);
     server->keys_signalled = true;
     char digits[24];
-    snprintf(digits, sizeof(digits), "%" PRIu64, expire_ms);
+    format_into(digits, sizeof(digits), "%" PRIu64, expire_ms);
     Slice words[] = {slice_of("RESTORE"), name,
                      slice_of(digits),    request->argv[3],
                      slice_of("REPLACE"), slice_of("ABSTTL")};

@@ -2,13 +2,13 @@
  * slot, as RESTORE, and so to the replicas of that node, too. It takes the nodes no time. */
 #include "sim/world/import.h"
 
+#include "sim/base/format.h"
 #include "sim/base/keyslot.h"
 #include "sim/store/dict.h"
 #include "sim/store/select.h"
 #include "sim/world/carry.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 typedef struct Import {
     Sim *sim;
@@ -144,7 +144,7 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
     Host *host = host_for(import, key, err);
     if (!host || import->is_check) return host != NULL;
     if (!make_payload(import, host, key)) return true;
-    snprintf(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
+    format_into(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
     Slice words[] = {
         slice_of("RESTORE"), key->name,
         slice_of(digits),    {(const char *)import->payload.bytes, (uint32_t)import->payload.size},
