@@ -2,6 +2,8 @@
  */
 #include "sim/base/hash.h"
 
+#include "sim/base/endian.h"
+
 static uint64_t fold(uint64_t value)
 {
     value ^= value >> 32;
@@ -15,19 +17,11 @@ uint64_t hash_u64(uint64_t hash, uint64_t value)
     return fold((hash ^ value) * UINT64_C(0x9FB21C651E98DF25)) + UINT64_C(0x632BE59BD9B4E019);
 }
 
-/* Written out, compilers make it one load. */
-static uint64_t little_endian(const unsigned char *at)
-{
-    return (uint64_t)at[0] | (uint64_t)at[1] << 8 | (uint64_t)at[2] << 16 | (uint64_t)at[3] << 24 |
-           (uint64_t)at[4] << 32 | (uint64_t)at[5] << 40 | (uint64_t)at[6] << 48 |
-           (uint64_t)at[7] << 56;
-}
-
 uint64_t hash_bytes(uint64_t hash, const void *bytes, size_t size)
 {
     const unsigned char *at = bytes;
     size_t left = size;
-    for (; left >= 8; left -= 8, at += 8) hash = hash_u64(hash, little_endian(at));
+    for (; left >= 8; left -= 8, at += 8) hash = hash_u64(hash, endian_read_little(at));
     uint64_t tail = 0;
     for (size_t i = left; i > 0; i--) tail = tail << 8 | at[i - 1];
     return hash_u64(hash_u64(hash, tail), size);
