@@ -173,7 +173,7 @@ static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Slices *
     uint64_t end = count < size ? scan->position + POSITION_COUNT * count / size : POSITION_COUNT;
     for (const Key *key = keyspace_first_of_slot(keys, (uint16_t)scan->slot); key;
          key = key->slot_next) {
-        uint64_t position = hash_u64(scan->seed, key->hash) % POSITION_COUNT;
+        uint64_t position = hash_u64(scan->seed, key_hash(key)) % POSITION_COUNT;
         if (position < scan->position || position >= end) continue;
         sampled++;
         if (is_wanted(request, scan, key))

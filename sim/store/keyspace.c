@@ -16,7 +16,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define TABLE_MIN 16 /* places; a power of two */
+#define TABLE_MIN       16 /* places; a power of two */
+#define PREFETCH_PLACES 12
 
 typedef struct Watch {
     Blob name;
@@ -99,11 +100,16 @@ void keyspace_free_value(Keyspace *keyspace, Value *value)
     value_free(keyspace->mem, value);
 }
 
+static size_t key_block_size(uint32_t name_size)
+{
+    size_t size = offsetof(Key, name) + name_size;
+    return size < sizeof(Key) ? sizeof(Key) : size;
+}
+
 static void free_key(Keyspace *keyspace, Key *key)
 {
     keyspace_free_value(keyspace, &key->value);
-    mem_free(keyspace->mem, key->name, key->size);
-    mem_free(keyspace->mem, key, sizeof(*key));
+    mem_free(keyspace->mem, key, key_block_size(key->size));
 }
 
 static void forget_changes(Keyspace *keyspace)
@@ -322,34 +328,58 @@ static uint64_t hash_of(Slice name)
     return hash_bytes(HASH_START, name.size ? name.chars : "", name.size);
 }
 
-static Key **place_of(const Keyspace *keyspace, uint64_t hash)
+uint64_t key_hash(const Key *key)
+{
+    return hash_of(name_of(key));
+}
+
+static Key **place_of(const Keyspace *keyspace, uint32_t hash)
 {
     return &keyspace->table[hash & (keyspace->places - 1)];
 }
 
-Key *keyspace_find(const Keyspace *keyspace, Slice name)
+static Key *find(const Keyspace *keyspace, Slice name, uint32_t hash)
 {
     if (keyspace->places == 0) return NULL;
-    uint64_t hash = hash_of(name);
     for (Key *key = *place_of(keyspace, hash); key; key = key->table_next) {
-        if (key->hash == hash && slice_equal(name_of(key), name)) return key;
+        if (key->table_hash == hash && slice_equal(name_of(key), name)) return key;
     }
     return NULL;
 }
 
+Key *keyspace_find(const Keyspace *keyspace, Slice name)
+{
+    return find(keyspace, name, (uint32_t)hash_of(name));
+}
+
+/* Behind all keys of the same or a higher slot. */
+static void insert_by_slot(Keyspace *keyspace, Key *key)
+{
+    Key **place = place_of(keyspace, key->table_hash);
+    while (*place && (*place)->slot >= key->slot) place = &(*place)->table_next;
+    key->table_next = *place;
+    *place = key;
+}
+
+/* Afterwards the keys of a place are in descending order of slots, and within a slot the newest is first, as it always
+ * is. Expiry and eviction depend on that order. The old table is walked because its keys can be fetched ahead. */
 static void grow_table(Keyspace *keyspace)
 {
-    uint32_t places = keyspace->places ? 2 * keyspace->places : TABLE_MIN;
-    mem_free(keyspace->mem, keyspace->table, keyspace->places * sizeof(Key *));
-    keyspace->table = mem_alloc(keyspace->mem, places * sizeof(Key *));
-    keyspace->places = places;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        for (Key *key = keyspace->slots->first[slot]; key; key = key->slot_next) {
-            Key **place = place_of(keyspace, key->hash);
-            key->table_next = *place;
-            *place = key;
+    Key **old = keyspace->table;
+    uint32_t old_places = keyspace->places;
+    keyspace->places = old_places ? 2 * old_places : TABLE_MIN;
+    keyspace->table = mem_alloc(keyspace->mem, keyspace->places * sizeof(Key *));
+    for (uint32_t i = 0; i < old_places; i++) {
+        const Key *far = old[(i + 2 * PREFETCH_PLACES) & (old_places - 1)];
+        const Key *near = old[(i + PREFETCH_PLACES) & (old_places - 1)];
+        if (far) __builtin_prefetch(&far->table_hash);
+        if (near && near->table_next) __builtin_prefetch(&near->table_next->table_hash);
+        for (Key *key = old[i], *next; key; key = next) {
+            next = key->table_next;
+            insert_by_slot(keyspace, key);
         }
     }
+    mem_free(keyspace->mem, old, old_places * sizeof(Key *));
 }
 
 static void need_slots(Keyspace *keyspace)
@@ -362,15 +392,15 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
 {
     need_slots(keyspace);
     need_slots(keyspace->shared->first);
-    SIM_ASSERT(!keyspace_find(keyspace, name));
+    uint32_t hash = (uint32_t)hash_of(name);
+    SIM_ASSERT(!find(keyspace, name, hash));
     if (keyspace->count >= keyspace->places) grow_table(keyspace);
-    Blob copy = blob_copy(keyspace->mem, name);
-    Key *key = mem_alloc(keyspace->mem, sizeof(*key));
-    *key = (Key){.name = copy.chars,
-                 .size = copy.size,
-                 .hash = hash_of(name),
-                 .slot = keyslot_of(name.size ? name.chars : "", name.size)};
-    Key **place = place_of(keyspace, key->hash);
+    Key *key = mem_alloc(keyspace->mem, key_block_size(name.size));
+    key->table_hash = hash;
+    key->size = name.size;
+    key->slot = keyslot_of(name.size ? name.chars : "", name.size);
+    if (name.size > 0) memcpy(key->name, name.chars, name.size);
+    Key **place = place_of(keyspace, hash);
     key->table_next = *place;
     *place = key;
 
@@ -392,7 +422,7 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     keyspace->shared->memory -= key->memory;
     keyspace->shared->used_slots -= !key->slot_prev && !key->slot_next;
     untrack_fields(keyspace, key);
-    Key **place = place_of(keyspace, key->hash);
+    Key **place = place_of(keyspace, key->table_hash);
     while (*place != key) place = &(*place)->table_next;
     *place = key->table_next;
 

@@ -23,10 +23,8 @@
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
 
+/* One block with its name. What a search compares lies at the end, next to the name. */
 typedef struct Key {
-    char *name; /* its own block */
-    uint32_t size;
-    uint16_t slot;
     Value value;
     uint64_t expire_ms;  /* 0: never */
     uint64_t touched_ms; /* last access, for OBJECT IDLETIME */
@@ -34,11 +32,16 @@ typedef struct Key {
     uint32_t used_min;   /* eviction.h: minute of the last use that was counted; 0 never */
     uint32_t
         expiring_rank; /* 1 + its index among the hashes with fields that expire; 0: it is none */
-    uint8_t frequency;
-    uint64_t hash;
     struct Key *slot_prev, *slot_next; /* keys of one slot, oldest first */
     struct Key *table_next;            /* keys of one place of the table */
+    uint32_t table_hash;               /* the low half of key_hash */
+    uint32_t size;                     /* of the name */
+    uint16_t slot;
+    uint8_t frequency;
+    char name[];
 } Key;
+
+uint64_t key_hash(const Key *key); /* of its name */
 
 typedef struct Keyspace Keyspace; /* opaque; sim/store/keyspace.c */
 

@@ -17,7 +17,7 @@ static void mark_database(const Keyspace *keys, Mem *mem, KeyMarks *out)
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
         uint64_t expire_s = key->expire_ms / 1000;
         if (expire_s == 0 || expire_s > UINT32_MAX) expire_s = UINT32_MAX;
-        array_push(mem, out, ((KeyMark){key->hash ^ salt, (uint32_t)expire_s, key->slot}));
+        array_push(mem, out, ((KeyMark){key_hash(key) ^ salt, (uint32_t)expire_s, key->slot}));
     }
 }
 
