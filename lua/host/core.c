@@ -141,15 +141,19 @@ static int l_nearest(lua_State *L)
     return 1;
 }
 
-/* core.sleep(ns), core.pause(ns): until then; pause also ends when something happens */
-SimTime host_wake_time(lua_State *L)
+SimTime host_time_after(lua_State *L, SimSpan span)
 {
     SimTime now = sim_now(host_of(L)->sim);
-    SimSpan span = host_check_span(L, 1);
     if (span > NODE_RUN_MAX - now) host_error(L, "the run would exceed 48 days of virtual time");
     return now + span;
 }
 
+SimTime host_wake_time(lua_State *L)
+{
+    return host_time_after(L, host_check_span(L, 1));
+}
+
+/* core.sleep(ns), core.pause(ns): until then; pause also ends when something happens */
 static int l_sleep(lua_State *L)
 {
     return host_wait(L, WAIT_TIME, host_wake_time(L), 0);

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/base/bitset.h"
+#include "sim/base/runs.h"
 
 #include <string.h>
 
@@ -44,6 +45,7 @@ static int l_served(lua_State *L)
 {
     Script *script = host_of(L);
     if (!script->served) script->served = mem_alloc(NULL, SERVICES * sizeof(*script->served));
+    script->outage = (Outage){0};
     lua_pushinteger(L, read_service(L, false)->slots);
     return 1;
 }
@@ -54,20 +56,34 @@ static bool is_served(const Service *service, uint32_t slot)
     return owner != HOST_NONE && !bitset_has(service->refusing, owner);
 }
 
+static void count_missing(const Service *before, const Service *now, Outage *outage)
+{
+    outage->missing = outage->vacant = 0;
+    for (uint32_t first = 0, end; first < SLOT_COUNT; first = end) {
+        end = runs_end(now->owner, runs_end(before->owner, SLOT_COUNT, first), first);
+        if (!is_served(before, first) || is_served(now, first)) continue;
+        outage->missing += end - first;
+        if (now->owner[first] == HOST_NONE) outage->vacant += end - first;
+    }
+    outage->has_settled = now->has_settled;
+}
+
 /* core.missing([hosts]) -> how many slots were served and are not; how many of these have no owner; whether all know
- * who has died */
+ * who has died. The hosts are those that core.served was given. */
 static int l_missing(lua_State *L)
 {
-    const Service *before = host_of(L)->served, *now = read_service(L, true);
-    uint32_t missing = 0, vacant = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (!is_served(before, slot) || is_served(now, slot)) continue;
-        missing++;
-        vacant += now->owner[slot] == HOST_NONE;
+    Script *script = host_of(L);
+    Outage *outage = &script->outage;
+    if (!sim_is_unchanged(script->sim, REVISION_BELIEFS, outage->beliefs)) {
+        if (lua_isnoneornil(L, 1) && sim_is_unchanged(script->sim, REVISION_OWN, outage->own))
+            outage->has_settled = sim_has_settled(script->sim, NULL);
+        else count_missing(script->served, read_service(L, true), outage);
+        outage->own = sim_revision(script->sim, REVISION_OWN);
+        outage->beliefs = sim_revision(script->sim, REVISION_BELIEFS);
     }
-    lua_pushinteger(L, missing);
-    lua_pushinteger(L, vacant);
-    lua_pushboolean(L, now->has_settled);
+    lua_pushinteger(L, outage->missing);
+    lua_pushinteger(L, outage->vacant);
+    lua_pushboolean(L, outage->has_settled);
     return 3;
 }
 

@@ -491,22 +491,6 @@ static int l_bus_bytes(lua_State *L)
     return 1;
 }
 
-/* core.self(host) -> table, or nil when it does not run */
-static int l_self(lua_State *L)
-{
-    Sim *sim = host_of(L)->sim;
-    const HostState *self = sim_self(sim, host_check_host(L, 1));
-    if (!self) return 0;
-    lua_createtable(L, 0, 10);
-    host_set_text(L, "state", state_word(self->state));
-    host_set_integer(L, "size", self->size);
-    host_set_integer(L, "current_epoch", self->current_epoch);
-    host_set_integer(L, "last_vote_epoch", self->last_vote_epoch);
-    host_set_integer(L, "offset", self->repl_offset);
-    host_set_text(L, "link", repl_word(self->repl));
-    return 1;
-}
-
 static uint16_t check_slot(lua_State *L, int arg)
 {
     lua_Integer slot = luaL_checkinteger(L, arg);
@@ -515,7 +499,8 @@ static uint16_t check_slot(lua_State *L, int arg)
     return (uint16_t)slot;
 }
 
-/* core.owner(slot [, hosts]) -> host or nil, of all or of the cluster of these hosts;
+/* core.owner(slot), core.owner_among(slot, hosts) -> host or nil, of all or of the cluster of these hosts. They have two
+ * names because the second also reads whom the nodes know (lua/api/base/readers.lua).
  * core.owner_seen(host, slot) -> host or nil */
 static int l_owner(lua_State *L)
 {
@@ -548,19 +533,6 @@ static int l_ready(lua_State *L)
 {
     lua_pushboolean(L, sim_is_ready(host_of(L)->sim, host_check_host(L, 1)));
     return 1;
-}
-
-/* core.converged([hosts]) -> true, or false and what is not so; all, or the cluster of these hosts */
-static int l_converged(lua_State *L)
-{
-    Text *why = host_scratch(L);
-    uint64_t hosts[BITSET_WORDS_HOSTS];
-    bool is_one = host_check_cluster(L, 1, hosts);
-    uint64_t count = sim_host_count(host_of(L)->sim);
-    host_charge_query(L, count * count / 8, STEPS_MAX / 4 / HOSTS_MAX);
-    lua_pushboolean(L, sim_converged_among(host_of(L)->sim, is_one ? hosts : NULL, why));
-    lua_pushstring(L, text_chars(why));
-    return 2;
 }
 
 /* core.text("nodes" | "info" | "conf", host) */
@@ -642,13 +614,12 @@ const luaL_Reg core_node_functions[] = {
     {"belief", l_belief},
     {"connected", l_connected},
     {"bus_bytes", l_bus_bytes},
-    {"self", l_self},
     {"real_place", l_real_place},
     {"owner", l_owner},
+    {"owner_among", l_owner},
     {"owner_seen", l_owner_seen},
     {"known", l_known},
     {"ready", l_ready},
-    {"converged", l_converged},
     {"text", l_text},
     {"log", l_log},
     {"first_cluster", l_first_cluster},

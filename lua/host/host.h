@@ -2,6 +2,8 @@
  *
  *   script.c          the life of a Script, and its errors
  *   tasks.c           its tasks, and the loop that alternates with the simulator
+ *   poll.c            the pause of wait_until; bytecode.c finds functions that assign nothing
+ *   pool.c            small blocks of Lua's memory
  *   sandbox.c         the part of Lua that a script can use
  *   api.c             loads the modules of lua/api, which are written on the table `core`
  *   command_to_lua.c  the Lua line of a command
@@ -20,7 +22,7 @@
  *   core_twin.c       CLUSTER NODES texts      core_drill.c    the cost of a failure
  *   core_invariant.c  invariants               core_nemesis.c  random faults
  *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
- *   core_explain.c    the diagnosis
+ *   core_explain.c    the diagnosis            core_state.c    single values of the nodes' state
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -28,6 +30,8 @@
 #ifndef HOST_HOST_H
 #define HOST_HOST_H
 
+#include "lua/host/poll.h"
+#include "lua/host/pool.h"
 #include "lua/host/script.h"
 #include "sim/analysis/check/check.h"
 #include "sim/analysis/check/ledger.h"
@@ -35,6 +39,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
+#include "sim/world/agreement.h"
 #include "sim/world/service.h"
 
 #include <lauxlib.h>
@@ -78,6 +83,7 @@ typedef struct Task {
     int line;            /* of the script, where it was made: the place of errors that have none */
     bool by_hand;        /* a line given by hand made it: it outlives the script */
     uint32_t operations; /* of redis-cli or another operator, that it is in the middle of */
+    Poll poll;
 } Task;
 
 /* What lua/api does when a script is over, by the setting that asks for it. */
@@ -109,6 +115,12 @@ typedef struct LineVisit { /* the main task has reached a line; 0: its end */
     int line;
 } LineVisit;
 
+typedef struct Outage {    /* core_drill.c: what core.missing found last */
+    uint64_t own, beliefs; /* the revisions at which it held; 0: none */
+    uint32_t missing, vacant;
+    bool has_settled;
+} Outage;
+
 struct Script {
     lua_State *L;
     Sim *sim;
@@ -123,9 +135,13 @@ struct Script {
     char profile[PROFILE_NAME_SIZE]; /* that `profile {}` means: the one chosen last */
     uint64_t settings_used;          /* bit i: options.settings[i] was asked for */
     size_t memory;
+    Pool pool;
     bool is_inside; /* Lua runs the script: its limits hold */
     uint64_t steps;
     uint64_t orders;
+    uint64_t lua_revision; /* advances whenever Lua code may have changed something (poll.h) */
+    int readers;           /* reference: the table of lua/api/base/readers.lua */
+    Agreement agreement;
     ARRAY_OF(Task) tasks;
     ARRAY_OF(LineVisit) visits;
     SimTime failed_at;
@@ -154,6 +170,7 @@ struct Script {
     ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
     ARRAY_OF(ScriptWarning) warnings;
     Service *served; /* SERVICES: before the fault, and now; NULL: none was played */
+    Outage outage;
     Error error;
     Text source;                  /* as it was compiled */
     ARRAY_OF(Metrics *) measures; /* of each cluster that was measured */
@@ -186,6 +203,10 @@ void host_charge(lua_State *L, uint64_t steps);
 void host_charge_query(lua_State *L, uint64_t steps, uint64_t most);
 /* From now on the instructions of L count as steps. */
 void host_count_steps(lua_State *L);
+/* The same, and poll_observe_call sees its calls. */
+void host_observe_calls(lua_State *L);
+/* host_wait without the yield, which must follow. */
+void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* Lets the running task wait; to be returned from a C function. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* An empty text that may be left behind by a Lua error. */
@@ -241,13 +262,15 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
     core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
-    core_try_functions[], core_explain_functions[], reply_functions[];
+    core_try_functions[], core_explain_functions[], core_state_functions[], core_poll_functions[],
+    reply_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */
 
 int sandbox_count_places(const char *format, size_t size); /* %s, %d, ... in a format */
 SimTime host_wake_time(lua_State *L);                      /* now and argument 1, a span */
+SimTime host_time_after(lua_State *L, SimSpan span);
 /* Set a field of the table on top of the stack. */
 void host_set_integer(lua_State *L, const char *name, uint64_t value);
 void host_set_text(lua_State *L, const char *name, const char *text);

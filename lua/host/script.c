@@ -21,7 +21,7 @@ static void *allocate(void *state, void *block, size_t old_size, size_t new_size
     size_t old = block ? old_size : 0;
     if (new_size == 0) {
         script->memory -= old;
-        mem_free(NULL, block, old);
+        pool_free(&script->pool, block, old);
         return NULL;
     }
     if (script->is_inside && new_size > old && script->memory - old + new_size > MEMORY_MAX) {
@@ -30,7 +30,7 @@ static void *allocate(void *state, void *block, size_t old_size, size_t new_size
     }
     if (new_size > 1024) script->steps += new_size / BYTES_A_STEP;
     script->memory = script->memory - old + new_size;
-    return mem_resize(NULL, block, old, new_size);
+    return pool_resize(&script->pool, block, old, new_size);
 }
 
 /* --- mistakes --- */
@@ -340,6 +340,7 @@ void script_destroy(Script *script)
 {
     if (!script) return;
     lua_close(script->L);
+    pool_deinit(&script->pool);
     sim_destroy(script->sim);
     text_deinit(&script->scratch);
     text_deinit(&script->source);

@@ -12,7 +12,10 @@
  * pcall cannot hide it. */
 static void count_steps(lua_State *L, lua_Debug *where)
 {
-    (void)where;
+    if (where->event != LUA_HOOKCOUNT) {
+        poll_observe_call(L, where);
+        return;
+    }
     host_charge(L, STEPS_EACH);
     if (lua_gethookcount(L) != STEPS_EACH) host_count_steps(L); /* that was an earlier call */
 }
@@ -20,6 +23,11 @@ static void count_steps(lua_State *L, lua_Debug *where)
 void host_count_steps(lua_State *L)
 {
     lua_sethook(L, count_steps, LUA_MASKCOUNT, STEPS_EACH);
+}
+
+void host_observe_calls(lua_State *L)
+{
+    lua_sethook(L, count_steps, LUA_MASKCOUNT | LUA_MASKCALL, STEPS_EACH);
 }
 
 void host_charge(lua_State *L, uint64_t steps)
@@ -37,11 +45,11 @@ void host_charge_query(lua_State *L, uint64_t steps, uint64_t most)
     host_charge(L, steps < most ? steps : most);
 }
 
-int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
+void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
 {
     Script *script = host_of(L);
     if (!lua_isyieldable(L))
-        return host_error(L, "cannot wait inside a callback of a library function or a metamethod");
+        host_error(L, "cannot wait inside a callback of a library function or a metamethod");
     Task *task = &script->tasks.items[script->current];
     task->wait = wait;
     task->time = time;
@@ -50,10 +58,15 @@ int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
     SimTime second = sim_now(script->sim) / SIM_SEC;
     if (task->second != second) task->second = second, task->waits = 0;
     if (++task->waits > WAITS_MOST)
-        return host_error(
+        host_error(
             L, "more than %u waits in one second of virtual time; wait longer, as in wait \"1ms\"",
             WAITS_MOST);
     host_visit_line(L, trace_count(sim_trace(script->sim)));
+}
+
+int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
+{
+    host_begin_wait(L, wait, time, call);
     return lua_yield(L, 0);
 }
 
@@ -114,6 +127,7 @@ int script_line_at(const Script *script, uint64_t seq, SimTime time)
 static void end_task(Script *script, uint32_t index)
 {
     luaL_unref(script->L, LUA_REGISTRYINDEX, script->tasks.items[index].reference);
+    poll_forget(script, &script->tasks.items[index].poll);
     array_remove(&script->tasks, index);
 }
 
@@ -224,7 +238,9 @@ static void resume(Script *script, uint32_t index)
     script->steps = 0;
     script->is_inside = true;
     script->by_hand = task->by_hand;
+    poll_begin_turn(task);
     int status = lua_resume(thread, NULL, arguments, &results);
+    poll_end_turn(script, &script->tasks.items[index]);
     script->is_inside = script->by_hand = false;
     if (status == LUA_YIELD) {
         lua_pop(thread, results);
@@ -323,7 +339,8 @@ static void run_due(Script *script, bool noticed)
                       turns >= TURNS_MAX ? "task switches" : "million steps");
             return;
         }
-        resume(script, index);
+        if (poll_skip_turn(script, &script->tasks.items[index])) script->steps = 0;
+        else resume(script, index);
         steps += script->steps + script->tasks.count / 4; /* and the search for the task */
         if (!script->failed) call_handlers(script);
     }
@@ -395,6 +412,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
 {
     bool noticed = false;
     if (until > NODE_RUN_MAX) until = NODE_RUN_MAX;
+    script->lua_revision++; /* the caller may have run a line of the user */
     while (!script->failed) {
         bool notices;
         run_due(script, noticed);

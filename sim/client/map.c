@@ -1,6 +1,7 @@
 /* map.c -- where a workload believes the slots to be: CLUSTER SLOTS, MOVED and ASK (protocol.md
  * §12.1). */
 #include "sim/base/assert.h"
+#include "sim/base/runs.h"
 #include "sim/client/workload_inside.h"
 
 #include <string.h>
@@ -295,6 +296,13 @@ static uint16_t read_shard(Workload *workload, uint16_t from, const RespValues *
     return (uint16_t)(workload->shards.count - 1);
 }
 
+static void set_range(Workload *workload, uint32_t first, uint32_t last, uint16_t node,
+                      uint16_t shard)
+{
+    runs_fill(workload->map, first, last + 1, node);
+    runs_fill(workload->shard, first, last + 1, shard);
+}
+
 /* One range: [first, last, primary, replicas...]. */
 static void read_range(Workload *workload, uint16_t from, const RespValues *values, uint32_t at)
 {
@@ -305,9 +313,22 @@ static void read_range(Workload *workload, uint16_t from, const RespValues *valu
     if (owner == NODE_UNKNOWN || first->integer < 0 || last->integer >= SLOT_COUNT) return;
     uint16_t shard = read_shard(workload, from, values, at);
     workload->nodes.items[owner].is_primary = true;
-    for (int64_t slot = first->integer; slot <= last->integer; slot++) {
-        workload->map[slot] = owner;
-        workload->shard[slot] = shard;
+    if (first->integer <= last->integer)
+        set_range(workload, (uint32_t)first->integer, (uint32_t)last->integer, owner, shard);
+}
+
+/* The slots from `first` to before `end` have one owner. Lists the ranges of them that had another one. */
+static void list_changes(Workload *workload, const uint16_t *before, uint32_t first, uint32_t end)
+{
+    uint16_t owner = workload->map[first];
+    while (first < end) {
+        uint32_t next = runs_end(before, end, first);
+        if (before[first] != owner) {
+            while (next < end && before[next] != owner) next = runs_end(before, end, next);
+            array_push(workload->mem, &workload->effects.changes,
+                       ((MapChange){(uint16_t)first, (uint16_t)(next - 1), owner}));
+        }
+        first = next;
     }
 }
 
@@ -318,16 +339,9 @@ static void tell_changes(Workload *workload, uint16_t from, const uint16_t *befo
     WorkloadEffect effect = {.kind = WORKLOAD_LEARNED, .node = from, .whole = true};
     effect.changes = effects->changes.count;
     bool is_same = memcmp(workload->map, before, SLOT_COUNT * sizeof(*before)) == 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT && !is_same; slot++) {
-        uint16_t owner = workload->map[slot];
-        if (owner == before[slot]) continue;
-        uint32_t last = slot;
-        while (last + 1 < SLOT_COUNT && workload->map[last + 1] == owner &&
-               before[last + 1] != owner)
-            last++;
-        array_push(workload->mem, &effects->changes,
-                   ((MapChange){(uint16_t)slot, (uint16_t)last, owner}));
-        slot = last;
+    for (uint32_t first = 0, end; first < SLOT_COUNT && !is_same; first = end) {
+        end = runs_end(workload->map, SLOT_COUNT, first);
+        list_changes(workload, before, first, end);
     }
     effect.change_count = effects->changes.count - effect.changes;
     array_push(workload->mem, &effects->items, effect);
@@ -339,10 +353,7 @@ static void learn_range(Workload *workload, uint16_t from, MapChange change)
     WorkloadEffects *effects = &workload->effects;
     WorkloadEffect effect = {.kind = WORKLOAD_LEARNED, .node = from, .change_count = 1};
     if (workload->map[change.first] == change.node) return;
-    for (uint32_t slot = change.first; slot <= change.last; slot++) {
-        workload->map[slot] = change.node;
-        workload->shard[slot] = NO_SHARD;
-    }
+    set_range(workload, change.first, change.last, change.node, NO_SHARD);
     workload->nodes.items[change.node].is_primary = true;
     effect.changes = effects->changes.count;
     array_push(workload->mem, &effects->changes, change);
@@ -371,10 +382,7 @@ void workload_read_map(Workload *workload, uint16_t from, const RespValues *valu
     if (root->kind == RESP_ARRAY && root->count > 0) {
         workload->counts.refreshes++;
         memcpy(before, workload->map, sizeof(before));
-        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-            workload->map[slot] = NODE_UNKNOWN;
-            workload->shard[slot] = NO_SHARD;
-        }
+        set_range(workload, 0, SLOT_COUNT - 1, NODE_UNKNOWN, NO_SHARD);
         for (uint32_t i = 0; i < workload->nodes.count; i++)
             workload->nodes.items[i].is_primary = false;
         array_clear(&workload->shards);

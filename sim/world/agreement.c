@@ -1,5 +1,7 @@
 /* agreement.c -- what several processes hold together: who serves a slot, and whether all agree. Nothing
  * here changes the run. */
+#include "sim/world/agreement.h"
+
 #include "sim/base/bitset.h"
 #include "sim/cluster/peers.h"
 #include "sim/world/world.h"
@@ -153,6 +155,52 @@ bool sim_converged_among(const Sim *sim, const uint64_t *hosts, Text *why)
 bool sim_converged(const Sim *sim, Text *why)
 {
     return sim_converged_among(sim, NULL, why);
+}
+
+/* Does this host have no objection? The search among the others begins at *other, and leaves it at a disagreement. */
+static bool agrees_from(const Sim *sim, const Host *host, const uint64_t *hosts, uint32_t *other)
+{
+    uint32_t count = sim->hosts.count;
+    if (host->booting) return false;
+    if (!is_in_cluster(host)) return true;
+    if (host->node->state != STATE_OK) return false;
+    for (uint32_t i = 0; i < count; i++, *other = *other + 1 < count ? *other + 1 : 0) {
+        const Host *peer = &sim->hosts.items[*other];
+        if (is_asked(hosts, *other) && is_in_cluster(peer) && !agrees_about(host, peer, NULL))
+            return false;
+    }
+    return true;
+}
+
+/* The conditions of sim_converged_among, in an order that begins with the one that failed last. */
+static bool search_from_last(const Sim *sim, const uint64_t *hosts, Agreement *last)
+{
+    const Host *previous = NULL;
+    uint32_t count = sim->hosts.count;
+    for (uint32_t i = 0; i < count; i++, last->host = last->host + 1 < count ? last->host + 1 : 0) {
+        const Host *host = &sim->hosts.items[last->host];
+        if (!is_asked(hosts, last->host)) continue;
+        if (!agrees_from(sim, host, hosts, &last->other)) return false;
+        if (!is_in_cluster(host)) continue;
+        if (previous && !same_owners(host, previous, NULL)) {
+            last->host =
+                (uint32_t)(previous - sim->hosts.items); /* the pair comes first next time */
+            return false;
+        }
+        previous = host;
+    }
+    return previous != NULL;
+}
+
+bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last)
+{
+    if (sim->long_way) return sim_converged_among(sim, hosts, NULL);
+    if (hosts) return search_from_last(sim, hosts, last);
+    if (!sim_is_unchanged(sim, REVISION_BELIEFS, last->revision)) {
+        last->is_converged = search_from_last(sim, NULL, last);
+        last->revision = sim_revision(sim, REVISION_BELIEFS);
+    }
+    return last->is_converged;
 }
 
 bool sim_is_ready(const Sim *sim, HostId number)

@@ -2,6 +2,7 @@
 #include "sim/world/service.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/runs.h"
 #include "sim/cluster/peers.h"
 #include "sim/world/world.h"
 
@@ -14,20 +15,31 @@ static bool is_member(const Sim *sim, const uint64_t *hosts, uint32_t number)
            host->config.cluster_enabled;
 }
 
-/* Its slots, but for those that another process owns with a higher epoch. */
+static uint64_t epoch_of(const Sim *sim, HostId number)
+{
+    const Node *node = sim->hosts.items[number].node;
+    return node->peers[node->self].epoch;
+}
+
+/* The slots from `first` to before `end`, but for those that another process owns with a higher epoch. */
+static void add_range(const Sim *sim, HostId number, uint32_t first, uint32_t end, Service *service)
+{
+    for (uint32_t next; first < end; first = next) {
+        HostId rival = service->owner[first];
+        next = runs_end(service->owner, end, first);
+        if (rival == HOST_NONE || epoch_of(sim, rival) < epoch_of(sim, number))
+            runs_fill(service->owner, first, next, number);
+    }
+}
+
 static void add_owner(const Sim *sim, HostId number, Service *service)
 {
     const Node *node = sim->hosts.items[number].node;
-    const Peer *self = &node->peers[node->self];
-    const uint64_t *slots = bitpool_words(sim->slots, self->slots);
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        HostId other = service->owner[slot];
-        if (other != HOST_NONE) {
-            const Node *rival = sim->hosts.items[other].node;
-            if (rival->peers[rival->self].epoch >= self->epoch) continue;
-        }
-        service->owner[slot] = number;
+    const uint64_t *slots = bitpool_words(sim->slots, node->peers[node->self].slots);
+    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
+        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
+        add_range(sim, number, first, end, service);
+        first = bitset_next(slots, SLOT_COUNT, end);
     }
     if (node->state != STATE_OK) bitset_add(service->refusing, number);
 }
@@ -57,41 +69,64 @@ static void add_moved_keys(const Sim *sim, HostId number, Service *service)
     }
 }
 
-/* Does this process hold everybody for failing who does not run? */
-static bool knows_the_dead(const Sim *sim, const uint64_t *hosts, const Node *node)
+static bool is_serving(const Sim *sim, const uint64_t *hosts, uint32_t number)
+{
+    const Host *host = &sim->hosts.items[number];
+    return is_member(sim, hosts, number) && host->status == PROCESS_RUNNING && !host->loading;
+}
+
+/* Has every serving process that knows this node flagged it as FAIL? */
+static bool is_failed_everywhere(const Sim *sim, const uint64_t *hosts, NodeId identity)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
-        const Host *other = &sim->hosts.items[i];
-        if (!is_member(sim, hosts, i) || other->status == PROCESS_RUNNING) continue;
-        if (other->identity == NODE_NONE || !peer_known(node, other->identity)) continue;
-        if (!(node->peers[other->identity].flags & FLAG_FAIL)) return false;
+        const Node *node = sim->hosts.items[i].node;
+        if (!is_serving(sim, hosts, i) || !peer_known(node, identity)) continue;
+        if (!(node->peers[identity].flags & FLAG_FAIL)) return false;
     }
     return true;
 }
 
-void sim_service(const Sim *sim, const uint64_t *hosts, Service *service)
+bool sim_has_settled(const Sim *sim, const uint64_t *hosts)
 {
-    memset(service, 0, sizeof(*service));
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        service->owner[slot] = service->target[slot] = HOST_NONE;
-    service->has_settled = true;
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *host = &sim->hosts.items[i];
         if (!is_member(sim, hosts, i)) continue;
-        if (host->booting || host->loading) service->has_settled = false;
-        if (host->status != PROCESS_RUNNING || host->loading) continue;
-        if (node_is_primary(host->node)) add_owner(sim, (HostId)i, service);
-        if (!knows_the_dead(sim, hosts, host->node)) service->has_settled = false;
+        if (host->booting || host->loading) return false;
+        if (host->status == PROCESS_RUNNING || host->identity == NODE_NONE) continue;
+        if (!is_failed_everywhere(sim, hosts, host->identity)) return false;
     }
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        HostId owner = service->owner[slot];
-        if (owner == HOST_NONE) continue;
-        service->keys[slot] = keyspace_slot_counts(sim->hosts.items[owner].keys)[slot];
-        service->slots += !bitset_has(service->refusing, owner);
+    return true;
+}
+
+static void count_slots_and_keys(const Sim *sim, Service *service)
+{
+    for (uint32_t first = 0, end; first < SLOT_COUNT; first = end) {
+        HostId owner = service->owner[first];
+        end = runs_end(service->owner, SLOT_COUNT, first);
+        size_t size = (end - first) * sizeof(*service->keys);
+        if (owner == HOST_NONE) {
+            memset(service->keys + first, 0, size);
+            continue;
+        }
+        memcpy(service->keys + first, keyspace_slot_counts(sim->hosts.items[owner].keys) + first,
+               size);
+        if (!bitset_has(service->refusing, owner)) service->slots += end - first;
     }
+}
+
+void sim_service(const Sim *sim, const uint64_t *hosts, Service *service)
+{
+    runs_fill(service->owner, 0, SLOT_COUNT, HOST_NONE);
+    runs_fill(service->target, 0, SLOT_COUNT, HOST_NONE);
+    memset(service->refusing, 0, sizeof(service->refusing));
+    service->slots = 0;
+    service->has_settled = sim_has_settled(sim, hosts);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
-        const Host *host = &sim->hosts.items[i];
-        if (is_member(sim, hosts, i) && host->status == PROCESS_RUNNING && !host->loading)
-            add_moved_keys(sim, (HostId)i, service);
+        if (is_serving(sim, hosts, i) && node_is_primary(sim->hosts.items[i].node))
+            add_owner(sim, (HostId)i, service);
+    }
+    count_slots_and_keys(sim, service);
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        if (is_serving(sim, hosts, i)) add_moved_keys(sim, (HostId)i, service);
     }
 }

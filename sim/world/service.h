@@ -16,5 +16,6 @@ typedef struct Service {
 
 /* Of one cluster of several: `hosts` has its hosts, a bit each (NULL: all). */
 void sim_service(const Sim *sim, const uint64_t *hosts, Service *service);
+bool sim_has_settled(const Sim *sim, const uint64_t *hosts); /* Service.has_settled alone */
 
 #endif

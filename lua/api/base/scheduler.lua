@@ -3,9 +3,9 @@ local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, tables = require "base.object", require "base.tables"
 local fail = errors.fail
+require "base.readers"
 
 local scheduler = {}
-local POLL_INTERVAL = 10 * 1000000 -- of wait_until, between events
 local DEFAULT_TIMEOUT = 3600 * 1000000000
 
 ---@param time DurationLike
@@ -21,13 +21,12 @@ function scheduler.wait_until(condition, limit)
   end
   local start = core.now()
   local last = start + (limit == nil and DEFAULT_TIMEOUT or duration.to_ns(limit, "wait_until: the timeout"))
+  local verdicts = {} -- filled by lua/host/poll.c, which skips calls of the condition. This loop must have no other effect.
   while not condition() do
-    local time = core.now()
-    if time >= last then
+    if core.poll(last, verdicts) then
       if limit == nil then fail("wait_until: the condition is still false after 1 h; pass a timeout, as in wait_until(f, \"30s\")") end
       return nil
     end
-    core.pause(last - time < POLL_INTERVAL and last - time or POLL_INTERVAL)
   end
   return duration.from_ns(core.now() - start)
 end

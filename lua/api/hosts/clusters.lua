@@ -9,14 +9,7 @@ local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.f
 local clusters = {}
 
 registry.Cluster.__len = function(self) return #registry.members[self].nodes end
-registry.Cluster.__index = function(self, key)
-  local method = cluster_methods[key]
-  if method ~= nil then return method end
-  local own = registry.members[self]
-  if key == 0 then fail("the cluster has no [0]: its first node is c[1]") end
-  if type(key) == "number" then return own.nodes[key] end
-  if own.names[key] then return own.names[key] end
-  if key == "nodes" then return { table.unpack(own.nodes) } end
+local function fail_unknown_field(own, key)
   for host = 0, registry.host_count - 1 do -- a node from node {}, which may have joined by MEET
     if registry.by_host[host].name == key and registry.node_hosts[registry.by_host[host]] then
       fail("the cluster has no %s: that node is not a member; add it with c:add_node(find %s), or refer to it as find %s", shown(key), shown(key), shown(key))
@@ -25,6 +18,16 @@ registry.Cluster.__index = function(self, key)
   local names = tables.names_of(cluster_methods)
   for _, each in ipairs(own.nodes) do names[#names + 1] = each.name end
   fail("the cluster has no %s%s", shown(key), suggestions.hint("cluster", key, names))
+end
+registry.Cluster.__index = function(self, key)
+  local method = cluster_methods[key]
+  if method ~= nil then return method end
+  local own = registry.members[self]
+  if key == 0 then fail("the cluster has no [0]: its first node is c[1]") end
+  if type(key) == "number" then return own.nodes[key] end
+  if own.names[key] then return own.names[key] end
+  if key == "nodes" then return { table.unpack(own.nodes) } end
+  fail_unknown_field(own, key)
 end
 
 local cluster_options = { primaries = "number", replicas = "number", zones = "any", link = "table", zone_link = "table",
@@ -170,35 +173,35 @@ end
 ---@return Node?
 function cluster_methods.owner(self, slot)
   if type(slot) == "string" then fail("owner expects a slot number; for a key, use slot_of(%s)", shown(slot)) end
-  local owner = core.owner(check.integer(slot, 0, 16383, "owner: the slot"), registry.scope(self, "owner"))
+  local number, scope = check.integer(slot, 0, 16383, "owner: the slot"), registry.scope(self, "owner")
+  local owner = (scope and core.owner_among or core.owner)(number, scope)
   return owner and registry.by_host[owner]
 end
 
 ---@param self Cluster
 ---@return boolean
 function cluster_methods.converged(self)
-  return (core.converged(registry.scope(self, "converged")))
+  return core.converged(registry.scope(self, "converged"))
 end
 
 ---@param self Cluster
 ---@return string?
 function cluster_methods.disagreement(self)
-  local converged, why = core.converged(registry.scope(self, "disagreement"))
-  return not converged and why or nil
+  return core.disagreement(registry.scope(self, "disagreement"))
 end
 
 local function chosen(self, method, keep) return tables.filter(registry.nodes_of(self, method), keep) end
 ---@param self Cluster
 ---@return Node[]
-function cluster_methods.primaries(self) return chosen(self, "primaries", function(each) return each:slots() > 0 end) end
+function cluster_methods.primaries(self) return core.nodes_that(registry.nodes_of(self, "primaries"), registry.node_hosts, "own slots") end
 
 ---@param self Cluster
 ---@return Node[]
-function cluster_methods.replicas(self) return chosen(self, "replicas", function(each) return each:role() == "replica" end) end
+function cluster_methods.replicas(self) return core.nodes_that(registry.nodes_of(self, "replicas"), registry.node_hosts, "replicate") end
 
 ---@param self Cluster
 ---@return Node[]
-function cluster_methods.running(self) return chosen(self, "running", function(each) return each:status() == "running" end) end
+function cluster_methods.running(self) return core.nodes_that(registry.nodes_of(self, "running"), registry.node_hosts, "run") end
 
 ---@param self Cluster
 ---@param primary Node
@@ -247,14 +250,6 @@ end
 ---@param self Cluster
 ---@return integer ok
 ---@return integer fail
-function cluster_methods.states(self)
-  local ok, failed = 0, 0
-  for _, each in ipairs(registry.nodes_of(self, "states")) do
-    if each:status() == "running" then
-      if each:state() == "ok" then ok = ok + 1 else failed = failed + 1 end
-    end
-  end
-  return ok, failed
-end
+function cluster_methods.states(self) return core.states(registry.nodes_of(self, "states"), registry.node_hosts) end
 
 return clusters

@@ -25,14 +25,13 @@ registry.Cluster = object.class("cluster")
 registry.Node = object.class("node")
 local node_methods = registry.Node.methods
 registry.Node.__tostring = function(self) return registry.fields[self].name end
-registry.Node.__index = function(self, key)
-  local value = node_methods[key]
-  if value == nil then value = registry.fields[self][key] end
-  if value ~= nil then return value end
+local function fail_unknown_field(self, key)
   local names = tables.names_of(node_methods)
   for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
   fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
 end
+-- Functions that conditions of wait_until call should contain no assignment to a table or an upvalue (lua/host/poll.h).
+registry.Node.__index = function(self, key) return node_methods[key] or registry.fields[self][key] or fail_unknown_field(self, key) end
 
 ---@param value any
 ---@return boolean
@@ -84,9 +83,8 @@ end
 ---@param method string
 ---@return integer[]? hosts
 function registry.scope(self, method)
-  local hosts = {}
-  for i, each in ipairs(registry.nodes_of(self, method)) do hosts[i] = registry.node_hosts[each] end
-  return registry.cluster_count > 1 and hosts or nil
+  local nodes = registry.nodes_of(self, method)
+  return registry.cluster_count > 1 and tables.map(nodes, function(each) return registry.node_hosts[each] end) or nil
 end
 
 ---@param name string

@@ -2,7 +2,7 @@
 local core = require "core"
 local check, object = require "base.check", require "base.object"
 local registry = require "hosts.registry"
-local node_methods = registry.Node.methods
+local node_methods, node_hosts, self_host = registry.Node.methods, registry.node_hosts, registry.self_host
 
 ---@param self Node
 ---@return string
@@ -10,7 +10,7 @@ function node_methods.version(self) return core.version(registry.self_host(self,
 
 ---@param self Node
 ---@return "running"|"frozen"|"dead"|"absent"
-function node_methods.status(self) return core.status(registry.self_host(self, "status")) end
+function node_methods.status(self) return core.status(node_hosts[self] or self_host(self, "status")) end
 
 ---@param self Node
 ---@return string
@@ -48,58 +48,37 @@ function node_methods.sees(self, other)
   return belief and object.strict(belief, "the result of sees", { follows = true })
 end
 
-local function of_itself(self, method, name)
-  local own = core.self(registry.self_host(self, method))
-  return own and own[name]
-end
-local function of_own_peer(self, method)
-  local host = registry.self_host(self, method)
-  return core.belief(host, host)
-end
-
 ---@param self Node
 ---@return "ok"|"fail"|nil
-function node_methods.state(self) return of_itself(self, "state", "state") end
+function node_methods.state(self) return core.state(node_hosts[self] or self_host(self, "state")) end
 
 ---@param self Node
 ---@return integer?
-function node_methods.current_epoch(self) return of_itself(self, "current_epoch", "current_epoch") end
+function node_methods.current_epoch(self) return core.current_epoch(node_hosts[self] or self_host(self, "current_epoch")) end
 
 ---@param self Node
 ---@return integer?
-function node_methods.offset(self) return of_itself(self, "offset", "offset") end
+function node_methods.offset(self) return core.offset(node_hosts[self] or self_host(self, "offset")) end
 
 ---@param self Node
 ---@return "none"|"connect"|"connecting"|"sync"|"connected"|nil
-function node_methods.replication(self) return of_itself(self, "replication", "link") end
+function node_methods.replication(self) return core.replication(node_hosts[self] or self_host(self, "replication")) end
 
 ---@param self Node
 ---@return integer?
-function node_methods.epoch(self)
-  local own = of_own_peer(self, "epoch")
-  return own and own.epoch
-end
+function node_methods.epoch(self) return core.epoch(node_hosts[self] or self_host(self, "epoch")) end
 
 ---@param self Node
 ---@return "primary"|"replica"|nil
-function node_methods.role(self)
-  local own = of_own_peer(self, "role")
-  return own and (own.primary and "primary" or "replica")
-end
+function node_methods.role(self) return core.role(node_hosts[self] or self_host(self, "role")) end
 
 ---@param self Node
 ---@return Node?
-function node_methods.primary(self)
-  local own = of_own_peer(self, "primary")
-  return own and own.follows and registry.by_host[own.follows]
-end
+function node_methods.primary(self) return registry.by_host[core.primary(node_hosts[self] or self_host(self, "primary"))] end
 
 ---@param self Node
 ---@return integer
-function node_methods.slots(self)
-  local own = of_own_peer(self, "slots")
-  return own and own.primary and own.slots or 0
-end
+function node_methods.slots(self) return core.slots(node_hosts[self] or self_host(self, "slots")) end
 
 ---@param self Node
 ---@param slot integer

@@ -1,0 +1,23 @@
+/* pool.h -- the memory of a Lua state. Most of its blocks are small and short-lived; they come from free lists in one
+ * area of fixed size, and all others from the heap. */
+#ifndef HOST_POOL_H
+#define HOST_POOL_H
+
+#include <stddef.h>
+
+#define POOL_STEP      16 /* block sizes are multiples of it */
+#define POOL_BLOCK_MAX 512
+
+typedef struct Pool { /* all zero when empty */
+    char *area;
+    size_t used;
+    void *free[POOL_BLOCK_MAX / POOL_STEP +
+               1]; /* by size; a free block begins with the next one's address */
+} Pool;
+
+/* As realloc, for new_size > 0; it never fails. `block` may be NULL. */
+void *pool_resize(Pool *pool, void *block, size_t old_size, size_t new_size);
+void pool_free(Pool *pool, void *block, size_t size);
+void pool_deinit(Pool *pool); /* after all blocks were freed */
+
+#endif

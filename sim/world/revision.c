@@ -1,0 +1,62 @@
+/* revision.c -- see revision.h. It relies on the rule of sim/cluster/peers.h: every change is recorded. */
+#include "sim/world/revision.h"
+
+#include "sim/world/world.h"
+
+uint64_t sim_revision(const Sim *sim, RevisionScope scope)
+{
+    return sim->revisions.changes[scope] + 1;
+}
+
+bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision)
+{
+    return !sim->long_way && revision == sim_revision(sim, scope);
+}
+
+void revision_note_change(Sim *sim)
+{
+    sim->revisions.changes[REVISION_OWN]++;
+    sim->revisions.changes[REVISION_BELIEFS]++;
+}
+
+static void note_peer(Sim *sim, HostId host, NodeId peer)
+{
+    if (peer == sim->hosts.items[host].identity) revision_note_change(sim);
+    else sim->revisions.changes[REVISION_BELIEFS]++;
+}
+
+/* The record also reports the cluster size, which changes more often than the state. */
+static void note_state(Sim *sim, HostId host, ClusterState state)
+{
+    if (sim->revisions.states[host] == state + 1) return;
+    sim->revisions.states[host] = (uint8_t)(state + 1);
+    revision_note_change(sim);
+}
+
+void revision_note_record(Sim *sim, const TraceRecord *record)
+{
+    HostId host = record->host;
+    switch ((unsigned)record->type) {
+    case TRACE_PROCESS_STARTED:
+    case TRACE_PROCESS_EXITED:
+    case TRACE_IDENTIFIED:
+        sim->revisions.states[host] = 0;
+        revision_note_change(sim);
+        break;
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED:
+    case TRACE_SELF_REPL: revision_note_change(sim); break;
+    case TRACE_SELF_STATE: note_state(sim, host, record->u.SELF_STATE.state); break;
+    case TRACE_PEER_ADDED: note_peer(sim, host, record->u.PEER_ADDED.peer); break;
+    case TRACE_PEER_REMOVED: note_peer(sim, host, record->u.PEER_REMOVED.peer); break;
+    case TRACE_PEER_FLAGS: note_peer(sim, host, record->u.PEER_FLAGS.peer); break;
+    case TRACE_PEER_EPOCH: note_peer(sim, host, record->u.PEER_EPOCH.peer); break;
+    case TRACE_PEER_SLOTS: note_peer(sim, host, record->u.PEER_SLOTS.peer); break;
+    case TRACE_PEER_PRIMARY: note_peer(sim, host, record->u.PEER_PRIMARY.peer); break;
+    case TRACE_PEER_UP:
+    case TRACE_SELF_EPOCHS:
+    case TRACE_HANDSHAKE_ADDED:
+    case TRACE_HANDSHAKE_REMOVED: sim->revisions.changes[REVISION_BELIEFS]++; break;
+    default: break;
+    }
+}

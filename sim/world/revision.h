@@ -1,0 +1,40 @@
+/* revision.h -- counters of changes, so that the answer to a query can be kept until its input changes.
+ *
+ * Only for speed: with Sim.long_way nothing counts as unchanged. A counter may also advance without a change. */
+#ifndef WORLD_REVISION_H
+#define WORLD_REVISION_H
+
+#include "sim/base/ids.h"
+#include "sim/trace/record.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+typedef struct Sim Sim;
+
+/* What a query reads. Each scope includes those before it. Offsets, times, counters and keys are in none. */
+typedef enum RevisionScope {
+    REVISION_NOTHING,
+    /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary, cluster state and
+     * replication state of each node. */
+    REVISION_OWN,
+    /* Each node's current epoch, handshakes and table of other nodes: flags, slots, epochs, primaries, links. */
+    REVISION_BELIEFS,
+    REVISION_SCOPE_COUNT
+} RevisionScope;
+
+typedef struct Revisions {
+    uint64_t changes[REVISION_SCOPE_COUNT];
+    uint8_t states[HOSTS_MAX]; /* ClusterState + 1 of the host's last SELF_STATE; 0: unknown */
+} Revisions;
+
+/* Never 0, which can therefore stand for "no answer yet". */
+uint64_t sim_revision(const Sim *sim, RevisionScope scope);
+bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision);
+
+/* For sim/world: every record of level 0 or 1, whether the trace keeps it or not. */
+void revision_note_record(Sim *sim, const TraceRecord *record);
+/* For sim/world: a command, or a step of a process's start or exit. Not all that these change has a record. */
+void revision_note_change(Sim *sim);
+
+#endif
