@@ -56,12 +56,12 @@ uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes
     return clusters;
 }
 
-typedef uint64_t NodeSet[NODE_SET_WORDS];
+typedef uint64_t KnownNodes[NODE_SET_WORDS];
 
 uint16_t clusters_at(const Trace *trace, const TraceState *state, uint16_t *cluster_of)
 {
     uint32_t count = state->hosts.count;
-    NodeSet *known = mem_alloc(NULL, (count + 1) * sizeof(*known));
+    KnownNodes *known = mem_alloc(NULL, (count + 1) * sizeof(*known));
     Acquaintance *hosts = mem_alloc(NULL, (count + 1) * sizeof(*hosts));
     for (uint64_t seq = 1; seq <= state->seq; seq++) {
         TraceRecord record;

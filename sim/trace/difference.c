@@ -4,7 +4,9 @@
 
 #include "sim/base/mem.h"
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 bool trace_is_told(const TraceRecord *record)
@@ -50,6 +52,51 @@ static size_t encode(TraceRecord record, uint8_t **bytes, size_t *room)
     return (size_t)(codec_encode(*bytes, &record, 0) - *bytes);
 }
 
+/* --- the same failure reports in different records --- */
+
+typedef ARRAY_OF(uint64_t) ReportKeys;
+
+static int by_key(const void *left, const void *right)
+{
+    uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
+    return (a > b) - (a < b);
+}
+
+/* Lists, in sorted order, the reports of the consecutive records from `seq` on that have the host and time of `first`.
+ * Returns the number of the record after them. */
+static uint64_t list_reports(const Trace *trace, uint64_t seq, const TraceRecord *first,
+                             ReportKeys *keys)
+{
+    for (; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        ReportChange change;
+        trace_get(trace, seq, &record);
+        if (record.host != first->host || record.time != first->time) break;
+        if (!report_change_read(&record, NODES_MAX, &change)) break;
+        for (Report report = REPORT_START; report_change_next(&change, &report);) {
+            uint32_t pair = (uint32_t)report.reporter << 16 | report.peer;
+            array_push(NULL, keys, (uint64_t)change.added << 32 | pair);
+        }
+    }
+    if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_key);
+    return seq;
+}
+
+/* A trace of format 1 has a record for each report. If both runs continue with the same reports, moves past them. */
+static bool skip_same_reports(const Trace *a, const Trace *b, const TraceRecord *first,
+                              TraceDifference *at)
+{
+    ReportKeys keys = {0}, others = {0};
+    TraceDifference after = {list_reports(a, at->first, first, &keys),
+                             list_reports(b, at->second, first, &others)};
+    bool same = keys.count > 0 && keys.count == others.count &&
+                memcmp(keys.items, others.items, keys.count * sizeof(*keys.items)) == 0;
+    array_deinit(NULL, &keys);
+    array_deinit(NULL, &others);
+    if (same) *at = after;
+    return same;
+}
+
 bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference *found)
 {
     TraceRecord first, second;
@@ -67,6 +114,7 @@ bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference
         same = size == encode(second, &others, &other_room) && memcmp(bytes, others, size) == 0;
         found->first += same;
         found->second += same;
+        if (!same && report_change_is(&first)) same = skip_same_reports(a, b, &first, found);
     }
     mem_free(NULL, bytes, room);
     mem_free(NULL, others, other_room);

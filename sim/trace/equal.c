@@ -129,17 +129,13 @@ static bool same_network(Compare *compare, const TraceState *a, const TraceState
 static bool same_reports(Compare *compare, const HostState *a, const HostState *b)
 {
     if (!SAME(reports.count)) return false;
-    compare->row = "report";
-    for (uint32_t i = 0; i < a->reports.count; i++) {
-        compare->number = i;
-        if (!same(compare, "peer", a->reports.items[i].peer, b->reports.items[i].peer) ||
-            !same(compare, "reporter", a->reports.items[i].reporter,
-                  b->reports.items[i].reporter)) {
-            return false;
-        }
-    }
-    compare->row = NULL;
-    return true;
+    Report extra;
+    if (!reports_find_extra(&a->reports, &b->reports, &extra)) return true;
+    if (!compare->why) return false;
+    say_place(compare);
+    text_append(compare->why, "node %u's report on node %u is only in one", extra.reporter,
+                extra.peer);
+    return false;
 }
 
 static bool same_handshakes(Compare *compare, const HostState *host_a, const HostState *host_b)

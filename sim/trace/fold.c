@@ -110,12 +110,10 @@ void fold_clear_process(TraceState *state, HostId host)
     row->repl = REPL_NONE;
     row->repl_primary = NODE_NONE;
     row->repl_offset = 0;
-    array_clear(&row->reports);
+    reports_deinit(state->mem, &row->reports);
     array_clear(&row->handshakes);
     array_clear(&row->open_slots);
-    for (uint32_t node = 0; node < state->nodes.count; node++) {
-        *state_need_belief(state, host, (NodeId)node) = belief_blank();
-    }
+    state_blank_beliefs(state, host);
 }
 
 HostState *fold_process(TraceState *state, const TraceRecord *record, Error *err)
@@ -293,9 +291,10 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_SELF_OFFSET: case TRACE_PEER_ADDED: case TRACE_PEER_REMOVED: case TRACE_PEER_FLAGS:
     case TRACE_PEER_EPOCH: case TRACE_PEER_SLOTS: case TRACE_PEER_PRIMARY: case TRACE_PEER_ADDR:
     case TRACE_PEER_UP: case TRACE_PEER_LINK: case TRACE_PEER_PING: case TRACE_PEER_PONG:
-    case TRACE_PEER_OFFSET: case TRACE_REPORT_ADDED: case TRACE_REPORT_REMOVED:
-    case TRACE_HANDSHAKE_ADDED: case TRACE_HANDSHAKE_REMOVED:
+    case TRACE_PEER_OFFSET: case TRACE_HANDSHAKE_ADDED: case TRACE_HANDSHAKE_REMOVED:
         return fold_belief(state, record, err);
+    case TRACE_REPORT_ADDED: case TRACE_REPORT_REMOVED: case TRACE_REPORTS_CHANGED:
+        return fold_reports(state, record, err);
     case TRACE_SLOT_OPENED: case TRACE_SLOT_CLOSED: case TRACE_SLOT_KEYS:
         return fold_open_slot(state, record, err);
     case TRACE_CLIENT_MAP: return fold_client_map(state, record, err);

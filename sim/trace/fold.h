@@ -18,8 +18,10 @@ HostState *fold_process(TraceState *state, const TraceRecord *record, Error *err
 /* What a process that is gone believed is no more. */
 void fold_clear_process(TraceState *state, HostId host);
 
-/* fold_belief.c: SELF_*, PEER_*, REPORT_* and HANDSHAKE_*. */
+/* fold_belief.c: SELF_*, PEER_* and HANDSHAKE_*. */
 bool fold_belief(TraceState *state, const TraceRecord *record, Error *err);
+/* fold_reports.c: REPORT_ADDED, REPORT_REMOVED, REPORTS_CHANGED. */
+bool fold_reports(TraceState *state, const TraceRecord *record, Error *err);
 /* fold_open.c: SLOT_OPENED, SLOT_CLOSED, SLOT_KEYS. */
 bool fold_open_slot(TraceState *state, const TraceRecord *record, Error *err);
 /* fold_client.c: CLIENT_MAP. */

@@ -1,5 +1,4 @@
-/* fold_belief.c -- folding of what a process believes: of itself, of its peers, reports,
- * handshakes.
+/* fold_belief.c -- folding of what a process believes: of itself, of its peers, handshakes.
  *
  * The process must run or be frozen, and a peer must be known before anything is said of it;
  * PEER_ADDED makes it known and PEER_REMOVED blank again. Reports and handshakes have records of
@@ -44,16 +43,16 @@ static bool fold_self(HostState *row, const TraceRecord *record)
 
 /* --- of a peer --- */
 
-/* The cell for `peer`, which must be known or not known as said; NULL with *err otherwise. */
-static Belief *cell_of(TraceState *state, const TraceRecord *record, NodeId peer, bool known,
-                       Error *err)
+/* The belief about `peer`, which must be known or not known as said; NULL with *err otherwise. */
+static const Belief *belief_of(const TraceState *state, const TraceRecord *record, NodeId peer,
+                               bool known, Error *err)
 {
     if (peer == NODE_NONE) {
         fold_refuse(err, record, "a peer is missing");
         return NULL;
     }
-    Belief *cell = state_need_belief(state, record->host, peer);
-    if (cell->known == known) return cell;
+    const Belief *belief = state_belief(state, record->host, peer);
+    if (belief->known == known) return belief;
     fold_refuse(err, record, "node %u is %s", peer, known ? "not known" : "already known");
     return NULL;
 }
@@ -61,10 +60,10 @@ static Belief *cell_of(TraceState *state, const TraceRecord *record, NodeId peer
 static bool fold_peer_added(TraceState *state, const TraceRecord *record, Error *err)
 {
     const TracePEER_ADDED *payload = &record->u.PEER_ADDED;
-    Belief *cell = cell_of(state, record, payload->peer, false, err);
-    if (!cell) return false;
-    *cell = (Belief){
+    if (!belief_of(state, record, payload->peer, false, err)) return false;
+    Belief belief = {
         .known = true, .addr = payload->addr, .flags = payload->flags, .primary = NODE_NONE};
+    state_set_belief(state, record->host, payload->peer, &belief);
     return true;
 }
 
@@ -87,10 +86,8 @@ static NodeId peer_of(const TraceRecord *record)
     return NODE_NONE;
 }
 
-static bool fold_peer(TraceState *state, const TraceRecord *record, Error *err)
+static void change_belief(Belief *cell, const TraceRecord *record)
 {
-    Belief *cell = cell_of(state, record, peer_of(record), true, err);
-    if (!cell) return false;
     switch ((int)record->type) {
     case TRACE_PEER_REMOVED: *cell = belief_blank(); break;
     case TRACE_PEER_FLAGS: cell->flags = record->u.PEER_FLAGS.flags; break;
@@ -104,55 +101,20 @@ static bool fold_peer(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_PEER_PONG: cell->pong_ms = record->u.PEER_PONG.pong_ms; break;
     case TRACE_PEER_OFFSET: cell->offset = record->u.PEER_OFFSET.offset; break;
     }
-    return true;
 }
 
-/* --- failure reports, sorted by (peer, reporter) --- */
-
-static uint32_t report_key(Report report)
+static bool fold_peer(TraceState *state, const TraceRecord *record, Error *err)
 {
-    return (uint32_t)report.peer << 16 | report.reporter;
-}
-
-/* The first report not before `wanted`. */
-static uint32_t find_report(const HostState *row, Report wanted)
-{
-    uint32_t at;
-    array_search(at, 0, row->reports.count,
-                 report_key(row->reports.items[at]) < report_key(wanted));
-    return at;
-}
-
-static bool has_report(const HostState *row, uint32_t i, Report wanted)
-{
-    return i < row->reports.count && report_key(row->reports.items[i]) == report_key(wanted);
-}
-
-static bool fold_report(TraceState *state, HostState *row, const TraceRecord *record, Error *err)
-{
-    bool adds = record->type == TRACE_REPORT_ADDED;
-    Report report =
-        adds ? (Report){record->u.REPORT_ADDED.peer, record->u.REPORT_ADDED.reporter}
-             : (Report){record->u.REPORT_REMOVED.peer, record->u.REPORT_REMOVED.reporter};
-    if (report.peer == NODE_NONE || report.reporter == NODE_NONE) {
-        return fold_refuse(err, record, "a report needs a peer and a reporter");
-    }
-    uint32_t i = find_report(row, report);
-    if (has_report(row, i, report) == adds) {
-        return fold_refuse(err, record, "node %u's report on node %u is %s", report.reporter,
-                           report.peer, adds ? "already present" : "not present");
-    }
-    if (!adds) {
-        array_remove(&row->reports, i);
+    NodeId peer = peer_of(record);
+    const Belief *before = belief_of(state, record, peer, true, err);
+    if (!before) return false;
+    if (trace_type_level((TraceType)record->type) == 2) { /* no other process will share it */
+        change_belief(state_need_belief(state, record->host, peer), record);
         return true;
     }
-    if (row->reports.count >= REPORTS_MAX) {
-        return fold_refuse(err, record, "more than %" PRIu32 " reports on one host", REPORTS_MAX);
-    }
-    array_push(state->mem, &row->reports, report);
-    memmove(&row->reports.items[i + 1], &row->reports.items[i],
-            (row->reports.count - 1 - i) * sizeof(Report));
-    row->reports.items[i] = report;
+    Belief belief = *before;
+    change_belief(&belief, record);
+    state_set_belief(state, record->host, peer, &belief);
     return true;
 }
 
@@ -218,8 +180,6 @@ bool fold_belief(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_SELF_REPL:
     case TRACE_SELF_OFFSET: return fold_self(row, record);
     case TRACE_PEER_ADDED: return fold_peer_added(state, record, err);
-    case TRACE_REPORT_ADDED:
-    case TRACE_REPORT_REMOVED: return fold_report(state, row, record, err);
     case TRACE_HANDSHAKE_ADDED: return fold_handshake_added(state, row, record, err);
     case TRACE_HANDSHAKE_REMOVED: return fold_handshake_removed(row, record, err);
     default: return fold_peer(state, record, err);

@@ -14,6 +14,7 @@
 #include "sim/base/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -371,6 +372,7 @@ static void append_slots_defined(const TraceRecord *record, Text *out)
 }
 
 #define HOSTS_SHOWN 6
+#define NODES_SHOWN 4
 
 /* What a client learns, with the names of the hosts. */
 static void append_client_map(const TraceRecord *record, const TraceState *state, Text *out)
@@ -396,6 +398,33 @@ static void append_client_map(const TraceRecord *record, const TraceState *state
     if (shown > HOSTS_SHOWN) text_append(out, " ...");
     if (shown == 0) text_append(out, " no change");
     array_deinit(NULL, &changes);
+}
+
+static void append_nodes(const NodeSet *set, const TraceState *state, Text *out)
+{
+    uint32_t count = bitset_count(set->words, set->word_count), from = 0;
+    uint32_t shown = count <= NODES_SHOWN ? count : NODES_SHOWN - 1;
+    for (uint32_t i = 0; i < shown; i++) {
+        NodeId node = nodeset_next(set, from);
+        if (i > 0) text_append(out, "%s", i + 1 == count ? " and " : ", ");
+        trace_node_name(state, node, out);
+        from = node + 1u;
+    }
+    if (shown < count) text_append(out, " and %" PRIu32 " others", count - shown);
+}
+
+static void append_reports_changed(const TraceRecord *record, const TraceState *state, Text *out)
+{
+    ReportChange change;
+    if (!report_change_read(record, NODES_MAX, &change)) {
+        text_append(out, "changes failure reports of unknown nodes");
+        return;
+    }
+    text_append(out, "%s", change.added ? "notes the" : "no longer counts the");
+    text_append(out, " reports of ");
+    append_nodes(&change.reporters, state, out);
+    text_append(out, " on ");
+    append_nodes(&change.peers, state, out);
 }
 
 static bool append_fault(const TraceRecord *record, const TraceState *state, Text *out)
@@ -430,5 +459,6 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     if (record->type == TRACE_ADDR_DEFINED) append_addr_defined(record, out);
     else if (record->type == TRACE_SLOTS_DEFINED) append_slots_defined(record, out);
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);
+    else if (record->type == TRACE_REPORTS_CHANGED) append_reports_changed(record, state, out);
     else if (!append_fault(record, state, out)) append_phrase(record, state, phrase, out);
 }

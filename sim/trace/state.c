@@ -15,12 +15,13 @@ void state_init(TraceState *state, Mem *mem)
     *state = (TraceState){.mem = mem};
     state->slots = bitpool_create(mem, SLOT_COUNT);
     array_push(mem, &state->addrs, (AddrState){0}); /* ADDR_NONE */
+    belief_pool_reset(mem, &state->belief_pool);
 }
 
 void state_drop_hosts(TraceState *state, uint32_t kept)
 {
     for (uint32_t i = kept; i < state->hosts.count; i++) {
-        array_deinit(state->mem, &state->hosts.items[i].reports);
+        reports_deinit(state->mem, &state->hosts.items[i].reports);
         array_deinit(state->mem, &state->hosts.items[i].handshakes);
         array_deinit(state->mem, &state->hosts.items[i].open_slots);
         array_deinit(state->mem, &state->hosts.items[i].client_map);
@@ -30,7 +31,7 @@ void state_drop_hosts(TraceState *state, uint32_t kept)
 
 static size_t beliefs_size(const TraceState *state)
 {
-    return (size_t)state->host_stride * state->node_stride * sizeof(Belief);
+    return (size_t)state->host_stride * state->node_stride * sizeof(BeliefCell);
 }
 
 void state_deinit(TraceState *state)
@@ -43,6 +44,7 @@ void state_deinit(TraceState *state)
     array_deinit(mem, &state->rules);
     flights_deinit(mem, &state->flights);
     bitpool_destroy(state->slots);
+    belief_pool_deinit(mem, &state->belief_pool);
     mem_free(mem, state->beliefs, beliefs_size(state));
     *state = (TraceState){0};
 }
@@ -62,6 +64,8 @@ void state_reset(TraceState *state)
     state->rules.count = 0;
     state->flights = old.flights;
     flights_clear(&state->flights);
+    state->belief_pool = old.belief_pool;
+    belief_pool_reset(state->mem, &state->belief_pool);
     state->beliefs = old.beliefs;
     state->host_stride = old.host_stride;
     state->node_stride = old.node_stride;
@@ -69,14 +73,14 @@ void state_reset(TraceState *state)
 
 /* --- growing --- */
 
-static Belief *row_of(const TraceState *state, uint32_t host)
+static BeliefCell *row_of(const TraceState *state, uint32_t host)
 {
     return state->beliefs + (size_t)host * state->node_stride;
 }
 
-static void blank_cells(Belief *cells, uint32_t count)
+static void blank_cells(BeliefCell *cells, uint32_t count)
 {
-    for (uint32_t i = 0; i < count; i++) cells[i] = belief_blank();
+    for (uint32_t i = 0; i < count; i++) cells[i] = BELIEF_BLANK;
 }
 
 /* Moves the matrix into one of the given strides; the cells in use keep their places. */
@@ -88,7 +92,7 @@ static void reshape(TraceState *state, uint32_t host_stride, uint32_t node_strid
     state->beliefs = mem_alloc(state->mem, beliefs_size(state));
     if (old.nodes.count > 0) {
         for (uint32_t i = 0; i < old.hosts.count; i++) {
-            memcpy(row_of(state, i), row_of(&old, i), old.nodes.count * sizeof(Belief));
+            memcpy(row_of(state, i), row_of(&old, i), old.nodes.count * sizeof(BeliefCell));
         }
     }
     mem_free(state->mem, old.beliefs, beliefs_size(&old));
@@ -148,11 +152,43 @@ AddrState *state_need_addr(TraceState *state, AddrId addr)
     return &state->addrs.items[addr];
 }
 
+static void collect_beliefs(TraceState *state)
+{
+    BeliefCells cells = {state->beliefs, state->hosts.count, state->nodes.count,
+                         state->node_stride};
+    if (belief_pool_wants_collection(&state->belief_pool, cells.rows * cells.columns))
+        belief_pool_collect(&state->belief_pool, cells);
+}
+
 Belief *state_need_belief(TraceState *state, HostId host, NodeId node)
 {
-    state_need_host(state, host);
-    state_need_node(state, node);
-    return row_of(state, host) + node;
+    if (host >= state->hosts.count) state_need_host(state, host);
+    if (node >= state->nodes.count) state_need_node(state, node);
+    BeliefCell *cell = row_of(state, host) + node;
+    if (!(*cell & BELIEF_PRIVATE)) {
+        Belief shared = *state_belief(state, host, node);
+        collect_beliefs(state);
+        *cell = belief_pool_add_private(state->mem, &state->belief_pool, &shared);
+    }
+    return belief_pool_entry(&state->belief_pool, *cell);
+}
+
+void state_set_belief(TraceState *state, HostId host, NodeId node, const Belief *belief)
+{
+    SIM_ASSERT(host < state->hosts.count && node < state->nodes.count);
+    BeliefCell *cell = row_of(state, host) + node;
+    if (*cell & BELIEF_PRIVATE) {
+        *belief_pool_entry(&state->belief_pool, *cell) = *belief;
+        return;
+    }
+    *cell = belief_pool_share(state->mem, &state->belief_pool, belief);
+    collect_beliefs(state);
+}
+
+void state_blank_beliefs(TraceState *state, HostId host)
+{
+    SIM_ASSERT(host < state->hosts.count);
+    if (state->nodes.count > 0) blank_cells(row_of(state, host), state->nodes.count);
 }
 
 /* --- copying --- */
@@ -208,7 +244,7 @@ static void copy_hosts(TraceState *to, const TraceState *from)
         target->handshakes = kept.handshakes;
         target->open_slots = kept.open_slots;
         target->client_map = kept.client_map;
-        COPY_ARRAY(to->mem, &target->reports, &source->reports);
+        reports_copy(to->mem, &target->reports, &source->reports);
         COPY_ARRAY(to->mem, &target->handshakes, &source->handshakes);
         COPY_ARRAY(to->mem, &target->open_slots, &source->open_slots);
         COPY_ARRAY(to->mem, &target->client_map, &source->client_map);
@@ -239,9 +275,10 @@ void state_copy(TraceState *to, const TraceState *from)
     COPY_ARRAY(to->mem, &to->nodes, &from->nodes);
     COPY_ARRAY(to->mem, &to->rules, &from->rules);
     flights_copy(to->mem, &to->flights, &from->flights);
+    belief_pool_copy(to->mem, &to->belief_pool, &from->belief_pool);
     if (from->nodes.count > 0) {
         for (uint32_t i = 0; i < from->hosts.count; i++) {
-            memcpy(row_of(to, i), row_of(from, i), from->nodes.count * sizeof(Belief));
+            memcpy(row_of(to, i), row_of(from, i), from->nodes.count * sizeof(BeliefCell));
         }
     }
     copy_slots(to, from);

@@ -653,23 +653,13 @@ static bool self_is_true(Pump *pump, HostId host, Error *why)
     return !differs(why, host, me, "handshakes", told->handshakes.count, handshakes);
 }
 
-static bool report_is_told(const Pump *pump, HostId host, const Report *report)
-{
-    const HostState *told = &pump->state.hosts.items[host];
-    for (uint32_t i = 0; i < told->reports.count; i++) {
-        const Report *row = &told->reports.items[i];
-        if (row->peer == report->peer && row->reporter == report->reporter) return true;
-    }
-    return false;
-}
-
 static bool reports_are_told(const Pump *pump, HostId host, const Node *node, Error *why)
 {
     Reports reports = {0};
     failure_list_reports(node, &reports, NULL);
     bool told = true;
     for (uint32_t i = 0; i < reports.count; i++) {
-        told = told && report_is_told(pump, host, &reports.items[i]);
+        told = told && reports_has(&pump->state.hosts.items[host].reports, reports.items[i]);
     }
     array_deinit(NULL, &reports);
     return told || error_set(why, "host %u holds a report the trace does not tell of", host);

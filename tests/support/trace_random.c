@@ -156,9 +156,21 @@ static void fix_report_removed(TraceRandom *random, TraceRecord *record)
     if (record->host >= random->state.hosts.count) return;
     const HostState *host = &random->state.hosts.items[record->host];
     if (host->reports.count == 0) return;
-    Report report = host->reports.items[below(random, host->reports.count)];
+    Report report = REPORT_START;
+    for (uint32_t left = below(random, host->reports.count) + 1; left > 0; left--)
+        reports_next(&host->reports, &report);
     record->u.REPORT_REMOVED.peer = report.peer;
     record->u.REPORT_REMOVED.reporter = report.reporter;
+}
+
+static TraceText node_set(TraceRandom *random, uint32_t scratch)
+{
+    uint64_t words[BITSET_WORDS(NODES_MAX)] = {0};
+    for (uint32_t i = below(random, 3) + 1; i > 0; i--)
+        bitset_add(words, below(random, random->state.nodes.count + 1));
+    text_clear(&random->scratch[scratch]);
+    nodeset_encode(words, BITSET_WORDS(NODES_MAX), &random->scratch[scratch]);
+    return keep(random, scratch);
 }
 
 static void fix_handshake_removed(TraceRandom *random, TraceRecord *record)
@@ -240,6 +252,10 @@ static void fix(TraceRandom *random, TraceRecord *record)
             record->u.MSG_LOST.msg = flights_next(&state->flights, NULL)->msg;
         break;
     case TRACE_REPORT_REMOVED: fix_report_removed(random, record); break;
+    case TRACE_REPORTS_CHANGED:
+        record->u.REPORTS_CHANGED.peers = node_set(random, 0);
+        record->u.REPORTS_CHANGED.reporters = node_set(random, 1);
+        break;
     case TRACE_HANDSHAKE_ADDED: record->u.HANDSHAKE_ADDED.id = node_id(random, 0); break;
     case TRACE_HANDSHAKE_REMOVED: fix_handshake_removed(random, record); break;
     case TRACE_SLOT_OPENED: record->u.SLOT_OPENED.slot = (uint16_t)below(random, 40); break;

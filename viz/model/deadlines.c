@@ -67,11 +67,10 @@ static void set_pong(Model *model, HostId id)
     const HostState *process = &state->hosts.items[id];
     SimSpan timeout = timeout_of(process);
     SimSpan overdue = timeout / 4 < OVERDUE_MIN ? timeout / 4 : OVERDUE_MIN;
-    const Belief *beliefs = state_belief(state, id, 0);
     SimTime earliest = 0;
     NodeId peer = NODE_NONE;
     for (uint32_t node = 0; node < state->nodes.count; node++) {
-        const Belief *belief = &beliefs[node];
+        const Belief *belief = state_belief(state, id, (NodeId)node);
         if (belief->ping_ms == 0 || (belief->flags & (FLAG_PFAIL | FLAG_FAIL))) continue;
         SimTime sent = model_time_of(process, belief->ping_ms);
         if (sent + overdue > model->time) continue;

@@ -46,9 +46,8 @@ static void sum_up(const TraceState *state, HostId host, RowSummary *row)
     *row = (RowSummary){0};
     const HostState *process = &state->hosts.items[host];
     if (!model_is_live(process)) return;
-    const Belief *beliefs = state_belief(state, host, 0);
     for (uint32_t node = 0; node < state->nodes.count; node++) {
-        const Belief *belief = &beliefs[node];
+        const Belief *belief = state_belief(state, host, (NodeId)node);
         if (!belief->known) continue;
         count_claim(row, (NodeId)node, belief, true);
         if (node != process->node) note_opinion(row, (NodeId)node, belief);

@@ -21,13 +21,19 @@ static bool is_listed(const TraceRecord *record)
     }
 }
 
+static uint16_t list_of(const TraceRecord *record)
+{
+    if (record->type != TRACE_REPORTS_CHANGED) return record->type;
+    return record->u.REPORTS_CHANGED.added ? TRACE_REPORT_ADDED : TRACE_REPORT_REMOVED;
+}
+
 void record_lists_add(RecordLists *lists, const Trace *trace, const TraceRecord *record)
 {
     lists->trace = trace;
     if (!is_listed(record)) return;
-    while (lists->by_type.count <= record->type)
-        array_push(NULL, &lists->by_type, (RecordNumbers){0});
-    array_push(NULL, &lists->by_type.items[record->type], record->seq);
+    uint16_t type = list_of(record);
+    while (lists->by_type.count <= type) array_push(NULL, &lists->by_type, (RecordNumbers){0});
+    array_push(NULL, &lists->by_type.items[type], record->seq);
 }
 
 void record_lists_deinit(RecordLists *lists)

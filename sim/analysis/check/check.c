@@ -318,7 +318,7 @@ static void check_failed(Check *check, const TraceRecord *record)
     const Belief *self = state_belief(&check->state, record->host, host->node);
     NodeId peer = record->u.FAILED.peer;
     uint32_t words = self->flags & FLAG_PRIMARY ? 1 : 0;
-    for (uint32_t i = 0; i < host->reports.count; i++) words += host->reports.items[i].peer == peer;
+    words += reports_count_about(&host->reports, peer);
     /* In Valkey a primary without slots has no word of its own, and a node whose address another one has taken fails
      * without reports. */
     if (self->flags & FLAG_PRIMARY && self->slots == SLOTS_EMPTY &&

@@ -4,10 +4,12 @@
  * are those of the definitions passed on the way; a record names nothing that comes later. */
 #include "sim/analysis/export/jsonl.h"
 
+#include "sim/analysis/export/line_numbers.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/quote.h"
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 #include "sim/trace/state.h"
 
 #include <inttypes.h>
@@ -33,6 +35,7 @@ typedef struct Names {
 typedef struct Writer {
     Text out;
     Names names;
+    LineNumbers numbers;
 } Writer;
 
 /* --- JSON --- */
@@ -233,6 +236,21 @@ static void put_record(Writer *writer, const TraceRecord *record)
     put(out, "}\n");
 }
 
+/* A REPORTS_CHANGED becomes a line for each of its reports. */
+static void put_lines(Writer *writer, TraceRecord *record)
+{
+    ReportChange change;
+    line_numbers_apply(&writer->numbers, record);
+    if (record->type != TRACE_REPORTS_CHANGED || !report_change_read(record, NODES_MAX, &change)) {
+        put_record(writer, record);
+        return;
+    }
+    for (Report report = REPORT_START; report_change_next(&change, &report); record->seq++) {
+        TraceRecord single = report_change_single(record, change.added, report);
+        put_record(writer, &single);
+    }
+}
+
 static void put_named_text(Text *out, const char *name, const char *chars)
 {
     put(out, ",\"");
@@ -257,7 +275,7 @@ static void put_header(Writer *writer, const Trace *trace)
     put(out, ",\"end\":");
     put_number(out, trace_end(trace));
     put(out, ",\"records\":");
-    put_number(out, trace_count(trace));
+    put_number(out, line_numbers_first(&writer->numbers, trace_count(trace) + 1) - 1);
     put(out, "}\n");
 }
 
@@ -273,15 +291,17 @@ bool export_jsonl(const Trace *trace, ExportSink *sink, Error *err)
     Writer writer = {.out = {0}};
     bool ok = true;
     names_init(&writer.names);
+    line_numbers_read(&writer.numbers, trace);
     put_header(&writer, trace);
     for (uint64_t seq = 1; seq <= trace_count(trace) && ok; seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
-        put_record(&writer, &record);
+        put_lines(&writer, &record);
         if (writer.out.size >= PIECE_SIZE) ok = flush(&writer, sink, err);
     }
     if (ok && writer.out.size > 0) ok = flush(&writer, sink, err);
     names_deinit(&writer.names);
+    array_deinit(NULL, &writer.numbers);
     text_deinit(&writer.out);
     return ok;
 }

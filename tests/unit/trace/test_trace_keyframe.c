@@ -299,10 +299,11 @@ static void a_keyframe_holds_what_a_large_cluster_in_trouble_has(void)
     enum { FAILING = 600, REPORTERS = 600, WAITING = 5 * 1000 * 1000 };
     TraceState state;
     agreeing_state(&state, 2, false);
+    for (uint32_t i = 2; i < FAILING; i++) state_need_node(&state, (NodeId)i)->host = 0;
     HostState *host = state_need_host(&state, 0);
     for (uint32_t i = 0; i < FAILING * REPORTERS; i++) {
         Report report = {(NodeId)(i / REPORTERS), (NodeId)(i % REPORTERS)};
-        array_push(state.mem, &host->reports, report);
+        reports_add(state.mem, &host->reports, report);
     }
     flights_reserve(state.mem, &state.flights, WAITING);
     for (uint32_t i = 0; i < WAITING; i++) {

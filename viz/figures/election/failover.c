@@ -27,16 +27,18 @@ HostId failover_primary_of(const FigureInput *input, HostId host, uint64_t seq)
 uint32_t failover_reporters(const Model *model, HostId observer, HostId subject, uint64_t *hosts)
 {
     if (observer >= model->state.hosts.count) return 0;
-    const Reports *reports = &model->state.hosts.items[observer].reports;
+    const ReportMatrix *reports = &model->state.hosts.items[observer].reports;
     uint32_t count = figure_is_voter(model, observer) && failover_flag(model, observer, subject);
     if (count > 0) bitset_add(hosts, observer);
-    for (uint32_t i = 0; i < reports->count; i++) {
-        HostId reporter = figure_host_of(model, reports->items[i].reporter);
-        if (figure_host_of(model, reports->items[i].peer) != subject ||
-            !figure_is_voter(model, reporter))
-            continue;
-        bitset_add(hosts, reporter);
-        count++;
+    for (uint32_t peer = 0; peer < model->state.nodes.count; peer++) {
+        if (figure_host_of(model, (NodeId)peer) != subject) continue;
+        for (uint32_t node = 0; node < reports->row_of.count; node++) {
+            if (!reports_has(reports, (Report){(NodeId)peer, (NodeId)node})) continue;
+            HostId reporter = figure_host_of(model, (NodeId)node);
+            if (!figure_is_voter(model, reporter)) continue;
+            bitset_add(hosts, reporter);
+            count++;
+        }
     }
     return count;
 }

@@ -2,6 +2,7 @@
 #include "viz/figures/election/voters.h"
 
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -119,6 +120,22 @@ static uint64_t last_start(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
+/* Counts the reports of a record about the subject, unless a later record has added or removed them (`seen`). */
+static void count_change(Voters *meter, const Model *model, const Failover *failover,
+                         const TraceRecord *record, uint64_t *seen)
+{
+    ReportChange change;
+    if (!report_change_read(record, model->state.nodes.count, &change)) return;
+    for (Report report = REPORT_START; report_change_next(&change, &report);) {
+        HostId reporter = figure_host_of(model, report.reporter);
+        if (reporter == HOST_NONE || bitset_has(seen, reporter) ||
+            figure_host_of(model, report.peer) != failover->subject)
+            continue;
+        bitset_add(seen, reporter);
+        if (change.added) count_report(meter, reporter, record->seq);
+    }
+}
+
 /* The reports that the decider had when it counted a quorum. Since then it may have received
  * others, or lost these. Reports do not survive a restart. */
 static void count_deciding_reports(Voters *meter, const FigureInput *input,
@@ -135,16 +152,8 @@ static void count_deciding_reports(Voters *meter, const FigureInput *input,
         bool is_removal = removed.count > 0 && added.count > 0 &&
                           removed.seqs[removed.count - 1] > added.seqs[added.count - 1];
         if (!records_take_last(is_removal ? &removed : &added, &record)) break;
-        Report report =
-            is_removal ? (Report){record.u.REPORT_REMOVED.peer, record.u.REPORT_REMOVED.reporter}
-                       : (Report){record.u.REPORT_ADDED.peer, record.u.REPORT_ADDED.reporter};
-        HostId reporter = figure_host_of(input->model, report.reporter);
-        if (record.host != failover->decider || reporter == HOST_NONE ||
-            bitset_has(seen, reporter) ||
-            figure_host_of(input->model, report.peer) != failover->subject)
-            continue;
-        bitset_add(seen, reporter);
-        if (!is_removal) count_report(meter, reporter, record.seq);
+        if (record.host == failover->decider)
+            count_change(meter, input->model, failover, &record, seen);
     }
     if (meter->counted < failover->reports) count_report(meter, failover->decider, 0);
 }

@@ -2,6 +2,7 @@
 #include "viz/figures/gossip/fact.h"
 
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 
 #define RECORDS_EXAMINED 20000u /* the latest of one type */
 #define CAUSES_MAX       8u
@@ -21,8 +22,17 @@ static NodeId peer_of(const TraceRecord *record)
     }
 }
 
+static bool names_peer(const TraceRecord *record, NodeId peer)
+{
+    ReportChange change;
+    if (record->type != TRACE_REPORTS_CHANGED) return peer_of(record) == peer;
+    return report_change_read(record, NODES_MAX, &change) && nodeset_has(&change.peers, peer);
+}
+
 bool fact_is_news(const TraceRecord *record)
 {
+    if (record->type == TRACE_REPORTS_CHANGED)
+        return record->u.REPORTS_CHANGED.added && record->cause > 0;
     return peer_of(record) != NODE_NONE && record->type != TRACE_SUSPECTED && record->cause > 0;
 }
 
@@ -92,9 +102,11 @@ static void choose(Fact *fact, const FigureInput *input)
 
 static bool holds_report(const Model *model, HostId host, HostId subject)
 {
-    const Reports *reports = &model->state.hosts.items[host].reports;
-    for (uint32_t i = 0; i < reports->count; i++) {
-        if (figure_host_of(model, reports->items[i].peer) == subject) return true;
+    NodeSet peers;
+    reports_subjects(&model->state.hosts.items[host].reports, &peers);
+    for (NodeId peer = nodeset_next(&peers, 0); peer != NODE_NONE;
+         peer = nodeset_next(&peers, peer + 1u)) {
+        if (figure_host_of(model, peer) == subject) return true;
     }
     return false;
 }
@@ -154,7 +166,7 @@ static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *news)
 static bool is_about(const Fact *fact, const Model *model, const TraceRecord *record)
 {
     return record->host < model->hosts.count && record->host != fact->subject &&
-           peer_of(record) == model->state.hosts.items[fact->subject].node;
+           names_peer(record, model->state.hosts.items[fact->subject].node);
 }
 
 /* A node has known the fact since its last news; it has known of a suspicion since the first report. */

@@ -204,9 +204,7 @@ static bool next_report(const SlotView *view, NodeId *node, ReportRow *row)
         if (!belief->known) continue;
         bool is_bad = (belief->flags & (FLAG_PFAIL | FLAG_FAIL)) != 0;
         uint32_t count = is_bad && has_vote(view, observer) ? 1 : 0;
-        for (uint32_t i = 0; i < host->reports.count; i++) {
-            if (host->reports.items[i].peer == *node) count++;
-        }
+        count += reports_count_about(&host->reports, *node);
         if (!is_bad && count == 0) continue;
         *row = (ReportRow){state->nodes.items[*node].host, belief->flags, count};
         (*node)++;

@@ -1,0 +1,131 @@
+/* nodeset.c -- see nodeset.h.
+ *
+ * The first number decides the form; numbers are LEB128.
+ *     0      a bitmap: the number of zero bytes left out, then the other bytes, lowest bit first
+ *     else   runs: 1 + 2 * gap for a single member, or 2 + 2 * gap and then length - 2 */
+#include "sim/trace/nodeset.h"
+
+#include "sim/base/assert.h"
+#include "sim/trace/codec.h"
+
+#include <string.h>
+
+#define FORM_BITMAP 0
+#define RUN_MAX     (2 * VARINT16_MAX) /* bytes */
+
+_Static_assert(2 + 2 * NODES_MAX <= UINT16_MAX, "the code of a gap has 16 bits");
+
+/* --- encoding --- */
+
+static uint8_t *put_run(uint8_t *at, uint32_t gap, uint32_t length)
+{
+    if (length == 1) return varint16_put(at, (uint16_t)(1 + 2 * gap));
+    return varint16_put(varint16_put(at, (uint16_t)(2 + 2 * gap)), (uint16_t)(length - 2));
+}
+
+/* Returns the end, or NULL as soon as the runs pass `limit`. */
+static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words, uint32_t bits,
+                         uint32_t start)
+{
+    for (uint32_t end = 0; start < bits; start = bitset_next(words, bits, end)) {
+        uint32_t gap = start - end;
+        end = bitset_next_clear(words, bits, start);
+        at = put_run(at, gap, end - start);
+        if (at > limit) return NULL;
+    }
+    return at;
+}
+
+static uint8_t *put_bitmap(uint8_t *at, const uint64_t *words, uint32_t first, uint32_t end)
+{
+    *at++ = FORM_BITMAP;
+    at = varint16_put(at, (uint16_t)first);
+    for (uint32_t i = first; i < end; i++) *at++ = (uint8_t)(words[i / 8] >> i % 8 * 8);
+    return at;
+}
+
+void nodeset_encode(const uint64_t *words, uint32_t word_count, Text *out)
+{
+    while (word_count > 0 && words[word_count - 1] == 0) word_count--;
+    if (word_count == 0) return;
+    SIM_ASSERT(word_count <= BITSET_WORDS(NODES_MAX));
+
+    uint32_t bits = word_count * 64, lowest = bitset_next(words, bits, 0);
+    uint32_t highest = bits - 1 - (uint32_t)__builtin_clzll(words[word_count - 1]);
+    uint32_t first = lowest / 8, end = highest / 8 + 1, bitmap_size = 2 + end - first;
+    uint8_t *start = (uint8_t *)text_room(out, bitmap_size + RUN_MAX);
+    uint8_t *at = put_runs(start, start + bitmap_size, words, bits, lowest);
+    if (!at) at = put_bitmap(start, words, first, end);
+    text_wrote(out, (uint32_t)(at - start));
+}
+
+void nodeset_encode_one(NodeId node, Text *out)
+{
+    SIM_ASSERT(node < NODES_MAX);
+    uint8_t *start = (uint8_t *)text_room(out, RUN_MAX);
+    text_wrote(out, (uint32_t)(put_run(start, node, 1) - start));
+}
+
+/* --- decoding --- */
+
+/* Defines the words up to that of bit `end - 1`. */
+static void extend(NodeSet *set, uint32_t end)
+{
+    while (set->word_count < BITSET_WORDS(end)) set->words[set->word_count++] = 0;
+}
+
+static bool get_runs(CodecReader *reader, uint32_t node_count, NodeSet *set)
+{
+    for (uint64_t end = 0; reader->at < reader->end;) {
+        uint64_t code = codec_get_varint(reader);
+        uint64_t more = code % 2 == 0 ? codec_get_varint(reader) : 0;
+        if (reader->problem || code == 0 || code > 2u * NODES_MAX || more > NODES_MAX) return false;
+        uint64_t start = end + (code - 1) / 2;
+        end = start + (code % 2 == 0 ? more + 2 : 1);
+        if (end > node_count) return false;
+        extend(set, (uint32_t)end);
+        if (code % 2 == 0) bitset_add_range(set->words, (uint32_t)start, (uint32_t)end);
+        else bitset_add(set->words, (uint32_t)start);
+    }
+    return true;
+}
+
+static bool get_bitmap(CodecReader *reader, uint32_t node_count, NodeSet *set)
+{
+    uint64_t first = codec_get_varint(reader), size = (uint64_t)(reader->end - reader->at);
+    if (reader->problem || first > NODES_MAX || size == 0 || reader->end[-1] == 0) return false;
+    uint64_t end = (first + size - 1) * 8 + 32 - (uint32_t)__builtin_clz(reader->end[-1]);
+    if (end > node_count) return false;
+    extend(set, (uint32_t)end);
+    for (uint64_t i = first; i < first + size; i++)
+        set->words[i / 8] |= (uint64_t)*reader->at++ << i % 8 * 8;
+    return true;
+}
+
+bool nodeset_decode(TraceText bytes, uint32_t node_count, NodeSet *set)
+{
+    SIM_ASSERT(node_count <= NODES_MAX);
+    set->word_count = 0;
+    if (bytes.size == 0) return true;
+    const uint8_t *start = (const uint8_t *)bytes.chars;
+    CodecReader reader = {.at = start, .end = start + bytes.size};
+    if (*start != FORM_BITMAP) return get_runs(&reader, node_count, set);
+    reader.at++;
+    return get_bitmap(&reader, node_count, set);
+}
+
+/* --- members --- */
+
+void nodeset_of_one(NodeSet *set, NodeId node)
+{
+    SIM_ASSERT(node < NODES_MAX);
+    set->word_count = 0;
+    extend(set, node + 1u);
+    bitset_add(set->words, node);
+}
+
+NodeId nodeset_next(const NodeSet *set, uint32_t from)
+{
+    uint32_t bits = set->word_count * 64, next = bitset_next(set->words, bits, from);
+    return next < bits ? (NodeId)next : NODE_NONE;
+}
