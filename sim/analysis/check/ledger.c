@@ -8,7 +8,6 @@
 #include "sim/base/hash.h"
 #include "sim/trace/record.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 const char *loss_word(LossWindow window)
@@ -34,8 +33,6 @@ void ledger_destroy(Ledger *ledger)
     Mem *mem = ledger->mem;
     for (uint32_t i = 0; i < ledger->keys.count; i++) text_deinit(&ledger->keys.items[i].name);
     array_deinit(mem, &ledger->keys);
-    array_deinit(mem, &ledger->acked_of);
-    array_deinit(mem, &ledger->writes);
     array_deinit(mem, &ledger->lost);
     mem_free(mem, ledger->table, ledger->table_size * sizeof(*ledger->table));
     mem_free(mem, ledger, sizeof(*ledger));
@@ -113,100 +110,116 @@ static bool is_acked(WriteEnd end)
     return end == WRITE_ACKED || end == WRITE_REPEATED;
 }
 
-/* Counts an acknowledged write of this client. */
-static uint32_t next_number(Ledger *ledger, HostId client)
+/* Reads record `seq`; returns its key if it is a write that counts, else NULL. */
+static LedgerKey *read_write(Ledger *ledger, const Trace *trace, uint64_t seq, TraceRecord *record)
 {
-    while (ledger->acked_of.count <= client) array_push(ledger->mem, &ledger->acked_of, 0);
-    ledger->acked++;
-    return ++ledger->acked_of.items[client];
+    trace_get(trace, seq, record);
+    if (record->type != TRACE_WRITE_ENDED) return NULL;
+    if (ledger->is_limited && !bitset_has(ledger->clients, record->host)) return NULL;
+    uint32_t key = key_of(ledger, record->u.WRITE_ENDED.key);
+    return &ledger->keys.items[key];
+}
+
+static SimTime sent_of(const TraceRecord *record)
+{
+    return record->time - record->u.WRITE_ENDED.took;
 }
 
 void ledger_read(Ledger *ledger, const Trace *trace)
 {
     for (; ledger->next <= trace_count(trace); ledger->next++) {
         TraceRecord record;
-        trace_get(trace, ledger->next, &record);
-        if (record.type != TRACE_WRITE_ENDED) continue;
-        if (ledger->is_limited && !bitset_has(ledger->clients, record.host)) continue;
-        const TraceWRITE_ENDED *payload = &record.u.WRITE_ENDED;
-        LedgerWrite write = {.key = key_of(ledger, payload->key),
-                             .end = payload->end,
-                             .client = record.host,
-                             .by = payload->to,
-                             .value = payload->value,
-                             .seq = record.seq,
-                             .sent = record.time - payload->took,
-                             .ended = record.time};
-        if (is_acked(write.end)) write.number = next_number(ledger, write.client);
-        array_push(ledger->mem, &ledger->writes, write);
+        LedgerKey *key = read_write(ledger, trace, ledger->next, &record);
+        if (!key || !is_acked(record.u.WRITE_ENDED.end)) continue;
+        ledger->acked++;
+        key->has_acked = true;
+        key->acked_value = record.u.WRITE_ENDED.value;
+        if (sent_of(&record) > key->acked_sent) key->acked_sent = sent_of(&record);
     }
 }
 
-/* By key, in the order in which they ended. */
-static int compare_writes(const void *a, const void *b)
+/* --- judging --- */
+
+/* A deletion has the value 0. */
+static uint64_t final_value(const LedgerKey *key)
 {
-    const LedgerWrite *left = a, *right = b;
-    if (left->key != right->key) return left->key < right->key ? -1 : 1;
-    return left->seq < right->seq ? -1 : left->seq > right->seq;
+    return key->exists ? key->value : 0;
 }
 
-static int compare_lost(const void *a, const void *b)
+/* A key that holds its last acknowledged write has lost nothing. False: that is so for all. */
+static bool mark_doubtful_keys(Ledger *ledger)
 {
-    const Lost *left = a, *right = b;
-    return left->seq < right->seq ? -1 : left->seq > right->seq;
-}
-
-/* The write whose value is the key's final one; of a key that is not there the last deletion, which
- * has the value 0, or one that nobody is sure of. NULL: nobody deleted it, or the value is of a write
- * that has not ended, which may be later than all. */
-static const LedgerWrite *last_word(const LedgerKey *key, const LedgerWrite *writes, uint32_t count)
-{
-    const LedgerWrite *last = NULL;
-    for (uint32_t i = 0; i < count; i++) {
-        if (writes[i].value != (key->exists ? key->value : 0)) continue;
-        if (!key->exists && writes[i].end == WRITE_REFUSED) continue;
-        last = &writes[i];
-        if (last->end != WRITE_ACKED) break;
+    bool found = false;
+    for (uint32_t i = 0; i < ledger->keys.count; i++) {
+        LedgerKey *key = &ledger->keys.items[i];
+        key->is_doubtful = key->has_acked && key->acked_value != final_value(key);
+        key->has_final = false;
+        found = found || key->is_doubtful;
     }
-    return last;
+    return found;
 }
 
-/* All writes of one key. */
-static void find_lost(Ledger *ledger, const LedgerWrite *writes, uint32_t count)
+/* Finds the write of each final value; of a key that is not there, the last deletion. */
+static void find_final_writes(Ledger *ledger, const Trace *trace)
 {
-    const LedgerKey *key = &ledger->keys.items[writes->key];
-    const LedgerWrite *last = last_word(key, writes, count);
-    /* One that got no answer, or was sent again, may have been executed later than all others. */
-    if (last ? last->end != WRITE_ACKED : key->exists) return;
-    for (uint32_t i = 0; i < count; i++) {
-        const LedgerWrite *write = &writes[i];
-        bool survives = last && last->ended >= write->sent;
-        if (!is_acked(write->end) || survives) continue;
-        Lost lost = {.seq = write->seq,
-                     .write = {.key = write->key,
-                               .value = write->value,
-                               .number = write->number,
-                               .client = write->client,
-                               .by = write->by,
-                               .sent = write->sent,
-                               .acked = write->ended}};
+    for (uint64_t seq = 1; seq < ledger->next; seq++) {
+        TraceRecord record;
+        LedgerKey *key = read_write(ledger, trace, seq, &record);
+        const TraceWRITE_ENDED *write = &record.u.WRITE_ENDED;
+        if (!key || !key->is_doubtful || write->value != final_value(key)) continue;
+        if (!key->exists && write->end == WRITE_REFUSED) continue;
+        /* One that got no answer, or was sent again, may have been executed later than all others. */
+        key->is_doubtful = write->end == WRITE_ACKED;
+        key->has_final = true;
+        key->final_ended = record.time;
+    }
+}
+
+/* Is an acknowledged write lost that was sent at this time? A final value whose write has not ended
+ * may be later than all. */
+static bool is_lost(const LedgerKey *key, SimTime sent)
+{
+    if (!key->is_doubtful) return false;
+    return key->has_final ? sent > key->final_ended : !key->exists;
+}
+
+static bool has_losses(const Ledger *ledger)
+{
+    for (uint32_t i = 0; i < ledger->keys.count; i++)
+        if (is_lost(&ledger->keys.items[i], ledger->keys.items[i].acked_sent)) return true;
+    return false;
+}
+
+static void list_lost(Ledger *ledger, const Trace *trace)
+{
+    ARRAY_OF(uint32_t) acked_of = {0}; /* by client */
+    for (uint64_t seq = 1; seq < ledger->next; seq++) {
+        TraceRecord record;
+        const LedgerKey *key = read_write(ledger, trace, seq, &record);
+        if (!key || !is_acked(record.u.WRITE_ENDED.end)) continue;
+        while (acked_of.count <= record.host) array_push(ledger->mem, &acked_of, 0);
+        uint32_t number = ++acked_of.items[record.host];
+        if (!is_lost(key, sent_of(&record))) continue;
+        Lost lost = {.seq = seq,
+                     .write = {.key = (uint32_t)(key - ledger->keys.items),
+                               .value = record.u.WRITE_ENDED.value,
+                               .number = number,
+                               .client = record.host,
+                               .by = record.u.WRITE_ENDED.to,
+                               .sent = sent_of(&record),
+                               .acked = record.time}};
         array_push(ledger->mem, &ledger->lost, lost);
     }
+    array_deinit(ledger->mem, &acked_of);
 }
 
 void ledger_judge(Ledger *ledger, const Trace *trace)
 {
     array_clear(&ledger->lost);
-    uint32_t count = ledger->writes.count;
-    if (count == 0) return;
-    qsort(ledger->writes.items, count, sizeof(LedgerWrite), compare_writes);
-    for (uint32_t first = 0, end; first < count; first = end) {
-        const LedgerWrite *writes = &ledger->writes.items[first];
-        for (end = first + 1; end < count && ledger->writes.items[end].key == writes->key;) end++;
-        find_lost(ledger, writes, end - first);
-    }
-    if (ledger->lost.count == 0) return;
-    qsort(ledger->lost.items, ledger->lost.count, sizeof(Lost), compare_lost);
+    if (!mark_doubtful_keys(ledger)) return;
+    find_final_writes(ledger, trace);
+    if (!has_losses(ledger)) return;
+    list_lost(ledger, trace);
     ledger_classify(ledger, trace);
 }
 

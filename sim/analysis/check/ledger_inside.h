@@ -5,21 +5,20 @@
 #include "sim/analysis/check/ledger.h"
 #include "sim/base/bitset.h"
 
+/* No single write is kept: ledger_judge reads those of a doubtful key from the trace again. */
 typedef struct LedgerKey {
     Text name;
     uint16_t slot;
     bool exists;
     uint64_t value;
+    bool has_acked;
+    uint64_t acked_value; /* of the last acknowledged write */
+    SimTime acked_sent;   /* the latest time at which an acknowledged write was sent */
+    /* While it is judged: */
+    bool is_doubtful;    /* it may have lost a write */
+    bool has_final;      /* the write of the final value is known ... */
+    SimTime final_ended; /* ... and ended then */
 } LedgerKey;
-
-typedef struct LedgerWrite {
-    uint32_t key;
-    WriteEnd end;
-    HostId client, by;
-    uint32_t number; /* of those of its client that were acknowledged; 0: it was not */
-    uint64_t value, seq;
-    SimTime sent, ended;
-} LedgerWrite;
 
 typedef struct Lost {
     LostWrite write;
@@ -36,8 +35,6 @@ struct Ledger {
     ARRAY_OF(LedgerKey) keys;
     uint32_t *table; /* by hash of the name: key + 1, 0 free; for finding only */
     uint32_t table_size;
-    ARRAY_OF(uint32_t) acked_of; /* by HostId: so many of this client */
-    ARRAY_OF(LedgerWrite) writes;
     ARRAY_OF(Lost) lost;
 };
 
