@@ -15,6 +15,7 @@
 
 #include "lua/host/script.h"
 #include "sim/base/quote.h"
+#include "sim/trace/record.h"
 #include "viz/os/report.h"
 
 #include <errno.h>
@@ -33,6 +34,8 @@ typedef struct Run {
     Script *script;
     Printer printer;
     Narrator *narrator;
+    Summary summary;
+    Metrics *metrics;
     OutFile trace, json, measures;
     bool has_level;                /* the user chose what the trace keeps */
     bool tells_story, chose_story; /* what the nodes do is left out; the user said so */
@@ -80,6 +83,12 @@ static Narrator *create_narrator(Run *run, const Trace *trace)
     if (run->tells_story) narrator_leave_out_events(narrator);
     if (run->tells_story && prompt_is_possible()) narrator_ask_with(narrator, ask_reader, run);
     return narrator;
+}
+
+/* The summary needs only totals. */
+static Metrics *create_metrics(const Run *run)
+{
+    return run->measures.stream ? metrics_create() : metrics_create_totals();
 }
 
 /* The prose of a lesson ends without a summary, unless that has a problem to report. */
@@ -136,6 +145,21 @@ static void print_warnings(Run *run)
     }
 }
 
+/* Decodes each new record once for all readers, while it is still in memory. A quiet run has no reader, unless it
+ * writes the measures. */
+static void read_records(Run *run)
+{
+    const Trace *trace = sim_trace(script_sim(run->script));
+    if (run->quiet && !run->measures.stream) return;
+    for (uint64_t count = trace_count(trace); run->summary.seq < count;) {
+        TraceRecord record;
+        trace_get(trace, run->summary.seq + 1, &record);
+        summary_take(&run->summary, &record);
+        metrics_take(run->metrics, trace, &record);
+        if (!run->quiet) narrator_take(run->narrator, &record);
+    }
+}
+
 static ScriptStatus run_script(Run *run, Error *err)
 {
     Sim *sim = script_sim(run->script);
@@ -143,10 +167,8 @@ static ScriptStatus run_script(Run *run, Error *err)
         SimTime now = sim_now(sim);
         SimTime target = run->until - now > SLICE ? now + SLICE : run->until;
         ScriptStatus status = script_run(run->script, target, err);
-        if (!run->quiet) {
-            narrator_read(run->narrator);
-            write_text(run);
-        }
+        read_records(run);
+        write_text(run);
         print_warnings(run);
         /* Nobody reads the text any more: go on only if a file is wanted. */
         if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
@@ -183,39 +205,43 @@ static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Er
     return true;
 }
 
+/* A quiet run prints only the expects that failed. */
+static void complete_summary(Run *run)
+{
+    Summary *summary = &run->summary;
+    const Sim *sim = script_sim(run->script);
+    if (!run->quiet || sim_failed_expects(sim) > 0) summary_read(summary, sim_trace(sim));
+    summary->events = sim_event_count(sim);
+    summary->bus_bytes = sim_bus_bytes(sim);
+    summary->interrupted = interrupt_signal != 0;
+    summary->chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
+}
+
 /* `ended`: the script has come to its end. */
 static int finish(Run *run, bool ended, Error *err)
 {
-    Summary summary;
+    Summary *summary = &run->summary;
     Text idle = {0};
     const Sim *sim = script_sim(run->script);
-    Metrics *measure = metrics_create();
-    bool tells = !run->quiet && sim_workload_count(sim) > 0;
-    if (tells || run->measures.stream) metrics_read(measure, sim_trace(sim));
-    summary_read(&summary, sim_trace(sim));
-    summary.events = sim_event_count(sim);
-    summary.bus_bytes = sim_bus_bytes(sim);
-    summary.interrupted = interrupt_signal != 0;
-    summary.chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
+    if (!run->quiet || run->measures.stream) metrics_read(run->metrics, sim_trace(sim));
+    complete_summary(run);
     sim_idle_settings(sim, &idle);
-    summary.idle_settings = text_chars(&idle);
+    summary->idle_settings = text_chars(&idle);
     if (run->quiet) {
-        summary_failures(&summary, &run->printer);
+        summary_failures(summary, &run->printer);
     } else {
         narrator_finish(run->narrator);
     }
-    bool has_summary = !run->quiet && wants_summary(run, &summary);
+    bool has_summary = !run->quiet && wants_summary(run, summary);
     if (has_summary) {
-        summary_print(&summary, &run->printer);
-        metrics_print(measure, &run->printer);
+        summary_print(summary, &run->printer);
+        metrics_print(run->metrics, &run->printer);
     }
     write_text(run);
-    int status = summary.failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+    int status = summary->failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     if (interrupt_signal) status = 128 + interrupt_signal;
-    summary_deinit(&summary);
     text_deinit(&idle);
-    bool written = write_files(run, sim_trace(sim), measure, err);
-    metrics_destroy(measure);
+    bool written = write_files(run, sim_trace(sim), run->metrics, err);
     if (!written) return cli_refuse("%s", err->text);
     const char *unused = script_unused_setting(run->script);
     if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
@@ -246,6 +272,7 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
     if (!start(run, line, err) || !cli_import(line, run->script, err))
         return cli_refuse("%s", err->text);
     run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
+    run->metrics = create_metrics(run);
     interrupt_catch();
     ScriptStatus status = run_script(run, err);
     progress_clear(&run->progress);
@@ -284,7 +311,7 @@ static void narrate_trace(Run *run, const Trace *trace)
 /* Everything but the last line comes from the stored records. */
 static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
 {
-    Summary summary;
+    Summary summary = {0};
     SimTime from, to;
     summary_read(&summary, trace);
     if (run->quiet) {
@@ -309,7 +336,7 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     bool ok = allow_trace(run, line, err) && open_files(run, line, err);
     Trace *trace = ok ? file_read_trace(run->path, err) : NULL;
     if (!trace) return cli_refuse("%s", err->text);
-    Metrics *measure = metrics_create();
+    Metrics *measure = create_metrics(run);
     if (run->measures.stream || (!run->quiet && !run->json.stream)) {
         metrics_expect_reads(measure, sim_recorded_reads(trace));
         metrics_read(measure, trace);
@@ -367,6 +394,8 @@ int cmd_run(const CommandLine *line)
     outfile_abandon(&run.json);
     outfile_abandon(&run.measures);
     narrator_destroy(run.narrator);
+    summary_deinit(&run.summary);
+    metrics_destroy(run.metrics);
     script_destroy(run.script);
     text_deinit(&run.found);
     text_deinit(&run.reproduce);

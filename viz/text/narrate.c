@@ -297,13 +297,34 @@ void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line)
 
 /* --- reading --- */
 
-static void read_record(Narrator *narrator, const TraceRecord *record)
+/* Does a line ever look at what this record changes? Failure reports, which are most of the state in a large failure,
+ * are among the things that none needs. */
+static bool is_needed(const Narrator *narrator, const TraceRecord *record)
 {
-    Error err = {{0}};
+    switch (record->type) {
+    case TRACE_SLOTS_DEFINED:
+    case TRACE_SELF_STATE:
+    case TRACE_PEER_ADDED:
+    case TRACE_PEER_REMOVED:
+    case TRACE_PEER_FLAGS:
+    case TRACE_PEER_PRIMARY:
+    case TRACE_PEER_SLOTS: return !narrator->is_story_only;
+    default: return trace_type_level((TraceType)record->type) == 0;
+    }
+}
+
+void narrator_take(Narrator *narrator, const TraceRecord *record)
+{
+    SIM_ASSERT(record->seq == narrator->state.seq + 1);
     write_complete(narrator, record->time);
     bool is_told = !narrator->is_story_only || narrator_refuses_conf(record);
     if (!narrator_story(narrator, record) && is_told) narrator_event(narrator, record);
-    bool folded = state_apply(&narrator->state, record, &err);
+    if (!is_needed(narrator, record)) {
+        narrator->state.seq = record->seq;
+        narrator->state.time = record->time;
+        return;
+    }
+    bool folded = state_apply(&narrator->state, record, NULL);
     SIM_ASSERT(folded); /* the reader of files has checked theirs, the simulator writes no others */
 }
 
@@ -312,7 +333,7 @@ void narrator_read(Narrator *narrator)
     while (narrator->state.seq < trace_count(narrator->trace)) {
         TraceRecord record;
         trace_get(narrator->trace, narrator->state.seq + 1, &record);
-        read_record(narrator, &record);
+        narrator_take(narrator, &record);
     }
 }
 

@@ -16,7 +16,7 @@ typedef struct Narrator Narrator; /* opaque; narrate.c */
 Narrator *narrator_create(const Trace *trace, Printer *printer);
 void narrator_destroy(Narrator *narrator); /* NULL is allowed */
 
-/* From now on only the story is told: titles, words, questions, results; not what the nodes do. */
+/* Before the first record: only the story is told: titles, words, questions, results; not what the nodes do. */
 void narrator_leave_out_events(Narrator *narrator);
 
 /* Returns the choice of the reader, from 1 to `count`, or 0 for none. The question is in the printer. */
@@ -31,7 +31,10 @@ void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *
 
 /* Reads what is new in the trace. Lines that may still grow are held back. */
 void narrator_read(Narrator *narrator);
-const TraceState *narrator_state(const Narrator *narrator); /* after what has been read */
+/* The same for the next record, which the caller has decoded. */
+void narrator_take(Narrator *narrator, const TraceRecord *record);
+/* After what has been read. It is sure to have the hosts, nodes and network rules, but not all beliefs. */
+const TraceState *narrator_state(const Narrator *narrator);
 /* After the last record: whatever was held back. */
 void narrator_finish(Narrator *narrator);
 

@@ -4,40 +4,63 @@
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
-#include <string.h>
 
-static bool same_text(TraceText a, TraceText b)
-{
-    return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
-}
-
-static void take_report(Summary *summary, const TraceRecord *record)
+static Text *value_of_report(Summary *summary, TraceText name)
 {
     for (uint32_t i = 0; i < summary->reports.count; i++) {
-        TraceRecord *known = &summary->reports.items[i];
-        if (!same_text(known->u.REPORT.name, record->u.REPORT.name)) continue;
-        *known = *record;
-        return;
+        SummaryReport *known = &summary->reports.items[i];
+        if (trace_text_equal((TraceText){known->name.chars, known->name.size}, name))
+            return &known->value;
     }
-    array_push(NULL, &summary->reports, *record);
+    SummaryReport report = {0};
+    text_append_bytes(&report.name, name.chars, name.size);
+    array_push(NULL, &summary->reports, report);
+    return &summary->reports.items[summary->reports.count - 1].value;
+}
+
+static void take_report(Summary *summary, const TraceREPORT *report)
+{
+    Text *value = value_of_report(summary, report->name);
+    text_clear(value);
+    text_append_bytes(value, report->value.chars, report->value.size);
+}
+
+static void take_failure(Summary *summary, const TraceRecord *record)
+{
+    SummaryFailure failure = {.time = record->time};
+    text_append_bytes(&failure.text, record->u.EXPECT.text.chars, record->u.EXPECT.text.size);
+    array_push(NULL, &summary->failures, failure);
+    summary->failed++;
+}
+
+void summary_take(Summary *summary, const TraceRecord *record)
+{
+    summary->seq = record->seq;
+    if (record->type == TRACE_REPORT) take_report(summary, &record->u.REPORT);
+    if (record->type != TRACE_EXPECT) return;
+    if (record->u.EXPECT.held) summary->held++;
+    else take_failure(summary, record);
 }
 
 void summary_read(Summary *summary, const Trace *trace)
 {
-    *summary = (Summary){.end = trace_end(trace), .seed = trace_header(trace)->seed};
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+    summary->end = trace_end(trace);
+    summary->seed = trace_header(trace)->seed;
+    while (summary->seq < trace_count(trace)) {
         TraceRecord record;
-        trace_get(trace, seq, &record);
-        if (record.type == TRACE_REPORT) take_report(summary, &record);
-        if (record.type != TRACE_EXPECT) continue;
-        summary->held += record.u.EXPECT.held;
-        summary->failed += !record.u.EXPECT.held;
-        if (!record.u.EXPECT.held) array_push(NULL, &summary->failures, record);
+        trace_get(trace, summary->seq + 1, &record);
+        summary_take(summary, &record);
     }
 }
 
 void summary_deinit(Summary *summary)
 {
+    for (uint32_t i = 0; i < summary->failures.count; i++)
+        text_deinit(&summary->failures.items[i].text);
+    for (uint32_t i = 0; i < summary->reports.count; i++) {
+        text_deinit(&summary->reports.items[i].name);
+        text_deinit(&summary->reports.items[i].value);
+    }
     array_deinit(NULL, &summary->failures);
     array_deinit(NULL, &summary->reports);
 }
@@ -45,12 +68,12 @@ void summary_deinit(Summary *summary)
 void summary_failures(const Summary *summary, Printer *printer)
 {
     for (uint32_t i = 0; i < summary->failures.count; i++) {
-        const TraceRecord *record = &summary->failures.items[i];
+        const SummaryFailure *failure = &summary->failures.items[i];
         Text text = {0};
         text_append(&text, "at ");
-        text_append_time(&text, record->time);
+        text_append_time(&text, failure->time);
         text_append(&text, " s: ");
-        text_append_bytes(&text, record->u.EXPECT.text.chars, record->u.EXPECT.text.size);
+        text_append_bytes(&text, failure->text.chars, failure->text.size);
         printer_wrap(printer, "  FAILED  ", STYLE_BAD, text_chars(&text), STYLE_PLAIN);
         text_deinit(&text);
     }
@@ -59,7 +82,7 @@ void summary_failures(const Summary *summary, Printer *printer)
 static void print_reports(const Summary *summary, Printer *printer)
 {
     for (uint32_t i = 0; i < summary->reports.count; i++) {
-        const TraceREPORT *report = &summary->reports.items[i].u.REPORT;
+        const SummaryReport *report = &summary->reports.items[i];
         Text text = {0};
         text_append_bytes(&text, report->name.chars, report->name.size);
         text_append(&text, " = ");

@@ -6,17 +6,31 @@
 #include "sim/trace/trace.h"
 #include "viz/text/printer.h"
 
+typedef struct SummaryFailure {
+    SimTime time;
+    Text text;
+} SummaryFailure;
+
+typedef struct SummaryReport {
+    Text name, value;
+} SummaryReport;
+
+/* All zero is the summary of no records. */
 typedef struct Summary {
+    uint64_t seq; /* records read */
     SimTime end;
     uint64_t seed, events, bus_bytes; /* the last two are filled in by the caller */
     uint32_t held, failed;
-    bool interrupted;               /* this and the next: also by the caller */
-    bool chose_level;               /* the program itself left ordinary messages out of the trace */
-    const char *idle_settings;      /* by the caller, too: sim_idle_settings */
-    ARRAY_OF(TraceRecord) failures; /* EXPECT records; their texts belong to the trace */
-    ARRAY_OF(TraceRecord) reports;  /* REPORT records, the last of each name */
+    bool interrupted;          /* this and the next: also by the caller */
+    bool chose_level;          /* the program itself left ordinary messages out of the trace */
+    const char *idle_settings; /* by the caller, too: sim_idle_settings */
+    ARRAY_OF(SummaryFailure) failures;
+    ARRAY_OF(SummaryReport) reports; /* the last value of each name */
 } Summary;
 
+/* Reads the next record, which the caller has decoded. */
+void summary_take(Summary *summary, const TraceRecord *record);
+/* Reads the records that are new, and the end and the seed of the trace. */
 void summary_read(Summary *summary, const Trace *trace);
 void summary_deinit(Summary *summary);
 void summary_print(const Summary *summary, Printer *printer);

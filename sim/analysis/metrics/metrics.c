@@ -46,12 +46,25 @@ static void deinit(Metrics *measure)
     tally_deinit(&measure->slot_times);
     tally_deinit(&measure->lag);
     lags_destroy(measure->lags);
+    mem_free(NULL, measure->totals, WHAT_END * sizeof(*measure->totals));
 }
 
 Metrics *metrics_create(void)
 {
     Metrics *measure = mem_alloc(NULL, sizeof(*measure));
     init(measure);
+    return measure;
+}
+
+static void keep_only_totals(Metrics *measure)
+{
+    measure->totals = mem_alloc(NULL, WHAT_END * sizeof(*measure->totals));
+}
+
+Metrics *metrics_create_totals(void)
+{
+    Metrics *measure = metrics_create();
+    keep_only_totals(measure);
     return measure;
 }
 
@@ -64,8 +77,10 @@ void metrics_destroy(Metrics *measure)
 
 void metrics_clear(Metrics *measure)
 {
+    bool has_only_totals = measure->totals != NULL;
     deinit(measure);
     init(measure);
+    if (has_only_totals) keep_only_totals(measure);
 }
 
 /* --- counting --- */
@@ -82,11 +97,13 @@ static void count_machine(Metrics *measure, SimTime time, HostId host, uint32_t 
 {
     if (host == HOST_NONE) return;
     uint32_t number = host | (machine_at(measure, host)->is_client ? OF_CLIENT : 0);
-    tally_add(&measure->by_machine, time, number << WHAT_BITS | what, count);
+    if (!measure->totals) tally_add(&measure->by_machine, time, number << WHAT_BITS | what, count);
+    else if (number & OF_CLIENT || what == WHAT_bus_bytes) measure->totals[what] += count;
 }
 
 static void count_slot(Metrics *measure, SimTime time, uint32_t slot, uint32_t what, uint64_t count)
 {
+    if (measure->totals) return;
     if (slot >= SLOT_COUNT) return; /* a trace may come from anywhere */
     bool is_time = what < BIN_COUNT;
     if (is_time) tally_add(&measure->slot_times, time, slot << WHAT_BITS | what, count);
@@ -147,6 +164,14 @@ static void note_keys_read(Metrics *measure, const TraceRecord *record,
     }
 }
 
+static void note_keys(Metrics *measure, const TraceRecord *record, const ClientOperation *operation,
+                      uint32_t weight)
+{
+    if (record->type == TRACE_READ_ENDED) note_keys_read(measure, record, operation, weight);
+    if (record->type == TRACE_WRITE_ENDED)
+        note_key(measure, record, record->u.WRITE_ENDED.key, operation, weight);
+}
+
 /* A client knows a node by what it says. So a node gets each request that it answered, the client the
  * operation as a whole, and a slot each request for it. */
 static void take_operation(Metrics *measure, const TraceRecord *record)
@@ -165,12 +190,8 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
     if (is_whole || is_part)
         count_machine(measure, record->time, operation.to, what_of(&operation), weight);
     if (is_whole || is_part) measure->seen_count = 0;
-    if (record->type == TRACE_READ_ENDED) {
-        measure->has_reads = true;
-        note_keys_read(measure, record, &operation, weight);
-    } else if (record->type == TRACE_WRITE_ENDED) {
-        note_key(measure, record, record->u.WRITE_ENDED.key, &operation, weight);
-    }
+    if (record->type == TRACE_READ_ENDED) measure->has_reads = true;
+    if (!measure->totals) note_keys(measure, record, &operation, weight);
     if (!is_whole) return;
     count_machine(measure, record->time, record->host, what_of(&operation), weight);
     bool was_vain = is_vain(record, &operation, &since);
@@ -244,13 +265,18 @@ static void take_message(Metrics *measure, const TraceRecord *record)
     count_machine(measure, record->time, record->host, WHAT_bus_bytes, sent->bytes);
 }
 
+static void count_lag(Metrics *measure, SimTime time, HostId host, SimSpan lag)
+{
+    tally_add(&measure->lag, time, measure->totals ? 0 : host, lag);
+}
+
 /* Who was behind since it was looked last, in the tick that ends with `time`. */
 static void note_lags(Metrics *measure, SimTime time)
 {
     SimSpan lag;
     for (HostId host = lags_next(measure->lags, 0, time, &lag); host != HOST_NONE;
          host = lags_next(measure->lags, host + 1, time, &lag))
-        tally_add(&measure->lag, time, host, lag);
+        count_lag(measure, time, host, lag);
 }
 
 /* Once in each tick: a replica that is cut off gets nothing that would tell. */
@@ -267,8 +293,7 @@ static void take_lag(Metrics *measure, const TraceRecord *record)
     SimTime second = record->time / SIM_SEC * SIM_SEC;
     measure->has_lag = true;
     if (measure->level < 2) /* else offsets tell more */
-        tally_add(&measure->lag, second > 0 ? second - 1 : 0, record->host,
-                  record->u.REPLICA_BEHIND.lag);
+        count_lag(measure, second > 0 ? second - 1 : 0, record->host, record->u.REPLICA_BEHIND.lag);
 }
 
 /* --- records --- */
@@ -347,14 +372,23 @@ static void take(Metrics *measure, const TraceRecord *record)
     case TRACE_REPLICA_BEHIND: take_lag(measure, record); break;
     default: break; /* a number of a row, not an enum: the others are about something else */
     }
-    if (trace_type_level((TraceType)record->type) < 2) marks_take(measure, record);
+    if (!measure->totals && trace_type_level((TraceType)record->type) < 2)
+        marks_take(measure, record);
+}
+
+void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record)
+{
+    SIM_ASSERT(record->seq == measure->seq + 1);
+    measure->seq = record->seq;
+    measure->level = trace_header(trace)->level;
+    take(measure, record);
 }
 
 void metrics_read(Metrics *measure, const Trace *trace)
 {
     uint64_t count = trace_count(trace);
     if (count < measure->seq) metrics_clear(measure);
-    bool has_grown = count > measure->seq || trace_end(trace) != measure->end;
+    bool has_grown = count > measure->pending_seq || trace_end(trace) != measure->end;
     measure->level = trace_header(trace)->level;
     while (measure->seq < count) {
         TraceRecord record;
@@ -362,6 +396,7 @@ void metrics_read(Metrics *measure, const Trace *trace)
         take(measure, &record);
     }
     measure->end = trace_end(trace);
+    measure->pending_seq = count;
     if (has_grown) pending_read(measure, trace);
     if (measure->level >= 2 && measure->lag_until > 0) {
         SimTime now = measure->end < measure->lag_until ? measure->end : measure->lag_until - 1;

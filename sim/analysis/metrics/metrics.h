@@ -81,11 +81,16 @@ typedef struct Annotation {
 typedef struct Metrics Metrics; /* opaque; sim/analysis/metrics/metrics.c */
 
 Metrics *metrics_create(void);
+/* Keeps only the sums of the whole run, in little memory. It has no annotations and no tables, and its only row is
+ * metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER). */
+Metrics *metrics_create_totals(void);
 void metrics_destroy(Metrics *measure);
 void metrics_clear(Metrics *measure); /* to read another trace, or one that was cut */
 
 /* Reads the records that are new since the last time. */
 void metrics_read(Metrics *measure, const Trace *trace);
+/* Reads the next record of `trace`, which the caller has decoded. Call metrics_read before the next question. */
+void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record);
 /* From now on only what these clients and nodes tell counts, as bits of their numbers; NULL: all do. */
 void metrics_limit(Metrics *measure, const uint64_t *hosts);
 SimSpan metrics_tick(const Metrics *measure);

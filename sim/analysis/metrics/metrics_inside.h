@@ -76,7 +76,10 @@ typedef struct MarkPlace { /* a mark that has not ended */
 } MarkPlace;
 
 struct Metrics {
-    uint64_t seq; /* records read */
+    uint64_t seq;         /* records read */
+    uint64_t pending_seq; /* ... when `pending` was listed */
+    uint64_t *
+        totals; /* by What: the counts of METRIC_ALL, instead of the tallies; NULL: not only totals */
     SimTime end;
     uint8_t level;
     bool has_clients, has_reads, expects_reads;

@@ -77,6 +77,13 @@ static void take_whose(const Tally *tally, Window window, uint32_t first, uint32
     tally_take(tally, window.from, window.to, first << WHAT_BITS, end << WHAT_BITS, out);
 }
 
+static void take_totals(const Metrics *measure, TallyCounts *out)
+{
+    for (uint32_t what = 0; what < WHAT_END; what++)
+        if (measure->totals[what] > 0)
+            array_push(NULL, out, ((TallyCount){what, measure->totals[what]}));
+}
+
 /* Those of all clients, as of one; and what the nodes sent. */
 static void take_all(const Metrics *measure, Window window, TallyCounts *out)
 {
@@ -170,7 +177,10 @@ MetricsRow metrics_row(const Metrics *measure, MetricKind kind, uint32_t number,
     Window window = window_of(measure, from, to);
     uint32_t whose = kind == METRIC_CLIENT ? number | OF_CLIENT : number;
     SIM_ASSERT(number < (kind == METRIC_SLOT ? SLOT_COUNT : HOSTS_MAX));
-    if (kind == METRIC_ALL) {
+    if (measure->totals) {
+        SIM_ASSERT(kind == METRIC_ALL && from == 0 && to == SIM_TIME_NEVER);
+        take_totals(measure, &counts);
+    } else if (kind == METRIC_ALL) {
         take_all(measure, window, &counts);
     } else if (kind == METRIC_SLOT) {
         take_whose(&measure->by_slot, window, whose, whose + 1, &counts);
@@ -223,6 +233,7 @@ void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTim
     Window window = window_of(measure, from, to);
     uint32_t at = 0, at_times = 0, lag = 0;
     SIM_ASSERT(kind != METRIC_ALL);
+    SIM_ASSERT(!measure->totals);
     array_clear(rows);
     take_kind(measure, kind, window, &counts);
     pending_take(measure, kind, 0, SLOT_COUNT, window, &counts);

@@ -114,7 +114,7 @@ void numbers_read_reports(RunNumbers *numbers, const Trace *trace)
 void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
 {
     Outcome outcome = outcome_read(trace);
-    Metrics *measure = metrics_create();
+    Metrics *measure = metrics_create_totals();
     metrics_read(measure, trace);
     numbers_read_reports(numbers, trace);
     if (outcome.has_failover) add_measure(numbers, "failover", (double)outcome.failover / 1e9);

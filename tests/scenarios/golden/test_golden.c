@@ -60,7 +60,7 @@ static bool tell(const char *path, Text *out)
     if (ended) {
         const Sim *sim = script_sim(script);
         Narrator *narrator = narrator_create(sim_trace(sim), &printer);
-        Summary summary;
+        Summary summary = {0};
         narrator_finish(narrator);
         summary_read(&summary, sim_trace(sim));
         summary.events = sim_event_count(sim);

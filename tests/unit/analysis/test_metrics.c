@@ -203,6 +203,35 @@ static void percentiles_are_those_of_all_operations(void)
 }
 
 /* Whoever asks for parts gets the whole in parts; reading bit by bit changes nothing. */
+/* The totals take one record at a time, as `slotscope run` feeds them. */
+static void totals_are_those_of_the_whole_run(void)
+{
+    ScriptRun run = run_trouble(7);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Metrics *whole = metrics_create(), *totals = metrics_create_totals();
+    metrics_read(whole, trace);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        metrics_take(totals, trace, &record);
+    }
+    metrics_read(totals, trace);
+
+    MetricsRow want = metrics_row(whole, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    MetricsRow got = metrics_row(totals, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    CU_ASSERT_TRUE(want.operations > 0 && want.failed > 0 && want.lag > 0 && want.bus_bytes > 0);
+#define COUNT(name) CU_ASSERT_EQUAL(got.name, want.name);
+    METRIC_COUNTS(COUNT)
+#undef COUNT
+    CU_ASSERT_TRUE(got.operations == want.operations && got.p50 == want.p50 && got.p99 == want.p99);
+    CU_ASSERT_TRUE(got.without_service == want.without_service && got.lag == want.lag);
+    CU_ASSERT_EQUAL(metrics_down(totals, 0, SIM_TIME_NEVER),
+                    metrics_down(whole, 0, SIM_TIME_NEVER));
+    metrics_destroy(whole);
+    metrics_destroy(totals);
+    script_run_close(&run);
+}
+
 static void the_parts_are_the_whole(void)
 {
     ScriptRun run = run_trouble(7);
@@ -553,6 +582,7 @@ void test_metrics_suite(void)
     CU_add_test(suite, "clients are measured as they count", clients_are_measured_as_they_count);
     CU_add_test(suite, "percentiles are those of all operations",
                 percentiles_are_those_of_all_operations);
+    CU_add_test(suite, "totals are those of the whole run", totals_are_those_of_the_whole_run);
     CU_add_test(suite, "the parts are the whole", the_parts_are_the_whole);
     CU_add_test(suite, "an old trace says what it lacks", an_old_trace_says_what_it_lacks);
     CU_add_test(suite, "replicas are behind at every level", replicas_are_behind_at_every_level);
