@@ -76,12 +76,17 @@ static bool may_join(const Line *line, const Line *other)
     return !(key & KEY_WORD) || same_word(line, other);
 }
 
+static uint64_t sum_of_peer(LineKind kind, NodeId peer)
+{
+    return (uint64_t)kind << 16 | peer;
+}
+
 /* Lines that may join have equal sums, so that of thousands of commands only few are compared. */
 static uint64_t sum_of_key(const Line *line)
 {
     uint8_t key = phrase_row(line->kind)->key;
+    if (key & KEY_PEER) return sum_of_peer(line->kind, line->peer);
     uint64_t sum = hash_u64(HASH_START, line->kind);
-    if (key & KEY_PEER) sum = hash_u64(sum, line->peer);
     if (key & KEY_WORD) sum = hash_bytes(sum, text_chars(&line->word), line->word.size);
     return sum;
 }
@@ -258,7 +263,10 @@ void narrator_flush(Narrator *narrator)
 
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer)
 {
+    SIM_ASSERT(phrase_row(kind)->key & KEY_PEER);
+    uint64_t sum = sum_of_peer(kind, peer);
     for (uint32_t i = 0; i < narrator->lines.count; i++) {
+        if (narrator->sums.items[i] != sum) continue;
         Line *line = narrator->lines.items[i];
         if (line->kind == kind && line->peer == peer) narrator_close_line(narrator, line);
     }
