@@ -299,7 +299,7 @@ bool text_parse_ranges(const char *chars, uint64_t *words, uint32_t bit_count, E
                              ", as in \"0-5460,7000\"",
                              chars, bit_count - 1);
         }
-        for (uint32_t bit = from; bit <= to; bit++) bitset_add(words, bit);
+        bitset_add_range(words, from, to + 1);
         while (*at == ' ' || *at == ',') at++;
     }
     return true;

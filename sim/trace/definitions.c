@@ -9,31 +9,28 @@
 
 void definitions_init(Definitions *definitions, Mem *mem)
 {
-    *definitions = (Definitions){.mem = mem, .slot_bytes = {.mem = mem}};
+    *definitions = (Definitions){.mem = mem, .slots = bitpool_create(mem, SLOT_COUNT)};
     array_push(mem, &definitions->addrs, (AddrState){0}); /* ADDR_NONE */
-    array_push(mem, &definitions->slots, 0);              /* SLOTS_EMPTY */
-    bytes_put_varint(&definitions->slot_bytes, 0);        /* which has no runs */
 }
 
 void definitions_deinit(Definitions *definitions)
 {
     array_deinit(definitions->mem, &definitions->addrs);
     array_deinit(definitions->mem, &definitions->nodes);
-    array_deinit(definitions->mem, &definitions->slots);
-    bytes_deinit(&definitions->slot_bytes);
+    bitpool_destroy(definitions->slots);
 }
 
 DefinitionCounts definitions_counts(const Definitions *definitions)
 {
     return (DefinitionCounts){definitions->addrs.count, definitions->nodes.count,
-                              definitions->slots.count};
+                              bitpool_count(definitions->slots)};
 }
 
 void definitions_add(Definitions *definitions, const TraceState *state)
 {
     SIM_ASSERT(state->addrs.count >= definitions->addrs.count);
     SIM_ASSERT(state->nodes.count >= definitions->nodes.count);
-    SIM_ASSERT(bitpool_count(state->slots) >= definitions->slots.count);
+    SIM_ASSERT(bitpool_count(state->slots) >= bitpool_count(definitions->slots));
 
     for (uint32_t i = definitions->addrs.count; i < state->addrs.count; i++) {
         array_push(definitions->mem, &definitions->addrs, state->addrs.items[i]);
@@ -41,25 +38,18 @@ void definitions_add(Definitions *definitions, const TraceState *state)
     for (uint32_t i = definitions->nodes.count; i < state->nodes.count; i++) {
         array_push(definitions->mem, &definitions->nodes, state->nodes.items[i]);
     }
-    for (uint32_t i = definitions->slots.count; i < bitpool_count(state->slots); i++) {
-        SIM_ASSERT(definitions->slot_bytes.size <= UINT32_MAX);
-        array_push(definitions->mem, &definitions->slots, (uint32_t)definitions->slot_bytes.size);
-        keyframe_put_set(&definitions->slot_bytes, bitpool_words(state->slots, i), SLOT_COUNT);
-    }
+    bitpool_assign(definitions->slots, state->slots, bitpool_count(state->slots));
 }
 
 void definitions_cut(Definitions *definitions, DefinitionCounts counts)
 {
     SIM_ASSERT(counts.addrs <= definitions->addrs.count);
     SIM_ASSERT(counts.nodes <= definitions->nodes.count);
-    SIM_ASSERT(counts.slots <= definitions->slots.count);
+    SIM_ASSERT(counts.slots <= bitpool_count(definitions->slots));
 
-    if (counts.slots < definitions->slots.count) {
-        definitions->slot_bytes.size = definitions->slots.items[counts.slots];
-    }
     definitions->addrs.count = counts.addrs;
     definitions->nodes.count = counts.nodes;
-    definitions->slots.count = counts.slots;
+    bitpool_trim(definitions->slots, counts.slots);
 }
 
 static bool same_addr(const AddrState *a, const AddrState *b)
@@ -71,7 +61,6 @@ bool definitions_match(const Definitions *definitions, const TraceState *state)
 {
     if (definitions->addrs.count > state->addrs.count) return false;
     if (definitions->nodes.count > state->nodes.count) return false;
-    if (definitions->slots.count > bitpool_count(state->slots)) return false;
     for (uint32_t i = 0; i < definitions->addrs.count; i++) {
         if (!same_addr(&definitions->addrs.items[i], &state->addrs.items[i])) return false;
     }
@@ -79,14 +68,7 @@ bool definitions_match(const Definitions *definitions, const TraceState *state)
         const NodeState *a = &definitions->nodes.items[i], *b = &state->nodes.items[i];
         if (a->host != b->host || memcmp(a->id, b->id, NODE_ID_SIZE) != 0) return false;
     }
-    uint64_t words[BITSET_WORDS(SLOT_COUNT)];
-    ByteReader reader = {.bytes = definitions->slot_bytes.bytes,
-                         .size = definitions->slot_bytes.size};
-    for (uint32_t i = 0; i < definitions->slots.count; i++) {
-        if (!keyframe_get_set(&reader, words, SLOT_COUNT)) return false;
-        if (memcmp(words, bitpool_words(state->slots, i), sizeof(words)) != 0) return false;
-    }
-    return true;
+    return bitpool_common(definitions->slots, state->slots) == bitpool_count(definitions->slots);
 }
 
 void definitions_write(const Definitions *definitions, ByteWriter *out)
@@ -103,8 +85,9 @@ void definitions_write(const Definitions *definitions, ByteWriter *out)
         bytes_put_raw(out, definitions->nodes.items[i].id, NODE_ID_SIZE);
         bytes_put_varint(out, (uint16_t)(definitions->nodes.items[i].host + 1));
     }
-    bytes_put_varint(out, definitions->slots.count);
-    bytes_put_raw(out, definitions->slot_bytes.bytes, definitions->slot_bytes.size);
+    bytes_put_varint(out, bitpool_count(definitions->slots));
+    for (uint32_t i = 0; i < bitpool_count(definitions->slots); i++)
+        keyframe_put_set(out, bitpool_words(definitions->slots, i), SLOT_COUNT);
 }
 
 static bool read_addrs(Definitions *definitions, ByteReader *reader, Error *err)
@@ -151,13 +134,11 @@ static bool read_slots(Definitions *definitions, ByteReader *reader, Error *err)
         return error_set(err, "its count of slot sets is wrong");
     if (bytes_get_varint(reader) != 0) return error_set(err, "slot set 0 is not empty");
     for (uint64_t i = 1; i < count; i++) {
-        size_t start = reader->at;
         if (!keyframe_get_set(reader, words, SLOT_COUNT)) {
             return error_set(err, "slot set %u is malformed", (unsigned)i);
         }
-        SIM_ASSERT(definitions->slot_bytes.size <= UINT32_MAX);
-        array_push(definitions->mem, &definitions->slots, (uint32_t)definitions->slot_bytes.size);
-        bytes_put_raw(&definitions->slot_bytes, reader->bytes + start, reader->at - start);
+        if (bitpool_intern(definitions->slots, words) != i)
+            return error_set(err, "slot set %u repeats an earlier one", (unsigned)i);
     }
     return true;
 }

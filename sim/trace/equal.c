@@ -96,12 +96,10 @@ static bool same_definitions(Compare *compare, const TraceState *a, const TraceS
     uint32_t count = bitpool_count(a->slots);
     if (!same(compare, "slots.count", count, bitpool_count(b->slots))) return false;
     compare->row = "slot set";
-    for (uint32_t i = 0; i < count; i++) {
-        compare->number = i;
-        if (!same_bytes(compare, "its slots", bitpool_words(a->slots, i),
-                        bitpool_words(b->slots, i), SLOT_COUNT / 8)) {
-            return false;
-        }
+    compare->number = bitpool_common(a->slots, b->slots);
+    if (compare->number < count) {
+        return same_bytes(compare, "its slots", bitpool_words(a->slots, compare->number),
+                          bitpool_words(b->slots, compare->number), SLOT_COUNT / 8);
     }
     compare->row = NULL;
     return true;

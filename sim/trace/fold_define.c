@@ -123,6 +123,7 @@ static bool fold_slots(TraceState *state, const TraceRecord *record, Error *err)
                 text_parse_ranges(text_chars(&chars), words, SLOT_COUNT, &reason);
     text_deinit(&chars);
     if (!read) return fold_refuse(err, record, "its slots are not ranges: %s", reason.text);
+    bitpool_release(state->slots);
     if (bitpool_intern(state->slots, words) != count) {
         return fold_refuse(err, record, "an earlier slot set holds the same slots");
     }

@@ -53,7 +53,7 @@ void state_reset(TraceState *state)
 {
     TraceState old = *state;
     state_drop_hosts(&old, 0);
-    state_trim_slots(&old, 1);
+    bitpool_trim(old.slots, 1);
     *state = (TraceState){.mem = old.mem, .slots = old.slots};
     state->addrs = old.addrs;
     state->addrs.count = 1; /* ADDR_NONE */
@@ -193,33 +193,6 @@ void state_blank_beliefs(TraceState *state, HostId host)
 
 /* --- copying --- */
 
-bool state_set_slots(TraceState *state, SlotsId id, const uint64_t *words)
-{
-    if (id < bitpool_count(state->slots)) {
-        if (memcmp(bitpool_words(state->slots, id), words, SLOT_COUNT / 8) == 0) return true;
-        if (id == SLOTS_EMPTY) return false;
-        bitpool_trim(state->slots, id);
-    }
-    return bitpool_intern(state->slots, words) == id;
-}
-
-void state_trim_slots(TraceState *state, uint32_t count)
-{
-    SIM_ASSERT(count >= 1);
-    SIM_ASSERT(count <= bitpool_count(state->slots));
-    bitpool_trim(state->slots, count);
-}
-
-static void copy_slots(TraceState *to, const TraceState *from)
-{
-    uint32_t count = bitpool_count(from->slots);
-    for (uint32_t i = 0; i < count; i++) {
-        bool set = state_set_slots(to, i, bitpool_words(from->slots, i));
-        SIM_ASSERT(set);
-    }
-    state_trim_slots(to, count);
-}
-
 #define COPY_ARRAY(mem, to, from)                                                                  \
     do {                                                                                           \
         array_reserve((mem), (to), (from)->count);                                                 \
@@ -281,7 +254,7 @@ void state_copy(TraceState *to, const TraceState *from)
             memcpy(row_of(to, i), row_of(from, i), from->nodes.count * sizeof(BeliefCell));
         }
     }
-    copy_slots(to, from);
+    bitpool_assign(to->slots, from->slots, bitpool_count(from->slots));
     copy_counters(to, from);
 }
 

@@ -100,6 +100,8 @@ static void read_definition(History *history, const TraceRecord *record)
         bool read = text_parse_ranges(scratch(history, record->u.SLOTS_DEFINED.ranges), words,
                                       SLOT_COUNT, &err);
         SIM_ASSERT(read);
+        bitpool_release(history->slots);
+        bitpool_release(history->accepted);
         uint32_t id = bitpool_intern(history->slots, words);
         SIM_ASSERT(id == record->u.SLOTS_DEFINED.slots);
     }

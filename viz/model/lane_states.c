@@ -266,7 +266,7 @@ void lanes_owners(LaneWork *work)
     const Mark *since = NULL;
     for (uint32_t i = 0; i < claims.count; i++) {
         const Mark *mark = &claims.items[i];
-        bool has = bitset_has(bitpool_words(work->history->accepted, (uint32_t)mark->value), slot);
+        bool has = bitpool_has(work->history->accepted, (uint32_t)mark->value, slot);
         uint32_t at = 0;
         while (at < writers.count && writers.items[at].host != mark->host) at++;
         if (has == (at < writers.count)) continue;

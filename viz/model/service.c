@@ -40,8 +40,7 @@ void model_service(const Model *model, uint16_t slot, SimTime until, ServiceSpan
     history_extend(history, trace_last_at(model->trace, until));
     for (uint32_t i = 0; i < claims->count && claims->items[i].time <= until; i++) {
         const Mark *mark = &claims->items[i];
-        const uint64_t *slots = bitpool_words(history->accepted, (uint32_t)mark->value);
-        set_taker(&takers, mark->host, bitset_has(slots, slot));
+        set_taker(&takers, mark->host, bitpool_has(history->accepted, (uint32_t)mark->value, slot));
         HostId host = takers.hosts.count > 0 ? takers.hosts.items[0] : HOST_NONE;
         if (spans->count > 0 || host != HOST_NONE) turn_to(spans, host, mark->time);
     }
