@@ -4,6 +4,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
+#include "sim/trace/trace_spill.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -376,9 +377,19 @@ static void take(Metrics *measure, const TraceRecord *record)
         marks_take(measure, record);
 }
 
+/* Before the first record: the counts go where the old records go. */
+static void share_spill(Metrics *measure, const Trace *trace)
+{
+    tally_set_spill(&measure->by_machine, trace_spill(trace));
+    tally_set_spill(&measure->by_slot, trace_spill(trace));
+    tally_set_spill(&measure->slot_times, trace_spill(trace));
+    tally_set_spill(&measure->lag, trace_spill(trace));
+}
+
 void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record)
 {
     SIM_ASSERT(record->seq == measure->seq + 1);
+    if (measure->seq == 0) share_spill(measure, trace);
     measure->seq = record->seq;
     measure->level = trace_header(trace)->level;
     take(measure, record);
@@ -392,8 +403,8 @@ void metrics_read(Metrics *measure, const Trace *trace)
     measure->level = trace_header(trace)->level;
     while (measure->seq < count) {
         TraceRecord record;
-        trace_get(trace, ++measure->seq, &record);
-        take(measure, &record);
+        trace_get(trace, measure->seq + 1, &record);
+        metrics_take(measure, trace, &record);
     }
     measure->end = trace_end(trace);
     measure->pending_seq = count;

@@ -4,6 +4,7 @@
  *   metrics_table.c  from counts to the answers of metrics.h
  *   pending.c        operations that have not completed
  *   tally.c          counts over time
+ *   tally_store.c    where they are kept
  *   stretches.c      times without service
  *   annotations.c          what happened meanwhile */
 #ifndef ANALYSIS_METRICS_METRICS_INSIDE_H

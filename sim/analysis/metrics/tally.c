@@ -16,10 +16,15 @@ void tally_init(Tally *tally, TallyJoin join)
 void tally_deinit(Tally *tally)
 {
     array_deinit(NULL, &tally->ends);
-    array_deinit(NULL, &tally->keys);
-    array_deinit(NULL, &tally->counts);
+    tally_store_deinit(&tally->store);
     array_deinit(NULL, &tally->fresh);
     array_deinit(NULL, &tally->spare);
+}
+
+void tally_set_spill(Tally *tally, Spill *spill)
+{
+    SIM_ASSERT(tally->store.count == 0);
+    tally->store.spill = spill;
 }
 
 /* --- order --- */
@@ -71,32 +76,24 @@ static uint32_t begin_of(const Tally *tally, uint64_t tick)
     return tally->ends.items[tick < tally->ends.count ? tick - 1 : tally->ends.count - 1];
 }
 
-static void take(const Tally *tally, uint32_t first, uint32_t end, TallyCounts *out)
-{
-    array_reserve(NULL, out, out->count + (end - first));
-    for (uint32_t i = first; i < end; i++)
-        out->items[out->count++] = (TallyCount){tally->keys.items[i], tally->counts.items[i]};
-}
-
 /* Ticks become twice as long. */
 static void lengthen(Tally *tally)
 {
-    uint32_t ticks = tally->ends.count, first = 0, kept = 0;
+    uint32_t ticks = tally->ends.count, first = 0;
+    TallyStore joined = {.spill = tally->store.spill};
     TallyCounts both = {0}, spare = {0};
     for (uint32_t tick = 0; tick < ticks; tick += 2) {
         uint32_t end = tally->ends.items[tick + 1 < ticks ? tick + 1 : tick];
         array_clear(&both);
-        take(tally, first, end, &both);
+        tally_store_take(&tally->store, first, end, &both);
         tally_join(&both, tally->join, &spare);
-        for (uint32_t i = 0; i < both.count; i++) { /* never beyond what has been read */
-            tally->keys.items[kept] = both.items[i].key;
-            tally->counts.items[kept++] = both.items[i].count;
-        }
+        tally_store_replace(&joined, joined.count, &both);
         first = end;
-        tally->ends.items[tick / 2] = kept;
+        tally->ends.items[tick / 2] = joined.count;
     }
     tally->ends.count = (ticks + 1) / 2;
-    tally->keys.count = tally->counts.count = kept;
+    tally_store_deinit(&tally->store);
+    tally->store = joined;
     tally->tick *= 2;
     array_deinit(NULL, &both);
     array_deinit(NULL, &spare);
@@ -108,19 +105,13 @@ void tally_settle(Tally *tally)
     if (fresh->count == 0) return;
     SIM_ASSERT(tally->ends.count > 0);
     uint32_t first = begin_of(tally, tally->ends.count - 1);
-    take(tally, first, tally->keys.count, fresh); /* what the last tick has already */
+    tally_store_take(&tally->store, first, tally->store.count, fresh); /* the last tick so far */
     tally_join(fresh, tally->join, &tally->spare);
-    tally->keys.count = tally->counts.count = first;
-    array_reserve(NULL, &tally->keys, first + fresh->count);
-    array_reserve(NULL, &tally->counts, first + fresh->count);
-    for (uint32_t i = 0; i < fresh->count; i++) {
-        tally->keys.items[tally->keys.count++] = fresh->items[i].key;
-        tally->counts.items[tally->counts.count++] = fresh->items[i].count;
-    }
-    tally->ends.items[tally->ends.count - 1] = tally->keys.count;
+    tally_store_replace(&tally->store, first, fresh);
+    tally->ends.items[tally->ends.count - 1] = tally->store.count;
     tally->fresh_max = FRESH_MAX + fresh->count; /* what is there is sorted again each time */
     array_clear(fresh);
-    while (tally->keys.count > tally->counts_max && tally->ends.count > 1) lengthen(tally);
+    while (tally->store.count > tally->counts_max && tally->ends.count > 1) lengthen(tally);
     tally->end = tally->ends.count * tally->tick;
 }
 
@@ -131,7 +122,7 @@ static void reach(Tally *tally, SimTime time)
     tally_settle(tally);
     while (time / tally->tick >= TALLY_TICKS_MAX) lengthen(tally);
     while (tally->ends.count <= time / tally->tick)
-        array_push(NULL, &tally->ends, tally->keys.count);
+        array_push(NULL, &tally->ends, tally->store.count);
     tally->end = tally->ends.count * tally->tick;
 }
 
@@ -158,7 +149,7 @@ void tally_add(Tally *tally, SimTime time, uint32_t key, uint64_t count)
 /* The first count of a tick whose key is at or after `key`. */
 static uint32_t find(const Tally *tally, uint32_t low, uint32_t high, uint32_t key)
 {
-    array_search(low, low, high, tally->keys.items[low] < key);
+    array_search(low, low, high, tally_store_key(&tally->store, low) < key);
     return low;
 }
 
@@ -166,10 +157,17 @@ void tally_take(const Tally *tally, SimTime from, SimTime to, uint32_t first, ui
                 TallyCounts *out)
 {
     uint64_t tick = from / tally->tick, last = to / tally->tick;
+    uint32_t most = FRESH_MAX;
+    TallyCounts spare = {0};
     SIM_ASSERT(tally->fresh.count == 0);
     for (; tick < last && tick < tally->ends.count; tick++) {
         uint32_t begins = begin_of(tally, tick), ends = tally->ends.items[tick];
         uint32_t low = find(tally, begins, ends, first);
-        take(tally, low, find(tally, low, ends, end), out);
+        tally_store_take(&tally->store, low, find(tally, low, ends, end), out);
+        if (out->count < most) continue;
+        tally_join(out, tally->join,
+                   &spare); /* so that a long window takes no more room than its keys */
+        most = FRESH_MAX + 2 * out->count;
     }
+    array_deinit(NULL, &spare);
 }

@@ -64,7 +64,7 @@ static void a_tally_that_is_full_loses_no_count(void)
     tally_settle(&tally);
     tally_settle(&peaks);
     CU_ASSERT_TRUE(tally.tick > TALLY_TICK);
-    CU_ASSERT_TRUE(tally.keys.count <= 3000);
+    CU_ASSERT_TRUE(tally.store.count <= 3000);
 
     tally_take(&tally, 0, SIM_TIME_NEVER, 0, UINT32_MAX, &counts);
     tally_join(&counts, TALLY_SUM, &spare);

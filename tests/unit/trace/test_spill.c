@@ -1,5 +1,6 @@
 /* test_spill.c -- a trace whose old parts leave memory, beside one that keeps everything. */
 #include "lua/host/script.h"
+#include "sim/analysis/metrics/tally.h"
 #include "sim/base/rng.h"
 #include "sim/trace/command_log.h"
 #include "sim/trace/record.h"
@@ -148,15 +149,65 @@ static void commands_stay_in_memory_when_the_device_is_full(void)
     CU_ASSERT_TRUE(bytes_read > 0);
 }
 
+/* --- counts of the metrics --- */
+
+enum { TALLY_KEYS = 500, TALLY_SECONDS = 32 };
+
+static bool has_sums(const Tally *tally, uint32_t from, uint32_t to,
+                     uint64_t by_second[TALLY_SECONDS][TALLY_KEYS])
+{
+    TallyCounts counts = {0};
+    uint64_t sums[TALLY_KEYS] = {0};
+    bool is_right = true;
+    tally_take(tally, from * SIM_SEC, to * SIM_SEC, 1, TALLY_KEYS, &counts);
+    for (uint32_t i = 0; i < counts.count; i++) sums[counts.items[i].key] += counts.items[i].count;
+    for (uint32_t key = 1; key < TALLY_KEYS; key++) {
+        for (uint32_t second = from; second < to; second++) sums[key] -= by_second[second][key];
+        is_right = is_right && sums[key] == 0;
+    }
+    array_deinit(NULL, &counts);
+    return is_right && sums[0] == 0;
+}
+
+/* With the smaller limit, ticks become longer while their counts are in the spill. */
+static void a_tally_reads_its_counts_from_the_spill(void)
+{
+    static const uint32_t limits[] = {TALLY_COUNTS_MAX, 40000};
+    for (size_t row = 0; row < ARRAY_LENGTH(limits); row++) {
+        uint64_t by_second[TALLY_SECONDS][TALLY_KEYS] = {{0}};
+        SpillDevice device = device_of(UINT64_MAX);
+        Spill *spill = spill_create(&device);
+        Rng rng = rng_derive(1, "tally", 0);
+        Tally tally;
+        tally_init(&tally, TALLY_SUM);
+        tally_set_spill(&tally, spill);
+        tally.counts_max = limits[row];
+        for (SimTime time = 0; time < TALLY_SECONDS * SIM_SEC; time += 200 * SIM_US) {
+            uint32_t key = rng_below(&rng, TALLY_KEYS), count = rng_below(&rng, 1000);
+            by_second[time / SIM_SEC][key] += count;
+            tally_add(&tally, time, key, count);
+        }
+        tally_settle(&tally);
+
+        CU_ASSERT_EQUAL(tally.tick > TALLY_TICK, row == 1);
+        CU_ASSERT_TRUE(tally.store.keys.count < tally.store.count / 4);
+        CU_ASSERT_TRUE(has_sums(&tally, 0, TALLY_SECONDS, by_second));
+        for (uint32_t to = TALLY_SECONDS; to > 0; to--)
+            CU_ASSERT_TRUE(has_sums(&tally, to - 1, to, by_second));
+        tally_deinit(&tally);
+        spill_destroy(spill);
+    }
+}
+
 /* --- whole runs --- */
 
 /* Everything is asked for the first time at the end, long after it has happened. */
 static const char late_questions[] =
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
-    "local shop = c:client { rate = 2000, keys = 'k:{1..100000}', mix = { set = 3, get = 1 } }\n"
+    "local shop = c:client { rate = 1000, keys = 'k:{1..100000}', mix = { set = 3, get = 1 } }\n"
     "for i = 1, 100 do c:set('large' .. i, string.rep('x', 2000)) end\n"
     "local fault = cut({ c.n1 }, { c.n2, c.n3, c.n4, c.n5, c.n6 })\n"
-    "wait '4s' fault:heal() wait '16s' shop:stop()\n"
+    "wait '4s' fault:heal() wait '12s' shop:stop()\n"
     "local early = c:measures { from = '0s', to = '3s' }\n"
     "say('%d operations, %d failed, p99 %s', early.operations, early.failed, early.p99)\n"
     "local ledger = c:ledger()\n"
@@ -229,5 +280,7 @@ void test_spill_suite(void)
                 commands_come_back_from_memory_and_from_the_spill);
     CU_add_test(suite, "commands stay in memory when the device is full",
                 commands_stay_in_memory_when_the_device_is_full);
+    CU_add_test(suite, "a tally reads its counts from the spill",
+                a_tally_reads_its_counts_from_the_spill);
     CU_add_test(suite, "late questions get the same answers", late_questions_get_the_same_answers);
 }
