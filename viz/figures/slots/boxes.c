@@ -149,7 +149,7 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
 {
     Rect area = input->area, heading = rect_take_top(&area, HEADING);
     TextStyle style = {.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = area.w};
-    uint32_t servers = boxes->names.count, hash = key_hash(boxes->keys.before);
+    uint32_t servers = boxes->names.count, hash = key_crc16(boxes->keys.before);
     Point at = {rect_center(heading).x, heading.y + 22};
     Tally tally = {0};
     if (boxes->is_single) {

@@ -40,7 +40,7 @@ bool key_range_read(KeyRange *range, TraceText text)
     return false;
 }
 
-uint16_t key_hash(TraceText key)
+uint16_t key_crc16(TraceText key)
 {
     KeyPart part = keyslot_part(key.chars, key.size);
     return keyslot_crc16(key.chars + part.start, part.size);
@@ -63,7 +63,7 @@ void key_range_hashes(const KeyRange *range, uint16_t *hashes, uint32_t count)
     for (uint32_t i = 0; i < count; i++) {
         uint32_t size = range->before.size + write_number(key + range->before.size, range->low + i);
         memcpy(key + size, range->after.chars, range->after.size);
-        hashes[i] = key_hash((TraceText){key, size + range->after.size});
+        hashes[i] = key_crc16((TraceText){key, size + range->after.size});
     }
     mem_free(NULL, key, room);
 }

@@ -15,7 +15,7 @@ typedef struct KeyRange {
 /* False if the text is a single key. */
 bool key_range_read(KeyRange *range, TraceText text);
 /* The CRC16 of a key, or of its hash tag if it has one. */
-uint16_t key_hash(TraceText key);
+uint16_t key_crc16(TraceText key);
 /* Writes those of the first `count` keys. */
 void key_range_hashes(const KeyRange *range, uint16_t *hashes, uint32_t count);
 

@@ -125,15 +125,15 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Pat
     if (lookup->stage < STAGE_HASH) return;
     draw_step(diagram, row.form, row.first_arrow, 1 + 2 * index, hash_name(lookup));
     if (path->is_asked) diagram_label(diagram, rect_center(row.hash), number, "?");
-    else diagram_label(diagram, rect_center(row.hash), number, "%u", key_hash(path->key));
-    if (has_bits) draw_bits(diagram, lookup, row, key_hash(path->key));
+    else diagram_label(diagram, rect_center(row.hash), number, "%u", key_crc16(path->key));
+    if (has_bits) draw_bits(diagram, lookup, row, key_crc16(path->key));
     if (lookup->stage < STAGE_SLOT) return;
     bool is_crowded = has_bits && row.form == PATH_WIDE && row.key.h < PATH_ROW_MAX - 12;
     draw_step(diagram, row.form, row.second_arrow, 2 + 2 * index,
               is_crowded ? "" : division_name(lookup).chars);
     if (lookup->servers && !path->is_asked) {
         diagram_label(diagram, rect_center(row.slot), number, "%u",
-                      key_hash(path->key) % lookup->servers);
+                      key_crc16(path->key) % lookup->servers);
         return;
     }
     if (!path->is_asked) {

@@ -46,7 +46,7 @@ static Boxes read_servers(const FigureInput *input)
 static uint32_t server_of(const Remainders *self, TraceText key)
 {
     SIM_ASSERT(self->boxes.names.count > 0);
-    return key_hash(key) % self->boxes.names.count;
+    return key_crc16(key) % self->boxes.names.count;
 }
 
 static Rect cell_of(const Remainders *self, uint32_t server, uint32_t row)
