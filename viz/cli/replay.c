@@ -5,6 +5,7 @@
 #include "viz/cli/cli.h"
 #include "viz/os/child.h"
 #include "viz/os/files.h"
+#include "viz/os/spill_file.h"
 
 #include "lua/eval/redis_script.h"
 
@@ -19,6 +20,7 @@ static void simulate(void *state, Text *result)
     const Trace *recorded = *(const Trace **)state;
     SimConfig config = sim_config_of(recorded);
     config.scripts = redis_script_engine();
+    config.spill = spill_file_device();
     close(STDERR_FILENO); /* commands of another version may fail an assertion: not the same run */
     Sim *sim = sim_replay(&config, recorded, trace_end(recorded), NULL);
     if (sim && trace_hash(sim_trace(sim)) == trace_hash(recorded)) text_append(result, "same");

@@ -4,6 +4,7 @@
 #include "viz/cli/cli.h"
 #include "viz/cli/log_files.h"
 #include "viz/os/files.h"
+#include "viz/os/spill_file.h"
 #include "viz/os/scenarios.h"
 #include "viz/text/narrate.h"
 
@@ -108,6 +109,8 @@ static bool start(Serving *serving, const CommandLine *line, Error *err)
                              .level = 1,
                              .settings = line->settings.items,
                              .setting_count = line->settings.count,
+                             .skips_keyframes = !serving->record.stream,
+                             .spill = spill_file_device(),
                              .real_ip = announced_ip(address),
                              .real_port = (uint16_t)values[OPTION_PORT].number,
                              .unix_ms =
