@@ -7,6 +7,7 @@ local credentials, registry = require "hosts.credentials", require "hosts.regist
 local keyslot, narration = require "keyslot", require "narration"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
+local drill = {}
 local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- the longest outage that a drill waits for
 local DURATION_MAX = 3600 * duration.SECOND
 local CAUSES_MAX = 12
@@ -153,7 +154,7 @@ local function count_writes(cluster, causes)
 end
 
 -- With the setting `repair`, open slots, stopped nodes and single-zone shards are repaired before the fault.
-core.after("repair", function()
+function drill.repair()
   core.setting "repair"
   local cluster, zones = registry.first_cluster, {}
   if not cluster then fail("--set repair: the scenario does not create a cluster") end
@@ -165,7 +166,7 @@ core.after("repair", function()
   end
   if #tables.names_of(zones) > 1 then cluster:spread_zones() end
   scheduler.wait_until(function() return cluster:converged() end, "60s")
-end)
+end
 
 -- A workload that sends a few writes per second to every shard.
 local function load_of(cluster)
@@ -214,7 +215,7 @@ local function report_result(what, longest, is_back, causes, sum, lost, last)
   narration.expect(is_back and #causes == 0, "the cluster survives when %s", what)
 end
 
-core.after("fault", function()
+function drill.fault()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
   local running = cluster:running()
@@ -233,4 +234,6 @@ core.after("fault", function()
   local causes, sum = find_causes(state)
   local lost, last = count_writes(cluster, causes)
   report_result(what, longest, is_back, causes, sum, lost, last)
-end)
+end
+
+return drill

@@ -16,15 +16,21 @@ local MODULES = {
   { "base.duration", "duration", "now" },
   { "base.scheduler", "wait", "wait_until", "spawn", "at", "every" },
   { "narration", "title", "step", "say", "print", "predict", "expect", "report", "pace" },
-  { "lesson", "beat", "backstage", "figure", "takeaway" }, { "rounding", "about" },
+  { "rounding", "about" },
   { "turns", "knob", "challenge" }, { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
   { "settings", "setting", "reseed" }, { "keyslot", "slot_of", "hash_of" },
-  { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" }, { "nemesis", "nemesis" },
+  { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" },
   { "message_faults", "drop_message", "delay_message" },
   { "hosts.nodes", "node", "find", "profile" }, { "hosts.twin", "cluster" }, { "hosts.clients", "client" },
   { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
-  { "admin.cli" }, { "admin.fix" }, { "admin.membership" }, { "admin.reconcile" }, { "admin.replace" }, { "admin.reshard" }, { "admin.restart" },
-  { "admin.scale" }, { "admin.zones" }, { "measures" }, { "explain" }, { "drill" },
+  { "measures" }, { "explain" },
+}
+-- These are loaded when one of their functions is first called, because most runs need few of them.
+local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "figure", "takeaway" }, { "nemesis", "nemesis" } }
+local DEFERRED_METHODS = { -- of clusters
+  { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
+  { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale", "admin.zones" }, -- they share admin.executor
+    "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale", "spread_zones" },
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
@@ -51,6 +57,19 @@ for _, entry in ipairs(MODULES) do
   local module = require(entry[1])
   for i = 2, #entry do builtins[entry[i]] = module[entry[i]] end
 end
+for _, entry in ipairs(DEFERRED_GLOBALS) do
+  for i = 2, #entry do builtins[entry[i]] = function(...) return require(entry[1])[entry[i]](...) end end
+end
+local cluster_methods = require("hosts.registry").Cluster.methods
+for _, entry in ipairs(DEFERRED_METHODS) do
+  for _, name in ipairs(entry) do
+    cluster_methods[name] = function(...)
+      for _, module in ipairs(entry.modules) do require(module) end -- one of them replaces this function
+      return cluster_methods[name](...)
+    end
+  end
+end
+for _, name in ipairs { "repair", "fault" } do core.after(name, function() require("drill")[name]() end) end
 
 for _, name in ipairs { "string", "table", "math", "utf8", "picture" } do
   setmetatable(builtins[name], { __metatable = false, __index = function(library, key)

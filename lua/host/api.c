@@ -50,10 +50,12 @@ static void push_core(lua_State *L)
         core_twin_functions,      core_drill_functions,   core_grade_functions,
         core_invariant_functions, core_nemesis_functions, core_warnings_functions,
         core_lesson_functions,    core_try_functions,     core_explain_functions,
-        core_state_functions,     core_poll_functions,    reply_functions};
+        core_text_functions,      core_poll_functions,    reply_functions};
     lua_newtable(L);
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
     sandbox_meter_core(L);
+    luaL_setfuncs(L, core_scalar_functions, 0);
+    luaL_setfuncs(L, core_state_functions, 0);
     host_set_integer(L, "hosts_max", HOSTS_MAX);
     host_set_integer(L, "turn_moves_max", TURN_MOVES_MAX);
     host_set_integer(L, "turn_cards_max", TURN_CARDS_MAX);

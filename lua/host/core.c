@@ -480,6 +480,17 @@ static int l_meta(lua_State *L)
     return 1;
 }
 
+/* core.duration(class, ns) -> { ns = ns } with that metatable */
+static int l_duration(lua_State *L)
+{
+    luaL_checktype(L, 1, LUA_TTABLE);
+    lua_createtable(L, 0, 1);
+    host_set_integer(L, "ns", host_check_span(L, 2));
+    lua_pushvalue(L, 1);
+    lua_setmetatable(L, -2);
+    return 1;
+}
+
 /* core.places(format) -> how many values it shows */
 static int l_places(lua_State *L)
 {
@@ -522,15 +533,12 @@ static int l_signature(lua_State *L)
 
 const luaL_Reg core_functions[] = {
     {"returns", l_returns},
-    {"now", l_now},
     {"parse", l_parse},
     {"span_text", l_span_text},
     {"hash_of", l_hash_of},
     {"slot_of", l_slot_of},
     {"fail", l_fail},
     {"nearest", l_nearest},
-    {"sleep", l_sleep},
-    {"pause", l_pause},
     {"spawn", l_spawn},
     {"running", l_running},
     {"note", l_note},
@@ -546,10 +554,14 @@ const luaL_Reg core_functions[] = {
     {"plan", l_plan},
     {"plan_reshard", l_plan_reshard},
     {"plan_rebalance", l_plan_rebalance},
-    {"meta", l_meta},
     {"places", l_places},
     {"signature", l_signature},
     {"reveals", l_reveals},
     {"at_end", l_at_end},
     {NULL, NULL},
+};
+
+const luaL_Reg core_scalar_functions[] = {
+    {"now", l_now},   {"sleep", l_sleep},       {"pause", l_pause},
+    {"meta", l_meta}, {"duration", l_duration}, {NULL, NULL},
 };

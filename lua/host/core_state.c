@@ -125,6 +125,18 @@ static HostId host_at(lua_State *L, lua_Integer index)
     return host;
 }
 
+/* core.hosts_of(nodes, hosts) -> a list of their hosts */
+static int l_hosts_of(lua_State *L)
+{
+    lua_Integer count = check_nodes(L);
+    lua_createtable(L, (int)count, 0);
+    for (lua_Integer i = 1; i <= count; i++) {
+        lua_pushinteger(L, host_at(L, i));
+        lua_rawseti(L, -2, i);
+    }
+    return 1;
+}
+
 static bool owns_slots(const Sim *sim, HostId host)
 {
     return count_slots(sim, host) > 0;
@@ -213,6 +225,7 @@ const luaL_Reg core_state_functions[] = {{"state", l_state},
                                          {"primary", l_primary},
                                          {"slots", l_slots},
                                          {"nodes_that", l_nodes_that},
+                                         {"hosts_of", l_hosts_of},
                                          {"states", l_states},
                                          {"converged", l_converged},
                                          {"disagreement", l_disagreement},

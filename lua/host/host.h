@@ -23,6 +23,7 @@
  *   core_invariant.c  invariants               core_nemesis.c  random faults
  *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
  *   core_explain.c    the diagnosis            core_state.c    single values of the nodes' state
+ *   core_text.c       texts with many parts
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -262,8 +263,10 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
     core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
-    core_try_functions[], core_explain_functions[], core_state_functions[], core_poll_functions[],
+    core_try_functions[], core_explain_functions[], core_poll_functions[], core_text_functions[],
     reply_functions[];
+/* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
+extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */

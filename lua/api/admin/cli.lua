@@ -247,17 +247,27 @@ end
 
 ---@param state table
 ---@return table by_slot
----@return integer covered
 function admin.owners(state)
-  local owner, count = {}, 0
+  local owner = {}
   for _, member in ipairs(state.members) do
     for _, range in ipairs(member.ranges) do
-      for slot = range[1], range[2] do
-        if not owner[slot] then owner[slot], count = member, count + 1 end
-      end
+      for slot = range[1], range[2] do owner[slot] = owner[slot] or member end
     end
   end
-  return owner, count
+  return owner
+end
+
+local function covers_all_slots(state)
+  local last_of = {} -- first slot -> last slot of the longest range that begins there
+  for _, member in ipairs(state.members) do
+    for _, range in ipairs(member.ranges) do last_of[range[1]] = math.max(range[2], last_of[range[1]] or 0) end
+  end
+  local covered = 0
+  for _, first in ipairs(tables.sorted_keys(last_of)) do
+    if first > covered then return false end
+    covered = math.max(covered, last_of[first] + 1)
+  end
+  return covered == 16384
 end
 
 -- Repairs slots until one fails, and returns that failure. The check then continues.
@@ -292,12 +302,11 @@ function admin.check(state, quiet, repair)
   if #open > 0 then put(state, "[WARNING] The following slots are open: %s.\n", table.concat(open, ",")) end
   local failure = repair and repair_open(state, open, repair.open_slot)
   put(state, ">>> Check slots coverage...\n")
-  local owner, covered = admin.owners(state)
-  if covered == 16384 then put(state, "[OK] All 16384 slots covered.\n")
+  if covers_all_slots(state) then put(state, "[OK] All 16384 slots covered.\n")
   else
     operation.problem(state, "[ERR] Not all 16384 slots are covered by nodes.")
     put(state, "\n")
-    if repair then repair.holes(state, owner) end
+    if repair then repair.holes(state, admin.owners(state)) end
   end
   if failure then error(failure, 0) end
   return #state.problems == 0, #open

@@ -113,12 +113,6 @@ local function print_members(state, plan)
   end
 end
 
-local function slots_between(first, last)
-  local words = {}
-  for slot = first, last do words[#words + 1] = slot end
-  return table.concat(words, " ")
-end
-
 local function create(state, nodes, plan)
   state.members = {}
   for i, each in ipairs(nodes) do state.members[i] = meet_new(state, each) end
@@ -127,7 +121,7 @@ local function create(state, nodes, plan)
   print_members(state, plan)
   for i, part in ipairs(plan) do
     -- REPLICATE fails while the primary is unknown; it is repeated below.
-    if part.first then try(state, all[i], "CLUSTER ADDSLOTS " .. slots_between(part.first, part.last))
+    if part.first then try(state, all[i], "CLUSTER ADDSLOTS " .. core.slots_between(part.first, part.last))
     else ask(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
   end
   put(state, ">>> Nodes configuration updated\n>>> Assign a different config epoch to each node\n")

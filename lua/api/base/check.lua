@@ -20,10 +20,10 @@ end
 ---@param what string
 ---@return integer
 function check.integer(value, low, high, what)
-  if type(value) ~= "number" or value ~= math.floor(value) or value < low or value > high then
+  if type(value) ~= "number" or not (value >= low and value <= high and value % 1 == 0) then
     fail("%s must be an integer from %d to %d, not %s", what, low, high, shown(value))
   end
-  return math.floor(value)
+  return value | 0
 end
 
 ---Accepts 0.1 and "10%".

@@ -2,6 +2,7 @@
 local core = require "core"
 local errors = require "base.errors"
 local fail, shown, format = errors.fail, errors.shown, string.format
+local meta, new = core.meta, core.duration
 
 local duration = {}
 duration.MILLISECOND = 1000000
@@ -55,24 +56,29 @@ duration.MAX = 1 << 62
 
 ---@param value any
 ---@return boolean
-function duration.is(value) return type(value) == "table" and core.meta(value) == Duration end
+function duration.is(value) return meta(value) == Duration end
 
 ---@param ns number
 ---@return Duration
 function duration.from_ns(ns)
   if ns ~= ns or ns >= duration.MAX then fail("the duration is too long") end
   if ns < 0 then fail("a duration cannot be negative") end
-  return setmetatable({ ns = math.floor(ns) }, Duration)
+  return new(Duration, ns // 1)
 end
+
+local KNOWN_MAX, KNOWN_SIZE_MAX = 256, 32
+local known, known_count = {}, 0 -- text -> ns; loops pass the same few texts again and again
 
 ---Accepts a string such as "5s", or a duration value.
 ---@param value any
 ---@param what string
 ---@return integer
 function duration.to_ns(value, what)
-  if duration.is(value) then return value.ns end
+  if known[value] then return known[value] end
+  if meta(value) == Duration then return value.ns end
   if type(value) == "string" then
     local ns, err = duration.parse(value)
+    if ns and known_count < KNOWN_MAX and #value <= KNOWN_SIZE_MAX then known[value], known_count = ns, known_count + 1 end
     if ns then return ns end
     if value:find("^%s*%-") then fail("%s: the duration %s is negative", what, shown(value)) end
     fail("%s: %s", what, err)
@@ -134,6 +140,6 @@ function Duration:ms() return self.ns / 1e6 end
 function duration.duration(value) return duration.from_ns(duration.to_ns(value, "duration")) end
 
 ---@return Duration
-function duration.now() return duration.from_ns(core.now()) end
+function duration.now() return new(Duration, core.now()) end
 
 return duration

@@ -28,20 +28,25 @@ function object.new(class)
   return handle
 end
 
----Makes reading an unknown field an error. `may_be_nil` has the optional names, or at [1] a pattern for them.
----@param values table
+---A metatable that makes reading an unknown field an error. `may_be_nil` has the optional names, or at [1] a pattern for them.
 ---@param what string
 ---@param may_be_nil table?
----@return any values
-function object.strict(values, what, may_be_nil)
-  return setmetatable(values, { __index = function(_, key)
+---@return table
+function object.strict_class(what, may_be_nil)
+  return { __index = function(values, key)
     if type(key) ~= "string" or may_be_nil and (may_be_nil[key] or may_be_nil[1] and key:find(may_be_nil[1])) then return nil end
     local names = tables.names_of(values)
     for name in next, may_be_nil or {} do
       if type(name) == "string" then names[#names + 1] = name end
     end
     fail("%s has no %s%s", what, shown(key), errors.hint(key, names))
-  end })
+  end }
 end
+
+---@param values table
+---@param what string
+---@param may_be_nil table?
+---@return any values
+function object.strict(values, what, may_be_nil) return setmetatable(values, object.strict_class(what, may_be_nil)) end
 
 return object

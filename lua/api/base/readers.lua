@@ -6,10 +6,10 @@ local NOTHING, OWN, BELIEFS = 0, 1, 2 -- RevisionScope of sim/world/revision.h
 
 local readers = {}
 for scope, functions in next, {
-  [NOTHING] = { core.poll, core.meta, core.slot_of, core.hash_of, type, select, tonumber, tostring, getmetatable, ipairs, (ipairs {}), table.unpack,
+  [NOTHING] = { core.poll, core.meta, core.duration, core.hosts_of, core.slot_of, core.hash_of, type, select, tonumber, tostring, getmetatable, ipairs, (ipairs {}), table.unpack,
     math.abs, math.ceil, math.floor, math.max, math.min, math.type, string.find, string.match, string.sub },
   [OWN] = { core.status, core.id, core.state, core.replication, core.epoch, core.role, core.primary, core.slots, core.owner, core.states, core.nodes_that },
-  [BELIEFS] = { core.current_epoch, core.owner_seen, core.connected, core.known, core.ready, core.converged, core.disagreement },
+  [BELIEFS] = { core.current_epoch, core.owner_among, core.owner_seen, core.connected, core.known, core.ready, core.converged, core.disagreement },
 } do
   for i = 1, #functions do readers[functions[i]] = scope end
 end

@@ -66,6 +66,8 @@ end
 ---@param ... any
 ---@return string
 function resp.command_line(what, ...)
+  local plain = ... and core.plain_line(...)
+  if plain then return plain end
   local words, count = { ... }, select("#", ...)
   if count == 0 then fail("%s expects a command, as in %s(\"CLUSTER INFO\")", what, what) end
   for i = 1, count do

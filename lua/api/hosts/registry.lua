@@ -1,4 +1,5 @@
 -- The nodes, clients, clusters and zones of a run, and the lookups that all modules share. A host is the machine of a node or a client.
+local core = require "core"
 local errors, object = require "base.errors", require "base.object"
 local suggestions, tables = require "base.suggestions", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
@@ -84,7 +85,7 @@ end
 ---@return integer[]? hosts
 function registry.scope(self, method)
   local nodes = registry.nodes_of(self, method)
-  return registry.cluster_count > 1 and tables.map(nodes, function(each) return registry.node_hosts[each] end) or nil
+  return registry.cluster_count > 1 and core.hosts_of(nodes, registry.node_hosts) or nil
 end
 
 ---@param name string

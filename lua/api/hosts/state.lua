@@ -3,6 +3,8 @@ local core = require "core"
 local check, object = require "base.check", require "base.object"
 local registry = require "hosts.registry"
 local node_methods, node_hosts, self_host = registry.Node.methods, registry.node_hosts, registry.self_host
+local Info = object.strict_class("info()", { "^cluster_stats_messages_" })
+local Belief = object.strict_class("the result of sees", { follows = true })
 
 ---@param self Node
 ---@return string
@@ -31,12 +33,7 @@ function node_methods.log(self) return core.log(registry.self_host(self, "log"))
 ---@param self Node
 ---@return table<string, string|number>
 function node_methods.info(self)
-  local info = {}
-  for line in core.text("info", registry.self_host(self, "info")):gmatch("[^\r\n]+") do
-    local key, value = line:match("^([%w_%-]+):(.*)$")
-    if key then info[key] = tonumber(value) or value end
-  end
-  return object.strict(info, "info()", { "^cluster_stats_messages_" })
+  return setmetatable(core.fields(core.text("info", registry.self_host(self, "info"))), Info)
 end
 
 ---@param self Node
@@ -45,7 +42,7 @@ end
 function node_methods.sees(self, other)
   local belief = core.belief(registry.self_host(self, "sees"), registry.host_of(other, "sees: the argument"))
   if belief and belief.follows then belief.follows = registry.by_host[belief.follows] end
-  return belief and object.strict(belief, "the result of sees", { follows = true })
+  return belief and setmetatable(belief, Belief)
 end
 
 ---@param self Node

@@ -141,7 +141,7 @@ static void only_calls_without_effects_are_skipped(void)
         {"local function bump() count = count + 1 return count > 20 end",
          "return c.n2:state() == 'fail' and bump()", true},
         {"", "return wait_until(function() return probe() or c:owner(0) end, '700ms')", true},
-        {"cluster { name = 'b', formed = true }", "return c:owner(0) and c:converged()", false},
+        {"cluster { name = 'b', formed = true }", "return c:owner(0) and c:converged()", true},
         {"", "return false", true},
     };
     static const char format[] =
