@@ -48,6 +48,11 @@ local LUA = { assert = 1, error = 1, getmetatable = 1, ipairs = 1, math = 1, pai
 for name, value in pairs(api_require "init") do
   if not LUA[name] then real[name] = value end
 end
+-- init.lua has placeholders for the functions of modules that it loads on first use.
+for _, module in ipairs { "lesson", "nemesis" } do
+  for name, fn in pairs(api_require(module)) do real[name] = real[name] and fn end
+end
+for _, method in pairs(registry.Cluster.methods) do assert(not pcall(method)) end -- a method without its cluster only raises an error
 for name, fn in pairs(picture) do real["picture." .. name] = fn end
 local handles = { Node = c.n1, Cluster = c, Client = shop, Connection = c.n1:connect(), Fault = link(c.n1, c.n2, {}),
   Operation = c:check { background = true }, Question = predict { "?", choices = { "a", "b" }, answer = 1 } }
