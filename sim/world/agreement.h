@@ -11,7 +11,7 @@ typedef struct Agreement {
     uint32_t host, other; /* the last disagreement: the next search begins there */
 } Agreement;
 
-/* The same answer as sim_converged_among. It takes constant time while nothing changes or one disagreement lasts. */
+/* The same answer as sim_converged_among. It is quick while nothing changes or one disagreement lasts. */
 bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last);
 
 #endif

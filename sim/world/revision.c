@@ -10,6 +10,7 @@ uint64_t sim_revision(const Sim *sim, RevisionScope scope)
 
 bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision)
 {
+    if (sim->config.trace_level == 0) return false; /* the nodes make no records at this level */
     return !sim->long_way && revision == sim_revision(sim, scope);
 }
 

@@ -1,6 +1,7 @@
 /* revision.h -- counters of changes, so that the answer to a query can be kept until its input changes.
  *
- * Only for speed: with Sim.long_way nothing counts as unchanged. A counter may also advance without a change. */
+ * Only for speed: with Sim.long_way, and at trace level 0, nothing counts as unchanged. A counter may also advance
+ * without a change. */
 #ifndef WORLD_REVISION_H
 #define WORLD_REVISION_H
 
@@ -32,7 +33,7 @@ typedef struct Revisions {
 uint64_t sim_revision(const Sim *sim, RevisionScope scope);
 bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision);
 
-/* For sim/world: every record of level 0 or 1, whether the trace keeps it or not. */
+/* For sim/world: every record of level 0 or 1. */
 void revision_note_record(Sim *sim, const TraceRecord *record);
 /* For sim/world: a command, or a step of a process's start or exit. Not all that these change has a record. */
 void revision_note_change(Sim *sim);

@@ -101,8 +101,10 @@ static void every_change_of_a_query_is_seen_at_once(void)
     for (size_t i = 0; i < ARRAY_LENGTH(queries); i++) {
         Text source = {0};
         text_append(&source, format, queries[i]);
-        ScriptOptions options = {.seed = i + 1, .has_level = true, .level = (uint8_t)(i % 2)};
+        ScriptOptions options = {.seed = i + 1, .has_level = true, .level = (uint8_t)(1 + i % 2)};
         expect_same(text_chars(&source), options, true);
+        options.level = 0;
+        if (i == 1) expect_same(text_chars(&source), options, false);
         text_deinit(&source);
     }
 }
