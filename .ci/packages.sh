@@ -19,7 +19,7 @@
 set -eu
 task=${1:-}
 fonts="fonts-inter fonts-jetbrains-mono fonts-dejavu-core fonts-noto-ui-core fonts-wqy-microhei fonts-noto-color-emoji"
-want="gcc make pkg-config libsdl2-dev libsdl2-ttf-dev libcairo2-dev libpango1.0-dev liblua5.4-dev lua5.4 liblua5.1-0-dev lua-cjson-dev libcjson-dev liblzf-dev libxxhash-dev libutf8proc-dev libuv1-dev libcunit1-dev
+want="gcc make pkg-config libsdl2-dev libsdl2-ttf-dev libcairo2-dev libpango1.0-dev liblua5.4-dev lua5.4 liblua5.1-0-dev lua-cjson-dev libcjson-dev liblzf-dev libxxhash-dev libzstd-dev libutf8proc-dev libuv1-dev libcunit1-dev
 $fonts"
 case $task in
 --fonts)

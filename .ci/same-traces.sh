@@ -1,6 +1,7 @@
 #!/bin/sh
 # `make same-traces`: runs scenarios with the program of an older commit and with today's, and compares the trace files byte
-# for byte. Exit status 1 when one differs; its two traces stay in OUT/same.
+# for byte. Exit status 1 when one differs; its two traces stay in OUT/same. Both programs use this machine's libzstd, so equal
+# traces have equal bytes. If the older program writes another format, the records are compared as JSON lines instead.
 #   .ci/same-traces.sh OUT COMMIT
 # Lessons, incidents, drills and random scripts are those of the older commit, which both programs understand; tests/scenarios/same has more trouble.
 set -eu
@@ -26,8 +27,15 @@ fi
 head_end() { # magic 8, version 4, tag 4, length 8, the payload, checksum 8
     echo $((24 + $(od -A n -t u8 -j 16 -N 8 "$1") + 8))
 }
+records_of() { # TRACE: into TRACE.json, without the header line
+    "$new" run "$1" --json "$1.lines" >/dev/null && tail -n +2 "$1.lines" >"$1.json"
+}
+how="byte for byte"
 same_bytes() {
-    if [ $named = yes ]; then cmp -s "$1" "$2"; else cmp -s -i "$(head_end "$1"):$(head_end "$2")" "$1" "$2"; fi
+    if ! cmp -s -n 12 "$1" "$2"; then
+        how="record for record (their formats differ)"
+        records_of "$1" && records_of "$2" && cmp -s "$1.json" "$2.json"
+    elif [ $named = yes ]; then cmp -s "$1" "$2"; else cmp -s -i "$(head_end "$1"):$(head_end "$2")" "$1" "$2"; fi
 }
 
 compare() { # SCENARIO OPTIONS...
@@ -63,8 +71,8 @@ for seed in 1 2 3; do
 done
 chaos=$(find "$tree/tests" -name chaos.lua)
 for seed in 1 2 3 4 5 6 7 8; do compare "$chaos" --seed $seed; done
-rm -f "$work/old" "$work/new" "$work/old.text" "$work/new.text"
+rm -f "$work"/old* "$work"/new*
 
-echo "$equal traces are equal byte for byte, $different differ"
+echo "$equal traces are equal $how, $different differ"
 [ $without = 0 ] || echo "$without runs gave no trace with either program"
 [ $different = 0 ] && [ $equal -gt 0 ]

@@ -71,25 +71,6 @@ bool definitions_match(const Definitions *definitions, const TraceState *state)
     return bitpool_common(definitions->slots, state->slots) == bitpool_count(definitions->slots);
 }
 
-void definitions_write(const Definitions *definitions, ByteWriter *out)
-{
-    bytes_put_varint(out, definitions->addrs.count);
-    for (uint32_t i = 1; i < definitions->addrs.count; i++) {
-        const AddrState *addr = &definitions->addrs.items[i];
-        bytes_put_varint(out, addr->ip);
-        bytes_put_varint(out, addr->port);
-        bytes_put_varint(out, addr->bus_port);
-    }
-    bytes_put_varint(out, definitions->nodes.count);
-    for (uint32_t i = 0; i < definitions->nodes.count; i++) {
-        bytes_put_raw(out, definitions->nodes.items[i].id, NODE_ID_SIZE);
-        bytes_put_varint(out, (uint16_t)(definitions->nodes.items[i].host + 1));
-    }
-    bytes_put_varint(out, bitpool_count(definitions->slots));
-    for (uint32_t i = 0; i < bitpool_count(definitions->slots); i++)
-        keyframe_put_set(out, bitpool_words(definitions->slots, i), SLOT_COUNT);
-}
-
 static bool read_addrs(Definitions *definitions, ByteReader *reader, Error *err)
 {
     uint64_t count = bytes_get_varint(reader);

@@ -1,429 +1,259 @@
-/* file.c -- the file form of a trace (docs/reference/trace.md §6).
+/* file.c -- reads a trace file (docs/reference/trace.md §6); format 1 is in file_v1.c, writing in file_write.c.
  *
- *     magic  version  section...      each section: tag, length, payload, checksum
- *
- * in the order of `sections` below. Reading trusts nothing: sections are found and their checksums
- * compared first, then every record is decoded and folded, and every keyframe compared with the
- * fold. What passes cannot make trace_get, trace_state_at or trace_get_keyframe fail. */
-#include "sim/trace/trace_inside.h"
+ * Reading trusts nothing. A record is valid only in relation to the earlier ones, so blocks of records are checked and
+ * appended to the log in their order: by trace_read all at once, and in an opened file as far as a reader asks. The
+ * keyframes of an opened file stay in it until one is wanted. */
+#include "sim/trace/file.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
-#include "sim/trace/record.h"
+#include "sim/trace/file_check.h"
+#include "sim/trace/file_index.h"
+#include "sim/trace/file_v1.h"
+#include "sim/trace/trace_inside.h"
 
-#include <inttypes.h>
-#include <string.h>
+struct TraceFile {
+    FileReader reader;
+    FileIndex index;
+    FileCheck check;
+    bool is_checking;                     /* until the last record is read */
+    uint32_t next_records, next_keyframe; /* the first blocks that the check has not passed */
+    ByteWriter records, keyframe;         /* room for the content of a block */
 
-#define FILE_VERSION  1
-#define KEYFRAMES_MAX ((uint32_t)1 << 16)
-#define THINNED_MAX   24
-#define TAG_SIZE      4
-#define FRAME_SIZE    (TAG_SIZE + 8 + 8) /* tag, length, checksum */
-
-static const char magic[8] = "SLSCOPE"; /* with its NUL */
-
-typedef enum SectionKind {
-    SECTION_HEADER,
-    SECTION_RECORDS,
-    SECTION_DEFINITIONS,
-    SECTION_KEYFRAMES,
-    SECTION_COMMANDS,
-    SECTION_PENDING, /* the only one that may be missing */
-    SECTION_END,
-    SECTION_COUNT
-} SectionKind;
-
-static const struct {
-    char tag[TAG_SIZE + 1];
-    const char *name;
-} sections[] = {
-    {"HEAD", "header"},    {"RECS", "records"},  {"DEFS", "definitions"},
-    {"KEYS", "keyframes"}, {"CMDS", "commands"}, {"PEND", "pending requests"},
-    {"END.", "end"},
+    /* Only of an opened file: */
+    ByteWriter bytes;
+    Text name;
+    TraceRefusal *refuse;
+    ARRAY_OF(uint64_t) outlines; /* of the records before each keyframe that the check has passed */
 };
 
-_Static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each section");
-
-/* --- writing --- */
-
-static void put_section(ByteWriter *out, SectionKind kind, const ByteWriter *payload)
+void trace_file_destroy(TraceFile *file)
 {
-    size_t start = out->size;
-    bytes_put_raw(out, sections[kind].tag, TAG_SIZE);
-    bytes_put_u64(out, payload->size);
-    bytes_put_raw(out, payload->bytes, payload->size);
-    bytes_put_u64(out, hash_bytes(HASH_START, out->bytes + start, out->size - start));
+    if (!file) return;
+    file_index_deinit(&file->index);
+    if (file->is_checking) file_check_deinit(&file->check);
+    bytes_deinit(&file->records);
+    bytes_deinit(&file->keyframe);
+    bytes_deinit(&file->bytes);
+    text_deinit(&file->name);
+    array_deinit(NULL, &file->outlines);
+    mem_free(NULL, file, sizeof(*file));
 }
 
-static void put_chars(ByteWriter *out, const char *chars)
+static bool refuse_block(const TraceFile *file, const FileBlock *block, const char *reason)
 {
-    bytes_put_text(out, chars, (uint32_t)strlen(chars));
+    return file_refuse(&file->reader, block->section.kind, block->section.start, "%s", reason);
 }
 
-static void write_header(const Trace *trace, ByteWriter *out)
-{
-    bytes_put_varint(out, trace->header.seed);
-    bytes_put_varint(out, trace->header.level);
-    bytes_put_varint(out, trace->header.unix_base_ms);
-    put_chars(out, trace->header.profile);
-    put_chars(out, trace->header.program);
-    put_chars(out, trace->header.scenario);
-}
+/* --- records, and the keyframes between them --- */
 
-static void write_records(const Trace *trace, ByteWriter *out)
-{
-    bytes_put_varint(out, trace->log.count);
-    bytes_put_varint(out, trace->end);
-    for (uint32_t i = 0; i < trace->log.chunks.count; i++) {
-        const LogChunk *chunk = &trace->log.chunks.items[i];
-        bytes_put_raw(out, chunk->bytes, chunk->size);
-    }
-}
-
-static void write_keyframes(const Trace *trace, ByteWriter *out)
-{
-    bytes_put_varint(out, trace->keyframes.count);
-    bytes_put_varint(out, trace->thinned);
-    for (uint32_t i = 0; i < trace->keyframes.count; i++) {
-        const Keyframe *keyframe = &trace->keyframes.items[i];
-        bytes_put_varint(out, keyframe->seq);
-        bytes_put_varint(out, keyframe->size);
-        bytes_put_raw(out, keyframe->bytes, keyframe->size);
-    }
-}
-
-static void write_commands(const Trace *trace, ByteWriter *out)
-{
-    bytes_put_varint(out, trace->commands.count);
-    for (uint32_t i = 0; i < trace->commands.count; i++) {
-        uint32_t size;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        bytes_put_varint(out, size);
-        bytes_put_raw(out, bytes, size);
-    }
-}
-
-void trace_write(const Trace *trace, ByteWriter *out)
-{
-    PendingRequests pending = {0};
-    bool has_pending = trace_pending(trace, &pending);
-    bytes_put_raw(out, magic, sizeof(magic));
-    bytes_put_u32(out, FILE_VERSION);
-    for (SectionKind kind = 0; kind < SECTION_COUNT; kind++) {
-        ByteWriter payload = {.mem = out->mem};
-        if (kind == SECTION_PENDING && !has_pending) continue;
-        switch (kind) {
-        case SECTION_HEADER: write_header(trace, &payload); break;
-        case SECTION_RECORDS: write_records(trace, &payload); break;
-        case SECTION_DEFINITIONS: definitions_write(&trace->definitions, &payload); break;
-        case SECTION_KEYFRAMES: write_keyframes(trace, &payload); break;
-        case SECTION_COMMANDS: write_commands(trace, &payload); break;
-        case SECTION_PENDING: pending_encode(&pending, &payload); break;
-        case SECTION_END:
-        case SECTION_COUNT: break;
-        }
-        put_section(out, kind, &payload);
-        bytes_deinit(&payload);
-    }
-    array_deinit(NULL, &pending);
-}
-
-/* --- finding the sections --- */
-
-typedef struct FileReader {
-    const uint8_t *bytes;
-    size_t size;
-    struct {
-        size_t start, size; /* of the payload */
-    } sections[SECTION_COUNT];
-    Error *err;
-} FileReader;
-
-/* "trace file, section "records", byte 812: " and the rest. Always false. */
-static bool refuse(const FileReader *file, SectionKind kind, size_t offset, const char *format, ...)
-    __attribute__((format(printf, 4, 5)));
-static bool refuse(const FileReader *file, SectionKind kind, size_t offset, const char *format, ...)
+static bool compare_keyframe(TraceFile *file, const FileBlock *block)
 {
     Error reason = {{0}};
-    va_list args;
-    va_start(args, format);
-    error_vset(&reason, format, args);
-    va_end(args);
-    return error_set(file->err, "trace file, section \"%s\", byte %zu: %s", sections[kind].name,
-                     offset, reason.text);
+    return file_block_read(&file->reader, block, &file->keyframe) &&
+           (file_check_keyframe(&file->check, file->keyframe.bytes, file->keyframe.size, &reason) ||
+            refuse_block(file, block, reason.text));
 }
 
-static bool find_section(FileReader *file, SectionKind kind, size_t *at)
+/* Passes the keyframe that stands after the records so far, if there is one. */
+static bool pass_keyframe(TraceFile *file)
 {
-    size_t start = *at;
-    if (file->size - start < FRAME_SIZE) {
-        return refuse(file, kind, start, "the file ends before this section is complete");
-    }
-    if (memcmp(file->bytes + start, sections[kind].tag, TAG_SIZE) != 0) {
-        return refuse(file, kind, start, "the tag \"%s\" is missing", sections[kind].tag);
-    }
-    ByteReader reader = {.bytes = file->bytes, .size = file->size, .at = start + TAG_SIZE};
-    uint64_t size = bytes_get_u64(&reader);
-    if (size > file->size - start - FRAME_SIZE) {
-        return refuse(file, kind, start,
-                      "it claims %" PRIu64 " bytes, but the file ends before that", size);
-    }
-    file->sections[kind].start = reader.at;
-    file->sections[kind].size = (size_t)size;
-    reader.at += (size_t)size;
-    uint64_t found = hash_bytes(HASH_START, file->bytes + start, reader.at - start);
-    if (bytes_get_u64(&reader) != found) {
-        return refuse(file, kind, start, "its checksum is wrong: the file is damaged");
-    }
-    *at = reader.at;
+    const FileBlocks *blocks = &file->index.blocks[SECTION_KEYFRAMES];
+    const TraceState *folded = &file->check.folded;
+    if (file->next_keyframe == blocks->count) return true;
+    const FileBlock *block = &blocks->items[file->next_keyframe];
+    if (block->last != folded->seq) return true;
+
+    file->next_keyframe++;
+    definitions_add(&file->check.trace->definitions, folded);
+    if (file->check.depth == FILE_CHECK_ALL) return compare_keyframe(file, block);
+    array_push(NULL, &file->outlines, file_check_outline(folded));
     return true;
 }
 
-static bool find_sections(FileReader *file)
-{
-    ByteReader reader = {.bytes = file->bytes, .size = file->size};
-    size_t at = sizeof(magic) + 4;
-    if (file->size < at || memcmp(file->bytes, magic, sizeof(magic)) != 0) {
-        return error_set(file->err,
-                         "trace file, section \"magic\", byte 0: this is not a trace file");
-    }
-    reader.at = sizeof(magic);
-    uint32_t version = bytes_get_u32(&reader);
-    if (version != FILE_VERSION) {
-        return error_set(file->err,
-                         "trace file, section \"version\", byte %zu: version %" PRIu32
-                         " is unknown; this program reads version %d",
-                         sizeof(magic), version, FILE_VERSION);
-    }
-    for (SectionKind kind = 0; kind < SECTION_COUNT; kind++) {
-        bool is_there = file->size - at >= TAG_SIZE &&
-                        memcmp(file->bytes + at, sections[kind].tag, TAG_SIZE) == 0;
-        if (kind == SECTION_PENDING && !is_there) continue;
-        if (!find_section(file, kind, &at)) return false;
-    }
-    if (file->sections[SECTION_END].size != 0) {
-        return refuse(file, SECTION_END, file->sections[SECTION_END].start, "it is not empty");
-    }
-    if (at != file->size) return refuse(file, SECTION_END, at, "more bytes follow the end");
-    return true;
-}
-
-/* A reader of one payload whose offsets are those of the file. */
-static ByteReader open_section(const FileReader *file, SectionKind kind)
-{
-    size_t start = file->sections[kind].start;
-    return (ByteReader){
-        .bytes = file->bytes, .size = start + file->sections[kind].size, .at = start};
-}
-
-static bool close_section(const FileReader *file, SectionKind kind, const ByteReader *reader)
-{
-    if (reader->failed) return refuse(file, kind, reader->at, "a number or text is malformed");
-    if (reader->at != reader->size)
-        return refuse(file, kind, reader->at, "more bytes than expected");
-    return true;
-}
-
-/* --- header --- */
-
-static void read_chars(ByteReader *reader, char *chars, size_t capacity)
-{
-    uint32_t size;
-    const char *found = bytes_get_text(reader, &size);
-    if (size >= capacity || (size > 0 && memchr(found, '\0', size) != NULL)) {
-        reader->failed = true;
-        return;
-    }
-    memcpy(chars, found, size);
-}
-
-static bool read_header(const FileReader *file, TraceHeader *header)
-{
-    ByteReader reader = open_section(file, SECTION_HEADER);
-    header->seed = bytes_get_varint(&reader);
-    uint64_t level = bytes_get_varint(&reader);
-    header->level = (uint8_t)level;
-    header->unix_base_ms = bytes_get_varint(&reader);
-    read_chars(&reader, header->profile, sizeof(header->profile));
-    read_chars(&reader, header->program, sizeof(header->program));
-    read_chars(&reader, header->scenario, sizeof(header->scenario));
-    if (level > 2) {
-        return refuse(file, SECTION_HEADER, reader.at, "level %" PRIu64 " is not 0, 1 or 2", level);
-    }
-    return close_section(file, SECTION_HEADER, &reader);
-}
-
-/* --- keyframes, read as the fold reaches them --- */
-
-typedef struct KeyframeReader {
-    ByteReader reader;
-    uint64_t left;    /* how many are still to come */
-    uint64_t seq;     /* of the next one */
-    TraceState state; /* scratch */
-} KeyframeReader;
-
-static bool next_keyframe(const FileReader *file, KeyframeReader *keys, bool first)
-{
-    if (keys->left == 0) return true;
-    uint64_t seq = bytes_get_varint(&keys->reader);
-    if (keys->reader.failed || (!first && seq <= keys->seq)) {
-        return refuse(file, SECTION_KEYFRAMES, keys->reader.at, "the keyframes are not in order");
-    }
-    keys->seq = seq;
-    return true;
-}
-
-static bool open_keyframes(const FileReader *file, KeyframeReader *keys, Trace *trace)
-{
-    keys->reader = open_section(file, SECTION_KEYFRAMES);
-    keys->left = bytes_get_varint(&keys->reader);
-    uint64_t thinned = bytes_get_varint(&keys->reader);
-    if (keys->reader.failed || keys->left > KEYFRAMES_MAX || thinned > THINNED_MAX) {
-        return refuse(file, SECTION_KEYFRAMES, keys->reader.at, "its counts are out of range");
-    }
-    trace->thinned = (uint32_t)thinned;
-    return next_keyframe(file, keys, true);
-}
-
-/* Reads the keyframe that stands after the records folded so far, if there is one, and compares. */
-static bool check_keyframe(const FileReader *file, KeyframeReader *keys, Trace *trace,
-                           const TraceState *folded)
-{
-    if (keys->left == 0 || keys->seq != folded->seq) return true;
-
-    uint32_t size;
-    Error reason = {{0}};
-    size_t offset = keys->reader.at;
-    const char *bytes = bytes_get_text(&keys->reader, &size);
-    if (keys->reader.failed || size == 0) {
-        return refuse(file, SECTION_KEYFRAMES, offset, "a keyframe is longer than the section");
-    }
-    if (!keyframe_decode((const uint8_t *)bytes, size, &trace->definitions, &keys->state,
-                         &reason)) {
-        return refuse(file, SECTION_KEYFRAMES, offset, "keyframe after record %" PRIu64 ": %s",
-                      folded->seq, reason.text);
-    }
-    Text why = {0};
-    bool equal = state_equal(folded, &keys->state, &why);
-    if (!equal) {
-        refuse(file, SECTION_KEYFRAMES, offset,
-               "the keyframe after record %" PRIu64 " does not match the records: %s", folded->seq,
-               text_chars(&why));
-    }
-    text_deinit(&why);
-    if (!equal) return false;
-
-    DefinitionCounts counts = {folded->addrs.count, folded->nodes.count,
-                               bitpool_count(folded->slots)};
-    trace_push_keyframe(trace, folded->seq, trace->log.size, counts, (const uint8_t *)bytes, size);
-    keys->left--;
-    return next_keyframe(file, keys, false);
-}
-
-/* --- records --- */
-
-static bool read_record(const FileReader *file, ByteReader *reader, Trace *trace,
-                        TraceState *folded)
+static bool read_records(TraceFile *file, const FileBlock *block)
 {
     Error reason = {{0}};
-    TraceRecord record;
-    const uint8_t *start = reader->bytes + reader->at;
-    CodecReader codec = {start, reader->bytes + reader->size, NULL};
-    if (!codec_decode(&codec, trace->log.count + 1, trace->log.time, &record)) {
-        return refuse(file, SECTION_RECORDS, reader->at, "record %" PRIu64 " is malformed: %s",
-                      trace->log.count + 1, codec.problem);
+    Trace *trace = file->check.trace;
+    if (!file_block_read(&file->reader, block, &file->records)) return false;
+    CodecReader codec = {file->records.bytes, file->records.bytes + file->records.size, NULL};
+    while (trace->log.count < block->last) {
+        if (!file_check_record(&file->check, &codec, &reason))
+            return refuse_block(file, block, reason.text);
+        trace->unread--;
+        if (!pass_keyframe(file)) return false;
     }
-    if (!state_apply(folded, &record, &reason)) {
-        return refuse(file, SECTION_RECORDS, reader->at, "%s", reason.text);
+    return (codec.at == codec.end && trace->log.time == block->time) ||
+           refuse_block(file, block, "its last record is not the one that the index gives");
+}
+
+static bool reach(TraceFile *file, uint64_t seq)
+{
+    const FileBlocks *blocks = &file->index.blocks[SECTION_RECORDS];
+    const Trace *trace = file->check.trace;
+    SIM_ASSERT(seq <= trace_count(trace));
+    while (trace->log.count < seq) {
+        if (!read_records(file, &blocks->items[file->next_records++])) return false;
+        file->is_checking = trace->unread > 0;
+        if (!file->is_checking) file_check_deinit(&file->check); /* its states are large */
     }
-    log_append_encoded(&trace->log, start, (size_t)(codec.at - start), record.time);
-    reader->at += (size_t)(codec.at - start);
     return true;
 }
 
-static bool fold_records(const FileReader *file, Trace *trace, KeyframeReader *keys,
-                         TraceState *folded)
+/* --- the small parts --- */
+
+static bool read_small_blocks(TraceFile *file, SectionKind kind)
 {
-    ByteReader reader = open_section(file, SECTION_RECORDS);
-    uint64_t count = bytes_get_varint(&reader);
-    uint64_t end = bytes_get_varint(&reader);
-    if (reader.failed || end > SIM_TIME_MAX) {
-        return refuse(file, SECTION_RECORDS, reader.at, "its counts are out of range");
+    Trace *trace = file->check.trace;
+    const FileBlocks *blocks = &file->index.blocks[kind];
+    for (uint32_t i = 0; i < blocks->count; i++) {
+        const FileBlock *block = &blocks->items[i];
+        if (!file_block_read(&file->reader, block, &file->records)) return false;
+        ByteReader reader = {.bytes = file->records.bytes, .size = file->records.size};
+        if (kind == SECTION_PENDING) pending_decode(trace, &reader);
+        else file_read_commands(&reader, block->last - trace_command_count(trace), trace);
+        if (reader.failed || reader.at != reader.size)
+            return refuse_block(file, block, "a number or text is malformed");
     }
-    trace->end = end;
-    if (!check_keyframe(file, keys, trace, folded)) return false;
-    for (uint64_t i = 0; i < count; i++) {
-        if (!read_record(file, &reader, trace, folded)) return false;
-        if (!check_keyframe(file, keys, trace, folded)) return false;
-    }
-    if (keys->left > 0) {
-        return refuse(file, SECTION_KEYFRAMES, keys->reader.at,
-                      "a keyframe follows record %" PRIu64 ", but there are %" PRIu64, keys->seq,
-                      count);
-    }
-    if (!definitions_match(&trace->definitions, folded)) {
-        return refuse(file, SECTION_DEFINITIONS, file->sections[SECTION_DEFINITIONS].start,
-                      "it differs from what the records define");
-    }
-    return close_section(file, SECTION_RECORDS, &reader) &&
-           close_section(file, SECTION_KEYFRAMES, &keys->reader);
+    return true;
 }
 
-static bool read_records(const FileReader *file, Trace *trace)
+/* Everything but the blocks of records and keyframes. */
+static bool begin(TraceFile *file)
 {
-    TraceState folded;
-    KeyframeReader keys = {.left = 0};
-    state_init(&folded, NULL);
-    state_init(&keys.state, NULL);
-    bool read = open_keyframes(file, &keys, trace) && fold_records(file, trace, &keys, &folded);
-    state_deinit(&keys.state);
-    state_deinit(&folded);
-    return read;
+    Trace *trace = file->check.trace;
+    if (!file_index_read(&file->reader, &file->index)) return false;
+    trace->end = file->index.end;
+    trace->thinned = file->index.thinned;
+    trace->unread = file_blocks_last(&file->index.blocks[SECTION_RECORDS]).last;
+    return read_small_blocks(file, SECTION_COMMANDS) && read_small_blocks(file, SECTION_PENDING) &&
+           pass_keyframe(file);
 }
 
-/* --- the rest --- */
-
-static bool read_definitions(const FileReader *file, Trace *trace)
+/* A trace of format 2 comes back with its TraceFile, which borrows the bytes, and without records. */
+static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Error *err)
 {
-    Error reason = {{0}};
-    ByteReader reader = open_section(file, SECTION_DEFINITIONS);
-    if (!definitions_read(&trace->definitions, &reader, &reason)) {
-        return refuse(file, SECTION_DEFINITIONS, reader.at, "%s", reason.text);
+    FileReader reader = {.bytes = bytes, .size = size, .err = err};
+    TraceHeader header = {.level = 0};
+    uint32_t version = 0;
+    if (!file_read_start(&reader, &version) || !file_read_header(&reader, &header)) return NULL;
+
+    Trace *trace = trace_create(NULL, &header);
+    if (version > 1) {
+        trace->file = mem_alloc(NULL, sizeof(*trace->file));
+        trace->file->reader = reader;
+        file_check_init(&trace->file->check, trace, depth);
+        trace->file->is_checking = true;
     }
-    return close_section(file, SECTION_DEFINITIONS, &reader);
-}
-
-static bool read_commands(const FileReader *file, Trace *trace)
-{
-    ByteReader reader = open_section(file, SECTION_COMMANDS);
-    uint64_t count = bytes_get_varint(&reader);
-    for (uint64_t i = 0; i < count && !reader.failed; i++) {
-        uint32_t size;
-        const char *bytes = bytes_get_text(&reader, &size);
-        if (!reader.failed) trace_append_command(trace, bytes, size);
-    }
-    return close_section(file, SECTION_COMMANDS, &reader);
-}
-
-static bool read_pending(const FileReader *file, Trace *trace)
-{
-    if (file->sections[SECTION_PENDING].start == 0) return true;
-    ByteReader reader = open_section(file, SECTION_PENDING);
-    pending_decode(trace, &reader);
-    return close_section(file, SECTION_PENDING, &reader);
+    if (version > 1 ? begin(trace->file) : file_v1_read(&reader, trace)) return trace;
+    trace_destroy(trace);
+    return NULL;
 }
 
 Trace *trace_read(const uint8_t *bytes, size_t size, Error *err)
 {
-    FileReader file = {.bytes = bytes, .size = size, .err = err};
-    TraceHeader header = {.level = 0};
-    if (!find_sections(&file) || !read_header(&file, &header)) return NULL;
-
-    Trace *trace = trace_create(NULL, &header);
-    if (read_definitions(&file, trace) && read_records(&file, trace) &&
-        read_commands(&file, trace) && read_pending(&file, trace)) {
-        return trace;
-    }
+    Trace *trace = start(bytes, size, FILE_CHECK_ALL, err);
+    if (!trace || !trace->file) return trace;
+    bool read = reach(trace->file, trace_count(trace));
+    trace_file_destroy(trace->file);
+    trace->file = NULL;
+    if (read) return trace;
     trace_destroy(trace);
     return NULL;
+}
+
+/* --- an opened file --- */
+
+Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Error *err)
+{
+    Trace *trace = start(bytes->bytes, bytes->size, FILE_CHECK_OUTLINE, err);
+    TraceFile *file = trace ? trace->file : NULL;
+    if (!file) {
+        bytes_deinit(bytes);
+        return trace;
+    }
+    file->bytes = *bytes;
+    *bytes = (ByteWriter){0};
+    file->refuse = refuse;
+    text_append(&file->name, "%s", name);
+    const FileBlocks *blocks = &file->index.blocks[SECTION_KEYFRAMES];
+    for (uint32_t i = 0; i < blocks->count; i++) {
+        Keyframe keyframe = {.seq = blocks->items[i].last, .size = (uint32_t)blocks->items[i].size};
+        array_push(trace->mem, &trace->keyframes, keyframe);
+    }
+    return trace;
+}
+
+static _Noreturn void refuse_file(const TraceFile *file, const Error *err)
+{
+    if (file) file->refuse(text_chars(&file->name), err);
+    assert_fail(err->text, __FILE__, __LINE__);
+}
+
+bool trace_reach(const Trace *trace, uint64_t seq, Error *err)
+{
+    if (!trace->file) return true;
+    trace->file->reader.err = err;
+    return reach(trace->file, seq);
+}
+
+void trace_file_need_record(const Trace *trace, uint64_t seq)
+{
+    Error err = {{0}};
+    if (!trace_reach(trace, seq, &err)) refuse_file(trace->file, &err);
+}
+
+void trace_file_need_time(const Trace *trace, SimTime time)
+{
+    const FileBlocks *blocks = &trace->file->index.blocks[SECTION_RECORDS];
+    uint32_t at;
+    array_search(at, 0, blocks->count, blocks->items[at].time <= time);
+    trace_file_need_record(trace, at < blocks->count ? blocks->items[at].last : trace_count(trace));
+}
+
+void trace_file_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *bytes)
+{
+    Error err = {{0}};
+    TraceFile *file = trace->file;
+    file->reader.err = &err;
+    if (!file_block_read(&file->reader, &file->index.blocks[SECTION_KEYFRAMES].items[index], bytes))
+        refuse_file(file, &err);
+}
+
+bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, Error *err)
+{
+    TraceFile *file = trace->file;
+    if (!file) {
+        trace_get_keyframe(trace, index, state);
+        return true;
+    }
+    Error reason = {{0}};
+    SIM_ASSERT(index < trace->keyframes.count);
+    const FileBlock *block = &file->index.blocks[SECTION_KEYFRAMES].items[index];
+    return trace_reach(trace, block->last, err) &&
+           file_block_read(&file->reader, block, &file->keyframe) &&
+           (file_check_lone_keyframe(trace, block->last, file->outlines.items[index],
+                                     &file->keyframe, state, &reason) ||
+            refuse_block(file, block, reason.text));
+}
+
+void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state)
+{
+    Error err = {{0}};
+    if (!trace_try_keyframe(trace, index, state, &err)) refuse_file(trace->file, &err);
+}
+
+/* The record is refused once more, for the reason. */
+static _Noreturn void refuse_record(const Trace *trace, TraceState *state,
+                                    const TraceRecord *record)
+{
+    Error reason = {{0}}, err = {{0}};
+    state_apply(state, record, &reason);
+    if (!trace->file) refuse_file(NULL, &reason);
+    error_set(&err, "trace file: %s; `slotscope check` names the damaged section", reason.text);
+    refuse_file(trace->file, &err);
+}
+
+void trace_fold(const Trace *trace, TraceState *state, const TraceRecord *record)
+{
+    if (!state_apply(state, record, NULL)) refuse_record(trace, state, record);
 }

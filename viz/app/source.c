@@ -4,8 +4,10 @@
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
 #include "lua/syntax/source_text.h"
+#include "sim/trace/file.h"
 #include "viz/os/files.h"
 #include "viz/os/progress.h"
+#include "viz/os/report.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -100,16 +102,43 @@ bool source_open_script(Source *source, const char *name, const char *text, size
     return take_script(source, name, copy, size, options, err);
 }
 
-bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size, Error *err)
+static bool take_trace(Source *source, const char *name, Trace *trace, const Error *reason,
+                       Error *err)
 {
-    Error inside = {{0}};
     memset(source, 0, sizeof(*source));
     snprintf(source->name, sizeof(source->name), "%s", name);
-    source->file = trace_read((const uint8_t *)bytes, size, &inside);
-    source->trace = source->file;
+    source->trace = source->file = trace;
     source->status = SCRIPT_FINISHED;
-    if (!source->file) error_set(err, "%s: %s", name, inside.text);
-    return source->file != NULL;
+    return trace != NULL || error_set(err, "%s: %s", name, reason->text);
+}
+
+bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size, Error *err)
+{
+    Error reason = {{0}};
+    return take_trace(source, name, trace_read((const uint8_t *)bytes, size, &reason), &reason,
+                      err);
+}
+
+/* A damaged keyframe is found in the middle of a seek, which has no other result. */
+static void refuse_trace(const char *name, const Error *reason)
+{
+    Error err;
+    error_set(&err, "%s: %s", name, reason->text);
+    report_error("slotscope-view", err.text);
+    output_remove_temporaries();
+    exit(2);
+}
+
+/* The timeline shows all records, so they are read at once. Keyframes are read when a seek needs them. */
+static bool open_trace_file(Source *source, const char *path, ByteWriter *bytes, Error *err)
+{
+    Error reason = {{0}};
+    Trace *trace = trace_open(bytes, path, refuse_trace, &reason);
+    if (trace && !trace_reach(trace, trace_count(trace), &reason)) {
+        trace_destroy(trace);
+        trace = NULL;
+    }
+    return take_trace(source, path, trace, &reason, err);
 }
 
 bool source_open(Source *source, const char *path, const SourceOptions *options, Error *err)
@@ -119,9 +148,8 @@ bool source_open(Source *source, const char *path, const SourceOptions *options,
     char *bytes = source_read_file(path, &size, err);
     if (!bytes) return false;
     if (is_script(path, bytes, size)) return take_script(source, path, bytes, size, options, err);
-    bool fine = source_open_trace(source, path, bytes, size, err);
-    free(bytes);
-    return fine;
+    ByteWriter file = {.bytes = (uint8_t *)bytes, .size = size, .capacity = size};
+    return open_trace_file(source, path, &file, err);
 }
 
 static void forget_last(Source *source)

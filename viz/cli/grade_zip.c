@@ -70,6 +70,7 @@ static void add_notices(Zip *zip)
         {"/usr/share/common-licenses/LGPL-2.1", "licenses/LGPL-2.1.txt"},
         {"/usr/share/doc/libc6/copyright", "licenses/glibc.txt"},
         {"/usr/share/doc/libuv1/copyright", "licenses/libuv.txt"},
+        {"/usr/share/doc/libzstd1/copyright", "licenses/libzstd.txt"},
     };
     Text text = {0};
     for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s", lines[i]);

@@ -8,6 +8,7 @@
 #include "viz/os/scenarios.h"
 
 #include "lua/host/script.h"
+#include "sim/trace/file.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
@@ -94,17 +95,21 @@ static void append_base64(Text *out, const uint8_t *bytes, size_t size)
     }
 }
 
+/* The player has no decompressor, so the page gets the trace with stored blocks. */
 static bool add_trace(Page *page, Error *err)
 {
-    if (page->file.size > TRACE_PAGE_MAX)
-        return error_set(
-            err, "%s has %zu bytes, but the limit for a page is %zu; record it with --level 1",
-            page->path, page->file.size, TRACE_PAGE_MAX);
     Trace *trace = trace_read(page->file.bytes, page->file.size, err);
     if (!trace) return false;
     take_title(trace, &page->title);
     page->has_beats = records_beats(trace);
+    page->file.size = 0;
+    trace_write_as(trace, TRACE_STORED, &page->file);
     trace_destroy(trace);
+    if (page->file.size > TRACE_PAGE_MAX)
+        return error_set(err,
+                         "%s has %zu bytes uncompressed, but the limit for a page is %zu; record "
+                         "it with --level 1",
+                         page->path, page->file.size, TRACE_PAGE_MAX);
     Text base64 = {0};
     append_base64(&base64, page->file.bytes, page->file.size);
     cJSON_AddStringToObject(page->run, "trace", text_chars(&base64));

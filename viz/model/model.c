@@ -2,6 +2,7 @@
 #include "viz/model/model.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/file.h"
 #include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
@@ -63,8 +64,7 @@ static void fold(Model *model, const TraceRecord *record)
     NodeId subject = subject_of(record);
     bool counts = subject < state->nodes.count && record->host < state->hosts.count;
     Belief before = counts ? *state_belief(state, record->host, subject) : belief_blank();
-    Error err = {{0}};
-    if (!state_apply(state, record, &err)) assert_fail(err.text, __FILE__, __LINE__);
+    trace_fold(model->trace, state, record);
     if (counts) model_touch_belief(model, record->host, subject, &before);
     bool is_new = record->type == TRACE_PROCESS_STARTED || record->type == TRACE_PROCESS_EXITED ||
                   record->type == TRACE_IDENTIFIED;

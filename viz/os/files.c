@@ -1,6 +1,8 @@
 /* files.c -- see files.h. */
 #include "viz/os/files.h"
 
+#include "sim/trace/file.h"
+
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -102,13 +104,23 @@ Trace *file_read_trace(const char *path, Error *err)
     return trace;
 }
 
+typedef struct TraceOutput {
+    OutFile *file;
+    Error *err;
+    bool ok;
+} TraceOutput;
+
+static void put_bytes(void *context, const void *bytes, size_t size)
+{
+    TraceOutput *output = context;
+    output->ok = output->ok && outfile_append(output->file, bytes, size, output->err);
+}
+
 bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err)
 {
-    ByteWriter bytes = {0};
-    trace_write(trace, &bytes);
-    bool ok = outfile_write(file, bytes.bytes, bytes.size, err);
-    bytes_deinit(&bytes);
-    return ok;
+    TraceOutput output = {file, err, true};
+    trace_write_to(trace, TRACE_COMPRESSED, put_bytes, &output);
+    return output.ok && outfile_finish(file, err);
 }
 
 bool file_write_trace(const char *name, const Trace *trace, Error *err)

@@ -278,12 +278,17 @@ void outfile_abandon(OutFile *file)
     release(file);
 }
 
-bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err)
+bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err)
 {
-    if (fwrite(bytes, 1, size, file->stream) == size) return outfile_finish(file, err);
+    if (fwrite(bytes, 1, size, file->stream) == size) return true;
     refuse_errno(file->name, errno, err);
     outfile_abandon(file);
     return false;
+}
+
+bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err)
+{
+    return outfile_append(file, bytes, size, err) && outfile_finish(file, err);
 }
 
 bool file_write(const char *name, const void *bytes, size_t size, Error *err)

@@ -45,7 +45,9 @@ bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
 bool outfile_finish(OutFile *file, Error *err);
 /* Closes it and keeps the old file. Does nothing if it is not open. */
 void outfile_abandon(OutFile *file);
-/* Writes these bytes to an open output and finishes it. */
+/* Writes these bytes to an open output; on failure it is abandoned. */
+bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
+/* The same, and finishes it. */
 bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
 
 /* Opens, writes and finishes. */

@@ -64,7 +64,7 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 
 -include $(shell find $(WEB)/obj -name '*.d' 2>/dev/null)
 
-# Beside the native programs: every trace in Node.js, byte for byte, and a page in Chromium.
+# Beside the native programs: the content of every trace in Node.js, and a page in Chromium.
 .PHONY: test-web
 test-web: site
 	@.ci/packages.sh browser

@@ -23,13 +23,18 @@ typedef struct NodeName {
     uint32_t number; /* 1: the first */
 } NodeName;
 
-/* Texts are borrowed from the trace. */
+/* Texts are copied, because a trace with a spill does not keep them. */
+typedef struct NameText {
+    uint32_t start, size; /* in Names.chars */
+} NameText;
+
 typedef struct Names {
-    ARRAY_OF(TraceText) hosts;
+    ARRAY_OF(NameText) hosts;
     ARRAY_OF(uint32_t) births; /* by host: nodes so far */
     ARRAY_OF(NodeName) nodes;
     ARRAY_OF(AddrState) addrs;
-    ARRAY_OF(TraceText) slots;
+    ARRAY_OF(NameText) slots;
+    Text chars;
 } Names;
 
 typedef struct Writer {
@@ -82,9 +87,22 @@ static void put_word(Text *out, const char *word)
 
 /* --- names --- */
 
+static NameText keep_text(Names *names, TraceText text)
+{
+    NameText kept = {names->chars.size, text.size};
+    text_append_bytes(&names->chars, text.chars, text.size);
+    return kept;
+}
+
+static TraceText text_of(const Writer *writer, NameText kept)
+{
+    return (TraceText){text_chars(&writer->names.chars) + kept.start, kept.size};
+}
+
 static void put_host(Writer *writer, HostId host)
 {
-    if (host < writer->names.hosts.count) put_text(&writer->out, writer->names.hosts.items[host]);
+    if (host < writer->names.hosts.count)
+        put_text(&writer->out, text_of(writer, writer->names.hosts.items[host]));
     else put(&writer->out, "null");
 }
 
@@ -96,7 +114,7 @@ static void put_node(Writer *writer, NodeId node)
     }
     NodeName name = writer->names.nodes.items[node];
     put(&writer->out, "\"");
-    put_chars(&writer->out, writer->names.hosts.items[name.host]);
+    put_chars(&writer->out, text_of(writer, writer->names.hosts.items[name.host]));
     if (name.number > 1) {
         put(&writer->out, "#");
         put_number(&writer->out, name.number);
@@ -117,7 +135,8 @@ static void put_addr(Writer *writer, AddrId addr)
 
 static void put_slots(Writer *writer, SlotsId slots)
 {
-    if (slots < writer->names.slots.count) put_text(&writer->out, writer->names.slots.items[slots]);
+    if (slots < writer->names.slots.count)
+        put_text(&writer->out, text_of(writer, writer->names.slots.items[slots]));
     else put(&writer->out, "null");
 }
 
@@ -142,15 +161,15 @@ static void learn(Names *names, const TraceRecord *record)
         const TraceADDR_DEFINED *addr = &record->u.ADDR_DEFINED;
         array_push(NULL, &names->addrs, (AddrState){addr->ip, addr->port, addr->bus_port});
     } else if (record->type == TRACE_HOST_ADDED) {
-        array_push(NULL, &names->hosts, record->u.HOST_ADDED.name);
+        array_push(NULL, &names->hosts, keep_text(names, record->u.HOST_ADDED.name));
         array_push(NULL, &names->births, 0);
     } else if (record->type == TRACE_CLIENT_ADDED) {
-        array_push(NULL, &names->hosts, record->u.CLIENT_ADDED.name);
+        array_push(NULL, &names->hosts, keep_text(names, record->u.CLIENT_ADDED.name));
         array_push(NULL, &names->births, 0);
     } else if (record->type == TRACE_NODE_DEFINED) {
         learn_node(names, record);
     } else if (record->type == TRACE_SLOTS_DEFINED) {
-        array_push(NULL, &names->slots, record->u.SLOTS_DEFINED.ranges);
+        array_push(NULL, &names->slots, keep_text(names, record->u.SLOTS_DEFINED.ranges));
     }
 }
 
@@ -158,7 +177,7 @@ static void names_init(Names *names)
 {
     *names = (Names){.hosts = {0}};
     array_push(NULL, &names->addrs, (AddrState){0});
-    array_push(NULL, &names->slots, (TraceText){"", 0});
+    array_push(NULL, &names->slots, (NameText){0});
 }
 
 static void names_deinit(Names *names)
@@ -168,6 +187,7 @@ static void names_deinit(Names *names)
     array_deinit(NULL, &names->nodes);
     array_deinit(NULL, &names->addrs);
     array_deinit(NULL, &names->slots);
+    text_deinit(&names->chars);
 }
 
 /* --- records, generated from the table --- */

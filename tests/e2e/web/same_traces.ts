@@ -1,4 +1,4 @@
-// same_traces.ts -- every lesson and incident gives the same trace in a browser's engine as in the native program, byte for byte.
+// same_traces.ts -- every lesson and incident gives the same trace in a browser's engine as in the native program.
 //   node same_traces.mjs BUILD [SEEDS] [SHARE]      BUILD has slotscope and web/module.js
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -42,6 +42,18 @@ function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {
   return trace;
 }
 
+/** The header and the index of a trace file. The index has the hash of the content of every block, which only the
+ * native program compresses (docs/reference/trace.md §6). */
+function contentOf(file: Buffer): Buffer {
+  const kept: Buffer[] = [];
+  for (let at = 12, end = 0; at < file.length; at = end) {
+    end = at + 20 + Number(file.readBigUInt64LE(at + 4));
+    if (["HEAD", "INDX"].includes(file.toString("latin1", at, at + 4))) kept.push(file.subarray(at, end));
+  }
+  if (kept.length !== 2) throw new Error("a trace file lacks its header or its index");
+  return Buffer.concat(kept);
+}
+
 let differ = 0,
   same = 0;
 for (const path of shareOf(paths, process.argv[4] ?? "1", out)) {
@@ -53,7 +65,7 @@ for (const path of shareOf(paths, process.argv[4] ?? "1", out)) {
     const native = promisify(execFile)(join(out, "slotscope"), words);
     const trace = traceOf(slotscope, path, seed);
     await native;
-    if (readFileSync(file).equals(trace)) same++;
+    if (contentOf(readFileSync(file)).equals(contentOf(trace))) same++;
     else {
       differ++;
       console.error(`${path}, seed ${seed}: the traces differ`);

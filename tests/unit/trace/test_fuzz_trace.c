@@ -1,9 +1,9 @@
 /* test_fuzz_trace.c -- the fuzz target of the trace reader over its corpus.
  *
- *     GOLDEN=write build/tests test_fuzz_trace     writes the seeds again
+ *     GOLDEN=write build/tests test_fuzz_trace     writes the seeds of format 2 again
  *
  * The seeds named valid-* must be readable for ever, since rows of the table are only appended;
- * those named damaged-* must be refused. */
+ * those named damaged-* must be refused. Those without a 2 in their name have format 1. */
 #include "tests/fuzz/fuzz_trace.c"
 #include "tests/support/trace_random.h"
 
@@ -22,12 +22,17 @@ static const struct {
     uint64_t seed;
     uint32_t count, spacing;
     int flip; /* which per mille of the file has a bit flipped; -1 none */
-    bool mends;
+    bool reseals;
+    TracePacking packing;
 } seeds[] = {
-    {"valid-empty", 1, 0, 0, -1, false},         {"valid-few", 2, 12, 0, -1, false},
-    {"valid-some", 3, 60, 25, -1, false},        {"valid-many", 4, 400, 90, -1, false},
-    {"damaged-checksum", 5, 60, 25, 500, false}, {"damaged-keyframe", 6, 60, 20, 960, true},
-    {"damaged-records", 7, 60, 25, 150, true},
+    {"valid-2-empty", 1, 0, 0, -1, false, TRACE_STORED},
+    {"valid-2-some", 3, 60, 25, -1, false, TRACE_STORED},
+    {"valid-2-many", 4, 400, 90, -1, false, TRACE_STORED},
+    {"valid-2-compressed", 4, 400, 90, -1, false, TRACE_COMPRESSED},
+    {"damaged-2-checksum", 5, 60, 25, 500, false, TRACE_STORED},
+    {"damaged-2-frame", 4, 400, 90, 200, true, TRACE_COMPRESSED},
+    {"damaged-2-index", 6, 60, 20, 975, true, TRACE_STORED},
+    {"damaged-2-records", 7, 60, 25, 60, true, TRACE_STORED},
 };
 
 static void write_seed(size_t i)
@@ -35,9 +40,9 @@ static void write_seed(size_t i)
     char path[256];
     ByteWriter bytes = {0};
     Trace *trace = trace_random_make(seeds[i].seed, seeds[i].count, seeds[i].spacing);
-    trace_write(trace, &bytes);
+    trace_write_as(trace, seeds[i].packing, &bytes);
     if (seeds[i].flip >= 0) bytes.bytes[bytes.size * (size_t)seeds[i].flip / 1000] ^= 0x44;
-    if (seeds[i].mends) mend(bytes.bytes, bytes.size);
+    if (seeds[i].reseals) trace_reseal(bytes.bytes, bytes.size);
     snprintf(path, sizeof(path), CORPUS "/%s", seeds[i].name);
     FILE *file = fopen(path, "wb");
     CU_ASSERT_PTR_NOT_NULL_FATAL(file);

@@ -2,8 +2,9 @@
  * accepted (docs/reference/trace.md §6). */
 #include "sim/trace/state.h"
 
-#include "sim/base/hash.h"
+#include "sim/trace/file.h"
 #include "sim/trace/record.h"
+#include "tests/fuzz/trace_reseal.h"
 #include "tests/support/trace_random.h"
 
 #include <CUnit/CUnit.h>
@@ -19,6 +20,31 @@ static ByteWriter bytes_of(const Trace *trace)
     ByteWriter bytes = {0};
     trace_write(trace, &bytes);
     return bytes;
+}
+
+static ByteWriter load(const char *path)
+{
+    ByteWriter bytes = {0};
+    FILE *file = fopen(path, "rb");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(file);
+    for (int byte = fgetc(file); byte != EOF; byte = fgetc(file))
+        bytes_put_u8(&bytes, (uint8_t)byte);
+    fclose(file);
+    return bytes;
+}
+
+/* Runs a check on a small file of each format. */
+static void check_both_formats(void (*check)(ByteWriter bytes), uint64_t seed, TracePacking packing)
+{
+    Trace *trace = trace_random_make(seed, 100, 45);
+    ByteWriter files[] = {load("tests/fuzz/corpus/trace/valid-some"), {0}};
+    trace_write_as(trace, packing, &files[1]);
+    for (size_t i = 0; i < ARRAY_LENGTH(files); i++) {
+        CU_ASSERT_EQUAL(files[i].bytes[8], i + 1);
+        check(files[i]);
+        bytes_deinit(&files[i]);
+    }
+    trace_destroy(trace);
 }
 
 static bool same_bytes(const ByteWriter *a, const ByteWriter *b)
@@ -73,10 +99,8 @@ static bool is_clear(const Error *err)
 }
 
 /* Each beginning stands in a block of its own size, so that ASan sees a byte read behind it. */
-static void file_cut_anywhere_gives_a_clear_sentence(void)
+static void check_every_cut(ByteWriter bytes)
 {
-    Trace *trace = trace_random_make(3, 150, 60);
-    ByteWriter bytes = bytes_of(trace);
     for (size_t size = 0; size < bytes.size; size++) {
         uint8_t *cut = malloc(size > 0 ? size : 1);
         memcpy(cut, bytes.bytes, size);
@@ -87,14 +111,15 @@ static void file_cut_anywhere_gives_a_clear_sentence(void)
         trace_destroy(got);
         free(cut);
     }
-    bytes_deinit(&bytes);
-    trace_destroy(trace);
 }
 
-static void file_with_any_flipped_bit_gives_a_clear_sentence(void)
+static void file_cut_anywhere_gives_a_clear_sentence(void)
 {
-    Trace *trace = trace_random_make(4, 150, 60);
-    ByteWriter bytes = bytes_of(trace);
+    check_both_formats(check_every_cut, 3, TRACE_COMPRESSED);
+}
+
+static void check_every_flip(ByteWriter bytes)
+{
     for (size_t at = 0; at < bytes.size; at++) {
         for (uint32_t bit = 0; bit < 8; bit++) {
             Error err = {{0}};
@@ -108,23 +133,11 @@ static void file_with_any_flipped_bit_gives_a_clear_sentence(void)
             trace_destroy(got);
         }
     }
-    bytes_deinit(&bytes);
-    trace_destroy(trace);
 }
 
-/* Makes every checksum right again, so that what stands behind them is looked at. */
-static void mend(uint8_t *bytes, size_t size)
+static void file_with_any_flipped_bit_gives_a_clear_sentence(void)
 {
-    size_t at = 12;
-    while (size - at >= 20) {
-        ByteReader reader = {.bytes = bytes, .size = size, .at = at + 4};
-        uint64_t length = bytes_get_u64(&reader);
-        if (length > size - at - 20) return;
-        uint64_t sum = hash_bytes(HASH_START, bytes + at, 12 + (size_t)length);
-        for (uint32_t i = 0; i < 8; i++)
-            bytes[at + 12 + (size_t)length + i] = (uint8_t)(sum >> (8 * i));
-        at += 20 + (size_t)length;
-    }
+    check_both_formats(check_every_flip, 4, TRACE_COMPRESSED);
 }
 
 /* Behind right checksums most changes are still refused; those accepted make a trace that can be
@@ -146,10 +159,8 @@ static void use(const Trace *trace)
     state_deinit(&state);
 }
 
-static void file_changed_behind_right_checksums_never_crashes(void)
+static void check_every_resealed_flip(ByteWriter bytes)
 {
-    Trace *trace = trace_random_make(1, 120, 50);
-    ByteWriter bytes = bytes_of(trace);
     uint8_t *copy = malloc(bytes.size);
     uint32_t accepted = 0, refused = 0;
     for (size_t at = 12; at < bytes.size; at++) {
@@ -157,7 +168,7 @@ static void file_changed_behind_right_checksums_never_crashes(void)
             Error err = {{0}};
             memcpy(copy, bytes.bytes, bytes.size);
             copy[at] ^= (uint8_t)(1u << bit);
-            mend(copy, bytes.size);
+            trace_reseal(copy, bytes.size);
             Trace *got = trace_read(copy, bytes.size, &err);
             if (got) {
                 accepted++;
@@ -172,8 +183,11 @@ static void file_changed_behind_right_checksums_never_crashes(void)
     CU_ASSERT_TRUE(accepted > 0); /* letters and numbers of rows that only explain may be any */
     CU_ASSERT_TRUE(refused > accepted / 2);
     free(copy);
-    bytes_deinit(&bytes);
-    trace_destroy(trace);
+}
+
+static void file_changed_behind_right_checksums_never_crashes(void)
+{
+    check_both_formats(check_every_resealed_flip, 1, TRACE_STORED);
 }
 
 /* One wrong thing each, and the words that tell it. */
@@ -187,7 +201,7 @@ static void file_errors_name_what_is_wrong(void)
         const char *want;
     } rows[] = {
         {"no trace at all", 0, 'X', false, "section \"magic\", byte 0: this is not a trace file"},
-        {"a later version", 8, 2, false, "section \"version\", byte 8: version 2 is unknown"},
+        {"a later version", 8, 3, false, "section \"version\", byte 8: version 3 is unknown"},
         {"another section first", 12, 'X', false,
          "section \"header\", byte 12: the tag \"HEAD\" is missing"},
         {"a damaged byte", 25, 0x7F, false, "section \"header\", byte 12: its checksum is wrong"},
@@ -201,7 +215,7 @@ static void file_errors_name_what_is_wrong(void)
         uint8_t *copy = malloc(bytes.size);
         memcpy(copy, bytes.bytes, bytes.size);
         copy[rows[i].at] = rows[i].value;
-        if (rows[i].mends) mend(copy, bytes.size);
+        if (rows[i].mends) trace_reseal(copy, bytes.size);
         CU_ASSERT_PTR_NULL(trace_read(copy, bytes.size, &err));
         bool named = strstr(err.text, rows[i].want) != NULL;
         if (!named) fprintf(stderr, "%s: \"%s\"\n", rows[i].row, err.text);
@@ -265,6 +279,25 @@ static void commands_come_back_in_order(void)
     trace_destroy(trace);
 }
 
+/* The hash is the one that the writer of the file printed. It covers every record, keyframe and command. */
+static void file_of_format_1_is_read_whole_and_converts(void)
+{
+    ByteWriter old = load("tests/traces/format-1-split-brain.trace");
+    Trace *trace = trace_read(old.bytes, old.size, NULL);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(trace);
+    ByteWriter converted = bytes_of(trace);
+    Trace *again = trace_read(converted.bytes, converted.size, NULL);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(again);
+
+    CU_ASSERT_EQUAL(trace_hash(trace), UINT64_C(0xaa8dbb3f5470a941));
+    CU_ASSERT_EQUAL(trace_hash(again), trace_hash(trace));
+    CU_ASSERT_TRUE(converted.size < old.size);
+    trace_destroy(again);
+    trace_destroy(trace);
+    bytes_deinit(&converted);
+    bytes_deinit(&old);
+}
+
 void test_trace_file_suite(void)
 {
     CU_pSuite suite = CU_add_suite("trace: the file", NULL, NULL);
@@ -280,4 +313,5 @@ void test_trace_file_suite(void)
     CU_add_test(suite, "file with a keyframe that lies is refused",
                 file_with_a_keyframe_that_lies_is_refused);
     CU_add_test(suite, "commands come back in order", commands_come_back_in_order);
+    CU_ADD_TEST(suite, file_of_format_1_is_read_whole_and_converts);
 }

@@ -1,0 +1,72 @@
+/* section.h -- what the file formats share: the frame of a section, and the header (docs/reference/trace.md §6).
+ *
+ *     magic  version  section...      each section: tag, length, payload, checksum
+ *
+ * Private to sim/trace. */
+#ifndef TRACE_SECTION_H
+#define TRACE_SECTION_H
+
+#include "sim/trace/trace.h"
+
+#define FILE_VERSION       2
+#define FILE_START_SIZE    12 /* magic and version */
+#define FILE_KEYFRAMES_MAX ((uint32_t)1 << 16)
+#define FILE_THINNED_MAX   24
+
+typedef enum SectionKind {
+    SECTION_HEADER,
+    SECTION_RECORDS,
+    SECTION_DEFINITIONS, /* format 1 only */
+    SECTION_KEYFRAMES,
+    SECTION_COMMANDS,
+    SECTION_PENDING,
+    SECTION_INDEX, /* format 2 only */
+    SECTION_END,
+    SECTION_COUNT
+} SectionKind;
+
+typedef struct Section {
+    SectionKind kind;
+    size_t start, size; /* of the payload, in the file */
+} Section;
+
+typedef struct FileReader {
+    const uint8_t *bytes;
+    size_t size;
+    size_t at; /* where the next section begins */
+    Error *err;
+} FileReader;
+
+/* --- writing --- */
+
+void file_put_start(ByteWriter *out);
+/* The payload is appended between these two; `out` holds nothing else. */
+void section_begin(ByteWriter *out, SectionKind kind);
+void section_end(ByteWriter *out);
+void header_encode(const TraceHeader *header, ByteWriter *out);
+
+/* --- reading: each returns false and fills file->err for anything malformed --- */
+
+/* "trace file, section "records", byte 812: " and the rest. Always false. */
+bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+/* Reads the magic and a known version. */
+bool file_read_start(FileReader *file, uint32_t *version);
+/* Reads the section HEAD. */
+bool file_read_header(FileReader *file, TraceHeader *header);
+/* Reads the section END., which must end the file. */
+bool file_read_end(FileReader *file);
+/* Appends so many commands to the trace; the reader fails if they are not there. */
+void file_read_commands(ByteReader *reader, uint64_t count, Trace *trace);
+
+bool section_is_next(const FileReader *file, SectionKind kind);
+/* Passes over the next section without reading its payload. */
+bool section_skip(FileReader *file, SectionKind kind, Section *section);
+bool section_check(const FileReader *file, const Section *section);      /* its checksum */
+bool section_read(FileReader *file, SectionKind kind, Section *section); /* both of these */
+/* A reader of the payload whose offsets are those of the file. */
+ByteReader section_open(const FileReader *file, const Section *section);
+/* Was the payload read to its end, without failure? */
+bool section_close(const FileReader *file, const Section *section, const ByteReader *reader);
+
+#endif
