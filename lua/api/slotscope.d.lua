@@ -332,6 +332,7 @@ function profile(options) end
 ---@field bandwidth? Bytes Per second.
 ---@field boot_time? DurationLike
 ---@field fork_time? DurationLike Per GB of data.
+---@field fsync_time? DurationLike
 ---@field price? number Per hour.
 
 ---Unlimited resources are nil.
@@ -342,6 +343,7 @@ function profile(options) end
 ---@field bandwidth? integer
 ---@field boot_time Duration
 ---@field fork_time Duration
+---@field fsync_time? Duration Nil unless the scenario has set it.
 ---@field price number
 
 ---Every directive of redis.conf is also an option, with _ in place of -.

@@ -257,7 +257,7 @@ static int l_message_fault(lua_State *L)
 }
 
 /* core.set_machine(host, core_permille, cores, memory, bytes_per_s, boot_time, price,
- * fork_time) -> nil, or why not */
+ * fork_time, fsync_time) -> nil, or why not */
 static int l_set_machine(lua_State *L)
 {
     Command command = {.kind = CMD_MACHINE, .host = host_check_host(L, 1)};
@@ -267,12 +267,13 @@ static int l_set_machine(lua_State *L)
                                   .bytes_per_s = (uint64_t)luaL_checkinteger(L, 5),
                                   .boot_time = (SimSpan)luaL_checkinteger(L, 6),
                                   .price = (uint64_t)luaL_checkinteger(L, 7),
-                                  .fork_time = (SimSpan)luaL_checkinteger(L, 8)};
+                                  .fork_time = (SimSpan)luaL_checkinteger(L, 8),
+                                  .fsync_time = (SimSpan)luaL_checkinteger(L, 9)};
     return submit_or_say(L, &command);
 }
 
 /* core.machine(host) -> core_permille, cores, memory, bytes_per_s, boot_time, price; what it has cost
- * so far, whether it costs now, whether it still boots, fork_time */
+ * so far, whether it costs now, whether it still boots, fork_time, fsync_time */
 static int l_machine(lua_State *L)
 {
     MachineState state = sim_machine(host_of(L)->sim, host_check_host(L, 1));
@@ -285,7 +286,8 @@ static int l_machine(lua_State *L)
     lua_pushboolean(L, state.runs);
     lua_pushboolean(L, state.boots);
     lua_pushinteger(L, (lua_Integer)machine->fork_time);
-    return ARRAY_LENGTH(numbers) + 3;
+    lua_pushinteger(L, (lua_Integer)machine->fsync_time);
+    return ARRAY_LENGTH(numbers) + 4;
 }
 
 /* core.move(host, ip, port, bus port or 0) -> nil, or why not: where its process listens from the next

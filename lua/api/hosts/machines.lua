@@ -6,7 +6,8 @@ local registry = require "hosts.registry"
 local fail, shown, node_methods = errors.fail, errors.shown, registry.Node.methods
 
 local machines = {}
-machines.options = { core_speed = "number", cores = "number", memory = "any", bandwidth = "any", boot_time = "any", price = "number", fork_time = "any" }
+machines.options = { core_speed = "number", cores = "number", memory = "any", bandwidth = "any", boot_time = "any", price = "number",
+  fork_time = "any", fsync_time = "any" }
 local MEMORY = { [""] = 1, k = 1 << 10, m = 1 << 20, g = 1 << 30, t = 1 << 40 }
 
 -- Accepts a number of bytes or a string such as "16GB", with binary units; 0 means unlimited.
@@ -29,7 +30,7 @@ end
 ---@return integer ...
 function machines.values(host, options, what)
   check.options(options, machines.options, what)
-  local speed, cores, memory, rate, boot_time, price, _, _, _, fork_time = core.machine(host)
+  local speed, cores, memory, rate, boot_time, price, _, _, _, fork_time, fsync_time = core.machine(host)
   local function number(name, least, most, now, times)
     local value = options[name]
     if value == nil then return now end
@@ -43,7 +44,8 @@ function machines.values(host, options, what)
   if options.bandwidth then rate = options.bandwidth == 0 and 0 or check.rate(options.bandwidth, what .. ": bandwidth") end
   if options.boot_time then boot_time = duration.to_ns(options.boot_time, what .. ": boot_time") end
   if options.fork_time then fork_time = duration.to_ns(options.fork_time, what .. ": fork_time") end
-  return speed, cores, memory, rate, boot_time, price, fork_time
+  if options.fsync_time then fsync_time = duration.to_ns(options.fsync_time, what .. ": fsync_time") end
+  return speed, cores, memory, rate, boot_time, price, fork_time, fsync_time
 end
 
 ---@param host integer
@@ -61,7 +63,7 @@ function machines.await_boot(node)
   if not is_up() then scheduler.wait_until(is_up) end
 end
 
-local unlimited = { cores = true, memory = true, bandwidth = true }
+local optional = { cores = true, memory = true, bandwidth = true, fsync_time = true }
 
 ---@param self Node
 ---@param options MachineOptions?
@@ -69,10 +71,11 @@ local unlimited = { cores = true, memory = true, bandwidth = true }
 function node_methods.machine(self, options)
   local host = registry.self_host(self, "machine")
   if options ~= nil then machines.set(host, options, "machine") end
-  local speed, cores, memory, rate, boot_time, price, _, _, _, fork_time = core.machine(host)
+  local speed, cores, memory, rate, boot_time, price, _, _, _, fork_time, fsync_time = core.machine(host)
   return object.strict({ core_speed = speed / 1000, cores = cores > 0 and cores or nil, memory = memory > 0 and memory or nil,
     bandwidth = rate > 0 and rate or nil, boot_time = duration.from_ns(boot_time), price = price / 1000000,
-    fork_time = duration.from_ns(fork_time > 0 and fork_time or 10000000) }, "the machine", unlimited)
+    fork_time = duration.from_ns(fork_time > 0 and fork_time or 10000000),
+    fsync_time = fsync_time > 0 and duration.from_ns(fsync_time) or nil }, "the machine", optional)
 end
 
 return machines

@@ -109,7 +109,7 @@ static const struct {
      "local w = cluster { name = 'w', replicas = 1, zones = { 'paris', 'rome', 'oslo' },\n"
      "  formed = true, appendonly = true, zone_link = { latency = '10ms' } }\n"
      "cluster { primaries = 2, prefix = 'b', conf = 'cluster-node-timeout 3000',\n"
-     "  machine = { cores = 4 } }\n"
+     "  machine = { cores = 4, fsync_time = '3ms' } }\n"
      "zone_link('paris', 'oslo', { latency = '25ms', jitter = '2ms' })\n"
      "cluster { name = 'd', formed = true, ip = '127.0.0.1', port = 7000 }\n"
      "w.w1:kill() isolate 'paris' wait '15s'"},

@@ -69,6 +69,15 @@ static const struct {
      "one:kill() one:machine { cores = 2 } took = start() expect(took >= '20s', 'changed: %s', "
      "took) "
      "one:machine { price = 1 } took = start() expect(took < '1s', 'a price: %s', took)"},
+    {"an election waits for two fsyncs: the candidate's and the voters'",
+     "local function election_with(machine) "
+     "  local c = cluster { replicas = 1, node_timeout = '2s', formed = true, machine = machine } "
+     "  local start, took on('election_started', function() start = now() end) "
+     "  on('election_won', function() took = took or now() - start end) "
+     "  c[1]:kill() wait '8s' return took "
+     "end "
+     "local usual, slow = election_with(nil), election_with { fsync_time = '40ms' } "
+     "expect(usual < '10ms' and slow >= '80ms' and slow < '200ms', '%s and %s', usual, slow)"},
     {"hardware is not changed under a process",
      "local one = node { machine = { cores = 2 } } "
      "local ok, why = pcall(function() one:machine { cores = 4 } end) "
@@ -106,6 +115,7 @@ static void mistakes_are_told(void)
         {"node { machine = { memory = '16 apples' } }", "such as \"16GB\""},
         {"node { machine = { core_speed = 0 } }", "core_speed must be a number from 0.001 to 100"},
         {"node { machine = { boot_time = 30 } }", "has no unit"},
+        {"node { machine = { fsync_time = '11s' } }", "fsync() takes at most 10 s"},
         {"node { machine = { price = -1 } }", "price must be a number from 0 to 1000000"},
         {"node { machine = 4 }", "machine must be a table"},
     };
