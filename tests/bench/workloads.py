@@ -41,7 +41,7 @@ WORKLOADS = [
     Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
     Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
-    Workload("create", "300 nodes are joined", "run idle.lua --quiet --set nodes=300 --set formed=false --set time=15s"),
+    Workload("create", "300 nodes are joined; 60 s", "run idle.lua --quiet --set nodes=300 --set formed=false"),
     Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),
     Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
     Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),

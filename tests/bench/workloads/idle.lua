@@ -3,4 +3,4 @@ local c = cluster { primaries = setting("nodes", 1000) // 2, replicas = 1, node_
                     formed = setting("formed", true) }
 c:create()
 wait(setting("time", "60s"))
-expect(c:converged(), "the cluster has converged")
+expect(c:converged(), "the cluster has converged: %s", c:disagreement())
