@@ -10,8 +10,8 @@ local events = {}
 local fields_of = {} -- type -> the names of its fields, which may be nil
 
 -- Converts a trace record for a handler: host numbers become nodes, and ns become durations.
-local function event_of(seq)
-  local event = core.record(seq)
+local function event_of(...)
+  local event = core.record(...)
   for name, host in next, event.hosts or {} do event[name] = registry.by_host[host] end
   for name, ns in next, event.spans do event[name] = duration.from_ns((ns < 0 or ns >= duration.MAX) and duration.MAX - 1 or ns) end
   event.type = event.type:lower()
@@ -27,7 +27,7 @@ end
 function events.on(event, fn)
   if type(event) ~= "string" then fail("on expects an event name, as in on(\"election_won\", function(e) ... end), not %s", shown(event)) end
   check.callback(fn, "on", "on(\"election_won\", function(e) ... end)")
-  local number = core.on(event:upper(), function(seq) fn(event_of(seq)) end)
+  local number = core.on(event:upper(), function(...) fn(event_of(...)) end)
   if number then return scheduler.new_task(function() core.off(number) end) end
   fail("unknown event %s%s", shown(event), suggestions.hint("event", event, tables.map(core.types(), string.lower)))
 end

@@ -1,6 +1,7 @@
 /* core_event.c -- the part of `core` about events: records of the trace, for on(...). */
 #include "lua/host/host.h"
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 #include "sim/trace/told.h"
 
 #include <string.h>
@@ -9,7 +10,7 @@
  * of messages the rare ones are worth waiting for (event_concerns). */
 static bool is_offered(TraceType type)
 {
-    if (trace_type_is_watched(type)) return false;
+    if (trace_type_is_watched(type) || type == TRACE_REPORTS_CHANGED) return false;
     return trace_type_level(type) < 2 || type == TRACE_MSG_SENT || type == TRACE_MSG_RECEIVED;
 }
 
@@ -199,8 +200,8 @@ static int l_fields(lua_State *L)
     return 1;
 }
 
-/* core.record(seq) -> {type, text, host, hosts = {peer = 3, ...}, spans = {time = ns, ...}, and the
- * other fields by their names in docs/reference/trace.md} */
+/* core.record(seq, peer, reporter) -> {type, text, host, hosts = {peer = 3, ...}, spans = {time = ns, ...}, and the
+ * other fields by their names in docs/reference/trace.md}. The two nodes choose one report of a REPORTS_CHANGED. */
 static int l_record(lua_State *L)
 {
     TraceRecord record;
@@ -208,6 +209,10 @@ static int l_record(lua_State *L)
     lua_Integer seq = luaL_checkinteger(L, 1);
     luaL_argcheck(L, seq >= 1 && seq <= (lua_Integer)trace_count(trace), 1, "no such record");
     trace_get(trace, (uint64_t)seq, &record);
+    if (record.type == TRACE_REPORTS_CHANGED) {
+        Report report = {(NodeId)luaL_checkinteger(L, 2), (NodeId)luaL_checkinteger(L, 3)};
+        record = report_change_single(&record, record.u.REPORTS_CHANGED.added, report);
+    }
     lua_createtable(L, 0, 8);
     set_fields(L, &record);
     set_in(L, "spans", "time", record.time);

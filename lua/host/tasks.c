@@ -3,6 +3,7 @@
 
 #include "sim/cluster/effect.h"
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 
 #include <string.h>
 
@@ -287,6 +288,49 @@ static uint32_t next_due(const Script *script, bool noticed, uint64_t before)
     return best;
 }
 
+/* Starts a task for each handler of the record's type; false if there are too many tasks. `report` is NULL, or says
+ * which report of a REPORTS_CHANGED the record is. */
+static bool start_handlers(Script *script, const TraceRecord *record, const Report *report)
+{
+    for (uint32_t i = 0; i < script->handlers.count; i++) {
+        const Handler *handler = &script->handlers.items[i];
+        if (handler->type != record->type || record->seq <= handler->after) continue;
+        if (!event_concerns(record)) continue;
+        lua_rawgeti(script->L, LUA_REGISTRYINDEX, handler->function);
+        lua_pushinteger(script->L, (lua_Integer)record->seq);
+        if (report) {
+            lua_pushinteger(script->L, report->peer);
+            lua_pushinteger(script->L, report->reporter);
+        }
+        if (host_spawn(script, script->L, report ? 3 : 1, TASK_SPAWNED, handler->line)) continue;
+        host_fail(script, handler->line, "more than %d concurrent tasks", TASKS_MAX);
+        return false;
+    }
+    return true;
+}
+
+static bool has_handler(const Script *script, TraceType type)
+{
+    for (uint32_t i = 0; i < script->handlers.count; i++) {
+        if (script->handlers.items[i].type == type) return true;
+    }
+    return false;
+}
+
+/* For a script, each failure report is an event. */
+static bool start_for_reports(Script *script, const TraceRecord *record)
+{
+    ReportChange change;
+    bool added = record->u.REPORTS_CHANGED.added;
+    if (!has_handler(script, added ? TRACE_REPORT_ADDED : TRACE_REPORT_REMOVED)) return true;
+    if (!report_change_read(record, NODES_MAX, &change)) return true;
+    for (Report report = REPORT_START; report_change_next(&change, &report);) {
+        TraceRecord single = report_change_single(record, added, report);
+        if (!start_handlers(script, &single, &report)) return false;
+    }
+    return true;
+}
+
 /* Starts a task for each new record that somebody waits for with on(...). */
 static void call_handlers(Script *script)
 {
@@ -295,16 +339,9 @@ static void call_handlers(Script *script)
     for (; script->records_seen < trace_count(trace); script->records_seen++) {
         TraceRecord record;
         trace_get(trace, script->records_seen + 1, &record);
-        for (uint32_t i = 0; i < script->handlers.count; i++) {
-            const Handler *handler = &script->handlers.items[i];
-            if (handler->type != record.type || record.seq <= handler->after) continue;
-            if (!event_concerns(&record)) continue;
-            lua_rawgeti(script->L, LUA_REGISTRYINDEX, handler->function);
-            lua_pushinteger(script->L, (lua_Integer)record.seq);
-            if (host_spawn(script, script->L, 1, TASK_SPAWNED, handler->line)) continue;
-            host_fail(script, handler->line, "more than %d concurrent tasks", TASKS_MAX);
-            return;
-        }
+        bool started = record.type == TRACE_REPORTS_CHANGED ? start_for_reports(script, &record)
+                                                            : start_handlers(script, &record, NULL);
+        if (!started) return;
     }
 }
 

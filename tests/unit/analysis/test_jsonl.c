@@ -3,6 +3,7 @@
 #include "sim/analysis/export/jsonl.h"
 
 #include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
 #include "tests/support/trace_random.h"
 
 #include <cjson/cJSON.h>
@@ -59,11 +60,37 @@ static bool has_number(const cJSON *object, const char *name, double want)
     return cJSON_IsNumber(item) && item->valuedouble >= want && item->valuedouble <= want;
 }
 
+typedef ARRAY_OF(TraceRecord) Lines;
+
+/* What the lines after the header must be: a record for each failure report, numbered without gaps. */
+static Lines expected_lines(const Trace *trace)
+{
+    Lines lines = {0};
+    ARRAY_OF(uint64_t) first_line = {0}; /* by seq */
+    array_push(NULL, &first_line, 0);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        ReportChange change;
+        trace_get(trace, seq, &record);
+        record.cause = first_line.items[record.cause];
+        array_push(NULL, &first_line, lines.count + 1);
+        if (!report_change_read(&record, NODES_MAX, &change)) {
+            array_push(NULL, &lines, record);
+            continue;
+        }
+        for (Report report = REPORT_START; report_change_next(&change, &report);)
+            array_push(NULL, &lines, report_change_single(&record, change.added, report));
+    }
+    array_deinit(NULL, &first_line);
+    return lines;
+}
+
 /* Random traces hold texts of random bytes: control characters, quotes, broken UTF-8. */
 static void every_line_is_valid_json(void)
 {
     Trace *trace = trace_random_make(9, 4000, 0);
     Text text = lines_of(trace);
+    Lines lines = expected_lines(trace);
     uint64_t count = 0;
     for (char *line = text.chars; *line != '\0'; count++) {
         char *next = cut_line(line);
@@ -71,9 +98,8 @@ static void every_line_is_valid_json(void)
         cJSON *object = cJSON_Parse(line);
         if (!object) fprintf(stderr, "%s\n", line);
         CU_ASSERT_PTR_NOT_NULL_FATAL(object);
-        if (count > 0) {
-            TraceRecord record;
-            trace_get(trace, count, &record);
+        if (count > 0 && count <= lines.count) {
+            TraceRecord record = lines.items[count - 1];
             CU_ASSERT_TRUE(has_number(object, "seq", (double)count));
             CU_ASSERT_TRUE(has_number(object, "time", (double)record.time));
             CU_ASSERT_TRUE(has_number(object, "cause", (double)record.cause));
@@ -82,7 +108,9 @@ static void every_line_is_valid_json(void)
         cJSON_Delete(object);
         line = next;
     }
-    CU_ASSERT_EQUAL(count, 4001);
+    CU_ASSERT_TRUE(lines.count > 4000);
+    CU_ASSERT_EQUAL(count, lines.count + 1);
+    array_deinit(NULL, &lines);
     text_deinit(&text);
     trace_destroy(trace);
 }

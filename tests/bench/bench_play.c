@@ -1,0 +1,199 @@
+/* bench_play.c -- plays a scenario or a trace in the dashboard, from start to end, and times every frame.
+ *
+ *     build/bench_play [FILE] [--small] [--director] [NAME=VALUE ...]
+ *
+ * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
+ *
+ * A frame is one turn of the window's loop: the simulator and the model move on (turn), the draw list is made (list),
+ * and it is painted (paint). The size is 1920x1080, or 1280x720 with --small. The clock is the processor's; a frame
+ * that is early waits for the next thirtieth of a second without using it. Questions are skipped. The director, which
+ * slows time down for rare messages, is off unless --director is given. */
+#include "tests/bench/measure.h"
+#include "viz/app/app.h"
+#include "viz/sdl/painter.h"
+
+#include <sys/resource.h>
+
+#define FRAME_MS (1000.0 / 30)
+#define SECTION  (5 * SIM_SEC) /* of virtual time, for one line */
+
+static const char mass_failure[] =
+    "local count = setting('nodes', 400) // 2\n"
+    "local c = cluster { primaries = count, replicas = 1, node_timeout = '15s', formed = true,\n"
+    "                    profile = 'valkey-9.1' }\n"
+    "wait '2s'\n"
+    "local primaries = c:primaries()\n"
+    "for i = 1, count * 33 // 100 do primaries[i]:kill() end\n"
+    "repeat wait '1s' until #c:primaries() == count and select(2, c:states()) == 0\n";
+
+typedef enum Part { PART_TURN, PART_LIST, PART_PAINT, PART_FRAME, PART_COUNT } Part;
+
+typedef struct Times {
+    ARRAY_OF(double) of[PART_COUNT]; /* ms, for each frame */
+} Times;
+
+typedef struct Player {
+    App app;
+    Painter *painter;
+    double waited_ms;
+    Times section, all;
+} Player;
+
+static double cpu_ms(void)
+{
+    return cpu_seconds() * 1e3;
+}
+
+static uint64_t wall_ms(void *player)
+{
+    return (uint64_t)(cpu_ms() + ((Player *)player)->waited_ms);
+}
+
+/* --- figures --- */
+
+static int by_size(const void *left, const void *right)
+{
+    double a = *(const double *)left, b = *(const double *)right;
+    return (a > b) - (a < b);
+}
+
+static void print_times(const char *label, Times *times)
+{
+    static const char *const names[PART_COUNT] = {"turn", "list", "paint", "frame"};
+    uint32_t count = times->of[PART_FRAME].count, late = 0;
+    if (count == 0) return;
+    printf("%-9s %5u frames", label, count);
+    for (uint32_t part = 0; part < PART_COUNT; part++) {
+        double *values = times->of[part].items;
+        qsort(values, count, sizeof(*values), by_size);
+        printf("   %s %5.1f %6.1f", names[part], values[count / 2], values[count - 1]);
+    }
+    for (uint32_t i = 0; i < count; i++) late += times->of[PART_FRAME].items[i] > FRAME_MS;
+    printf("   late %u\n", late);
+    fflush(stdout);
+    for (uint32_t part = 0; part < PART_COUNT; part++) array_deinit(NULL, &times->of[part]);
+}
+
+static void print_section(Player *player)
+{
+    char label[32];
+    snprintf(label, sizeof(label), "to %.0f s", (double)player->app.time / 1e9);
+    print_times(label, &player->section);
+}
+
+/* --- playing --- */
+
+/* Returns the ms that the frame took, after filling in its parts. */
+static double frame(Player *player, Wall *wall, double *parts)
+{
+    App *app = &player->app;
+    TextMetrics metrics = painter_metrics(player->painter);
+    double start = cpu_ms();
+    play_turn(app, wall);
+    double turned = cpu_ms();
+    app_frame(app, &metrics);
+    double listed = cpu_ms();
+    painter_paint(player->painter, &app->list, theme_get(app->ui.theme)->stage);
+    double painted = cpu_ms();
+    parts[PART_TURN] = turned - start;
+    parts[PART_LIST] = listed - turned;
+    parts[PART_PAINT] = painted - listed;
+    return parts[PART_FRAME] = painted - start;
+}
+
+static void play(Player *player)
+{
+    App *app = &player->app;
+    Wall wall = {.milliseconds = wall_ms, .state = player};
+    double parts[PART_COUNT];
+    wall_start(&wall, app);
+    /* A scenario does what it does at time 0 in the first turn in which time passes. */
+    player->waited_ms += 1;
+    frame(player, &wall, parts);
+    figure("seconds until the first picture", cpu_seconds(), 0);
+    printf("ms of a frame: median and slowest; late: above %.1f\n", FRAME_MS);
+    wall_start(&wall, app);
+    player->waited_ms += FRAME_MS;
+    for (SimTime next = SECTION; !app->ui.paused;) {
+        if (app->ui.question_open) play_pass_over(app);
+        double took = frame(player, &wall, parts);
+        if (took < FRAME_MS) player->waited_ms += FRAME_MS - took;
+        for (uint32_t part = 0; part < PART_COUNT; part++) {
+            array_push(NULL, &player->section.of[part], parts[part]);
+            array_push(NULL, &player->all.of[part], parts[part]);
+        }
+        if (app->time < next) continue;
+        print_section(player);
+        next += SECTION;
+    }
+    print_section(player);
+    print_times("all", &player->all);
+    struct rusage usage;
+    getrusage(RUSAGE_SELF, &usage);
+    figure("peak memory, MiB", (double)usage.ru_maxrss / 1024, 0);
+}
+
+/* --- the command line --- */
+
+typedef struct Arguments {
+    const char *file; /* NULL: mass_failure */
+    bool is_small, has_director;
+    AppOptions options;
+} Arguments;
+
+static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *err)
+{
+    SourceOptions *source = &arguments->options.source;
+    for (int i = 1; i < argc; i++) {
+        char *value = strchr(argv[i], '=');
+        if (strcmp(argv[i], "--small") == 0) {
+            arguments->is_small = true;
+        } else if (strcmp(argv[i], "--director") == 0) {
+            arguments->has_director = true;
+        } else if (value && source->setting_count < SCRIPT_SETTINGS_MAX) {
+            *value = '\0';
+            source->settings[source->setting_count++] = (ScriptSetting){argv[i], value + 1};
+        } else if (!value && !arguments->file && argv[i][0] != '-') {
+            arguments->file = argv[i];
+        } else {
+            return error_set(err,
+                             "%s is not expected; the arguments are [FILE] [--small] [--director] "
+                             "[NAME=VALUE ...]",
+                             argv[i]);
+        }
+    }
+    return true;
+}
+
+static bool open_player(Player *player, const Arguments *arguments, Error *err)
+{
+    App *app = &player->app;
+    const SourceOptions *options = &arguments->options.source;
+    int width = arguments->is_small ? 1280 : 1920, height = arguments->is_small ? 720 : 1080;
+    float scale = app_natural_scale(width, height);
+    player->painter = painter_create(width, height, scale, err);
+    if (!player->painter) return false;
+    bool is_open = arguments->file ? source_open(&app->source, arguments->file, options, err)
+                                   : source_open_script(&app->source, "bench.lua", mass_failure,
+                                                        strlen(mass_failure), options, err);
+    if (!is_open) return false;
+    app_start(app, &arguments->options);
+    app_resize(app, width, height, scale);
+    app->director = arguments->has_director;
+    return true;
+}
+
+int main(int argc, char **argv)
+{
+    static Player player;
+    Arguments arguments = {.options.source.seed = 1};
+    Error err = {{0}};
+    if (!read_arguments(argc, argv, &arguments, &err) || !open_player(&player, &arguments, &err)) {
+        fprintf(stderr, "bench_play: %s\n", err.text);
+        return 2;
+    }
+    play(&player);
+    app_close(&player.app);
+    painter_destroy(player.painter);
+    return 0;
+}
