@@ -220,20 +220,34 @@ static void push_lost(lua_State *L, const Ledger *ledger, const LostWrite *lost)
     lua_setfield(L, -2, "word");
 }
 
+/* Scenarios often ask several times at one moment, and each ledger reads the whole trace. */
+static const Ledger *judge(Script *script, const LedgerQuery *query)
+{
+    if (sim_is_unchanged(script->sim, REVISION_OWN, script->ledger_query.revision) &&
+        memcmp(query, &script->ledger_query, sizeof(*query)) == 0)
+        return script->ledger;
+    script->ledger_query = *query;
+    ledger_destroy(script->ledger);
+    script->ledger = ledger_create(NULL, query->margin);
+    if (query->is_limited) ledger_limit(script->ledger, query->clients);
+    losses_judge(script->ledger, script->sim, query->is_limited ? query->hosts : NULL);
+    return script->ledger;
+}
+
 /* core.ledger(margin [, hosts, clients]) -> how many writes were acknowledged, and a list of those that
  * are lost; of all clients, or of these, who talk to the cluster of these hosts */
 static int l_ledger(lua_State *L)
 {
-    Sim *sim = host_of(L)->sim;
-    SimSpan margin = host_check_span(L, 1);
-    host_charge_query(L, 4 * trace_count(sim_trace(sim)), STEPS_MAX / 100);
-    ledger_destroy(host_of(L)->ledger);
-    Ledger *ledger = host_of(L)->ledger = ledger_create(NULL, margin);
-    uint64_t hosts[BITSET_WORDS_HOSTS], clients[BITSET_WORDS_HOSTS] = {0};
-    bool is_one = host_check_cluster(L, 2, hosts);
-    if (is_one) host_check_group(L, 3, clients);
-    if (is_one) ledger_limit(ledger, clients);
-    losses_judge(ledger, sim, is_one ? hosts : NULL);
+    Script *script = host_of(L);
+    LedgerQuery query = {.now = sim_now(script->sim),
+                         .events = sim_event_count(script->sim),
+                         .records = trace_count(sim_trace(script->sim)),
+                         .revision = sim_revision(script->sim, REVISION_OWN),
+                         .margin = host_check_span(L, 1)};
+    host_charge_query(L, 4 * query.records, STEPS_MAX / 100);
+    query.is_limited = host_check_cluster(L, 2, query.hosts);
+    if (query.is_limited) host_check_group(L, 3, query.clients);
+    const Ledger *ledger = judge(script, &query);
     lua_pushinteger(L, (lua_Integer)ledger_acked(ledger));
     uint32_t count = ledger_lost_count(ledger);
     lua_createtable(L, (int)count, 0);

@@ -122,6 +122,11 @@ typedef struct Outage {    /* core_drill.c: what core.missing found last */
     bool has_settled;
 } Outage;
 
+typedef struct LedgerQuery { /* core_call.c: what a ledger was made for; it has no padding */
+    uint64_t now, events, records, revision, margin, is_limited;
+    uint64_t hosts[BITSET_WORDS_HOSTS], clients[BITSET_WORDS_HOSTS];
+} LedgerQuery;
+
 struct Script {
     lua_State *L;
     Sim *sim;
@@ -172,6 +177,7 @@ struct Script {
     ARRAY_OF(ScriptWarning) warnings;
     Service *served; /* SERVICES: before the fault, and now; NULL: none was played */
     Outage outage;
+    LedgerQuery ledger_query;
     Error error;
     Text source;                  /* as it was compiled */
     ARRAY_OF(Metrics *) measures; /* of each cluster that was measured */

@@ -195,10 +195,14 @@ static bool search_from_last(const Sim *sim, const uint64_t *hosts, Agreement *l
 bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last)
 {
     if (sim->long_way) return sim_converged_among(sim, hosts, NULL);
-    if (hosts) return search_from_last(sim, hosts, last);
-    if (!sim_is_unchanged(sim, REVISION_BELIEFS, last->revision)) {
-        last->is_converged = search_from_last(sim, NULL, last);
-        last->revision = sim_revision(sim, REVISION_BELIEFS);
+    uint64_t asked[BITSET_WORDS_HOSTS];
+    if (hosts) memcpy(asked, hosts, sizeof(asked));
+    else memset(asked, 0xFF, sizeof(asked));
+    if (!sim_is_unchanged(sim, REVISION_AGREEMENT, last->revision) ||
+        memcmp(asked, last->hosts, sizeof(asked)) != 0) {
+        memcpy(last->hosts, asked, sizeof(asked));
+        last->is_converged = search_from_last(sim, hosts, last);
+        last->revision = sim_revision(sim, REVISION_AGREEMENT);
     }
     return last->is_converged;
 }

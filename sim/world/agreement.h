@@ -6,7 +6,8 @@
 
 /* The result of the last query about one Sim. All zero before the first. */
 typedef struct Agreement {
-    uint64_t revision; /* REVISION_BELIEFS at which `is_converged` held for all hosts */
+    uint64_t revision;                  /* REVISION_AGREEMENT at which `is_converged` held ... */
+    uint64_t hosts[BITSET_WORDS_HOSTS]; /* ... for these */
     bool is_converged;
     uint32_t host, other; /* the last disagreement: the next search begins there */
 } Agreement;

@@ -5,6 +5,7 @@
 #ifndef WORLD_REVISION_H
 #define WORLD_REVISION_H
 
+#include "sim/base/bitset.h"
 #include "sim/base/ids.h"
 #include "sim/trace/record.h"
 
@@ -19,7 +20,10 @@ typedef enum RevisionScope {
     /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary, cluster state and
      * replication state of each node. */
     REVISION_OWN,
-    /* Each node's current epoch, handshakes and table of other nodes: flags, slots, epochs, primaries, links. */
+    /* Whom each node knows, and the slots that it assigns to them; its flags, epochs, primaries and links for the
+     * nodes that run. */
+    REVISION_AGREEMENT,
+    /* The same for nodes that do not run, and each node's current epoch and handshakes. */
     REVISION_BELIEFS,
     REVISION_SCOPE_COUNT
 } RevisionScope;
@@ -27,6 +31,8 @@ typedef enum RevisionScope {
 typedef struct Revisions {
     uint64_t changes[REVISION_SCOPE_COUNT];
     uint8_t states[HOSTS_MAX]; /* ClusterState + 1 of the host's last SELF_STATE; 0: unknown */
+    uint64_t running[BITSET_WORDS(NODES_MAX)]; /* by NodeId ... */
+    uint64_t running_at;                       /* ... at this revision of REVISION_OWN */
 } Revisions;
 
 /* Never 0, which can therefore stand for "no answer yet". */

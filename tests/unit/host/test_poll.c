@@ -190,6 +190,21 @@ static void a_drill_gives_the_same_result(void)
     }
 }
 
+static void a_ledger_is_kept_only_for_one_moment(void)
+{
+    static const char source[] = "local c = cluster { formed = true }\n"
+                                 "local shop = c:client { rate = 100 }\n"
+                                 "for i = 1, 4 do\n"
+                                 "  wait '100ms'\n"
+                                 "  say('%d %d', c:ledger().acked, shop:ledger().lost)\n"
+                                 "  if i == 3 then c.n1:kill() end\n"
+                                 "  say('%d', c:ledger().lost)\n"
+                                 "end\n"
+                                 "assert(c:ledger().lost > 0)\n";
+    ScriptOptions options = {.seed = 1};
+    CU_ASSERT_EQUAL(play(source, options, false).hash, play(source, options, true).hash);
+}
+
 static bool may_assign(lua_State *L, const char *source)
 {
     CU_ASSERT_EQUAL_FATAL(luaL_loadstring(L, source), LUA_OK);
@@ -219,6 +234,8 @@ void test_poll_suite(void)
                 only_calls_without_effects_are_skipped);
     CU_add_test(suite, "a line of the user is seen by a waiting condition",
                 a_line_of_the_user_is_seen_by_a_waiting_condition);
+    CU_add_test(suite, "a ledger is kept only for one moment",
+                a_ledger_is_kept_only_for_one_moment);
     CU_add_test(suite, "a drill gives the same result", a_drill_gives_the_same_result);
     CU_add_test(suite, "code that is too long to examine counts as assigning",
                 code_that_is_too_long_to_examine_counts_as_assigning);
