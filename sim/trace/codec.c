@@ -220,12 +220,20 @@ static void decode_head(CodecReader *reader, uint64_t seq, SimTime before, Trace
     record->seq = seq;
 }
 
+/* In two parts: gcc makes a single memset a string instruction, which takes as long as the rest of the decoding. */
+static void clear(TraceRecord *record)
+{
+    enum { HALF = sizeof(*record) / 32 * 16 };
+    memset(record, 0, HALF);
+    memset((char *)record + HALF, 0, sizeof(*record) - HALF);
+}
+
 bool codec_decode(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord *record)
 {
     SIM_ASSERT(seq > 0);
     SIM_ASSERT(before <= SIM_TIME_MAX);
 
-    memset(record, 0, sizeof(*record));
+    clear(record);
     decode_head(reader, seq, before, record);
     if (reader->problem) return false;
 #define F(kind, name) payload->name = GET_##kind;
