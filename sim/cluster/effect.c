@@ -3,6 +3,15 @@
 
 #include "sim/trace/record.h"
 
+void effect_list_deinit(EffectList *out)
+{
+    for (uint32_t i = 0; i < out->record_texts.count; i++) text_deinit(&out->record_texts.items[i]);
+    array_deinit(out->mem, &out->record_texts);
+    array_deinit(out->mem, &out->items);
+    array_deinit(out->mem, &out->records);
+    array_deinit(out->mem, &out->stamps);
+}
+
 void effect_push(NodeEnv *env, Effect effect)
 {
     array_push(env->out->mem, &env->out->items, effect);

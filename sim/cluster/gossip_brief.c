@@ -2,6 +2,7 @@
 #include "sim/cluster/gossip_brief.h"
 
 #include "sim/cluster/gossip.h"
+#include "sim/cluster/large.h"
 #include "sim/cluster/sample_block.h"
 #include "sim/trace/record.h"
 
@@ -19,17 +20,50 @@ uint8_t gossip_stamp(EffectList *out, uint32_t count)
 
 /* --- out --- */
 
-/* Where everybody but myself, the receiver and the PFAIL ones is gossiped about, a record that is
- * drawn never uses up a place of others. So only the tries and the wanted number count. */
-static uint32_t draw_nodes(const Node *self, uint32_t wanted, NodeId receiver, NodeId *drawn,
-                           NodeEnv *env)
+#define TRAITS_UNNAMED (FLAG_PFAIL | FLAG_NOADDR | TRAIT_BARE) /* not in the random part */
+
+static uint8_t stamp_both_ends(const Node *self, NodeId receiver, NodeEnv *env)
 {
     uint8_t stamp = gossip_stamp(env->out, self->capacity), *stamps = env->out->stamps.items;
     stamps[self->self] = stamp;
     if (receiver != NODE_NONE) stamps[receiver] = stamp;
-    for (uint32_t i = 0; i < self->derived.pfails.count; i++)
-        stamps[self->derived.pfails.items[i]] = stamp;
+    return stamp;
+}
+
+/* Records that are not gossiped about are stamped in advance, so a draw looks at nothing else. */
+static uint32_t draw_nodes(const Node *self, uint32_t wanted, NodeId receiver, NodeId *drawn,
+                           NodeEnv *env)
+{
+    uint8_t stamp = stamp_both_ends(self, receiver, env), *stamps = env->out->stamps.items;
+    const uint16_t *traits = self->derived.traits;
+    bool has_unnamed = self->derived.unfit_count > 0 || self->derived.pfails.count > 0;
+    for (uint32_t i = 0, count = has_unnamed ? self->capacity : 0; i < count; i++)
+        stamps[i] = traits[i] & TRAITS_UNNAMED ? stamp : stamps[i];
     return sample_several(self, wanted, wanted * GOSSIP_TRIES, stamp, stamps, env->rng, drawn);
+}
+
+/* The same with the draws of sample_evenly, four from each random number. */
+static uint32_t draw_nodes_evenly(const Node *self, uint32_t wanted, NodeId receiver, NodeId *drawn,
+                                  NodeEnv *env)
+{
+    uint8_t stamp = stamp_both_ends(self, receiver, env), *stamps = env->out->stamps.items;
+    bool has_unnamed = self->derived.unfit_count > 0 || self->derived.pfails.count > 0;
+    const uint16_t *traits = has_unnamed ? self->derived.traits : NULL;
+    const PeerRef *known = sample_knows_all(self, env) ? NULL : self->known.items;
+    uint32_t count = 0, size = self->known.count;
+    Rng rng = *env->rng;
+    uint64_t bits = 0;
+    for (uint32_t i = 0; i < wanted * GOSSIP_TRIES && count < wanted; i++, bits >>= 16) {
+        if (i % 4 == 0) bits = rng_next(&rng);
+        uint32_t node = (uint32_t)(bits & 0xFFFF) * size >> 16;
+        if (known) node = known[node];
+        bool is_named = !traits || !(traits[node] & TRAITS_UNNAMED);
+        drawn[count] = (NodeId)node;
+        count += is_named & (stamps[node] != stamp);
+        stamps[node] = stamp;
+    }
+    *env->rng = rng;
+    return count;
 }
 
 /* The second of the last pong, counted from Derived.heard_base_s. HEARD_CLOSED: a brief entry cannot say
@@ -70,10 +104,14 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env)
 {
     NodeId drawn[NODES_MAX / 10 + 1];
-    if (env->long_way || self->derived.unfit_count > 0 || self->derived.handshakes_live > 0)
-        return GOSSIP_LONG_WAY;
-    if (wanted > ARRAY_LENGTH(drawn)) return GOSSIP_LONG_WAY;
-    uint32_t count = draw_nodes(self, wanted, receiver, drawn, env);
+    if (env->long_way || self->derived.handshakes_live > 0) return GOSSIP_LONG_WAY;
+    /* Each draw of an unfit record uses up a place. That matters only if there are fewer places than tries. */
+    bool may_run_out =
+        self->derived.unfit_count > 0 && wanted * GOSSIP_TRIES + 2 > self->known.count;
+    if (may_run_out || wanted > ARRAY_LENGTH(drawn)) return GOSSIP_LONG_WAY;
+    uint32_t count = node_is_in_large_cluster(self)
+                         ? draw_nodes_evenly(self, wanted, receiver, drawn, env)
+                         : draw_nodes(self, wanted, receiver, drawn, env);
     if (count == SAMPLE_REDO) return GOSSIP_LONG_WAY;
     gossip_write(self, msg, drawn, count, env);
     return count;

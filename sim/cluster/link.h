@@ -26,7 +26,11 @@ void link_open(Node *self, PeerRef ref, NodeEnv *env);
  * any more. */
 PeerRef link_find_outbound(const Node *self, LinkId link, NodeId hint);
 /* The identity an inbound link is bound to, or NODE_NONE. */
-NodeId link_find_inbound(const Node *self, LinkId link);
+NodeId link_find_inbound(const Node *self, LinkId link, NodeId hint);
+/* The outbound link of a record is gone: refused, closed by the other end, or given up. */
+void link_lose(Node *self, PeerRef ref, NodeEnv *env);
+/* The world has made a connection for a placeholder, which the record may have closed since. */
+void link_replace(Node *self, PeerRef ref, LinkId placeholder, LinkId link);
 /* Is there an outbound link, be it still connecting. */
 static inline bool link_exists(const Peer *peer)
 {

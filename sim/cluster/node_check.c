@@ -4,6 +4,7 @@
  * compares them all. */
 #include "sim/cluster/node.h"
 
+#include "sim/cluster/report_table.h"
 #include "sim/cluster/sample.h"
 #include "sim/cluster/shard.h"
 
@@ -42,20 +43,19 @@ static void check_record(const Node *self, uint32_t order)
     SIM_ASSERT((shard_of(self, ref) == SHARD_ID_NONE) == (self->shards_size == 0));
     if (self->derived.heard[ref] >= HEARD_PINGED) return;
     SIM_ASSERT(self->derived.heard_base_s + self->derived.heard[ref] >= peer->pong_ms / 1000);
-    SIM_ASSERT(peer->ping_sent_ms == 0 && peer->report_count == 0);
+    SIM_ASSERT(peer->ping_sent_ms == 0 && failure_reports_held(self, ref) == 0);
     SIM_ASSERT(!(peer->flags & (FLAG_PFAIL | FLAG_FAIL)));
 }
 
 static void check_counts(const Node *self)
 {
-    uint32_t used = 0, suspects = 0, pfails = 0, followers = 0;
+    uint32_t used = 0, pfails = 0, followers = 0;
     for (uint32_t i = 0; i < self->capacity; i++) {
         const Peer *peer = &self->peers[i];
         if (peer->used) used++;
         else
             SIM_ASSERT(self->derived.heard[i] == HEARD_CLOSED &&
                        self->derived.traits[i] == (TRAIT_NO_LINK | TRAIT_BARE));
-        if (self->derived.traits[i] & TRAIT_SUSPECT) suspects++;
         if (peer->used && peer->flags & FLAG_PFAIL) pfails++;
         if (peer->used && peer->primary != NODE_NONE) followers++;
     }
@@ -63,7 +63,6 @@ static void check_counts(const Node *self)
     for (uint32_t i = 0; i < self->handshakes.count; i++) live += self->handshakes.items[i].used;
     used += live;
     SIM_ASSERT(used == self->known.count);
-    SIM_ASSERT(suspects == self->derived.suspect_count);
     SIM_ASSERT(pfails == self->derived.pfails.count);
     SIM_ASSERT(live == self->derived.handshakes_live);
     SIM_ASSERT(followers == self->derived.follower_count);

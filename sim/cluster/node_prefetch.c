@@ -1,7 +1,7 @@
 /* node_prefetch.c -- loads what a step of a node will need into the cache, ahead of the step.
  *
  * Changes no value. When it is called, sim/world/prefetch.c says. */
-#include "sim/cluster/node.h"
+#include "sim/cluster/large.h"
 
 #include <stddef.h>
 
@@ -24,7 +24,7 @@ void node_prefetch_message(const Node *self, const Msg *msg)
     fetch(&self->peers[msg->sender], sizeof(Peer));
     fetch(&self->out_links[msg->sender], 1);
     fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
-    if (msg->kind != MSG_PING) return;
+    if (msg->kind != MSG_PING || node_is_in_large_cluster(self)) return;
     fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
     fetch(self->chains, self->chains_used * sizeof(uint16_t));
 }

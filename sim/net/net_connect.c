@@ -13,21 +13,22 @@ static uint64_t draw(const Net *net, const Connection *connection, uint64_t purp
     return hash_u64(hash_u64(net_key(net, connection), purpose), connection->syn_retries);
 }
 
-/* SYN there, SYN-ACK or RST back. */
-static SimSpan round_trip(const Net *net, const Connection *connection)
+SimSpan net_round_trip(const Net *net, const Connection *connection, const NetProfile *there,
+                       const NetProfile *back)
 {
-    NetProfile there, back;
-    net_way(net, connection, 0, &there);
-    net_way(net, connection, 1, &back);
-    SimSpan jitter = there.jitter + back.jitter;
+    SimSpan jitter = there->jitter + back->jitter;
     SimSpan extra = jitter ? draw(net, connection, 2) % (jitter + 1) : 0;
-    return there.latency + back.latency + extra;
+    return there->latency + back->latency + extra;
 }
 
 void net_begin_connect(Net *net, uint32_t id, SimTime now)
 {
     const Connection *connection = &net->connections.items[id];
-    net_post(net, now + round_trip(net, connection), NET_EVENT_CONNECT, id, connection->generation);
+    NetProfile there, back;
+    net_way(net, connection, 0, &there);
+    net_way(net, connection, 1, &back);
+    net_post(net, now + net_round_trip(net, connection, &there, &back), NET_EVENT_CONNECT, id,
+             connection->generation);
 }
 
 /* Does the SYN get through, and its answer? */

@@ -60,6 +60,7 @@ void flow_end(Sim *sim, LinkId link)
 uint64_t flow_bus_waits(const void *world, LinkId link)
 {
     const Sim *sim = world;
+    if (link_is_placeholder(link)) return 0;
     uint64_t unread = net_unsent(sim->net, link);
     HostId reader = net_peer(sim->net, link);
     if (reader == HOST_NONE) return flow_beyond_sockets(unread);

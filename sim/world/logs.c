@@ -5,6 +5,7 @@
 #include "sim/config/conffile.h"
 #include "sim/server/version.h"
 #include "sim/world/process_inside.h"
+#include "sim/world/refusals.h"
 
 #include <string.h>
 
@@ -124,7 +125,7 @@ static bool replay_until_now(Sim *again, const Sim *sim, Error *err)
 {
     uint32_t next = 0;
     if (!sim_replay_commands(again, sim->trace, &next, sim->now, err)) return false;
-    while (again->event_count < sim->event_count && sim_step(again, sim->now)) continue;
+    world_run_to_event(again, sim->event_count, sim->now);
     return true;
 }
 
@@ -142,6 +143,7 @@ bool sim_keep_logs(Sim *sim, Error *err)
     Sim *again = sim_create(&config, err);
     if (!again) return false;
     begin_logs(again);
+    refusals_expand_all(sim);
     bool is_done = replay_until_now(again, sim, err);
     if (is_done) begin_logs(sim);
     for (uint32_t i = 0; is_done && i < again->hosts.count; i++)

@@ -4,6 +4,7 @@
 
 #include "sim/cluster/cron.h"
 #include "sim/world/process_inside.h"
+#include "sim/world/refusals.h"
 #include "sim/world/watch.h"
 
 void quiet_begin(Sim *sim, Host *host)
@@ -29,6 +30,7 @@ static void end_turn(Sim *sim, HostId number, NodeEnv *env)
         process_finish_turn(sim, number, done);
         return;
     }
+    if (host->is_refused) refusals_end_turn(sim, number);
     if (host->turns_again) process_post_wake(sim, number);
     if (!host->turn_is_cron) return;
     host->turn_is_cron = false;
@@ -50,7 +52,7 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
         NodeInput input = {.kind = NODE_INPUT_MSG,
                            .link = happening->link,
                            .inbound = happening->link & 1,
-                           .from = net_peer(sim->net, happening->link),
+                           .from = msg->sender,
                            .msg = msg};
         if (sim->watch) watch_heartbeat(sim, happening, msg);
         node_step(host->node, &input, &env);
@@ -99,7 +101,7 @@ bool quiet_tick(Sim *sim, HostId number)
     host->cron_due = false;
     host->turn_is_cron = true;
     NodeEnv env = process_env_with(sim, host, &host->facts);
-    NodeInput input = {.kind = NODE_INPUT_CRON, .link = LINK_NONE, .from = HOST_NONE};
+    NodeInput input = {.kind = NODE_INPUT_CRON, .link = LINK_NONE, .from = NODE_NONE};
     node_step(host->node, &input, &env);
     end_turn(sim, number, &env);
     return true;
@@ -111,6 +113,7 @@ bool quiet_pass_tick(Sim *sim, const Event *event)
     Host *host = world_host(sim, number);
     if (!host->quiet || !process_is_current(host, event) || !process_can_run(sim, host))
         return false;
+    if (host->is_refused) return false;
     SimTime wakes = process_wakes_at(host);
     if (wakes < sim->now || wakes > sim->until || queue_next_time(sim->queue) <= wakes)
         return false;

@@ -2,12 +2,21 @@
 #include "sim/world/world.h"
 
 #include "sim/world/gate.h"
+#include "sim/world/refusals.h"
 
 #include <string.h>
 
+/* Refusals are counted late (refusals.h), so the events of the last instant run without that short way. */
+void world_run_to_event(Sim *sim, uint64_t count, SimTime time)
+{
+    while (sim->event_count < count && sim->now < time && sim_step(sim, time - 1)) continue;
+    refusals_expand_all(sim);
+    while (sim->event_count < count && sim_step(sim, time)) continue;
+}
+
 bool sim_run_to_command(Sim *sim, const Command *command)
 {
-    while (sim->event_count < command->after_event && sim_step(sim, command->time)) continue;
+    world_run_to_event(sim, command->after_event, command->time);
     if (sim->event_count != command->after_event || sim->now > command->time) return false;
     if (sim_next_time(sim) < command->time) return false; /* the recorded run had no such event */
     sim->now = command->time;

@@ -2,6 +2,7 @@
  * commands.def. */
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
+#include "sim/world/refusals.h"
 #include "sim/world/watch.h"
 
 #include <string.h>
@@ -97,6 +98,7 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     if (!check_command(sim, command, err)) return false;
 
     light_catch_up(sim);
+    refusals_expand_all(sim);
     revision_note_change(sim);
     bool is_gate = command->kind == CMD_REAL_CLIENTS ||
                    (command->kind >= CMD_GATE_OPEN && command->kind <= CMD_GATE_CLOSE);

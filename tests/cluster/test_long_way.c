@@ -1,5 +1,6 @@
 /* test_long_way.c -- short cuts change nothing: whole runs with and without them give the same
  * trace. What the long way leaves out, NodeEnv.long_way and Sim.long_way say. */
+#include "sim/cluster/large.h"
 #include "sim/world/world.h"
 #include "tests/support/fixture.h"
 
@@ -21,6 +22,14 @@ static Outcome outcome_of(const Fixture *fixture)
     for (uint32_t i = 0; i < sim->hosts.count; i++)
         outcome.draws = outcome.draws * 31 + sim->hosts.items[i].rng.state;
     return outcome;
+}
+
+static void expect_same(Outcome brief, Outcome long_way)
+{
+    CU_ASSERT_EQUAL(brief.trace, long_way.trace);
+    CU_ASSERT_EQUAL(brief.events, long_way.events);
+    CU_ASSERT_EQUAL(brief.bytes, long_way.bytes);
+    CU_ASSERT_EQUAL(brief.draws, long_way.draws);
 }
 
 static bool some_host_is_quiet(const Fixture *fixture)
@@ -83,11 +92,94 @@ static void a_run_by_the_long_way_gives_the_same_trace(void)
             life(rows[i].profile, rows[i].seed, rows[i].level, rows[i].primaries, false);
         Outcome long_way =
             life(rows[i].profile, rows[i].seed, rows[i].level, rows[i].primaries, true);
-        CU_ASSERT_EQUAL(brief.trace, long_way.trace);
-        CU_ASSERT_EQUAL(brief.events, long_way.events);
-        CU_ASSERT_EQUAL(brief.bytes, long_way.bytes);
-        CU_ASSERT_EQUAL(brief.draws, long_way.draws);
+        expect_same(brief, long_way);
     }
+}
+
+/* --- many crashed nodes (refusals.h, large.h) --- */
+
+typedef struct Crash {
+    const char *profile;
+    uint32_t primaries, crashed, timeout_ms;
+    SimSpan latency, jitter, lasts;
+} Crash;
+
+/* Runs to a moment at which the refusals of some host's tick are under way, as far as the long way can know that. */
+static HostId run_into_tick(Fixture *fixture, const Crash *crash, Rng *rng)
+{
+    HostId host = (HostId)(crash->crashed + rng_below(rng, fixture->hosts - crash->crashed));
+    SimTime tick = fixture->sim->hosts.items[host].next_cron, now = sim_now(fixture->sim);
+    SimSpan window = 2 * (crash->latency + crash->jitter) + SIM_MS;
+    fixture_run(fixture, (tick > now ? tick - now : 0) + rng_below64(rng, window));
+    return host;
+}
+
+static void disturb(Fixture *fixture, const Crash *crash, HostId host, Rng *rng)
+{
+    HostId crashed = (HostId)rng_below(rng, crash->crashed);
+    const Host *other = &fixture->sim->hosts.items[crashed];
+    uint32_t kind = rng_below(rng, 8);
+    if (kind == 0) {
+        fixture_call(fixture, host, "CLUSTER LINKS");
+    } else if (kind == 1) {
+        fixture_command(fixture, CMD_FREEZE, host);
+        fixture_run(fixture, rng_below64(rng, 150 * SIM_MS));
+        fixture_command(fixture, CMD_THAW, host);
+    } else if (kind == 2 && host_has_process(other)) {
+        fixture_kill(fixture, crashed, false);
+    } else if (kind == 2 && !other->booting) {
+        fixture_command(fixture, CMD_START, crashed);
+    } else if (kind == 3) {
+        uint32_t cut =
+            fixture_fault(fixture, UINT64_C(1) << host % 64, 0xF, (NetRule){.cut = true});
+        fixture_run(fixture, rng_below64(rng, 150 * SIM_MS));
+        fixture_heal(fixture, cut);
+    }
+}
+
+static Outcome mass_failure(const Crash *crash, uint64_t seed, bool long_way)
+{
+    FixtureConfig config = fixture_config(seed, crash->primaries, 1, crash->timeout_ms);
+    fixture_choose_profile(&config, crash->profile);
+    config.formed = true;
+    config.sim.trace_level = 1;
+    config.sim.net.latency = crash->latency;
+    config.sim.net.jitter = crash->jitter;
+    Fixture fixture = fixture_open(&config);
+    fixture.sim->long_way = long_way;
+    Rng rng = rng_derive(seed, "test", 0);
+    for (uint32_t i = 0; i < crash->crashed; i++) fixture_kill(&fixture, (HostId)i, false);
+    while (sim_now(fixture.sim) < crash->lasts)
+        disturb(&fixture, crash, run_into_tick(&fixture, crash, &rng), &rng);
+    CU_ASSERT_EQUAL(fixture.sim->idle_refusals.count > 0, !long_way);
+    fixture_run(&fixture, SIM_MS);
+    fixture_kill(&fixture, (HostId)crash->crashed,
+                 false); /* after a command, the count of events is exact */
+    Outcome outcome = outcome_of(&fixture);
+    if (!long_way && fixture.hosts <= LARGE_CLUSTER) {
+        Error err;
+        Fixture again = {.hosts = fixture.hosts};
+        again.sim = sim_replay(&config.sim, fixture.sim->trace, sim_now(fixture.sim), &err);
+        CU_ASSERT_PTR_NOT_NULL_FATAL(again.sim);
+        expect_same(outcome, outcome_of(&again));
+        fixture_close(&again);
+    }
+    fixture_close(&fixture);
+    return outcome;
+}
+
+static void a_mass_failure_by_the_long_way_gives_the_same_trace(void)
+{
+    static const Crash rows[] = {
+        {"redis-7.0", 20, 9, 1000, 50 * SIM_US, 50 * SIM_US, 10 * SIM_SEC},
+        {"redis-7.0", 16, 7, 1000, 2 * SIM_MS, 3 * SIM_MS, 6 * SIM_SEC},
+        {"redis-8.6", 16, 7, 1000, 20 * SIM_MS, 10 * SIM_MS, 5 * SIM_SEC},
+        {"valkey-9.1", 20, 9, 1000, 200 * SIM_US, 2 * SIM_US, 6 * SIM_SEC},
+        {"valkey-9.1", 20, 9, 5000, 50 * SIM_US, 50 * SIM_US, 12 * SIM_SEC},
+        {"redis-7.0", LARGE_CLUSTER / 2 + 1, 30, 15000, 50 * SIM_US, 50 * SIM_US, 300 * SIM_MS},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        expect_same(mass_failure(&rows[i], i + 1, false), mass_failure(&rows[i], i + 1, true));
 }
 
 void test_long_way_suite(void)
@@ -95,4 +187,6 @@ void test_long_way_suite(void)
     CU_pSuite suite = CU_add_suite("the long way", NULL, NULL);
     CU_add_test(suite, "a run without short cuts gives the same trace",
                 a_run_by_the_long_way_gives_the_same_trace);
+    CU_add_test(suite, "a mass failure without short cuts gives the same trace",
+                a_mass_failure_by_the_long_way_gives_the_same_trace);
 }

@@ -253,7 +253,7 @@ static void on_connect(Pump *pump, PumpEvent event)
         post(pump, event);
         return;
     }
-    NodeInput in = {.link = event.link, .from = HOST_NONE, .kind = NODE_INPUT_LINK_UP};
+    NodeInput in = {.link = event.link, .from = NODE_NONE, .kind = NODE_INPUT_LINK_UP};
     if (pump->hosts[link->host[1]].node) {
         link->open[1] = true;
         link->established = true;
@@ -277,7 +277,6 @@ static void on_deliver(Pump *pump, PumpEvent event)
     }
     if (current && link->open[event.link & 1]) {
         NodeInput in = {.kind = NODE_INPUT_MSG, .link = event.link, .inbound = event.link & 1};
-        in.from = from;
         in.msg = msg_at(pump->msgs, event.msg);
         input(pump, event.host, in);
     }
@@ -417,9 +416,7 @@ void pump_destroy(Pump *pump)
     state_deinit(&pump->state);
     msgpool_destroy(pump->msgs);
     bitpool_destroy(pump->slots);
-    array_deinit(NULL, &pump->effects.items);
-    array_deinit(NULL, &pump->effects.records);
-    array_deinit(NULL, &pump->effects.stamps);
+    effect_list_deinit(&pump->effects);
     array_deinit(NULL, &pump->events);
     array_deinit(NULL, &pump->links);
     array_deinit(NULL, &pump->directory.nodes);
@@ -655,13 +652,11 @@ static bool self_is_true(Pump *pump, HostId host, Error *why)
 
 static bool reports_are_told(const Pump *pump, HostId host, const Node *node, Error *why)
 {
-    Reports reports = {0};
+    ReportMatrix reports = {0};
+    Report extra;
     failure_list_reports(node, &reports, NULL);
-    bool told = true;
-    for (uint32_t i = 0; i < reports.count; i++) {
-        told = told && reports_has(&pump->state.hosts.items[host].reports, reports.items[i]);
-    }
-    array_deinit(NULL, &reports);
+    bool told = !reports_find_extra(&reports, &pump->state.hosts.items[host].reports, &extra);
+    reports_deinit(NULL, &reports);
     return told || error_set(why, "host %u holds a report the trace does not tell of", host);
 }
 

@@ -64,9 +64,7 @@ void lone_destroy(LoneNode *lone)
     msgpool_destroy(lone->msgs);
     bitpool_destroy(lone->slots);
     array_deinit(NULL, &lone->directory.nodes);
-    array_deinit(NULL, &lone->out.items);
-    array_deinit(NULL, &lone->out.records);
-    array_deinit(NULL, &lone->out.stamps);
+    effect_list_deinit(&lone->out);
     text_deinit(&lone->reply);
     mem_free(NULL, lone, sizeof(*lone));
 }

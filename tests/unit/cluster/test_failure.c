@@ -98,14 +98,14 @@ static void report_table_behaves_as_a_list(void)
             count += *time != 0;
         }
         if (what >= 6) wrong += failure_report_count(node, peer, &env) != count;
-        wrong += node->peers[peer].report_count != count;
+        wrong += failure_reports_held(node, peer) != count;
         pump_clear(pump);
     }
     EXPECT_EQ("differences", wrong, 0);
-    Reports reports = {0};
+    ReportMatrix reports = {0};
     failure_list_reports(node, &reports, NULL);
     EXPECT_EQ("listed", reports.count, node->report_table.count);
-    array_deinit(NULL, &reports);
+    reports_deinit(NULL, &reports);
     pump_destroy(pump);
 }
 
@@ -122,12 +122,11 @@ static void report_goes_with_its_reporter_and_its_subject(void)
 
     peer_remove(node, 2, &env);
 
-    Reports reports = {0};
+    ReportMatrix reports = {0};
     failure_list_reports(node, &reports, NULL);
     EXPECT_EQ("left", reports.count, 1);
-    EXPECT_EQ("left", reports.items[0].peer, 1);
-    EXPECT_EQ("left", reports.items[0].reporter, 3);
-    array_deinit(NULL, &reports);
+    CU_ASSERT_TRUE(reports_has(&reports, (Report){.peer = 1, .reporter = 3}));
+    reports_deinit(NULL, &reports);
     node_check_slow(node, pump->slots);
     pump_clear(pump);
     pump_destroy(pump);

@@ -255,7 +255,7 @@ static void gossip_entry_counts_as_the_rules_say(void)
         tell(pump, 2, 1, rows[i].flags, told_s);
 
         EXPECT_EQ(rows[i].row, peer_pong_ms(node, 1), rows[i].moved ? told_s * 1000 : before);
-        EXPECT_EQ(rows[i].row, node->peers[1].report_count, rows[i].reports);
+        EXPECT_EQ(rows[i].row, failure_reports_held(node, 1), rows[i].reports);
         pump_clear(pump);
         pump_destroy(pump);
     }

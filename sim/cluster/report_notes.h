@@ -1,0 +1,39 @@
+/* report_notes.h -- the trace records of failure reports (docs/reference/trace.md §4).
+ *
+ * Consecutive changes of the same kind that share the reporter, or the peer, become one REPORTS_CHANGED. Small
+ * clusters keep one record for each report, because their lessons show each of them. */
+#ifndef CLUSTER_REPORT_NOTES_H
+#define CLUSTER_REPORT_NOTES_H
+
+#include "sim/cluster/node.h"
+
+#define SINGLE_REPORTS_MAX 24 /* records in the node's table */
+
+/* Ends the open record, and begins another with this report. */
+void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *env);
+/* Completes the open record. It must be called before the effects are carried out. */
+void report_notes_end(NodeEnv *env);
+
+/* May a report of this kind join the open record? Only if no other record has been made since. */
+static inline bool report_notes_continue(const EffectList *out, bool added)
+{
+    return out->reports.end != 0 && out->reports.end == out->records.count &&
+           out->reports.added == added;
+}
+
+static inline void report_notes_add(const Node *self, bool added, Report report, NodeEnv *env)
+{
+    OpenReports *open = &env->out->reports;
+    bool continues = report_notes_continue(env->out, added);
+    if (continues && report.reporter == open->first.reporter && open->shared != SHARED_PEER) {
+        open->shared = SHARED_REPORTER;
+        bitset_add(open->others, report.peer);
+    } else if (continues && report.peer == open->first.peer && open->shared != SHARED_REPORTER) {
+        open->shared = SHARED_PEER;
+        bitset_add(open->others, report.reporter);
+    } else {
+        report_notes_begin(self, added, report, env);
+    }
+}
+
+#endif

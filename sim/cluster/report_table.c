@@ -1,0 +1,236 @@
+/* report_table.c -- see report_table.h.
+ *
+ * Columns, rows and the table each know a time before which none of their reports lies, so that counting seldom has to
+ * look at the reports themselves. */
+#include "sim/cluster/report_table.h"
+
+#include "sim/cluster/large.h"
+#include "sim/cluster/peers.h"
+#include "sim/cluster/report_notes.h"
+#include "sim/cluster/report_tile.h"
+#include "sim/config/rule.h"
+
+#include <string.h>
+
+#define REPORT_VALIDITY_MULT 2 /* CLUSTER_FAIL_REPORT_VALIDITY_MULT */
+
+/* --- memory --- */
+
+static void table_reserve(Node *self, Mem *mem)
+{
+    ReportTable *table = &self->report_table;
+    uint32_t old = table->capacity, size = self->capacity;
+    for (uint32_t i = 0; i < table->pages.count; i++) {
+        table->pages.items[i].tiles =
+            mem_resize(mem, table->pages.items[i].tiles, old * sizeof(ReportTile *),
+                       size * sizeof(ReportTile *));
+    }
+    table->row_oldest_ms =
+        mem_resize(mem, table->row_oldest_ms, old * sizeof(NodeMs), size * sizeof(NodeMs));
+    table->column_of =
+        mem_resize(mem, table->column_of, old * sizeof(uint16_t), size * sizeof(uint16_t));
+    for (uint32_t i = old; i < size; i++) table->column_of[i] = REPORT_COLUMN_NONE;
+    table->capacity = size;
+}
+
+void failure_deinit(Node *self, Mem *mem)
+{
+    ReportTable *table = &self->report_table;
+    for (uint32_t page = 0; page < table->pages.count; page++) {
+        ReportTile **tiles = table->pages.items[page].tiles;
+        for (uint32_t i = 0; i < table->capacity; i++) tile_free(tiles[i], mem);
+        mem_free(mem, tiles, table->capacity * sizeof(ReportTile *));
+    }
+    mem_free(mem, table->row_oldest_ms, table->capacity * sizeof(NodeMs));
+    mem_free(mem, table->column_of, table->capacity * sizeof(uint16_t));
+    array_deinit(mem, &table->pages);
+    array_deinit(mem, &table->columns);
+    *table = (ReportTable){0};
+}
+
+static uint16_t take_column(Node *self, NodeId peer, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    uint16_t at = 0;
+    while (at < table->columns.count && table->columns.items[at].peer != NODE_NONE) at++;
+    if (at == table->columns.count) array_push(env->mem, &table->columns, (ReportColumn){0});
+    if (at / TILE_COLUMNS == table->pages.count) {
+        ReportPage page = {mem_alloc(env->mem, table->capacity * sizeof(ReportTile *))};
+        array_push(env->mem, &table->pages, page);
+    }
+    table->columns.items[at] = (ReportColumn){.peer = peer, .oldest_ms = env->now_ms};
+    table->column_of[peer] = at;
+    peer_refresh(self, peer); /* gossip about it now needs the full rules */
+    return at;
+}
+
+static ReportTile **tile_of(const ReportTable *table, uint32_t column, uint32_t reporter)
+{
+    return &table->pages.items[column / TILE_COLUMNS].tiles[reporter];
+}
+
+static NodeMs time_of(const ReportTable *table, uint32_t column, uint32_t reporter)
+{
+    return tile_time(*tile_of(table, column, reporter), column % TILE_COLUMNS);
+}
+
+/* --- adding and removing --- */
+
+static void lower(NodeMs *oldest_ms, NodeMs time_ms)
+{
+    if (*oldest_ms == 0 || *oldest_ms > time_ms) *oldest_ms = time_ms;
+}
+
+bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    SIM_ASSERT(peer_known(self, peer) && peer_known(self, reporter));
+    if (table->capacity < self->capacity) table_reserve(self, env->mem);
+    uint16_t column = table->column_of[peer];
+    if (column == REPORT_COLUMN_NONE) column = take_column(self, peer, env);
+    NodeMs time_ms = env->now_ms;
+    /* Valkey dates a report to the next whole second, and drops it when exactly 2T have passed since then. */
+    if (rule_on(env->rules, RULE_REPORTS_ROUNDED)) time_ms = time_ms / 1000 * 1000 + 999;
+    lower(&table->columns.items[column].oldest_ms,
+          env->now_ms); /* the clock may have been put back */
+    lower(&table->row_oldest_ms[reporter], env->now_ms);
+    lower(&table->oldest_ms, env->now_ms);
+    if (!tile_set(tile_of(table, column, reporter), column % TILE_COLUMNS, time_ms, env->mem))
+        return false;
+    table->columns.items[column].count++;
+    table->count++;
+    report_notes_add(self, true, (Report){peer, reporter}, env);
+    return true;
+}
+
+/* The column is given up with its last report. */
+static void erase(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    ReportColumn *entry = &table->columns.items[column];
+    NodeId peer = entry->peer;
+    SIM_ASSERT(entry->count > 0);
+    tile_clear(tile_of(table, column, reporter), column % TILE_COLUMNS, env->mem);
+    table->count--;
+    report_notes_add(self, false, (Report){peer, (NodeId)reporter}, env);
+    if (--entry->count > 0) return;
+    table->column_of[peer] = REPORT_COLUMN_NONE;
+    entry->peer = NODE_NONE;
+    peer_refresh(self, peer);
+}
+
+/* --- expiry (clusterNodeCleanupFailureReports) --- */
+
+static bool is_expired(const Node *self, NodeMs time_ms, const NodeEnv *env)
+{
+    return clock_since(env->now_ms, time_ms) > self->cfg.node_timeout_ms * REPORT_VALIDITY_MULT;
+}
+
+/* Drops the report if it has expired; otherwise it counts for *oldest_ms. */
+static void expire_cell(Node *self, uint32_t column, uint32_t reporter, NodeMs *oldest_ms,
+                        NodeEnv *env)
+{
+    NodeMs time_ms = time_of(&self->report_table, column, reporter);
+    if (time_ms == 0) return;
+    if (is_expired(self, time_ms, env)) erase(self, column, reporter, env);
+    else lower(oldest_ms, time_ms);
+}
+
+static void expire_column(Node *self, uint16_t column, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    NodeMs *oldest_ms = &table->columns.items[column].oldest_ms;
+    *oldest_ms = env->now_ms;
+    for (uint32_t i = 0; i < table->capacity; i++) expire_cell(self, column, i, oldest_ms, env);
+}
+
+static void expire_rows(Node *self, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    table->oldest_ms = 0;
+    for (uint32_t reporter = 0; reporter < table->capacity; reporter++) {
+        NodeMs *oldest_ms = &table->row_oldest_ms[reporter];
+        if (*oldest_ms != 0 && is_expired(self, *oldest_ms, env)) {
+            *oldest_ms = 0;
+            for (uint32_t column = 0; column < table->columns.count; column++)
+                expire_cell(self, column, reporter, oldest_ms, env);
+        }
+        if (*oldest_ms != 0) lower(&table->oldest_ms, *oldest_ms);
+    }
+}
+
+/* Afterwards the column has no expired report. */
+static void expire(Node *self, uint16_t column, NodeEnv *env)
+{
+    const ReportTable *table = &self->report_table;
+    bool is_large = node_is_in_large_cluster(self);
+    if (!is_expired(self, is_large ? table->oldest_ms : table->columns.items[column].oldest_ms,
+                    env))
+        return;
+    if (is_large) expire_rows(self, env);
+    else expire_column(self, column, env);
+    report_notes_end(env);
+}
+
+uint32_t failure_report_count(Node *self, NodeId peer, NodeEnv *env)
+{
+    uint16_t column = report_column(self, peer);
+    if (column == REPORT_COLUMN_NONE) return 0;
+    expire(self, column, env);
+    return self->report_table.columns.items[column].count;
+}
+
+bool failure_report_remove(Node *self, NodeId peer, NodeId reporter, NodeEnv *env)
+{
+    const ReportTable *table = &self->report_table;
+    uint16_t column = report_column(self, peer);
+    if (column == REPORT_COLUMN_NONE || reporter >= table->capacity) return false;
+    if (time_of(table, column, reporter) == 0) return false;
+    erase(self, column, reporter, env);
+    failure_report_count(self, peer, env);
+    return true;
+}
+
+void failure_forget(Node *self, NodeId node, NodeEnv *env)
+{
+    const ReportTable *table = &self->report_table;
+    uint16_t column = report_column(self, node);
+    for (uint32_t i = 0; column != REPORT_COLUMN_NONE && i < table->capacity; i++) {
+        if (time_of(table, column, i) != 0) erase(self, column, i, env);
+    }
+    for (uint32_t i = 0; i < table->columns.count; i++) {
+        NodeId peer = table->columns.items[i].peer;
+        if (peer != NODE_NONE) failure_report_remove(self, peer, node, env);
+    }
+    report_notes_end(env);
+}
+
+/* --- all of them --- */
+
+/* Returns whether the reporter has any. */
+static bool list_row(const ReportTable *table, uint32_t reporter, uint64_t *peers)
+{
+    bool any = false;
+    for (uint32_t page = 0; page < table->pages.count; page++) {
+        const ReportTile *tile = table->pages.items[page].tiles[reporter];
+        for (uint32_t cell = 0, left = tile ? tile->count : 0; left > 0; cell++) {
+            if (!tile->cells[cell]) continue;
+            bitset_add(peers, table->columns.items[page * TILE_COLUMNS + cell].peer);
+            any = true;
+            left--;
+        }
+    }
+    return any;
+}
+
+void failure_list_reports(const Node *self, ReportMatrix *reports, Mem *mem)
+{
+    const ReportTable *table = &self->report_table;
+    uint64_t peers[BITSET_WORDS(NODES_MAX)] = {0};
+    uint32_t words = BITSET_WORDS(table->capacity);
+    for (uint32_t reporter = 0; table->count > 0 && reporter < table->capacity; reporter++) {
+        if (!list_row(table, reporter, peers)) continue;
+        reports_add_row(mem, reports, (NodeId)reporter, peers, words);
+        memset(peers, 0, words * sizeof(peers[0]));
+    }
+}

@@ -1,0 +1,34 @@
+/* report_table.h -- the failure reports that a node holds (protocol.md §5.2). failure.c has what follows from them.
+ *
+ * The table has a row for each reporter, a column for each subject, and a time in each cell. An expired report stays
+ * until the reports are counted. */
+#ifndef CLUSTER_REPORT_TABLE_H
+#define CLUSTER_REPORT_TABLE_H
+
+#include "sim/cluster/node.h"
+
+/* Adds or refreshes a report; true when it is new (clusterNodeAddFailureReport). */
+bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
+bool failure_report_remove(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
+/* Valid reports about the peer, after dropping those older than 2T (clusterNodeFailureReportsCount). */
+uint32_t failure_report_count(Node *self, NodeId peer, NodeEnv *env);
+/* Forgets reports about a peer, and those it made (clusterDelNode). */
+void failure_forget(Node *self, NodeId node, NodeEnv *env);
+/* Adds every report held to an empty matrix: for keyframes and tests. */
+void failure_list_reports(const Node *self, ReportMatrix *reports, Mem *mem);
+void failure_deinit(Node *self, Mem *mem);
+
+static inline uint16_t report_column(const Node *self, NodeId peer)
+{
+    const ReportTable *table = &self->report_table;
+    return peer < table->capacity ? table->column_of[peer] : REPORT_COLUMN_NONE;
+}
+
+/* Reports about the peer, expired ones included. */
+static inline uint32_t failure_reports_held(const Node *self, NodeId peer)
+{
+    uint16_t column = report_column(self, peer);
+    return column == REPORT_COLUMN_NONE ? 0 : self->report_table.columns.items[column].count;
+}
+
+#endif

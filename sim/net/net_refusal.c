@@ -1,0 +1,49 @@
+/* net_refusal.c -- connection attempts that are known to be refused, without a Connection or an event (net.h). */
+#include "sim/net/net_internal.h"
+
+/* With less jitter many events have the same time, and their order follows the numbers of their connections. */
+#define JITTER_MIN SIM_US
+
+static bool is_clear(const Net *net, const Connection *connection, int from, NetProfile *path)
+{
+    return net_way(net, connection, from, path) && path->loss_ppm == 0 &&
+           path->jitter >= JITTER_MIN;
+}
+
+bool net_foresee_refusal(Net *net, HostId from, HostId to, SimTime now, NetAttempt *attempt)
+{
+    NetHost *opener = &net->hosts.items[from];
+    Connection connection = {.host = {from, to}, .opened = opener->opened, .to_bus = true};
+    NetProfile there, back;
+    if (net->hosts.items[to].listening) return false;
+    if (!is_clear(net, &connection, 0, &there) || !is_clear(net, &connection, 1, &back))
+        return false;
+    *attempt = (NetAttempt){.due = now + net_round_trip(net, &connection, &there, &back),
+                            .opened = opener->opened++,
+                            .serial = ++net->attempts,
+                            .to = to};
+    return true;
+}
+
+LinkId net_open_foreseen(Net *net, HostId from, const NetAttempt *attempt, bool nodelay,
+                         NetHappening *refusal)
+{
+    uint32_t id = net_make_connection(net, from, attempt->to, attempt->opened, nodelay);
+    Connection *connection = &net->connections.items[id];
+    if (refusal) {
+        *refusal = (NetHappening){.kind = NET_REFUSED, .host = from, .link = 2 * id};
+        connection->open[0] = false;
+        connection->untaken = 1;
+    } else {
+        net_post(net, attempt->due, NET_EVENT_CONNECT, id, connection->generation);
+    }
+    return 2 * id;
+}
+
+/* Events of the same time run in the order in which they were posted. */
+bool net_refusal_precedes(const Net *net, const NetAttempt *attempt, const NetHappening *happening)
+{
+    if (happening->kind == NET_ARRIVED || happening->kind == NET_CLOSED)
+        return (int32_t)(net->arrival_posted - attempt->serial) >= 0;
+    return (int32_t)(net->connections.items[happening->link >> 1].opened - attempt->opened) > 0;
+}
