@@ -12,7 +12,8 @@
 #include <string.h>
 
 #define TABLE_START   64
-#define RELEASE_AFTER 128 /* new sets */
+#define RELEASE_AFTER 128                          /* new sets */
+#define CODE_ROOM     (BITPOOL_BITS_MAX / 16 + 66) /* a bitmap, and the edges of one more word */
 
 /* A set as 16-bit numbers. If there are fewer than its bitmap would take, they are the ascending edges of its ranges:
  * first bit, end, first bit, end. Otherwise they are the bitmap, so that a fragmented set is never larger. */
@@ -61,22 +62,53 @@ static BitCode code_of(const BitPool *pool, uint32_t id)
     return (BitCode){pool->codes.items + entry->start, entry->size};
 }
 
-/* `room` holds a bitmap and 66 more numbers. */
-static BitCode encode(const BitPool *pool, const uint64_t *words, uint16_t *room)
+/* Appends the edges within `span` to the `count` edges before it, and returns the new count. It gives up when they are
+ * as large as a bitmap. */
+static uint32_t append_edges(const BitPool *pool, const uint64_t *words, WordSpan span,
+                             uint16_t *room, uint32_t count)
 {
-    uint32_t count = 0, most = pool->bits / 16;
-    uint64_t inside = 0; /* all ones inside a range */
-    for (uint32_t i = 0; i < pool->words; i++) {
+    uint64_t inside = 0 - (uint64_t)(count % 2); /* all ones inside a range */
+    for (uint32_t i = span.first; i < span.end; i++) {
         if (words[i] == inside) continue;
         for (uint64_t edges = words[i] ^ (words[i] << 1 | (inside & 1)); edges; edges &= edges - 1)
             room[count++] = (uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(edges));
         inside = 0 - (words[i] >> 63);
-        if (count >= most) break;
+        if (count >= pool->bits / 16) break;
     }
-    if (inside) room[count++] = (uint16_t)pool->bits;
+    return count;
+}
+
+/* `room` has CODE_ROOM numbers. */
+static BitCode encode(const BitPool *pool, const uint64_t *words, uint16_t *room)
+{
+    uint32_t most = pool->bits / 16;
+    uint32_t count = append_edges(pool, words, (WordSpan){0, pool->words}, room, 0);
+    if (count % 2 == 1) room[count++] = (uint16_t)pool->bits;
     if (count < most) return (BitCode){room, count};
     for (uint32_t i = 0; i < most; i++) room[i] = (uint16_t)(words[i / 4] >> (i % 4 * 16));
     return (BitCode){room, most};
+}
+
+static uint32_t edges_below(BitCode code, uint32_t bit)
+{
+    uint32_t count;
+    array_search(count, 0, code.count, code.items[count] < bit);
+    return count;
+}
+
+/* The edges of `old` with its words in `span` replaced. Returns false if either set is stored as a bitmap. */
+static bool splice(const BitPool *pool, BitCode old, const uint64_t *words, WordSpan span,
+                   uint16_t *room, BitCode *code)
+{
+    if (is_bitmap(pool, old)) return false;
+    uint32_t count = edges_below(old, span.first * 64), rest = edges_below(old, span.end * 64 + 1);
+    memcpy(room, old.items, count * sizeof(uint16_t));
+    count = append_edges(pool, words, span, room, count);
+    if (count % 2 != rest % 2) room[count++] = (uint16_t)(span.end * 64);
+    *code = (BitCode){room, count + old.count - rest};
+    if (code->count >= pool->bits / 16) return false;
+    memcpy(room + count, old.items + rest, (old.count - rest) * sizeof(uint16_t));
+    return true;
 }
 
 /* `words` are zero. */
@@ -214,15 +246,49 @@ void bitpool_destroy(BitPool *pool)
     mem_free(mem, pool, sizeof(*pool));
 }
 
-uint32_t bitpool_intern(BitPool *pool, const uint64_t *words)
+static uint32_t intern(BitPool *pool, BitCode code)
 {
-    uint16_t room[BITPOOL_BITS_MAX / 16 + 66];
-    BitCode code = encode(pool, words, room);
     uint64_t hash = hash_bytes(HASH_START, code.items, code.count * sizeof(uint16_t));
     uint32_t found = *place_of(pool, code, hash);
     if (found == 0 || found - 1 > pool->count) return add(pool, code, hash);
     if (found - 1 == pool->count) pool->count++; /* forgotten, and made again with the same id */
     return found - 1;
+}
+
+uint32_t bitpool_intern(BitPool *pool, const uint64_t *words)
+{
+    uint16_t room[CODE_ROOM];
+    return intern(pool, encode(pool, words, room));
+}
+
+uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span)
+{
+    SIM_ASSERT(id < pool->count);
+    SIM_ASSERT(span.first <= span.end && span.end <= pool->words);
+    uint16_t room[CODE_ROOM];
+    BitCode code;
+    if (splice(pool, code_of(pool, id), words, span, room, &code)) return intern(pool, code);
+    uint64_t whole[BITSET_WORDS(BITPOOL_BITS_MAX)];
+    memcpy(whole, bitpool_words(pool, id), bitmap_size(pool));
+    memcpy(whole + span.first, words + span.first, (span.end - span.first) * sizeof(uint64_t));
+    return bitpool_intern(pool, whole);
+}
+
+/* The sets differ from the lowest edge that only one of them has, up to the highest such edge. */
+WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b)
+{
+    SIM_ASSERT(a < pool->count && b < pool->count);
+    BitCode x = code_of(pool, a), y = code_of(pool, b);
+    if (a == b) return (WordSpan){0, 0};
+    if (is_bitmap(pool, x) || is_bitmap(pool, y)) return (WordSpan){0, pool->words};
+    uint32_t same = 0, low = pool->bits, high = 0;
+    while (same < x.count && same < y.count && x.items[same] == y.items[same]) same++;
+    while (x.count > same && y.count > same && x.items[x.count - 1] == y.items[y.count - 1])
+        x.count--, y.count--;
+    if (x.count > same) low = x.items[same], high = x.items[x.count - 1];
+    if (y.count > same && y.items[same] < low) low = y.items[same];
+    if (y.count > same && y.items[y.count - 1] > high) high = y.items[y.count - 1];
+    return (WordSpan){low / 64, BITSET_WORDS(high)};
 }
 
 uint32_t bitpool_count(const BitPool *pool)
@@ -242,9 +308,7 @@ bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit)
     SIM_ASSERT(bit < pool->bits);
     BitCode code = code_of(pool, id);
     if (is_bitmap(pool, code)) return (code.items[bit / 16] >> (bit % 16)) & 1;
-    uint32_t edges;
-    array_search(edges, 0, code.count, code.items[edges] <= bit);
-    return edges % 2 == 1;
+    return edges_below(code, bit + 1) % 2 == 1;
 }
 
 const uint64_t *bitpool_words(const BitPool *pool, uint32_t id)

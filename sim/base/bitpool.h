@@ -6,6 +6,7 @@
 #ifndef BASE_BITPOOL_H
 #define BASE_BITPOOL_H
 
+#include "sim/base/bitset.h"
 #include "sim/base/mem.h"
 
 #include <stdbool.h>
@@ -21,6 +22,10 @@ void bitpool_destroy(BitPool *pool);
 
 /* The id of the set equal to `words`, new or old. */
 uint32_t bitpool_intern(BitPool *pool, const uint64_t *words);
+/* The same for set `id` with its words in `span` replaced. `words` is read only there. */
+uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span);
+/* A span outside of which the two sets are equal. */
+WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b);
 uint32_t bitpool_count(const BitPool *pool); /* sets so far, the empty one included */
 uint32_t bitpool_members(const BitPool *pool, uint32_t id); /* how many bits are set */
 bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit);

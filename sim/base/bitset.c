@@ -1,14 +1,28 @@
 /* bitset.c -- counting and walking bits. */
 #include "sim/base/bitset.h"
 
+#include <string.h>
+
+WordSpan bitset_span(const uint64_t *words, uint32_t word_count)
+{
+    WordSpan span = {0, word_count};
+    while (span.end > 0 && words[span.end - 1] == 0) span.end--;
+    while (span.first < span.end && words[span.first] == 0) span.first++;
+    return span;
+}
+
 void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end)
 {
-    while (first < end) {
-        uint32_t bit = first % 64, room = 64 - bit;
-        uint32_t count = end - first < room ? end - first : room;
-        words[first / 64] |= UINT64_MAX >> (64 - count) << bit;
-        first += count;
+    if (first >= end) return;
+    uint32_t low = first / 64, high = (end - 1) / 64;
+    uint64_t head = UINT64_MAX << first % 64, tail = UINT64_MAX >> (63 - (end - 1) % 64);
+    if (low == high) {
+        words[low] |= head & tail;
+        return;
     }
+    words[low] |= head;
+    memset(words + low + 1, 0xFF, (high - low - 1) * sizeof(uint64_t));
+    words[high] |= tail;
 }
 
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count)

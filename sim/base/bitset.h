@@ -22,6 +22,13 @@ static inline void bitset_remove(uint64_t *words, uint32_t bit)
     words[bit / 64] &= ~(UINT64_C(1) << (bit % 64));
 }
 
+/* The words from `first` to before `end`. */
+typedef struct WordSpan {
+    uint32_t first, end;
+} WordSpan;
+
+/* The smallest span that holds all set bits. */
+WordSpan bitset_span(const uint64_t *words, uint32_t word_count);
 /* All bits from `first` to before `end`. */
 void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end);
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count);

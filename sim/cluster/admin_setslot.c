@@ -170,12 +170,10 @@ static void assign(AdminCall *call, uint32_t slot, NodeId node)
 {
     Node *self = call->self;
     NodeEnv *env = call->env;
-    uint64_t one[BITSET_WORDS(SLOT_COUNT)] = {0};
     NodeId me = node_owner_here(self);
     bool was_mine = self->owner[slot] == me;
     if (keys_in_slot(call, slot) == 0) openslots_close(self, slot, false);
-    bitset_add(one, slot);
-    slots_assign_words(self, one, node, env);
+    slots_assign_one(self, slot, node, env);
 
     bool lost_last = was_mine && node != me && self->peers[me].slot_count == 0;
     if (lost_last && self->cfg.allow_replica_migration) {
