@@ -107,8 +107,8 @@ void repl_destroy(Repl *repl, Mem *mem)
     for (uint32_t i = repl->wish_head; i < repl->wishes.count; i++) {
         blob_free(mem, &repl->wishes.items[i].msg.content);
     }
-    stream_clear(repl, mem);
-    array_deinit(mem, &repl->pieces);
+    stream_clear(repl);
+    array_deinit(mem, &repl->blocks);
     blob_free(mem, &repl->own_password);
     blob_free(mem, &repl->primary_password);
     follow_drop_copy(repl, mem);
@@ -182,7 +182,7 @@ void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_pri
     if (is_primary) {
         repl->id2 = point->history;
         repl->id2_end = point->offset + 1;
-        primary_create_backlog(repl, env->mem);
+        primary_create_backlog(repl);
         repl->no_replicas_since_s = repl_now_s(env);
     } else {
         repl->id = point->history; /* repl_follow makes it what can be continued */

@@ -67,15 +67,14 @@ static bool append_length(uint64_t size, Text *out)
 
 bool repl_append_stream(const Repl *repl, uint64_t from, Text *out)
 {
-    uint32_t at = stream_piece_after(repl, from);
+    StreamCursor cursor = stream_seek(repl, from);
+    StreamPiece piece;
     if (from == repl->offset) return true;
-    for (uint64_t reached = from; at < repl->pieces.count; at++) {
-        const StreamPiece *piece = &repl->pieces.items[at];
-        if (piece->end - piece->size != reached) return false;
-        reached = piece->end;
-        if (piece->commands.size > 0)
-            text_append_bytes(out, piece->commands.chars, piece->commands.size);
-        else if (!append_length(piece->size, out)) return false;
+    for (uint64_t reached = from; stream_next(repl, &cursor, &piece); reached = cursor.offset) {
+        if (cursor.offset - piece.size != reached) return false;
+        if (piece.commands.size > 0)
+            text_append_bytes(out, piece.commands.chars, piece.commands.size);
+        else if (!append_length(piece.size, out)) return false;
     }
     return true;
 }

@@ -45,11 +45,11 @@ static Attached *find(Repl *repl, LinkId link)
 
 /* --- backlog and stream --- */
 
-void primary_create_backlog(Repl *repl, Mem *mem)
+void primary_create_backlog(Repl *repl)
 {
     repl->has_backlog = true;
     repl->backlog_start = repl->offset + 1;
-    stream_clear(repl, mem);
+    stream_clear(repl);
 }
 
 void primary_begin_history(Repl *repl, NodeEnv *env)
@@ -57,7 +57,7 @@ void primary_begin_history(Repl *repl, NodeEnv *env)
     repl->id = repl_draw_id(env);
     repl->id2 = (ReplHistory){{0}};
     repl->id2_end = 0;
-    primary_create_backlog(repl, env->mem);
+    primary_create_backlog(repl);
     LOG_EVENT(env, LOG_BACKLOG_CREATED,
               .texts = {repl_history_text(&repl->id).chars, repl_history_text(&repl->id2).chars});
 }
@@ -86,7 +86,7 @@ static void serve(Repl *repl, Attached *attached, NodeEnv *env)
 /* incrementalTrimReplicationBacklog: whole blocks go, as long as enough is left without them and no
  * replica still has to get them after its copy.
  * Simplified: commands of more than 16 KB make larger blocks, up to a sixteenth of the backlog. */
-static void trim_backlog(Repl *repl, NodeEnv *env)
+static void trim_backlog(Repl *repl)
 {
     uint64_t kept = repl->offset + 1 - repl->backlog_start;
     uint64_t size = repl->cfg.repl_backlog_size;
@@ -96,7 +96,7 @@ static void trim_backlog(Repl *repl, NodeEnv *env)
     if (unsent < repl->backlog_start + blocks * BACKLOG_BLOCK)
         blocks = (unsent - repl->backlog_start) / BACKLOG_BLOCK;
     repl->backlog_start += blocks * BACKLOG_BLOCK;
-    stream_trim(repl, env);
+    stream_trim(repl);
 }
 
 void repl_send_stream(Repl *repl, NodeEnv *env)
@@ -106,7 +106,7 @@ void repl_send_stream(Repl *repl, NodeEnv *env)
         Attached *attached = &repl->attached.items[i];
         if (attached->phase >= ATTACH_BUFFERING) serve(repl, attached, env);
     }
-    trim_backlog(repl, env); /* of what was still to be sent */
+    trim_backlog(repl); /* of what was still to be sent */
 }
 
 /* Bytes without commands stand for what was written before (light.h): they are sent at once. */
@@ -115,7 +115,7 @@ void primary_append(Repl *repl, uint64_t bytes, Slice commands, NodeEnv *env)
     if (!repl->has_backlog) return;
     repl->offset += bytes;
     stream_add(repl, bytes, commands, env);
-    trim_backlog(repl, env);
+    trim_backlog(repl);
     if (commands.size == 0) repl_send_stream(repl, env);
     else repl->has_unsent = true;
 }
@@ -320,7 +320,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
 
 void primary_adopt(Repl *repl, LinkId link, AddrId replica, NodeEnv *env)
 {
-    if (!repl->has_backlog) primary_create_backlog(repl, env->mem);
+    if (!repl->has_backlog) primary_create_backlog(repl);
     Attached attached = {.link = link,
                          .addr = replica,
                          .phase = ATTACH_ONLINE,

@@ -155,7 +155,7 @@ static void on_continue(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl->state = REPL_CONNECTED;
     repl->down_since_s = 0;
     repl->up_since_s = repl_now_s(env);
-    if (!repl->has_backlog) primary_create_backlog(repl, env->mem);
+    if (!repl->has_backlog) primary_create_backlog(repl);
     LOG_EVENT(env, LOG_PSYNC_FINISHED);
     note_synced(repl, false, env);
 }
@@ -198,7 +198,7 @@ static void take_history(Repl *repl, NodeEnv *env)
     repl->id2_end = 0;
     repl->offset = repl->sync_offset;
     repl->database = repl->sync_database;
-    primary_create_backlog(repl, env->mem);
+    primary_create_backlog(repl);
     repl_new_primary_client(repl, env);
     repl->state = REPL_CONNECTED;
     repl->down_since_s = 0;

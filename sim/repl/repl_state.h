@@ -15,6 +15,7 @@
 #ifndef REPL_STATE_H
 #define REPL_STATE_H
 
+#include "sim/base/bytes.h"
 #include "sim/repl/repl.h"
 #include "sim/repl/repl_pause.h"
 
@@ -83,10 +84,25 @@ typedef struct RdbChannel {
 /* A part of the stream that is sent and stored as one: one propagated command or transaction, a
  * PING, or a length without content (repl_feed). */
 typedef struct StreamPiece {
-    uint64_t end; /* offset after it */
     uint64_t size;
-    Blob commands; /* empty: no content */
+    Slice commands; /* empty: no content */
 } StreamPiece;
+
+/* Consecutive pieces, in the format in which a message carries them. */
+typedef struct StreamBlock {
+    uint64_t start, end; /* offsets before and after them */
+    ByteWriter pieces;
+    uint64_t
+        unsent; /* the offset before the last piece that was added when all others had been sent ... */
+    size_t unsent_at; /* ... and its place in `pieces`: the next message usually begins there */
+} StreamBlock;
+
+/* The place before a piece. */
+typedef struct StreamCursor {
+    uint32_t block;
+    size_t at;
+    uint64_t offset;
+} StreamCursor;
 
 struct Repl {
     uint32_t ticks, cron_loops;
@@ -102,7 +118,7 @@ struct Repl {
     DataDisk *disk;               /* NULL in tests */
     bool write_failed;            /* the last copy from a primary did not fit on it */
     bool is_replaced;             /* repl_take_replaced */
-    ARRAY_OF(StreamPiece) pieces; /* of the backlog, oldest first; the first may begin before it */
+    ARRAY_OF(StreamBlock) blocks; /* of the backlog, oldest first; the first may begin before it */
     Text apply;                   /* commands received and not yet taken by the server */
     Text applied;                 /* what repl_next_apply gave last */
     HostId host;
@@ -183,7 +199,7 @@ void repl_note_changes(Repl *repl, NodeEnv *env);
 
 /* repl_primary.c */
 uint32_t primary_replica_count(const Repl *repl); /* attached, handshakes not counted */
-void primary_create_backlog(Repl *repl, Mem *mem);
+void primary_create_backlog(Repl *repl);
 void primary_begin_history(Repl *repl, NodeEnv *env); /* with a backlog from scratch */
 void primary_drop_backlog(Repl *repl);
 /* masterTryPartialResynchronization: §10.3. `offset` is the first byte wanted. */
@@ -246,9 +262,12 @@ void slow_drop(Attached *attached, Mem *mem);
 
 /* repl_stream.c */
 void stream_add(Repl *repl, uint64_t size, Slice commands, NodeEnv *env); /* the offset has grown */
-void stream_trim(Repl *repl, NodeEnv *env); /* drops pieces that lie before the backlog */
-void stream_clear(Repl *repl, Mem *mem);
-uint32_t stream_piece_after(const Repl *repl, uint64_t from); /* the first that ends after it */
+void stream_trim(Repl *repl); /* drops blocks that lie before the backlog */
+void stream_clear(Repl *repl);
+/* Before the first piece that ends after `from`; behind the last block if there is none. */
+StreamCursor stream_seek(const Repl *repl, uint64_t from);
+/* Reads a piece and moves behind it. Returns false at the end. */
+bool stream_next(const Repl *repl, StreamCursor *cursor, StreamPiece *piece);
 /* The pieces after `from`, as the content of a message. */
 Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env);
 /* Takes such content: pieces into the own backlog, commands to be applied. */

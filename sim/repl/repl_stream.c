@@ -3,56 +3,109 @@
  */
 #include "sim/repl/repl_state.h"
 
-#include "sim/base/bytes.h"
+#include <string.h>
+
+#define BLOCK_SIZE     16384 /* a larger piece has a block of its own */
+#define PIECE_HEAD_MAX 15    /* two varints */
+
+static StreamPiece read_piece(ByteReader *in)
+{
+    StreamPiece piece = {.size = bytes_get_varint(in)};
+    piece.commands.chars = bytes_get_text(in, &piece.commands.size);
+    SIM_ASSERT(!in->failed);
+    return piece;
+}
+
+/* The first block grows as it fills, because most backlogs hold only PINGs. */
+static StreamBlock *block_for(Repl *repl, uint64_t start, size_t room, Mem *mem)
+{
+    StreamBlock *last = repl->blocks.count > 0 ? &repl->blocks.items[repl->blocks.count - 1] : NULL;
+    if (last && last->end == start && last->pieces.size + room <= BLOCK_SIZE) return last;
+    size_t capacity = room > BLOCK_SIZE ? room : last ? BLOCK_SIZE : 0;
+    ByteWriter pieces = {.bytes = mem_alloc(mem, capacity), .capacity = capacity, .mem = mem};
+    array_push(mem, &repl->blocks,
+               (StreamBlock){.start = start, .pieces = pieces, .unsent = start});
+    return &repl->blocks.items[repl->blocks.count - 1];
+}
 
 void stream_add(Repl *repl, uint64_t size, Slice commands, NodeEnv *env)
 {
-    StreamPiece piece = {.end = repl->offset, .size = size};
-    if (commands.size > 0) piece.commands = blob_copy(env->mem, commands);
-    array_push(env->mem, &repl->pieces, piece);
-}
-
-static void drop_first(Repl *repl, uint32_t count, Mem *mem)
-{
-    for (uint32_t i = 0; i < count; i++) blob_free(mem, &repl->pieces.items[i].commands);
-    for (uint32_t i = count; i < repl->pieces.count; i++) {
-        repl->pieces.items[i - count] = repl->pieces.items[i];
+    uint64_t start = repl->offset - size;
+    StreamBlock *block = block_for(repl, start, PIECE_HEAD_MAX + (size_t)commands.size, env->mem);
+    if (!repl->has_unsent) {
+        block->unsent = start;
+        block->unsent_at = block->pieces.size;
     }
-    repl->pieces.count -= count;
+    bytes_put_varint(&block->pieces, size);
+    bytes_put_text(&block->pieces, commands.chars, commands.size);
+    block->end = repl->offset;
 }
 
-/* They lie in order. Most often it is the last. */
-uint32_t stream_piece_after(const Repl *repl, uint64_t from)
+static void drop_first(Repl *repl, uint32_t count)
 {
-    uint32_t at;
-    array_search(at, 0, repl->pieces.count, repl->pieces.items[at].end <= from);
-    return at;
+    for (uint32_t i = 0; i < count; i++) bytes_deinit(&repl->blocks.items[i].pieces);
+    for (uint32_t i = count; i < repl->blocks.count; i++) {
+        repl->blocks.items[i - count] = repl->blocks.items[i];
+    }
+    repl->blocks.count -= count;
 }
 
-/* Many at once, so that moving the rest costs little. */
-void stream_trim(Repl *repl, NodeEnv *env)
+/* Of a long backlog many blocks go at once, so that moving the rest costs little. */
+void stream_trim(Repl *repl)
 {
-    uint32_t old = repl->backlog_start > 0 ? stream_piece_after(repl, repl->backlog_start - 1) : 0;
-    if (old > 64 + repl->pieces.count / 8 || old == repl->pieces.count)
-        drop_first(repl, old, env->mem);
+    uint32_t least = repl->blocks.count / 32, old = least;
+    while (old < repl->blocks.count && repl->blocks.items[old].end < repl->backlog_start) old++;
+    if (old > least) drop_first(repl, old);
 }
 
-void stream_clear(Repl *repl, Mem *mem)
+void stream_clear(Repl *repl)
 {
-    drop_first(repl, repl->pieces.count, mem);
+    drop_first(repl, repl->blocks.count);
+}
+
+bool stream_next(const Repl *repl, StreamCursor *cursor, StreamPiece *piece)
+{
+    if (cursor->block == repl->blocks.count) return false;
+    const StreamBlock *block = &repl->blocks.items[cursor->block];
+    ByteReader in = {.bytes = block->pieces.bytes, .size = block->pieces.size, .at = cursor->at};
+    *piece = read_piece(&in);
+    cursor->offset = (cursor->at == 0 ? block->start : cursor->offset) + piece->size;
+    cursor->at = in.at < in.size ? in.at : 0;
+    cursor->block += cursor->at == 0;
+    return true;
+}
+
+StreamCursor stream_seek(const Repl *repl, uint64_t from)
+{
+    uint32_t index, count = repl->blocks.count;
+    uint32_t low = count > 0 && repl->blocks.items[count - 1].start <= from ? count - 1 : 0;
+    array_search(index, low, count, repl->blocks.items[index].end <= from);
+    if (index == count) return (StreamCursor){count, 0, from};
+    const StreamBlock *block = &repl->blocks.items[index];
+    StreamCursor cursor = {index, 0, block->start};
+    if (block->unsent <= from) cursor = (StreamCursor){index, block->unsent_at, block->unsent};
+    StreamPiece piece;
+    for (StreamCursor next = cursor; stream_next(repl, &next, &piece) && next.offset <= from;)
+        cursor = next;
+    return cursor;
 }
 
 Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env)
 {
-    ByteWriter out = {.mem = env->mem};
-    for (uint32_t i = stream_piece_after(repl, from); i < repl->pieces.count; i++) {
-        const StreamPiece *piece = &repl->pieces.items[i];
-        SIM_ASSERT(piece->end - piece->size >= from); /* replicas stand between pieces */
-        bytes_put_varint(&out, piece->size);
-        bytes_put_text(&out, piece->commands.chars, piece->commands.size);
+    StreamCursor cursor = stream_seek(repl, from);
+    SIM_ASSERT(cursor.offset >= from); /* replicas stand between pieces */
+    size_t size = 0;
+    for (uint32_t i = cursor.block; i < repl->blocks.count; i++)
+        size += repl->blocks.items[i].pieces.size;
+    size -= cursor.at;
+    SIM_ASSERT(size < UINT32_MAX);
+    Blob content = {mem_alloc(env->mem, size), (uint32_t)size};
+    char *to = content.chars;
+    for (; cursor.block < repl->blocks.count; cursor.block++, cursor.at = 0) {
+        const ByteWriter *pieces = &repl->blocks.items[cursor.block].pieces;
+        memcpy(to, pieces->bytes + cursor.at, pieces->size - cursor.at);
+        to += pieces->size - cursor.at;
     }
-    Blob content = blob_copy(env->mem, (Slice){(const char *)out.bytes, (uint32_t)out.size});
-    bytes_deinit(&out);
     return content;
 }
 
@@ -61,12 +114,9 @@ void stream_unpack(Repl *repl, Blob content, NodeEnv *env)
     ByteReader in = {.bytes = (const uint8_t *)content.chars, .size = content.size};
     repl->apply.mem = env->mem;
     while (in.at < in.size) {
-        uint32_t size;
-        uint64_t length = bytes_get_varint(&in);
-        const char *chars = bytes_get_text(&in, &size);
-        SIM_ASSERT(!in.failed);
-        primary_append(repl, length, (Slice){chars, size}, env);
-        text_append_bytes(&repl->apply, chars, size);
+        StreamPiece piece = read_piece(&in);
+        primary_append(repl, piece.size, piece.commands, env);
+        text_append_bytes(&repl->apply, piece.commands.chars, piece.commands.size);
     }
 }
 
