@@ -24,22 +24,43 @@ static RespStatus bad(Error *err, const char *chars)
     return RESP_BAD;
 }
 
-static RespStatus take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
+/* The usual line with a number: after its first byte, 1 to 9 digits without a leading zero, and CR LF. Returns where
+ * the next line starts; 0 for any other line. */
+static inline uint32_t take_usual_number(Slice bytes, uint32_t at, int64_t *number)
 {
-    uint32_t end, next;
-    int64_t size;
-    if (!take_line(bytes, *at, &end, &next)) {
-        if (bytes.size - *at > RESP_INLINE_MAX) return bad(err, "too big bulk count string");
+    uint32_t first = at + 1, end = first, value = 0;
+    for (; end < bytes.size && bytes.chars[end] >= '0' && bytes.chars[end] <= '9'; end++)
+        value = value * 10 + (uint32_t)(bytes.chars[end] - '0');
+    if (end == first || end - first > 9 || (bytes.chars[first] == '0' && end - first > 1)) return 0;
+    if (bytes.size - end < 2 || bytes.chars[end] != '\r' || bytes.chars[end + 1] != '\n') return 0;
+    *number = value;
+    return end + 2;
+}
+
+/* Any line before a bulk string. *size is negative if the line has no number. */
+static RespStatus take_bulk_size(Slice bytes, uint32_t at, int64_t *size, uint32_t *next,
+                                 Error *err)
+{
+    uint32_t end;
+    if (!take_line(bytes, at, &end, next)) {
+        if (bytes.size - at > RESP_INLINE_MAX) return bad(err, "too big bulk count string");
         return RESP_MORE;
     }
-    if (bytes.chars[*at] != '$') {
-        error_set(err, "expected '$', got '%c'", bytes.chars[*at]);
+    if (bytes.chars[at] != '$') {
+        error_set(err, "expected '$', got '%c'", bytes.chars[at]);
         return RESP_BAD;
     }
-    Slice digits = {bytes.chars + *at + 1, end - *at - 1};
-    if (!slice_integer(digits, &size) || size < 0 || (uint64_t)size > size_max) {
-        return bad(err, "invalid bulk length");
-    }
+    if (!slice_integer((Slice){bytes.chars + at + 1, end - at - 1}, size)) *size = -1;
+    return RESP_DONE;
+}
+
+static RespStatus take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
+{
+    int64_t size = 0;
+    uint32_t next = bytes.chars[*at] == '$' ? take_usual_number(bytes, *at, &size) : 0;
+    RespStatus status = next > 0 ? RESP_DONE : take_bulk_size(bytes, *at, &size, &next, err);
+    if (status != RESP_DONE) return status;
+    if (size < 0 || (uint64_t)size > size_max) return bad(err, "invalid bulk length");
     if (bytes.size - next < (uint64_t)size + 2) return RESP_MORE;
     *word = (Slice){bytes.chars + next, (uint32_t)size};
     *at = next + (uint32_t)size + 2;
@@ -49,15 +70,15 @@ static RespStatus take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice 
 static RespStatus take_array(Slice bytes, uint64_t word_max, Slices *words, uint32_t *used,
                              Error *err, Mem *mem)
 {
-    uint32_t end, at;
-    int64_t count;
-    if (!take_line(bytes, 0, &end, &at)) {
-        return bytes.size > RESP_INLINE_MAX ? bad(err, "too big mbulk count string") : RESP_MORE;
+    int64_t count = 0;
+    uint32_t end, at = take_usual_number(bytes, 0, &count);
+    if (at == 0) {
+        if (!take_line(bytes, 0, &end, &at))
+            return bytes.size > RESP_INLINE_MAX ? bad(err, "too big mbulk count string")
+                                                : RESP_MORE;
+        if (!slice_integer((Slice){bytes.chars + 1, end - 1}, &count)) count = INT64_MAX;
     }
-    Slice digits = {bytes.chars + 1, end - 1};
-    if (!slice_integer(digits, &count) || count > RESP_WORDS_MAX) {
-        return bad(err, "invalid multibulk length");
-    }
+    if (count > RESP_WORDS_MAX) return bad(err, "invalid multibulk length");
     for (int64_t i = 0; i < count; i++) {
         Slice word;
         if (at == bytes.size) return RESP_MORE;
@@ -96,6 +117,11 @@ RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words
 static bool is_blank(char c)
 {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\v' || c == '\f' || c == '\0';
+}
+
+static bool is_quote(char c)
+{
+    return c == '"' || c == '\'';
 }
 
 static int hex_digit(char c)
@@ -145,12 +171,13 @@ static bool take_quoted(Slice line, uint32_t *at, char quote, Text *out)
 
 static bool take_word(Slice line, uint32_t *at, Text *out)
 {
-    while (*at < line.size && !is_blank(line.chars[*at])) {
-        char c = line.chars[(*at)++];
-        if (c == '"' || c == '\'') return take_quoted(line, at, c, out);
-        text_append_bytes(out, &c, 1);
-    }
-    return true;
+    uint32_t start = *at, end = start;
+    while (end < line.size && !is_blank(line.chars[end]) && !is_quote(line.chars[end])) end++;
+    text_append_bytes(out, line.chars + start, end - start);
+    *at = end;
+    if (end == line.size || !is_quote(line.chars[end])) return true;
+    ++*at;
+    return take_quoted(line, at, line.chars[end], out);
 }
 
 bool resp_split_line(Slice line, Slices *words, Text *scratch, Mem *mem)

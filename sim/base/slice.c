@@ -3,11 +3,6 @@
 
 #include <string.h>
 
-Slice slice_of(const char *chars)
-{
-    return (Slice){chars, (uint32_t)strlen(chars)};
-}
-
 bool slice_equal(Slice a, Slice b)
 {
     return a.size == b.size && (a.size == 0 || memcmp(a.chars, b.chars, a.size) == 0);
@@ -24,9 +19,9 @@ int slice_compare(Slice a, Slice b)
 bool slice_is(Slice slice, const char *lower_word)
 {
     for (uint32_t i = 0; i < slice.size; i++) {
-        char c = slice.chars[i];
-        if (c >= 'A' && c <= 'Z') c = (char)(c + ('a' - 'A'));
-        if (lower_word[i] == '\0' || c != lower_word[i]) return false;
+        char c = slice.chars[i], wanted = lower_word[i];
+        if (wanted == '\0') return false;
+        if (c != wanted && (c < 'A' || c > 'Z' || c + ('a' - 'A') != wanted)) return false;
     }
     return lower_word[slice.size] == '\0';
 }

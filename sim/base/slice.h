@@ -4,13 +4,19 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 typedef struct Slice {
     const char *chars; /* not NUL-terminated; NULL only with size 0 */
     uint32_t size;
 } Slice;
 
-Slice slice_of(const char *chars); /* of a NUL-terminated text */
+/* Of a NUL-terminated text. Inline, so that the size of a literal is a constant. */
+static inline Slice slice_of(const char *chars)
+{
+    return (Slice){chars, (uint32_t)strlen(chars)};
+}
+
 bool slice_equal(Slice a, Slice b);
 int slice_compare(Slice a, Slice b); /* as memcmp, the shorter first */
 /* Equal to a word written in lower case, letters of either case. */

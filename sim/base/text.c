@@ -66,17 +66,6 @@ void text_wrote(Text *text, uint32_t size)
     text->chars[text->size] = '\0';
 }
 
-const char *text_chars(const Text *text)
-{
-    return text->chars ? text->chars : "";
-}
-
-void text_clear(Text *text)
-{
-    text->size = 0;
-    if (text->chars) text->chars[0] = '\0';
-}
-
 void text_cut(Text *text, uint32_t size)
 {
     SIM_ASSERT(size <= text->size);
@@ -87,6 +76,7 @@ void text_cut(Text *text, uint32_t size)
 
 void text_deinit(Text *text)
 {
+    if (!text->chars) return;
     mem_free(text->mem, text->chars, text->capacity);
     text->chars = NULL;
     text->size = text->capacity = 0;

@@ -23,10 +23,20 @@ void text_append_bytes(Text *text, const void *bytes, uint32_t size);
 /* Room for so many more bytes, all at once: where to write them. They count after text_wrote. */
 char *text_room(Text *text, uint32_t size);
 void text_wrote(Text *text, uint32_t size);
-const char *text_chars(const Text *text); /* never NULL */
-void text_clear(Text *text);
 void text_cut(Text *text, uint32_t size); /* keeps its first bytes */
 void text_deinit(Text *text);
+
+/* Never NULL. */
+static inline const char *text_chars(const Text *text)
+{
+    return text->chars ? text->chars : "";
+}
+
+static inline void text_clear(Text *text)
+{
+    text->size = 0;
+    if (text->chars) text->chars[0] = '\0';
+}
 
 /* Reads "5s", "500ms", "1.5s", "250us", "10ns", "2min", "1h"; false with *err naming what is
  * allowed. */
