@@ -1,4 +1,5 @@
 /* keys.c -- which keys a workload reads and writes. */
+#include "sim/base/assert.h"
 #include "sim/base/format.h"
 #include "sim/client/workload_inside.h"
 
@@ -47,18 +48,19 @@ bool keys_read(Slice text, KeyPattern *keys, Error *err)
     return true;
 }
 
-void keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE])
+uint32_t keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE])
 {
-    if (keys->has_number)
-        format_into(text, KEY_TEXT_SIZE, "%s%" PRIu64 "%s", keys->before, number, keys->after);
-    else format_into(text, KEY_TEXT_SIZE, "%s", keys->before);
+    size_t size = keys->has_number ? format_into(text, KEY_TEXT_SIZE, "%s%" PRIu64 "%s",
+                                                 keys->before, number, keys->after)
+                                   : format_into(text, KEY_TEXT_SIZE, "%s", keys->before);
+    SIM_ASSERT(size < KEY_TEXT_SIZE);
+    return (uint32_t)size;
 }
 
 uint16_t keys_slot(const KeyPattern *keys, uint64_t number)
 {
     char text[KEY_TEXT_SIZE];
-    keys_text(keys, number, text);
-    return keyslot_of(text, (uint32_t)strlen(text));
+    return keyslot_of(text, keys_text(keys, number, text));
 }
 
 uint64_t keys_draw(Workload *workload)

@@ -12,9 +12,7 @@ uint32_t workload_key_count(const Workload *workload, const Op *op)
 /* "user:7", then "user:7:2": with a tag, as in "{user:7}", they share a slot. */
 void workload_key(const Workload *workload, const Op *op, uint32_t key, Text *out)
 {
-    char first[KEY_TEXT_SIZE];
-    keys_text(&workload->keys, op->key, first);
-    text_append(out, "%s", first);
+    text_wrote(out, keys_text(&workload->keys, op->key, text_room(out, KEY_TEXT_SIZE)));
     if (key > 0) text_append(out, ":%" PRIu32, key + 1);
 }
 

@@ -200,7 +200,7 @@ uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uin
 /* keys.c */
 bool keys_read(Slice text, KeyPattern *keys, Error *err);
 #define KEY_TEXT_SIZE (2 * WORKLOAD_KEY_SIZE + 24)
-void keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE]);
+uint32_t keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE]);
 uint64_t keys_draw(Workload *workload);
 uint16_t keys_slot(const KeyPattern *keys, uint64_t number);
 

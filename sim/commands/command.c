@@ -248,6 +248,17 @@ bool command_keys(const CommandRow *row, const Slice *argv, uint32_t argc, KeyPo
     return true;
 }
 
+uint32_t command_key_count(const CommandRow *row, const Slice *argv, uint32_t argc, Mem *mem)
+{
+    if (!(row->flags & CF_MOVABLE) && row->first == row->last)
+        return row->first > 0 && (uint32_t)row->first < argc;
+    KeyPositions keys = {0};
+    command_keys(row, argv, argc, &keys, mem);
+    uint32_t count = keys.count;
+    array_deinit(mem, &keys);
+    return count;
+}
+
 bool command_has_keys(const CommandRow *row)
 {
     if (row->flags & CF_SHARDED) return false;              /* channels are no keys */

@@ -151,6 +151,7 @@ typedef ARRAY_OF(uint32_t) KeyPositions; /* indices into argv */
  * arguments make no sense (a wrong numkeys); the reply is the command's own affair. */
 bool command_keys(const CommandRow *row, const Slice *argv, uint32_t argc, KeyPositions *out,
                   Mem *mem);
+uint32_t command_key_count(const CommandRow *row, const Slice *argv, uint32_t argc, Mem *mem);
 /* The command has key arguments at all. */
 bool command_has_keys(const CommandRow *row);
 /* The arity fits. */

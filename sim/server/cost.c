@@ -14,11 +14,8 @@ SimSpan cost_of(const Request *request, uint32_t reply_bytes)
                    cost_of_large(bytes, COST_READ) + cost_of_large(reply_bytes, COST_WRITE);
     if (request->argc > 8) cost += COST_WORD * (request->argc - 8);
     if (!request->row) return cost;
-    KeyPositions keys = {0};
-    command_keys(request->row, request->argv, request->argc, &keys, request->server->mem);
-    cost += COST_KEY * keys.count;
-    array_deinit(request->server->mem, &keys);
-    return cost;
+    return cost + COST_KEY * command_key_count(request->row, request->argv, request->argc,
+                                               request->server->mem);
 }
 
 SimSpan cost_of_work(Server *server)

@@ -15,6 +15,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define SPARE_STREAM_MAX 1024
+
 void reply_arity(Reply *reply, const char *name)
 {
     reply_error(reply, "ERR wrong number of arguments for '%s' command", name);
@@ -58,6 +60,7 @@ static void reject(Request *request, const char *format, ...)
 /* securityWarningCommand: somebody speaks HTTP; the connection ends without a word. */
 static bool refuse_http(Request *request)
 {
+    if (request->row && request->row->first > 0) return false; /* neither has keys */
     bool http = slice_is(request->argv[0], "host:") || slice_is(request->argv[0], "post");
     if (http) request->client->close_after_reply = true;
     return http;
@@ -360,19 +363,17 @@ static bool refuse_monitor(Request *request)
 /* The first refusal that applies; afterwards an open transaction is marked. */
 static bool refuse(Request *request)
 {
-    static bool (*const refusals[])(Request *) = {
-        refuse_http,        refuse_unknown,         refuse_arity,      refuse_stranger,
-        refuse_unsimulated, refuse_in_multi,        refuse_permission, refuse_without_cluster,
-        refuse_redirect,    refuse_memory,          refuse_disk,       refuse_few_replicas,
-        refuse_readonly,    refuse_in_subscription, refuse_stale,      refuse_loading,
-        refuse_busy,        refuse_monitor};
-    for (uint32_t i = 0; i < ARRAY_LENGTH(refusals); i++) {
-        if (!refusals[i](request)) continue;
-        callstats_rejected(request);
-        multi_fail(request->client);
-        return true;
-    }
-    return false;
+    bool is_refused =
+        refuse_http(request) || refuse_unknown(request) || refuse_arity(request) ||
+        refuse_stranger(request) || refuse_unsimulated(request) || refuse_in_multi(request) ||
+        refuse_permission(request) || refuse_without_cluster(request) || refuse_redirect(request) ||
+        refuse_memory(request) || refuse_disk(request) || refuse_few_replicas(request) ||
+        refuse_readonly(request) || refuse_in_subscription(request) || refuse_stale(request) ||
+        refuse_loading(request) || refuse_busy(request) || refuse_monitor(request);
+    if (!is_refused) return false;
+    callstats_rejected(request);
+    multi_fail(request->client);
+    return true;
 }
 
 static bool queues(const Request *request)
@@ -397,10 +398,14 @@ static void call_now(Request *request)
         request->client->write_offset = after;
 }
 
+static const CommandRow *if_it_exists(const NodeEnv *env, const CommandRow *row)
+{
+    return row && newer_exists(env->rules, row) ? row : NULL;
+}
+
 const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc)
 {
-    const CommandRow *row = command_resolve(argv, argc);
-    return row && newer_exists(env->rules, row) ? row : NULL;
+    return if_it_exists(env, command_resolve(argv, argc));
 }
 
 /* By the name that redis.conf has given to the command. A name that it has taken away is unknown.
@@ -418,8 +423,9 @@ static Slice *resolve(Request *request)
         words[0] = name;
         request->argv = words;
     }
-    request->row =
-        request->is_old_name ? NULL : request_find_row(request->env, request->argv, request->argc);
+    const CommandRow *row =
+        command_cache_resolve(&request->server->command_cache, request->argv, request->argc);
+    request->row = request->is_old_name ? NULL : if_it_exists(request->env, row);
     return words;
 }
 
@@ -443,6 +449,7 @@ void request_answer(Request *request)
     bool is_asking = command_is(request->row, COMMAND_ASKING);
     if (client->in_multi || client->block != BLOCK_NONE) return;
     if (!is_asking) client->asking = false;
+    if (!client->tracking.caches) return;
     /* The same for CLIENT CACHING; no other CLIENT ends it. */
     bool is_client = request->row && strncmp(request->row->name, "client|", 7) == 0;
     if (!is_client) client->tracking.caches = false;
@@ -590,12 +597,16 @@ void server_propagate(Server *server, const Text *stream, uint32_t commands, boo
 void request_call(Request *request)
 {
     Server *server = request->server;
-    Text stream = {.mem = server->mem};
+    Text stream = server->spare_stream;
     uint32_t commands;
+    stream.mem = server->mem;
+    server->spare_stream = (Text){0};
     request->called = true;
     request_run(request, &stream, &commands);
     /* What comes from the primary goes on to sub-replicas as it came: repl.h does that; of it,
      * server_propagate is for the append-only file alone. */
     server_propagate(server, &stream, commands, true, request->env);
-    text_deinit(&stream);
+    text_clear(&stream);
+    if (stream.capacity > SPARE_STREAM_MAX || server->spare_stream.chars) text_deinit(&stream);
+    else server->spare_stream = stream;
 }

@@ -108,7 +108,7 @@ uint32_t scripting_command_flags(const Request *request)
 {
     uint32_t flags = newer_flags(request->env->rules, request->row), script = 0;
     bool known;
-    if (strcmp(request->row->group, "scripting") != 0) return flags;
+    if (!(flags & CF_MOVABLE) || strcmp(request->row->group, "scripting") != 0) return flags;
     if (strncmp(request->row->name, "eval", 4) == 0) known = eval_flags(request, &script);
     else if (strncmp(request->row->name, "fcall", 5) == 0) known = function_flags(request, &script);
     else return flags;

@@ -2,6 +2,7 @@
 #ifndef SERVER_INSIDE_H
 #define SERVER_INSIDE_H
 
+#include "sim/commands/command_cache.h"
 #include "sim/commands/newer.h"
 #include "sim/server/acl_log.h"
 #include "sim/server/callstats.h"
@@ -86,6 +87,8 @@ struct Server {
     Client *importer; /* carries out what comes from the source of a slot migration; NULL */
     SlowLog slowlog;
     CallStats callstats;
+    CommandCache command_cache;
+    Text spare_stream; /* an empty buffer for what the next request propagates */
     SlotUsage slot_usage;
     uint64_t link_memory; /* of the send buffers of the bus, as last measured */
     bool has_published;   /* since the last tick */

@@ -16,7 +16,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define TABLE_MIN       16 /* places; a power of two */
+#define TABLE_MIN       16   /* places; a power of two */
+#define PREFETCH_FROM   4096 /* places; fewer keys stay in the cache */
 #define PREFETCH_PLACES 12
 
 typedef struct Watch {
@@ -57,6 +58,8 @@ struct Keyspace {
     uint32_t number;
     uint32_t expiry_place;
     Key **table;
+    uint8_t *
+        filters; /* by place: has the filter_bit of each key there, so that a miss seldom reads a key */
     uint32_t places;
     uint32_t count, expires;
     SlotTable *slots; /* &no_keys until there is one */
@@ -133,6 +136,7 @@ static void free_database(Keyspace *keyspace)
     array_deinit(keyspace->mem, &keyspace->libraries);
     blob_free(keyspace->mem, &keyspace->open_slots);
     mem_free(keyspace->mem, keyspace->table, keyspace->places * sizeof(Key *));
+    mem_free(keyspace->mem, keyspace->filters, keyspace->places);
     if (keyspace->slots != &no_keys)
         mem_free(keyspace->mem, keyspace->slots, sizeof(*keyspace->slots));
     mem_free(keyspace->mem, keyspace, sizeof(*keyspace));
@@ -338,9 +342,26 @@ static Key **place_of(const Keyspace *keyspace, uint32_t hash)
     return &keyspace->table[hash & (keyspace->places - 1)];
 }
 
+static uint8_t *filter_of(const Keyspace *keyspace, uint32_t hash)
+{
+    return &keyspace->filters[hash & (keyspace->places - 1)];
+}
+
+static uint8_t filter_bit(uint32_t hash)
+{
+    return (uint8_t)(1u << (hash >> 29));
+}
+
+static void insert_at(Keyspace *keyspace, Key **place, Key *key)
+{
+    key->table_next = *place;
+    *place = key;
+    *filter_of(keyspace, key->table_hash) |= filter_bit(key->table_hash);
+}
+
 static Key *find(const Keyspace *keyspace, Slice name, uint32_t hash)
 {
-    if (keyspace->places == 0) return NULL;
+    if (keyspace->places == 0 || !(*filter_of(keyspace, hash) & filter_bit(hash))) return NULL;
     for (Key *key = *place_of(keyspace, hash); key; key = key->table_next) {
         if (key->table_hash == hash && slice_equal(name_of(key), name)) return key;
     }
@@ -352,13 +373,24 @@ Key *keyspace_find(const Keyspace *keyspace, Slice name)
     return find(keyspace, name, (uint32_t)hash_of(name));
 }
 
+void keyspace_prefetch(const Keyspace *keyspace, Slice name)
+{
+    if (keyspace->places < PREFETCH_FROM || name.size == 0) return;
+    uint32_t hash = (uint32_t)hash_of(name);
+    uint16_t slot = keyslot_of(name.chars, name.size);
+    __builtin_prefetch(filter_of(keyspace, hash));
+    __builtin_prefetch(place_of(keyspace, hash));
+    __builtin_prefetch(&keyspace->slots->counts[slot]);
+    const Key *last = keyspace->slots->last[slot];
+    if (last) __builtin_prefetch(&last->slot_next);
+}
+
 /* Behind all keys of the same or a higher slot. */
 static void insert_by_slot(Keyspace *keyspace, Key *key)
 {
     Key **place = place_of(keyspace, key->table_hash);
     while (*place && (*place)->slot >= key->slot) place = &(*place)->table_next;
-    key->table_next = *place;
-    *place = key;
+    insert_at(keyspace, place, key);
 }
 
 /* Afterwards the keys of a place are in descending order of slots, and within a slot the newest is first, as it always
@@ -369,6 +401,8 @@ static void grow_table(Keyspace *keyspace)
     uint32_t old_places = keyspace->places;
     keyspace->places = old_places ? 2 * old_places : TABLE_MIN;
     keyspace->table = mem_alloc(keyspace->mem, keyspace->places * sizeof(Key *));
+    mem_free(keyspace->mem, keyspace->filters, old_places);
+    keyspace->filters = mem_alloc(keyspace->mem, keyspace->places);
     for (uint32_t i = 0; i < old_places; i++) {
         const Key *far = old[(i + 2 * PREFETCH_PLACES) & (old_places - 1)];
         const Key *near = old[(i + PREFETCH_PLACES) & (old_places - 1)];
@@ -400,9 +434,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     key->size = name.size;
     key->slot = keyslot_of(name.size ? name.chars : "", name.size);
     if (name.size > 0) memcpy(key->name, name.chars, name.size);
-    Key **place = place_of(keyspace, hash);
-    key->table_next = *place;
-    *place = key;
+    insert_at(keyspace, place_of(keyspace, hash), key);
 
     key->slot_prev = keyspace->slots->last[key->slot];
     if (key->slot_prev) key->slot_prev->slot_next = key;
@@ -425,6 +457,7 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     Key **place = place_of(keyspace, key->table_hash);
     while (*place != key) place = &(*place)->table_next;
     *place = key->table_next;
+    if (!*place_of(keyspace, key->table_hash)) *filter_of(keyspace, key->table_hash) = 0;
 
     if (key->slot_prev) key->slot_prev->slot_next = key->slot_next;
     else keyspace->slots->first[key->slot] = key->slot_next;

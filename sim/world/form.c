@@ -8,6 +8,7 @@
  * The plan is a text (form_plan.h). One that describes a real cluster also says which nodes are dead,
  * what the others believe of them, which slots are half-moved, and how many keys there are. Dead nodes
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
+#include "sim/base/format.h"
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
@@ -240,13 +241,14 @@ static void put_key(Sim *sim, Host *host, Slice name, Slice value)
 static void add_key(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
                     const Text *name, uint32_t number)
 {
-    Text text = {0};
-    text_append(&text, "value:%" PRIu32, number);
-    Slice words = {text_chars(name), name->size}, value = {text_chars(&text), text.size};
+    char text[24];
+    Slice words = {text_chars(name), name->size};
+    for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
+        keyspace_prefetch(world_host(sim, plan->nodes.items[i].host)->keys, words);
+    Slice value = {text, (uint32_t)format_into(text, sizeof(text), "value:%" PRIu32, number)};
     put_key(sim, world_host(sim, plan->nodes.items[index].host), words, value);
     for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
         put_key(sim, world_host(sim, plan->nodes.items[i].host), words, value);
-    text_deinit(&text);
 }
 
 /* For each slot the smallest number that is hashed to it: a tag for keys of that slot. */

@@ -16,6 +16,7 @@ typedef struct Import {
     RdbAbout about;
     bool is_check;
     Text *commands; /* by host: what it has not been given yet */
+    Mem *mem;       /* of the payload and of the value that was read last */
     ByteWriter payload;
     uint64_t timeless_hashes;
 } Import;
@@ -115,7 +116,7 @@ static void update_fields(const Import *import, Dict *hash)
         dict_set_expiry(hash, dict_find(hash, blob_slice(entry->field)),
                         expiry_now(import, entry->expire_ms));
     dict_list_expired(hash, unix_ms(import), UINT32_MAX, &expired, NULL);
-    for (uint32_t i = 0; i < expired.count; i++) dict_remove(hash, expired.items[i], NULL);
+    for (uint32_t i = 0; i < expired.count; i++) dict_remove(hash, expired.items[i], import->mem);
     array_deinit(NULL, &expired);
 }
 
@@ -176,8 +177,9 @@ static bool read_file(Import *import, Slice file, Error *err)
     static const RdbReader reader = {.take_key = take_key, .take_library = take_library};
     RdbReader own = reader;
     own.state = import;
-    bool fine = rdb_file_read(file, &own, &import->about, NULL, err);
-    bytes_deinit(&import->payload);
+    import->payload.mem = import->mem = mem_create();
+    bool fine = rdb_file_read(file, &own, &import->about, import->mem, err);
+    mem_destroy(import->mem);
     return fine;
 }
 
