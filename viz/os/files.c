@@ -21,7 +21,7 @@ static bool refuse_size(const char *path, size_t max, Error *err)
 
 static bool read_stream(FILE *stream, const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
-    static const size_t piece = 65536;
+    static const size_t piece = 16000;
     for (size_t size = 1; size > 0;) {
         uint8_t *at = bytes_begin(bytes, piece + 1);
         size = fread(at, 1, piece, stream);

@@ -15,10 +15,7 @@ static void init(Metrics *measure)
 {
     *measure =
         (Metrics){.lags = lags_create(NULL), .first = SIM_TIME_NEVER, .down_since = SIM_TIME_NEVER};
-    measure->slots = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slots));
     measure->since = measure->workload_since = SIM_TIME_NEVER;
-    measure->slot_since = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slot_since));
-    for (uint32_t i = 0; i < SLOT_COUNT; i++) measure->slot_since[i] = SIM_TIME_NEVER;
     state_init(&measure->names, NULL);
     tally_init(&measure->by_machine, TALLY_SUM);
     tally_init(&measure->by_slot, TALLY_SUM);
@@ -30,7 +27,8 @@ static void deinit(Metrics *measure)
 {
     for (uint32_t i = 0; i < measure->machines.count; i++)
         array_deinit(NULL, &measure->machines.items[i].vain);
-    for (uint32_t i = 0; i < SLOT_COUNT; i++) array_deinit(NULL, &measure->slots[i]);
+    for (uint32_t i = 0; measure->slots && i < SLOT_COUNT; i++)
+        array_deinit(NULL, &measure->slots[i]);
     mem_free(NULL, measure->slots, SLOT_COUNT * sizeof(*measure->slots));
     mem_free(NULL, measure->slot_since, SLOT_COUNT * sizeof(*measure->slot_since));
     array_deinit(NULL, &measure->pending);
@@ -135,8 +133,9 @@ static void note_slot(Metrics *measure, const TraceRecord *record, uint32_t slot
 {
     SimTime since;
     count_slot(measure, record->time, slot, what_of(operation), weight);
-    if (is_vain(record, operation, &since))
-        stretches_add(&measure->slots[slot], since, record->time);
+    if (measure->totals || !is_vain(record, operation, &since)) return;
+    if (!measure->slots) measure->slots = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slots));
+    stretches_add(&measure->slots[slot], since, record->time);
 }
 
 /* Several keys in one slot are one request for it. */

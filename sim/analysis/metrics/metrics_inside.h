@@ -90,7 +90,7 @@ struct Metrics {
     SimTime first, last; /* operations of workloads ended between; first > last: none */
     ARRAY_OF(Machine) machines;
     TraceState names;             /* only the names and zones of its hosts are set */
-    Stretches *slots;             /* SLOT_COUNT: without service */
+    Stretches *slots;             /* SLOT_COUNT: without service; NULL while there is none */
     Stretches vain;               /* of all clients */
     uint32_t running, running_ok; /* nodes; and of them those that say cluster_state:ok */
     bool was_whole;               /* once all did */
@@ -107,7 +107,7 @@ struct Metrics {
     ARRAY_OF(CallUnderWay) calls; /* by number */
     ARRAY_OF(Pending) pending;    /* the oldest first */
     /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
-    SimTime since, workload_since, *slot_since;
+    SimTime since, workload_since, *slot_since; /* the array: NULL until a slot has waited */
     FaultList faults;
     ARRAY_OF(Annotation) marks;
     ARRAY_OF(MarkPlace) open_marks;

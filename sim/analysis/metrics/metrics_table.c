@@ -131,11 +131,11 @@ static const Stretches *outages_of(const Metrics *measure, MetricKind kind, uint
                                    SimTime *since)
 {
     static const Stretches none = {0};
-    *since = kind == METRIC_ALL    ? measure->since
-             : kind == METRIC_SLOT ? measure->slot_since[number]
-                                   : SIM_TIME_NEVER;
+    *since = kind == METRIC_ALL                           ? measure->since
+             : kind == METRIC_SLOT && measure->slot_since ? measure->slot_since[number]
+                                                          : SIM_TIME_NEVER;
     if (kind == METRIC_ALL) return &measure->vain;
-    if (kind == METRIC_SLOT) return &measure->slots[number];
+    if (kind == METRIC_SLOT) return measure->slots ? &measure->slots[number] : &none;
     if (number >= measure->machines.count) return &none;
     *since = measure->machines.items[number].since;
     return &measure->machines.items[number].vain;

@@ -127,12 +127,22 @@ static void add_silent_workloads(Metrics *measure)
 
 /* --- since when clients and slots wait --- */
 
+static void set_slot_since(Metrics *measure, uint32_t slot, SimTime since)
+{
+    if (slot >= SLOT_COUNT) return;
+    if (!measure->slot_since) {
+        measure->slot_since = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slot_since));
+        for (uint32_t i = 0; i < SLOT_COUNT; i++) measure->slot_since[i] = SIM_TIME_NEVER;
+    }
+    measure->slot_since[slot] = since;
+}
+
 static void forget(Metrics *measure)
 {
     for (uint32_t i = 0; i < measure->pending.count; i++) {
         const Pending *pending = &measure->pending.items[i];
         measure->machines.items[pending->client].since = SIM_TIME_NEVER;
-        if (pending->slot < SLOT_COUNT) measure->slot_since[pending->slot] = SIM_TIME_NEVER;
+        set_slot_since(measure, pending->slot, SIM_TIME_NEVER);
     }
     array_clear(&measure->pending);
     measure->since = measure->workload_since = SIM_TIME_NEVER;
@@ -157,7 +167,7 @@ void pending_read(Metrics *measure, const Trace *trace)
         const Pending *pending = &measure->pending.items[i];
         measure->since = measure->machines.items[pending->client].since = pending->begun;
         if (pending->is_workload) measure->workload_since = pending->begun;
-        if (pending->slot < SLOT_COUNT) measure->slot_since[pending->slot] = pending->begun;
+        set_slot_since(measure, pending->slot, pending->begun);
     }
 }
 
