@@ -17,7 +17,7 @@ local function event_of(...)
   event.type = event.type:lower()
   event.node = event.host and registry.by_host[event.host]
   event.host, event.hosts, event.spans = nil, nil, nil
-  if not fields_of[event.type] then fields_of[event.type] = core.fields(event.type:upper()) end
+  if not fields_of[event.type] then fields_of[event.type] = core.event_fields(event.type:upper()) end
   return object.strict(event, "the event " .. event.type, fields_of[event.type])
 end
 

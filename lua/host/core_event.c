@@ -175,7 +175,7 @@ static void set_fields(lua_State *L, const TraceRecord *record)
     }
 }
 
-/* core.fields(type name) -> {name = true, ...}, node among them */
+/* core.event_fields(type name) -> {name = true, ...}, node among them */
 static int l_fields(lua_State *L)
 {
     static const struct {
@@ -221,5 +221,6 @@ static int l_record(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_event_functions[] = {{"types", l_types},   {"on", l_on},         {"off", l_off},
-                                         {"record", l_record}, {"fields", l_fields}, {NULL, NULL}};
+const luaL_Reg core_event_functions[] = {
+    {"types", l_types},         {"on", l_on}, {"off", l_off}, {"record", l_record},
+    {"event_fields", l_fields}, {NULL, NULL}};
