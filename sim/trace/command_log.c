@@ -101,9 +101,11 @@ const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *
 {
     SIM_ASSERT(index < log->count);
     if (index >= first_open(log)) {
-        const uint32_t *start = &log->starts.items[index - first_open(log)];
-        *size = (index + 1 < log->count ? start[1] : (uint32_t)log->open.size) - *start;
-        return *size > 0 ? log->open.bytes + *start : (const uint8_t *)"";
+        uint32_t at = index - first_open(log), start = log->starts.items[at];
+        uint32_t end =
+            index + 1 < log->count ? log->starts.items[at + 1] : (uint32_t)log->open.size;
+        *size = end - start;
+        return *size > 0 ? log->open.bytes + start : (const uint8_t *)"";
     }
     const CommandBlock *block = &log->blocks.items[array_until(&log->blocks, index) - 1];
     const uint8_t *bytes = bytes_of(log, block);
