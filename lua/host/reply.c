@@ -18,6 +18,30 @@ static int l_quoted(lua_State *L)
     return push_quoted(L, resp_append_quoted);
 }
 
+static bool is_plain(const char *chars, size_t size)
+{
+    for (size_t i = 0; i < size; i++) {
+        unsigned char c = (unsigned char)chars[i];
+        if (c <= ' ' || c > '~' || c == '"' || c == '\'' || c == '\\') return false;
+    }
+    return size > 0;
+}
+
+/* core.are_plain(words) -> true if all are printable ASCII that needs no quotes in a command line */
+static int l_are_plain(lua_State *L)
+{
+    luaL_checktype(L, 1, LUA_TTABLE);
+    bool are_plain = true;
+    for (lua_Integer i = 1; are_plain && lua_rawgeti(L, 1, i) != LUA_TNIL; i++) {
+        size_t size = 0;
+        const char *chars = lua_tolstring(L, -1, &size);
+        are_plain = chars && is_plain(chars, size);
+        lua_pop(L, 1);
+    }
+    lua_pushboolean(L, are_plain);
+    return 1;
+}
+
 /* core.lua_literal(text) -> a string literal of Lua */
 static int l_lua_literal(lua_State *L)
 {
@@ -68,10 +92,8 @@ static int l_marked(lua_State *L)
     return 1;
 }
 
-const luaL_Reg reply_functions[] = {{"quoted", l_quoted},
-                                    {"lua_literal", l_lua_literal},
-                                    {"lua_key", l_lua_key},
-                                    {"table_text", l_table_text},
-                                    {"shows_contents", l_shows_contents},
-                                    {"marked", l_marked},
-                                    {NULL, NULL}};
+const luaL_Reg reply_functions[] = {
+    {"quoted", l_quoted},           {"are_plain", l_are_plain},
+    {"lua_literal", l_lua_literal}, {"lua_key", l_lua_key},
+    {"table_text", l_table_text},   {"shows_contents", l_shows_contents},
+    {"marked", l_marked},           {NULL, NULL}};

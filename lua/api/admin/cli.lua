@@ -53,16 +53,16 @@ function admin.ask(state, member, line, timeout)
   if state.paused then operation.await_resume(state) end
   if state.dies_after and state.sent >= state.dies_after then operation.kill(state) end
   if state.over then error({ failure = state.err }, 0) end
-  operation.flush(state)
+  if state.unseen ~= "" then operation.flush(state) end
   state.sent = state.sent + 1
   local status, reply = member.login and log_in(state, member, timeout or REPLY_TIMEOUT), ""
   if not status and not state.over then status, reply = core.call(timeout or REPLY_TIMEOUT, line, nil, member.conn) end
   if state.over then error({ failure = state.err }, 0) end
+  if status == "done" then return reply end
   if status == "error" and reply:find "^NOPERM" then -- no caller can do without the command
     admin.print_error(state, member, reply)
     operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
-  if status == "done" then return reply end
   if status == "error" then return nil, reply end
   return nil, resp.failures[status], true
 end

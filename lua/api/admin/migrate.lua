@@ -21,10 +21,6 @@ local function paced(state, member, line)
   return try(state, member, line)
 end
 
-local function setslot(state, member, slot, word, peer)
-  return paced(state, member, format("CLUSTER SETSLOT %d %s %s", slot, word, peer.id))
-end
-
 local function migrate(state, from, to, names, database, replace)
   if state.pace then core.sleep(state.pace) end
   return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database))
@@ -63,7 +59,7 @@ local function migrate_again(state, from, to, slot, names, database, how, err)
   elseif not is_served(state, from, slot) then
     if how.fix then
       put(state, "*** Slot was not served, setting owner to node %s.\n", to.address)
-      setslot(state, from, slot, "NODE", to)
+      paced(state, from, format("CLUSTER SETSLOT %d NODE %s", slot, to.id))
     end
   else
     return nil, err
@@ -73,11 +69,11 @@ end
 
 -- Moves the keys of the selected database in batches and prints a dot for each. Returns their number.
 local function move_keys(state, from, to, slot, database, how)
-  local keys = 0
+  local keys, line = 0, format("CLUSTER GETKEYSINSLOT %d %d", slot, how.pipeline or 10)
   while true do
-    local names = paced(state, from, format("CLUSTER GETKEYSINSLOT %d %d", slot, how.pipeline or 10))
+    local names = paced(state, from, line)
     if #names == 0 then return keys end
-    for i, name in ipairs(names) do names[i] = resp.quoted(name) end
+    if not core.are_plain(names) then names = tables.map(names, resp.quoted) end
     local reply, err = migrate(state, from, to, names, database)
     if not reply then reply, err = migrate_again(state, from, to, slot, names, database, how, err) end
     if not reply then
@@ -92,9 +88,9 @@ end
 
 -- A primary that has lost its last slot may already be a replica, and then refuses SETSLOT. In Valkey that can happen
 -- while it waits for its replicas, or they may leave first. The target's claim reaches it anyway, so valkey-cli goes on, too.
-local function assign_at_source(state, from, to, slot)
+local function assign_at_source(state, from, line)
   if state.pace then core.sleep(state.pace) end
-  local reply, err = ask(state, from, format("CLUSTER SETSLOT %d NODE %s", slot, to.id))
+  local reply, err = ask(state, from, line)
   if reply or err:find("Please use SETSLOT only with masters", 1, true) or err:find("^UNBLOCKED") or err:find("^NOREPLICAS") then return end
   admin.print_error(state, from, err)
   operation.stop(format("%s replied \"%s\" to CLUSTER SETSLOT", from.node.name, err))
@@ -109,17 +105,20 @@ end
 ---@return integer keys
 function migration.move(state, from, to, slot, how)
   if not how.quiet then put(state, "Moving slot %d from %s to %s: ", slot, from.address, to.address) end
+  local setslot = format("CLUSTER SETSLOT %d", slot)
   if not how.cold then
-    setslot(state, to, slot, "IMPORTING", from)
-    setslot(state, from, slot, "MIGRATING", to)
+    paced(state, to, setslot .. " IMPORTING " .. from.id)
+    paced(state, from, setslot .. " MIGRATING " .. to.id)
   end
   local keys = migration.sum_databases(state, from, function(database) return move_keys(state, from, to, slot, database, how) end)
   if not how.quiet then put(state, "\n") end
   if not how.cold then
-    setslot(state, to, slot, "NODE", to)
-    assign_at_source(state, from, to, slot)
-    for _, member in ipairs(admin.primaries(state)) do
-      if member ~= to and member ~= from then setslot(state, member, slot, "NODE", to) end
+    local line, members = setslot .. " NODE " .. to.id, state.members
+    paced(state, to, line)
+    assign_at_source(state, from, line)
+    for i = 1, #members do
+      local member = members[i]
+      if not member.is_replica and member ~= to and member ~= from then paced(state, member, line) end
     end
   end
   operation.record_move(state, slot, from, to, keys)
