@@ -163,21 +163,22 @@ static void append_plain(Text *out, const RespValues *values, uint32_t index, ui
     uint32_t child = index + 1,
              children = value->kind == RESP_MAP ? 2 * value->count : value->count;
     switch (value->kind) {
-    case RESP_STATUS: text_append(out, "+"); break;
-    case RESP_ERROR: text_append(out, "-"); break;
+    case RESP_STATUS: text_append_bytes(out, "+", 1); break;
+    case RESP_ERROR: text_append_bytes(out, "-", 1); break;
     case RESP_INTEGER:
     case RESP_BOOL: text_append(out, ":%" PRId64, value->integer); return;
-    case RESP_NULL: text_append(out, "_"); return;
+    case RESP_NULL: text_append_bytes(out, "_", 1); return;
     case RESP_DOUBLE:
     case RESP_BIGNUM:
-    case RESP_BULK: text_append(out, "$"); break;
+    case RESP_BULK: text_append_bytes(out, "$", 1); break;
     case RESP_ARRAY:
     case RESP_MAP:
     case RESP_SET:
     case RESP_PUSH:
         text_append(out, "*%" PRIu32, children);
         for (uint32_t i = 0; i < children; i++) {
-            text_append(out, "\n%*s", (int)(2 * depth + 2), "");
+            text_append_bytes(out, "\n", 1);
+            for (uint32_t level = 0; level <= depth; level++) text_append_bytes(out, "  ", 2);
             append_plain(out, values, child, depth + 1);
             child = values->items[child].next;
         }

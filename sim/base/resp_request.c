@@ -124,6 +124,12 @@ static bool is_quote(char c)
     return c == '"' || c == '\'';
 }
 
+/* Blanks and quotes come first in ASCII. */
+static bool is_ordinary(char c)
+{
+    return (unsigned char)c > '\'' || !(is_blank(c) || is_quote(c));
+}
+
 static int hex_digit(char c)
 {
     if (c >= '0' && c <= '9') return c - '0';
@@ -172,7 +178,7 @@ static bool take_quoted(Slice line, uint32_t *at, char quote, Text *out)
 static bool take_word(Slice line, uint32_t *at, Text *out)
 {
     uint32_t start = *at, end = start;
-    while (end < line.size && !is_blank(line.chars[end]) && !is_quote(line.chars[end])) end++;
+    while (end < line.size && is_ordinary(line.chars[end])) end++;
     text_append_bytes(out, line.chars + start, end - start);
     *at = end;
     if (end == line.size || !is_quote(line.chars[end])) return true;
@@ -184,6 +190,7 @@ bool resp_split_line(Slice line, Slices *words, Text *scratch, Mem *mem)
 {
     uint32_t at = 0;
     array_clear(words);
+    text_room(scratch, line.size); /* it grows only once */
     text_clear(scratch);
     for (;;) {
         while (at < line.size && is_blank(line.chars[at])) at++;

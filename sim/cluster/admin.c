@@ -107,7 +107,8 @@ bool admin_find_node(AdminCall *call, Slice id, NodeId *node)
 static const SubCommand *find_subcommand(Slice name)
 {
     for (uint32_t i = 0; i < ARRAY_LENGTH(SUBCOMMANDS); i++) {
-        if (slice_is(name, SUBCOMMANDS[i].name)) return &SUBCOMMANDS[i];
+        bool may_match = name.size > 0 && (name.chars[0] | 32) == SUBCOMMANDS[i].name[0];
+        if (may_match && slice_is(name, SUBCOMMANDS[i].name)) return &SUBCOMMANDS[i];
     }
     return NULL;
 }

@@ -182,10 +182,10 @@ bool slottask_refuses_setslot(const Request *request)
 {
     const Server *server = request->server;
     const SlotTask *task = server->slottasks.active;
-    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
     int64_t slot;
     if ((!task && !server->trims) || !slice_is(request->argv[1], "setslot")) return false;
     if (!slice_integer(request->argv[2], &slot) || slot < 0 || slot >= SLOT_COUNT) return false;
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
     bitset_add(slots, (uint32_t)slot);
     bool is_moving = task && bitset_has(task->slots, (uint32_t)slot);
     if (is_moving)

@@ -57,6 +57,7 @@ struct Keyspace {
     Keyspace *next; /* the database with the next higher number that is in use */
     uint32_t number;
     uint32_t expiry_place;
+    uint16_t prefetched_slot;
     Key **table;
     uint8_t *
         filters; /* by place: has the filter_bit of each key there, so that a miss seldom reads a key */
@@ -373,7 +374,7 @@ Key *keyspace_find(const Keyspace *keyspace, Slice name)
     return find(keyspace, name, (uint32_t)hash_of(name));
 }
 
-void keyspace_prefetch(const Keyspace *keyspace, Slice name)
+void keyspace_prefetch(Keyspace *keyspace, Slice name)
 {
     if (keyspace->places < PREFETCH_FROM || name.size == 0) return;
     uint32_t hash = (uint32_t)hash_of(name);
@@ -381,8 +382,11 @@ void keyspace_prefetch(const Keyspace *keyspace, Slice name)
     __builtin_prefetch(filter_of(keyspace, hash));
     __builtin_prefetch(place_of(keyspace, hash));
     __builtin_prefetch(&keyspace->slots->counts[slot]);
-    const Key *last = keyspace->slots->last[slot];
+    __builtin_prefetch(&keyspace->slots->last[slot]);
+    const Key *last =
+        keyspace->slots->last[keyspace->prefetched_slot]; /* that has arrived meanwhile */
     if (last) __builtin_prefetch(&last->slot_next);
+    keyspace->prefetched_slot = slot;
 }
 
 /* Behind all keys of the same or a higher slot. */

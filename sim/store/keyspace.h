@@ -67,8 +67,8 @@ static inline bool key_is_expired(const Key *key, uint64_t now_ms)
 {
     return key->expire_ms != 0 && now_ms >= key->expire_ms;
 }
-/* Starts to load what keyspace_add will read for this name. It changes nothing. */
-void keyspace_prefetch(const Keyspace *keyspace, Slice name);
+/* Starts to load what keyspace_add will read for this name; best called one key ahead. It changes no result. */
+void keyspace_prefetch(Keyspace *keyspace, Slice name);
 /* A new key without a value (VALUE_NONE), which the caller fills in; it must not exist. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
 void keyspace_remove(Keyspace *keyspace, Key *key); /* with its value */

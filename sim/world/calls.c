@@ -203,8 +203,8 @@ static void send_line(Sim *sim, uint32_t conn, const Call *call)
 /* Behind the word that begins at `at`, and the blank after it. */
 static uint32_t next_word(Slice line, uint32_t at)
 {
-    while (at < line.size && line.chars[at] != ' ') at++;
-    return at < line.size ? at + 1 : at;
+    const char *blank = at < line.size ? memchr(line.chars + at, ' ', line.size - at) : NULL;
+    return blank ? (uint32_t)(blank - line.chars) + 1 : line.size;
 }
 
 /* A row of numbers, each one more than the one before: where its last word begins, and how many
@@ -225,6 +225,14 @@ static uint32_t last_of_row(Slice line, uint32_t at, uint32_t *count)
         at = next_word(line, at);
     }
     return last;
+}
+
+static uint32_t count_numbers(Slice line)
+{
+    uint32_t count = 0;
+    for (uint32_t at = 0; at < line.size; at = next_word(line, at))
+        count += line.chars[at] >= '0' && line.chars[at] <= '9';
+    return count;
 }
 
 /* A command as people read it: of a long row of numbers, as CLUSTER ADDSLOTS has it, only the first
@@ -248,8 +256,11 @@ static void append_shown(Text *out, Slice line)
 static void note_sent(Sim *sim, HostId from, HostId to, Slice words)
 {
     Text shown = {.mem = sim->mem};
-    append_shown(&shown, words);
-    Slice line = {text_chars(&shown), shown.size};
+    Slice line = words;
+    if (words.size == 0 || count_numbers(words) >= ROW_SHOWN) {
+        append_shown(&shown, words);
+        line = (Slice){text_chars(&shown), shown.size};
+    }
     TraceRecord record = {.type = TRACE_CALL_SENT};
     if (from == to) {
         record.u.CALL_SENT.call = sim->call_place.count;

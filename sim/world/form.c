@@ -243,13 +243,27 @@ static void add_key(Sim *sim, const FormPlan *plan, const Followers *followers, 
 {
     char text[24];
     Slice words = {text_chars(name), name->size};
-    for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
-        keyspace_prefetch(world_host(sim, plan->nodes.items[i].host)->keys, words);
     Slice value = {text, (uint32_t)format_into(text, sizeof(text), "value:%" PRIu32, number)};
     put_key(sim, world_host(sim, plan->nodes.items[index].host), words, value);
     for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
         put_key(sim, world_host(sim, plan->nodes.items[i].host), words, value);
 }
+
+static void prefetch_key(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
+                         const Text *name)
+{
+    Slice words = {text_chars(name), name->size};
+    keyspace_prefetch(world_host(sim, plan->nodes.items[index].host)->keys, words);
+    for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
+        keyspace_prefetch(world_host(sim, plan->nodes.items[i].host)->keys, words);
+}
+
+/* A key that is named and prefetched, and is added after the next one is. */
+typedef struct NextKey {
+    Text name;
+    uint32_t index;  /* of its primary */
+    uint32_t number; /* 0: there is no key */
+} NextKey;
 
 /* For each slot the smallest number that is hashed to it: a tag for keys of that slot. */
 static uint32_t *list_tags(void)
@@ -298,6 +312,7 @@ static void fill_keys(Sim *sim, const FormPlan *plan)
     uint16_t *owner = mem_alloc(NULL, SLOT_COUNT * sizeof(*owner));
     uint64_t total = 0;
     Text name = {0};
+    NextKey next = {0};
     Followers followers = list_followers(plan);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) owner[slot] = UINT16_MAX;
     for (uint32_t i = 0; i < count; i++) {
@@ -311,9 +326,15 @@ static void fill_keys(Sim *sim, const FormPlan *plan)
         text_append(&name, "key:%" PRIu32, number);
         uint16_t i = owner[keyslot_of(text_chars(&name), name.size)];
         if (i == UINT16_MAX || missing[i] == 0) continue;
-        add_key(sim, plan, &followers, i, &name, number);
+        prefetch_key(sim, plan, &followers, i, &name);
+        if (next.number > 0) add_key(sim, plan, &followers, next.index, &next.name, next.number);
+        Text spare = next.name;
+        next = (NextKey){name, i, number};
+        name = spare;
         missing[i]--;
     }
+    if (next.number > 0) add_key(sim, plan, &followers, next.index, &next.name, next.number);
+    text_deinit(&next.name);
     for (uint32_t i = 0; i < count; i++) {
         if (missing[i] == 0) continue;
         if (!tags) tags = list_tags();

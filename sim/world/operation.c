@@ -7,6 +7,7 @@ static bool is_operation(const Sim *sim, uint32_t number)
 {
     TraceRecord record = {0};
     if (number == 0 || number > trace_count(sim->trace)) return false;
+    if (number == sim->last_operation) return true;
     trace_get(sim->trace, number, &record);
     return record.type == TRACE_OPERATION_BEGUN;
 }
@@ -63,6 +64,9 @@ uint32_t command_operation(Sim *sim, const Command *command)
         record.u.OPERATION_ENDED.why = text;
         break;
     }
+    uint64_t before = trace_count(sim->trace);
     world_note(sim, HOST_NONE, &record);
+    if (record.type == TRACE_OPERATION_BEGUN && trace_count(sim->trace) > before)
+        sim->last_operation = trace_count(sim->trace);
     return (uint32_t)trace_count(sim->trace);
 }

@@ -34,13 +34,13 @@ bool cli_import(const CommandLine *line, Script *script, Error *err)
     if (script_run(script, 1, err) == SCRIPT_FAILED) return false; /* its first nodes exist then */
     bool ok = true;
     for (uint32_t i = 0; ok && i < line->files.count; i++) {
-        ByteWriter rdb = {0};
+        ByteWriter rdb = {.mem = mem_create()}; /* for its huge pages */
         Text warnings = {0};
         ok = file_read(line->files.items[i], TRACE_SIZE_MAX, &rdb, err) &&
              import_rdb(script_sim(script), line->files.items[i], &rdb, &warnings, err);
         report_print(stderr, "%s", text_chars(&warnings));
         text_deinit(&warnings);
-        bytes_deinit(&rdb);
+        mem_destroy(rdb.mem);
     }
     return ok;
 }

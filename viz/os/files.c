@@ -19,12 +19,13 @@ static bool refuse_size(const char *path, size_t max, Error *err)
                      mib >= 1024 ? mib / 1024 : mib, mib >= 1024 ? "GiB" : "MiB");
 }
 
+#define READ_PIECE 16000
+
 static bool read_stream(FILE *stream, const char *path, size_t max, ByteWriter *bytes, Error *err)
 {
-    static const size_t piece = 16000;
     for (size_t size = 1; size > 0;) {
-        uint8_t *at = bytes_begin(bytes, piece + 1);
-        size = fread(at, 1, piece, stream);
+        uint8_t *at = bytes_begin(bytes, READ_PIECE + 1);
+        size = fread(at, 1, READ_PIECE, stream);
         at[size] = '\0';
         bytes_end(bytes, at + size);
         if (bytes->size > max) return refuse_size(path, max, err);
@@ -44,6 +45,8 @@ bool file_load(const char *path, size_t max, ByteWriter *bytes, Error *err)
     if (S_ISREG(about.st_mode) && (uint64_t)about.st_size > max) return refuse_size(path, max, err);
     FILE *stream = fopen(path, "rb");
     if (!stream) return error_set(err, "%s cannot be read: %s", path, strerror(errno));
+    if (S_ISREG(about.st_mode))
+        bytes_begin(bytes, (size_t)about.st_size + READ_PIECE + 1); /* it grows once */
     bool read = read_stream(stream, path, max, bytes, err);
     fclose(stream);
     return read;
