@@ -22,9 +22,12 @@ const FlightState *flights_next(const Flights *flights, const FlightState *fligh
 
 const FlightState *flights_find(const Flights *flights, uint64_t msg)
 {
-    uint32_t at;
-    array_search(at, 0, flights->used, flights->places[at].msg < msg);
-    if (at == flights->used) return NULL;
+    if (flights->used == 0 || msg > flights_last(flights)) return NULL;
+    /* Numbers grow by at least one from place to place, and by exactly one since gaps were last closed. */
+    uint64_t later = flights_last(flights) - msg;
+    uint32_t at = later < flights->used ? flights->used - 1 - (uint32_t)later : 0;
+    if (flights->places[at].msg != msg)
+        array_search(at, at, flights->used - 1, flights->places[at].msg < msg);
     const FlightState *found = &flights->places[at];
     return found->msg == msg && !found->ended ? found : NULL;
 }
@@ -46,9 +49,12 @@ void flights_reserve(Mem *mem, Flights *flights, uint32_t count)
 void flights_add(Mem *mem, Flights *flights, FlightState flight)
 {
     SIM_ASSERT(!flight.ended);
+    SIM_ASSERT(flight.kind < MSG_COUNT);
     flights_reserve(mem, flights, flights->used + 1);
     flights->places[flights->used++] = flight;
     flights->count++;
+    flights->of_kind[flight.kind]++;
+    flights->rare_of_kind[flight.kind] += flight.rare;
 }
 
 static int by_number(const void *left, const void *right)
@@ -80,6 +86,8 @@ void flights_remove(Flights *flights, const FlightState *flight)
     SIM_ASSERT(!place->ended);
     place->ended = true;
     flights->count--;
+    flights->of_kind[place->kind]--;
+    flights->rare_of_kind[place->kind] -= place->rare;
     while (flights->used > 0 && flights->places[flights->used - 1].ended) flights->used--;
     uint32_t gaps = flights->used - flights->count;
     if (gaps >= GAPS_MIN && gaps > flights->count) close_gaps(flights);
@@ -87,7 +95,7 @@ void flights_remove(Flights *flights, const FlightState *flight)
 
 void flights_clear(Flights *flights)
 {
-    flights->count = flights->used = 0;
+    *flights = (Flights){.capacity = flights->capacity, .places = flights->places};
 }
 
 void flights_copy(Mem *mem, Flights *to, const Flights *from)
@@ -96,6 +104,8 @@ void flights_copy(Mem *mem, Flights *to, const Flights *from)
     if (from->used > 0) memcpy(to->places, from->places, from->used * sizeof(*from->places));
     to->used = from->used;
     to->count = from->count;
+    memcpy(to->of_kind, from->of_kind, sizeof(to->of_kind));
+    memcpy(to->rare_of_kind, from->rare_of_kind, sizeof(to->rare_of_kind));
 }
 
 void flights_deinit(Mem *mem, Flights *flights)

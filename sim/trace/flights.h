@@ -12,6 +12,7 @@
 #include "sim/base/ids.h"
 #include "sim/base/mem.h"
 #include "sim/base/time.h"
+#include "sim/trace/enums.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -32,6 +33,7 @@ typedef struct Flights { /* all zero: none */
     uint32_t used;       /* places with the gaps; the last one is no gap */
     uint32_t capacity;
     FlightState *places;
+    uint32_t of_kind[MSG_COUNT], rare_of_kind[MSG_COUNT]; /* how many are under way */
 } Flights;
 
 /* The one after `flight`; NULL begins, and ends. Good until the next change. */

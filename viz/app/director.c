@@ -8,7 +8,20 @@
 #define FLIGHT_WALL_MS 900                    /* how long the director lets a rare message fly */
 #define SLOW_COPY      ((SimSpan)20 * SIM_MS) /* a copy that needs so long to its replica is slow */
 #define FLIGHTS_MOST   1000u                  /* with more under way nobody follows one */
-#define CAUSES         4u                     /* followed from a message back to a request */
+#define TROUBLED_MOST                                                                              \
+    32u           /* nodes that are down or flagged; with more, rare messages are not rare */
+#define CAUSES 4u /* followed from a message back to a request */
+
+bool director_is_overrun(const App *app)
+{
+    const Model *model = &app->model;
+    uint32_t troubled = 0;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        bool is_down = model->state.hosts.items[i].status == PROCESS_DEAD;
+        troubled += is_down || model->hosts.items[i].worst_flag != 0;
+    }
+    return troubled > TROUBLED_MOST;
+}
 
 /* Which rare messages the director slows down for. A cluster being born sends a MEET to everybody,
  * and while slots move each of them is announced by PONG, or corrected by UPDATE. */
@@ -65,7 +78,7 @@ static int64_t director_pace(const App *app)
     SimSpan shortest = 0;
     const Flights *flights = &app->model.state.flights;
     int64_t copy = copy_pace(app);
-    if (copy) return copy;
+    if (copy || director_is_overrun(app)) return copy;
     for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
         if (!flight->rare || flight->due <= app->time || !director_cares(app, flight->kind))
             continue;

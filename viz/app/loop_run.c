@@ -77,19 +77,23 @@ static void set_title(RunLoop *run)
     window_set_title(run->loop->window, title);
 }
 
+/* The time that the last turn and its frame have left of FRAME_MS. */
+static int rest_of_frame(const RunLoop *run, uint64_t begun)
+{
+    uint64_t spent = window_milliseconds(run->loop->window) - begun;
+    return spent < FRAME_MS ? (int)(FRAME_MS - spent) : 1;
+}
+
 /* How long to wait for input; negative: until there is some. */
-static int timeout_ms(const RunLoop *run)
+static int timeout_ms(const RunLoop *run, const Wall *wall)
 {
     App *app = run->app;
     if (app->dirty || tabs_are_busy(app)) return 0;
-    if (app->lesson.is_shown) {
-        if (!lesson_is_busy(app)) return -1;
-        uint64_t spent = window_milliseconds(run->loop->window) - run->frame_at;
-        return spent < FRAME_MS ? (int)(FRAME_MS - spent) : 1;
-    }
+    if (app->lesson.is_shown) return lesson_is_busy(app) ? rest_of_frame(run, run->frame_at) : -1;
     bool is_paused =
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
-    return is_paused && !branch_works(app) && !tab_why_has_work(app) ? -1 : (int)FRAME_MS;
+    if (!is_paused) return rest_of_frame(run, wall->last);
+    return branch_works(app) || tab_why_has_work(app) ? (int)FRAME_MS : -1;
 }
 
 /* Input that follows a request to leave belongs to the next screen. */
@@ -127,7 +131,7 @@ Destination loop_run(Loop *loop, App *app, Start *start)
     while (next == DESTINATION_SAME) {
         if (app->dirty) show(&run);
         set_title(&run);
-        take_input(&run, timeout_ms(&run));
+        take_input(&run, timeout_ms(&run, &wall));
         play_turn(app, &wall);
         if (app->source.status == SCRIPT_FAILED && !has_reported) {
             loop_refuse(app->source.failure.text);

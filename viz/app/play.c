@@ -11,7 +11,9 @@
 #define FRAME_MS_MAX   100                   /* a machine that was busy does not jump ahead */
 #define STRIDE_MIN     ((SimSpan)5 * SIM_MS) /* of virtual time, between two looks at the wall */
 #define STRIDE_MAX     ((SimSpan)60 * SIM_SEC)
-#define SLICES         16                       /* of a stride, in which a run is carried on */
+#define SLICES         16                      /* of a stride, in which a run is carried on */
+#define SLICE_WORK     ((SimSpan)200 * SIM_MS) /* the most virtual time of one, times the hosts */
+#define SIMULATE_MS    10 /* of wall time in a turn, after which the simulator stops */
 #define AHEAD_MAX      ((SimSpan)600 * SIM_SEC) /* how far the next step is looked for */
 #define AHEAD_STRIDE   ((SimSpan)100 * SIM_MS)
 
@@ -208,25 +210,40 @@ static void tell_end(App *app, SimTime target)
     }
 }
 
-/* Carries the run on towards `target`, and returns how far the picture goes now: over
- * PLAY_RECORDS_MAX records, and to the end of the moment of the last one. When a thousand nodes
- * tell each other of failures, a frame's time holds more than a frame can take in; then time passes
- * slower, and what is shown is still one true moment. */
-static SimTime advance_source(App *app, SimTime target)
+/* Carries a live run on towards `target`, until it has record `last` or has used up its share of the turn. */
+static void simulate(App *app, SimTime target, uint64_t last, const Wall *wall)
 {
     Source *source = &app->source;
-    uint64_t last = app->model.state.seq + PLAY_RECORDS_MAX;
     SimSpan slice = (target - app->time) / SLICES + 1;
-    SimTime end = source_end(source);
-    while (source->script && end < target && trace_count(source->trace) < last) {
+    SimSpan most = SLICE_WORK / (app->model.hosts.count + 1);
+    if (wall && slice > most) slice = most;
+    for (SimTime end; (end = source_end(source)) < target && trace_count(source->trace) < last;) {
         source_run(source, target - end > slice ? end + slice : target);
-        end = source_end(source);
+        if (wall && wall->milliseconds(wall->state) - wall->last >= SIMULATE_MS) return;
     }
-    if (target > end) target = end;
-    if (trace_count(source->trace) <= last) return target;
-    TraceRecord record;
-    trace_get(source->trace, last, &record);
-    return record.time < target ? record.time : target;
+}
+
+typedef struct Reach {
+    SimTime time;
+    uint64_t seq; /* the last record that is shown */
+} Reach;
+
+/* How far the picture goes now on its way to `target`: over PLAY_RECORDS_MAX records, and to the end of the moment of
+ * the last one. When a thousand nodes announce failures, a frame's time holds more than a frame can take in, and time
+ * passes slower. A moment that alone has too many records is shown in parts, except for the start of the run. */
+static Reach advance_source(App *app, SimTime target, const Wall *wall)
+{
+    const Source *source = &app->source;
+    uint64_t last = app->model.state.seq + PLAY_RECORDS_MAX;
+    if (source->script) simulate(app, target, last, wall);
+    if (target > source_end(source)) target = source_end(source);
+    if (trace_count(source->trace) > last) {
+        TraceRecord record;
+        trace_get(source->trace, last, &record);
+        if (record.time < target) target = record.time;
+    }
+    uint64_t end = trace_last_at(source->trace, target);
+    return (Reach){target, target > 0 && end > last + PLAY_RECORDS_MAX / 4 ? last : end};
 }
 
 /* Right before a record, which may share its moment with others. */
@@ -238,7 +255,8 @@ static void show_before(App *app, const TraceRecord *record)
     else model_seek(&app->model, record->time - 1);
 }
 
-void play_advance(App *app, uint64_t wall_ms)
+/* `wall` limits the time for the simulator; NULL: there is no limit. */
+static void advance(App *app, uint64_t wall_ms, const Wall *wall)
 {
     read_on(app, wall_ms);
     if (app->ui.paused || app->ui.question_open || wall_ms == 0) return;
@@ -247,13 +265,14 @@ void play_advance(App *app, uint64_t wall_ms)
     SimSpan span = (SimSpan)pace * wall_ms;
     SimTime before = app->time;
     if (span > app->span_max) span = app->span_max;
-    SimTime target = advance_source(app, app->time + span);
+    Reach reach = advance_source(app, app->time + span, wall);
+    SimTime target = reach.time;
     run_index_update(&app->index, app->source.trace);
 
-    uint64_t to = trace_last_at(app->source.trace, target);
+    bool is_part = reach.seq < trace_last_at(app->source.trace, target);
     bool is_fast = app->ui.speed_permille > app->speed_permille; /* as the script wants it */
-    bool rare = app->director && app->slow_pace == 0 && !is_fast;
-    Stop stop = first_stop(app, app->model.state.seq, to, rare);
+    bool rare = app->director && app->slow_pace == 0 && !is_fast && !director_is_overrun(app);
+    Stop stop = first_stop(app, app->model.state.seq, reach.seq, rare);
     TraceRecord record = {0};
     if (stop.seq) trace_get(app->source.trace, stop.seq, &record);
     if (stop.seq && record.time < target) target = record.time;
@@ -262,6 +281,7 @@ void play_advance(App *app, uint64_t wall_ms)
     /* At a question what comes after it at the same moment is not shown yet. */
     if (app->ui.is_reading) show_before(app, &record);
     else if (stop.seq && record.type == TRACE_PREDICT) model_seek_record(&app->model, stop.seq);
+    else if (is_part && target == reach.time) model_seek_moment(&app->model, reach.seq, target);
     else model_seek(&app->model, target);
     director_look(app);
     if (director_stop(app, before) < app->time && !is_fast) { /* not past the first of something */
@@ -272,13 +292,23 @@ void play_advance(App *app, uint64_t wall_ms)
     play_settle(app);
     director_set_pace(app);
     move_watch(app);
-    if (!stop.seq) tell_end(app, target);
+    if (!stop.seq && !is_part) tell_end(app, target);
+}
+
+void play_advance(App *app, uint64_t wall_ms)
+{
+    advance(app, wall_ms, NULL);
+}
+
+static void pass_time(App *app, uint64_t wall_ms, bool stood, const Wall *wall)
+{
+    if (stood) read_on(app, wall_ms);
+    else advance(app, wall_ms > FRAME_MS_MAX ? FRAME_MS_MAX : wall_ms, wall);
 }
 
 void play_passed(App *app, uint64_t wall_ms, bool stood)
 {
-    if (stood) read_on(app, wall_ms);
-    else play_advance(app, wall_ms > FRAME_MS_MAX ? FRAME_MS_MAX : wall_ms);
+    pass_time(app, wall_ms, stood, NULL);
 }
 
 void play_took(App *app, uint64_t wall_ms)
@@ -315,7 +345,7 @@ void play_turn(App *app, Wall *wall)
         return;
     }
     if (tabs_are_busy(app)) app->dirty = true;
-    play_passed(app, passed, wall->stood);
+    pass_time(app, passed, wall->stood, wall);
     if (!wall->stood) play_took(app, wall->milliseconds(wall->state) - now);
     wall->stood = stands(app);
     tab_why_turn(app, wall);

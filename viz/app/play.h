@@ -12,7 +12,7 @@ typedef struct App App; /* viz/app/app.h */
 void play_jump(App *app, SimTime time);         /* to a time that is known */
 void play_go_to_record(App *app, uint64_t seq); /* to the state right after it */
 void play_advance(App *app, uint64_t wall_ms);  /* lets wall time pass */
-#define PLAY_RECORDS_MAX 100000                 /* that play_advance goes over at once */
+#define PLAY_RECORDS_MAX 30000                  /* that play_advance goes over at once */
 /* Lets the time pass that a turn of the window's loop took. Whoever stood before (a pause, a
  * question) has had that time for reading. */
 void play_passed(App *app, uint64_t wall_ms, bool stood);
@@ -40,6 +40,8 @@ bool play_is_read(const App *app);
 #define LETTER_WALL_MS 40 /* so long a letter of it stays */
 
 /* director.c */
+/* Have so many nodes failed that single messages are not worth watching? */
+bool director_is_overrun(const App *app);
 /* Does time slow down while a rare message of that kind flies? */
 bool director_cares(const App *app, uint8_t kind);
 void director_look(App *app);     /* after the moment has changed: when time nearly stands */

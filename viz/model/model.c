@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-#define FOLD_AT_MOST 20000 /* records; a jump further ahead goes by a keyframe */
+#define FOLD_AT_MOST       20000 /* records; a jump further ahead goes by a keyframe */
+#define BELIEFS_PER_RECORD 8     /* so many of a keyframe cost as much as folding one record */
 
 void model_init(Model *model, const Trace *trace)
 {
@@ -82,14 +83,16 @@ static void touch_all(Model *model)
 
 /* --- moving --- */
 
-/* Is there a keyframe between here and `seq` that shortens the way? */
+/* Is there a keyframe between here and `seq` that shortens the way? Decoding one and summing up its rows costs time for
+ * every belief. */
 static bool keyframe_pays(const Model *model, uint64_t seq)
 {
-    if (seq - model->state.seq <= FOLD_AT_MOST) return false;
-    uint32_t at;
+    const TraceState *state = &model->state;
+    if (seq - state->seq <= FOLD_AT_MOST) return false;
+    uint32_t at, cost = state->hosts.count * state->nodes.count / BELIEFS_PER_RECORD;
     array_search(at, 0, trace_keyframe_count(model->trace),
                  trace_keyframe_seq(model->trace, at) <= seq);
-    return at > 0 && trace_keyframe_seq(model->trace, at - 1) > model->state.seq;
+    return at > 0 && trace_keyframe_seq(model->trace, at - 1) > state->seq + cost;
 }
 
 static void fold_to(Model *model, uint64_t seq)

@@ -100,14 +100,18 @@ static uint32_t alpha_of(Color color)
     return color & 0xFFu;
 }
 
+#define NARROW 4 /* px below which a call of memcpy does not pay */
+
 /* One row is written px by px, the others are copies of it. */
 static void fill_opaque(Canvas *canvas, Box box, uint32_t rgb)
 {
     uint32_t *first = canvas->pixels + (ptrdiff_t)box.top * canvas->stride + box.left;
-    size_t size = (size_t)(box.right - box.left) * sizeof(*first);
-    for (int x = 0; x < box.right - box.left; x++) first[x] = rgb;
-    for (int y = 1; y < box.bottom - box.top; y++) {
-        memcpy(first + (ptrdiff_t)y * canvas->stride, first, size);
+    int width = box.right - box.left;
+    for (int y = 0; y < box.bottom - box.top; y++) {
+        uint32_t *row = first + (ptrdiff_t)y * canvas->stride;
+        if (y > 0 && width >= NARROW) memcpy(row, first, (size_t)width * sizeof(*first));
+        else
+            for (int x = 0; x < width; x++) row[x] = rgb;
     }
 }
 
@@ -180,21 +184,43 @@ static void paint_colors(Canvas *canvas, const Mask *mask, int left, int top, Bo
     }
 }
 
+#define QUAD 4 /* px in a vector */
+typedef uint32_t Quad __attribute__((vector_size(QUAD * sizeof(uint32_t))));
+typedef uint16_t QuadHalves __attribute__((vector_size(QUAD * sizeof(uint32_t))));
+
+/* One half of blend(): the two channels of each px that lie in RED_BLUE. */
+static inline Quad blend_halves(Quad under, uint32_t over, QuadHalves weight)
+{
+    QuadHalves source = (QuadHalves)((Quad){0} + (over & RED_BLUE));
+    return (Quad)((source * weight + (QuadHalves)(under & RED_BLUE) * (256 - weight) + 0x80) >> 8);
+}
+
+/* blend() for QUAD pixels, each with its own coverage. */
+static inline void blend_quad(uint32_t *pixels, const uint8_t *coverage, uint32_t rgb,
+                              uint32_t alpha)
+{
+    Quad under, covered = {coverage[0], coverage[1], coverage[2], coverage[3]};
+    QuadHalves weight = (QuadHalves)(covered | covered << 16);
+    weight += weight >> 7;
+    if (alpha < 256) weight = weight * (uint16_t)alpha >> 8;
+    memcpy(&under, pixels, sizeof(under));
+    under = blend_halves(under, rgb, weight) | blend_halves(under >> 8, rgb >> 8, weight) << 8 |
+            0xFF000000u;
+    memcpy(pixels, &under, sizeof(under));
+}
+
 static void blend_row(uint32_t *pixels, const uint8_t *coverage, int count, uint32_t rgb,
                       uint32_t alpha)
 {
-    for (int x = 0; x < count; x += RUN) {
-        int end = least(x + RUN, count);
-        uint64_t run = 1;
-        if (end == x + RUN) memcpy(&run, coverage + x, sizeof(run));
-        if (run == 0) continue;
-        if (run == UINT64_MAX) {
-            if (alpha < 256) blend_run(pixels + x, rgb, alpha);
-            for (int i = 0; alpha == 256 && i < RUN; i++) pixels[x + i] = rgb;
-            continue;
-        }
-        for (int i = x; i < end; i++)
-            pixels[i] = blend(pixels[i], rgb, (weight_of(coverage[i]) * alpha) >> 8);
+    int x = 0;
+    for (; x + QUAD <= count; x += QUAD) {
+        uint32_t any;
+        memcpy(&any, coverage + x, sizeof(any));
+        if (any != 0) blend_quad(pixels + x, coverage + x, rgb, alpha);
+    }
+    for (; x < count; x++) {
+        if (coverage[x] != 0)
+            pixels[x] = blend(pixels[x], rgb, (weight_of(coverage[x]) * alpha) >> 8);
     }
 }
 
@@ -278,18 +304,34 @@ static void cells_row(Canvas *canvas, uint32_t *pixels, const DrawItem *item, co
     }
 }
 
+static bool are_opaque(const Color *colors, uint32_t count)
+{
+    Color all = 0xFF;
+    for (uint32_t i = 0; i < count; i++) all &= colors[i];
+    return all == 0xFF;
+}
+
 void canvas_cells(Canvas *canvas, const DrawItem *item, const Color *colors)
 {
     SIM_ASSERT(item->count == (uint32_t)item->columns * item->rows);
     /* The shaded line is as thick as a hairline on the screen the theme was drawn for. */
     int shade_px = item->shade > 0 ? most(1, (int)canvas->scale) : 0;
     int top = canvas_snap(canvas, item->rect.y);
+    int left = most(canvas_snap(canvas, item->rect.x), canvas->clip.left);
+    int right = least(canvas_snap(canvas, item->rect.x + (float)item->columns * item->cell),
+                      canvas->clip.right);
+    if (left >= right) return;
     for (uint32_t row = 0; row < item->rows; row++) {
         int bottom = canvas_snap(canvas, item->rect.y + (float)(row + 1) * item->cell);
         const Color *row_colors = colors + (size_t)row * item->columns;
-        for (int y = most(top, canvas->clip.top); y < least(bottom, canvas->clip.bottom); y++) {
+        bool is_opaque = are_opaque(row_colors, item->columns);
+        int first = most(top, canvas->clip.top);
+        for (int y = first; y < least(bottom, canvas->clip.bottom); y++) {
             uint32_t *pixels = canvas->pixels + (ptrdiff_t)y * canvas->stride;
-            cells_row(canvas, pixels, item, row_colors, y >= bottom - shade_px, shade_px);
+            if (is_opaque && y > first && y != bottom - shade_px)
+                memcpy(pixels + left, pixels + left - canvas->stride,
+                       (size_t)(right - left) * sizeof(*pixels));
+            else cells_row(canvas, pixels, item, row_colors, y >= bottom - shade_px, shade_px);
         }
         top = bottom;
     }

@@ -133,13 +133,9 @@ static bool is_recorded(const Model *model, MsgKind kind)
 
 static void draw_filters(const Ui *draw, const Model *model, Rect rect, bool full)
 {
-    uint32_t counts[MSG_COUNT] = {0};
+    const uint32_t *counts = model->state.flights.of_kind;
     float pad = full ? PADDING : PADDING_SMALL;
     float x = rect.x + pad, y = rect.y + (full ? 32 : 24);
-    const Flights *flights = &model->state.flights;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
-        if (flight->kind < MSG_COUNT) counts[flight->kind]++;
-    }
     label_draw(draw, (Point){x, y}, ALIGN_LEFT, TYPE_LABEL, draw->theme->text3,
                is_recorded(model, MSG_PING) ? "Messages in flight"
                                             : "Messages in flight (–: not in this trace)");

@@ -1,6 +1,6 @@
 /* flight.c -- messages under way, where virtual time has brought them (view tokens §8).
  *
- * Rare ones are drawn one by one at any size; pings and pongs as small discs while they can be told
+ * Rare ones are drawn one by one, or a sample of very many; pings and pongs as small discs while they can be told
  * apart, and counted otherwise. A message that nobody will deliver waits at the wall. What flew for
  * less than two frames is a line that flashes: a slow token would be a lie. */
 #include "viz/panels/stage/stage.h"
@@ -11,6 +11,8 @@
 #include <math.h>
 
 #define COMMON_MAX     400u  /* pings and pongs drawn */
+#define RARE_MAX       400u  /* rare ones drawn */
+#define LOOKED_AT_MAX  4000u /* of more messages in flight, only a sample is looked at */
 #define COMMON_HOSTS   60u   /* up to so many nodes */
 #define SHOT_MS        32.0f /* two frames */
 #define FLASH_MS       90.0f
@@ -31,10 +33,30 @@ typedef struct FlightView {
     bool is_common, is_waiting;
 } FlightView;
 
+static bool is_common_kind(unsigned kind)
+{
+    return kind == MSG_PING || kind == MSG_PONG || kind == MSG_REPL;
+}
+
 static bool is_common(const FlightState *flight)
 {
-    return flight->kind == MSG_PING || flight->kind == MSG_PONG || flight->kind == MSG_REPL ||
-           !flight->rare;
+    return is_common_kind(flight->kind) || !flight->rare;
+}
+
+/* Like flights_next, but only every `flight_stride`th place counts. */
+static const FlightState *next_sampled(const Stage *stage, const FlightState *flight)
+{
+    const Flights *flights = &stage->model->state.flights;
+    size_t at = flight ? (size_t)(flight - flights->places) + stage->flight_stride : 0;
+    while (at < flights->used && flights->places[at].ended) at += stage->flight_stride;
+    return at < flights->used ? &flights->places[at] : NULL;
+}
+
+/* The node whose messages alone are shown, or HOST_NONE. */
+static HostId ego_of(const Stage *stage)
+{
+    if (stage->observer != HOST_NONE || stage->map.form == FORM_FIGURE) return stage->observer;
+    return stage->state->selected;
 }
 
 /* The election figure has its own arrows for the votes. */
@@ -49,8 +71,7 @@ static bool concerns(const Stage *stage, HostId from, HostId to)
 {
     if (from >= stage->map.hosts || to >= stage->map.hosts || from == to) return false;
     if (!stage_has_place(stage, from) || !stage_has_place(stage, to)) return false;
-    HostId ego = stage->observer;
-    if (ego == HOST_NONE && stage->map.form != FORM_FIGURE) ego = stage->state->selected;
+    HostId ego = ego_of(stage);
     return ego == HOST_NONE || from == ego || to == ego;
 }
 
@@ -77,7 +98,7 @@ static FlightView view_of(const Stage *stage, const FlightState *flight)
 /* Every so manieth request of a great many has a line: the eye counts none of them anyway. */
 static uint32_t fan_stride(const Stage *stage)
 {
-    return stage->rare_total / FAN_MAX + 1;
+    return stage->rare_total / stage->flight_stride / FAN_MAX + 1;
 }
 
 static void draw_trail(const Stage *stage, const FlightView *view, MsgKind kind)
@@ -148,7 +169,9 @@ static void draw_flashes(Stage *stage)
     SimTime since = model->time > window ? model->time - window : 0;
     uint64_t last = model->state.seq;
     uint64_t first = trace_last_at(model->trace, since) + 1;
-    if (last > FLASH_RECORDS && first < last - FLASH_RECORDS) first = last - FLASH_RECORDS;
+    bool is_fan = stage->map.form == FORM_TILES && ego_of(stage) == HOST_NONE;
+    uint64_t most = is_fan ? FAN_MAX : FLASH_RECORDS;
+    if (last > most && first < last - most) first = last - most;
     for (uint64_t seq = first; seq <= last; seq++) {
         TraceRecord record;
         trace_get(model->trace, seq, &record);
@@ -166,18 +189,16 @@ static bool is_for_nobody(const Stage *stage, const FlightState *flight)
            !state_reachable(&stage->model->state, flight->from, flight->to);
 }
 
-/* Whether a message gets a token; `common` pings and pongs have one already. */
-static bool is_drawn(const Stage *stage, const FlightState *flight, uint32_t common)
+/* Whether a message gets a token; `shown` of its class, common or rare, have one already. */
+static bool is_drawn(const Stage *stage, const FlightState *flight, uint32_t shown)
 {
     if (!concerns(stage, flight->from, flight->to)) return false;
     if (flight->kind >= MSG_COUNT) return false;
     if (flight->kind == MSG_CALL || flight->kind == MSG_REPLY) return false;
     if (is_for_nobody(stage, flight)) return false;
-    if (!is_common(flight)) return true;
-    bool has_ego = stage->observer != HOST_NONE ||
-                   (stage->map.form != FORM_FIGURE && stage->state->selected != HOST_NONE);
-    if (stage->map.hosts > COMMON_HOSTS && !has_ego) return false;
-    return common < COMMON_MAX;
+    if (!is_common(flight)) return shown < 2 * RARE_MAX; /* a sample may be larger than planned */
+    if (stage->map.hosts > COMMON_HOSTS && ego_of(stage) == HOST_NONE) return false;
+    return shown < COMMON_MAX;
 }
 
 /* A believer cannot see what is kept from it; and what piles up at a strait is counted, not
@@ -195,8 +216,12 @@ void stage_count_rare(Stage *stage)
 {
     const Flights *flights = &stage->model->state.flights;
     stage->rare_total = 0;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));)
-        stage->rare_total += !is_common(flight);
+    for (unsigned kind = 0; kind < MSG_COUNT; kind++)
+        stage->rare_total += is_common_kind(kind) ? 0 : flights->rare_of_kind[kind];
+    uint32_t skipped = flights->count / LOOKED_AT_MAX;
+    if (ego_of(stage) == HOST_NONE && stage->rare_total / RARE_MAX > skipped)
+        skipped = stage->rare_total / RARE_MAX;
+    stage->flight_stride = skipped + 1;
     stage->is_crowded = stage->map.form == FORM_TILES || stage->rare_total > CROWD;
 }
 
@@ -204,18 +229,20 @@ void stage_trails(Stage *stage)
 {
     stage_count_rare(stage);
     draw_flashes(stage);
-    const Flights *flights = &stage->model->state.flights;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
+    uint32_t rare_shown = 0;
+    for (const FlightState *flight = NULL; (flight = next_sampled(stage, flight));) {
         bool common = is_common(flight);
         bool is_counted = flight->due > 0 || stage->map.form != FORM_FIGURE;
         if (common && is_counted && flight->kind != MSG_REPL) stage->common++;
-        if (!is_drawn(stage, flight, stage->common_shown) || is_in_figure(stage, flight->kind))
+        if (!is_drawn(stage, flight, common ? stage->common_shown : rare_shown) ||
+            is_in_figure(stage, flight->kind))
             continue;
         FlightView view = view_of(stage, flight);
         if (view.is_waiting) stage->waiting++;
         if (is_hidden(stage, flight, &view)) continue;
         if (common) stage->common_shown++;
         else stage->rare_of_kind[flight->kind]++;
+        rare_shown += !common;
         draw_trail(stage, &view, (MsgKind)flight->kind);
     }
 }
@@ -236,13 +263,12 @@ static void mark_token(const Stage *stage, const FlightState *flight, Point at, 
 /* Those with letters come last: no ping lies on them. */
 static void draw_tokens(const Stage *stage, float scale, bool rare)
 {
-    uint32_t common = 0;
-    const Flights *flights = &stage->model->state.flights;
-    for (const FlightState *flight = NULL; (flight = flights_next(flights, flight));) {
-        if (is_common(flight) == rare || !is_drawn(stage, flight, common)) continue;
+    uint32_t shown = 0;
+    for (const FlightState *flight = NULL; (flight = next_sampled(stage, flight));) {
+        if (is_common(flight) == rare || !is_drawn(stage, flight, shown)) continue;
         FlightView view = view_of(stage, flight);
         if (is_hidden(stage, flight, &view)) continue;
-        common++;
+        shown++;
         Point at = path_at(&view.path, view.t);
         if (!is_in_figure(stage, flight->kind))
             stage_token(stage, (MsgKind)flight->kind, at, scale);

@@ -12,7 +12,8 @@
 #define BADGE_HEIGHT  16.0f
 #define PALE          0.40f
 #define NAME_HEIGHT   20.0f
-#define PILLS_MAX     6u /* names shown beside tiles */
+#define TINY_RADIUS   4.0f /* of tiles that have no room for details */
+#define PILLS_MAX     6u   /* names shown beside tiles */
 
 /* ---- capsule outlines ---- */
 
@@ -111,7 +112,8 @@ static Color faded(const HostLook *look, Color color)
 
 static void draw_cross(const Stage *stage, const HostPlace *place, float half)
 {
-    Stroke stroke = stroke_solid(stage->theme->text, fmaxf(2, place->radius * 0.2f));
+    float width = place->radius < TINY_RADIUS ? 1.1f : fmaxf(2, place->radius * 0.2f);
+    Stroke stroke = stroke_solid(stage->theme->text, width);
     stroke.round_caps = true;
     Point c = place->at;
     draw_line(stage->list, (Point){c.x - half, c.y - half}, (Point){c.x + half, c.y + half},
@@ -134,6 +136,8 @@ static void draw_shape(const Stage *stage, const HostPlace *place, const HostLoo
     } else if (look->is_down && look->restarts) {
         draw_disc(stage->list, place->at, r * 0.8f, theme->stage,
                   stroke_dashed(theme->text, 1.5f, 2, 3));
+    } else if (look->is_down && r < TINY_RADIUS) {
+        draw_cross(stage, place, r * 0.7f);
     } else if (look->is_down) {
         draw_rect(stage->list, square, r * 0.4f, theme->well, stroke_solid(theme->text3, 1.5f));
         draw_cross(stage, place, r * 0.5f);
@@ -190,8 +194,8 @@ static void draw_flag(const Stage *stage, const HostPlace *place, const HostLook
         return;
     }
     Point at = {place->at.x + place->radius * 0.8f, place->at.y - place->radius * 0.8f};
-    draw_disc(stage->list, at, 3, failed ? stage->theme->danger : stage->theme->invert,
-              STROKE_NONE);
+    draw_disc(stage->list, at, fminf(3, place->radius * 0.6f),
+              failed ? stage->theme->danger : stage->theme->invert, STROKE_NONE);
 }
 
 static void draw_small_rings(const Stage *stage, HostId host, const HostPlace *place,
@@ -246,12 +250,31 @@ static void draw_pill(const Stage *stage, HostId host, const HostPlace *place, P
                     name);
 }
 
-static bool matters(const Stage *stage, HostId host, const HostLook *look)
+static bool is_out(const HostLook *look)
+{
+    return look->is_down || look->is_frozen || look->restarts;
+}
+
+/* Naming a few of many such nodes would say nothing, and cover others. */
+static bool are_few_out(const Stage *stage)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < stage->map.hosts && count <= PILLS_MAX; i++) {
+        if (stage_is_seatless(&stage->map, i)) continue;
+        HostLook look = stage_look(stage, (HostId)i);
+        count += is_out(&look);
+    }
+    return count <= PILLS_MAX;
+}
+
+static bool matters(const Stage *stage, HostId host, bool names_out)
 {
     if (stage->state->selected == host || stage->observer == host) return true;
     if (stage->observer != HOST_NONE) return false;
     if (stage->model->election.active && stage->model->election.candidate == host) return true;
-    return look->is_down || look->is_frozen || look->restarts;
+    if (!names_out) return false;
+    HostLook look = stage_look(stage, host);
+    return is_out(&look);
 }
 
 void stage_small_nodes(const Stage *stage)
@@ -272,10 +295,10 @@ void stage_pills(const Stage *stage)
 {
     if (stage->map.form != FORM_TILES) return; /* numbers stand in capsules */
     Pills pills = {.count = 0};
+    bool names_out = are_few_out(stage);
     for (uint32_t i = 0; i < stage->map.hosts && pills.count < PILLS_MAX; i++) {
         if (stage_is_seatless(&stage->map, i)) continue;
-        HostLook look = stage_look(stage, (HostId)i);
-        if (!matters(stage, (HostId)i, &look)) continue;
+        if (!matters(stage, (HostId)i, names_out)) continue;
         draw_pill(stage, (HostId)i, &stage->plan->places.items[i], &pills);
     }
 }

@@ -162,6 +162,7 @@ typedef struct Stage {
     IslandOpinion opinions[ISLANDS_SUMMED];
     /* Of the messages under way, counted by stage_trails: */
     uint32_t rare_of_kind[MSG_COUNT];
+    uint32_t flight_stride; /* one of so many messages in flight is looked at */
     uint32_t rare_total, common, common_shown, waiting, flashes;
     bool is_crowded; /* so many rare ones that letters would hide each other */
 } Stage;

@@ -126,25 +126,38 @@ static float legend_shapes(const Stage *stage, float x, float y)
     return x;
 }
 
+static void append_counts(const Stage *stage, Text *words)
+{
+    if (stage->flashes > 0) text_append(words, "flashing links: messages too fast to draw");
+    if (stage->waiting > 0 && stage->observer == HOST_NONE) {
+        text_append(words, "%s%u message%s by the partition", words->size > 0 ? "; " : "",
+                    stage->waiting, stage->waiting == 1 ? " blocked" : "s blocked");
+    }
+    if (stage->common <= stage->common_shown) return;
+    const char *gap = words->size > 0 ? "; " : "";
+    if (stage->common_shown == 0)
+        text_append(words, "%s%u heartbeats in flight, not drawn", gap, stage->common);
+    else
+        text_append(words, "%sshowing %u of %u heartbeats", gap, stage->common_shown,
+                    stage->common);
+}
+
+static void append_sample(const Stage *stage, Text *words)
+{
+    if (stage->waiting > 0 && stage->observer == HOST_NONE)
+        text_append(words, "about %u messages blocked by the partition; ",
+                    stage->waiting * stage->flight_stride);
+    text_append(words, "showing a sample of %u messages in flight",
+                stage->model->state.flights.count);
+}
+
 /* What is left out is said: an honest count. The most important comes first. */
 static void legend_counts(const Stage *stage, float left, float right, float y)
 {
     Text words = {0};
     if (stage_is_by_client(stage)) return; /* it knows nothing of messages between nodes */
-    if (stage->flashes > 0) text_append(&words, "flashing links: messages too fast to draw");
-    if (stage->waiting > 0 && stage->observer == HOST_NONE) {
-        text_append(&words, "%s%u message%s by the partition", words.size > 0 ? "; " : "",
-                    stage->waiting, stage->waiting == 1 ? " blocked" : "s blocked");
-    }
-    if (stage->common > stage->common_shown) {
-        const char *gap = words.size > 0 ? "; " : "";
-        if (stage->common_shown == 0) {
-            text_append(&words, "%s%u heartbeats in flight, not drawn", gap, stage->common);
-        } else {
-            text_append(&words, "%sshowing %u of %u heartbeats", gap, stage->common_shown,
-                        stage->common);
-        }
-    }
+    if (stage->flight_stride > 1) append_sample(stage, &words);
+    else append_counts(stage, &words);
     bool any_rare = stage->rare_of_kind[MSG_AUTH_REQUEST] + stage->rare_of_kind[MSG_AUTH_ACK] > 0;
     if (words.size == 0 && any_rare) text_append(&words, "outline: request, filled: reply");
     if (words.size > 0)
