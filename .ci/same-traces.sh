@@ -27,8 +27,14 @@ fi
 head_end() { # magic 8, version 4, tag 4, length 8, the payload, checksum 8
     echo $((24 + $(od -A n -t u8 -j 16 -N 8 "$1") + 8))
 }
-records_of() { # TRACE: into TRACE.json, without the header line
-    "$new" run "$1" --json "$1.lines" >/dev/null && tail -n +2 "$1.lines" >"$1.json"
+# TRACE: into TRACE.json, without the header line. Format 2 does not keep the order of the failure reports of one message.
+records_of() {
+    reports='"type":"REPORT_(ADDED|REMOVED)"'
+    "$new" run "$1" --json "$1.lines" >/dev/null || return 1
+    {
+        tail -n +2 "$1.lines" | grep -vE "$reports"
+        grep -E "$reports" "$1.lines" | cut -d , -f 2- | sort
+    } >"$1.json"
 }
 how="byte for byte"
 same_bytes() {

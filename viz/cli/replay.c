@@ -2,6 +2,7 @@
 #include "viz/cli/replay.h"
 
 #include "lua/codegen/codegen.h"
+#include "sim/trace/file.h"
 #include "viz/cli/cli.h"
 #include "viz/os/child.h"
 #include "viz/os/files.h"
@@ -14,6 +15,14 @@
 
 #define REPLAY_TIMEOUT_S 3600
 
+/* Format 1 encodes failure reports differently, in records and in keyframes, so the same run may have another hash. */
+static bool is_same_run(const Trace *simulated, const Trace *recorded)
+{
+    TraceDifference found;
+    if (trace_hash(simulated) == trace_hash(recorded)) return true;
+    return trace_format(recorded) == 1 && !trace_difference(simulated, recorded, 2, &found);
+}
+
 /* What real clients have sent is among the commands (sim/world/gate.h). */
 static void simulate(void *state, Text *result)
 {
@@ -23,7 +32,7 @@ static void simulate(void *state, Text *result)
     config.spill = spill_file_device();
     close(STDERR_FILENO); /* commands of another version may fail an assertion: not the same run */
     Sim *sim = sim_replay(&config, recorded, trace_end(recorded), NULL);
-    if (sim && trace_hash(sim_trace(sim)) == trace_hash(recorded)) text_append(result, "same");
+    if (sim && is_same_run(sim_trace(sim), recorded)) text_append(result, "same");
     sim_destroy(sim);
 }
 

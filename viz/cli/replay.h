@@ -9,7 +9,7 @@
 /* `slotscope run TRACE --lua`: prints the scenario that does the same. Returns the exit status. */
 int replay_print_lua(const char *path);
 
-/* Simulates the commands of the trace again in a child process. Is it the same run, bit for bit? */
+/* Simulates the commands of the trace again in a child process. Is it the same run? */
 bool replay_is_same(const Trace *recorded);
 
 #endif
