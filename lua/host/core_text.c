@@ -20,12 +20,16 @@ static int l_slots_between(lua_State *L)
     lua_Integer first = luaL_checkinteger(L, 1), last = luaL_checkinteger(L, 2);
     luaL_argcheck(L, first >= 0 && first <= last && last < SLOT_COUNT, 1, "not a range of slots");
     host_charge(L, (uint64_t)(last - first));
-    luaL_buffinit(L, &out);
-    for (lua_Integer slot = first; slot <= last; slot++) {
-        if (slot > first) luaL_addchar(&out, ' ');
-        add_integer(&out, slot);
+    char *start = luaL_buffinitsize(L, &out, (size_t)(last - first + 1) * sizeof("16383")),
+         *end = start;
+    for (uint32_t slot = (uint32_t)first; slot <= (uint32_t)last; slot++) {
+        end += 1 + (slot >= 10) + (slot >= 100) + (slot >= 1000) + (slot >= 10000);
+        char *digit = end;
+        for (uint32_t rest = slot; digit == end || rest > 0; rest /= 10)
+            *--digit = (char)('0' + rest % 10);
+        *end++ = ' ';
     }
-    luaL_pushresult(&out);
+    luaL_pushresultsize(&out, (size_t)(end - start) - 1);
     return 1;
 }
 

@@ -15,7 +15,7 @@ static bool is_block_of(const uint16_t *items, uint16_t value)
 uint32_t runs_end(const uint16_t *items, uint32_t count, uint32_t first)
 {
     uint16_t value = items[first];
-    uint32_t end = first + 1;
+    uint32_t end = first;
     while (count - end >= BLOCK && is_block_of(items + end, value)) end += BLOCK;
     while (end < count && items[end] == value) end++;
     return end;

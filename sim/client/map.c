@@ -304,7 +304,8 @@ static void set_range(Workload *workload, uint32_t first, uint32_t last, uint16_
 }
 
 /* One range: [first, last, primary, replicas...]. */
-static void read_range(Workload *workload, uint16_t from, const RespValues *values, uint32_t at)
+static void read_range(Workload *workload, uint16_t from, const RespValues *values, uint32_t at,
+                       MapRanges *ranges)
 {
     const RespValue *range = &values->items[at];
     if (range->kind != RESP_ARRAY || range->count < 3) return;
@@ -314,7 +315,8 @@ static void read_range(Workload *workload, uint16_t from, const RespValues *valu
     uint16_t shard = read_shard(workload, from, values, at);
     workload->nodes.items[owner].is_primary = true;
     if (first->integer <= last->integer)
-        set_range(workload, (uint32_t)first->integer, (uint32_t)last->integer, owner, shard);
+        array_push(workload->mem, ranges,
+                   ((MapRange){(uint16_t)first->integer, (uint16_t)last->integer, owner, shard}));
 }
 
 /* The slots from `first` to before `end` have one owner. Lists the ranges of them that had another one. */
@@ -332,17 +334,38 @@ static void list_changes(Workload *workload, const uint16_t *before, uint32_t fi
     }
 }
 
-/* Tells how the map differs from the one before. */
-static void tell_changes(Workload *workload, uint16_t from, const uint16_t *before)
+/* Lists how the new map differs from the one before. */
+static void replace_map(Workload *workload, const MapRanges *ranges)
+{
+    uint16_t before[SLOT_COUNT];
+    memcpy(before, workload->map, sizeof(before));
+    set_range(workload, 0, SLOT_COUNT - 1, NODE_UNKNOWN, NO_SHARD);
+    for (uint32_t i = 0; i < ranges->count; i++) {
+        const MapRange *range = &ranges->items[i];
+        set_range(workload, range->first, range->last, range->node, range->shard);
+    }
+    for (uint32_t first = 0, end; first < SLOT_COUNT; first = end) {
+        end = runs_end(workload->map, SLOT_COUNT, first);
+        list_changes(workload, before, first, end);
+    }
+}
+
+/* During an outage a client gets the same map many times a second. */
+static bool is_current(const Workload *workload, const MapRanges *ranges)
+{
+    return ranges->count > 0 && ranges->count == workload->ranges.count &&
+           memcmp(ranges->items, workload->ranges.items, ranges->count * sizeof(MapRange)) == 0;
+}
+
+/* Takes over the ranges. */
+static void learn_map(Workload *workload, uint16_t from, const MapRanges *ranges)
 {
     WorkloadEffects *effects = &workload->effects;
     WorkloadEffect effect = {.kind = WORKLOAD_LEARNED, .node = from, .whole = true};
     effect.changes = effects->changes.count;
-    bool is_same = memcmp(workload->map, before, SLOT_COUNT * sizeof(*before)) == 0;
-    for (uint32_t first = 0, end; first < SLOT_COUNT && !is_same; first = end) {
-        end = runs_end(workload->map, SLOT_COUNT, first);
-        list_changes(workload, before, first, end);
-    }
+    if (!is_current(workload, ranges)) replace_map(workload, ranges);
+    array_deinit(workload->mem, &workload->ranges);
+    workload->ranges = *ranges;
     effect.change_count = effects->changes.count - effect.changes;
     array_push(workload->mem, &effects->items, effect);
 }
@@ -354,6 +377,7 @@ static void learn_range(Workload *workload, uint16_t from, MapChange change)
     WorkloadEffect effect = {.kind = WORKLOAD_LEARNED, .node = from, .change_count = 1};
     if (workload->map[change.first] == change.node) return;
     set_range(workload, change.first, change.last, change.node, NO_SHARD);
+    array_clear(&workload->ranges);
     workload->nodes.items[change.node].is_primary = true;
     effect.changes = effects->changes.count;
     array_push(workload->mem, &effects->changes, change);
@@ -376,20 +400,18 @@ void workload_stay(Workload *workload, uint16_t from, uint16_t node)
 void workload_read_map(Workload *workload, uint16_t from, const RespValues *values)
 {
     const RespValue *root = &values->items[0];
-    uint16_t before[SLOT_COUNT];
+    MapRanges ranges = {0};
     workload->question.node = NODE_UNKNOWN;
     if (workload->nodes.items[from].is_refresher) workload_hang_up(workload, from);
     if (root->kind == RESP_ARRAY && root->count > 0) {
         workload->counts.refreshes++;
-        memcpy(before, workload->map, sizeof(before));
-        set_range(workload, 0, SLOT_COUNT - 1, NODE_UNKNOWN, NO_SHARD);
         for (uint32_t i = 0; i < workload->nodes.count; i++)
             workload->nodes.items[i].is_primary = false;
         array_clear(&workload->shards);
         array_clear(&workload->members);
         for (uint32_t i = 0, at = 1; i < root->count; i++, at = values->items[at].next)
-            read_range(workload, from, values, at);
-        tell_changes(workload, from, before);
+            read_range(workload, from, values, at, &ranges);
+        learn_map(workload, from, &ranges);
     }
     go_on(workload);
 }

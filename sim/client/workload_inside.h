@@ -88,6 +88,11 @@ typedef struct Shard {     /* the nodes of a range of slots, the primary first *
     uint32_t turn;         /* whose turn it is to be read from */
 } Shard;
 
+typedef struct MapRange { /* of a reply to CLUSTER SLOTS */
+    uint16_t first, last, node, shard;
+} MapRange;
+typedef ARRAY_OF(MapRange) MapRanges;
+
 typedef struct Question { /* for the map */
     uint16_t node;        /* that is asked; NODE_UNKNOWN: none */
     uint16_t first;       /* asked first; others follow when it does not answer */
@@ -116,6 +121,7 @@ struct Workload {
     ARRAY_OF(Shard) shards;
     ARRAY_OF(Text) names; /* of hosts that nodes have named (workload_name) */
     ARRAY_OF(uint16_t) members;
+    MapRanges ranges; /* that `map` and `shard` were made from; empty: they have changed since */
     Question question;
     ARRAY_OF(uint32_t) awaiting; /* requests that wait for a new map */
     uint32_t moved;              /* since the last map that was awaited */
