@@ -2,8 +2,8 @@
  *
  * Records lie one after the other in blocks; none straddles two. A block notes the place of every LOG_INDEX_STEP-th,
  * so that reaching a record decodes few others; a few cursors remember where reading stopped, so that reading in order
- * reaches each at once. A log with a spill keeps only the LOG_RESIDENT blocks that were used last, and packs the others.
- * Private to sim/trace. */
+ * reaches each at once. A log with a spill keeps only the LOG_RESIDENT blocks that were used last, and packs the
+ * others. Private to sim/trace. */
 #ifndef TRACE_LOG_H
 #define TRACE_LOG_H
 
