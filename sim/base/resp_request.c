@@ -24,42 +24,61 @@ static RespStatus bad(Error *err, const char *chars)
     return RESP_BAD;
 }
 
+static bool is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
 /* The usual line with a number: after its first byte, 1 to 9 digits without a leading zero, and CR LF. Returns where
  * the next line starts; 0 for any other line. */
 static inline uint32_t take_usual_number(Slice bytes, uint32_t at, int64_t *number)
 {
-    uint32_t first = at + 1, end = first, value = 0;
-    for (; end < bytes.size && bytes.chars[end] >= '0' && bytes.chars[end] <= '9'; end++)
-        value = value * 10 + (uint32_t)(bytes.chars[end] - '0');
-    if (end == first || end - first > 9 || (bytes.chars[first] == '0' && end - first > 1)) return 0;
-    if (bytes.size - end < 2 || bytes.chars[end] != '\r' || bytes.chars[end + 1] != '\n') return 0;
+    const char *digits = bytes.chars + at + 1;
+    uint32_t left = bytes.size - at - 1;
+    if (left < 3 || !is_digit(digits[0])) return 0;
+    uint32_t count = 1, value = (uint32_t)(digits[0] - '0');
+    for (; is_digit(digits[count]); count++) {
+        if (value == 0 || count == 9 || count + 3 > left) return 0;
+        value = value * 10 + (uint32_t)(digits[count] - '0');
+    }
+    if (digits[count] != '\r' || digits[count + 1] != '\n') return 0;
     *number = value;
-    return end + 2;
+    return at + count + 3;
 }
 
-/* Any line before a bulk string. *size is negative if the line has no number. */
-static RespStatus take_bulk_size(Slice bytes, uint32_t at, int64_t *size, uint32_t *next,
-                                 Error *err)
+typedef struct BulkHead {
+    RespStatus status;
+    uint32_t next; /* where the string starts */
+    int64_t size;  /* negative if the line has no number */
+} BulkHead;
+
+/* Any line before a bulk string. */
+static BulkHead take_any_head(Slice bytes, uint32_t at, Error *err)
 {
+    BulkHead head = {.status = RESP_DONE};
     uint32_t end;
-    if (!take_line(bytes, at, &end, next)) {
-        if (bytes.size - at > RESP_INLINE_MAX) return bad(err, "too big bulk count string");
-        return RESP_MORE;
-    }
-    if (bytes.chars[at] != '$') {
+    if (!take_line(bytes, at, &end, &head.next)) {
+        head.status =
+            bytes.size - at > RESP_INLINE_MAX ? bad(err, "too big bulk count string") : RESP_MORE;
+    } else if (bytes.chars[at] != '$') {
         error_set(err, "expected '$', got '%c'", bytes.chars[at]);
-        return RESP_BAD;
+        head.status = RESP_BAD;
+    } else if (!slice_integer((Slice){bytes.chars + at + 1, end - at - 1}, &head.size)) {
+        head.size = -1;
     }
-    if (!slice_integer((Slice){bytes.chars + at + 1, end - at - 1}, size)) *size = -1;
-    return RESP_DONE;
+    return head;
 }
 
 static RespStatus take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
 {
     int64_t size = 0;
     uint32_t next = bytes.chars[*at] == '$' ? take_usual_number(bytes, *at, &size) : 0;
-    RespStatus status = next > 0 ? RESP_DONE : take_bulk_size(bytes, *at, &size, &next, err);
-    if (status != RESP_DONE) return status;
+    if (next == 0) {
+        BulkHead head = take_any_head(bytes, *at, err);
+        if (head.status != RESP_DONE) return head.status;
+        size = head.size;
+        next = head.next;
+    }
     if (size < 0 || (uint64_t)size > size_max) return bad(err, "invalid bulk length");
     if (bytes.size - next < (uint64_t)size + 2) return RESP_MORE;
     *word = (Slice){bytes.chars + next, (uint32_t)size};
@@ -71,12 +90,15 @@ static RespStatus take_array(Slice bytes, uint64_t word_max, Slices *words, uint
                              Error *err, Mem *mem)
 {
     int64_t count = 0;
-    uint32_t end, at = take_usual_number(bytes, 0, &count);
+    uint32_t at = take_usual_number(bytes, 0, &count);
     if (at == 0) {
-        if (!take_line(bytes, 0, &end, &at))
+        uint32_t end, next;
+        int64_t any;
+        if (!take_line(bytes, 0, &end, &next))
             return bytes.size > RESP_INLINE_MAX ? bad(err, "too big mbulk count string")
                                                 : RESP_MORE;
-        if (!slice_integer((Slice){bytes.chars + 1, end - 1}, &count)) count = INT64_MAX;
+        count = slice_integer((Slice){bytes.chars + 1, end - 1}, &any) ? any : INT64_MAX;
+        at = next;
     }
     if (count > RESP_WORDS_MAX) return bad(err, "invalid multibulk length");
     for (int64_t i = 0; i < count; i++) {

@@ -257,7 +257,8 @@ void rdb_get_value(ByteReader *in, RdbType type, Value *value, Mem *mem)
         in->failed = true;
         return;
     }
-    *value = value_create(mem, kind);
+    if (kind == VALUE_STRING) value->type = kind;
+    else *value = value_create(mem, kind);
     read_value(&reading, type, value);
     if (kind != VALUE_STREAM && value_count(value) == 0) in->failed = true; /* no key is empty */
     text_deinit(&reading.words[0]);

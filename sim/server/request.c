@@ -422,6 +422,7 @@ static Slice *resolve(Request *request)
         memcpy(words, request->argv, request->argc * sizeof(*words));
         words[0] = name;
         request->argv = words;
+        request->encoded = (Slice){0};
     }
     const CommandRow *row =
         command_cache_resolve(&request->server->command_cache, request->argv, request->argc);
@@ -497,11 +498,24 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
     if (command_is(request->row, COMMAND_FLUSHALL)) persist_on_flushall(server, request->env);
 }
 
+static bool is_encoded(const Request *request, const Slice *words, uint32_t count)
+{
+    if (request->encoded.size == 0 || count != request->argc) return false;
+    for (uint32_t i = 0; i < count; i++) {
+        Slice own = request->argv[i];
+        if (words[i].size != own.size) return false;
+        if (words[i].chars != own.chars && !slice_equal(words[i], own)) return false;
+    }
+    return true;
+}
+
 void request_also(Request *request, const Slice *words, uint32_t count)
 {
     const Keyspace *keys = server_keys(request->server, request->client);
     select_enter(request->stream, keys);
-    resp_request(request->stream, words, count);
+    if (is_encoded(request, words, count))
+        text_append_bytes(request->stream, request->encoded.chars, request->encoded.size);
+    else resp_request(request->stream, words, count);
     select_leave(request->stream, keys);
     ++*request->streamed;
 }

@@ -104,10 +104,12 @@ static void restore_value(Request *request, Value *value, const RestoreOptions *
     keyspace_tell(keys, EVENT_GENERIC, "restore", name);
     server->keys_signalled = true;
     char digits[24];
-    format_into(digits, sizeof(digits), "%" PRIu64, expire_ms);
-    Slice words[] = {slice_of("RESTORE"), name,
-                     slice_of(digits),    request->argv[3],
-                     slice_of("REPLACE"), slice_of("ABSTTL")};
+    Slice expiry = request->argv[2];
+    if (!options->absolute)
+        expiry =
+            (Slice){digits, (uint32_t)format_into(digits, sizeof(digits), "%" PRIu64, expire_ms)};
+    Slice words[] = {slice_of("RESTORE"), name, expiry, request->argv[3], slice_of("REPLACE"),
+                     slice_of("ABSTTL")};
     request_also(request, words, 6);
     reply_status(&request->client->reply, "OK");
 }

@@ -114,6 +114,7 @@ struct Request {
     uint32_t flags; /* the row's, or what a script says of itself */
     const Slice *argv;
     uint32_t argc;
+    Slice encoded;    /* argv as resp_request has written it, if that is at hand; else empty */
     bool is_old_name; /* rename-command has taken this name away */
     NodeEnv *env;
     uint64_t now_ms;    /* Unix ms */

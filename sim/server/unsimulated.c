@@ -57,8 +57,9 @@ static const char *find_option(const Request *request, uint32_t first, const cha
 
 bool unsimulated_option(Request *request)
 {
+    CommandId command = (CommandId)(request->row - command_rows);
     for (uint32_t i = 0; i < ARRAY_LENGTH(options); i++) {
-        if (!command_is(request->row, options[i].command)) continue;
+        if (options[i].command != command) continue;
         if (options[i].version != rules_version(request->env->rules)) continue;
         const char *word = find_option(request, options[i].first, options[i].words);
         if (!word) continue;

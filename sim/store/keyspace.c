@@ -19,6 +19,7 @@
 #define TABLE_MIN       16   /* places; a power of two */
 #define PREFETCH_FROM   4096 /* places; fewer keys stay in the cache */
 #define PREFETCH_PLACES 12
+#define PREFETCH_DEPTH  3 /* keys of a place */
 
 typedef struct Watch {
     Blob name;
@@ -397,6 +398,15 @@ static void insert_by_slot(Keyspace *keyspace, Key *key)
     insert_at(keyspace, place, key);
 }
 
+/* The keys before it have been prefetched. */
+static void prefetch_in_chain(const Key *key, uint32_t depth)
+{
+    for (; key && depth > 0; depth--) key = key->table_next;
+    if (!key) return;
+    __builtin_prefetch(&key->table_next);
+    __builtin_prefetch(&key->slot);
+}
+
 /* Afterwards the keys of a place are in descending order of slots, and within a slot the newest is first, as it always
  * is. Expiry and eviction depend on that order. The old table is walked because its keys can be fetched ahead. */
 static void grow_table(Keyspace *keyspace)
@@ -408,10 +418,9 @@ static void grow_table(Keyspace *keyspace)
     mem_free(keyspace->mem, keyspace->filters, old_places);
     keyspace->filters = mem_alloc(keyspace->mem, keyspace->places);
     for (uint32_t i = 0; i < old_places; i++) {
-        const Key *far = old[(i + 2 * PREFETCH_PLACES) & (old_places - 1)];
-        const Key *near = old[(i + PREFETCH_PLACES) & (old_places - 1)];
-        if (far) __builtin_prefetch(&far->table_hash);
-        if (near && near->table_next) __builtin_prefetch(&near->table_next->table_hash);
+        for (uint32_t depth = 0; depth < PREFETCH_DEPTH; depth++)
+            prefetch_in_chain(
+                old[(i + (PREFETCH_DEPTH - depth) * PREFETCH_PLACES) & (old_places - 1)], depth);
         for (Key *key = old[i], *next; key; key = next) {
             next = key->table_next;
             insert_by_slot(keyspace, key);

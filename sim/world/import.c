@@ -145,11 +145,17 @@ static bool take_key(void *state, const RdbKey *key, Error *err)
     Host *host = host_for(import, key, err);
     if (!host || import->is_check) return host != NULL;
     if (!make_payload(import, host, key)) return true;
-    format_into(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
-    Slice words[] = {
-        slice_of("RESTORE"), key->name,
-        slice_of(digits),    {(const char *)import->payload.bytes, (uint32_t)import->payload.size},
-        slice_of("REPLACE"), slice_of("ABSTTL")};
+    Slice expiry = slice_of("0");
+    if (key->expire_ms != 0) {
+        format_into(digits, sizeof(digits), "%" PRIu64, expiry_now(import, key->expire_ms));
+        expiry = slice_of(digits);
+    }
+    Slice words[] = {slice_of("RESTORE"),
+                     key->name,
+                     expiry,
+                     {(const char *)import->payload.bytes, (uint32_t)import->payload.size},
+                     slice_of("REPLACE"),
+                     slice_of("ABSTTL")};
     add(import, host, key->database, words, 6);
     return true;
 }
