@@ -3,6 +3,9 @@
 #ifndef BASE_CONN_H
 #define BASE_CONN_H
 
+/* A larger buffer is freed when it is empty: an operation may leave thousands of connections idle. */
+#define CONN_IDLE_BUFFER_MAX 1024
+
 typedef enum ConnWish { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnWish;
 
 typedef enum ConnNews {
