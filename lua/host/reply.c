@@ -1,8 +1,11 @@
 /* reply.c -- the part of `core` that lets a script show values: what Redis replied looks as in
- * redis-cli (lua/api/base/resp.lua), other tables as in Lua (base/errors.lua). */
+ * redis-cli (lua/api/base/resp.lua), other tables as in Lua (base/errors.lua). It also scans the large
+ * replies that operations read. */
 #include "lua/host/host.h"
 #include "sim/base/quote.h"
 #include "sim/base/resp.h"
+
+#include <string.h>
 
 static int push_quoted(lua_State *L, void (*quote)(Text *, Slice))
 {
@@ -39,6 +42,35 @@ static int l_are_plain(lua_State *L)
         lua_pop(L, 1);
     }
     lua_pushboolean(L, are_plain);
+    return 1;
+}
+
+static bool contains(Slice text, Slice needle)
+{
+    if (needle.size == 0) return true;
+    for (const char *at = text.chars, *end = at + text.size; (size_t)(end - at) >= needle.size;
+         at++) {
+        at = memchr(at, needle.chars[0], (size_t)(end - at) - needle.size + 1);
+        if (!at) return false;
+        if (memcmp(at, needle.chars, needle.size) == 0) return true;
+    }
+    return false;
+}
+
+/* core.lines_with(text, needle) -> the lines of the text that are not empty and contain the needle */
+static int l_lines_with(lua_State *L)
+{
+    Slice text = host_text(L, 1), needle = host_text(L, 2);
+    lua_Integer count = 0;
+    lua_newtable(L);
+    for (uint32_t at = 0; at < text.size;) {
+        const char *end = memchr(text.chars + at, '\n', text.size - at);
+        Slice line = {text.chars + at, end ? (uint32_t)(end - text.chars) - at : text.size - at};
+        at += line.size + 1;
+        if (line.size == 0 || !contains(line, needle)) continue;
+        lua_pushlstring(L, line.chars, line.size);
+        lua_rawseti(L, -2, ++count);
+    }
     return 1;
 }
 
@@ -92,8 +124,12 @@ static int l_marked(lua_State *L)
     return 1;
 }
 
-const luaL_Reg reply_functions[] = {
-    {"quoted", l_quoted},           {"are_plain", l_are_plain},
-    {"lua_literal", l_lua_literal}, {"lua_key", l_lua_key},
-    {"table_text", l_table_text},   {"shows_contents", l_shows_contents},
-    {"marked", l_marked},           {NULL, NULL}};
+const luaL_Reg reply_functions[] = {{"quoted", l_quoted},
+                                    {"are_plain", l_are_plain},
+                                    {"lines_with", l_lines_with},
+                                    {"lua_literal", l_lua_literal},
+                                    {"lua_key", l_lua_key},
+                                    {"table_text", l_table_text},
+                                    {"shows_contents", l_shows_contents},
+                                    {"marked", l_marked},
+                                    {NULL, NULL}};

@@ -44,6 +44,10 @@ static uint32_t next(const uint64_t *words, uint32_t bit_count, uint32_t from, u
     uint64_t word = (words[index] ^ flip) & (UINT64_MAX << (from % 64));
     while (word == 0) {
         index++;
+        while ((index + 4) * 64 <= bit_count &&
+               ((words[index] ^ flip) | (words[index + 1] ^ flip) | (words[index + 2] ^ flip) |
+                (words[index + 3] ^ flip)) == 0)
+            index += 4;
         if (index * 64 >= bit_count) return bit_count;
         word = words[index] ^ flip;
     }

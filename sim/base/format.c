@@ -54,14 +54,9 @@ static bool put_string(Formatter *out)
     return chars && put_bytes(out, chars, strlen(chars));
 }
 
-/* %.*s ends at a NUL, too. */
-static bool put_limited_string(Formatter *out)
+static bool is_digit(char c)
 {
-    int limit = va_arg(out->args, int);
-    const char *chars = va_arg(out->args, const char *);
-    if (!chars || limit < 0) return false;
-    const char *end = memchr(chars, '\0', (size_t)limit);
-    return put_bytes(out, chars, end ? (size_t)(end - chars) : (size_t)limit);
+    return c >= '0' && c <= '9';
 }
 
 static bool skip(const char **format, char c)
@@ -69,6 +64,24 @@ static bool skip(const char **format, char c)
     if (**format != c) return false;
     ++*format;
     return true;
+}
+
+/* After "%.": a string with a precision, which is an argument or has two digits. It ends at a NUL, too. */
+static bool put_limited_string(Formatter *out, const char **format)
+{
+    const char *digits = *format;
+    int limit = -1;
+    if (skip(format, '*')) {
+        limit = va_arg(out->args, int);
+    } else if (is_digit(digits[0]) && is_digit(digits[1])) {
+        limit = (digits[0] - '0') * 10 + (digits[1] - '0');
+        *format += 2;
+    }
+    if (limit < 0 || !skip(format, 's')) return false;
+    const char *chars = va_arg(out->args, const char *);
+    if (!chars) return false;
+    const char *end = memchr(chars, '\0', (size_t)limit);
+    return put_bytes(out, chars, end ? (size_t)(end - chars) : (size_t)limit);
 }
 
 /* After %l. */
@@ -90,7 +103,7 @@ static bool put_conversion(Formatter *out, const char **format)
     case 'd': return put_signed(out, va_arg(out->args, int));
     case 'l': return put_long(out, format);
     case 'z': return skip(format, 'u') && put_unsigned(out, va_arg(out->args, size_t));
-    case '.': return skip(format, '*') && skip(format, 's') && put_limited_string(out);
+    case '.': return put_limited_string(out, format);
     case 'c': return put_char(out, (char)va_arg(out->args, int));
     case '%': return put_char(out, '%');
     default: return false;

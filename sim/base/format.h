@@ -1,7 +1,7 @@
 /* format.h -- snprintf for the formats that requests, keys and replies use, at a fraction of its cost.
  *
- * %s, %.*s, %c, %% and decimal integers without flags or a width are formatted here. Any other format, and any text
- * that does not fit, goes to the C library, so the result is always that of snprintf. */
+ * %s, %.*s, %.40s, %c, %% and decimal integers without flags or a width are formatted here. Any other format, and any
+ * text that does not fit, goes to the C library, so the result is always that of snprintf. */
 #ifndef BASE_FORMAT_H
 #define BASE_FORMAT_H
 

@@ -109,9 +109,7 @@ end
 function admin.load_member(state, member)
   local text, err = admin.ask(state, member, "CLUSTER NODES")
   if not text then return nil, err end
-  for line in text:gmatch "[^\n]+" do
-    if line:find("myself", 1, true) then admin.parse_member(member, line) end
-  end
+  for _, line in ipairs(core.lines_with(text, "myself")) do admin.parse_member(member, line) end
   return text
 end
 

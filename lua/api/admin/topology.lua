@@ -1,5 +1,6 @@
 -- The cluster as its nodes report it; an operation has no other information. Each node is asked about itself. For unreachable nodes,
 -- the report of the node that reaches the most others is used.
+local core = require "core"
 local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
 local credentials = require "hosts.credentials"
 local admin, operation, session = require "admin.cli", require "admin.operation", require "admin.session"
@@ -20,11 +21,7 @@ end
 ---@param text string
 ---@param needle string
 ---@return string?
-function topology.line_with(text, needle)
-  for line in text:gmatch "[^\n]+" do
-    if line:find(needle, 1, true) then return line end
-  end
-end
+function topology.line_with(text, needle) return core.lines_with(text, needle)[1] end
 
 local function are_apart(rows)
   local ranges = {}

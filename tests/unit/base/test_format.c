@@ -50,6 +50,9 @@ static void strings_end_at_their_nul_or_precision(void)
     expect_like_snprintf("no conversion");
     expect_like_snprintf("%s|%s|100%%|%c%c.", "", "word", 'x', '\0');
     expect_like_snprintf("%.*s|%.*s|%.*s", 3, unterminated, 0, "none", 5, "ab\0cd");
+    expect_like_snprintf("%.40s|%.10s|%.03s|%.12u", "short", "more than ten letters", unterminated,
+                         1u);
+    expect_like_snprintf("%.40s|%.10s", "short", "more than ten letters");
     expect_like_snprintf("%.*s", -1, "whole");
 }
 
