@@ -6,8 +6,9 @@
 LTO ?= yes
 
 # The flags for compiling and for merging. Fat objects keep the warnings that gcc finds only while it optimises.
+# Without -fPIE, gcc assumes that the result may go into a shared library, and inlines nothing between files.
 LTO_COMPILE_gcc := -flto -ffat-lto-objects
-LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -r -nostdlib
+LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -fPIE -r -nostdlib
 LTO_COMPILE_clang := -flto
 LTO_MERGE_clang := -flto -r -nostdlib
 
