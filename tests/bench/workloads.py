@@ -95,8 +95,11 @@ def measure(program: Path, workload: Workload, folder: Path, limit: int) -> Usag
 
 def measure_in_turn(programs: dict[Path, Path], workload: Workload, rounds: int, limit: int) -> list[Usage]:
     """For each working folder and its program, the round with the least CPU time."""
-    results = [[measure(program, workload, folder, limit) for folder, program in programs.items()] for _ in range(rounds)]
-    return [min(column, key=lambda usage: usage.seconds) for column in zip(*results, strict=True)]
+    usages: dict[Path, list[Usage]] = {folder: [] for folder in programs}
+    for _ in range(rounds):
+        for folder, program in programs.items():
+            usages[folder].append(measure(program, workload, folder, limit))
+    return [min(each, key=lambda usage: usage.seconds) for each in usages.values()]
 
 
 def figure(value: float, unit: str, is_exact: bool = True) -> str:
@@ -104,11 +107,15 @@ def figure(value: float, unit: str, is_exact: bool = True) -> str:
     return f"{'' if is_exact else 'over '}{value:,.{decimals}f}{unit}"
 
 
+def ratio(old: float, new: float) -> str:
+    return f"{old / new:,.2f}"
+
+
 def cells(values: list[float], exact: list[bool], unit: str) -> list[str]:
     """The figure of each program; of two, also their ratio."""
     row = [figure(value, unit, is_exact) for value, is_exact in zip(values, exact, strict=True)]
     if len(values) == 2:
-        row.append(figure(values[0] / values[1], "", exact[0]) if exact[1] and values[1] > 0 else "")
+        row.append(("" if exact[0] else "over ") + ratio(*values) if exact[1] and values[1] > 0 else "")
     return row
 
 
@@ -140,7 +147,7 @@ def run_all(programs: dict[Path, Path], workloads: list[Workload], rounds: int, 
         has_passed = has_passed and exact[-1]
     if all((folder / TRACE).exists() for folder in programs):
         sizes = [(folder / TRACE).stat().st_size / 1e6 for folder in programs]
-        old = f" ({figure(sizes[0], ' MB')} before, a ratio of {figure(sizes[0] / sizes[1], '')})" if sizes[1:] else ""
+        old = f" ({figure(sizes[0], ' MB')} before, a ratio of {ratio(*sizes)})" if sizes[1:] else ""
         print(f"\nThe trace of `zone-loss` has {figure(sizes[-1], ' MB')}{old}.")
     return has_passed
 
@@ -165,6 +172,8 @@ def main() -> int:
     options = parser.parse_args()
     if options.rounds < 1 or options.limit < 1:
         parser.error("--rounds and --limit must be at least 1")
+    inherited = resource.getrlimit(resource.RLIMIT_CPU)[1]
+    limit = options.limit if inherited == resource.RLIM_INFINITY else min(options.limit, inherited)
     workloads = select(options.only, options.long, parser)
     paths = [Path(options.base[1]), options.program] if options.base else [options.program]
     with tempfile.TemporaryDirectory() as work:
@@ -174,7 +183,7 @@ def main() -> int:
         if any(workload.name == "rdb" for workload in workloads):
             write_rdb(Path(work, "dump.rdb"))
         print_heading(options.base and options.base[0])
-        return 0 if run_all(programs, workloads, options.rounds, options.limit) else 1
+        return 0 if run_all(programs, workloads, options.rounds, limit) else 1
 
 
 if __name__ == "__main__":
