@@ -51,11 +51,11 @@ local function kill_all(nodes)
 end
 
 -- Returns the nodes that crash, a description of the fault, and the function that injects it.
-local function read_fault(cluster, fault)
+local function read_fault(cluster, fault, running)
   if whole_cluster[fault] then return {}, whole_cluster[fault][1], whole_cluster[fault][2] end
   local victims, zone = {}, fault:match "^zone (.+)$"
   if zone then
-    victims = tables.filter(cluster:zone(zone), is_running)
+    victims = tables.filter(cluster:zone(zone), function(node) return tables.index_of(running, node) end)
     return victims, zone:find "^zone" and zone .. " is lost" or "zone " .. zone .. " is lost", function() kill_all(victims) end
   end
   local by_name, names = {}, tables.names_of(whole_cluster)
@@ -219,12 +219,14 @@ function drill.fault()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
   local running = cluster:running()
+  if fault then read_fault(cluster, fault, running) end -- an invalid one is refused at once
+  local client = load_of(cluster)
+  core.warm_up()
+  fault = core.setting "fault" -- slotscope drill chooses it only now, so that all faults share the warm-up
   local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, stuck = {} }
-  local victims, what, begin = read_fault(cluster, fault)
+  local victims, what, begin = read_fault(cluster, fault, running)
   state.has_victims = #victims > 0
   for _, node in ipairs(victims) do state.is_victim[node] = true end
-  local client = load_of(cluster)
-  scheduler.wait "2s"
   core.served(state.hosts)
   state.agreed = core.converged(state.hosts)
   narration.step("%s", (what:gsub("^%l", string.upper)))

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#define WARM_UP (2 * SIM_SEC) /* of the load, before the fault */
+
 static const char *const after_words[] = {"repair", "fault", NULL}; /* by After */
 
 const char *host_after(const Script *script, After after)
@@ -14,9 +16,24 @@ const char *host_after(const Script *script, After after)
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         const ScriptSetting *setting = &script->options.settings[i];
         if (strcmp(setting->name, after_words[after]) != 0) continue;
-        return bitset_has(&script->settings_used, i) ? NULL : setting->value;
+        if (bitset_has(&script->settings_used, i)) return NULL;
+        return !setting->value && script->is_warming_up ? "" : setting->value;
     }
     return NULL;
+}
+
+void script_warm_up_drill(Script *script)
+{
+    Error err; /* the next script_run reports it again */
+    if (script->is_warming_up) return;
+    script->is_warming_up = true;
+    script_run(script, sim_now(script->sim) + WARM_UP - 1, &err);
+}
+
+/* core.warm_up(): waits while the load of a drill starts */
+static int l_warm_up(lua_State *L)
+{
+    return host_wait(L, WAIT_TIME, host_time_after(L, WARM_UP), 0);
 }
 
 /* core.after("repair" or "fault", fn): called at the end of a script whose run has this setting */
@@ -172,6 +189,7 @@ static int l_reasons(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_drill_functions[] = {{"after", l_after},     {"served", l_served},
-                                         {"missing", l_missing}, {"losses", l_losses},
-                                         {"reasons", l_reasons}, {NULL, NULL}};
+const luaL_Reg core_drill_functions[] = {
+    {"after", l_after},   {"served", l_served},   {"missing", l_missing},
+    {"losses", l_losses}, {"reasons", l_reasons}, {"warm_up", l_warm_up},
+    {NULL, NULL}};

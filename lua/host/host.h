@@ -177,6 +177,7 @@ struct Script {
     ARRAY_OF(ScriptWarning) warnings;
     Service *served; /* SERVICES: before the fault, and now; NULL: none was played */
     Outage outage;
+    bool is_warming_up; /* script_warm_up_drill was called */
     LedgerQuery ledger_query;
     Error error;
     Text source;                  /* as it was compiled */

@@ -85,6 +85,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
         line_write_end(group, seed, "mistake", drilling->mistake.text, line);
         return;
     }
+    script_warm_up_drill(drilling->script);
     unsigned timeout = (unsigned)drilling->runs.timeout + 1; /* nobody waits for it any longer */
     ChildEnd end = run_in_child(play, &failure, timeout, line, &signal_number);
     if (end == CHILD_DONE) return;

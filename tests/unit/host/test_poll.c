@@ -176,6 +176,24 @@ static void a_line_of_the_user_is_seen_by_a_waiting_condition(void)
     script_destroy(script);
 }
 
+/* As slotscope drill does it. */
+static uint64_t play_after_warm_up(const char *source, const char *fault)
+{
+    Error err = {{0}};
+    ScriptSetting setting = {.name = "fault"};
+    ScriptOptions options = {.seed = 1, .settings = &setting, .setting_count = 1};
+    Script *script = script_create("poll.lua", source, strlen(source), &options, &err);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    CU_ASSERT_EQUAL(script_run(script, SIM_TIME_NEVER, &err), SCRIPT_FINISHED);
+    script_warm_up_drill(script);
+    CU_ASSERT(sim_now(script->sim) > SIM_SEC);
+    setting.value = fault;
+    CU_ASSERT_EQUAL(script_run(script, SIM_TIME_NEVER, &err), SCRIPT_FINISHED);
+    uint64_t hash = trace_hash(sim_trace(script->sim));
+    script_destroy(script);
+    return hash;
+}
+
 /* A drill keeps its last result until a revision changes. */
 static void a_drill_gives_the_same_result(void)
 {
@@ -186,7 +204,9 @@ static void a_drill_gives_the_same_result(void)
     for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
         ScriptSetting setting = {.name = "fault", .value = faults[i]};
         ScriptOptions options = {.seed = 1, .settings = &setting, .setting_count = 1};
-        CU_ASSERT_EQUAL(play(source, options, false).hash, play(source, options, true).hash);
+        uint64_t plain = play(source, options, true).hash;
+        CU_ASSERT_EQUAL(play(source, options, false).hash, plain);
+        CU_ASSERT_EQUAL(play_after_warm_up(source, faults[i]), plain);
     }
 }
 
