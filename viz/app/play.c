@@ -13,7 +13,8 @@
 #define STRIDE_MAX     ((SimSpan)60 * SIM_SEC)
 #define SLICES         16                      /* of a stride, in which a run is carried on */
 #define SLICE_WORK     ((SimSpan)200 * SIM_MS) /* the most virtual time of one, times the hosts */
-#define SIMULATE_MS    10 /* of wall time in a turn, after which the simulator stops */
+#define SIMULATE_MS    10  /* of wall time in a turn, after which the simulator stops */
+#define MANY_HOSTS     500 /* with more, a record costs twice as much */
 #define AHEAD_MAX      ((SimSpan)600 * SIM_SEC) /* how far the next step is looked for */
 #define AHEAD_STRIDE   ((SimSpan)100 * SIM_MS)
 
@@ -167,10 +168,23 @@ typedef struct Stop {
     bool is_shown; /* that record is still shown */
 } Stop;
 
+/* Is there a record of the script among these at which playing may stop? */
+static bool has_script_stop(const App *app, uint64_t after, uint64_t until)
+{
+    static const TraceType types[] = {TRACE_PREDICT, TRACE_SAY, TRACE_STEP, TRACE_OUTCOME,
+                                      TRACE_PACE};
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        if (records_between(&app->index.records, (int)types[i], after, until).count > 0)
+            return true;
+    }
+    return false;
+}
+
 /* The first rare message sent, question asked, or record that would take away something unread,
  * after `after` and up to `until`. */
 static Stop first_stop(const App *app, uint64_t after, uint64_t until, bool rare)
 {
+    if (!rare && !has_script_stop(app, after, until)) return (Stop){0, false};
     TraceRecord record;
     bool read = play_is_read(app), known = is_answer_read(app);
     bool covers = !app_layout(app).full; /* questions and sentences share one place */
@@ -234,7 +248,8 @@ typedef struct Reach {
 static Reach advance_source(App *app, SimTime target, const Wall *wall)
 {
     const Source *source = &app->source;
-    uint64_t last = app->model.state.seq + PLAY_RECORDS_MAX;
+    uint64_t most = PLAY_RECORDS_MAX / (app->model.hosts.count > MANY_HOSTS ? 2 : 1);
+    uint64_t last = app->model.state.seq + most;
     if (source->script) simulate(app, target, last, wall);
     if (target > source_end(source)) target = source_end(source);
     if (trace_count(source->trace) > last) {
@@ -243,7 +258,7 @@ static Reach advance_source(App *app, SimTime target, const Wall *wall)
         if (record.time < target) target = record.time;
     }
     uint64_t end = trace_last_at(source->trace, target);
-    return (Reach){target, target > 0 && end > last + PLAY_RECORDS_MAX / 4 ? last : end};
+    return (Reach){target, target > 0 && end > last + most / 4 ? last : end};
 }
 
 /* Right before a record, which may share its moment with others. */

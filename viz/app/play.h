@@ -12,7 +12,7 @@ typedef struct App App; /* viz/app/app.h */
 void play_jump(App *app, SimTime time);         /* to a time that is known */
 void play_go_to_record(App *app, uint64_t seq); /* to the state right after it */
 void play_advance(App *app, uint64_t wall_ms);  /* lets wall time pass */
-#define PLAY_RECORDS_MAX 30000                  /* that play_advance goes over at once */
+#define PLAY_RECORDS_MAX 30000u                 /* that play_advance goes over at once */
 /* Lets the time pass that a turn of the window's loop took. Whoever stood before (a pause, a
  * question) has had that time for reading. */
 void play_passed(App *app, uint64_t wall_ms, bool stood);

@@ -356,13 +356,19 @@ static void read_record(History *history, const TraceRecord *record)
     }
 }
 
+void history_take(History *history, const TraceRecord *record)
+{
+    SIM_ASSERT(record->seq == history->seq + 1);
+    read_record(history, record);
+    read_fault(history, record);
+    history->seq = record->seq;
+}
+
 void history_extend(History *history, uint64_t seq)
 {
     while (history->seq < seq) {
         TraceRecord record;
         trace_get(history->trace, history->seq + 1, &record);
-        read_record(history, &record);
-        read_fault(history, &record);
-        history->seq = record.seq;
+        history_take(history, &record);
     }
 }

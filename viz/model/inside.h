@@ -246,6 +246,8 @@ void history_init(History *history, const Trace *trace);
 void history_deinit(History *history);
 /* Reads on, up to record `seq`. */
 void history_extend(History *history, uint64_t seq);
+void history_take(History *history,
+                  const TraceRecord *record); /* reads the next one, already decoded */
 /* The index of the first mark at or after `time`, among the first `count`. */
 uint32_t marks_from(const Marks *marks, SimTime time, uint32_t count);
 

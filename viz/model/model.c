@@ -97,10 +97,12 @@ static bool keyframe_pays(const Model *model, uint64_t seq)
 
 static void fold_to(Model *model, uint64_t seq)
 {
+    History *history = &model->cache->history;
     while (model->state.seq < seq) {
         TraceRecord record;
         trace_get(model->trace, model->state.seq + 1, &record);
         fold(model, &record);
+        if (history->seq + 1 == record.seq) history_take(history, &record);
     }
 }
 

@@ -14,6 +14,9 @@ static bool is_listed(const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_MSG_SENT: return is_rare(record->u.MSG_SENT.kind);
     case TRACE_MSG_RECEIVED: return is_rare(record->u.MSG_RECEIVED.kind);
+    case TRACE_PEER_FLAGS:
+    case TRACE_PEER_EPOCH:
+    case TRACE_PEER_PRIMARY:
     case TRACE_WRITE_ENDED:
     case TRACE_WRITES_ENDED:
     case TRACE_READ_ENDED: return false;

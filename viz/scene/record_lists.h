@@ -1,8 +1,8 @@
 /* record_lists.h -- the records of a trace by type, so that a figure reads only those that it draws.
  *
  * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets
- * that they change, and the operations of workloads (see RunIndex.clients). A REPORTS_CHANGED is listed
- * among the REPORT_ADDED or the REPORT_REMOVED. */
+ * that they change, beliefs about flags, epochs and primaries, and the operations of workloads (see
+ * RunIndex.clients). A REPORTS_CHANGED is listed among the REPORT_ADDED or the REPORT_REMOVED. */
 #ifndef SCENE_RECORD_LISTS_H
 #define SCENE_RECORD_LISTS_H
 

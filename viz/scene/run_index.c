@@ -431,13 +431,14 @@ void run_index_update(RunIndex *index, const Trace *trace)
     if (!index->measure) index->measure = metrics_create();
     run_index_warm(index);
     run_index_keep(index);
-    metrics_read(index->measure, trace);
     while (index->seq < trace_count(trace)) {
         trace_get(trace, ++index->seq, &record);
+        metrics_take(index->measure, trace, &record);
         look_at(index, &record);
         record_lists_add(&index->records, trace, &record);
         watched_add(&index->watched, trace, &record);
     }
+    metrics_read(index->measure, trace);
 }
 
 const IndexEntry *run_index_last(const IndexEntries *entries, uint64_t seq, HostId host)

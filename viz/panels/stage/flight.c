@@ -11,12 +11,13 @@
 #include <math.h>
 
 #define COMMON_MAX     400u  /* pings and pongs drawn */
-#define RARE_MAX       400u  /* rare ones drawn */
+#define RARE_MAX       200u  /* rare ones drawn */
 #define LOOKED_AT_MAX  4000u /* of more messages in flight, only a sample is looked at */
 #define COMMON_HOSTS   60u   /* up to so many nodes */
 #define SHOT_MS        32.0f /* two frames */
 #define FLASH_MS       90.0f
 #define FLASH_RECORDS  600u    /* looked at for flashes */
+#define FLASH_FAN      64u     /* the same among tiles, where every link may flash */
 #define FLASHES_MS     2500.0f /* so long the legend speaks of them */
 #define CROWD          24u     /* rare ones under way at once */
 #define FAN_MAX        150u    /* long lines of rare messages; of more the trails get short */
@@ -170,7 +171,7 @@ static void draw_flashes(Stage *stage)
     uint64_t last = model->state.seq;
     uint64_t first = trace_last_at(model->trace, since) + 1;
     bool is_fan = stage->map.form == FORM_TILES && ego_of(stage) == HOST_NONE;
-    uint64_t most = is_fan ? FAN_MAX : FLASH_RECORDS;
+    uint64_t most = is_fan ? FLASH_FAN : FLASH_RECORDS;
     if (last > most && first < last - most) first = last - most;
     for (uint64_t seq = first; seq <= last; seq++) {
         TraceRecord record;
