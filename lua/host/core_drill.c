@@ -133,8 +133,9 @@ static void push_slot(lua_State *L, const Service *before, uint32_t slot, uint32
 static int l_losses(lua_State *L)
 {
     const Service *before = host_of(L)->served, *now = read_service(L, true);
-    Loss *losses = lua_newuserdatauv(L, HOSTS_MAX * sizeof(*losses), 0);
-    memset(losses, 0, HOSTS_MAX * sizeof(*losses));
+    uint32_t host_count = sim_host_count(host_of(L)->sim);
+    Loss *losses = lua_newuserdatauv(L, host_count * sizeof(*losses), 0);
+    memset(losses, 0, host_count * sizeof(*losses));
     lua_Integer owners = 0, holes = 0;
     lua_newtable(L);
     lua_newtable(L);
@@ -150,7 +151,7 @@ static int l_losses(lua_State *L)
             lua_rawseti(L, -2, ++holes);
         }
     }
-    for (uint32_t host = 0; host < HOSTS_MAX; host++) {
+    for (uint32_t host = 0; host < host_count; host++) {
         if (losses[host].slots + losses[host].refused == 0) continue;
         push_loss(L, (HostId)host, &losses[host]);
         lua_rawseti(L, -3, ++owners);

@@ -85,13 +85,15 @@ void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace
 {
     SimTime step = 0;
     RunNumbers numbers = {0};
-    numbers_read_reports(&numbers, trace);
+    bool has_failed = false;
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
         if (record.type == TRACE_STEP) step = record.time;
+        if (record.type == TRACE_REPORT) numbers_add_report(&numbers, &record);
+        has_failed |= record.type == TRACE_EXPECT && !record.u.EXPECT.held;
     }
-    cJSON *root = begin_run(group, seed, trace, why, outcome_read(trace).failed > 0);
+    cJSON *root = begin_run(group, seed, trace, why, has_failed);
     cJSON_AddNumberToObject(root, "at", round((double)step / 1e3) / 1e6);
     add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
     numbers_deinit(&numbers);

@@ -102,6 +102,11 @@ static void add_clients(RunNumbers *numbers, const Metrics *measure, const RunEn
     if (end->has_lost) add_measure(numbers, "lost", (double)end->lost);
 }
 
+void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
+{
+    add_report(numbers, &record->u.REPORT);
+}
+
 void numbers_read_reports(RunNumbers *numbers, const Trace *trace)
 {
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
