@@ -248,7 +248,7 @@ static bool may_fail_over(AdminCall *call, FailoverForm form)
         return false;
     }
     const Peer *peer = &self->peers[primary];
-    if (form == FORM_PLAIN && ((peer->flags & FLAG_FAIL) || !link_exists(peer))) {
+    if (form == FORM_PLAIN && ((peer->flags & FLAG_FAIL) || !link_exists(self, primary))) {
         admin_error(call, "Master is down or failed, please use CLUSTER FAILOVER FORCE");
         return false;
     }

@@ -4,12 +4,18 @@
 #include "sim/cluster/link.h"
 #include "sim/cluster/meet.h"
 #include "sim/cluster/peers.h"
+#include "sim/cluster/redial.h"
 
 #if defined(__SSE2__)
 #include <emmintrin.h>
 #endif
 
 #define AHEAD_SLICES_MAX 200 /* a due slice is a byte: look again at least so often */
+
+static NodeMs suspicion_ms(const Node *self, const Peer *peer)
+{
+    return cron_later(peer->ping_sent_ms, peer->data_ms) + self->cfg.node_timeout_ms + 1;
+}
 
 /* For a record with an unanswered ping: the reconnection of step 4b or the suspicion of 4f. */
 static NodeMs next_look_pinged(const Node *self, const Peer *peer)
@@ -18,7 +24,7 @@ static NodeMs next_look_pinged(const Node *self, const Peer *peer)
     NodeMs heard_ms = cron_later(peer->ping_sent_ms, peer->data_ms);
     NodeMs reconnect_ms =
         cron_later(peer->link_since_ms + timeout_ms, heard_ms + timeout_ms / 2) + 1;
-    NodeMs suspect_ms = heard_ms + timeout_ms + 1;
+    NodeMs suspect_ms = suspicion_ms(self, peer);
     if (peer->flags & (FLAG_PFAIL | FLAG_FAIL)) return reconnect_ms;
     return reconnect_ms < suspect_ms ? reconnect_ms : suspect_ms;
 }
@@ -29,8 +35,12 @@ NodeMs cron_next_look(const Node *self, PeerRef ref, NodeMs now_ms)
         ref & PEER_HANDSHAKE ? &self->handshakes.items[ref & 0x7FFF] : &self->peers[ref];
     NodeMs never_ms = now_ms + AHEAD_SLICES_MAX * CRON_SLICE_MS;
     if (peer->flags & (FLAG_MYSELF | FLAG_NOADDR)) return never_ms;
-    if (!link_exists(peer) || cron_is_failover_replica(self, ref)) return now_ms;
-    if (meet_is_watched(self, ref)) return now_ms;
+    if (cron_is_failover_replica(self, ref)) return now_ms;
+    bool is_parked =
+        redial_is_parked(self, ref); /* its link is opened without a look, and never gets old */
+    if (!is_parked && (!link_exists(self, ref) || meet_is_watched(self, ref))) return now_ms;
+    if (is_parked && peer->ping_sent_ms != 0)
+        return peer->flags & (FLAG_PFAIL | FLAG_FAIL) ? never_ms : suspicion_ms(self, peer);
     if (ref & PEER_HANDSHAKE) return peer->created_ms + cron_handshake_timeout_ms(self) + 1;
     if (peer->ping_sent_ms != 0) return next_look_pinged(self, peer);
     return peer_pong_ms(self, ref) + cron_ping_interval_ms(&self->cfg) + 1;
@@ -88,7 +98,11 @@ static void look_if_due(Node *self, uint32_t order, uint8_t from, uint8_t width,
 {
     if ((uint8_t)(self->derived.due[order] - from) > width) return;
     if (put_off(self, order, env->now_ms)) return;
-    array_push(env->mem, &self->derived.looks, self->known.items[order]);
+    PeerRef ref = self->known.items[order];
+    array_push(env->mem, &self->derived.looks, ref);
+    if (ref & PEER_HANDSHAKE) return;
+    __builtin_prefetch(&self->peers[ref], 1);
+    __builtin_prefetch(&self->out_links[ref]);
 }
 
 /* Slices from..from+width, where width is at most 1: 64 records at a time. */
@@ -127,6 +141,8 @@ void cron_list_looks(Node *self, NodeEnv *env)
     }
     self->derived.last_slice = slice;
     self->derived.armed_timeout_ms = self->cfg.node_timeout_ms;
+    for (uint32_t i = 0; self->derived.redials.count > 0 && i < self->derived.looks.count; i++)
+        redial_unpark(self, self->derived.looks.items[i]);
     SIM_ASSERT_SLOW(cron_looks_complete(self, env->now_ms));
 }
 

@@ -80,6 +80,6 @@ bool cron_is_idle(const Node *self, uint32_t slice, const NodeFacts *facts)
     if (self->derived.pfails.count > 0 || self->pfail_count > 0 || self->election.mf_end_ms != 0)
         return false;
     if (self->derived.armed_timeout_ms != self->cfg.node_timeout_ms) return false;
-    if (self->cfg.link_sendbuf_limit > 0) return false;
+    if (self->cfg.link_sendbuf_limit > 0 || self->derived.redials.count > 0) return false;
     return node_is_primary(self) || (self->derived.replica_rests && facts->repl_target_set);
 }

@@ -42,7 +42,13 @@ void effect_answer(NodeEnv *env, LinkId link, MsgId msg)
 
 void effect_link_open(NodeEnv *env, PeerRef ref, AddrId addr)
 {
-    effect_push(env, (Effect){.kind = EFFECT_LINK_OPEN, .ref = ref, .addr = addr});
+    EffectList *out = env->out;
+    array_reserve(out->mem, &out->items, out->items.count + 1);
+    /* Written in place: a struct that was just written in parts is slow to copy. */
+    Effect *effect = &out->items.items[out->items.count++];
+    *effect = (Effect){.kind = EFFECT_LINK_OPEN};
+    effect->ref = ref;
+    effect->addr = addr;
 }
 
 void effect_link_close(NodeEnv *env, LinkId link)

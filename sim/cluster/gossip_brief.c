@@ -71,9 +71,7 @@ static uint32_t draw_nodes_evenly(const Node *self, uint32_t wanted, NodeId rece
 static uint16_t brief_second(const Node *self, NodeId node)
 {
     uint16_t second = self->derived.heard[node];
-    if (second != HEARD_PINGED) return second;
-    uint32_t seconds = self->peers[node].pong_ms / 1000 - self->derived.heard_base_s;
-    return seconds < HEARD_PINGED ? (uint16_t)seconds : HEARD_CLOSED;
+    return second == HEARD_PINGED ? self->derived.last_heard[node] : second;
 }
 
 /* While flags change all the time, each change would copy the row that a message refers to. */

@@ -30,11 +30,12 @@ NodeId link_find_inbound(const Node *self, LinkId link, NodeId hint);
 /* The outbound link of a record is gone: refused, closed by the other end, or given up. */
 void link_lose(Node *self, PeerRef ref, NodeEnv *env);
 /* The world has made a connection for a placeholder, which the record may have closed since. */
-void link_replace(Node *self, PeerRef ref, LinkId placeholder, LinkId link);
+void link_replace(Node *self, PeerRef ref, LinkId link);
 /* Is there an outbound link, be it still connecting. */
-static inline bool link_exists(const Peer *peer)
+static inline bool link_exists(const Node *self, PeerRef ref)
 {
-    return peer->link_state != PLINK_NONE;
+    if (ref & PEER_HANDSHAKE) return self->handshakes.items[ref & 0x7FFF].link_state != PLINK_NONE;
+    return !(self->derived.traits[ref] & TRAIT_NO_LINK);
 }
 /* Closes the outbound link, keeping ping_sent (freeClusterLink). */
 void link_close(Node *self, PeerRef ref, NodeEnv *env);

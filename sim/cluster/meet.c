@@ -23,7 +23,7 @@ static void reconnect(Node *self, NodeId sender, NodeEnv *env)
     NodeMs age_ms = (NodeMs)clock_since(env->now_ms, self->peers[sender].created_ms);
     if (!rule_on(env->rules, RULE_MEET_REPEATED) || age_ms <= cron_handshake_timeout_ms(self))
         return;
-    if (link_exists(&self->peers[sender])) LOG_EVENT(env, LOG_MEET_FROM_KNOWN, .node = sender);
+    if (link_exists(self, sender)) LOG_EVENT(env, LOG_MEET_FROM_KNOWN, .node = sender);
     link_close(self, sender, env);
 }
 
@@ -69,7 +69,7 @@ void meet_again(Node *self, NodeId node, NodeEnv *env)
     NodeMs *since_ms = &self->unlinked_ms[node];
     if (*since_ms == 0) *since_ms = env->now_ms;
     if (clock_since(env->now_ms, *since_ms) <= cron_handshake_timeout_ms(self)) return;
-    if (peer->flags & (FLAG_MEET | FLAG_PFAIL | FLAG_FAIL) || !link_exists(peer)) return;
+    if (peer->flags & (FLAG_MEET | FLAG_PFAIL | FLAG_FAIL) || !link_exists(self, node)) return;
     if (!peer->reads_light || !rule_on(env->rules, RULE_MEET_REPEATED)) return;
     *since_ms = env->now_ms;
     peer_set_flags(self, node, peer->flags | FLAG_MEET, env);

@@ -2,7 +2,10 @@
  *
  * Many tables of a node say the same as its records, only to be read faster. node_check_slow
  * compares them all. */
+#include "sim/cluster/link.h"
 #include "sim/cluster/node.h"
+#include "sim/cluster/peers.h"
+#include "sim/cluster/redial.h"
 
 #include "sim/cluster/report_table.h"
 #include "sim/cluster/sample.h"
@@ -37,8 +40,10 @@ static void check_record(const Node *self, uint32_t order)
     SIM_ASSERT(peer->order == order);
     SIM_ASSERT((self->derived.traits[ref] & TRAIT_FLAGS) == peer->flags);
     SIM_ASSERT(self->derived.traits[ref] & TRAIT_KNOWN);
-    SIM_ASSERT(((self->derived.traits[ref] & TRAIT_NO_LINK) != 0) ==
-               (peer->link_state == PLINK_NONE));
+    SIM_ASSERT(((self->derived.traits[ref] & TRAIT_PINGED) != 0) == (peer->ping_sent_ms != 0));
+    SIM_ASSERT((link_exists(self, ref) && !redial_is_parked(self, ref)) ==
+               (peer->link_state != PLINK_NONE));
+    SIM_ASSERT(peer_pong_s(self, ref) == peer_pong_ms(self, ref) / 1000);
     SIM_ASSERT(peer->primary == NODE_NONE || self->peers[peer->primary].used);
     SIM_ASSERT((shard_of(self, ref) == SHARD_ID_NONE) == (self->shards_size == 0));
     if (self->derived.heard[ref] >= HEARD_PINGED) return;

@@ -32,4 +32,8 @@ void node_prefetch_message(const Node *self, const Msg *msg)
 void node_prefetch_tick(const Node *self)
 {
     fetch(self->derived.due, self->known.count);
+    if (!node_is_in_large_cluster(self)) return; /* in others most ticks find little to do */
+    fetch(self->known.items, self->known.count * sizeof(PeerRef));
+    fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
 }

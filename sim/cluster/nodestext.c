@@ -5,6 +5,7 @@
 #include "sim/cluster/nodestext.h"
 
 #include "sim/cluster/labels.h"
+#include "sim/cluster/link.h"
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/config/rule.h"
@@ -121,7 +122,7 @@ static void append_record(Node *self, PeerRef ref, const char *shard_id, const N
         .ping_ms = nodestext_unix_ms(peer->ping_sent_ms, unix_base_ms),
         .pong_ms = nodestext_unix_ms(peer_pong_ms(self, ref), unix_base_ms),
         .epoch = shown_epoch(self, peer),
-        .connected = is_self || peer->link_state != PLINK_NONE,
+        .connected = is_self || link_exists(self, ref),
         .slots = bitpool_words(env->slots, peer->slots),
     };
     if (is_self && !self->knows_ip) line.addr.ip = 0;

@@ -4,21 +4,27 @@
 /* With less jitter many events have the same time, and their order follows the numbers of their connections. */
 #define JITTER_MIN SIM_US
 
-static bool is_clear(const Net *net, const Connection *connection, int from, NetProfile *path)
+static bool is_foreseeable(const NetProfile *path)
 {
-    return net_way(net, connection, from, path) && path->loss_ppm == 0 &&
-           path->jitter >= JITTER_MIN;
+    return path->loss_ppm == 0 && path->jitter >= JITTER_MIN;
 }
 
 bool net_foresee_refusal(Net *net, HostId from, HostId to, SimTime now, NetAttempt *attempt)
 {
     NetHost *opener = &net->hosts.items[from];
     Connection connection = {.host = {from, to}, .opened = opener->opened, .to_bus = true};
-    NetProfile there, back;
-    if (net->hosts.items[to].listening) return false;
-    if (!is_clear(net, &connection, 0, &there) || !is_clear(net, &connection, 1, &back))
-        return false;
-    *attempt = (NetAttempt){.due = now + net_round_trip(net, &connection, &there, &back),
+    const NetHost *target = &net->hosts.items[to];
+    const NetProfile *there = &net->config.profile, *back = there;
+    NetProfile paths[2];
+    if (target->listening || !target->powered || from == to) return false;
+    if (net->rules.count > 0 || net->zone_count > 0) { /* otherwise all paths are alike */
+        if (!net_way(net, &connection, 0, &paths[0]) || !net_way(net, &connection, 1, &paths[1]))
+            return false;
+        there = &paths[0];
+        back = &paths[1];
+    }
+    if (!is_foreseeable(there) || !is_foreseeable(back)) return false;
+    *attempt = (NetAttempt){.due = now + net_round_trip(net, &connection, there, back),
                             .opened = opener->opened++,
                             .serial = ++net->attempts,
                             .to = to};

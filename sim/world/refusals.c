@@ -5,6 +5,7 @@
 #include "sim/world/refusals.h"
 
 #include "sim/cluster/link.h"
+#include "sim/cluster/redial.h"
 #include "sim/world/process_inside.h"
 
 #include <stdlib.h>
@@ -93,7 +94,9 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     if (!host->is_refused && !may_begin(sim, host)) return false;
     if (effect->ref & PEER_HANDSHAKE || to == HOST_NONE) return false;
     /* A ping of this tick will be queued on the link. */
-    if (host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now)) return false;
+    bool is_parked = redial_is_parked(host->node, effect->ref);
+    if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))
+        return false;
     if (!net_foresee_refusal(sim->net, number, to, sim->now, &attempt)) return false;
     if (attempt.due - sim->now > DELAY_MAX) {
         node_link_opened(host->node, effect->ref,
@@ -104,7 +107,7 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     Refusals *list = host->refusals;
     Mark mark = mark_at(list, attempt.due, list->attempts.count);
     if (mark > list->last) list->last = mark;
-    node_link_opened(host->node, effect->ref, LINK_PLACEHOLDER | list->attempts.count << 1);
+    if (!is_parked) node_link_opened(host->node, effect->ref, redial_placeholder(effect->ref));
     array_push(sim->mem, &list->attempts, ((Attempt){attempt, LINK_NONE, effect->ref}));
     array_push(sim->mem, &list->marks, mark);
     return true;
@@ -169,7 +172,7 @@ static void apply_until(Sim *sim, Host *host, Mark limit)
     NodeEnv env = process_env_with(sim, host, &host->facts);
     for (uint32_t i = 0; i < list->marks.count; i++) {
         if (list->marks.items[i] - list->applied < limit - list->applied)
-            link_lose(host->node, list->attempts.items[i].peer, &env);
+            redial_on_refusal(host->node, list->attempts.items[i].peer, &env);
     }
     list->applied = limit;
 }
@@ -252,7 +255,7 @@ static void open_attempt(Sim *sim, HostId number, uint32_t index, NetHappening *
     Host *host = world_host(sim, number);
     Attempt *attempt = &host->refusals->attempts.items[index];
     attempt->link = effects_open_foreseen(sim, number, &attempt->net, refusal);
-    link_replace(host->node, attempt->peer, LINK_PLACEHOLDER | index << 1, attempt->link);
+    link_replace(host->node, attempt->peer, attempt->link);
 }
 
 /* The refusals of the sorted marks from `next` on that have arrived take their places among the other inputs. Returns
@@ -287,7 +290,8 @@ static void expand(Sim *sim, HostId number, SimTime time)
     qsort(list->marks.items, list->marks.count, sizeof(Mark), compare_marks);
     NodeEnv env = process_env_with(sim, host, &host->facts);
     for (uint32_t i = count_between(list, 0, list->applied); i < done; i++)
-        link_lose(host->node, list->attempts.items[index_at(list->marks.items[i])].peer, &env);
+        redial_on_refusal(host->node, list->attempts.items[index_at(list->marks.items[i])].peer,
+                          &env);
     uint32_t next = fill_inbox(sim, number, done, mark_at(list, time, 0));
     for (; next < list->marks.count; next++)
         open_attempt(sim, number, index_at(list->marks.items[next]), NULL);
@@ -298,7 +302,12 @@ LinkId refusals_link(Sim *sim, HostId number, LinkId placeholder)
 {
     Host *host = world_host(sim, number);
     if (host->is_refused) expand(sim, number, sim->now);
-    return host->refusals->attempts.items[(placeholder & ~LINK_PLACEHOLDER) >> 1].link;
+    const Refusals *list = host->refusals;
+    for (uint32_t i = 0; i < list->attempts.count; i++) {
+        const Attempt *attempt = &list->attempts.items[i];
+        if (redial_placeholder(attempt->peer) == placeholder) return attempt->link;
+    }
+    assert_fail("a placeholder has its attempt", __FILE__, __LINE__);
 }
 
 void refusals_end_turn(Sim *sim, HostId number)
