@@ -77,6 +77,16 @@ static void check_counts(const Node *self)
     }
 }
 
+static void check_replica_counts(const Node *self)
+{
+    uint16_t counts[NODES_MAX] = {0};
+    for (uint32_t i = 0; i < self->capacity; i++) {
+        if (self->peers[i].primary != NODE_NONE) counts[self->peers[i].primary]++;
+    }
+    for (uint32_t i = 0; i < self->capacity; i++)
+        SIM_ASSERT(counts[i] == self->peers[i].replica_count);
+}
+
 /* The census, counted anew. */
 static void check_census(const Node *self)
 {
@@ -121,6 +131,7 @@ void node_check_slow(const Node *self, const BitPool *slots)
     node_check(self);
     for (uint32_t i = 0; i < self->known.count; i++) check_record(self, i);
     check_counts(self);
+    check_replica_counts(self);
     sample_check(self);
     check_census(self);
     check_owners(self, slots);

@@ -23,7 +23,9 @@ void node_prefetch_message(const Node *self, const Msg *msg)
           msg->gossip_count * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
     fetch(&self->peers[msg->sender], sizeof(Peer));
     fetch(&self->out_links[msg->sender], 1);
-    fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    fetch(&self->in_links[msg->sender], 1);
+    fetch(&self->derived.traits[msg->sender], 1);
+    if (msg->gossip_count > 0) fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
     if (msg->kind != MSG_PING || node_is_in_large_cluster(self)) return;
     fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
     fetch(self->chains, self->chains_used * sizeof(uint16_t));

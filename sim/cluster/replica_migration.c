@@ -118,10 +118,11 @@ bool election_migration_step(Node *self, NodeEnv *env)
     NodeId mine = node_me(self)->primary;
     if (node_is_primary(self) || !self->cfg.allow_replica_migration) return true;
     if (!rule_on(env->rules, RULE_REPLICA_MIGRATION)) return true;
+    if (mine == NODE_NONE || peer_replica_count(self, mine) < 2) return true;
     SIM_ASSERT(self->capacity <= NODES_MAX);
     Attached attached;
     count_attached(self, &attached);
-    if (mine == NODE_NONE || attached.ok[mine] < 2) return true;
+    if (attached.ok[mine] < 2) return true;
     if (!is_triggered(self, &attached)) return true;
 
     if (self->state != STATE_OK) return false;

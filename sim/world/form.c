@@ -132,6 +132,7 @@ static void connect_members(Sim *sim, const FormPlan *plan, LinkId *links)
 {
     uint32_t count = plan->nodes.count;
     const FormNode *nodes = plan->nodes.items;
+    net_reserve(sim->net, count * count);
     for (uint32_t i = 0; i < count; i++) {
         for (uint32_t k = 0; k < count; k++) {
             LinkId *link = &links[(size_t)i * count + k];

@@ -5,7 +5,7 @@
  * the tables for the next one: each step reads only what the step before has fetched. */
 #include "sim/world/prefetch.h"
 
-#include "sim/world/world.h"
+#include "sim/world/process_inside.h"
 
 #include <stddef.h>
 
@@ -38,8 +38,7 @@ static const Msg *message_of(const Sim *sim, const Event *event, const NetGlimps
         const NetHappening *first = &host->inbox.items[host->inbox_head];
         if (first->kind == NET_ARRIVED) payload = first->payload;
     }
-    if ((payload & PAYLOAD_TAG) != PAYLOAD_MSG) return NULL;
-    return msg_glimpse(sim->msgs, (MsgId)(payload & UINT32_MAX));
+    return msg_glimpse(sim->msgs, process_bus_message(sim, payload));
 }
 
 void prefetch_next(const Sim *sim)

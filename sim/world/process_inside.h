@@ -22,6 +22,14 @@ static inline bool process_is_bus_message(const NetHappening *happening)
     return happening->kind == NET_ARRIVED && (happening->payload & PAYLOAD_TAG) == PAYLOAD_MSG;
 }
 
+/* The bus message of a payload, whether the trace shows it or not; MSG_NONE if it is something else. */
+static inline MsgId process_bus_message(const Sim *sim, uint64_t payload)
+{
+    uint32_t number = (uint32_t)(payload & UINT32_MAX);
+    if ((payload & PAYLOAD_TAG) == PAYLOAD_FLIGHT) return sim->flights.items[number].msg;
+    return (payload & PAYLOAD_TAG) == PAYLOAD_MSG ? number : MSG_NONE;
+}
+
 /* The wall clock of a host, as redis-server's mstime(): it may be wrong (clock.c). */
 static inline NodeMs process_clock(const Host *host, SimTime now)
 {
@@ -83,6 +91,8 @@ static inline void process_post_cron(Sim *sim, HostId number, SimTime time)
                (Event){.time = time, .kind = EVENT_CRON, .a = number, .b = host->process});
 }
 
+/* The record that an arriving packet leaves, as the cause of what follows. */
+void process_note_arrival(Sim *sim, HostId number, uint64_t payload);
 /* Posts the next look at the inbox, if there is a reason for one. */
 void process_post_wake(Sim *sim, HostId number);
 /* What comes after the effects of a turn, and concerns the server. */

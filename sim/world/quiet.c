@@ -42,11 +42,15 @@ static void end_turn(Sim *sim, HostId number, NodeEnv *env)
 bool quiet_take(Sim *sim, const NetHappening *happening)
 {
     Host *host = world_host(sim, happening->host);
-    if (!host->quiet || !process_is_bus_message(happening)) return false;
-    MsgId id = (MsgId)(happening->payload & UINT32_MAX);
+    if (!host->quiet || happening->kind != NET_ARRIVED) return false;
+    MsgId id = process_bus_message(sim, happening->payload);
+    if (id == MSG_NONE) return false;
     const Msg *msg = msg_at(sim->msgs, id);
-    if (msg->kind != MSG_PING && msg->kind != MSG_PONG) return false;
+    if (msg->kind == MSG_PUBLISH || msg->kind == MSG_PUBLISHSHARD)
+        return false; /* for the server */
 
+    bool is_recorded = !process_is_bus_message(happening);
+    if (is_recorded) process_note_arrival(sim, happening->host, happening->payload);
     NodeEnv env = process_env_with(sim, host, &host->facts);
     if (!net_was_left(sim->net, happening->link)) {
         NodeInput input = {.kind = NODE_INPUT_MSG,
@@ -57,7 +61,8 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
         if (sim->watch) watch_heartbeat(sim, happening, msg);
         node_step(host->node, &input, &env);
     }
-    msg_release(sim->msgs, id);
+    if (is_recorded) effects_finish_payload(sim, happening->payload);
+    else msg_release(sim->msgs, id);
     net_taken(sim->net, happening);
     end_turn(sim, happening->host, &env);
     return true;
