@@ -14,18 +14,6 @@ static bool is_paused(const Repl *repl, const NodeEnv *env)
     return repl->stream_pause.until_ms > env->now_ms;
 }
 
-/* In the format of stream_pack, a PING is a piece without commands. */
-static bool has_commands(Blob content)
-{
-    ByteReader in = {.bytes = (const uint8_t *)content.chars, .size = content.size};
-    uint32_t size = 0;
-    while (in.at < in.size && size == 0) {
-        bytes_get_varint(&in);
-        bytes_get_text(&in, &size);
-    }
-    return size > 0;
-}
-
 void paused_drop(Repl *repl, Mem *mem)
 {
     for (uint32_t i = 0; i < repl->paused_stream.count; i++)
@@ -47,7 +35,7 @@ void paused_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     paused_go_on(repl, env);
     bool waits =
         is_paused(repl, env) && (repl->paused_stream.count > 0 || repl->stream_pause.is_total ||
-                                 has_commands(msg->content));
+                                 stream_has_commands(msg->content));
     if (!waits) {
         follow_on_stream(repl, msg, env);
         return;

@@ -270,6 +270,7 @@ StreamCursor stream_seek(const Repl *repl, uint64_t from);
 bool stream_next(const Repl *repl, StreamCursor *cursor, StreamPiece *piece);
 /* The pieces after `from`, as the content of a message. */
 Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env);
+bool stream_has_commands(Blob content); /* a PING is a piece without any */
 /* Takes such content: pieces into the own backlog, commands to be applied. */
 void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
 

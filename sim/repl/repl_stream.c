@@ -6,14 +6,33 @@
 #include <string.h>
 
 #define BLOCK_SIZE     16384 /* a larger piece has a block of its own */
-#define PIECE_HEAD_MAX 15    /* two varints */
+#define PIECE_HEAD_MAX 10    /* a varint */
+
+/* A piece is a varint, twice its size plus 1 if it has commands, followed by those. */
+static void write_piece(ByteWriter *out, StreamPiece piece)
+{
+    if (piece.commands.size > 0) SIM_ASSERT(piece.commands.size == piece.size);
+    SIM_ASSERT(piece.size <= UINT64_MAX / 2);
+    bytes_put_varint(out, piece.size * 2 + (piece.commands.size > 0));
+    bytes_put_raw(out, piece.commands.chars, piece.commands.size);
+}
 
 static StreamPiece read_piece(ByteReader *in)
 {
-    StreamPiece piece = {.size = bytes_get_varint(in)};
-    piece.commands.chars = bytes_get_text(in, &piece.commands.size);
-    SIM_ASSERT(!in->failed);
-    return piece;
+    uint64_t head = bytes_get_varint(in), size = head / 2, content = head % 2 ? size : 0;
+    SIM_ASSERT(!in->failed && content <= in->size - in->at);
+    Slice commands = {(const char *)in->bytes + in->at, (uint32_t)content};
+    in->at += commands.size;
+    return (StreamPiece){size, commands};
+}
+
+bool stream_has_commands(Blob content)
+{
+    ByteReader in = {.bytes = (const uint8_t *)content.chars, .size = content.size};
+    while (in.at < in.size) {
+        if (read_piece(&in).commands.size > 0) return true;
+    }
+    return false;
 }
 
 /* The first block grows as it fills, because most backlogs hold only PINGs. */
@@ -36,8 +55,7 @@ void stream_add(Repl *repl, uint64_t size, Slice commands, NodeEnv *env)
         block->unsent = start;
         block->unsent_at = block->pieces.size;
     }
-    bytes_put_varint(&block->pieces, size);
-    bytes_put_text(&block->pieces, commands.chars, commands.size);
+    write_piece(&block->pieces, (StreamPiece){size, commands});
     block->end = repl->offset;
 }
 

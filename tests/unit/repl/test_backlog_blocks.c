@@ -26,8 +26,8 @@ static void add_piece(Repl *repl, Model *model, uint32_t index, NodeEnv *env)
     repl->offset += size;
     repl->has_unsent = rng_below(env->rng, 2) == 0;
     stream_add(repl, size, commands, env);
-    bytes_put_varint(&model->packed, size);
-    bytes_put_text(&model->packed, commands.chars, commands.size);
+    bytes_put_varint(&model->packed, 2 * size + (commands.size > 0));
+    bytes_put_raw(&model->packed, commands.chars, commands.size);
     model->offsets[index + 1] = repl->offset;
     model->places[index + 1] = model->packed.size;
 }
