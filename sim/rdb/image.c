@@ -159,7 +159,9 @@ static void put_database(const Keyspace *keys, ByteWriter *out)
         bytes_put_varint(out, keyspace_number(keys));
         bytes_put_u8(out, VALUE_NONE);
     }
+    KeysAhead ahead = {0};
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
+        keyspace_prefetch_walk(keys, key, &ahead);
         bytes_put_text(out, key->name, key->size);
         bytes_put_varint(out, key->expire_ms);
         put_value(&key->value, out);

@@ -2,6 +2,7 @@
 #include "sim/server/migrate.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/rdb/rdb.h"
 #include "sim/server/cost.h"
@@ -206,7 +207,7 @@ static void append_restore(const Server *server, const Key *key, uint64_t ttl, c
 {
     ByteWriter payload = {.mem = server->mem};
     char digits[24];
-    snprintf(digits, sizeof(digits), "%" PRIu64, ttl);
+    format_into(digits, sizeof(digits), "%" PRIu64, ttl);
     rdb_dump(&key->value, rdb_version_of(env->rules), &payload);
     Slice words[] = {slice_of(server_in_cluster(server) ? "RESTORE-ASKING" : "RESTORE"),
                      {key->name, key->size},
@@ -240,7 +241,7 @@ static void ask(Server *server, NodeEnv *env)
     MigrateSocket *socket = current_socket(server);
     Text request = {.mem = server->mem};
     char digits[24];
-    snprintf(digits, sizeof(digits), "%" PRId64, migrate->db);
+    format_into(digits, sizeof(digits), "%" PRId64, migrate->db);
     Slice auth[] = {slice_of("AUTH"), migrate->user, migrate->password},
           plain[] = {slice_of("AUTH"), migrate->password},
           select[] = {slice_of("SELECT"), slice_of(digits)};

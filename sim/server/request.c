@@ -15,7 +15,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SPARE_STREAM_MAX 1024
+#define SPARE_STREAM_MAX     1024
+#define MIGRATE_FIRST_OPTION 6
 
 void reply_arity(Reply *reply, const char *name)
 {
@@ -430,6 +431,18 @@ static Slice *resolve(Request *request)
     return words;
 }
 
+/* DEL, MGET and their like have nothing but keys; MIGRATE has them behind its options. */
+static void prefetch_keys(const Request *request)
+{
+    const CommandRow *row = request->row;
+    uint32_t first = request->argc;
+    if (row->first > 0 && row->last == -1 && row->step == 1) first = (uint32_t)row->first;
+    if (command_is(row, COMMAND_MIGRATE)) first = MIGRATE_FIRST_OPTION + 1;
+    if (first + 1 < request->argc)
+        keyspace_prefetch_several(request->server->parts.keys, request->argv + first,
+                                  request->argc - first);
+}
+
 void request_answer(Request *request)
 {
     Client *client = request->client;
@@ -437,6 +450,7 @@ void request_answer(Request *request)
     Slice *words = resolve(request);
     client->last = request->row;
     if (request->row) request->flags = scripting_command_flags(request);
+    if (request->row) prefetch_keys(request);
     slotusage_begin(request);
     if (!refuse(request)) {
         if (blocked_is_paused(request->server, request)) blocked_by_pause(request);

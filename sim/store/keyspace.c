@@ -19,6 +19,7 @@
 #define TABLE_MIN       16   /* places; a power of two */
 #define PREFETCH_FROM   4096 /* places; fewer keys stay in the cache */
 #define PREFETCH_PLACES 12
+#define PREFETCH_NAMES  16
 #define PREFETCH_DEPTH  3 /* keys of a place */
 
 typedef struct Watch {
@@ -375,6 +376,15 @@ Key *keyspace_find(const Keyspace *keyspace, Slice name)
     return find(keyspace, name, (uint32_t)hash_of(name));
 }
 
+/* The keys before it have been prefetched. */
+static void prefetch_in_chain(const Key *key, uint32_t depth)
+{
+    for (; key && depth > 0; depth--) key = key->table_next;
+    if (!key) return;
+    __builtin_prefetch(&key->table_next);
+    __builtin_prefetch(&key->slot);
+}
+
 void keyspace_prefetch(Keyspace *keyspace, Slice name)
 {
     if (keyspace->places < PREFETCH_FROM || name.size == 0) return;
@@ -390,21 +400,28 @@ void keyspace_prefetch(Keyspace *keyspace, Slice name)
     keyspace->prefetched_slot = slot;
 }
 
+void keyspace_prefetch_several(const Keyspace *keyspace, const Slice *names, uint32_t count)
+{
+    Key **places[PREFETCH_NAMES];
+    if (keyspace->places < PREFETCH_FROM) return;
+    if (count > PREFETCH_NAMES) count = PREFETCH_NAMES;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t hash = (uint32_t)hash_of(names[i]);
+        places[i] = place_of(keyspace, hash);
+        __builtin_prefetch(places[i]);
+        __builtin_prefetch(filter_of(keyspace, hash));
+    }
+    for (uint32_t depth = 0; depth < 2; depth++) {
+        for (uint32_t i = 0; i < count; i++) prefetch_in_chain(*places[i], depth);
+    }
+}
+
 /* Behind all keys of the same or a higher slot. */
 static void insert_by_slot(Keyspace *keyspace, Key *key)
 {
     Key **place = place_of(keyspace, key->table_hash);
     while (*place && (*place)->slot >= key->slot) place = &(*place)->table_next;
     insert_at(keyspace, place, key);
-}
-
-/* The keys before it have been prefetched. */
-static void prefetch_in_chain(const Key *key, uint32_t depth)
-{
-    for (; key && depth > 0; depth--) key = key->table_next;
-    if (!key) return;
-    __builtin_prefetch(&key->table_next);
-    __builtin_prefetch(&key->slot);
 }
 
 /* Afterwards the keys of a place are in descending order of slots, and within a slot the newest is first, as it always
@@ -758,6 +775,19 @@ Key *keyspace_next(const Keyspace *keyspace, const Key *key)
         if (keyspace->slots->first[slot]) return keyspace->slots->first[slot];
     }
     return NULL;
+}
+
+/* Each cursor walks the keys of a later slot, one with each call. */
+void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead)
+{
+    if (!key->slot_prev && key->slot + KEYS_AHEAD < SLOT_COUNT)
+        ahead->cursors[key->slot % KEYS_AHEAD] = keyspace->slots->first[key->slot + KEYS_AHEAD];
+    const Key **cursor = &ahead->cursors[ahead->turn++ % KEYS_AHEAD];
+    if (*cursor) *cursor = (*cursor)->slot_next;
+    if (!*cursor) return;
+    __builtin_prefetch(*cursor);
+    __builtin_prefetch(&(*cursor)->slot_next);
+    __builtin_prefetch((*cursor)->name);
 }
 
 uint64_t keyspace_memory(const Keyspace *keyspace)

@@ -69,6 +69,8 @@ static inline bool key_is_expired(const Key *key, uint64_t now_ms)
 }
 /* Starts to load what keyspace_add will read for this name; best called one key ahead. It changes no result. */
 void keyspace_prefetch(Keyspace *keyspace, Slice name);
+/* The same for keyspace_find with the first of these names, whose cache misses then overlap. */
+void keyspace_prefetch_several(const Keyspace *keyspace, const Slice *names, uint32_t count);
 /* A new key without a value (VALUE_NONE), which the caller fills in; it must not exist. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
 void keyspace_remove(Keyspace *keyspace, Key *key); /* with its value */
@@ -132,6 +134,13 @@ Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
 uint32_t *keyspace_expiry_place(Keyspace *keyspace); /* where the expiry cycle continues */
 /* All keys, slot by slot: the first after NULL; NULL at the end. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
+/* A walk with keyspace_next that changes no key may call this for each, to load later ones. All zero at first. */
+#define KEYS_AHEAD 8
+typedef struct KeysAhead {
+    const Key *cursors[KEYS_AHEAD];
+    uint32_t turn;
+} KeysAhead;
+void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead);
 /* Hashes with fields that expire, as of their last keyspace_touch. The last takes the place of one that leaves. */
 uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
 Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);

@@ -82,21 +82,15 @@ static bool check_command(Sim *sim, const Command *command, Error *err)
     return check_host(sim, command, err) && rows[command->kind].allow(sim, command, err);
 }
 
-#define SMALL_TEXT_MAX 4096
-
-/* A large command, such as an RDB file, must not leave its buffer in the memory of the Sim. */
 static void keep(Sim *sim, const Command *command)
 {
-    Mem *own =
-        command->text.size + (uint64_t)command->text2.size > SMALL_TEXT_MAX ? mem_create() : NULL;
-    ByteWriter bytes = {.mem = own ? own : sim->mem};
+    ByteWriter bytes = {.mem = sim->mem}; /* the buffer of an RDB file is reused for its keys */
     Command stamped = *command;
     stamped.time = sim->now;
     stamped.after_event = sim->event_count;
     command_encode(&stamped, &bytes);
     trace_append_command(sim->trace, bytes.bytes, (uint32_t)bytes.size);
     bytes_deinit(&bytes);
-    mem_destroy(own);
 }
 
 bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)

@@ -104,8 +104,9 @@ end
 ---@param how table
 ---@return integer keys
 function migration.move(state, from, to, slot, how)
-  if not how.quiet then put(state, "Moving slot %d from %s to %s: ", slot, from.address, to.address) end
-  local setslot = format("CLUSTER SETSLOT %d", slot)
+  local digits = format("%d", slot)
+  local setslot = "CLUSTER SETSLOT " .. digits
+  if not how.quiet then put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. ": ") end
   if not how.cold then
     paced(state, to, setslot .. " IMPORTING " .. from.id)
     paced(state, from, setslot .. " MIGRATING " .. to.id)
