@@ -107,7 +107,7 @@ void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
     add_report(numbers, &record->u.REPORT);
 }
 
-void numbers_read_reports(RunNumbers *numbers, const Trace *trace)
+static void read_reports(RunNumbers *numbers, const Trace *trace)
 {
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
@@ -121,7 +121,7 @@ void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
     Outcome outcome = outcome_read(trace);
     Metrics *measure = metrics_create_totals();
     metrics_read(measure, trace);
-    numbers_read_reports(numbers, trace);
+    read_reports(numbers, trace);
     if (outcome.has_failover) add_measure(numbers, "failover", (double)outcome.failover / 1e9);
     add_measure(numbers, "failovers", outcome.failovers);
     add_measure(numbers, "down", (double)metrics_down(measure, 0, SIM_TIME_NEVER) / 1e9);

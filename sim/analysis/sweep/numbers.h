@@ -29,8 +29,7 @@ typedef struct RunEnd {
 } RunEnd;
 
 /* Each adds to *numbers, all zero at first. */
-void numbers_read_reports(RunNumbers *numbers, const Trace *trace);
-void numbers_add_report(RunNumbers *numbers, const TraceRecord *record); /* one of them */
+void numbers_add_report(RunNumbers *numbers, const TraceRecord *record); /* a REPORT */
 /* Reports and measures. */
 void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
 void numbers_deinit(RunNumbers *numbers);
