@@ -13,6 +13,19 @@ static void fetch(const void *from, size_t size)
 void node_prefetch(const Node *self)
 {
     fetch(self, offsetof(Node, cfg) + 64);
+    fetch(&self->report_table, sizeof(self->report_table));
+}
+
+/* What gossip about doubted nodes needs. */
+static void fetch_reports(const Node *self, NodeId reporter)
+{
+    const ReportTable *table = &self->report_table;
+    if (table->count == 0 || reporter >= table->capacity) return;
+    fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
+    fetch(self->derived.last_heard, self->capacity * sizeof(uint16_t));
+    fetch(table->column_of, table->capacity * sizeof(uint16_t));
+    fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
+    fetch(&table->row_oldest_ms[reporter], 1);
 }
 
 /* Derived.heard is read and written; an answer draws from the buckets. */
@@ -25,7 +38,9 @@ void node_prefetch_message(const Node *self, const Msg *msg)
     fetch(&self->out_links[msg->sender], 1);
     fetch(&self->in_links[msg->sender], 1);
     fetch(&self->derived.traits[msg->sender], 1);
-    if (msg->gossip_count > 0) fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    if (msg->gossip_count == 0) return;
+    fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    fetch_reports(self, msg->sender);
     if (msg->kind != MSG_PING || node_is_in_large_cluster(self)) return;
     fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
     fetch(self->chains, self->chains_used * sizeof(uint16_t));

@@ -31,10 +31,11 @@ typedef struct Refusals {
     ARRAY_OF(Mark)
     waiters; /* for the last entries of the inbox: the refusals before this mark came earlier */
     Mark booked, applied; /* the refusals before these marks are */
-    Mark last;            /* the highest of `marks` */
-    SimTime run_end;      /* Host.busy_until after the last booking */
-    uint32_t run_length;  /* refusals that end then, without a gap between their turns */
-    TimerId timer, wake;  /* EVENT_REFUSALS; the last EVENT_WAKE */
+    uint32_t booked_count;
+    Mark last;           /* the highest of `marks` */
+    SimTime run_end;     /* Host.busy_until after the last booking */
+    uint32_t run_length; /* refusals that end then, without a gap between their turns */
+    TimerId timer, wake; /* EVENT_REFUSALS; the last EVENT_WAKE */
 } Refusals;
 
 static Mark mark_at(const Refusals *list, SimTime time, uint32_t index)
@@ -115,11 +116,11 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
 
 /* --- booking --- */
 
-static uint32_t count_between(const Refusals *list, Mark from, Mark to)
+static uint32_t count_before(const Refusals *list, Mark limit)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < list->marks.count; i++)
-        count += list->marks.items[i] - from < to - from;
+    if (limit > list->last) return list->marks.count;
+    for (uint32_t i = 0; i < list->marks.count; i++) count += list->marks.items[i] < limit;
     return count;
 }
 
@@ -139,7 +140,7 @@ static void book_until(Sim *sim, Host *host, Mark limit)
     Refusals *list = host->refusals;
     while (list->booked < limit && list->booked <= list->last) {
         Mark busy = mark_at(list, host->busy_until, 0), to = busy < limit ? busy : limit;
-        uint32_t count = to > list->booked ? count_between(list, list->booked, to) : 0;
+        uint32_t count = to > list->booked ? count_before(list, to) - list->booked_count : 0;
         if (host->busy_until != list->run_end) list->run_length = 0;
         sim->event_count += 2 * (uint64_t)count;
         if (count == 0) {
@@ -152,6 +153,7 @@ static void book_until(Sim *sim, Host *host, Mark limit)
             count = 1;
         }
         list->booked = to;
+        list->booked_count += count;
         list->run_length += count;
         list->run_end = host->busy_until += count * list->cost;
     }
@@ -240,7 +242,7 @@ static int compare_marks(const void *a, const void *b)
 static uint32_t unbook(Sim *sim, Host *host)
 {
     Refusals *list = host->refusals;
-    uint32_t booked = count_between(list, 0, list->booked);
+    uint32_t booked = list->booked_count;
     if (host->busy_until != list->run_end || host->busy_until <= sim->now) return booked;
     uint32_t later = (uint32_t)((host->busy_until - sim->now - 1) / list->cost);
     if (later > list->run_length) later = list->run_length;
@@ -289,7 +291,7 @@ static void expand(Sim *sim, HostId number, SimTime time)
     uint32_t done = unbook(sim, host);
     qsort(list->marks.items, list->marks.count, sizeof(Mark), compare_marks);
     NodeEnv env = process_env_with(sim, host, &host->facts);
-    for (uint32_t i = count_between(list, 0, list->applied); i < done; i++)
+    for (uint32_t i = count_before(list, list->applied); i < done; i++)
         redial_on_refusal(host->node, list->attempts.items[index_at(list->marks.items[i])].peer,
                           &env);
     uint32_t next = fill_inbox(sim, number, done, mark_at(list, time, 0));
