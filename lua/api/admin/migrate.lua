@@ -106,7 +106,9 @@ end
 function migration.move(state, from, to, slot, how)
   local digits = format("%d", slot)
   local setslot = "CLUSTER SETSLOT " .. digits
-  if not how.quiet then put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. ": ") end
+  if not how.quiet then
+    put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. ": ")
+  end
   if not how.cold then
     paced(state, to, setslot .. " IMPORTING " .. from.id)
     paced(state, from, setslot .. " MIGRATING " .. to.id)

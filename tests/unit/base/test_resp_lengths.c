@@ -1,4 +1,4 @@
-/* test_resp_lengths.c -- the lines with numbers in a request: the usual ones, which have a short path, and all others. */
+/* test_resp_lengths.c -- the lines with numbers in a request: the usual ones have a short path. */
 #include "sim/base/resp.h"
 #include "tests/support/lone_node.h"
 
