@@ -3,6 +3,7 @@
 
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/large.h"
+#include "sim/cluster/report_table.h"
 #include "sim/cluster/sample_block.h"
 #include "sim/trace/record.h"
 
@@ -30,15 +31,26 @@ static uint8_t stamp_both_ends(const Node *self, NodeId receiver, NodeEnv *env)
     return stamp;
 }
 
+#define STAMP_BLOCK 16 /* Node.capacity is a multiple of it */
+
+/* In a form that compilers turn into vector instructions. */
+static void stamp_unnamed(const uint16_t *restrict traits, uint8_t *restrict stamps, uint8_t stamp)
+{
+    for (uint32_t i = 0; i < STAMP_BLOCK; i++) {
+        uint8_t before = stamps[i];
+        stamps[i] = traits[i] & TRAITS_UNNAMED ? stamp : before;
+    }
+}
+
 /* Records that are not gossiped about are stamped in advance, so a draw looks at nothing else. */
 static uint32_t draw_nodes(const Node *self, uint32_t wanted, NodeId receiver, NodeId *drawn,
                            NodeEnv *env)
 {
     uint8_t stamp = stamp_both_ends(self, receiver, env), *stamps = env->out->stamps.items;
-    const uint16_t *traits = self->derived.traits;
-    bool has_unnamed = self->derived.unfit_count > 0 || self->derived.pfails.count > 0;
-    for (uint32_t i = 0, count = has_unnamed ? self->capacity : 0; i < count; i++)
-        stamps[i] = traits[i] & TRAITS_UNNAMED ? stamp : stamps[i];
+    if (self->derived.unfit_count > 0 || self->derived.pfails.count > 0) {
+        for (uint32_t i = 0; i < self->capacity; i += STAMP_BLOCK)
+            stamp_unnamed(&self->derived.traits[i], &stamps[i], stamp);
+    }
     return sample_several(self, wanted, wanted * GOSSIP_TRIES, stamp, stamps, env->rng, drawn);
 }
 
@@ -142,6 +154,19 @@ static void note_pong(NodeId node, NodeMs pong_ms, NodeEnv *env)
     record->u.PEER_PONG.pong_ms = pong_ms;
 }
 
+/* Is it certain that the rules would do nothing with an entry about a doubted node? While a partition lasts or heals,
+ * most entries are of this kind. */
+static inline bool changes_nothing(const Node *self, NodeId node, bool is_healthy,
+                                   const Section *section)
+{
+    uint16_t traits = self->derived.traits[node];
+    if (!(traits & TRAIT_KNOWN)) return false;
+    if (!is_healthy) return !section->reports && !(section->counts && traits & FLAG_PFAIL);
+    if (section->may_withdraw || section->may_expire || traits & (FLAG_PFAIL | FLAG_FAIL))
+        return false;
+    return report_column(self, node) != REPORT_COLUMN_NONE; /* its pong is not believed */
+}
+
 /* Which entries are news the processor cannot predict. So each writes its word of Derived.heard, even if
  * it is the old one. */
 static void take_brief(Node *self, const Msg *msg, const Section *section, int32_t second_max,
@@ -156,7 +181,8 @@ static void take_brief(Node *self, const Msg *msg, const Section *section, int32
         int32_t known = heard[node], second = msg->brief[i].second + shift;
         if (known == HEARD_CLOSED) {
             GossipEntry entry = gossip_entry(msg, i);
-            gossip_take_entry(self, &entry, section, env);
+            if (!changes_nothing(self, node, !(entry.flags & (FLAG_FAIL | FLAG_PFAIL)), section))
+                gossip_take_entry(self, &entry, section, env);
         }
         if (known >= HEARD_PINGED) continue;
         bool is_news = (second > known) & (second <= second_max);
@@ -173,7 +199,8 @@ static void take_whole(Node *self, const GossipEntry *entry, const Section *sect
     bool is_healthy = !(entry->flags & (FLAG_FAIL | FLAG_PFAIL));
     if (known == HEARD_PINGED && is_healthy) return;
     if (known >= HEARD_PINGED || !is_healthy) {
-        gossip_take_entry(self, entry, section, env);
+        if (!changes_nothing(self, entry->node, is_healthy, section))
+            gossip_take_entry(self, entry, section, env);
         return;
     }
     int32_t second = (int32_t)(entry->pong_s - self->derived.heard_base_s);
@@ -182,8 +209,10 @@ static void take_whole(Node *self, const GossipEntry *entry, const Section *sect
     if (env->level >= 2) note_pong(entry->node, entry->pong_s * 1000, env);
 }
 
-void gossip_take_quickly(Node *self, const Msg *msg, const Section *section, NodeEnv *env)
+void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env)
 {
+    section->may_withdraw = section->counts && failure_may_have_reported(self, section->sender);
+    section->may_expire = failure_reports_may_expire(self, env);
     const int32_t second_max =
         (int32_t)(section->pong_max / 1000) - (int32_t)self->derived.heard_base_s;
     if (msg->flag_row) {

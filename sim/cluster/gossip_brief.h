@@ -23,8 +23,11 @@
 
 /* What holds for all entries of one packet. */
 typedef struct Section {
-    NodeId sender;           /* NODE_NONE: not in the table */
-    bool reports;            /* its word on failures counts: it is a primary (§5.2) */
+    NodeId sender; /* NODE_NONE: not in the table */
+    bool reports;  /* its word on failures counts: it is a primary (§5.2) */
+    bool counts;   /* its entries withdraw its reports, and make this node count the others */
+    bool may_withdraw,
+        may_expire;          /* for the short ways: it has reports here; some are older than 2T */
     bool introduces;         /* unknown nodes in it are added to the table (§4.4) */
     NodeMs pong_max;         /* no later pong is believed; 0: none is (the rule is off) */
     const AddrRow *addr_row; /* Msg.addr_row */
@@ -59,6 +62,6 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
                   const NodeEnv *env);
 /* The PFAIL records (§3.5 step 3), at most `wanted`. */
 uint32_t gossip_copy_pfails(Node *self, GossipEntry *entries, uint32_t wanted, Mem *mem);
-void gossip_take_quickly(Node *self, const Msg *msg, const Section *section, NodeEnv *env);
+void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
 
 #endif

@@ -111,7 +111,7 @@ static void erase(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
     NodeId peer = entry->peer;
     SIM_ASSERT(entry->count > 0);
     tile_clear(tile_of(table, column, reporter), column % TILE_COLUMNS, env->mem);
-    table->count--;
+    if (--table->count == 0) table->oldest_ms = 0;
     report_notes_add(self, false, (Report){peer, (NodeId)reporter}, env);
     if (--entry->count > 0) return;
     table->column_of[peer] = REPORT_COLUMN_NONE;
@@ -159,16 +159,20 @@ static void expire_rows(Node *self, NodeEnv *env)
     }
 }
 
+bool failure_reports_may_expire(const Node *self, const NodeEnv *env)
+{
+    return self->report_table.count > 0 && is_expired(self, self->report_table.oldest_ms, env);
+}
+
 /* Afterwards the column has no expired report. */
 static void expire(Node *self, uint16_t column, NodeEnv *env)
 {
     const ReportTable *table = &self->report_table;
-    bool is_large = node_is_in_large_cluster(self);
-    if (!is_expired(self, is_large ? table->oldest_ms : table->columns.items[column].oldest_ms,
-                    env))
-        return;
-    if (is_large) expire_rows(self, env);
-    else expire_column(self, column, env);
+    if (!failure_reports_may_expire(self, env)) return;
+    if (node_is_in_large_cluster(self)) expire_rows(self, env);
+    else if (is_expired(self, table->columns.items[column].oldest_ms, env))
+        expire_column(self, column, env);
+    else return;
     report_notes_end(env);
 }
 

@@ -18,6 +18,16 @@ void failure_forget(Node *self, NodeId node, NodeEnv *env);
 void failure_list_reports(const Node *self, ReportMatrix *reports, Mem *mem);
 void failure_deinit(Node *self, Mem *mem);
 
+/* False if it is certain that no report has expired. */
+bool failure_reports_may_expire(const Node *self, const NodeEnv *env);
+
+/* False if it is certain that this node has made none of the reports. */
+static inline bool failure_may_have_reported(const Node *self, NodeId reporter)
+{
+    const ReportTable *table = &self->report_table;
+    return reporter < table->capacity && table->row_oldest_ms[reporter] != 0;
+}
+
 static inline uint16_t report_column(const Node *self, NodeId peer)
 {
     const ReportTable *table = &self->report_table;
