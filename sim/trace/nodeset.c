@@ -23,15 +23,14 @@ static uint8_t *put_run(uint8_t *at, uint32_t gap, uint32_t length)
     return varint16_put(varint16_put(at, (uint16_t)(2 + 2 * gap)), (uint16_t)(length - 2));
 }
 
-/* Returns the end, or NULL as soon as the runs pass `limit`. */
+/* Returns the end. Stops as soon as that is beyond `limit`. */
 static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words, uint32_t bits,
                          uint32_t start)
 {
-    for (uint32_t end = 0; start < bits; start = bitset_next(words, bits, end)) {
+    for (uint32_t end = 0; start < bits && at <= limit; start = bitset_next(words, bits, end)) {
         uint32_t gap = start - end;
         end = bitset_next_clear(words, bits, start);
         at = put_run(at, gap, end - start);
-        if (at > limit) return NULL;
     }
     return at;
 }
@@ -55,7 +54,7 @@ void nodeset_encode(const uint64_t *words, uint32_t word_count, Text *out)
     uint32_t first = lowest / 8, end = highest / 8 + 1, bitmap_size = 2 + end - first;
     uint8_t *start = (uint8_t *)text_room(out, bitmap_size + RUN_MAX);
     uint8_t *at = put_runs(start, start + bitmap_size, words, bits, lowest);
-    if (!at) at = put_bitmap(start, words, first, end);
+    if (at > start + bitmap_size) at = put_bitmap(start, words, first, end);
     text_wrote(out, (uint32_t)(at - start));
 }
 

@@ -129,7 +129,8 @@ static void change_some(Run *together, Run *apart, bool held[NODES][NODES], Rng 
     uint64_t peers[WORDS] = {0}, reporters[WORDS] = {0};
     bool added = rng_below(rng, 3) > 0, is_row = rng_below(rng, 2) == 0;
     NodeId fixed = (NodeId)(rng_below(rng, 10) * 16);
-    uint32_t limit = 1 + rng_below(rng, NODES), count = 0;
+    NodeId limit = (NodeId)(1 + rng_below(rng, NODES));
+    uint32_t count = 0;
     uint64_t cause = append(apart, RECORD(SUSPECTED, 0, .peer = 1));
     for (NodeId i = 0; i < limit; i++) {
         Report report = is_row ? (Report){i, fixed} : (Report){fixed, i};
