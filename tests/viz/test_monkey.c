@@ -250,7 +250,9 @@ static void play_shipped_scenario(MonkeyTest *test)
     CU_ASSERT_EQUAL_FATAL(glob("scenarios/*/*.lua", 0, NULL, &found), 0);
     const char *path = found.gl_pathv[test->seed % found.gl_pathc];
     fprintf(stderr, "monkey: %s\n", path);
-    CU_ASSERT_TRUE_FATAL(app_open(&app, path, &(AppOptions){.source.seed = 1}, &err));
+    AppOptions options = {.source = {.seed = 1, .settings = {{"shards", "16"}, {"crashes", "7"}}}};
+    if (strstr(path, "/experiments/")) options.source.setting_count = 2; /* not at full size */
+    CU_ASSERT_TRUE_FATAL(app_open(&app, path, &options, &err));
     SimTime time = rng_below(&test->monkey.rng, 90) * SIM_SEC;
     for (uint32_t i = 0; source_end(&app.source) < time && trace_count(app.source.trace) < 30000;
          i++)
