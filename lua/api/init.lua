@@ -29,8 +29,10 @@ local MODULES = {
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "figure", "takeaway" }, { "nemesis", "nemesis" } }
 local DEFERRED_METHODS = { -- of clusters
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
-  { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale", "admin.zones" }, -- they share admin.executor
-    "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale", "spread_zones" },
+  { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale",
+      "admin.zones" }, -- together, because they add actions to admin.executor
+    "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale",
+    "spread_zones" },
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,

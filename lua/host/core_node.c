@@ -501,8 +501,8 @@ static uint16_t check_slot(lua_State *L, int arg)
     return (uint16_t)slot;
 }
 
-/* core.owner(slot), core.owner_among(slot, hosts) -> host or nil, of all or of the cluster of these hosts. They have two
- * names because the second also reads whom the nodes know (lua/api/base/readers.lua).
+/* core.owner(slot), core.owner_among(slot, hosts) -> host or nil, of all or of the cluster of these hosts. They have
+ * two names because the second also reads whom the nodes know (lua/api/base/readers.lua).
  * core.owner_seen(host, slot) -> host or nil */
 static int l_owner(lua_State *L)
 {

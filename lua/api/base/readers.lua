@@ -1,14 +1,16 @@
--- The C functions that change nothing, with what they read of the simulator. wait_until skips calls of a condition that uses no others
--- (lua/host/poll.h). A function that reads the clock, an offset, a counter or a random number must not be listed.
+-- The C functions that change nothing, with what they read of the simulator. wait_until skips calls of a condition that
+-- uses no others (lua/host/poll.h). Never list one that reads the clock, an offset, a counter or a random number.
 local core = require "core"
 
 local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope of sim/world/revision.h
 
 local readers = {}
 for scope, functions in next, {
-  [NOTHING] = { core.poll, core.meta, core.duration, core.hosts_of, core.slot_of, core.hash_of, type, select, tonumber, tostring, getmetatable, ipairs, (ipairs {}), table.unpack,
+  [NOTHING] = { core.poll, core.meta, core.duration, core.hosts_of, core.slot_of, core.hash_of,
+    type, select, tonumber, tostring, getmetatable, ipairs, (ipairs {}), table.unpack,
     math.abs, math.ceil, math.floor, math.max, math.min, math.type, string.find, string.match, string.sub },
-  [OWN] = { core.status, core.id, core.state, core.replication, core.epoch, core.role, core.primary, core.slots, core.owner, core.states, core.nodes_that },
+  [OWN] = { core.status, core.id, core.state, core.replication, core.epoch, core.role, core.primary, core.slots,
+    core.owner, core.states, core.nodes_that },
   [AGREEMENT] = { core.owner_among, core.owner_seen, core.converged, core.disagreement },
   [BELIEFS] = { core.current_epoch, core.connected, core.known, core.ready },
 } do
