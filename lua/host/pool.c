@@ -30,7 +30,7 @@ static void *take(Pool *pool, size_t size)
     size_t class = class_of(size), rounded = class * POOL_STEP;
     void *block = pool->free[class];
     if (block) {
-        memcpy(&pool->free[class], block, sizeof(block));
+        memcpy(&pool->free[class], block, sizeof(void *));
         return block;
     }
     if (rounded > AREA_SIZE - pool->used) return mem_alloc(NULL, size);
@@ -46,7 +46,7 @@ void pool_free(Pool *pool, void *block, size_t size)
         mem_free(NULL, block, size);
         return;
     }
-    memcpy(block, &pool->free[class_of(size)], sizeof(block));
+    memcpy(block, &pool->free[class_of(size)], sizeof(void *));
     pool->free[class_of(size)] = block;
 }
 

@@ -40,13 +40,20 @@ static void add_probe(const Script *script, lua_Integer *calls)
     lua_pop(L, 1);
 }
 
+static Script *open_script(const char *source, const ScriptOptions *options)
+{
+    Error err = {{0}};
+    Script *script = script_create("poll.lua", source, strlen(source), options, &err);
+    if (!script) fprintf(stderr, "%s\n", err.text);
+    SIM_ASSERT(script != NULL);
+    return script;
+}
+
 static Played play(const char *source, ScriptOptions options, bool long_way)
 {
     Error err = {{0}};
     Played played = {0};
-    Script *script = script_create("poll.lua", source, strlen(source), &options, &err);
-    if (!script) fprintf(stderr, "%s\n", err.text);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    Script *script = open_script(source, &options);
     script->sim->long_way = long_way;
     add_probe(script, &played.calls);
     ScriptStatus status = script_run(script, SIM_TIME_NEVER, &err);
@@ -165,8 +172,7 @@ static void a_line_of_the_user_is_seen_by_a_waiting_condition(void)
 {
     static const char source[] = "done = false\nwait_until(function() return done end, '5s')\n";
     Error err = {{0}};
-    Script *script = script_create("poll.lua", source, strlen(source), &(ScriptOptions){0}, &err);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    Script *script = open_script(source, &(ScriptOptions){0});
     CU_ASSERT_EQUAL(script_run(script, SIM_SEC, &err), SCRIPT_RUNNING);
 
     CU_ASSERT(script_do(script, "done = true", &err));
@@ -182,8 +188,7 @@ static uint64_t play_after_warm_up(const char *source, const char *fault)
     Error err = {{0}};
     ScriptSetting setting = {.name = "fault"};
     ScriptOptions options = {.seed = 1, .settings = &setting, .setting_count = 1};
-    Script *script = script_create("poll.lua", source, strlen(source), &options, &err);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    Script *script = open_script(source, &options);
     CU_ASSERT_EQUAL(script_run(script, SIM_TIME_NEVER, &err), SCRIPT_FINISHED);
     script_warm_up_drill(script);
     CU_ASSERT(sim_now(script->sim) > SIM_SEC);
