@@ -41,7 +41,7 @@ WORKLOADS = [
     Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
     Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
-    Workload("create", "300 nodes are joined; 60 s", "run idle.lua --quiet --set nodes=300 --set formed=false"),
+    Workload("create", "300 nodes are joined until they agree", "run create.lua --quiet"),
     Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),
     Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
     Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
@@ -88,8 +88,8 @@ def measure(program: Path, workload: Workload, folder: Path, limit: int) -> Usag
     seconds = used.ru_utime + used.ru_stime
     is_cut_off = child.returncode == 128 + signal.SIGKILL and seconds > 0.9 * limit
     if child.returncode != workload.status and not is_cut_off:
-        lines = (folder / "output").read_text(errors="replace").strip().splitlines() or ["no output"]
-        raise WorkloadError(f"{workload.name}: {program} exited with status {child.returncode}: {lines[-1]}")
+        tail = "\n".join((folder / "output").read_text(errors="replace").splitlines()[-5:])
+        raise WorkloadError(f"{workload.name}: {program} exited with status {child.returncode}\n{tail}")
     return Usage(seconds, int((folder / "memory").read_text().split()[-1]) / 1024, not is_cut_off)
 
 
