@@ -15,6 +15,7 @@
 #define SLICE_WORK     ((SimSpan)200 * SIM_MS) /* the most virtual time of one, times the hosts */
 #define SIMULATE_MS    10  /* of wall time in a turn, after which the simulator stops */
 #define MANY_HOSTS     500 /* with more, a record costs twice as much */
+#define REPORT_COST    5   /* and one with failure reports as much as so many others */
 #define AHEAD_MAX      ((SimSpan)600 * SIM_SEC) /* how far the next step is looked for */
 #define AHEAD_STRIDE   ((SimSpan)100 * SIM_MS)
 
@@ -237,6 +238,17 @@ static void simulate(App *app, SimTime target, uint64_t last, const Wall *wall)
     }
 }
 
+/* How many records the next frame takes. It sees the failure reports that the index has. */
+static uint64_t records_of_frame(const App *app)
+{
+    if (app->model.hosts.count <= MANY_HOSTS) return PLAY_RECORDS_MAX;
+    const RecordLists *lists = &app->index.records;
+    uint64_t most = PLAY_RECORDS_MAX / 2, seq = app->model.state.seq;
+    uint64_t reports = (uint64_t)records_between(lists, TRACE_REPORT_ADDED, seq, seq + most).count +
+                       records_between(lists, TRACE_REPORT_REMOVED, seq, seq + most).count;
+    return most * most / (most + (REPORT_COST - 1) * reports);
+}
+
 typedef struct Reach {
     SimTime time;
     uint64_t seq; /* the last record that is shown */
@@ -248,9 +260,9 @@ typedef struct Reach {
 static Reach advance_source(App *app, SimTime target, const Wall *wall)
 {
     const Source *source = &app->source;
-    uint64_t most = PLAY_RECORDS_MAX / (app->model.hosts.count > MANY_HOSTS ? 2 : 1);
-    uint64_t last = app->model.state.seq + most;
-    if (source->script) simulate(app, target, last, wall);
+    if (source->script) simulate(app, target, app->model.state.seq + records_of_frame(app), wall);
+    run_index_update(&app->index, source->trace);
+    uint64_t most = records_of_frame(app), last = app->model.state.seq + most;
     if (target > source_end(source)) target = source_end(source);
     if (trace_count(source->trace) > last) {
         TraceRecord record;
@@ -282,7 +294,6 @@ static void advance(App *app, uint64_t wall_ms, const Wall *wall)
     if (span > app->span_max) span = app->span_max;
     Reach reach = advance_source(app, app->time + span, wall);
     SimTime target = reach.time;
-    run_index_update(&app->index, app->source.trace);
 
     bool is_part = reach.seq < trace_last_at(app->source.trace, target);
     bool is_fast = app->ui.speed_permille > app->speed_permille; /* as the script wants it */

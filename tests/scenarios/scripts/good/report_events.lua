@@ -18,9 +18,12 @@ local counted, before = 0, added
 for _, node in ipairs(c:primaries()) do
   for _, peer in ipairs(dead) do counted = counted + node:call("CLUSTER", "COUNT-FAILURE-REPORTS", peer:id()) end
 end
-expect(counted > 1000 and counted >= before - removed and counted <= added, -- more arrive while the calls are made
+expect(counted > 1000, "the nodes hold %d reports", counted)
+expect(counted >= before - removed and counted <= added, -- more arrive while the calls are made
   "%d reports, %d added, %d removed", counted, added, removed)
 
 for _, node in ipairs(dead) do node:restart() end
 wait "10s"
-expect(removed > 1000 and wrong == 0, "%d removed; %d events contradict the earlier ones", removed, wrong)
+expect(removed > 1000, "%d reports were removed", removed)
+expect(wrong == 0, "%d events contradict the earlier ones", wrong)
+expect(not pcall(on, "reports_changed", function() end), "the combined record is no event")
