@@ -73,8 +73,7 @@ void revision_note_record(Sim *sim, const TraceRecord *record)
         revision_note_change(sim);
         break;
     case TRACE_PROCESS_FROZEN:
-    case TRACE_PROCESS_THAWED:
-    case TRACE_SELF_REPL: revision_note_change(sim); break;
+    case TRACE_PROCESS_THAWED: revision_note_change(sim); break;
     case TRACE_SELF_STATE: note_state(sim, host, record->u.SELF_STATE.state); break;
     case TRACE_PEER_ADDED: note_table(sim, host, record->u.PEER_ADDED.peer); break;
     case TRACE_PEER_REMOVED: note_table(sim, host, record->u.PEER_REMOVED.peer); break;
@@ -83,6 +82,7 @@ void revision_note_record(Sim *sim, const TraceRecord *record)
     case TRACE_PEER_SLOTS: note_table(sim, host, record->u.PEER_SLOTS.peer); break;
     case TRACE_PEER_PRIMARY: note_peer(sim, host, record->u.PEER_PRIMARY.peer); break;
     case TRACE_PEER_UP: note_peer(sim, host, record->u.PEER_UP.peer); break;
+    case TRACE_SELF_REPL:
     case TRACE_SELF_EPOCHS:
     case TRACE_HANDSHAKE_ADDED:
     case TRACE_HANDSHAKE_REMOVED: advance(sim, REVISION_BELIEFS); break;

@@ -17,13 +17,13 @@ typedef struct Sim Sim;
 /* What a query reads. Each scope includes those before it. Offsets, times, counters and keys are in none. */
 typedef enum RevisionScope {
     REVISION_NOTHING,
-    /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary, cluster state and
-     * replication state of each node. */
+    /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary and cluster state of
+     * each node. */
     REVISION_OWN,
     /* Whom each node knows, and the slots that it assigns to them; its flags, epochs, primaries and links for the
      * nodes that run. */
     REVISION_AGREEMENT,
-    /* The same for nodes that do not run, and each node's current epoch and handshakes. */
+    /* The same for nodes that do not run, and each node's current epoch, replication state and handshakes. */
     REVISION_BELIEFS,
     REVISION_SCOPE_COUNT
 } RevisionScope;

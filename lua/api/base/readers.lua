@@ -9,10 +9,10 @@ for scope, functions in next, {
   [NOTHING] = { core.poll, core.meta, core.duration, core.hosts_of, core.slot_of, core.hash_of,
     type, select, tonumber, tostring, getmetatable, ipairs, (ipairs {}), table.unpack,
     math.abs, math.ceil, math.floor, math.max, math.min, math.type, string.find, string.match, string.sub },
-  [OWN] = { core.status, core.id, core.state, core.replication, core.epoch, core.role, core.primary, core.slots,
+  [OWN] = { core.status, core.id, core.state, core.epoch, core.role, core.primary, core.slots,
     core.owner, core.states, core.nodes_that },
   [AGREEMENT] = { core.owner_among, core.owner_seen, core.converged, core.disagreement },
-  [BELIEFS] = { core.current_epoch, core.connected, core.known, core.ready },
+  [BELIEFS] = { core.current_epoch, core.replication, core.connected, core.known, core.ready },
 } do
   for i = 1, #functions do readers[functions[i]] = scope end
 end
