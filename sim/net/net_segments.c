@@ -1,0 +1,64 @@
+/* net_segments.c -- the table of segments. After a storm of millions it shrinks again.
+ *
+ * Events and lists name a segment by its place, so none can move. Instead the lowest places are handed out first,
+ * until the upper part of the table is free. */
+#include "sim/net/net_internal.h"
+
+#define SEGMENTS_KEPT 65536 /* a table of this size never shrinks */
+#define TAKES_A_LOOK  65536 /* a larger one is examined after so many segments, if few are in use */
+
+/* Gives up the free places at the end, and sorts the others. */
+static void shrink(Net *net)
+{
+    uint32_t end = 0, uses = 0;
+    for (uint32_t i = 0; i < net->segments.count; i++) {
+        const Segment *segment = &net->segments.items[i];
+        if (segment->is_free) continue;
+        uses += segment->on_wire ? 2 : 1;
+        end = i + 1;
+    }
+    if (uses != net->segment_uses) return; /* a void event still names a place */
+    if (end < SEGMENTS_KEPT) end = SEGMENTS_KEPT;
+    if (end <= net->segments.count / 4) {
+        net->segments.items =
+            mem_resize(net->mem, net->segments.items, net->segments.capacity * sizeof(Segment),
+                       end * sizeof(Segment));
+        net->segments.count = net->segments.capacity = end;
+    }
+    net->free_segment = SEGMENT_NONE;
+    for (uint32_t i = net->segments.count; i-- > 0;) {
+        if (!net->segments.items[i].is_free) continue;
+        net->segments.items[i].next = net->free_segment;
+        net->free_segment = i;
+    }
+}
+
+static bool may_shrink(Net *net)
+{
+    if (net->segments.count < 4 * SEGMENTS_KEPT || net->segment_uses > SEGMENTS_KEPT) return false;
+    return ++net->segment_takes % TAKES_A_LOOK == 0;
+}
+
+uint32_t net_take_segment(Net *net)
+{
+    if (may_shrink(net)) shrink(net);
+    net->segment_uses++;
+    uint32_t index = net->free_segment;
+    if (index != SEGMENT_NONE) {
+        net->free_segment = net->segments.items[index].next;
+        return index;
+    }
+    array_push(net->mem, &net->segments, (Segment){0});
+    return net->segments.count - 1;
+}
+
+void net_free_segment(Net *net, uint32_t index)
+{
+    Segment *segment = &net->segments.items[index];
+    net->segment_uses--;
+    segment->on_wire = false;
+    segment->is_free = true;
+    segment->version++;
+    segment->next = net->free_segment;
+    net->free_segment = index;
+}
