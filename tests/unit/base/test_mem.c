@@ -71,10 +71,35 @@ static void blocks_stay_apart_across_a_restore(void)
     mem_destroy(mem);
 }
 
+static uint32_t count_other_than(const unsigned char *bytes, size_t size, unsigned char value)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; i < size; i += 1021) count += bytes[i] != value;
+    return count + (bytes[size - 1] != value);
+}
+
+/* Their pages are released while they move, and when they are freed. */
+static void large_blocks_keep_their_bytes_and_come_back_zero(void)
+{
+    size_t size = ((size_t)17 << 20) + 5;
+    Mem *mem = mem_create();
+    unsigned char *first = memset(mem_alloc(mem, size), 7, size);
+
+    unsigned char *grown = mem_resize(mem, first, size, 2 * size);
+    unsigned char *again = mem_alloc(mem, size);
+
+    EXPECT_EQ_IN("moved", count_other_than(grown, size, 7), 0);
+    EXPECT_EQ_IN("added", count_other_than(grown + size, size, 0), 0);
+    CU_ASSERT_PTR_EQUAL(again, first);
+    EXPECT_EQ_IN("reused", count_other_than(again, size, 0), 0);
+    mem_destroy(mem);
+}
+
 void test_mem_suite(void);
 void test_mem_suite(void)
 {
     CU_pSuite suite = CU_add_suite("mem", NULL, NULL);
     CU_ADD_TEST(suite, tiny_blocks_reuse_a_freed_buffer);
     CU_ADD_TEST(suite, blocks_stay_apart_across_a_restore);
+    CU_ADD_TEST(suite, large_blocks_keep_their_bytes_and_come_back_zero);
 }
