@@ -77,7 +77,7 @@ words '(^|[^a-z_])(sprintf|strcpy|strcat|gets|alloca|setjmp|longjmp)\(' "this fu
 # shellcheck disable=SC2086
 words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h" $(printf '%s\n' $sources | grep -vE '^sim/base/mem\.c$|^viz/sdl/|^viz/app/|^viz/cli/|^viz/os/(files|options|pool|scenarios)\.c$')
 # shellcheck disable=SC2086
-words 'T''ODO|F''IXME|X''XX' "unfinished work without an issue" $sources
+words 'T''ODO|F''IXME|(^|[^X])X''XX([^X]|$)' "unfinished work without an issue" $sources # not a template of mkstemp
 # shellcheck disable=SC2086
 words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/sweep/|^sim/analysis/branch/|^sim/store/(zset|geohash|hll|number|grisu|dict|geo_|angle)|^sim/commands/(cmd_z|cmd_geo|cmd_sort|hll|timeout)|^sim/rdb/(rdb|image)|^sim/server/debug|^sim/plan/' | sort)
 

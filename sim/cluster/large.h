@@ -2,7 +2,8 @@
  *
  * Both differences are also part of the long way (docs/reference/fidelity.md, "Large clusters"):
  * - Gossip is drawn evenly from all nodes, not from the buckets of a hash table (gossip.c).
- * - Counting the reports about one node drops the expired reports about all nodes (report_table.c). No count changes. */
+ * - Counting the reports about one node drops the expired reports about all nodes (report_table.c).
+ *   No count changes. */
 #ifndef CLUSTER_LARGE_H
 #define CLUSTER_LARGE_H
 

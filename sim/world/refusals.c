@@ -283,7 +283,7 @@ static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
     return next;
 }
 
-/* The refusals before `time` have arrived. Nothing is booked here: during a turn, Host.busy_until is not yet its end. */
+/* The refusals before `time` have arrived. Nothing is booked: during a turn, Host.busy_until is not yet its end. */
 static void expand(Sim *sim, HostId number, SimTime time)
 {
     Host *host = world_host(sim, number);

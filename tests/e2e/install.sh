@@ -78,7 +78,7 @@ for name in "the Slotscope authors" "Marc Alexander Lehmann" "Valkey contributor
 done
 
 # The pages lead only to pages that are there.
-grep -IoE '\]\([^)#:]+' -r "$share/doc/slotscope" | while IFS= read -r link; do
+grep -IoE '\]\([^)#]+' -r "$share/doc/slotscope" | grep -v '](https://' | while IFS= read -r link; do
     page=${link%%:*}
     [ -e "$(dirname "$page")/${link#*](}" ] || echo "${page##*/} leads to ${link#*](}"
 done >"$work/links"

@@ -1,4 +1,4 @@
-/* test_large_failure.c -- the work of a frame stays bounded when very much happens at once (docs/internals/view.md §8, §10). */
+/* test_large_failure.c -- the work of a frame stays bounded in a mass failure (docs/internals/view.md §8, §10). */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/stage_bench.h"
@@ -131,7 +131,7 @@ static uint64_t read_clock(void *state)
     return clock->now += clock->step;
 }
 
-/* The virtual time that a live run gains in a turn, 100 ms after the last, if each reading of the clock takes `step`. */
+/* The virtual time that a live run gains in a turn, 100 ms after the last, if reading the clock takes `step`. */
 static SimSpan gain_of_turn(uint64_t step)
 {
     Bench bench;

@@ -1,4 +1,4 @@
-/* test_lost_writes.c -- the lost writes of the ledger, which keeps no write, beside the definition applied to all writes. */
+/* test_lost_writes.c -- the ledger, which keeps no write, beside the definition applied to all writes. */
 #include "sim/analysis/check/ledger.h"
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
