@@ -9,6 +9,9 @@ LTO ?= yes
 # Without -fPIE, gcc assumes that the result may go into a shared library, and inlines nothing between files.
 LTO_COMPILE_gcc := -flto -ffat-lto-objects
 LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -fPIE -r -nostdlib
+# A message passes through many small functions of these folders, more than -O2 inlines.
+LTO_HOT := sim/base sim/engine sim/net sim/cluster sim/world
+LTO_HOT_gcc := --param max-inline-insns-auto=45
 LTO_COMPILE_clang := -flto
 LTO_MERGE_clang := -flto -r -nostdlib
 
@@ -23,6 +26,7 @@ ifeq ($(LTO_KIND),)
 $(LIBSIM): $(SIM_OBJ)
 else
 $(SIM_OBJ): private CFLAGS_ALL += $(LTO_COMPILE_$(LTO_KIND))
+$(call obj,$(call under,$(LTO_HOT))): private CFLAGS_ALL += $(LTO_HOT_$(LTO_KIND))
 $(LIBSIM): $(OUT)/obj/sim.o
 $(OUT)/obj/sim.o: $(SIM_OBJ)
 	@echo "optimise $(LIBSIM)"

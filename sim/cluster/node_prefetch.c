@@ -2,6 +2,7 @@
  *
  * Changes no value. When it is called, sim/world/prefetch.c says. */
 #include "sim/cluster/large.h"
+#include "sim/cluster/report_tile.h"
 
 #include <stddef.h>
 
@@ -26,6 +27,10 @@ static void fetch_reports(const Node *self, NodeId reporter)
     fetch(table->column_of, table->capacity * sizeof(uint16_t));
     fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
     fetch(&table->row_oldest_ms[reporter], 1);
+    for (uint32_t i = 0; i < table->pages.count; i++) {
+        const ReportTile *tile = table->pages.items[i].tiles[reporter];
+        if (tile) fetch(tile, sizeof(*tile) + 64);
+    }
 }
 
 /* Derived.heard is read and written; an answer draws from the buckets. */
@@ -40,10 +45,11 @@ void node_prefetch_message(const Node *self, const Msg *msg)
     fetch(&self->derived.traits[msg->sender], 1);
     if (msg->gossip_count == 0) return;
     fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    if (msg->kind == MSG_PING && !node_is_in_large_cluster(self)) {
+        fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
+        fetch(self->chains, self->chains_used * sizeof(uint16_t));
+    }
     fetch_reports(self, msg->sender);
-    if (msg->kind != MSG_PING || node_is_in_large_cluster(self)) return;
-    fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
-    fetch(self->chains, self->chains_used * sizeof(uint16_t));
 }
 
 void node_prefetch_tick(const Node *self)

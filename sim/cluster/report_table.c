@@ -211,18 +211,22 @@ void failure_forget(Node *self, NodeId node, NodeEnv *env)
 
 /* --- all of them --- */
 
-/* Returns whether the reporter has any. */
+/* Returns whether the reporter has any. Which cells are used is hard to predict, so the loop has no branch for it. */
 static bool list_row(const ReportTable *table, uint32_t reporter, uint64_t *peers)
 {
     bool any = false;
     for (uint32_t page = 0; page < table->pages.count; page++) {
         const ReportTile *tile = table->pages.items[page].tiles[reporter];
-        for (uint32_t cell = 0, left = tile ? tile->count : 0; left > 0; cell++) {
-            if (!tile->cells[cell]) continue;
-            bitset_add(peers, table->columns.items[page * TILE_COLUMNS + cell].peer);
-            any = true;
-            left--;
+        const ReportColumn *columns = &table->columns.items[page * TILE_COLUMNS];
+        uint32_t size = table->columns.count - page * TILE_COLUMNS, count = 0;
+        if (!tile) continue;
+        NodeId found[TILE_COLUMNS] = {0};
+        for (uint32_t cell = 0; cell < size && cell < TILE_COLUMNS; cell++) {
+            found[count] = columns[cell].peer;
+            count += tile->cells[cell] != 0;
         }
+        for (uint32_t i = 0; i < count; i++) bitset_add(peers, found[i]);
+        any = true;
     }
     return any;
 }

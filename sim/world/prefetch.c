@@ -41,9 +41,30 @@ static const Msg *message_of(const Sim *sim, const Event *event, const NetGlimps
     return msg_glimpse(sim->msgs, process_bus_message(sim, payload));
 }
 
-void prefetch_next(const Sim *sim)
+static void fetch_tables(const Sim *sim, const Event *next)
 {
     NetGlimpse glimpse;
+    HostId host = host_of(sim, next, &glimpse);
+    if (host == HOST_NONE || !sim->hosts.items[host].node) return;
+    const Msg *msg = message_of(sim, next, &glimpse);
+    if (msg) node_prefetch_message(sim->hosts.items[host].node, msg);
+    else if (next->kind == EVENT_CRON_WAKE) node_prefetch_tick(sim->hosts.items[host].node);
+}
+
+/* The event was not in sight before. Fetching all at once is still faster than one miss after the other. */
+static void fetch_late(const Sim *sim, const Event *event)
+{
+    NetGlimpse glimpse;
+    HostId host = host_of(sim, event, &glimpse);
+    if (host != HOST_NONE && sim->hosts.items[host].node)
+        node_prefetch(sim->hosts.items[host].node);
+    fetch_tables(sim, event);
+}
+
+void prefetch_next(Sim *sim, const Event *event)
+{
+    NetGlimpse glimpse;
+    if (event->time != sim->prefetched) fetch_late(sim, event);
     HostId host = host_of(sim, queue_ahead(sim->queue, 2), &glimpse);
     if (host != HOST_NONE) fetch(&sim->hosts.items[host], offsetof(Host, name));
 
@@ -56,9 +77,6 @@ void prefetch_next(const Sim *sim)
     }
 
     const Event *next = queue_ahead(sim->queue, 0);
-    host = host_of(sim, next, &glimpse);
-    if (host == HOST_NONE || !sim->hosts.items[host].node) return;
-    const Msg *msg = message_of(sim, next, &glimpse);
-    if (msg) node_prefetch_message(sim->hosts.items[host].node, msg);
-    else if (next->kind == EVENT_CRON_WAKE) node_prefetch_tick(sim->hosts.items[host].node);
+    sim->prefetched = next ? next->time : 0;
+    fetch_tables(sim, next);
 }

@@ -7,10 +7,12 @@
 #ifndef WORLD_PREFETCH_H
 #define WORLD_PREFETCH_H
 
+#include "sim/engine/queue.h"
 #include "sim/world/sim.h"
 
 #define PREFETCH_HOSTS_MIN 64 /* with fewer hosts everything stays in the cache anyway */
 
-void prefetch_next(const Sim *sim);
+/* `event` is about to run. */
+void prefetch_next(Sim *sim, const Event *event);
 
 #endif
