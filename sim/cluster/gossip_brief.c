@@ -127,22 +127,33 @@ uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId recei
     return count;
 }
 
-uint32_t gossip_copy_pfails(Node *self, GossipEntry *entries, uint32_t wanted, Mem *mem)
+static void write_pfail_row(Node *self, Mem *mem)
+{
+    pfailrow_release(self->derived.pfail_row);
+    PfailRow *row = self->derived.pfail_row = pfailrow_create(mem, self->derived.pfails.count);
+    for (uint32_t i = 0; i < self->derived.pfails.count; i++) {
+        PeerRef ref = self->derived.pfails.items[i];
+        if (!(self->derived.traits[ref] & FLAG_NOADDR))
+            row->entries[row->count++] = gossip_about(self, ref);
+    }
+    self->derived.pfails_changed = false;
+}
+
+uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
+                           const NodeEnv *env)
 {
     if (self->derived.pfails.count == 0) return 0;
-    if (self->derived.pfails_changed) {
-        array_clear(&self->derived.pfail_entries);
-        for (uint32_t i = 0; i < self->derived.pfails.count; i++) {
-            PeerRef ref = self->derived.pfails.items[i];
-            if (self->derived.traits[ref] & FLAG_NOADDR) continue;
-            array_push(mem, &self->derived.pfail_entries, gossip_about(self, ref));
-        }
-        self->derived.pfails_changed = false;
+    if (self->derived.pfails_changed) write_pfail_row(self, env->mem);
+    PfailRow *row = self->derived.pfail_row;
+    uint32_t added = row->count < wanted ? row->count : wanted;
+    if (gossip_shares(wanted, env)) {
+        row->references++;
+        msg->pfail_row = row;
+        msg->shared_count = (uint16_t)added;
+    } else if (added > 0) {
+        memcpy(msg->gossip + count, row->entries, added * sizeof(GossipEntry));
     }
-    uint32_t count =
-        self->derived.pfail_entries.count < wanted ? self->derived.pfail_entries.count : wanted;
-    if (count > 0) memcpy(entries, self->derived.pfail_entries.items, count * sizeof(*entries));
-    return count;
+    return added;
 }
 
 /* --- in --- */
@@ -162,9 +173,13 @@ static inline bool changes_nothing(const Node *self, NodeId node, bool is_health
     uint16_t traits = self->derived.traits[node];
     if (!(traits & TRAIT_KNOWN)) return false;
     if (!is_healthy) return !section->reports && !(section->counts && traits & FLAG_PFAIL);
-    if (section->may_withdraw || section->may_expire || traits & (FLAG_PFAIL | FLAG_FAIL))
-        return false;
-    return report_column(self, node) != REPORT_COLUMN_NONE; /* its pong is not believed */
+    if (section->may_withdraw && failure_has_report(self, node, section->sender)) return false;
+    /* A record with a link has an address, and without rows both nodes know that of the directory. */
+    bool same_address = !(traits & TRAIT_NO_LINK) && !section->addr_row && !self->derived.addr_row;
+    if (traits & (FLAG_PFAIL | FLAG_FAIL) && !same_address) return false;
+    /* Its pong is not believed. */
+    return traits & TRAIT_PINGED ||
+           (!section->may_expire && report_column(self, node) != REPORT_COLUMN_NONE);
 }
 
 /* Which entries are news the processor cannot predict. So each writes its word of Derived.heard, even if
@@ -219,6 +234,8 @@ void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *
         take_brief(self, msg, section, second_max, env);
         return;
     }
-    for (uint32_t i = 0; i < msg->gossip_count; i++)
+    for (uint32_t i = 0; i < msg_own_entries(msg); i++)
         take_whole(self, &msg->gossip[i], section, second_max, env);
+    for (uint32_t i = 0; i < msg->shared_count; i++)
+        take_whole(self, &msg->pfail_row->entries[i], section, second_max, env);
 }

@@ -10,7 +10,7 @@
  *
  * A reader who knows the node as healthy compares one word (Derived.heard).
  *
- * PFAIL records: in a partition they are hundreds. What is said of them is written once, and copied
+ * PFAIL records: in a partition they are hundreds. What is said of them is written once, and shared
  * until their flags or pongs change.
  */
 #ifndef CLUSTER_GOSSIP_BRIEF_H
@@ -60,8 +60,16 @@ uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId recei
 /* Writes the entries about these nodes, in the brief form if possible. */
 void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t count,
                   const NodeEnv *env);
-/* The PFAIL records (§3.5 step 3), at most `wanted`. */
-uint32_t gossip_copy_pfails(Node *self, GossipEntry *entries, uint32_t wanted, Mem *mem);
+/* Appends the PFAIL records (§3.5 step 3), at most `wanted`, to the `count` entries so far. Returns their number. */
+uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
+                           const NodeEnv *env);
+
+/* Are so many PFAIL records shared between messages, instead of being copied into each? */
+static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
+{
+    return pfails >= 8 && !env->long_way;
+}
+
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
 
 #endif

@@ -23,10 +23,9 @@ static void fetch_reports(const Node *self, NodeId reporter)
     const ReportTable *table = &self->report_table;
     if (table->count == 0 || reporter >= table->capacity) return;
     fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
-    fetch(self->derived.last_heard, self->capacity * sizeof(uint16_t));
     fetch(table->column_of, table->capacity * sizeof(uint16_t));
+    if (table->row_oldest_ms[reporter] == 0) return;
     fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
-    fetch(&table->row_oldest_ms[reporter], 1);
     for (uint32_t i = 0; i < table->pages.count; i++) {
         const ReportTile *tile = table->pages.items[i].tiles[reporter];
         if (tile) fetch(tile, sizeof(*tile) + 64);
@@ -38,7 +37,7 @@ void node_prefetch_message(const Node *self, const Msg *msg)
 {
     if (msg->sender >= self->capacity) return;
     fetch(msg->gossip,
-          msg->gossip_count * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
+          msg_own_entries(msg) * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
     fetch(&self->peers[msg->sender], sizeof(Peer));
     fetch(&self->out_links[msg->sender], 1);
     fetch(&self->in_links[msg->sender], 1);
@@ -49,6 +48,8 @@ void node_prefetch_message(const Node *self, const Msg *msg)
         fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
         fetch(self->chains, self->chains_used * sizeof(uint16_t));
     }
+    if (msg->kind == MSG_PING && self->report_table.count > 0)
+        fetch(self->derived.last_heard, self->capacity * sizeof(uint16_t));
     fetch_reports(self, msg->sender);
 }
 

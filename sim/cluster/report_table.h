@@ -6,6 +6,7 @@
 #define CLUSTER_REPORT_TABLE_H
 
 #include "sim/cluster/node.h"
+#include "sim/cluster/report_tile.h"
 
 /* Adds or refreshes a report; true when it is new (clusterNodeAddFailureReport). */
 bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
@@ -32,6 +33,15 @@ static inline uint16_t report_column(const Node *self, NodeId peer)
 {
     const ReportTable *table = &self->report_table;
     return peer < table->capacity ? table->column_of[peer] : REPORT_COLUMN_NONE;
+}
+
+/* Is there a report, be it expired? The reporter must be one of whom failure_may_have_reported holds. */
+static inline bool failure_has_report(const Node *self, NodeId peer, NodeId reporter)
+{
+    uint16_t column = report_column(self, peer);
+    if (column == REPORT_COLUMN_NONE) return false;
+    const ReportTile *tile = self->report_table.pages.items[column / TILE_COLUMNS].tiles[reporter];
+    return tile && tile->cells[column % TILE_COLUMNS] != 0;
 }
 
 /* Reports about the peer, expired ones included. */
