@@ -36,6 +36,7 @@ typedef struct Refusals {
     SimTime run_end;     /* Host.busy_until after the last booking */
     uint32_t run_length; /* refusals that end then, without a gap between their turns */
     TimerId timer, wake; /* EVENT_REFUSALS; the last EVENT_WAKE */
+    struct Refusals *next_idle;
 } Refusals;
 
 static Mark mark_at(const Refusals *list, SimTime time, uint32_t index)
@@ -65,9 +66,8 @@ static bool may_begin(const Sim *sim, const Host *host)
 
 static void begin(Sim *sim, Host *host)
 {
-    bool has_idle = sim->idle_refusals.count > 0;
-    Refusals *list = has_idle ? sim->idle_refusals.items[--sim->idle_refusals.count]
-                              : mem_alloc(sim->mem, sizeof(*list));
+    Refusals *list = sim->idle_refusals ? sim->idle_refusals : mem_alloc(sim->mem, sizeof(*list));
+    sim->idle_refusals = list->next_idle;
     *list = (Refusals){.begun = sim->now,
                        .attempts = list->attempts,
                        .marks = list->marks,
@@ -82,7 +82,8 @@ static void begin(Sim *sim, Host *host)
 static void end(Sim *sim, Host *host)
 {
     queue_cancel(sim->queue, host->refusals->timer);
-    array_push(sim->mem, &sim->idle_refusals, host->refusals);
+    host->refusals->next_idle = sim->idle_refusals;
+    sim->idle_refusals = host->refusals;
     host->is_refused = false;
     sim->refused_count--;
 }

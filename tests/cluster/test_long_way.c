@@ -151,7 +151,7 @@ static Outcome mass_failure(const Crash *crash, uint64_t seed, bool long_way)
     for (uint32_t i = 0; i < crash->crashed; i++) fixture_kill(&fixture, (HostId)i, false);
     while (sim_now(fixture.sim) < crash->lasts)
         disturb(&fixture, crash, run_into_tick(&fixture, crash, &rng), &rng);
-    CU_ASSERT_EQUAL(fixture.sim->idle_refusals.count > 0, !long_way);
+    CU_ASSERT_EQUAL(fixture.sim->idle_refusals != NULL, !long_way);
     fixture_run(&fixture, SIM_MS);
     fixture_kill(&fixture, (HostId)crash->crashed,
                  false); /* after a command, the count of events is exact */
