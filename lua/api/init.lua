@@ -53,6 +53,7 @@ local UNAVAILABLE = {
 local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 
 -- The built-in names have a table of their own, so that an assignment to one of them can be refused.
+---@type table<string, any>
 local builtins = { seed = core.seed(), picture = require "picture" }
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
 for _, entry in ipairs(MODULES) do

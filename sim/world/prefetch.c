@@ -46,7 +46,8 @@ static void fetch_tables(const Sim *sim, const Event *next)
     NetGlimpse glimpse;
     HostId host = host_of(sim, next, &glimpse);
     if (host == HOST_NONE || !sim->hosts.items[host].node) return;
-    if (sim->hosts.items[host].busy_until > next->time) return; /* the message will wait in the inbox */
+    if (sim->hosts.items[host].busy_until > next->time)
+        return; /* the message will wait in the inbox */
     const Msg *msg = message_of(sim, next, &glimpse);
     if (msg) node_prefetch_message(sim->hosts.items[host].node, msg);
     else if (next->kind == EVENT_CRON_WAKE) node_prefetch_tick(sim->hosts.items[host].node);
