@@ -326,7 +326,7 @@ Script *script_create(const char *name, const char *source, size_t size,
     SIM_ASSERT(script->L != NULL);
     lua_atpanic(script->L, panic);
     *(Script **)lua_getextraspace(script->L) = script;
-    host_count_steps(script->L);   /* lines given by hand run on it */
+    host_count_steps(script->L);   /* lines from the user run on it */
     lua_gc(script->L, LUA_GCSTOP); /* nearly all that is loaded now stays */
     sandbox_open(script->L);
     if (api_open(script->L, &script->error)) load(script, source, size);
