@@ -8,6 +8,7 @@
 #include "sim/twin/merge.h"
 #include "sim/twin/paste.h"
 #include "sim/twin/settings.h"
+#include "sim/twin/view.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -29,6 +30,7 @@ typedef struct Reading {
     Break breaks;
 
     /* of the section */
+    TwinView view;
     TwinNodes nodes;
     uint64_t epoch;
     TwinKeys keys;
@@ -49,6 +51,15 @@ static void end_section(Reading *reading)
 {
     merge_text(reading->twin, &reading->nodes, reading->epoch);
     if (reading->has_keys) array_push(NULL, &reading->twin->keys, reading->keys);
+    TwinView *view = &reading->view;
+    memcpy(view->id, reading->keys.id, sizeof(view->id));
+    memcpy(view->address, reading->keys.address, sizeof(view->address));
+    view->port = reading->keys.port;
+    view->file = reading->file;
+    if (view->rows.count > 0) view->line = view->rows.items[0].line;
+    if (view->rows.count > 0 || view->fields.size > 0)
+        array_push(NULL, &reading->twin->views, *view);
+    *view = (TwinView){0};
     array_clear(&reading->nodes);
     reading->keys = (TwinKeys){.file = reading->file};
     reading->epoch = 0;
@@ -237,7 +248,7 @@ static bool speaks_at(const Reading *reading, uint16_t port)
 /* The record that begins in row *i, which becomes its last one. */
 static bool read_record(Reading *reading, uint32_t *i)
 {
-    uint32_t first = *i;
+    uint32_t first = *i, moves = reading->twin->moves.count;
     TwinNode node;
     Error why = {{0}}, other = {{0}};
     Text text = {0}, again = {0};
@@ -249,6 +260,16 @@ static bool read_record(Reading *reading, uint32_t *i)
         fine = parse(reading, first, &again, &node, &other);
         if (fine) *i = last;
     }
+    char address[TWIN_NAME_SIZE] = "";
+    int64_t ping = 0, pong = 0;
+    bool is_connected = false;
+    if (fine) {
+        const Slice *words = reading->words.items + line_node_start(&reading->words);
+        line_copy(words[1], address, sizeof(address));
+        slice_integer(words[4], &ping);
+        slice_integer(words[5], &pong);
+        is_connected = slice_is(words[7], "connected");
+    }
     text_deinit(&text);
     text_deinit(&again);
     reading->understood++;
@@ -257,6 +278,13 @@ static bool read_record(Reading *reading, uint32_t *i)
     if (is_other || knows(reading, (Slice){node.id, NODE_ID_SIZE}))
         end_section(reading); /* the text of another node begins */
     array_push(NULL, &reading->nodes, node);
+    TwinRow *row = twin_view_add(&reading->view, &node, slice_of(address));
+    row->is_connected = is_connected;
+    row->ping_sent_ms = (uint64_t)ping;
+    row->pong_received_ms = (uint64_t)pong;
+    reading->view.list = LIST_NODES;
+    for (; moves < reading->twin->moves.count; moves++)
+        array_push(NULL, &reading->view.moves, reading->twin->moves.items[moves]);
     if (node.flags & FLAG_MYSELF) memcpy(reading->keys.id, node.id, sizeof(reading->keys.id));
     return true;
 }
@@ -270,6 +298,7 @@ static void read_vars(Reading *reading)
         if (slice_is(words->items[i], "currentepoch") && slice_integer(words->items[i + 1], &epoch))
             reading->epoch = (uint64_t)epoch;
     }
+    if (reading->view.list == LIST_NODES) reading->view.list = LIST_NODES_CONF;
     reading->understood++;
 }
 
@@ -415,6 +444,7 @@ static bool read_info(Reading *reading, uint32_t i)
         reading->epoch = number;
         reading->understood++;
     }
+    text_append(&reading->view.fields, "%.*s\n", (int)line.size, line.chars);
     return true;
 }
 
@@ -522,4 +552,28 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     array_deinit(NULL, &reading.nodes);
     paste_deinit(&reading.paste);
     return fine;
+}
+
+/* A scenario contains the lines of nodes only as the value of `like` or for write_nodes. */
+static bool is_scenario(Slice text)
+{
+    for (uint32_t i = 0; i < text.size; i++) {
+        Slice rest = {text.chars + i, text.size - i};
+        if (starts(rest, "write_nodes")) return true;
+        if (!starts(rest, "like")) continue;
+        uint32_t at = 4;
+        while (at < rest.size && rest.chars[at] == ' ') at++;
+        if (at < rest.size && rest.chars[at] == '=') return true;
+    }
+    return false;
+}
+
+bool twin_text_has_nodes(Slice text)
+{
+    if (is_scenario(text)) return false;
+    Twin *twin = twin_create();
+    twin_read(twin, "", text, NULL);
+    bool has_nodes = twin->nodes.count > 0;
+    twin_destroy(twin);
+    return has_nodes;
 }

@@ -108,6 +108,11 @@ static void say_notes(const Twin *twin, Text *out)
     }
 }
 
+void twin_account(const Twin *twin, Text *out)
+{
+    quote_terminal(out, slice_of(text_chars(&twin->notes)), TERMINAL_LINES);
+}
+
 /* --- the head --- */
 
 static void say_head(const Twin *twin, Text *out)

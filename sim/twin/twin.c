@@ -2,6 +2,7 @@
 #include "sim/twin/twin.h"
 
 #include "sim/cluster/nodestext.h"
+#include "sim/twin/view.h"
 #include "sim/twin/zones.h"
 
 #include <inttypes.h>
@@ -20,18 +21,32 @@ uint32_t twin_find(const Twin *twin, const char *id)
     return TWIN_NO_NODE;
 }
 
-void twin_note(Twin *twin, const char *format, ...)
+void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
 {
     Error line;
     va_list args;
     va_start(args, format);
     error_vset(&line, format, args);
     va_end(args);
-    text_append(&twin->notes, "%s\n", line.text);
+    text_append(&twin->notes, "%s%s\n", kind == TWIN_UNUSED ? "not used: " : "", line.text);
+}
+
+Twin *twin_create(void)
+{
+    return mem_alloc(NULL, sizeof(Twin));
+}
+
+void twin_destroy(Twin *twin)
+{
+    if (!twin) return;
+    twin_deinit(twin);
+    mem_free(NULL, twin, sizeof(*twin));
 }
 
 void twin_deinit(Twin *twin)
 {
+    for (uint32_t i = 0; i < twin->views.count; i++) twin_view_deinit(&twin->views.items[i]);
+    array_deinit(NULL, &twin->views);
     for (uint32_t i = 0; i < twin->files.count; i++) text_deinit(&twin->files.items[i]);
     text_deinit(&twin->notes);
     array_deinit(NULL, &twin->files);
@@ -40,6 +55,19 @@ void twin_deinit(Twin *twin)
     array_deinit(NULL, &twin->keys);
     array_deinit(NULL, &twin->settings);
     array_deinit(NULL, &twin->zones);
+}
+
+bool twin_node_is_at(const TwinNode *node, const char *address)
+{
+    Text number = {0}, name = {0};
+    nodestext_ip(node->ip, &number);
+    text_append(&number, ":%u", node->port);
+    text_append(&name, "%s:%u", node->host_name, node->port);
+    bool is_at =
+        strcmp(text_chars(&number), address) == 0 || strcmp(text_chars(&name), address) == 0;
+    text_deinit(&number);
+    text_deinit(&name);
+    return is_at;
 }
 
 void twin_node_line(const Twin *twin, uint32_t index, Text *out)
@@ -78,7 +106,7 @@ static void drop_handshakes(Twin *twin)
     for (uint32_t i = twin->nodes.count; i-- > 0;) {
         const TwinNode *node = &twin->nodes.items[i];
         if (!(node->flags & FLAG_HANDSHAKE)) continue;
-        twin_note(twin,
+        twin_note(twin, TWIN_ASSUMED,
                   "%s, line %" PRIu32 ": a node in handshake is not a member yet and is skipped",
                   file_of(twin, node), node->line);
         array_remove(&twin->nodes, i);
@@ -112,7 +140,7 @@ static void add_unlisted(Twin *twin)
         memcpy(node.id, replica->primary, sizeof(node.id));
         array_push(NULL, &twin->nodes, node);
         twin_note(
-            twin,
+            twin, TWIN_ASSUMED,
             "redis-cli --cluster check does not list node %.8s..., so it is assumed to be down",
             node.id);
     }
@@ -122,7 +150,8 @@ static void add_unlisted(Twin *twin)
         bitset_add(twin->nodes.items[count].slots, slot);
         slots++;
     }
-    if (slots > 0) twin_note(twin, "it is assumed to own the %u unassigned slots", slots);
+    if (slots > 0)
+        twin_note(twin, TWIN_ASSUMED, "it is assumed to own the %u unassigned slots", slots);
 }
 
 /* Who follows whom. A replica of a replica, which lasts for a moment, follows the primary of both. */
@@ -160,7 +189,8 @@ static void drop_replica_slots(Twin *twin)
         uint32_t slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT));
         if (slots == 0) continue;
         memset(node->slots, 0, sizeof(node->slots));
-        twin_note(twin, "%s, line %" PRIu32 ": %" PRIu32 " slots of a replica are ignored",
+        twin_note(twin, TWIN_ASSUMED,
+                  "%s, line %" PRIu32 ": %" PRIu32 " slots of a replica are ignored",
                   file_of(twin, node), node->line, slots);
     }
 }
@@ -179,7 +209,8 @@ static void make_epochs(Twin *twin)
         TwinNode *node = &twin->nodes.items[i];
         if (node->follows != TWIN_NO_NODE) node->epoch = twin->nodes.items[node->follows].epoch;
     }
-    if (made) twin_note(twin, "the input has no config epochs, so they are generated");
+    if (made)
+        twin_note(twin, TWIN_ASSUMED, "the input has no config epochs, so they are generated");
 }
 
 /* --- order --- */
@@ -274,7 +305,7 @@ static void settle_moves(Twin *twin)
             move.node != TWIN_NO_NODE && /* new versions tell it to their replicas, too */
             twin->nodes.items[move.node].follows != TWIN_NO_NODE;
         if (is_copy) continue;
-        twin_note(twin,
+        twin_note(twin, TWIN_ASSUMED,
                   "slot %u is open at node %.8s..., but the other node is unknown or the migration "
                   "has ended; ignored",
                   move.slot, move.id);
@@ -292,22 +323,12 @@ static void settle_moves(Twin *twin)
 
 /* --- keys --- */
 
-/* The node at "10.0.0.1:6379" or "host:6379". */
 static uint32_t find_address(const Twin *twin, const char *wanted)
 {
-    uint32_t found = TWIN_NO_NODE;
-    for (uint32_t i = 0; found == TWIN_NO_NODE && i < twin->nodes.count; i++) {
-        const TwinNode *node = &twin->nodes.items[i];
-        Text address = {0}, name = {0};
-        nodestext_ip(node->ip, &address);
-        text_append(&address, ":%u", node->port);
-        text_append(&name, "%s:%u", node->host_name, node->port);
-        if (strcmp(text_chars(&address), wanted) == 0 || strcmp(text_chars(&name), wanted) == 0)
-            found = i;
-        text_deinit(&address);
-        text_deinit(&name);
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        if (twin_node_is_at(&twin->nodes.items[i], wanted)) return i;
     }
-    return found;
+    return TWIN_NO_NODE;
 }
 
 /* By the line of `myself` in the same text, by the prompt, or by a port that one node alone has. */
@@ -337,7 +358,7 @@ static void settle_keys(Twin *twin)
             twin->nodes.items[index].has_keys = true;
             continue;
         }
-        twin_note(twin,
+        twin_note(twin, TWIN_ASSUMED,
                   "%s, line %" PRIu32 ": the count of %" PRIu64
                   " keys is ignored because its node is unknown; copy the prompt too, or add "
                   "CLUSTER NODES of the same node to the file",
@@ -369,6 +390,7 @@ bool twin_finish(Twin *twin, Error *err)
     make_epochs(twin);
     sort_nodes(twin);
     settle_moves(twin);
+    twin_views_resolve(twin);
     settle_keys(twin);
     zones_guess(twin);
     return true;

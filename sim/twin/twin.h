@@ -74,7 +74,16 @@ typedef struct TwinZone {
     char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern "": its nodes are listed */
 } TwinZone;
 
+typedef struct TwinView TwinView; /* view.h */
+
+/* The parts of the account. */
+typedef enum TwinNoteKind { TWIN_TAKEN, TWIN_ASSUMED, TWIN_UNUSED } TwinNoteKind;
+
+/* In the format of a note: an ID, address or name, which an anonymous twin leaves out. */
+#define TWIN_PRIVATE(format) "\x01" format "\x02"
+
 typedef struct Twin {
+    ARRAY_OF(TwinView) views; /* in the order of the input */
     ARRAY_OF(TwinNode) nodes; /* primaries by their slots, then replicas */
     ARRAY_OF(TwinMove) moves;
     ARRAY_OF(TwinKeys) keys;
@@ -98,12 +107,22 @@ bool twin_finish(Twin *twin, Error *err);
 /* After twin_finish: other IDs, addresses, host names and zones, the same ones for the same. */
 void twin_hide(Twin *twin);
 void twin_script(const Twin *twin, Text *out);
+/* What was taken, assumed and not used, as lines that are safe for a terminal. */
+void twin_account(const Twin *twin, Text *out);
 void twin_deinit(Twin *twin);
+Twin *twin_create(void);
+void twin_destroy(Twin *twin); /* NULL is allowed */
+/* Whether a text lists the nodes of a cluster, and is not a scenario that contains such a list. */
+bool twin_text_has_nodes(Slice text);
 
 /* A node that does not run: others believe so, or it has no address any more. */
 bool twin_is_dead(const TwinNode *node);
 uint32_t twin_find(const Twin *twin, const char *id); /* TWIN_NO_NODE when there is none */
-void twin_note(Twin *twin, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Whether "10.0.0.1:6379" or "host:6379" is the address of the node. */
+bool twin_node_is_at(const TwinNode *node, const char *address);
+/* Adds a sentence to the account. */
+void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 /* The line of CLUSTER NODES for a node, times 0, its open slots at the end; without line end. */
 void twin_node_line(const Twin *twin, uint32_t index, Text *out);
 /* All of these lines and the current epoch, as a Lua string: the value of the option `like`. */

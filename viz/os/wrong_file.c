@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-#define HEAD_SIZE 65536
+#define HEAD_SIZE      65536
+#define LIST_HEAD_SIZE (4u << 20) /* a node list may follow several configuration files */
 
 static bool begins_with_number(const char *text, const char *prefix)
 {
@@ -16,24 +17,30 @@ static bool begins_with_number(const char *text, const char *prefix)
     return strncmp(text, prefix, size) == 0 && text[size] >= '0' && text[size] <= '9';
 }
 
-/* A scenario contains the lines of nodes only as the value of `like`. */
-static bool is_cluster_text(const char *text)
+static bool is_named_lua(const char *path)
 {
-    if (strstr(text, "like") || strstr(text, "write_nodes")) return false;
-    Twin *twin = mem_alloc(NULL, sizeof(*twin));
-    twin_read(twin, "", slice_of(text), &(Error){{0}});
-    bool has_nodes = twin->nodes.count > 0;
-    twin_deinit(twin);
-    mem_free(NULL, twin, sizeof(*twin));
-    return has_nodes;
+    size_t size = strlen(path);
+    return size >= 4 && strcmp(path + size - 4, ".lua") == 0;
+}
+
+bool file_lists_nodes(const char *path)
+{
+    Text head = {0}, text = {0};
+    SourceProblem problem = {0};
+    bool lists = !is_named_lua(path) && !file_holds_trace(path) &&
+                 file_read_head(path, LIST_HEAD_SIZE, &head) &&
+                 source_text_read((Slice){text_chars(&head), head.size}, &text, &problem) &&
+                 twin_text_has_nodes((Slice){text_chars(&text), text.size});
+    text_deinit(&head);
+    text_deinit(&text);
+    return lists;
 }
 
 bool wrong_file_check(const char *path, Error *err)
 {
     Text head = {0}, text = {0}, word = {0};
     SourceProblem problem = {0};
-    size_t size = strlen(path);
-    if (size < 4 || strcmp(path + size - 4, ".lua") != 0) file_read_head(path, HEAD_SIZE, &head);
+    if (!is_named_lua(path)) file_read_head(path, HEAD_SIZE, &head);
     const char *raw = text_chars(&head);
     bool is_text = head.size > 0 && source_text_read((Slice){raw, head.size}, &text, &problem);
     quote_shell_path(&word, path);
@@ -47,7 +54,7 @@ bool wrong_file_check(const char *path, Error *err)
         ok = error_set(
             err, "%s is the record of an exam, not a scenario; `slotscope exam %s` replays it",
             path, text_chars(&word));
-    else if (is_text && is_cluster_text(text_chars(&text)))
+    else if (is_text && file_lists_nodes(path))
         ok = error_set(err,
                        "%s describes a real cluster and is not a scenario; `slotscope twin %s -o "
                        "twin.lua` generates one from it",

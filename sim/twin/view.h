@@ -1,0 +1,63 @@
+/* view.h -- what one node reported, before it is merged with the reports of others.
+ *
+ * The input falls into views: the replies that follow one prompt, one nodes.conf, one configuration file. A node can
+ * have several views, and a view need not have a node list. */
+#ifndef TWIN_VIEW_H
+#define TWIN_VIEW_H
+
+#include "sim/twin/twin.h"
+
+/* The source of a node list. Only the first two have epochs and link states. */
+typedef enum TwinList {
+    LIST_NONE,
+    LIST_NODES,      /* CLUSTER NODES */
+    LIST_NODES_CONF, /* a file: the node may not be running */
+    LIST_CHECK,      /* redis-cli --cluster check */
+    LIST_SHARDS,     /* CLUSTER SHARDS */
+    LIST_SLOTS,      /* CLUSTER SLOTS */
+} TwinList;
+
+typedef struct TwinRange {
+    uint16_t first, last;
+} TwinRange;
+
+/* One entry of a node list. */
+typedef struct TwinRow {
+    char id[NODE_ID_SIZE + 1], primary[NODE_ID_SIZE + 1]; /* primary "": none */
+    char address[TWIN_NAME_SIZE]; /* as written, up to the first comma: "10.0.0.1:6379@16379" */
+    uint32_t node;                /* index, after twin_finish; TWIN_NO_NODE for a handshake */
+    uint32_t line;
+    uint16_t flags; /* FLAG_* */
+    bool is_connected;
+    uint64_t epoch;
+    uint64_t ping_sent_ms, pong_received_ms; /* Unix time; 0: none */
+    uint32_t first_range, range_count;       /* in TwinView.ranges */
+} TwinRow;
+
+struct TwinView {
+    uint32_t file, line; /* where it begins */
+    uint32_t node;       /* who reported it, after twin_finish; TWIN_NO_NODE if unknown */
+    /* What identifies that node: "" or 0 if the text does not say. */
+    char id[NODE_ID_SIZE + 1];
+    char address[TWIN_NAME_SIZE]; /* of the prompt: "10.0.0.1:6379" */
+    uint16_t port;
+
+    TwinList list;
+    ARRAY_OF(TwinRow) rows;
+    ARRAY_OF(TwinRange) ranges;
+    ARRAY_OF(TwinMove) moves; /* open slots; only the IDs, `slot` and `importing` are set */
+    Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
+};
+
+/* Adds `node` to the list. `address` is the word that describes its address. */
+TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address);
+/* Sets `slots`, a bit set of SLOT_COUNT bits, to the slots of a row. */
+void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
+/* The value of a field of INFO or CLUSTER INFO, such as "cluster_state"; false if the view has none. */
+bool twin_view_field(const TwinView *view, const char *name, Slice *value);
+void twin_view_deinit(TwinView *view);
+
+/* For twin_finish: sets the `node` of all views and rows. */
+void twin_views_resolve(Twin *twin);
+
+#endif

@@ -1,0 +1,54 @@
+/* twin_input.c -- see twin_input.h. */
+#include "viz/cli/twin_input.h"
+
+#include "lua/syntax/source_text.h"
+#include "viz/os/files.h"
+#include "viz/os/wrong_file.h"
+
+#include <string.h>
+
+#define TEXT_SIZE_MAX ((size_t)64 << 20)
+
+bool twin_input_recognise(const char *const *paths, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (file_lists_nodes(paths[i])) return true;
+    }
+    return false;
+}
+
+static bool read_bytes(Twin *twin, const char *name, Slice bytes, Error *err)
+{
+    Text text = {0};
+    SourceProblem problem = {0};
+    bool fine = source_text_read(bytes, &text, &problem) ||
+                error_set(err, "%s: %s", name, problem.what.text);
+    fine = fine && twin_read(twin, name, (Slice){text_chars(&text), text.size}, err);
+    text_deinit(&text);
+    return fine;
+}
+
+static bool read_file(Twin *twin, const char *path, Error *err)
+{
+    ByteWriter bytes = {0};
+    const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
+    bool fine =
+        file_read(path, TEXT_SIZE_MAX, &bytes, err) &&
+        read_bytes(twin, name, (Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, err);
+    bytes_deinit(&bytes);
+    return fine;
+}
+
+Twin *twin_input_read(const TwinInput *input, Error *err)
+{
+    Twin *twin = twin_create();
+    bool fine = !input->name || read_bytes(twin, input->name, input->text, err);
+    for (uint32_t i = 0; fine && i < input->path_count; i++)
+        fine = read_file(twin, input->paths[i], err);
+    if (!fine || !twin_finish(twin, err)) {
+        twin_destroy(twin);
+        return NULL;
+    }
+    if (input->is_anonymous) twin_hide(twin);
+    return twin;
+}

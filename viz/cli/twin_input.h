@@ -1,0 +1,21 @@
+/* twin_input.h -- the texts of a real cluster as the operands of `twin`, `explain` and `drill`. */
+#ifndef CLI_TWIN_INPUT_H
+#define CLI_TWIN_INPUT_H
+
+#include "sim/twin/twin.h"
+
+typedef struct TwinInput {
+    const char *const *paths; /* "-" is standard input */
+    uint32_t path_count;
+    const char *name; /* of `text` in the account; NULL if there are only files */
+    Slice text;
+    bool is_anonymous;
+} TwinInput;
+
+/* Whether one of these files lists the nodes of a real cluster. Pipes and "-" are not examined, because they can be
+ * read only once. */
+bool twin_input_recognise(const char *const *paths, uint32_t count);
+/* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */
+Twin *twin_input_read(const TwinInput *input, Error *err);
+
+#endif
