@@ -569,7 +569,9 @@ void keyspace_clear(Keyspace *keyspace)
     keyspace->shared->wants_changes = false; /* it is told as a whole */
     Work before = keyspace->shared->work;
     work_add(&keyspace->shared->work, WORK_KEY, keyspace->count);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) clear_slot(keyspace, slot);
+    for (uint32_t slot = 0; slot < SLOT_COUNT && keyspace->count > 0; slot++) {
+        if (keyspace->slots->first[slot]) clear_slot(keyspace, slot);
+    }
     SIM_ASSERT(keyspace->count == 0 && keyspace->expires == 0);
     if (keyspace->shared->frees_aside)
         keyspace->shared->work = before; /* the tables go as a whole */
