@@ -13,6 +13,7 @@
 #define STRIDE_MAX     ((SimSpan)60 * SIM_SEC)
 #define SLICES         16                      /* of a stride, in which a run is carried on */
 #define SLICE_WORK     ((SimSpan)200 * SIM_MS) /* the most virtual time of one, times the hosts */
+#define SLICE_FIRST    ((SimSpan)50)           /* ns, with MANY_HOSTS */
 #define SIMULATE_MS    10  /* of wall time in a turn, after which the simulator stops */
 #define MANY_HOSTS     500 /* with more, a record costs twice as much */
 #define REPORT_COST    5   /* and one with failure reports as much as so many others */
@@ -225,16 +226,23 @@ static void tell_end(App *app, SimTime target)
     }
 }
 
-/* Carries a live run on towards `target`, until it has record `last` or has used up its share of the turn. */
+/* Carries a live run on towards `target`, until it has record `last` or has used up its share of the turn. After a mass
+ * failure a microsecond holds thousands of events, so the slices of a large cluster start short, and double only early
+ * in the turn. */
 static void simulate(App *app, SimTime target, uint64_t last, const Wall *wall)
 {
     Source *source = &app->source;
-    SimSpan slice = (target - app->time) / SLICES + 1;
+    SimSpan longest = (target - app->time) / SLICES + 1;
     SimSpan most = SLICE_WORK / (app->model.hosts.count + 1);
-    if (wall && slice > most) slice = most;
+    if (wall && longest > most) longest = most;
+    bool is_large = wall && app->model.hosts.count > MANY_HOSTS;
+    SimSpan slice = is_large ? SLICE_FIRST : longest;
+    uint64_t share_ms = is_large ? SIMULATE_MS / 2 : SIMULATE_MS; /* drawing takes longer */
     for (SimTime end; (end = source_end(source)) < target && trace_count(source->trace) < last;) {
         source_run(source, target - end > slice ? end + slice : target);
-        if (wall && wall->milliseconds(wall->state) - wall->last >= SIMULATE_MS) return;
+        uint64_t used_ms = wall ? wall->milliseconds(wall->state) - wall->last : 0;
+        if (used_ms >= share_ms) return;
+        if (used_ms < share_ms / 2) slice = slice < longest / 2 ? slice * 2 : longest;
     }
 }
 
