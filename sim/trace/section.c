@@ -134,6 +134,11 @@ bool section_close(const FileReader *file, const Section *section, const ByteRea
 
 bool file_read_start(FileReader *file, uint32_t *version)
 {
+    static const char json[] = "{\"format\":\"slotscope-trace\"";
+    if (file->size >= strlen(json) && memcmp(file->bytes, json, strlen(json)) == 0)
+        return error_set(file->err,
+                         "this is the JSON export of a trace, which cannot be read back; "
+                         "write the trace itself with run --trace FILE");
     if (file->size < FILE_START_SIZE || memcmp(file->bytes, magic, sizeof(magic)) != 0) {
         return error_set(file->err,
                          "trace file, section \"magic\", byte 0: this is not a trace file");

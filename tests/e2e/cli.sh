@@ -233,6 +233,8 @@ for file in "$work/broken"/*; do
 done
 [ $count -ge 20 ] || fail "only $count broken traces"
 refused "not a trace file" check "$story"
+"$program" run crash --quiet --json "$work/export.jsonl"
+refused "JSON export of a trace" check "$work/export.jsonl"
 wants 0 run "$work/a" # the same again, from its commands
 prints 'the same run' "$work/out"
 
