@@ -174,8 +174,9 @@ static void draw_crowd(const Page *page, const Crowd *crowd, float end, Rect rec
     int size = 0;
     draw_bar(page, (Rect){crowd->x, rect.y, crowd->end - crowd->x, rect.h}, ANNOTATION_FAULT);
     if (crowd->faults > 0)
-        size = snprintf(words, sizeof(words), "%u %s%s", crowd->faults,
-                        crowd->restarts ? "restarts" : "faults", crowd->takeovers > 0 ? ", " : "");
+        size = snprintf(words, sizeof(words), "%u %s%s%s", crowd->faults,
+                        crowd->restarts ? "restart" : "fault", crowd->faults == 1 ? "" : "s",
+                        crowd->takeovers > 0 ? ", " : "");
     if (crowd->takeovers > 0)
         snprintf(words + size, sizeof(words) - (size_t)size, "%u failover%s", crowd->takeovers,
                  crowd->takeovers == 1 ? "" : "s");
