@@ -150,6 +150,7 @@ bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
     if (line->wants_help) return true;
     for (int i = 0; i < count; i++) {
         const char *argument = arguments[i];
+        line->trailing += only_operands;
         if (only_operands || argument[0] != '-' || argument[1] == '\0')
             array_push(NULL, &line->operands, argument);
         else if (strcmp(argument, "--") == 0) only_operands = true;

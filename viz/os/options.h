@@ -23,6 +23,8 @@ typedef enum OptionId {
     OPTION_FORK, OPTION_DO, OPTION_RULE, OPTION_BRANCH_PROFILE, OPTION_BY_RULE, OPTION_RESEED,
     /* grading and serving */
     OPTION_ANSWERS, OPTION_ZIP, OPTION_SUBMISSION, OPTION_PORT, OPTION_BIND,
+    /* real clusters */
+    OPTION_CONNECT, OPTION_CLI,
     /* the view */
     OPTION_VIEW, OPTION_RENDER, OPTION_PLOT, OPTION_EXAM, OPTION_FROM, OPTION_AT, OPTION_BEAT, OPTION_SELECT,
     OPTION_AS, OPTION_LENS, OPTION_TAB, OPTION_SIZE, OPTION_SCALE, OPTION_THEME, OPTION_CLIENT,
@@ -78,6 +80,7 @@ typedef struct CommandLine {
     ARRAY_OF(RunSetting) variants; /* --vary or --rule */
     ARRAY_OF(const char *) files;  /* --rdb */
     ARRAY_OF(const char *) operands;
+    uint32_t trailing; /* how many of the operands follow `--` */
     ARRAY_OF(Text) copies;
 } CommandLine;
 

@@ -1,0 +1,143 @@
+/* capture.c -- see capture.h. */
+#include "viz/os/capture.h"
+
+#include "viz/os/interrupt.h"
+
+#include <string.h>
+#include <uv.h>
+
+#define PARALLEL 16
+#define TICK_MS  20
+
+/* A slot for one running program. It is free when all its handles are closed. */
+typedef struct Job {
+    Capture *capture;
+    uv_process_t process;
+    uv_pipe_t pipes[2]; /* standard output and standard error */
+    uint32_t open_handles;
+    uint64_t deadline_ms;
+    char buffer[4096];
+} Job;
+
+static void on_close(uv_handle_t *handle)
+{
+    ((Job *)handle->data)->open_handles--;
+}
+
+static void close_handle(void *handle)
+{
+    if (!uv_is_closing(handle)) uv_close(handle, on_close);
+}
+
+/* The pipes are closed here, because a child of the program may hold them open. */
+static void stop(Job *job, CaptureEnd end)
+{
+    if (job->capture->end == CAPTURE_EXITED) job->capture->end = end;
+    if (!uv_is_closing((uv_handle_t *)&job->process)) uv_process_kill(&job->process, SIGKILL);
+    close_handle(&job->pipes[0]);
+    close_handle(&job->pipes[1]);
+}
+
+static void on_process_exit(uv_process_t *process, int64_t status, int signal_number)
+{
+    (void)status;
+    (void)signal_number;
+    close_handle(process);
+}
+
+static void lend_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
+{
+    Job *job = handle->data;
+    (void)wanted;
+    *buffer = uv_buf_init(job->buffer, sizeof(job->buffer));
+}
+
+static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
+{
+    Job *job = stream->data;
+    bool is_output = stream == (uv_stream_t *)&job->pipes[0];
+    Text *text = is_output ? &job->capture->output : &job->capture->errors;
+    if (size < 0) close_handle(stream);
+    else if (text->size + (size_t)size > CAPTURE_SIZE_MAX) stop(job, CAPTURE_TOO_LARGE);
+    else text_append_bytes(text, buffer->base, (uint32_t)size);
+}
+
+/* Returns 0 or an error of libuv. */
+static int spawn(uv_loop_t *loop, Job *job)
+{
+    uv_stdio_container_t stdio[3] = {{.flags = UV_IGNORE}};
+    for (uint32_t i = 0; i < 2; i++) {
+        uv_pipe_init(loop, &job->pipes[i], 0);
+        job->pipes[i].data = job;
+        stdio[i + 1].flags = (uv_stdio_flags)(UV_CREATE_PIPE | UV_WRITABLE_PIPE);
+        stdio[i + 1].data.stream = (uv_stream_t *)&job->pipes[i];
+    }
+    size_t size = job->capture->arguments.count * sizeof(char *);
+    char **arguments = mem_alloc(NULL, size + sizeof(char *)); /* the last one stays NULL */
+    memcpy((void *)arguments, (const void *)job->capture->arguments.items, size);
+    uv_process_options_t options = {.exit_cb = on_process_exit,
+                                    .file = arguments[0],
+                                    .args = arguments,
+                                    .stdio_count = 3,
+                                    .stdio = stdio};
+    int error = uv_spawn(loop, &job->process, &options);
+    job->process.data = job;
+    mem_free(NULL, (void *)arguments, size + sizeof(char *));
+    return error;
+}
+
+static void start(uv_loop_t *loop, Job *job, Capture *capture, uint32_t seconds)
+{
+    *job = (Job){.capture = capture, .open_handles = 3};
+    int error = spawn(loop, job);
+    uv_update_time(loop);
+    job->deadline_ms = uv_now(loop) + (uint64_t)seconds * 1000;
+    if (error != 0) {
+        text_append(&capture->errors, "%s", uv_strerror(error));
+        close_handle(&job->process);
+        stop(job, error == UV_ENOENT ? CAPTURE_NOT_FOUND : CAPTURE_NOT_STARTED);
+        return;
+    }
+    uv_read_start((uv_stream_t *)&job->pipes[0], lend_buffer, on_read);
+    uv_read_start((uv_stream_t *)&job->pipes[1], lend_buffer, on_read);
+}
+
+/* The timer only ends the wait of the loop, so that the deadlines are checked. */
+static void on_tick(uv_timer_t *timer)
+{
+    (void)timer;
+}
+
+void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
+{
+    uv_loop_t loop;
+    uv_timer_t timer;
+    Job *jobs = mem_alloc(NULL, PARALLEL * sizeof(*jobs));
+    uv_loop_init(&loop);
+    uv_timer_init(&loop, &timer);
+    uv_timer_start(&timer, on_tick, TICK_MS, TICK_MS);
+    uint32_t next = 0;
+    for (bool is_busy = true; is_busy;) {
+        is_busy = false;
+        for (Job *job = jobs; job < jobs + PARALLEL; job++) {
+            if (job->open_handles == 0 && next < count && !interrupt_signal)
+                start(&loop, job, &captures[next++], seconds);
+            if (job->open_handles == 0) continue;
+            if (interrupt_signal || uv_now(&loop) > job->deadline_ms) stop(job, CAPTURE_TIMED_OUT);
+            is_busy = true;
+        }
+        if (is_busy) uv_run(&loop, UV_RUN_ONCE);
+    }
+    for (; next < count; next++) captures[next].end = CAPTURE_TIMED_OUT;
+    uv_close((uv_handle_t *)&timer, NULL);
+    uv_run(&loop, UV_RUN_DEFAULT);
+    uv_loop_close(&loop);
+    mem_free(NULL, jobs, PARALLEL * sizeof(*jobs));
+}
+
+void capture_deinit(Capture *capture)
+{
+    array_deinit(NULL, &capture->arguments);
+    text_deinit(&capture->output);
+    text_deinit(&capture->errors);
+}

@@ -1,0 +1,28 @@
+/* capture.h -- runs other programs, several at a time and never through a shell, and collects their output in memory. */
+#ifndef OS_CAPTURE_H
+#define OS_CAPTURE_H
+
+#include "sim/base/array.h"
+#include "sim/base/text.h"
+
+#define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* of each output of a program */
+
+typedef enum CaptureEnd {
+    CAPTURE_EXITED,
+    CAPTURE_NOT_FOUND,
+    CAPTURE_NOT_STARTED, /* `errors` has the cause */
+    CAPTURE_TIMED_OUT,   /* also after Ctrl-C (interrupt.h) */
+    CAPTURE_TOO_LARGE,
+} CaptureEnd;
+
+typedef struct Capture {
+    ARRAY_OF(const char *) arguments; /* borrowed; the first names the program */
+    CaptureEnd end;
+    Text output, errors; /* standard output and standard error */
+} Capture;
+
+/* Runs each program with empty input and this process's environment. One that exceeds `seconds` is killed. */
+void capture_run(Capture *captures, uint32_t count, uint32_t seconds);
+void capture_deinit(Capture *capture);
+
+#endif
