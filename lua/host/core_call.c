@@ -6,6 +6,7 @@
 #include "sim/base/resp.h"
 #include "sim/world/credentials.h"
 #include "sim/world/databases.h"
+#include "sim/world/messages.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -165,6 +166,35 @@ static int l_disconnect(lua_State *L)
     return 0;
 }
 
+/* core.next_message(connection) -> "done", the message as a list, and its time of arrival; "none"; "lost" or "refused"
+ * when no more can come; or "overflow", how many were dropped, and the limit in bytes */
+static int l_next_message(lua_State *L)
+{
+    static const char *const words[] = {[RECEIVE_READ] = "done",
+                                        [RECEIVE_NONE] = "none",
+                                        [RECEIVE_CLOSED] = "lost",
+                                        [RECEIVE_REFUSED] = "refused",
+                                        [RECEIVE_OVERFLOW] = "overflow"};
+    ReceivedMessage message;
+    uint32_t conn = (uint32_t)luaL_checkinteger(L, 1), used;
+    ReceiveStatus status = sim_next_message(host_of(L)->sim, conn, &message);
+    lua_pushstring(L, words[status]);
+    if (status == RECEIVE_OVERFLOW) {
+        lua_pushinteger(L, message.dropped);
+        lua_pushinteger(L, MESSAGES_UNREAD_MAX);
+        return 3;
+    }
+    if (status != RECEIVE_READ) return 1;
+    RespValues values = {0};
+    Error err;
+    RespStatus read = resp_read(message.resp, &values, &used, &err, NULL);
+    SIM_ASSERT(read == RESP_DONE); /* it was read when it arrived */
+    push_value(L, &values, 0);
+    array_deinit(NULL, &values);
+    lua_pushinteger(L, (lua_Integer)message.time);
+    return 3;
+}
+
 /* core.credentials(host, "admin" | "migrate") -> user and password; nil when none are needed, false
  * when they are not known */
 static int l_credentials(lua_State *L)
@@ -262,6 +292,7 @@ const luaL_Reg core_call_functions[] = {{"ledger", l_ledger},
                                         {"call", l_call},
                                         {"connect", l_connect},
                                         {"disconnect", l_disconnect},
+                                        {"next_message", l_next_message},
                                         {"credentials", l_credentials},
                                         {"databases", l_databases},
                                         {"has_replication_password", l_has_replication_password},

@@ -172,6 +172,8 @@ static void hang_up(Sim *sim, uint32_t conn)
     conns_close(sim, conn, sim->now);
     conns_at(sim, conn)->open = false;
     array_deinit(sim->mem, &conns_at(sim, conn)->waiting);
+    text_deinit(&conns_at(sim, conn)->messages.unread);
+    conns_at(sim, conn)->messages = (Messages){0};
     conns_forget(sim, conn);
 }
 
@@ -347,15 +349,21 @@ void calls_end(Sim *sim, uint32_t number, HostId host, Slice reply)
     array_deinit(sim->mem, &values);
 }
 
-/* Whole replies in what has come answer the oldest calls. What nobody asked for (a message of a
- * channel) answers the call after which it came, if that one still waits; else it is dropped. */
+/* Whole replies in what has come answer the oldest calls. Pub/Sub messages are kept for the script
+ * (messages.h); other output that no call waits for, such as that of MONITOR, is dropped. */
 static void take_replies(Sim *sim, uint32_t number)
 {
     RespValues values = {0};
     Slice bytes;
+    const char *confirmed = NULL;
     while (conns_at(sim, number)->open && conns_next_reply(sim, number, &values, &bytes)) {
         Conn *conn = conns_at(sim, number);
-        if (conn->waiting.count > 0) {
+        Slice command = {0};
+        if (conn->waiting.count > 0)
+            command = blob_slice(call_at(sim, conn->waiting.items[0])->line);
+        bool is_reply = conn->one_shot ||
+                        !messages_take(sim, &conn->messages, &values, bytes, command, &confirmed);
+        if (is_reply && conn->waiting.count > 0) {
             uint32_t answered = conn->waiting.items[0];
             array_remove(&conn->waiting, 0);
             answer(sim, answered, &values, bytes);

@@ -1,6 +1,7 @@
 -- Sends commands to a node, as a client library or redis-cli does.
 local core = require "core"
 local errors, object, resp = require "base.errors", require "base.object", require "base.resp"
+local duration, scheduler = require "base.duration", require "base.scheduler"
 local registry = require "hosts.registry"
 local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
 
@@ -90,6 +91,52 @@ end
 function conn_methods.cli(self, text)
   local number, node = conn_number(self, "cli"), conn_nodes[self]
   return cli(node.ip .. ":" .. node.port, text, function(line) return send_on(self, number, line, true) end)
+end
+
+local Message = object.strict_class("a message", { pattern = true, payload = true })
+
+-- The oldest unread message. Without one: nil, and the error if the connection has ended.
+local function next_message(conn, method)
+  local status, words, time = core.next_message(conn_numbers[conn] or 0)
+  if status == "overflow" then
+    fail("%s: %d messages were dropped, because a connection keeps at most %d MiB unread; read them more often",
+      method, words, time >> 20)
+  end
+  if status ~= "done" then return nil, resp.failures[status] end
+  local message = { kind = words[1], time = duration.from_ns(time) }
+  if message.kind == "pmessage" then message.pattern = table.remove(words, 2) end
+  message.channel = words[2]
+  if type(words[3]) == "string" then message.payload = words[3] end
+  return setmetatable(message, Message)
+end
+
+---@param self Connection
+---@param timeout DurationLike?
+---@return Message? message
+---@return string? error
+function conn_methods.receive(self, timeout)
+  conn_number(self, "receive")
+  local limit = duration.from_ns(timeout == nil and resp.TIMEOUT or duration.to_ns(timeout, "receive: the timeout"))
+  local message, err
+  scheduler.wait_until(function()
+    message, err = next_message(self, "receive")
+    return message or err
+  end, limit)
+  if message then return message end
+  return nil, err or "timeout"
+end
+
+---@param self Connection
+---@return Message[] messages
+---@return string? error
+function conn_methods.messages(self)
+  conn_number(self, "messages")
+  local list = {}
+  while true do
+    local message, err = next_message(self, "messages")
+    if not message then return list, err end
+    list[#list + 1] = message
+  end
 end
 
 ---@param self Connection
