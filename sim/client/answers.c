@@ -21,12 +21,18 @@ static void send_now(Workload *workload, uint16_t node, Slice bytes)
          (WorkloadEffect){.wish = CONN_SEND, .node = node, .text = first, .text_size = bytes.size});
 }
 
+void workload_open(Workload *workload, uint16_t node)
+{
+    KnownNode *to = &workload->nodes.items[node];
+    wish(workload, (WorkloadEffect){.wish = CONN_OPEN, .node = node, .address = to->address});
+    to->is_open = true;
+    workload_on_opening(workload, node);
+}
+
 void workload_send(Workload *workload, uint16_t node, Slice bytes, uint32_t waits)
 {
     KnownNode *to = &workload->nodes.items[node];
-    if (!to->is_open)
-        wish(workload, (WorkloadEffect){.wish = CONN_OPEN, .node = node, .address = to->address});
-    to->is_open = true;
+    if (!to->is_open) workload_open(workload, node);
     if (workload->config.pipeline > 1) text_append_bytes(&to->output, bytes.chars, bytes.size);
     else send_now(workload, node, bytes);
     array_push(workload->mem, &to->waiting, waits);
@@ -53,24 +59,45 @@ void workload_flush(Workload *workload)
     }
 }
 
+typedef enum LineEnd { END_UNREACHED, END_BY_SERVER, END_BY_CLIENT } LineEnd;
+
+/* A library with a pool closes only the connection of the command that is late. The others stay on theirs, which
+ * are stalled too. Simplified: they get no reply, even if the node resumes before their own time-outs. */
+static void lose_request(Workload *workload, uint32_t place, LineEnd end, bool was_up)
+{
+    Request *request = &workload->requests.items[place];
+    bool is_plain = workload->config.policy == POLICY_PLAIN;
+    request->maybe = request->maybe || (end != END_UNREACHED && (was_up || is_plain));
+    if (end == END_BY_CLIENT && workload->policy->late == LATE_POOLED &&
+        request->due > workload->now) {
+        request->is_detached = true;
+        request->is_dialing = !was_up;
+        return;
+    }
+    workload_request_lost(workload, place, was_up);
+}
+
 /* The connection is gone, and with it what waited on it. */
-static void lose_line(Workload *workload, uint16_t node, bool executed)
+static void lose_line(Workload *workload, uint16_t node, LineEnd end)
 {
     KnownNode *from = &workload->nodes.items[node];
     KnownNode last = *from;
-    from->is_open = from->is_readonly = false;
+    from->is_open = from->is_up = from->is_readonly = false;
     from->input = (Text){.mem = workload->mem};
     text_clear(&from->output);
     memset(&from->waiting, 0, sizeof(from->waiting));
+    workload_on_disconnected(workload, node, last.is_up);
     for (uint32_t i = 0; i < last.waiting.count; i++) {
         uint32_t waits = last.waiting.items[i];
-        if (waits == 0 || waits == WAITS_FOR_MAP) continue;
-        Request *request = &workload->requests.items[waits - 1];
+        if (waits == 0 || is_for_refresh(waits)) continue;
+        const Request *request = &workload->requests.items[waits - 1];
         SIM_ASSERT(request->state == REQUEST_SENT && request->sent_to == node);
-        request->maybe = request->maybe || executed;
-        workload_in_trouble(workload, waits - 1, TROUBLE_CLOSED, NODE_UNKNOWN);
+        lose_request(workload, waits - 1, end, last.is_up);
     }
-    if (workload->question.node == node) workload_question_lost(workload);
+    for (uint32_t i = 0; i < last.waiting.count; i++) {
+        uint32_t waits = last.waiting.items[i];
+        if (is_for_refresh(waits)) workload_on_refresh_reply(workload, node, waits, NULL);
+    }
     text_deinit(&last.input);
     array_deinit(workload->mem, &last.waiting);
 }
@@ -78,7 +105,13 @@ static void lose_line(Workload *workload, uint16_t node, bool executed)
 void workload_hang_up(Workload *workload, uint16_t node)
 {
     wish(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
-    lose_line(workload, node, true);
+    lose_line(workload, node, END_BY_CLIENT);
+}
+
+void workload_give_up_connecting(Workload *workload, uint16_t node)
+{
+    wish(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
+    workload_on_news(workload, node, CONN_TIMED_OUT, (Slice){0}, workload->now);
 }
 
 /* --- what comes back --- */
@@ -126,14 +159,15 @@ static void follow(Workload *workload, uint32_t place, Slice text, uint16_t from
         return;
     }
     if (workload->policy->map == MAP_NONE) workload_stay(workload, from, to);
-    else if (moved) workload_learn(workload, from, slot, to);
+    else if (moved && (!workload->policy->ignores_moved || !workload->config.refresh))
+        workload_learn(workload, from, slot, to);
     workload_in_trouble(workload, place, moved ? TROUBLE_MOVED : TROUBLE_ASK, to);
 }
 
 /* An error reply. Those that tell of a state that may pass are worth another attempt. */
 static void on_error(Workload *workload, uint32_t place, Slice text)
 {
-    static const char *const passing[] = {"LOADING", "READONLY", "MASTERDOWN", "NOREPLICAS"};
+    static const char *const passing[] = {"LOADING", "MASTERDOWN", "NOREPLICAS"};
     WorkloadCounts *counts = &workload->counts;
     Met *met = &workload->ops.items[workload->requests.items[place].op].met;
     workload_count_error(workload, LAST_ERROR_REPLY, text);
@@ -152,6 +186,8 @@ static void on_error(Workload *workload, uint32_t place, Slice text)
         for (uint32_t i = 0; i < ARRAY_LENGTH(passing); i++)
             passes = passes || starts(text, passing[i]);
         if (passes) workload_in_trouble(workload, place, TROUBLE_BUSY, NODE_UNKNOWN);
+        else if (starts(text, "READONLY"))
+            workload_in_trouble(workload, place, TROUBLE_READONLY, NODE_UNKNOWN);
         else workload_fail(workload, place);
     }
 }
@@ -193,7 +229,7 @@ static void take_replies(Workload *workload, uint16_t node)
         uint32_t waits = from->waiting.items[0];
         array_remove(&from->waiting, 0);
         rest.size = used;
-        if (waits == WAITS_FOR_MAP) workload_read_map(workload, node, &values);
+        if (is_for_refresh(waits)) workload_on_refresh_reply(workload, node, waits, &values);
         else if (waits > 0) on_reply(workload, waits - 1, &values, rest, node);
         taken += used;
     }
@@ -208,7 +244,10 @@ void workload_on_news(Workload *workload, uint16_t node, ConnNews news, Slice by
 {
     WorkloadCounts *counts = &workload->counts;
     workload->now = now;
-    if (news == CONN_UP) return;
+    if (news == CONN_UP) {
+        workload_on_connected(workload, node);
+        return;
+    }
     if (news == CONN_BYTES) {
         text_append_bytes(&workload->nodes.items[node].input, bytes.chars, bytes.size);
         take_replies(workload, node);
@@ -220,7 +259,7 @@ void workload_on_news(Workload *workload, uint16_t node, ConnNews news, Slice by
         if (news == CONN_REFUSED) counts->refused++;
         else if (news == CONN_TIMED_OUT) counts->timeouts++;
         else counts->closed++;
-        lose_line(workload, node, news == CONN_CLOSED);
+        lose_line(workload, node, news == CONN_CLOSED ? END_BY_SERVER : END_UNREACHED);
         workload_line_lost(workload);
     }
     workload_flush(workload);

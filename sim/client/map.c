@@ -33,7 +33,7 @@ uint16_t workload_know(Workload *workload, NodeAddress address)
 }
 
 /* The nodes it knows take turns, by address: a dead one is not asked twice in a row. */
-static uint16_t next_in_turn(Workload *workload)
+uint16_t workload_next_in_turn(Workload *workload)
 {
     uint32_t first = 0, next = NODE_UNKNOWN;
     uint64_t last = order_of(workload->question.last);
@@ -78,10 +78,8 @@ uint16_t workload_any_primary(Workload *workload)
     return NODE_UNKNOWN;
 }
 
-/* --- asking --- */
-
 /* A second connection to the same node, for the question alone. */
-static uint16_t refresher_of(Workload *workload, uint16_t node)
+uint16_t workload_refresher_of(Workload *workload, uint16_t node)
 {
     NodeAddress address = workload->nodes.items[node].address;
     for (uint32_t i = 0; i < workload->nodes.count; i++) {
@@ -90,108 +88,6 @@ static uint16_t refresher_of(Workload *workload, uint16_t node)
             return (uint16_t)i;
     }
     return add_node(workload, address, true);
-}
-
-/* The first to be asked, or the next one when that has not answered. */
-static uint16_t whom_to_ask(Workload *workload)
-{
-    Question *question = &workload->question;
-    const Policy *policy = workload->policy;
-    if (policy->asks == ASKS_IN_TURN) return next_in_turn(workload);
-    uint32_t count = count_nodes(workload);
-    if (question->tried == 0)
-        question->first = policy->asks == ASKS_ANY ? (uint16_t)rng_below(&workload->rng, count) : 0;
-    uint16_t node = nth_node(workload, (question->first + question->tried) % count);
-    return policy->own_connection ? refresher_of(workload, node) : node;
-}
-
-static void ask(Workload *workload)
-{
-    Question *question = &workload->question;
-    SimSpan patience = workload->config.timeout;
-    if (patience == 0) patience = workload->policy->patience_ms * SIM_MS;
-    question->asked_at = workload->now > 0 ? workload->now : 1;
-    question->node = whom_to_ask(workload);
-    question->tried++;
-    question->due = patience > 0 ? workload->now + patience : 0;
-    workload_send_words(workload, question->node, "CLUSTER", "SLOTS", WAITS_FOR_MAP);
-    if (patience > 0) workload_wake(workload, PLACE_MAP, 0, question->due);
-}
-
-void workload_ask_map(Workload *workload)
-{
-    Question *question = &workload->question;
-    SimSpan apart = workload->policy->apart_ms * SIM_MS;
-    if (apart > 0 && workload->config.pause > 0) apart = workload->config.pause;
-    if (question->node != NODE_UNKNOWN || workload->policy->map == MAP_NONE) return;
-    bool asked = question->asked_at > 0;
-    if (asked && !workload->config.refresh) return;
-    if (question->counts && workload->now < question->asked_at + apart) return;
-    question->counts = true;
-    question->tried = 0;
-    ask(workload);
-}
-
-void workload_renew_map(Workload *workload)
-{
-    if (workload->question.node != NODE_UNKNOWN || workload->policy->map == MAP_NONE) return;
-    workload->question.tried = 0;
-    ask(workload);
-}
-
-void workload_begin_map(Workload *workload)
-{
-    SimSpan every = workload->config.refresh_every;
-    if (every > 0) workload_wake(workload, PLACE_TIMER, 0, workload->now + every);
-    if (workload->policy->map == MAP_NONE) workload_stay(workload, 0, 0);
-    else workload_ask_map(workload);
-    /* Real libraries do not count this one when they keep questions apart. */
-    workload->question.counts = workload->policy->asks == ASKS_IN_TURN;
-}
-
-/* The map is there, or nobody has one: who waited for it goes on. */
-static void go_on(Workload *workload)
-{
-    uint32_t count = workload->awaiting.count;
-    uint32_t *places = workload->awaiting.items;
-    uint32_t capacity = workload->awaiting.capacity;
-    memset(&workload->awaiting, 0, sizeof(workload->awaiting));
-    for (uint32_t i = 0; i < count; i++) workload_try(workload, places[i]);
-    mem_free(workload->mem, places, capacity * sizeof(*places));
-}
-
-void workload_await_map(Workload *workload, uint32_t place)
-{
-    Question *question = &workload->question;
-    bool may_ask = workload->config.refresh || question->asked_at == 0;
-    if (question->node == NODE_UNKNOWN && !may_ask) {
-        workload_try(workload, place);
-        return;
-    }
-    workload->requests.items[place].state = REQUEST_AWAITS;
-    array_push(workload->mem, &workload->awaiting, place);
-    if (question->node != NODE_UNKNOWN) return;
-    question->tried = 0;
-    ask(workload);
-}
-
-/* The connection with the question is gone. */
-void workload_question_lost(Workload *workload)
-{
-    Question *question = &workload->question;
-    question->node = NODE_UNKNOWN;
-    bool in_turn = workload->policy->asks == ASKS_IN_TURN; /* the next one, when there is need */
-    if (!in_turn && question->tried < count_nodes(workload)) ask(workload);
-    else go_on(workload);
-}
-
-void workload_map_is_late(Workload *workload)
-{
-    if (workload->question.node == NODE_UNKNOWN || workload->now != workload->question.due) return;
-    workload->counts.timeouts++;
-    workload->counts.errors++;
-    workload_hang_up(workload, workload->question.node);
-    workload_line_lost(workload);
 }
 
 /* --- reading --- */
@@ -401,22 +297,25 @@ void workload_read_map(Workload *workload, uint16_t from, const RespValues *valu
 {
     const RespValue *root = &values->items[0];
     MapRanges ranges = {0};
-    workload->question.node = NODE_UNKNOWN;
-    if (workload->nodes.items[from].is_refresher) workload_hang_up(workload, from);
-    if (root->kind == RESP_ARRAY && root->count > 0) {
-        workload->counts.refreshes++;
-        for (uint32_t i = 0; i < workload->nodes.count; i++)
-            workload->nodes.items[i].is_primary = false;
-        array_clear(&workload->shards);
-        array_clear(&workload->members);
-        for (uint32_t i = 0, at = 1; i < root->count; i++, at = values->items[at].next)
-            read_range(workload, from, values, at, &ranges);
-        learn_map(workload, from, &ranges);
-    }
-    go_on(workload);
+    workload->counts.refreshes++;
+    for (uint32_t i = 0; i < workload->nodes.count; i++)
+        workload->nodes.items[i].is_primary = workload->nodes.items[i].is_listed = false;
+    array_clear(&workload->shards);
+    array_clear(&workload->members);
+    for (uint32_t i = 0, at = 1; i < root->count; i++, at = values->items[at].next)
+        read_range(workload, from, values, at, &ranges);
+    for (uint32_t i = 0; i < workload->members.count; i++)
+        workload->nodes.items[workload->members.items[i]].is_listed = true;
+    learn_map(workload, from, &ranges);
 }
 
 /* --- reading from replicas --- */
+
+static bool is_avoided(const Workload *workload, uint16_t node)
+{
+    const KnownNode *known = &workload->nodes.items[node];
+    return known->is_offline || workload->now < known->avoided_until;
+}
 
 uint16_t workload_reader(Workload *workload, uint16_t slot)
 {
@@ -426,8 +325,13 @@ uint16_t workload_reader(Workload *workload, uint16_t slot)
     Shard *shard = &workload->shards.items[number];
     const uint16_t *members = workload->members.items + shard->first;
     if (reads == READS_TURN) return members[shard->turn++ % shard->count];
-    if (shard->count == 1) return members[0];
-    return members[1 + rng_below(&workload->rng, shard->count - 1)];
+    uint32_t replicas = shard->count - 1;
+    uint32_t first = replicas > 0 ? rng_below(&workload->rng, replicas) : 0;
+    for (uint32_t i = 0; i < replicas; i++) {
+        uint16_t replica = members[1 + (first + i) % replicas];
+        if (!is_avoided(workload, replica)) return replica;
+    }
+    return members[0];
 }
 
 /* --- questions --- */

@@ -6,28 +6,8 @@
 
 #include <string.h>
 
-/* The columns stand in the order of the struct. */
 static const Policy policies[POLICY_COUNT] = {
-#define POLICY(ID, name, map, asks, own, apart, moves, sends, attempts, redirects, rounds,         \
-               timeout, patience, late, backoff, longest, reads, several, dels)                    \
-    [POLICY_##ID] = {name,                                                                         \
-                     MAP_##map,                                                                    \
-                     ASKS_##asks,                                                                  \
-                     own,                                                                          \
-                     apart,                                                                        \
-                     moves,                                                                        \
-                     sends,                                                                        \
-                     attempts,                                                                     \
-                     redirects,                                                                    \
-                     rounds,                                                                       \
-                     timeout,                                                                      \
-                     patience,                                                                     \
-                     LATE_##late,                                                                  \
-                     BACKOFF_##backoff,                                                            \
-                     longest,                                                                      \
-                     READS_##reads,                                                                \
-                     APART_##several,                                                              \
-                     APART_##dels},
+#define POLICY(ID, word, ...) [POLICY_##ID] = {.name = word, __VA_ARGS__},
 #define HABIT(...)
 #include "sim/client/policies.def"
 #undef POLICY

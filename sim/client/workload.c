@@ -221,6 +221,13 @@ void workload_on_wake(Workload *workload, uint64_t token, SimTime now)
     } else if (place == PLACE_TIMER) {
         workload_wake(workload, PLACE_TIMER, 0, now + workload->config.refresh_every);
         workload_renew_map(workload);
+    } else if (place == PLACE_DEFERRED) {
+        workload->question.is_deferred = false;
+        workload_ask_map(workload);
+    } else if (place == PLACE_NODE) {
+        workload_node_due(workload, (uint16_t)serial);
+    } else if (place == PLACE_DROP) {
+        workload_drop_unlisted(workload, (uint16_t)serial);
     } else if (place == PLACE_AGAIN) {
         if (workload->batches.items[serial] == 0) begin_batch(workload, serial);
     } else if (place == PLACE_NEXT) {
@@ -367,6 +374,7 @@ Workload *workload_create(const WorkloadConfig *config, Slice keys, uint32_t num
         workload->shard[slot] = NO_SHARD;
     }
     for (uint32_t i = 0; i < known_count; i++) workload_know(workload, known[i]);
+    workload->seed_count = workload->nodes.count;
     for (uint32_t i = 0; config->rate == 0 && i < config->loops; i++)
         array_push(mem, &workload->batches, 0);
     workload_light_init(workload);

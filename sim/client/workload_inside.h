@@ -4,7 +4,9 @@
  *   words.c     what an operation says: its keys and values, as one request or one for each slot
  *   request.c   a request: where it goes, and what trouble does to it
  *   answers.c   connections: what is sent, what comes back, how they end
+ *   reconnect.c connections that cannot be established, and what a library does meanwhile
  *   map.c       where the slots are
+ *   refresh.c   when the map is requested, and from which nodes
  *   keys.c      which keys
  *   light.c     with a weight: which operations are sent in full, and how the others end
  *   ended.c     what the world is told of operations that have ended */
@@ -39,6 +41,7 @@ typedef enum RequestState {
     REQUEST_FREE,
     REQUEST_PAUSED,
     REQUEST_SENT,
+    REQUEST_QUEUED, /* until `sent_to` is connected again */
     REQUEST_AWAITS
 } RequestState;
 
@@ -49,33 +52,55 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     uint32_t keys; /* bits: which of the operation's it has */
     uint16_t slot; /* of its keys */
     bool is_read, ask;
-    bool maybe;    /* an attempt got no answer: it may have been executed */
-    bool anywhere; /* to any primary */
-    bool awaits;   /* PAUSED: for a new map afterwards */
-    bool answered; /* the last attempt got a reply, though no result */
-    uint16_t to;   /* where it must go; NODE_UNKNOWN: where the map says */
+    bool maybe;         /* an attempt got no answer: it may have been executed */
+    bool anywhere;      /* to any primary */
+    bool is_redirected; /* the next send is no new attempt */
+    bool is_detached;   /* SENT on a stalled connection of a pool: only its time-out follows */
+    bool is_dialing;    /* that connection was never established */
+    uint8_t dials;      /* that have failed in this attempt */
+    uint8_t map;        /* PAUSED: the HabitMap that follows */
+    bool answered;      /* the last attempt got a reply, though no result */
+    uint16_t to;        /* where it must go; NODE_UNKNOWN: where the map says */
     uint16_t sent_to;
-    SimTime due; /* SENT: its time-out; PAUSED: when it is tried again */
+    SimTime due; /* SENT, QUEUED: its time-out; PAUSED: when it is tried again */
     uint32_t sends, attempts, redirects, rounds;
     uint8_t troubles[TROUBLE_COUNT]; /* how often each came in this round */
     Text bytes;
     Text error; /* the last one; kept for CALL */
 } Request;
 
+typedef struct Queued {
+    uint32_t place, serial; /* of a request, which may have ended since */
+} Queued;
+
 typedef struct KnownNode {
     NodeAddress address;
-    bool is_open;      /* there is a connection to it */
-    bool is_refresher; /* that serves questions for the map only */
-    bool is_readonly;  /* READONLY has been sent on it */
-    bool is_primary;   /* by the map */
-    Text input;        /* bytes that belong to no whole reply yet */
-    Text output;       /* requests of a pipeline that leave together */
-    /* Requests without a reply, oldest first: 0 for those whose reply nobody wants, WAITS_FOR_MAP for
-     * CLUSTER SLOTS, else the request's place + 1. */
+    bool is_open;            /* there is a connection to it */
+    bool is_refresher;       /* that serves questions for the map only */
+    bool is_readonly;        /* READONLY has been sent on it */
+    bool is_primary;         /* by the map */
+    bool is_listed;          /* in the last whole map */
+    bool is_up;              /* the connection is established */
+    bool is_offline;         /* the library reconnects in the background, and sends nothing there */
+    uint32_t failures;       /* to connect, since the last success */
+    SimTime due;             /* open: the time-out of connecting; else: the next reconnect */
+    SimTime avoided_until;   /* by reads */
+    ARRAY_OF(Queued) queued; /* while it is offline, oldest first */
+    Text input;              /* bytes that belong to no whole reply yet */
+    Text output;             /* requests of a pipeline that leave together */
+    /* Requests without a reply, oldest first: 0 for those whose reply nobody wants, a WAITS_FOR_ value
+     * for those of a refresh, else the request's place + 1. */
     ARRAY_OF(uint32_t) waiting;
 } KnownNode;
 
-#define WAITS_FOR_MAP UINT32_MAX
+#define WAITS_FOR_MAP       UINT32_MAX       /* CLUSTER SLOTS */
+#define WAITS_FOR_HANDSHAKE (UINT32_MAX - 1) /* ASKS_ALL: is the node reachable? */
+#define WAITS_FOR_VIEW      (UINT32_MAX - 2) /* ASKS_ALL: a view that is not chosen */
+
+static inline bool is_for_refresh(uint32_t waits)
+{
+    return waits >= WAITS_FOR_VIEW;
+}
 
 typedef struct KeyPattern { /* "before", a number, "after" */
     char before[WORKLOAD_KEY_SIZE], after[WORKLOAD_KEY_SIZE];
@@ -93,13 +118,16 @@ typedef struct MapRange { /* of a reply to CLUSTER SLOTS */
 } MapRange;
 typedef ARRAY_OF(MapRange) MapRanges;
 
-typedef struct Question { /* for the map */
-    uint16_t node;        /* that is asked; NODE_UNKNOWN: none */
-    uint16_t first;       /* asked first; others follow when it does not answer */
-    uint32_t tried;
-    SimTime due;      /* its time-out */
-    SimTime asked_at; /* the last one; 0 never */
-    bool counts;      /* the next one must keep its distance from it */
+typedef struct Question {     /* for the map */
+    uint16_t node;            /* that is asked; NODE_UNKNOWN: none */
+    ARRAY_OF(uint16_t) order; /* the nodes to ask, until one answers */
+    uint32_t tried;           /* of them */
+    uint32_t handshakes;      /* ASKS_ALL: not ended */
+    SimTime due;              /* its time-out */
+    SimTime asked_at;         /* the last one; 0 never */
+    SimTime triggered_at;     /* the last one from which the next must keep its distance; 0 none */
+    SimTime loaded_at;        /* the last map */
+    bool is_deferred;         /* PLACE_DEFERRED is set */
     NodeAddress last;
 } Question;
 
@@ -115,6 +143,7 @@ struct Workload {
     uint32_t starts; /* how often it was set going */
     Rng rng;
     ARRAY_OF(KnownNode) nodes;
+    uint32_t seed_count;      /* the first of them */
     uint16_t map[SLOT_COUNT]; /* its nodes; NODE_UNKNOWN */
     uint16_t
         shard[SLOT_COUNT]; /* in `shards`; NO_SHARD. Only of a client that reads from replicas */
@@ -142,22 +171,38 @@ struct Workload {
 #define NO_SHARD UINT16_MAX
 
 /* Times that are about no request, in the place of one. */
-#define PLACE_MAP   0xFFFFFFu /* the map's question is late */
-#define PLACE_NEXT  0xFFFFFEu /* the next operations begin, and others after the interval */
-#define PLACE_AGAIN 0xFFFFFDu /* a closed loop goes on: `serial` is its number */
-#define PLACE_TIMER 0xFFFFFCu /* it is time for a new map */
+#define PLACE_MAP      0xFFFFFFu /* the map's question is late */
+#define PLACE_NEXT     0xFFFFFEu /* the next operations begin, and others after the interval */
+#define PLACE_AGAIN    0xFFFFFDu /* a closed loop goes on: `serial` is its number */
+#define PLACE_TIMER    0xFFFFFCu /* it is time for a new map */
+#define PLACE_DEFERRED 0xFFFFFBu /* a refresh that came too early */
+#define PLACE_NODE     0xFFFFFAu /* the `due` of node `serial` */
+#define PLACE_DROP     0xFFFFF9u /* node `serial` was missing from a map */
 void workload_wake(Workload *workload, uint32_t place, uint32_t serial, SimTime time);
 
 /* answers.c */
 void workload_count_error(Workload *workload, LastErrorKind kind, Slice text);
+void workload_open(Workload *workload, uint16_t node);
 void workload_send(Workload *workload, uint16_t node, Slice bytes,
                    uint32_t waits); /* opens a connection when there is none */
 void workload_send_words(Workload *workload, uint16_t node, const char *first, const char *second,
                          uint32_t waits);
 void workload_hang_up(Workload *workload, uint16_t node);
+void workload_give_up_connecting(Workload *workload, uint16_t node);
 void workload_flush(Workload *workload); /* what was gathered for a pipeline leaves */
 
+/* reconnect.c */
+void workload_on_opening(Workload *workload, uint16_t node);
+void workload_on_connected(Workload *workload, uint16_t node);
+void workload_on_disconnected(Workload *workload, uint16_t node, bool was_up);
+void workload_node_due(Workload *workload, uint16_t node);
+void workload_send_offline(Workload *workload, uint32_t place); /* its node is offline */
+/* The connection of a request has ended, or was never established. */
+void workload_request_lost(Workload *workload, uint32_t place, bool was_up);
+
 /* request.c */
+void workload_transmit(Workload *workload, uint32_t place); /* to its `sent_to` */
+void workload_pause_request(Workload *workload, uint32_t place, SimSpan wait, HabitMap map);
 void workload_try(Workload *workload, uint32_t place);
 void workload_in_trouble(Workload *workload, uint32_t place, Trouble trouble, uint16_t named);
 void workload_fail(Workload *workload, uint32_t place);
@@ -186,18 +231,27 @@ void workload_count_well(Workload *workload, bool is_read, SimSpan took);
 
 void workload_put_text(Workload *workload, WorkloadEffect effect, Slice text);
 
+/* refresh.c */
+void workload_begin_map(Workload *workload);
+void workload_ask_map(Workload *workload); /* after an error, unless the last one was too recent */
+void workload_renew_map(Workload *workload); /* by the clock */
+void workload_check_map_age(Workload *workload);
+bool workload_is_refreshing(const Workload *workload);
+void workload_await_map(Workload *workload, uint32_t place); /* then it is tried */
+/* The reply to a request of a refresh; NULL: its connection has ended. */
+void workload_on_refresh_reply(Workload *workload, uint16_t from, uint32_t waits,
+                               const RespValues *values);
+void workload_map_is_late(Workload *workload);
+void workload_drop_unlisted(Workload *workload, uint16_t node);
+
 /* map.c */
 uint16_t workload_know(Workload *workload, NodeAddress address); /* its number */
-void workload_begin_map(Workload *workload);
-void workload_ask_map(Workload *workload);
-void workload_renew_map(Workload *workload);                 /* by the clock */
-void workload_await_map(Workload *workload, uint32_t place); /* then it is tried */
+uint16_t workload_refresher_of(Workload *workload, uint16_t node);
+uint16_t workload_next_in_turn(Workload *workload);
 void workload_learn(Workload *workload, uint16_t from, uint16_t slot,
                     uint16_t owner);                                  /* by MOVED */
 void workload_stay(Workload *workload, uint16_t from, uint16_t node); /* all goes to one node */
 void workload_read_map(Workload *workload, uint16_t from, const RespValues *values);
-void workload_map_is_late(Workload *workload);
-void workload_question_lost(Workload *workload);
 uint16_t workload_any_primary(Workload *workload);
 uint16_t workload_reader(Workload *workload, uint16_t slot); /* the node that a read goes to */
 /* "MOVED 3999 10.0.0.2:6379": the slot and the node; NODE_UNKNOWN when it cannot be read. */

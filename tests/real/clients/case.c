@@ -17,6 +17,7 @@ static const struct {
              {"tryagain", STEP_TRYAGAIN},
              {"clusterdown", STEP_DOWN},
              {"loading", STEP_LOADING},
+             {"readonly", STEP_READONLY},
              {"close", STEP_CLOSE},
              {"silence", STEP_SILENCE},
              {"map", STEP_MAP},

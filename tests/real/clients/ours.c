@@ -7,8 +7,8 @@
 #include <string.h>
 
 #define HOP      (100 * SIM_US)
-#define REST     (60 * SIM_MS) /* between two commands of the user */
-#define PATIENCE (4 * SIM_SEC) /* then a command without an answer "waits" */
+#define REST     (150 * SIM_MS) /* between two commands of the user */
+#define PATIENCE (4 * SIM_SEC)  /* then a command without an answer "waits" */
 #define SEEDS    5000
 
 typedef struct Event {
@@ -79,9 +79,9 @@ static void open_wire(Play *play, const WorkloadEffect *effect)
     *wire = (Wire){.life = wire->life + 1, .is_open = true};
     wire->session.node = effect->address.port - ports[0];
     SIM_ASSERT(wire->session.node < HABIT_NODES);
-    if (!play->servers.is_down[wire->session.node]) return;
-    wire->is_open = false;
-    post(play, (Event){.node = effect->node, .life = wire->life, .news = CONN_REFUSED}, HOP);
+    wire->is_open = !play->servers.is_down[wire->session.node];
+    ConnNews news = wire->is_open ? CONN_UP : CONN_REFUSED;
+    post(play, (Event){.node = effect->node, .life = wire->life, .news = news}, HOP);
 }
 
 static void send_on(Play *play, uint16_t node, Slice bytes)

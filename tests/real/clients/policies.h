@@ -11,8 +11,8 @@
  *     down n2            between two commands; also: up n2
  *     GET foo
  *
- * Answers: ok, moved NODE, ask NODE, tryagain, clusterdown, loading, close (the connection), silence
- * (on this connection, from now on). Before the first command: "reads replicas", "timeout MS", "any
+ * Answers: ok, moved NODE, ask NODE, tryagain, clusterdown, loading, readonly, close (the connection),
+ * silence (on this connection, from now on). Before the first command: "reads replicas", "timeout MS", "any
  * node" (the transcript does not say which, because too many are drawn). There are three primaries,
  * n1 to n3, with a third of the slots each, and a replica of each, n4 to n6.
  *
@@ -45,6 +45,7 @@ typedef enum StepKind {
     STEP_TRYAGAIN,
     STEP_DOWN, /* the cluster */
     STEP_LOADING,
+    STEP_READONLY,
     STEP_CLOSE,
     STEP_SILENCE,
     STEP_MAP,   /* node, slot */

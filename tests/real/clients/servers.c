@@ -140,6 +140,8 @@ static bool answer_greeting(Servers *servers, Session *session, const Slices *wo
         say_map(servers, reply);
     } else if (slice_is(first, "cluster") && slice_is(second, "info")) {
         say_bulk(reply, "cluster_state:ok\r\n");
+    } else if (slice_is(first, "cluster") && slice_is(second, "nodes")) {
+        say_bulk(reply, ""); /* the policy "lettuce" discards these */
     } else if (slice_is(first, "info")) {
         say_bulk(reply, "redis_version:7.0.15\r\ncluster_enabled:1\r\nloading:0\r\n");
     } else if (slice_is(first, "command") && slice_is(second, "docs")) {
@@ -232,6 +234,9 @@ Deed servers_ask(Servers *servers, Session *session, const Slices *words, SimTim
     case STEP_DOWN: text_append(reply, "-CLUSTERDOWN The cluster is down\r\n"); break;
     case STEP_LOADING:
         text_append(reply, "-LOADING Redis is loading the dataset in memory\r\n");
+        break;
+    case STEP_READONLY:
+        text_append(reply, "-READONLY You can't write against a read only replica.\r\n");
         break;
     case STEP_CLOSE: return DEED_CLOSE;
     case STEP_SILENCE: session->silent = true; return DEED_SILENCE;

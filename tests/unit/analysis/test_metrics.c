@@ -478,14 +478,15 @@ static void a_weight_counts_operations(void)
 
 /* --- operations that have not completed --- */
 
-/* The machine of n1 dies at 5 s without closing its connections, and ioredis has no timeout. */
+/* The machine of n1 dies at 5 s without closing its connections, and ioredis has no timeout. A new map would make it
+ * close them. */
 static ScriptRun run_hanging(const char *options, const char *rest)
 {
     char source[1200];
     snprintf(
         source, sizeof(source),
         "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true }\n"
-        "local shop = c:client { name = 'shop', policy = 'ioredis', %s }\n"
+        "local shop = c:client { name = 'shop', policy = 'ioredis', refresh = false, %s }\n"
         "wait '5s' c.n1:power_off() wait '10s' %s",
         options, rest);
     return script_run_whole(source, 1);

@@ -39,7 +39,9 @@ static void run(const Library *library, const Story *story, uint16_t port)
     const char *reads = story->reads_replicas ? "replicas" : "primaries";
     snprintf(port_text, sizeof(port_text), "%u", port);
     snprintf(timeout, sizeof(timeout), "%u", story->timeout_ms);
-    if (is(library, "redis-cli"))
+    if (library->driver)
+        execl(library->driver, library->driver, port_text, reads, timeout, (char *)NULL);
+    else if (is(library, "redis-cli"))
         execlp("redis-cli", "redis-cli", "-c", "-h", "127.0.0.1", "-p", port_text, (char *)NULL);
     else if (is(library, "ioredis"))
         execlp("node", "node", "tests/real/clients/real/ioredis.js", port_text, reads, timeout,

@@ -3,7 +3,12 @@
  *
  *     build/habits                 shows what differs; exit status 1 then
  *     build/habits --record        also writes what the real ones did into the stories
- *     build/habits FILE...         only these stories */
+ *     build/habits FILE...         only these stories
+ *     build/habits [--record] --driver POLICY VERSION PROGRAM [FILE...]
+ *                                  only this library, which `make compare-clients` does not install. PROGRAM has
+ *                                  the arguments, the input and the output of redis_py.py.
+ *
+ * Recording keeps the transcripts of libraries that were not played. */
 #include "tests/real/clients/real/real.h"
 
 #include <stdio.h>
@@ -63,7 +68,22 @@ static bool write_file(const char *path, const Text *text)
     return fclose(file) == 0 && written;
 }
 
-static uint32_t play_all(const char *path, Library *libraries, bool record)
+typedef ARRAY_OF(Library) Libraries;
+
+static void keep_others(const Story *story, const Libraries *played, Text *file)
+{
+    for (uint32_t i = 0; i < story->recorded.count; i++) {
+        const Recorded *recorded = &story->recorded.items[i];
+        bool is_played = false;
+        for (uint32_t each = 0; each < played->count; each++)
+            is_played = is_played || strcmp(played->items[each].name, recorded->library) == 0;
+        if (is_played) continue;
+        text_append(file, "\n-- %s %s\n%s", recorded->library, recorded->version,
+                    text_chars(&recorded->text));
+    }
+}
+
+static uint32_t play_all(const char *path, const Libraries *libraries, bool record)
 {
     Story story;
     Text file = {0};
@@ -72,10 +92,11 @@ static uint32_t play_all(const char *path, Library *libraries, bool record)
     while (story.source.size > 1 && story.source.chars[story.source.size - 2] == '\n')
         story.source.chars[--story.source.size] = '\0';
     text_append(&file, "%s", text_chars(&story.source));
-    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
-        bool fits = story.timeout_ms == 0 || strcmp(names[i], "redis-cli") != 0; /* it has none */
-        if (fits && libraries[i].version[0] != '\0')
-            different += play(&story, &libraries[i], &file);
+    keep_others(&story, libraries, &file);
+    for (uint32_t i = 0; i < libraries->count; i++) {
+        Library *library = &libraries->items[i];
+        bool has_timeout = strcmp(library->name, "redis-cli") != 0;
+        if (story.timeout_ms == 0 || has_timeout) different += play(&story, library, &file);
     }
     if (record && !write_file(path, &file)) different++;
     text_deinit(&file);
@@ -83,24 +104,39 @@ static uint32_t play_all(const char *path, Library *libraries, bool record)
     return different;
 }
 
-int main(int argc, char **argv)
+static void find_installed(Libraries *libraries)
 {
-    Library libraries[ARRAY_LENGTH(names)];
-    Paths paths = {0};
-    uint32_t different = 0, played = 0;
-    bool record = argc > 1 && strcmp(argv[1], "--record") == 0;
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
-        libraries[i] = (Library){.name = names[i]};
-        if (library_find(&libraries[i])) printf("%s %s\n", names[i], libraries[i].version);
+        Library library = {.name = names[i]};
+        if (library_find(&library)) array_push(NULL, libraries, library);
         else
             fprintf(stderr, "habits: %s is not here; `make compare-clients` brings it\n", names[i]);
     }
-    for (int i = record ? 2 : 1; i < argc; i++, played++)
-        different += play_all(argv[i], libraries, record);
+}
+
+int main(int argc, char **argv)
+{
+    Libraries libraries = {0};
+    Paths paths = {0};
+    uint32_t different = 0, played = 0;
+    bool record = argc > 1 && strcmp(argv[1], "--record") == 0;
+    int at = record ? 2 : 1;
+    if (at + 3 < argc && strcmp(argv[at], "--driver") == 0) {
+        Library library = {.name = argv[at + 1], .driver = argv[at + 3]};
+        snprintf(library.version, sizeof(library.version), "%s", argv[at + 2]);
+        array_push(NULL, &libraries, library);
+        at += 4;
+    } else {
+        find_installed(&libraries);
+    }
+    for (uint32_t i = 0; i < libraries.count; i++)
+        printf("%s %s\n", libraries.items[i].name, libraries.items[i].version);
+    for (; at < argc; at++, played++) different += play_all(argv[at], &libraries, record);
     if (played == 0 && habits_list(&paths)) {
         for (; played < paths.count; played++)
-            different += play_all(paths.items[played], libraries, record);
+            different += play_all(paths.items[played], &libraries, record);
     }
+    array_deinit(NULL, &libraries);
     habits_unlist(&paths);
     printf("%u stories, %u times another course than any of ours\n", played, different);
     return different > 0 || played == 0;

@@ -15,7 +15,7 @@
 
 #define REST     (150 * SIM_MS) /* between two commands: what still happens belongs to the first */
 #define PATIENCE (4 * SIM_SEC)
-#define GREETING (3 * SIM_SEC) /* until a library that starts says it is ready */
+#define GREETING (20 * SIM_SEC) /* until a library that starts says it is ready */
 
 typedef struct Socket {
     int fd;
@@ -151,8 +151,8 @@ static void turn(Play *play, SimTime until)
 /* The first line that is no news of redis-cli: "ok", "failed", or NULL when there is none yet. */
 static const char *outcome(const Play *play)
 {
-    static const char *const failures[] = {"failed",   "Error",   "Could not",  "CROSSSLOT",
-                                           "TRYAGAIN", "LOADING", "CLUSTERDOWN"};
+    static const char *const failures[] = {"failed",   "Error",   "Could not",   "CROSSSLOT",
+                                           "TRYAGAIN", "LOADING", "CLUSTERDOWN", "READONLY"};
     const char *line = text_chars(&play->said);
     while (strncmp(line, "-> Redirected", 13) == 0 && strchr(line, '\n'))
         line = strchr(line, '\n') + 1;

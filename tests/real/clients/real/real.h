@@ -13,6 +13,7 @@
 typedef struct Library {
     const char *name; /* as the policy */
     char version[24];
+    const char *driver; /* a program given with --driver, or NULL */
     pid_t pid;
     int in, out; /* its standard input, and its standard output */
 } Library;
