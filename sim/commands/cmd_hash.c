@@ -137,13 +137,16 @@ void cmd_hgetall(Cmd *cmd)
     bool names = !slice_is(cmd->argv[0], "hvals"), values = !slice_is(cmd->argv[0], "hkeys");
     if (!fields_open(cmd, &fields)) return;
     const Value *hash = fields_visible(&fields, &copy);
-    uint32_t at = 0, count = hash ? value_count(hash) : 0;
-    if (names && values) reply_map(cmd->reply, count);
-    else reply_array(cmd->reply, count);
-    for (const DictEntry *entry; hash && (entry = dict_next(hash->u.hash, &at));) {
-        if (names) reply_bulk(cmd->reply, blob_slice(entry->field));
-        if (values) reply_bulk(cmd->reply, blob_slice(entry->value));
+    ScanBatch all = {.mem = cmd->mem, .count = SCAN_ALL};
+    if (hash) scan_names(cmd, hash, 0, &all);
+    if (names && values) reply_map(cmd->reply, all.names.count);
+    else reply_array(cmd->reply, all.names.count);
+    for (uint32_t i = 0; hash && i < all.names.count; i++) {
+        Slice field = all.names.items[i];
+        if (names) reply_bulk(cmd->reply, field);
+        if (values) reply_bulk(cmd->reply, blob_slice(dict_find(hash->u.hash, field)->value));
     }
+    array_deinit(cmd->mem, &all.names);
     value_free(cmd->mem, &copy);
 }
 

@@ -5,6 +5,7 @@
 #include "sim/store/eviction.h"
 #include "sim/store/footprint.h"
 #include "sim/store/glob.h"
+#include "sim/store/keyscan.h"
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
@@ -73,18 +74,34 @@ void cmd_flushall(Cmd *cmd)
 
 /* --- walks --- */
 
-void cmd_keys(Cmd *cmd)
+static bool scan_takes(Cmd *cmd, const ScanOptions *options, Key *key)
+{
+    if (keyspace_is_hidden(cmd->keys, key->slot)) return false;
+    if (!cmd_unless_expired(cmd, key) || options->type_is_unknown) return false;
+    if (options->has_pattern && !glob_matches(options->pattern, name_of(key))) return false;
+    return !options->type || slice_is(slice_of(options->type), value_type_word(key->value.type));
+}
+
+/* Replies with those of the keys that the options select, and frees the list. */
+static void reply_selected(Cmd *cmd, const ScanOptions *options, Slices *names)
 {
     uint32_t mark = reply_mark(cmd->reply), count = 0;
-    work_add(cmd_work(cmd), WORK_KEY, keyspace_count(cmd->keys));
-    for (Key *next, *key = keyspace_next(cmd->keys, NULL); key; key = next) {
-        next = keyspace_next(cmd->keys, key);
-        if (keyspace_is_hidden(cmd->keys, key->slot)) continue;
-        if (!cmd_unless_expired(cmd, key) || !glob_matches(cmd->argv[1], name_of(key))) continue;
-        reply_bulk(cmd->reply, name_of(key));
+    cmd->reads_loose = true;
+    for (uint32_t i = 0; i < names->count; i++) {
+        if (!scan_takes(cmd, options, keyspace_find(cmd->keys, names->items[i]))) continue;
+        reply_bulk(cmd->reply, names->items[i]);
         count++;
     }
     reply_array_at(cmd->reply, mark, count);
+    array_deinit(cmd->mem, names);
+}
+
+void cmd_keys(Cmd *cmd)
+{
+    ScanOptions options = {.has_pattern = true, .pattern = cmd->argv[1]};
+    ScanBatch all = {.mem = cmd->mem, .count = SCAN_ALL};
+    keyscan(cmd->keys, 0, keyscan_slots_of(options.pattern), &all);
+    reply_selected(cmd, &options, &all.names);
 }
 
 static Key *next_seen(const Keyspace *keys, Key *key)
@@ -108,47 +125,16 @@ void cmd_randomkey(Cmd *cmd)
     reply_null(cmd->reply);
 }
 
-static bool scan_takes(Cmd *cmd, const ScanOptions *options, Key *key)
-{
-    if (!cmd_unless_expired(cmd, key) || options->type_is_unknown) return false;
-    if (options->has_pattern && !glob_matches(options->pattern, name_of(key))) return false;
-    return !options->type || slice_is(slice_of(options->type), value_type_word(key->value.type));
-}
-
-/* A hidden slot counts as empty. */
-static Key *first_visible(const Keyspace *keys, uint32_t slot)
-{
-    return keyspace_is_hidden(keys, slot) ? NULL : keyspace_first_of_slot(keys, (uint16_t)slot);
-}
-
-/* The cursor is the slot to go on with: a slot is given whole, so that a key that is there all the
- * time is given exactly once. Differs from redis-server, whose cursors walk hash buckets, in the
- * order only. */
 void cmd_scan(Cmd *cmd)
 {
     ScanOptions options;
     if (!scan_read_cursor(cmd, 1, &options) || !scan_read_options(cmd, 1, &options)) return;
-    uint64_t cursor = options.cursor;
-    uint32_t slot = cursor < SLOT_COUNT ? (uint32_t)cursor : SLOT_COUNT, given = 0;
-    int64_t looked = 0;
-    Reply names = {.out = {.mem = cmd->mem}, .protocol = cmd->reply->protocol};
-    for (; slot < SLOT_COUNT && looked < options.count; slot++) {
-        for (Key *next, *key = first_visible(cmd->keys, slot); key; key = next) {
-            next = key->slot_next;
-            looked++;
-            if (!scan_takes(cmd, &options, key)) continue;
-            reply_bulk(&names, name_of(key));
-            given++;
-        }
-    }
-    work_add(cmd_work(cmd), WORK_KEY, (uint64_t)looked);
-    /* Empty slots behind the last one looked at need no call of their own. */
-    while (slot < SLOT_COUNT && !first_visible(cmd->keys, slot)) slot++;
+    ScanBatch batch = {.mem = cmd->mem, .count = (uint64_t)options.count};
+    SlotSpan slots = keyscan_slots_of(options.has_pattern ? options.pattern : slice_of("*"));
+    uint64_t cursor = keyscan(cmd->keys, options.cursor, slots, &batch);
     reply_array(cmd->reply, 2);
-    reply_bulk_format(cmd->reply, "%" PRIu32, slot % SLOT_COUNT);
-    reply_array(cmd->reply, given);
-    reply_raw(cmd->reply, (Slice){text_chars(&names.out), names.out.size});
-    reply_deinit(&names);
+    reply_bulk_format(cmd->reply, "%" PRIu64, cursor);
+    reply_selected(cmd, &options, &batch.names);
 }
 
 /* --- moving --- */

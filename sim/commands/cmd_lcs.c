@@ -150,6 +150,7 @@ void cmd_lcs(Cmd *cmd)
     }
     lcs.cells = mem_alloc(cmd->mem, cells * sizeof(*lcs.cells));
     fill_cells(&lcs);
+    work_add(cmd_work(cmd), WORK_CELLS, cells / 10);
     reply_lcs(cmd, &lcs);
     mem_free(cmd->mem, lcs.cells, cells * sizeof(*lcs.cells));
 }

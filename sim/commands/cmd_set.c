@@ -100,8 +100,17 @@ static void reply_members(Cmd *cmd, const Dict *set)
 void cmd_smembers(Cmd *cmd)
 {
     bool wrong;
-    const Dict *set = read_set(cmd, cmd->argv[1], &wrong);
-    if (!wrong) reply_members(cmd, set);
+    const Key *key = find_set(cmd, cmd->argv[1], &wrong);
+    if (wrong) return;
+    if (!key || !value_is_loose(&key->value)) {
+        reply_members(cmd, key ? key->value.u.set : NULL);
+        return;
+    }
+    ScanBatch all = {.mem = cmd->mem, .count = SCAN_ALL};
+    scan_names(cmd, &key->value, 0, &all);
+    reply_set(cmd->reply, all.names.count);
+    for (uint32_t i = 0; i < all.names.count; i++) reply_bulk(cmd->reply, all.names.items[i]);
+    array_deinit(cmd->mem, &all.names);
 }
 
 /* --- chance --- */

@@ -118,6 +118,7 @@ static Slice look_up(Cmd *cmd, Slice pattern, Slice element)
     text_append_bytes(&name, star + 1, (uint32_t)(arrow - star - 1));
     const Key *key = cmd_lookup(cmd, (Slice){text_chars(&name), name.size});
     text_deinit(&name);
+    work_add(cmd_work(cmd), WORK_KEY, 3); /* the name is built, looked up and freed */
     if (!key || key->value.type != (arrow == end ? VALUE_STRING : VALUE_HASH)) return (Slice){0};
     const DictEntry *entry =
         arrow == end
@@ -179,6 +180,7 @@ static bool sort_items(Cmd *cmd, const SortOptions *options, SortItems *items)
         reply_error(cmd->reply, "ERR One or more scores can't be converted into double");
         return false;
     }
+    if (!options->alpha) work_add(cmd_work(cmd), WORK_PARSED, items->count);
     if (items->count > 1) {
         work_sort(cmd_work(cmd), items->count);
         qsort(items->items, items->count, sizeof(items->items[0]),

@@ -348,26 +348,9 @@ void cmd_zrandmember(Cmd *cmd)
 void cmd_zscan(Cmd *cmd)
 {
     bool wrong;
-    uint32_t given = 0;
     ScanOptions options;
     if (!scan_read_cursor(cmd, 2, &options)) return;
     const Key *key = zset_find_key(cmd, cmd->argv[1], &wrong);
     if (wrong || (key && !scan_read_options(cmd, 2, &options))) return;
-    uint32_t count = key && options.cursor == 0 ? zset_count(key->value.u.zset) : 0;
-    reply_array(cmd->reply, 2);
-    reply_bulk_text(cmd->reply, "0");
-    uint32_t mark = reply_mark(cmd->reply);
-    for (uint32_t i = 0; i < count; i++) {
-        Text digits = {.mem = cmd->mem};
-        ZsetItem item = zset_at(key->value.u.zset, i);
-        if (options.has_pattern && !glob_matches(options.pattern, item.member)) continue;
-        reply_bulk(cmd->reply, item.member);
-        given++;
-        if (options.names_only) continue;
-        number_append_score(&digits, item.score, cmd->rules);
-        reply_bulk_text(cmd->reply, text_chars(&digits));
-        text_deinit(&digits);
-        given++;
-    }
-    reply_array_at(cmd->reply, mark, given);
+    scan_value(cmd, key ? &key->value : NULL, &options);
 }

@@ -4,6 +4,8 @@
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "sim/store/glob.h"
+#include "sim/store/number.h"
+#include "sim/store/zset.h"
 
 #include <inttypes.h>
 
@@ -89,29 +91,59 @@ bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options)
     return true;
 }
 
-/* A compact encoding is given whole, whatever the cursor. */
-static bool is_whole(const Value *value, const ScanOptions *options)
+static Dict *dict_of(const Value *value)
 {
-    return options->cursor == 0 || !value_is_loose(value);
+    if (value->type == VALUE_ZSET) return zset_members(value->u.zset);
+    return value->type == VALUE_HASH ? value->u.hash : value->u.set;
+}
+
+uint32_t scan_names(Cmd *cmd, const Value *value, uint64_t cursor, ScanBatch *batch)
+{
+    Dict *dict = dict_of(value);
+    if (value_is_loose(value))
+        return hashorder_scan(dict_order(dict, keyspace_limits(cmd->keys), cmd->mem),
+                              (uint32_t)cursor, batch);
+    for (uint32_t i = 0, at = 0; i < dict_count(dict); i++) {
+        Slice name = value->type == VALUE_ZSET ? zset_at(value->u.zset, i).member
+                                               : blob_slice(dict_next(dict, &at)->field);
+        array_push(batch->mem, &batch->names, name);
+    }
+    return 0;
+}
+
+/* The value of a field, or the score of a member. */
+static void reply_value_of(Cmd *cmd, const Value *value, Slice name)
+{
+    const DictEntry *entry = dict_find(dict_of(value), name);
+    if (value->type == VALUE_HASH) {
+        reply_bulk(cmd->reply, blob_slice(entry->value));
+        return;
+    }
+    Text digits = {.mem = cmd->mem};
+    number_append_score(&digits, entry->score, cmd->rules);
+    work_add(cmd_work(cmd), WORK_SCORE, 1);
+    reply_bulk_text(cmd->reply, text_chars(&digits));
+    text_deinit(&digits);
 }
 
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options)
 {
-    uint32_t at = 0, given = 0;
-    bool pairs = value && value->type == VALUE_HASH && !options->names_only;
-    const Dict *dict = !value ? NULL : value->type == VALUE_HASH ? value->u.hash : value->u.set;
-    if (value && !is_whole(value, options)) dict = NULL;
+    ScanBatch batch = {.mem = cmd->mem, .count = (uint64_t)options->count};
+    uint32_t cursor = value ? scan_names(cmd, value, options->cursor, &batch) : 0, given = 0;
+    bool pairs = value && value->type != VALUE_SET && !options->names_only;
+    if (value) work_read(cmd_work(cmd), value, batch.names.count);
     reply_array(cmd->reply, 2);
-    reply_bulk_text(cmd->reply, "0");
+    reply_bulk_format(cmd->reply, "%" PRIu32, cursor);
     uint32_t mark = reply_mark(cmd->reply);
-    for (const DictEntry *entry; dict && (entry = dict_next(dict, &at));) {
-        if (options->has_pattern && !glob_matches(options->pattern, blob_slice(entry->field)))
-            continue;
-        reply_bulk(cmd->reply, blob_slice(entry->field));
-        if (pairs) reply_bulk(cmd->reply, blob_slice(entry->value));
+    for (uint32_t i = 0; i < batch.names.count; i++) {
+        Slice name = batch.names.items[i];
+        if (options->has_pattern && !glob_matches(options->pattern, name)) continue;
+        reply_bulk(cmd->reply, name);
+        if (pairs) reply_value_of(cmd, value, name);
         given += pairs ? 2 : 1;
     }
     reply_array_at(cmd->reply, mark, given);
+    array_deinit(cmd->mem, &batch.names);
 }
 
 /* --- random elements --- */

@@ -20,8 +20,10 @@ typedef struct ScanOptions {
 bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options);
 bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options);
 
-/* The reply of HSCAN and SSCAN of this value (NULL: none): everything at once, as redis-server does
- * for values in their compact encoding. Simplified: large ones, too, with cursor 0. */
+/* Appends members of a set or sorted set, or fields of a hash, and returns the next cursor. A compact encoding is
+ * returned whole, whatever the cursor; a hash table in the order of this process (sim/store/hash_order.h). */
+uint32_t scan_names(Cmd *cmd, const Value *value, uint64_t cursor, ScanBatch *batch);
+/* The reply of HSCAN, SSCAN and ZSCAN for this value, which may be NULL. */
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options);
 
 /* HRANDFIELD and SRANDMEMBER with a count: so many different ones, or with repetition when it is

@@ -6,6 +6,7 @@
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "sim/server/client_filter.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
@@ -251,6 +252,7 @@ static void append_newer_fields(const Rules *rules, const Client *client, Text *
 /* One line of CLIENT LIST. A replication link has the state of a client that has done nothing. */
 static void append_connection(const Request *request, const Connection *connection, Text *out)
 {
+    price_add(request, PRICE_CLIENT_LINE, 1);
     static const Client idle = {.protocol = 2};
     const Client *client = connection->client ? connection->client : &idle;
     const Rules *rules = request->env->rules;

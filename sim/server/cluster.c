@@ -4,6 +4,7 @@
 #include "sim/cluster/serverlog.h"
 #include "sim/config/rule.h"
 #include "sim/server/foreign.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 
 #include <stdio.h>
@@ -143,8 +144,10 @@ void do_cluster(Request *request)
     if (refuse_save(request) || slotmove_refuses_setslot(request) ||
         slottask_refuses_setslot(request))
         return;
+    ReplyStart start = price_reply_start(request);
     if (slice_is(request->argv[1], "info") && rule_on(request->env->rules, RULE_SLOT_IMPORT)) {
         tell_info(request);
+        price_add_topology(request, start);
         return;
     }
     int32_t own_slot = own_slot_named(request);
@@ -162,6 +165,7 @@ void do_cluster(Request *request)
     bool done = admin_cluster_command(server->parts.node, request->argc, request->argv,
                                       server->parts.resolver, server->addrs,
                                       &request->client->reply, request->env);
+    price_add_topology(request, start);
     if (slice_is(request->argv[1], "reset") && request->client->reply.errors == errors)
         slottask_stop(server, "CLUSTER RESET", request->env);
     if (request->client->reply.errors == errors) note_reassignment(request, own_slot);

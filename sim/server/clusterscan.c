@@ -2,19 +2,16 @@
  *
  * A cursor is "fingerprint-{tag}-number". It is routed like a key, so its hash tag leads the client to the owner of
  * the slot. The number is a position in that slot, and the fingerprint identifies the hash seed to which the position
- * belongs: another process scans the slot from its beginning.
- *
- * The position of a key is a hash of its name, so a key that exists throughout a scan of one process is
- * returned once. */
+ * belongs: another process scans the slot from its beginning. The number is a cursor of sim/store/keyscan.h. */
 #include "sim/base/hash.h"
 #include "sim/base/keyslot.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
+#include "sim/store/keyscan.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define POSITION_COUNT   ((uint64_t)1 << 32) /* in each slot */
 #define FINGERPRINT_SIZE 6
 #define DEFAULT_COUNT    10
 #define NO_SLOT          (-1)
@@ -26,10 +23,9 @@ typedef struct Scan {
     ValueType type;       /* VALUE_NONE: any */
     int32_t wanted_slot;  /* SLOT */
     int32_t pattern_slot; /* the only slot in which MATCH can find keys */
-    uint64_t seed;
     char fingerprint[FINGERPRINT_SIZE + 1];
     uint32_t slot; /* of the cursor */
-    uint64_t position;
+    uint64_t cursor;
 } Scan;
 
 /* --- options and cursor; each function returns false after an error reply --- */
@@ -126,17 +122,14 @@ static bool read_cursor(Request *request, Scan *scan)
         return refuse(request, "Cursor slot mismatch with SLOT argument");
     bool is_own =
         slice_equal(fingerprint, slice_of(scan->fingerprint)) && number % SLOT_COUNT == scan->slot;
-    scan->position = is_own ? number / SLOT_COUNT % POSITION_COUNT : 0;
+    scan->cursor = is_own ? number : scan->slot;
     return true;
 }
 
 /* Nodes with the same hash-seed continue each other's scans. */
-static void find_seed(const Server *server, Scan *scan)
+static void find_fingerprint(const Server *server, Scan *scan)
 {
-    Slice given = configure_kept(server, "hash-seed");
-    scan->seed = given.size > 0 ? hash_bytes(HASH_START, given.chars, given.size)
-                                : server->parts.node->bucket_seed;
-    uint64_t bits = hash_u64(HASH_START, scan->seed);
+    uint64_t bits = hash_u64(HASH_START, keyspace_limits(server->parts.keys)->hash_seed);
     for (uint32_t i = 0; i < FINGERPRINT_SIZE; i++, bits >>= 6)
         scan->fingerprint[i] = (char)('0' + (bits & 63));
 }
@@ -165,58 +158,30 @@ static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
     return scan->type == VALUE_NONE || scan->type == key->value.type;
 }
 
-/* Advances through as many positions of the slot as are expected to hold `count` keys. Returns how many they held. */
-static uint32_t scan_slot(Request *request, Scan *scan, uint64_t count, Slices *found)
-{
-    Keyspace *keys = server_keys(request->server, request->client);
-    uint32_t size = keyspace_count_of_slot(keys, (uint16_t)scan->slot), sampled = 0;
-    uint64_t end = count < size ? scan->position + POSITION_COUNT * count / size : POSITION_COUNT;
-    for (const Key *key = keyspace_first_of_slot(keys, (uint16_t)scan->slot); key;
-         key = key->slot_next) {
-        uint64_t position = hash_u64(scan->seed, key_hash(key)) % POSITION_COUNT;
-        if (position < scan->position || position >= end) continue;
-        sampled++;
-        if (is_wanted(request, scan, key))
-            array_push(request->server->mem, found, (Slice){key->name, key->size});
-    }
-    work_add(keyspace_work(keys), WORK_KEY, sampled);
-    scan->slot += end >= POSITION_COUNT;
-    scan->position = end >= POSITION_COUNT ? 0 : end;
-    return sampled;
-}
-
-static void skip_empty_slots(const Keyspace *keys, uint32_t last, Scan *scan)
-{
-    while (scan->slot <= last && (keyspace_count_of_slot(keys, (uint16_t)scan->slot) == 0 ||
-                                  keyspace_is_hidden(keys, scan->slot))) {
-        scan->slot++;
-        scan->position = 0;
-    }
-}
-
 /* Scans one slot if an option names it, and otherwise the adjacent slots with the same owner. */
-static void scan_range(Request *request, Scan *scan)
+static void scan_range(Request *request, const Scan *scan)
 {
     const NodeId *owner = request->server->parts.node->owner;
-    const Keyspace *keys = server_keys(request->server, request->client);
+    Keyspace *keys = server_keys(request->server, request->client);
     Reply *reply = &request->client->reply;
     bool is_one_slot = scan->wanted_slot != NO_SLOT || scan->pattern_slot != NO_SLOT;
-    uint32_t last = scan->slot;
-    Slices found = {0};
+    uint32_t last = scan->slot, count = 0;
+    ScanBatch batch = {.mem = request->server->mem, .count = (uint64_t)scan->count};
     while (!is_one_slot && last + 1 < SLOT_COUNT && owner[last + 1] == owner[scan->slot]) last++;
-    skip_empty_slots(keys, last, scan);
-    for (int64_t left = scan->count; left > 0 && scan->slot <= last;
-         skip_empty_slots(keys, last, scan))
-        left -= scan_slot(request, scan, (uint64_t)left, &found);
+    uint64_t cursor = keyscan(keys, scan->cursor, (SlotSpan){scan->slot, last}, &batch);
     reply_array(reply, 2);
-    if (scan->slot > last) reply_start_of(reply, is_one_slot ? SLOT_COUNT : last + 1);
+    if (cursor == 0) reply_start_of(reply, is_one_slot ? SLOT_COUNT : last + 1);
     else
         reply_bulk_format(reply, "%s-{%s}-%" PRIu64, scan->fingerprint,
-                          keyslot_tag((uint16_t)scan->slot).chars,
-                          scan->position * SLOT_COUNT + scan->slot);
-    reply_array(reply, found.count);
-    for (uint32_t i = 0; i < found.count; i++) reply_bulk(reply, found.items[i]);
-    array_deinit(request->server->mem, &found);
+                          keyslot_tag((uint16_t)(cursor % SLOT_COUNT)).chars, cursor);
+    uint32_t mark = reply_mark(reply);
+    for (uint32_t i = 0; i < batch.names.count; i++) {
+        if (!is_wanted(request, scan, keyspace_find(keys, batch.names.items[i]))) continue;
+        reply_bulk(reply, batch.names.items[i]);
+        count++;
+    }
+    reply_array_at(reply, mark, count);
+    array_deinit(batch.mem, &batch.names);
 }
 
 /* CLUSTERSCAN cursor [MATCH pattern] [COUNT count] [TYPE type] [SLOT slot] */
@@ -236,7 +201,7 @@ void do_clusterscan(Request *request)
         reply_without_keys(reply, first);
         return;
     }
-    find_seed(request->server, &scan);
+    find_fingerprint(request->server, &scan);
     if (!read_cursor(request, &scan)) return;
     if (only == NO_SLOT || first == scan.slot) scan_range(request, &scan);
     else reply_without_keys(reply, first > scan.slot ? first : SLOT_COUNT);

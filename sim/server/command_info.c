@@ -3,6 +3,8 @@
  * Simplified: no notes of key specifications. */
 #include "sim/base/assert.h"
 #include "sim/commands/command_about.h"
+#include "sim/config/rule.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
 
@@ -164,6 +166,7 @@ static uint32_t count_subs(const Request *request, const CommandRow *row)
  * of its sub-commands. */
 static void reply_command(const Request *request, const CommandRow *row)
 {
+    if (!rule_on(request->env->rules, RULE_REPLIES_CACHED)) price_add(request, PRICE_COMMAND, 1);
     Reply *reply = &request->client->reply;
     uint32_t subs = count_subs(request, row);
     Profile version = rules_version(request->env->rules);
@@ -196,8 +199,10 @@ static uint32_t count_all(const Request *request)
 void command_all(Request *request)
 {
     uint32_t count = count_all(request);
+    ReplyStart start = price_reply_start(request);
     reply_array(&request->client->reply, count);
     for (uint32_t i = 0; i < count; i++) reply_command(request, newer_at(request->env->rules, i));
+    if (rule_on(request->env->rules, RULE_REPLIES_CACHED)) price_reply_as_block(request, start);
 }
 
 void command_number(Request *request)

@@ -4,12 +4,14 @@
  * The directives of sim/config/config.def have their values in NodeConfig. All others of
  * settings.def are checked and stored here, where the server reads those that it simulates. */
 #include "sim/base/assert.h"
+#include "sim/base/hash.h"
 #include "sim/cluster/announce.h"
 #include "sim/cluster/serverlog.h"
 #include "sim/config/conffile.h"
 #include "sim/config/rule.h"
 #include "sim/config/settings.h"
 #include "sim/server/field_expiry.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
 
@@ -120,6 +122,11 @@ void config_get(Request *request)
         count += tell(request, i, row->old_name, row->flags & SETTING_HIDDEN);
     }
     reply_map_at(reply, mark, count);
+    for (uint32_t i = 2; i < request->argc; i++) {
+        if (has_pattern(request->argv[i]))
+            price_add(request, PRICE_SETTING_MATCHED, setting_count());
+    }
+    price_add(request, PRICE_SETTING_VALUE, count);
 }
 
 /* --- SET --- */
@@ -271,6 +278,14 @@ static uint64_t kept_number(const Server *server, const char *name)
     return copy_word(kept, text, sizeof(text)) && config_read_size(text, &size) ? size : 0;
 }
 
+/* Valkey's hash-seed gives several processes the same order. */
+static uint64_t hash_seed_of(const Server *server)
+{
+    Slice given = configure_kept(server, "hash-seed");
+    return given.size > 0 ? hash_bytes(HASH_START, given.chars, given.size)
+                          : server->parts.node->bucket_seed;
+}
+
 void configure_keyspaces(Server *server)
 {
     ValueLimits limits = {.hash_entries = kept_number(server, "hash-max-listpack-entries"),
@@ -282,7 +297,8 @@ void configure_keyspaces(Server *server)
                               configure_number(server, "set-max-listpack-entries", 0),
                           .set_packed_value = configure_number(server, "set-max-listpack-value", 0),
                           .version = server->parts.node->cfg.version,
-                          .is_cluster = server_in_cluster(server)};
+                          .is_cluster = server_in_cluster(server),
+                          .hash_seed = hash_seed_of(server)};
     keyspace_set_limits(server->parts.keys, &limits);
 }
 

@@ -4,6 +4,7 @@
 #include "sim/config/rule.h"
 #include "sim/server/field_expiry.h"
 #include "sim/server/info_newer.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/version.h"
 
@@ -167,6 +168,7 @@ static void info_cpu(const Request *request, Text *out)
 {
     const Usage *usage = &request->server->usage;
     text_append(out, "# CPU\r\n");
+    price_add(request, PRICE_INFO_CPU, 1);
     append_cpu("sys", usage->sockets, out);
     append_cpu("user", usage->work, out);
     append_cpu("sys_main_thread", usage->sockets, out);
@@ -184,6 +186,7 @@ static void info_latencystats(const Request *request, Text *out)
     const Server *server = request->server;
     text_append(out, "# Latencystats\r\n");
     if (!server->tracks_latency) return;
+    price_add(request, PRICE_INFO_COMMANDS, 1);
     callstats_append_latencies(&server->callstats,
                                configure_kept(server, "latency-tracking-info-percentiles"), out);
 }
@@ -221,6 +224,7 @@ static void info_keyspace(const Request *request, Text *out)
 static void info_commandstats(const Request *request, Text *out)
 {
     text_append(out, "# Commandstats\r\n");
+    price_add(request, PRICE_INFO_COMMANDS, 1);
     callstats_append(&request->server->callstats, out);
 }
 
@@ -276,13 +280,24 @@ static bool section_wanted(const Request *request, uint32_t section)
     return false;
 }
 
+static void append_section(const Request *request, uint32_t section, Text *out)
+{
+    uint32_t start = out->size, lines = 0;
+    sections[section].append(request, out);
+    for (uint32_t i = start; i < out->size; i++) lines += out->chars[i] == '\n';
+    price_add(request, PRICE_INFO_SECTION, 1);
+    price_add(request, PRICE_INFO_LINE, lines);
+    if (sections[section].append == info_latencystats)
+        price_add(request, PRICE_INFO_PERCENTILES, lines - 1);
+}
+
 void do_info(Request *request)
 {
     Text out = {.mem = request->server->mem};
     for (uint32_t i = 0; i < ARRAY_LENGTH(sections); i++) {
         if (!section_wanted(request, i)) continue;
         if (out.size > 0) text_append(&out, "\r\n");
-        sections[i].append(request, &out);
+        append_section(request, i, &out);
     }
     reply_verbatim(&request->client->reply, "txt", (Slice){text_chars(&out), out.size});
     text_deinit(&out);

@@ -4,6 +4,7 @@
 #include "sim/config/rule.h"
 #include "sim/server/cost.h"
 #include "sim/server/foreign.h"
+#include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotkeys.h"
 #include "sim/server/unsimulated.h"
@@ -549,7 +550,9 @@ static void run(Request *request, Text *stream, uint32_t *commands)
     request->stream = stream;
     request->streamed = commands;
     SIM_ASSERT(own); /* every row has a function: tests/unit/commands/test_commands.c */
+    ReplyStart start = price_reply_start(request);
     own(request);
+    price_add_texts(request, start);
     server->persist.dirty += *commands;
 }
 

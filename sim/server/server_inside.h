@@ -88,7 +88,8 @@ struct Server {
     SlowLog slowlog;
     CallStats callstats;
     CommandCache command_cache;
-    Text spare_stream; /* an empty buffer for what the next request propagates */
+    uint64_t cached_slots[2]; /* price.c: digests of the last CLUSTER SLOTS in RESP2 and RESP3 */
+    Text spare_stream;        /* an empty buffer for what the next request propagates */
     SlotUsage slot_usage;
     uint64_t link_memory; /* of the send buffers of the bus, as last measured */
     bool has_published;   /* since the last tick */

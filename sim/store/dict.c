@@ -19,6 +19,7 @@ struct Dict {
     uint64_t due_ms;   /* a lower bound of their times */
     uint64_t bytes, field_bytes, packed_bytes;
     DictHistory history;
+    HashOrder *order; /* NULL until a command needs it */
 };
 
 Dict *dict_create(Mem *mem)
@@ -33,6 +34,7 @@ void dict_destroy(Dict *dict, Mem *mem)
         blob_free(mem, &dict->entries.items[i].field);
         blob_free(mem, &dict->entries.items[i].value);
     }
+    hashorder_destroy(dict->order);
     array_deinit(mem, &dict->entries);
     mem_free(mem, dict->index, dict->places * sizeof(*dict->index));
     mem_free(mem, dict, sizeof(*dict));
@@ -153,6 +155,7 @@ DictEntry *dict_need(Dict *dict, Slice field, bool *added, Mem *mem)
     DictEntry entry = {.field = blob_copy(mem, field), .hash = hash, .used = true};
     array_push(mem, &dict->entries, entry);
     index_put(dict, hash, dict->entries.count - 1);
+    if (dict->order) hashorder_add(dict->order, blob_slice(entry.field));
     dict->used++;
     dict->bytes += field.size;
     dict->field_bytes += field.size;
@@ -181,6 +184,7 @@ bool dict_remove(Dict *dict, Slice field, Mem *mem)
     dict->packed_bytes -=
         (uint64_t)listpack_word_size(field) + packed_size(blob_slice(entry->value));
     if (dict->expiring > 0) dict_set_expiry(dict, entry, 0);
+    if (dict->order) hashorder_remove(dict->order, field);
     blob_free(mem, &entry->field);
     blob_free(mem, &entry->value);
     entry->used = false;
@@ -207,6 +211,16 @@ const DictEntry *dict_at(const Dict *dict, uint32_t index)
     const DictEntry *entry = dict_next(dict, &at);
     for (uint32_t i = 0; i < index; i++) entry = dict_next(dict, &at);
     return entry;
+}
+
+const HashOrder *dict_order(Dict *dict, const ValueLimits *limits, Mem *mem)
+{
+    uint32_t at = 0;
+    if (dict->order) return dict->order;
+    dict->order = hashorder_create(limits, dict->used, mem);
+    for (const DictEntry *entry; (entry = dict_next(dict, &at));)
+        hashorder_add(dict->order, blob_slice(entry->field));
+    return dict->order;
 }
 
 /* --- hash fields that expire --- */

@@ -6,6 +6,7 @@
 #define STORE_DICT_H
 
 #include "sim/base/resp.h"
+#include "sim/store/hash_order.h"
 #include "sim/store/value.h"
 
 typedef struct DictEntry {
@@ -43,6 +44,8 @@ const DictEntry *dict_at(const Dict *dict, uint32_t index); /* the index-th in o
 uint64_t dict_bytes(const Dict *dict);                      /* fields and values */
 const DictHistory *dict_history(const Dict *dict);
 void dict_set_history(Dict *dict, DictHistory history); /* of a copy, before it is filled */
+/* The fields in the order of a real server's hash table. */
+const HashOrder *dict_order(Dict *dict, const ValueLimits *limits, Mem *mem);
 uint64_t dict_field_bytes(const Dict *dict);
 /* The sizes of the fields, and of the values that are not empty, as elements of a listpack. */
 uint64_t dict_packed_bytes(const Dict *dict);

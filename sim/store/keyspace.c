@@ -74,6 +74,8 @@ struct Keyspace {
     Blob open_slots;
     uint64_t libraries_version;
     uint32_t hidden_count, hidden_expires;
+    HashOrder *order;    /* the last result of keyspace_order, or NULL */
+    uint32_t order_slot; /* whose keys it has */
 };
 #define HIDDEN_SIZE (BITSET_WORDS(SLOT_COUNT) * sizeof(uint64_t))
 
@@ -129,6 +131,7 @@ static void forget_changes(Keyspace *keyspace)
 /* It has no keys any more. */
 static void free_database(Keyspace *keyspace)
 {
+    hashorder_destroy(keyspace->order);
     array_deinit(keyspace->mem, &keyspace->journal.entries);
     for (uint32_t i = 0; i < keyspace->watches.count; i++) {
         blob_free(keyspace->mem, &keyspace->watches.items[i].name);
@@ -452,6 +455,12 @@ static void need_slots(Keyspace *keyspace)
         keyspace->slots = mem_alloc(keyspace->mem, sizeof(*keyspace->slots));
 }
 
+static bool is_in_order(const Keyspace *keyspace, const Key *key)
+{
+    return keyspace->order &&
+           (keyspace->order_slot == ALL_SLOTS || keyspace->order_slot == key->slot);
+}
+
 Key *keyspace_add(Keyspace *keyspace, Slice name)
 {
     need_slots(keyspace);
@@ -465,6 +474,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     key->slot = keyslot_of(name.size ? name.chars : "", name.size);
     if (name.size > 0) memcpy(key->name, name.chars, name.size);
     insert_at(keyspace, place_of(keyspace, hash), key);
+    if (is_in_order(keyspace, key)) hashorder_add(keyspace->order, name_of(key));
 
     key->slot_prev = keyspace->slots->last[key->slot];
     if (key->slot_prev) key->slot_prev->slot_next = key;
@@ -484,6 +494,7 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     keyspace->shared->memory -= key->memory;
     keyspace->shared->used_slots -= !key->slot_prev && !key->slot_next;
     untrack_fields(keyspace, key);
+    if (is_in_order(keyspace, key)) hashorder_remove(keyspace->order, name_of(key));
     Key **place = place_of(keyspace, key->table_hash);
     while (*place != key) place = &(*place)->table_next;
     *place = key->table_next;
@@ -524,6 +535,11 @@ void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits)
 {
     keyspace->shared->has_limits = true;
     keyspace->shared->limits = *limits;
+}
+
+const ValueLimits *keyspace_limits(const Keyspace *keyspace)
+{
+    return &keyspace->shared->limits;
 }
 
 void keyspace_touch(Keyspace *keyspace, Key *key)
@@ -777,6 +793,20 @@ Key *keyspace_next(const Keyspace *keyspace, const Key *key)
         if (keyspace->slots->first[slot]) return keyspace->slots->first[slot];
     }
     return NULL;
+}
+
+const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot)
+{
+    if (keyspace->order && keyspace->order_slot == slot) return keyspace->order;
+    bool is_all = slot == ALL_SLOTS;
+    uint32_t count = is_all ? keyspace->count : keyspace_count_of_slot(keyspace, (uint16_t)slot);
+    hashorder_destroy(keyspace->order);
+    keyspace->order = hashorder_create(keyspace_limits(keyspace), count, keyspace->mem);
+    keyspace->order_slot = slot;
+    for (const Key *key = is_all ? keyspace_next(keyspace, NULL) : keyspace->slots->first[slot];
+         key; key = is_all ? keyspace_next(keyspace, key) : key->slot_next)
+        hashorder_add(keyspace->order, name_of(key));
+    return keyspace->order;
 }
 
 /* Each cursor walks the keys of a later slot, one with each call. */

@@ -12,13 +12,15 @@
  *
  *   keyspace.c  keys            value.h    the five types of values
  *   events.h    what is told of keys
- *   journal.h   changes of the keys that a figure shows */
+ *   journal.h   changes of the keys that a figure shows
+ *   keyscan.h   the keys in the order of a real server's tables */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
 
 #include "sim/base/ids.h"
 #include "sim/base/rng.h"
 #include "sim/store/events.h"
+#include "sim/store/hash_order.h"
 #include "sim/store/value.h"
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
@@ -82,6 +84,7 @@ Journal *keyspace_journal(Keyspace *keyspace);
 void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Of all values that change from now on. */
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits);
+const ValueLimits *keyspace_limits(const Keyspace *keyspace);
 void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms); /* 0: never */
 void keyspace_clear(Keyspace *keyspace);
 /* From now on a thread frees what is removed (lazyfree.c), or the server does it in its own time.
@@ -132,6 +135,9 @@ Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot);  /* then sl
 uint32_t keyspace_places(const Keyspace *keyspace);
 Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
 uint32_t *keyspace_expiry_place(Keyspace *keyspace); /* where the expiry cycle continues */
+/* The keys of one slot, or of all, in the order of a real server's hash table. Valid until the next call. */
+#define ALL_SLOTS SLOT_COUNT
+const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot);
 /* All keys, slot by slot: the first after NULL; NULL at the end. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
 /* A walk with keyspace_next that changes no key may call this for each, to load later ones. All zero at first. */

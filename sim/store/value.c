@@ -198,7 +198,7 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512, 64, 128, 64, 512, 0, 0, PROFILE_REDIS_7_0, false};
+    static const ValueLimits usual = {512, 64, 128, 64, 512, 0, 0, PROFILE_REDIS_7_0, false, 0};
     return value->limits ? value->limits : &usual;
 }
 

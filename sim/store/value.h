@@ -44,8 +44,9 @@ typedef enum StringForm {
 typedef struct ValueLimits {
     uint64_t hash_entries, hash_value, zset_entries, zset_value, set_entries;
     uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-* */
-    Profile version; /* whose encodings and memory layout values have */
-    bool is_cluster; /* newer versions then have tables for each slot */
+    Profile version;    /* whose encodings and memory layout values have */
+    bool is_cluster;    /* newer versions then have tables for each slot */
+    uint64_t hash_seed; /* of the process (hash_order.h) */
 } ValueLimits;
 
 typedef struct Value {

@@ -65,6 +65,17 @@ void work_change(Work *work, const Value *value)
     }
 }
 
+void work_temporary(Work *work, uint64_t count)
+{
+    work_add(work, WORK_CHANGED, count);
+    work_add(work, WORK_FREED, beyond_caches(count));
+}
+
+void work_walk_keys(Work *work, uint64_t count, uint64_t total)
+{
+    work_add(work, total > CACHED ? WORK_KEY : WORK_NEAR_KEY, count);
+}
+
 static uint32_t doublings(uint64_t count)
 {
     uint32_t steps = 0;

@@ -35,10 +35,14 @@ void work_read(Work *work, const Value *value, uint64_t count);
 void work_reply(Work *work, uint64_t texts, bool is_loose);
 /* All elements are made, as by a command that stores a new value. */
 void work_build(Work *work, const Value *value);
+/* A value of so many elements is built for a reply, and freed again. */
+void work_temporary(Work *work, uint64_t count);
 /* All elements are freed. */
 void work_free(Work *work, const Value *value);
 /* One element more is made or taken out. */
 void work_change(Work *work, const Value *value);
+/* A walk visits `count` of `total` keys. */
+void work_walk_keys(Work *work, uint64_t count, uint64_t total);
 void work_sort(Work *work, uint64_t count); /* so many elements are put in order */
 /* The places of `times` new elements are looked for in a sorted set. */
 void work_search(Work *work, const Value *zset, uint64_t times);

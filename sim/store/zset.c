@@ -39,7 +39,7 @@ uint64_t zset_bytes(const Zset *zset)
     return dict_bytes(zset->members) + 8 * (uint64_t)zset->items.count;
 }
 
-const Dict *zset_members(const Zset *zset)
+Dict *zset_members(const Zset *zset)
 {
     return zset->members;
 }

@@ -16,7 +16,7 @@ Zset *zset_create(Mem *mem);
 void zset_destroy(Zset *zset, Mem *mem);
 uint32_t zset_count(const Zset *zset);
 uint64_t zset_bytes(const Zset *zset);
-const Dict *zset_members(const Zset *zset);
+Dict *zset_members(const Zset *zset); /* to read, and for dict_order */
 const DictHistory *zset_history(const Zset *zset);
 void zset_set_history(Zset *zset, DictHistory history);         /* of a copy, before it is filled */
 bool zset_score(const Zset *zset, Slice member, double *score); /* false: no such member */

@@ -74,7 +74,8 @@ static void add_elements(const Answerer *server, LoadWords *out, char kind, uint
 {
     for (uint32_t i = first; i < first + count; i++) {
         uint32_t score = server->scatters ? i * SCATTER % SCORES : i;
-        if (kind == 's') add_text(out, "", score);
+        if (kind == 's' || kind == 'n') add_text(out, "", score);
+        if (kind == 'n') continue;
         if (kind == 'g') add_text(out, "0.", 100000 + score);
         if (kind == 'g') add_text(out, "50.", 100000 + i);
         add_text(out, kind == 'f' || kind == 'h' ? "field:" : "member:", i);
@@ -130,9 +131,10 @@ static bool fill_stream(const Answerer *server, uint32_t number, uint32_t first,
 
 bool load_fill(const Answerer *server, const char *type, uint32_t number, uint32_t size)
 {
-    static const char *const rows[][3] = {{"list", "RPUSH", "m"}, {"hash", "HSET", "f"},
-                                          {"set", "SADD", "m"},   {"zset", "ZADD", "s"},
-                                          {"geo", "GEOADD", "g"}, {"count", "PFADD", "m"}};
+    static const char *const rows[][3] = {{"list", "RPUSH", "m"},  {"hash", "HSET", "f"},
+                                          {"set", "SADD", "m"},    {"zset", "ZADD", "s"},
+                                          {"geo", "GEOADD", "g"},  {"count", "PFADD", "m"},
+                                          {"number", "RPUSH", "n"}};
     LoadWords words = {0};
     Text reply = {0};
     add(&words, "UNLINK", 6);

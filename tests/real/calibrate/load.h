@@ -13,7 +13,7 @@
 #include "sim/base/text.h"
 
 #define LOAD_SIZES 4
-#define LOADS_MAX  96
+#define LOADS_MAX  128
 
 extern const uint32_t load_sizes[LOAD_SIZES]; /* elements, or bytes of a string: 1 to 100,000 */
 
@@ -39,9 +39,9 @@ typedef struct Answerer {
     bool scatters;
 } Answerer;
 
-/* Makes the key {k}NUMBER with so many elements, and no {k}oNUMBER. The type is "string", "list", "hash", "set",
- * "zset", "geo" (places), "count" (a HyperLogLog), "stream" (with a group g), or "pending" (a stream of which the
- * consumer c of the group g has read everything). */
+/* Makes the key {k}NUMBER with so many elements, and no {k}oNUMBER. The type is "string", "list", "number" (a
+ * list of numbers), "hash", "set", "zset", "geo" (places), "count" (a HyperLogLog), "stream" (with a group g), or
+ * "pending" (a stream of which the consumer c of the group g has read everything). */
 bool load_fill(const Answerer *server, const char *type, uint32_t number, uint32_t size);
 
 typedef struct LoadWords {

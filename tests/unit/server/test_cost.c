@@ -3,9 +3,11 @@
 #include "tests/real/calibrate/load.h"
 #include "tests/support/depth.h"
 #include "tests/support/dialog.h"
+#include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Measured ratios themselves differ by about this between two runs of `make calibrate`, since an
@@ -36,6 +38,43 @@ static void service_times_stand_in_measured_ratios(void)
         }
     }
     simulated_stop(simulated);
+}
+
+/* Appends a row of reports.txt as a Lua table. */
+static void append_report(const char *line, Text *out)
+{
+    unsigned us[3], state[4];
+    char command[64];
+    int fields = sscanf(line, "%u %u %u | %u %u %u %u | %63[^\n]", &us[0], &us[1], &us[2],
+                        &state[0], &state[1], &state[2], &state[3], command);
+    CU_ASSERT_EQUAL(fields, 8);
+    if (fields < 8) return;
+    text_append(out, "{ %u, %u, %u, nodes = %u, ranges = %u, clients = %u, keys = %u, '%s' },",
+                us[0], us[1], us[2], state[0], state[1], state[2], state[3], command);
+}
+
+/* tests/real/calibrate/reports.txt, measured on all three versions; reports.lua repeats the measurements. */
+static void reports_take_their_measured_times(void)
+{
+    size_t size;
+    char *table = script_read_file("tests/real/calibrate/reports.txt", &size);
+    char *script = script_read_file("tests/real/calibrate/reports.lua", &size);
+    CU_ASSERT_FATAL(table && script);
+    Text source = {0};
+    text_append(&source, "local rows = {");
+    for (const char *line = table; *line != '\0'; line += strcspn(line, "\n") + 1) {
+        if (*line != '#') append_report(line, &source);
+    }
+    text_append(&source, "} local function check(...) %s\nend check(rows)", script);
+
+    ScriptRun run = script_run_text(text_chars(&source), 1);
+
+    CU_ASSERT_TRUE(script_is_well(&run));
+    CU_ASSERT(script_expects(&run, true) >= 100);
+    script_run_close(&run);
+    text_deinit(&source);
+    free(table);
+    free(script);
 }
 
 /* How long this takes, in us, once the key has 20,000 members. */
@@ -93,6 +132,7 @@ void test_cost_suite(void)
     CU_pSuite suite = CU_add_suite("cost", NULL, NULL);
     CU_add_test(suite, "service times stand in measured ratios",
                 service_times_stand_in_measured_ratios);
+    CU_add_test(suite, "reports take their measured times", reports_take_their_measured_times);
     CU_add_test(suite, "large values are freed in time or aside",
                 large_values_are_freed_in_time_or_aside);
 }

@@ -1,0 +1,39 @@
+/* hash_order.h -- the order in which one server process walks a hash table, and the cursors of SCAN.
+ *
+ * Each process of a real server seeds its hash function anew, so a cursor means other elements to another process. The
+ * tables of the store have no such seed. A HashOrder is a second index of their names that has it; it is created by
+ * the first command that needs the order, and its owner keeps it up to date from then on.
+ *
+ * A cursor is a bucket number that is incremented from its highest bit. So a scan of one process returns every name
+ * that exists throughout it, even if the table is resized. Redis: dictScan(). */
+#ifndef STORE_HASH_ORDER_H
+#define STORE_HASH_ORDER_H
+
+#include "sim/base/resp.h"
+#include "sim/store/value.h"
+
+typedef struct HashOrder HashOrder;
+
+/* An empty index with room for `count` names, with the seed and the bucket size that `limits` gives. */
+HashOrder *hashorder_create(const ValueLimits *limits, uint32_t count, Mem *mem);
+void hashorder_destroy(HashOrder *order); /* NULL is allowed */
+
+/* The bytes of the name are borrowed until it is removed. */
+void hashorder_add(HashOrder *order, Slice name);
+void hashorder_remove(HashOrder *order, Slice name);
+
+/* The result of one call of a scan, which may cover several tables. */
+typedef struct ScanBatch {
+    Slices names;
+    Mem *mem;         /* of `names`, which the caller frees */
+    uint64_t count;   /* it is full with this many names, or after ten times as many buckets */
+    uint64_t buckets; /* visited so far */
+} ScanBatch;
+
+#define SCAN_ALL UINT64_MAX /* as ScanBatch.count */
+
+bool scanbatch_is_full(const ScanBatch *batch);
+/* Appends whole buckets, from `cursor` on, until the batch is full. Returns the next cursor, or 0 at the end. */
+uint32_t hashorder_scan(const HashOrder *order, uint32_t cursor, ScanBatch *batch);
+
+#endif

@@ -1,0 +1,23 @@
+/* keyscan.h -- walks the keys of a database in the order of this process, for SCAN, KEYS and CLUSTERSCAN.
+ *
+ * Redis 7.0, and every server without cluster mode, has one table of keys. Later versions have a table for each slot,
+ * and the low 14 bits of their cursors are the slot. So a cursor that moves to another process goes wrong everywhere
+ * in the former, and only within its slot in the latter. */
+#ifndef STORE_KEYSCAN_H
+#define STORE_KEYSCAN_H
+
+#include "sim/store/hash_order.h"
+#include "sim/store/keyspace.h"
+
+typedef struct SlotSpan {
+    uint32_t first, last;
+} SlotSpan;
+
+/* The slots in which a glob pattern can match keys. */
+SlotSpan keyscan_slots_of(Slice pattern);
+
+/* Appends the names of keys, expired ones included, until the batch is full, and counts the work. Returns the next
+ * cursor, or 0 at the end. Only a server with a table for each slot confines itself to `slots`. */
+uint64_t keyscan(Keyspace *keys, uint64_t cursor, SlotSpan slots, ScanBatch *batch);
+
+#endif
