@@ -103,6 +103,11 @@ end, { ":free_disk()", function(node, host)
   act("start", host) -- redis-server exits when it cannot save nodes.conf
   return core.word(host) .. ":free_disk() " .. core.word(host) .. ":restart()"
 end })
+KINDS.slow_disk = breaks_machine(function(node, state)
+  local factor = 200 * draw(state, 25)
+  node:slow_disk(factor)
+  return format(":slow_disk(%d)", factor)
+end, { ":slow_disk(1)", function(node) node:slow_disk(1) end })
 KINDS.set_clock = breaks_machine(function(node, state)
   local way, by = draw(state, 2) == 1 and "ahead" or "behind", draw(state, 60) .. "s"
   node:set_clock { [way] = by }
@@ -162,7 +167,8 @@ local instead = { partition = "cut", split = "cut", crash = "kill", stop = "kill
 
 local function read_kinds(kinds)
   if type(kinds) == "string" then kinds = { kinds } end
-  if kinds == nil then return tables.names_of(KINDS) end
+  -- A further default kind would change the faults that a seed of an existing scenario selects.
+  if kinds == nil then return tables.filter(tables.names_of(KINDS), function(kind) return kind ~= "slow_disk" end) end
   if type(kinds) ~= "table" or tables.creation_order[kinds] or #kinds == 0 then fail("nemesis: kinds must be a list, as in { \"kill\", \"cut\" }, not %s", shown(kinds)) end
   for _, kind in ipairs(kinds) do
     if type(kind) ~= "string" or not KINDS[kind] then

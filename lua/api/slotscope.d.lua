@@ -553,6 +553,10 @@ function Node:fill_disk() end
 ---Ends fill_disk().
 function Node:free_disk() end
 
+---Multiplies the time of fsync, and of writing and reading files. The factor 1 restores normal speed.
+---@param factor integer
+function Node:slow_disk(factor) end
+
 ---Appends bytes to the replication stream.
 ---@param bytes integer
 function Node:feed(bytes) end
@@ -669,7 +673,7 @@ function Connection:close() end
 ---@field prefix? string Replaces "n" in the names of the nodes.
 ---@field nodes? Node[] Groups existing nodes and starts none.
 ---@field like? string The output of CLUSTER NODES of a real cluster.
----@field keys? integer|table<string, integer> # With `like`, the number of keys in total or by node.
+---@field keys? integer|table<string, integer> # The number of keys in total or by node. The cluster starts formed.
 
 ---Starts the nodes of a cluster. They do not know each other until create().
 ---@param options ClusterOptions
@@ -1321,7 +1325,7 @@ function fault(number) end
 ---@return integer
 function bus_bytes() end
 
----@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"
+---@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"slow_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"
 
 ---@class NemesisOptions
 ---@field kinds? FaultKind|FaultKind[] Default: all.

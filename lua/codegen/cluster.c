@@ -353,6 +353,7 @@ static void append_kind(ScriptWriter *writer, Group *group)
     if (group->is_formed) text_append(text, ", formed = true");
     append_name(writer, group);
     append_zones(writer, group);
+    if (group->is_formed) like_keys(&writer->recording, &group->plan, text);
 }
 
 static void append_cluster(ScriptWriter *writer, Group *group)

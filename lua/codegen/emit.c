@@ -213,6 +213,7 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_MACHINE:
     case CMD_PUBLISH:
     case CMD_DISK_FULL:
+    case CMD_DISK_SLOW:
     case CMD_CLOCK:
     case CMD_RESEED:
     case CMD_RULES:

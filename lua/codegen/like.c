@@ -118,11 +118,14 @@ static void add_moves(Twin *twin, const LikeNodes *nodes, const FormPlan *plan)
     }
 }
 
-static void append_keys(const Recording *recording, const FormPlan *plan, Text *out)
+void like_keys(const Recording *recording, const Text *text, Text *out)
 {
-    bool is_first = true;
-    for (uint32_t i = 0; i < plan->nodes.count; i++) {
-        const FormNode *node = &plan->nodes.items[i];
+    Error err;
+    FormPlan plan = {0};
+    bool is_first = true,
+         is_read = formplan_read((Slice){text_chars(text), text->size}, &plan, &err);
+    for (uint32_t i = 0; is_read && i < plan.nodes.count; i++) {
+        const FormNode *node = &plan.nodes.items[i];
         if (node->keys == 0) continue;
         if (is_first) begin_option("keys", out);
         text_append(out, is_first ? "{ " : ", ");
@@ -131,6 +134,7 @@ static void append_keys(const Recording *recording, const FormPlan *plan, Text *
         is_first = false;
     }
     if (!is_first) text_append(out, " }");
+    formplan_deinit(&plan);
 }
 
 void like_text(const Recording *recording, const LikeNodes *nodes, const Text *text, Text *out)
@@ -150,7 +154,7 @@ void like_text(const Recording *recording, const LikeNodes *nodes, const Text *t
             memcpy(twin->nodes.items[i].primary, twin->nodes.items[primary].id, NODE_ID_SIZE);
     }
     add_moves(twin, nodes, &plan);
-    append_keys(recording, &plan, out);
+    like_keys(recording, text, out);
     begin_option("like", out);
     twin->epoch = plan.epoch;
     twin_nodes_literal(twin, out);

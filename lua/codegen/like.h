@@ -20,6 +20,8 @@ bool like_is_meant(const Recording *recording, uint32_t index);
 void like_read_conf(Slice conf, Text *common, char *host_name);
 /* "zones = { ["paris"] = { "n1", "n2" } }"; nothing without zones */
 void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out);
+/* "keys = { ... }" from the plan of any formed cluster; nothing without keys */
+void like_keys(const Recording *recording, const Text *text, Text *out);
 /* "keys = { ... }, like = [[ ... ]]" from the plan of CMD_FORM */
 void like_text(const Recording *recording, const LikeNodes *nodes, const Text *plan, Text *out);
 

@@ -233,6 +233,15 @@ static int l_fill_disk(lua_State *L)
     return 0;
 }
 
+/* core.slow_disk(host, factor) */
+static int l_slow_disk(lua_State *L)
+{
+    Command command = {.kind = CMD_DISK_SLOW, .host = host_check_host(L, 1)};
+    command.u.number = (uint32_t)luaL_checkinteger(L, 2);
+    host_submit(L, &command);
+    return 0;
+}
+
 /* core.set_clock(host, behind, span) -> nil, or why not */
 static int l_set_clock(lua_State *L)
 {
@@ -598,6 +607,7 @@ const luaL_Reg core_node_functions[] = {
     {"set_clock", l_set_clock},
     {"message_fault", l_message_fault},
     {"fill_disk", l_fill_disk},
+    {"slow_disk", l_slow_disk},
     {"set_machine", l_set_machine},
     {"machine", l_machine},
     {"write", l_write},

@@ -98,9 +98,9 @@ void shrink_tidy(const Text *text, Text *out)
 /* --- faults --- */
 
 static const char *const fault_words[] = {
-    "kill",    "power_off", "freeze",  "restart",   "slow",     "fill_disk", "set_clock",
-    "cut",     "isolate",   "one_way", "link",      "firewall", "failover",  "reshard",
-    "nemesis", "heal",      "thaw",    "free_disk", "wipe",     "rebalance", "move_slot"};
+    "kill",    "power_off", "freeze", "restart",   "slow",      "fill_disk", "set_clock", "cut",
+    "isolate", "one_way",   "link",   "firewall",  "failover",  "reshard",   "nemesis",   "heal",
+    "thaw",    "free_disk", "wipe",   "rebalance", "move_slot", "slow_disk"};
 
 static bool is_fault(const Statements *found, uint32_t index)
 {

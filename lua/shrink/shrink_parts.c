@@ -518,7 +518,8 @@ static void smaller_numbers(const Source *source, uint32_t token, ShrinkEdits *c
 /* Waits, and the figures of faults and clients. */
 void shrink_values(const Text *text, ShrinkEdits *changes)
 {
-    static const char *const words[] = {"link", "set_clock", "slow", "client", "reshard"};
+    static const char *const words[] = {"link",      "set_clock", "slow",
+                                        "slow_disk", "client",    "reshard"};
     Source source = open_source(text);
     Shape shape;
     read_shape(&source, &shape);

@@ -5,6 +5,15 @@
 
 #include <string.h>
 
+#define SLOWED_SPAN_MAX (24 * 3600 * SIM_SEC) /* so that further factors cannot overflow */
+
+SimSpan disk_span(const DataDisk *disk, SimSpan normal)
+{
+    if (disk->slow_factor == 0 || normal >= SLOWED_SPAN_MAX) return normal;
+    SimSpan slowed = normal * disk->slow_factor;
+    return slowed < SLOWED_SPAN_MAX ? slowed : SLOWED_SPAN_MAX;
+}
+
 void disk_drop_aof(DataDisk *disk, Mem *mem)
 {
     blob_free(mem, &disk->aof.base);

@@ -15,7 +15,8 @@
 
 #include "sim/repl/repl.h"
 
-#define DISK_BLOCK 4096
+#define DISK_BLOCK      4096
+#define DISK_FACTOR_MAX 10000
 
 typedef struct DiskRdb {
     bool exists;
@@ -40,7 +41,8 @@ struct DataDisk {
     DiskRdb rdb;
     DiskAof aof;
     bool is_full;
-    uint32_t nodes_room; /* full: nodes.conf may have so many bytes */
+    uint32_t nodes_room;  /* full: nodes.conf may have so many bytes */
+    uint32_t slow_factor; /* it takes so many times as long; 0: normal */
 };
 
 /* How many bytes a file of this size may grow on a full disk. */
@@ -48,6 +50,9 @@ static inline uint64_t disk_block_rest(uint64_t size)
 {
     return (DISK_BLOCK - size % DISK_BLOCK) % DISK_BLOCK;
 }
+
+/* How long work takes on this disk if it takes `normal` on a healthy one. Slowness extends it to a day at most. */
+SimSpan disk_span(const DataDisk *disk, SimSpan normal);
 
 void disk_deinit(DataDisk *disk, Mem *mem);
 /* The page cache is gone. */

@@ -19,7 +19,8 @@ SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {
     uint64_t keys = image_count(image), delay_us = configure_number(server, "key-load-delay", 0);
     if (keys + data == 0) return 0;
-    return PERSIST_BYTE * (image.size + data) + (PERSIST_KEY + delay_us * SIM_US) * keys;
+    return disk_span(server->parts.disk, PERSIST_BYTE * (image.size + data)) +
+           (PERSIST_KEY + delay_us * SIM_US) * keys;
 }
 
 SimSpan persist_rdb_span(const Server *server)
@@ -33,7 +34,8 @@ SimSpan persist_aof_span(const Server *server)
     const DiskAof *aof = &server->parts.disk->aof;
     if (!aof->exists) return 0;
     return persist_image_span(server, blob_slice(aof->base), aof->data) +
-           PERSIST_TAIL_BYTE * aof->tail.size;
+           disk_span(server->parts.disk, PERSIST_BYTE * aof->tail.size) +
+           (PERSIST_TAIL_BYTE - PERSIST_BYTE) * aof->tail.size;
 }
 
 /* With appendonly the RDB is not looked at, whether there is an append-only file or not. */

@@ -186,6 +186,7 @@ static bool same_host(Compare *compare, const HostState *a, const HostState *b)
 {
     return SAME_BYTES(name) && SAME_BYTES(zone) && SAME(addr) && SAME(node_timeout_ms) &&
            SAME(status) && SAME(node) && SAME(slow_permille) && SAME(disk_full) &&
+           SAME(disk_factor) &&
            same(compare, "clock_ms", (uint32_t)a->clock_ms, (uint32_t)b->clock_ms) && SAME(since) &&
            SAME(state) && SAME(size) && SAME(current_epoch) && SAME(last_vote_epoch) &&
            SAME(auth_ms) && SAME(auth_epoch) && SAME(votes) && SAME(rank) && SAME(auth_sent) &&

@@ -14,6 +14,7 @@ static FaultKind kind_of(const TraceRecord *record)
     case TRACE_PROCESS_THAWED: return FAULT_FREEZE;
     case TRACE_PROCESS_SLOWED: return FAULT_SLOW;
     case TRACE_DISK_FULL: return FAULT_DISK_FULL;
+    case TRACE_DISK_SLOWED: return FAULT_DISK_SLOW;
     case TRACE_CLOCK_SET: return FAULT_CLOCK;
     case TRACE_NET_RULE_ADDED:
     case TRACE_FIREWALL_ADDED:
@@ -32,6 +33,7 @@ FaultKind fault_started_by(const TraceRecord *record)
     case TRACE_PROCESS_SLOWED:
         return record->u.PROCESS_SLOWED.permille != 1000 ? FAULT_SLOW : FAULT_NONE;
     case TRACE_DISK_FULL: return record->u.DISK_FULL.full ? FAULT_DISK_FULL : FAULT_NONE;
+    case TRACE_DISK_SLOWED: return record->u.DISK_SLOWED.factor > 1 ? FAULT_DISK_SLOW : FAULT_NONE;
     case TRACE_CLOCK_SET: return record->u.CLOCK_SET.by > 0 ? FAULT_CLOCK : FAULT_NONE;
     default: return kind_of(record);
     }
@@ -122,6 +124,7 @@ static Impact impact_of(const Fault *fault, const TraceRecord *suspicion, FaultN
     switch (fault->kind) {
     case FAULT_EXIT: return at_peer ? IMPACT_BLOCKS : IMPACT_NONE;
     case FAULT_FREEZE: return at_peer ? IMPACT_BLOCKS : at_observer ? IMPACT_DELAYS : IMPACT_NONE;
+    case FAULT_DISK_SLOW:
     case FAULT_SLOW: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;
     /* Only the jump matters: it makes a pending ping look old. */
     case FAULT_CLOCK: return at_observer && fault->from >= since ? IMPACT_DELAYS : IMPACT_NONE;

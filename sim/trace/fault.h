@@ -1,7 +1,7 @@
 /* fault.h -- what a fault is: which records start and end one, and how users read them.
  *
- * A fault is a process that has exited, is frozen or is slowed, a full disk, a wrong clock, a dropped or delayed
- * message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and
+ * A fault is a process that has exited, is frozen or is slowed, a full or slow disk, a wrong clock, a dropped or
+ * delayed message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and
  * fault_text.c the texts. */
 #ifndef TRACE_FAULT_H
 #define TRACE_FAULT_H
@@ -15,6 +15,7 @@ typedef enum FaultKind {
     FAULT_FREEZE,
     FAULT_SLOW,
     FAULT_DISK_FULL,
+    FAULT_DISK_SLOW,
     FAULT_CLOCK,
     FAULT_NETWORK,
     FAULT_MESSAGE /* of the sender; it is never active, and `to` is the end of its delay */

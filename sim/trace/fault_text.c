@@ -144,6 +144,11 @@ bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *o
         text_append(out, "run%s at normal speed again", s);
     } else if (record->type == TRACE_DISK_FULL) {
         text_append(out, starts ? "%s a full disk" : "%s free disk space again", has);
+    } else if (record->type == TRACE_DISK_SLOWED && starts) {
+        text_append(out, "%s a disk that is %" PRIu32 " times slower", has,
+                    record->u.DISK_SLOWED.factor);
+    } else if (record->type == TRACE_DISK_SLOWED) {
+        text_append(out, "%s a disk of normal speed again", has);
     } else if (record->type == TRACE_CLOCK_SET && starts) {
         text_append(out, "%s a clock that is %s %s", has,
                     duration_text(record->u.CLOCK_SET.by, DURATION_EXACT).chars,
@@ -167,6 +172,9 @@ void fault_label(const TraceRecord *record, const TraceState *state, Text *out)
         break;
     case FAULT_FREEZE: text_append(out, "%s frozen", host); break;
     case FAULT_DISK_FULL: text_append(out, "%s disk full", host); break;
+    case FAULT_DISK_SLOW:
+        text_append(out, "%s disk slowed ×%" PRIu32, host, record->u.DISK_SLOWED.factor);
+        break;
     case FAULT_SLOW:
         text_append(out, "%s slowed ×", host);
         append_decimal(record->u.PROCESS_SLOWED.permille, 1000, out);

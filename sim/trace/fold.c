@@ -205,6 +205,11 @@ static bool fold_of_process(TraceState *state, const TraceRecord *record, Error 
     case TRACE_DISK_FULL:
         state->hosts.items[record->host].disk_full = record->u.DISK_FULL.full;
         return true;
+    case TRACE_DISK_SLOWED: {
+        uint32_t factor = record->u.DISK_SLOWED.factor;
+        state->hosts.items[record->host].disk_factor = factor > 1 ? factor : 0;
+        return true;
+    }
     case TRACE_PROCESS_SLOWED:
         state->hosts.items[record->host].slow_permille = record->u.PROCESS_SLOWED.permille;
         return true;
@@ -275,7 +280,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
         return fold_definition(state, record, err);
     case TRACE_PROCESS_STARTED: case TRACE_IDENTIFIED: case TRACE_PROCESS_EXITED: case TRACE_PROCESS_FROZEN:
     case TRACE_PROCESS_THAWED: case TRACE_PROCESS_SLOWED: case TRACE_NODE_TIMEOUT:
-    case TRACE_HOST_MOVED: case TRACE_CLOCK_SET: case TRACE_DISK_FULL:
+    case TRACE_HOST_MOVED: case TRACE_CLOCK_SET: case TRACE_DISK_FULL: case TRACE_DISK_SLOWED:
         return fold_of_process(state, record, err);
     case TRACE_NET_RULE_ADDED: case TRACE_FIREWALL_ADDED: return fold_rule_added(state, record, err);
     case TRACE_NET_RULE_REMOVED: return fold_rule_removed(state, record, err);

@@ -130,13 +130,10 @@ static void write_spared(const Trace *trace, const TraceRecord *record, char *ou
 static bool find_fault(const Trace *trace, const CurveStep *step, FutureChange *change)
 {
     static const CommandKind commands[] = {
-        [FAULT_EXIT] = CMD_KILL,
-        [FAULT_FREEZE] = CMD_FREEZE,
-        [FAULT_SLOW] = CMD_SLOW,
-        [FAULT_DISK_FULL] = CMD_DISK_FULL,
-        [FAULT_CLOCK] = CMD_CLOCK,
-        [FAULT_NETWORK] = CMD_RULE_ADD,
-        [FAULT_MESSAGE] = CMD_MESSAGE_FAULT,
+        [FAULT_EXIT] = CMD_KILL,           [FAULT_FREEZE] = CMD_FREEZE,
+        [FAULT_SLOW] = CMD_SLOW,           [FAULT_DISK_FULL] = CMD_DISK_FULL,
+        [FAULT_DISK_SLOW] = CMD_DISK_SLOW, [FAULT_CLOCK] = CMD_CLOCK,
+        [FAULT_NETWORK] = CMD_RULE_ADD,    [FAULT_MESSAGE] = CMD_MESSAGE_FAULT,
     };
     TraceRecord record;
     trace_get(trace, step->record, &record);

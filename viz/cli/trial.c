@@ -49,6 +49,7 @@ static uint32_t count_standing(const Trace *trace, uint64_t seq)
         const HostState *host = &state.hosts.items[i];
         count += host->status == PROCESS_DEAD || host->status == PROCESS_IS_FROZEN;
         count += host->disk_full;
+        count += host->disk_factor > 0;
         count += host->clock_ms != 0;
         count += host->slow_permille != 1000;
     }

@@ -3,7 +3,7 @@ local core = require "core"
 local check, errors, object = require "base.check", require "base.errors", require "base.object"
 local suggestions, tables = require "base.suggestions", require "base.tables"
 local addresses, redis_conf, links = require "hosts.addresses", require "hosts.conf", require "hosts.links"
-local servers, registry = require "hosts.nodes", require "hosts.registry"
+local key_counts, servers, registry = require "hosts.keys", require "hosts.nodes", require "hosts.registry"
 local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
 
 local clusters = {}
@@ -31,7 +31,8 @@ registry.Cluster.__index = function(self, key)
 end
 
 local cluster_options = { primaries = "number", replicas = "number", zones = "any", link = "table", zone_link = "table",
-  name = "string", prefix = "string", conf = "string", files = "table", nodes = "table", formed = "boolean", machine = "table", ip = "string", profile = "string" }
+  name = "string", prefix = "string", conf = "string", files = "table", nodes = "table", formed = "boolean", machine = "table", ip = "string", profile = "string",
+  keys = "any" }
 -- The names of the zones. A list with one name for each node may repeat names.
 local function zones_of(zones, count)
   local list = {}
@@ -91,6 +92,9 @@ local function check_cluster_options(options)
     fail("cluster expects named counts, as in cluster { primaries = 3, replicas = 1 } for six nodes")
   end
   check.types(options, cluster_options, "cluster")
+  if options.keys ~= nil and (options.formed == false or options.nodes) then
+    fail("cluster: with keys, new nodes start as a formed cluster; remove %s, or write the keys with a client", options.nodes and "nodes" or "formed = false")
+  end
 end
 
 -- Nodes are numbered across the run, unless the cluster has a name.
@@ -125,12 +129,16 @@ function clusters.plan(nodes, replicas, what)
 end
 
 -- cluster { formed = true }: the nodes start as members of a converged cluster.
-local function form(nodes, replicas)
-  local lines = {}
+local function form(nodes, replicas, keys)
+  local lines, names, slots = {}, {}, {}
   for i, part in ipairs(clusters.plan(nodes, replicas, "cluster: formed")) do
     local role = part.first and format("slots %d %d", part.first, part.last)
     if part.primary then role = format("follows %d", registry.node_hosts[nodes[part.primary]]) end
     lines[i] = format("%d %d %s", registry.node_hosts[nodes[i]], part.epoch, role)
+    names[i], slots[i] = nodes[i].name, part.first and part.last - part.first + 1 or 0
+  end
+  for i, count in pairs(key_counts.of_nodes(keys, names, slots)) do
+    if count > 0 then lines[i] = format("%s\n%d keys %d", lines[i], registry.node_hosts[nodes[i]], count) end
   end
   local err = core.form(table.concat(lines, "\n"))
   if err then fail("cluster: formed: %s", err) end
@@ -152,6 +160,7 @@ function clusters.create(options)
   local primaries = check.integer(options.primaries or 3, 1, 1000, "cluster: primaries")
   local replicas = check.integer(options.replicas or 0, 0, 20, "cluster: replicas")
   local conf = redis_conf.from_options(options, "cluster", cluster_options)
+  local formed = options.formed or options.keys ~= nil
   local nodes, count = {}, primaries * (replicas + 1)
   if count > core.hosts_max - registry.host_count then fail("cluster: cannot create %d nodes; at most %d more hosts are supported", count, core.hosts_max - registry.host_count) end
   local zones = zones_of(options.zones, count)
@@ -159,13 +168,13 @@ function clusters.create(options)
   for i = 1, count do
     local zone = zones[zone_place(i - 1, primaries, replicas, #zones) % #zones + 1]
     if #zones == count then zone = zones[i] end -- a name for each node
-    nodes[i] = servers.add(name_of_next(options, i), zone, conf, count, "cluster", not options.formed, options.machine,
+    nodes[i] = servers.add(name_of_next(options, i), zone, conf, count, "cluster", not formed, options.machine,
       addresses.on_shared_ip(options, i, "cluster"), options.profile)
     registry.files.others[registry.node_hosts[nodes[i]]] = options.files
   end
-  if options.formed then form(nodes, replicas) end
+  if formed then form(nodes, replicas, options.keys) end
   registry.cluster_count = registry.cluster_count + 1
-  return clusters.new(nodes, replicas, options.formed)
+  return clusters.new(nodes, replicas, formed)
 end
 
 ---@param self Cluster

@@ -121,6 +121,18 @@ end
 function node_methods.free_disk(self) core.fill_disk(registry.self_host(self, "free_disk"), false) end
 
 ---@param self Node
+---@param factor integer
+function node_methods.slow_disk(self, factor, ...)
+  local host = registry.self_host(self, "slow_disk")
+  local whole = type(factor) == "number" and math.tointeger(factor)
+  if not whole or whole < 1 or whole > 10000 then
+    fail("slow_disk expects a whole factor from 1 to 10000, as in c.n1:slow_disk(100), not %s", shown(factor))
+  end
+  check.no_duration("slow_disk", "c.n1:slow_disk(100) wait \"5s\" c.n1:slow_disk(1)", ...)
+  core.slow_disk(host, whole)
+end
+
+---@param self Node
 ---@param bytes integer
 function node_methods.feed(self, bytes)
   local host = registry.self_host(self, "feed")

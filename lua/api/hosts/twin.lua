@@ -3,6 +3,7 @@ local core = require "core"
 local check, errors = require "base.check", require "base.errors"
 local clusters, redis_conf, links = require "hosts.clusters", require "hosts.conf", require "hosts.links"
 local servers, registry = require "hosts.nodes", require "hosts.registry"
+local key_counts, tables = require "hosts.keys", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local twin = {}
@@ -44,30 +45,6 @@ local function count_slots(row)
   return count
 end
 
--- The number of keys of each node, from a total or from keys = { n1 = 400, n2 = 600 }.
-local function keys_of(keys, rows, names)
-  local list = {}
-  if keys == nil then return list end
-  if type(keys) ~= "table" then
-    local total, done, before = 0, 0, 0
-    keys = check.integer(keys, 0, 4000000, "cluster: keys")
-    for _, row in ipairs(rows) do total = total + count_slots(row) end
-    for i, row in ipairs(rows) do
-      done = done + count_slots(row)
-      list[i] = total > 0 and keys * done // total - before or 0
-      before = before + list[i]
-    end
-    return list
-  end
-  local places = {}
-  for i, name in ipairs(names) do places[name] = i end
-  for name, count in pairs(keys) do
-    if not places[name] then fail("cluster: keys: unknown node %s%s", shown(name), errors.hint(name, names)) end
-    list[places[name]] = check.integer(count, 0, 4000000, "cluster: keys of " .. name)
-  end
-  return list
-end
-
 -- nil if the text gives no address or another node has it. The other nodes still record the address of the text.
 local function address_of(row, used)
   local address = format("%d:%d", row.ip, row.port)
@@ -104,7 +81,7 @@ local function make_like(options)
     places[i] = address_of(row, used) or false
     if zones[i] ~= "" then registry.add_zone(zones[i]) end
   end
-  local keys = keys_of(options.keys, rows, names)
+  local keys = key_counts.of_nodes(options.keys, names, tables.map(rows, count_slots))
   links.configure(options)
   for i, row in ipairs(rows) do
     local own = row.never_fails_over and conf .. "cluster-replica-no-failover yes\n" or conf

@@ -95,7 +95,8 @@ static bool fault_between(const Judge *judge, HostId a, HostId b)
 static bool is_stopped(const Judge *judge, HostId host)
 {
     const HostState *state = &judge->state.hosts.items[host];
-    return state->status == PROCESS_IS_FROZEN || state->slow_permille > 1000;
+    return state->status == PROCESS_IS_FROZEN || state->slow_permille > 1000 ||
+           state->disk_factor > 0;
 }
 
 /* The host whose stream this replica has without hindrance; HOST_NONE. */
@@ -432,7 +433,8 @@ static void note_until(Judge *judge, const TraceRecord *record)
         }
     }
     bool of_process = record->type == TRACE_PROCESS_THAWED ||
-                      record->type == TRACE_PROCESS_SLOWED || record->type == TRACE_PROCESS_EXITED;
+                      record->type == TRACE_PROCESS_SLOWED || record->type == TRACE_DISK_SLOWED ||
+                      record->type == TRACE_PROCESS_EXITED;
     if (of_process && is_stopped(judge, record->host))
         judge->pasts.items[record->host].stopped_until = now;
 }
@@ -502,6 +504,7 @@ static bool matters(const Judge *judge, const TraceRecord *record)
     case TRACE_PROCESS_FROZEN:
     case TRACE_PROCESS_THAWED:
     case TRACE_PROCESS_SLOWED:
+    case TRACE_DISK_SLOWED:
     case TRACE_NET_RULE_ADDED:
     case TRACE_FIREWALL_ADDED:
     case TRACE_NET_RULE_REMOVED:

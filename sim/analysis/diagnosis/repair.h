@@ -27,6 +27,7 @@ typedef enum ActionKind {
     ACTION_FREE_DISK,
     ACTION_SET_CLOCK,
     ACTION_FULL_SPEED,
+    ACTION_DISK_SPEED,
     ACTION_WAIT,          /* number: ms; it is no step, and only delays the next ones */
     ACTION_HEAL,          /* number: the network fault */
     ACTION_CALL,          /* line */

@@ -325,6 +325,9 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_SLOW_NODE:
         act_on(planner, subject, ACTION_FULL_SPEED, "restore the speed of");
         break;
+    case CAUSE_SLOW_DISK:
+        act_on(planner, subject, ACTION_DISK_SPEED, "restore the disk speed of");
+        break;
     case CAUSE_REPLICA_DISCONNECTED: reconnect(planner, subject); break;
     case CAUSE_FORGOTTEN: remedies_forget(planner, subject); break;
     /* These pass by themselves, or need another server. */

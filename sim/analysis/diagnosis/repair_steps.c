@@ -121,6 +121,10 @@ bool action_perform(Trial *trial, const Action *action)
         command.kind = CMD_SLOW;
         command.u.permille = 1000;
         break;
+    case ACTION_DISK_SPEED:
+        command.kind = CMD_DISK_SLOW;
+        command.u.number = 1;
+        break;
     case ACTION_WAIT: return trial_run_until(trial, sim_now(trial->sim) + action->number * SIM_MS);
     case ACTION_HEAL:
         command = (Command){.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
@@ -152,6 +156,7 @@ static void append_statement(Text *out, const Action *action, const TraceState *
     case ACTION_FREE_DISK: text_append(out, ":free_disk("); break;
     case ACTION_SET_CLOCK: text_append(out, ":set_clock("); break;
     case ACTION_FULL_SPEED: text_append(out, ":slow(1"); break;
+    case ACTION_DISK_SPEED: text_append(out, ":slow_disk(1"); break;
     case ACTION_WAIT: break;
     case ACTION_HEAL: text_append(out, "fault(%u):heal(", action->number); break;
     case ACTION_CALL:
@@ -264,6 +269,9 @@ static void append_command(Text *out, const Action *action, const TraceState *st
         text_append(out, "# free disk space on %s", state->hosts.items[host].name);
         break;
     case ACTION_SET_CLOCK: append_ssh(out, state, host, "chronyc makestep"); break;
+    case ACTION_DISK_SPEED:
+        text_append(out, "# remove what slows down the disk of %s", state->hosts.items[host].name);
+        break;
     case ACTION_FULL_SPEED:
         text_append(out, "# remove what slows down %s", state->hosts.items[host].name);
         break;

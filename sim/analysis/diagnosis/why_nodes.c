@@ -103,6 +103,12 @@ static void find_machine(Findings *findings, NodeId node)
                      "%s runs %u times slower than normal.", NAME(survey, node),
                      state->slow_permille / 1000);
     }
+    if (state->disk_factor > 0) {
+        findings_add(findings, CAUSE_SLOW_DISK, LASTS, NODES(node),
+                     "The disk of %s is %u times slower than normal. A node answers nothing while "
+                     "it waits for its disk.",
+                     NAME(survey, node), state->disk_factor);
+    }
 }
 
 /* --- replication --- */

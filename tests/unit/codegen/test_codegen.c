@@ -48,8 +48,11 @@ static const struct {
      "c.n1:restart { wipe = true } c.n3:power_off() c.n3:restart { ip = '10.0.9.1' }\n"
      "c.n4:restart { port = 7000, bus_port = 9000 } wait '4s' c.n5:slow(2.5)\n"
      "c.n5:set_clock { behind = '20s' } c.n2:fill_disk() c.n2:call 'BGSAVE' wait '1s'\n"
+     "c.n6:slow_disk(300) wait '1s' c.n6:slow_disk(1)\n"
      "c.n2:free_disk() c.n2:feed(4096) c.n1:kill() c.n1:machine { core_speed = 2, cores = 8 }\n"
      "c.n1:restart { delete_data = true } wait '2s'"},
+    {"keys",
+     "local c = cluster { primaries = 3, replicas = 1, keys = 100 } c.n4:call 'DBSIZE' wait '1s'"},
     {"files", CLUSTER
      "local file = c.n1:conf() c.n1:kill() c.n1:write_nodes 'no' c.n1:restart() wait '100ms'\n"
      "c.n1:write_nodes(file) c.n1:write_conf 'cluster-node-timeout 3000\\nport 7001'\n"

@@ -64,6 +64,8 @@ static void each_fault_has_a_start_an_end_and_its_texts(void)
          "n6 runs at normal speed again"},
         {"c.n6:fill_disk()", "c.n6:free_disk()", "n6 disk full", "n6 has a full disk",
          "n6 has free disk space again"},
+        {"c.n6:slow_disk(40)", "c.n6:slow_disk(1)", "n6 disk slowed ×40",
+         "n6 has a disk that is 40 times slower", "n6 has a disk of normal speed again"},
         {"c.n6:set_clock { behind = '20s' }", "c.n6:set_clock()", "n6 clock -20 s",
          "n6 has a clock that is 20 s behind", "n6 has the correct time again"},
         {"cut(c.n2, c.n5)", "heal()", "cut: n2 | n5",

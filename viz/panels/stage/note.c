@@ -54,6 +54,7 @@ static void note_machine(const HostState *state, Note *note)
     if (state->slow_permille != 1000 && state->slow_permille != 0)
         say(note, "%u times slower", state->slow_permille / 1000);
     if (state->disk_full) say(note, "disk full");
+    if (state->disk_factor > 0) say(note, "disk %u times slower", state->disk_factor);
     if (state->clock_ms != 0) {
         uint64_t ms = (uint64_t)(state->clock_ms < 0 ? -(int64_t)state->clock_ms : state->clock_ms);
         say(note, "clock %s %s", duration_text(ms * SIM_MS, DURATION_EXACT).chars,

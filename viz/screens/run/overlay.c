@@ -166,6 +166,7 @@ static void node_words(const Model *model, HostId host, Text *first, Text *secon
         if (state->slow_permille != 1000)
             text_append(second, ", x%.1f slower", (double)state->slow_permille / 1000.0);
         if (state->disk_full) text_append(second, ", disk full");
+        if (state->disk_factor > 0) text_append(second, ", disk x%u slower", state->disk_factor);
         append_clock(state, second);
     }
     if (derived && derived->failed_by) text_append(second, ", F! at %u", derived->failed_by);
