@@ -10,7 +10,8 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local drill = {}
 local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- the longest outage that a drill waits for
 local DURATION_MAX = 3600 * duration.SECOND
-local CAUSES_MAX = 12
+local CAUSES_SIZE_MAX = 1800 -- bytes, so that they fit into one record
+local SLOT_COUNT = 16384
 
 local function is_running(node) return node:status() == "running" end
 
@@ -51,20 +52,25 @@ local function kill_all(nodes)
 end
 
 -- Returns the nodes that crash, a description of the fault, and the function that injects it.
-local function read_fault(cluster, fault, running)
+local function read_fault(nodes, fault, running)
   if whole_cluster[fault] then return {}, whole_cluster[fault][1], whole_cluster[fault][2] end
-  local victims, zone = {}, fault:match "^zone (.+)$"
-  if zone then
-    victims = tables.filter(cluster:zone(zone), function(node) return tables.index_of(running, node) end)
-    return victims, zone:find "^zone" and zone .. " is lost" or "zone " .. zone .. " is lost", function() kill_all(victims) end
+  local victims, zone, machine = {}, fault:match "^zone (.+)$", fault:match "^machine (.+)$"
+  if zone or machine then
+    local field, value, known = zone and "zone" or "ip", zone or machine, {}
+    for i, node in ipairs(nodes) do known[i] = node[field] end
+    if not tables.index_of(known, value) then
+      fail("no node is %s %s%s", zone and "in zone" or "on machine", shown(value), errors.hint(value, known))
+    end
+    victims = tables.filter(running, function(node) return node[field] == value end)
+    return victims, (zone and zone:find "^zone" and zone or fault) .. " is lost", function() kill_all(victims) end
   end
   local by_name, names = {}, tables.names_of(whole_cluster)
-  for _, node in ipairs(cluster.nodes) do by_name[node.name], names[#names + 1] = node, node.name end
+  for _, node in ipairs(nodes) do by_name[node.name], names[#names + 1] = node, node.name end
   for name in fault:gmatch "%S+" do
     if not by_name[name] then fail("--set fault=%s: unknown node or fault %s%s", fault, shown(name), errors.hint(name, names)) end
     victims[#victims + 1] = by_name[name]
   end
-  if #victims == 0 then fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
+  if #victims == 0 then fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), a machine (fault=\"machine 10.0.0.1\"), or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
   return victims, name_list(victims) .. (#victims == 1 and " crashes" or " crash together"), function() kill_all(victims) end
 end
 
@@ -73,7 +79,7 @@ local function host_name(host) return registry.by_host[host].name end
 -- The weak place of a primary without a usable replica: it had none, or they crashed with it.
 local function place_without_replica(state, reason)
   for i = 2, #reason do
-    if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:find "^zone " and "zone " or "shard ") .. host_name(reason[1]) end
+    if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:match "^zone " or state.fault:match "^machine " or "shard ") .. host_name(reason[1]) end
   end
   return "alone " .. host_name(reason[1]) .. (reason[2] and " " .. host_name(reason[#reason]) or "")
 end
@@ -88,6 +94,9 @@ local function stuck_replica(state, reason)
   return state.stuck[replica]
 end
 
+-- Which replica loses depends on the seed, so all such runs are one weak place.
+local function lost_election() return "other A replica loses its election, and its next attempt comes too late" end
+
 -- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
 local places = {
   ["stale-addresses"] = { function() return "addresses" end, explains_all = true },
@@ -98,7 +107,8 @@ local places = {
   ["never-synced"] = { stuck_replica },
   ["stale-replica"] = { stuck_replica },
   ["votes-unreachable"] = { stuck_replica },
-  ["election-retry"] = { stuck_replica },
+  ["split-vote"] = { lost_election },
+  ["election-retry"] = { lost_election },
 }
 
 local function explain_outage(state, add)
@@ -123,12 +133,33 @@ local function is_hopeless(state)
   return not tables.find((core.losses(state.hosts)), function(gap) return gap.slots > 0 and not has_none[gap.host] end)
 end
 
+-- Causes for which requests fail although every slot has an owner that reports cluster_state:ok.
+local refusals = { ["min-replicas"] = true, ["memory-full"] = true, ["disk-full"] = true, ["wrong-address"] = true,
+  ["client-port-closed"] = true }
+
+local function find_refusals(state)
+  return tables.filter(core.reasons(state.hosts), function(reason) return refusals[reason.id] and reason[1] end)
+end
+
+-- Waits until no request is refused, for at most `limit`. Returns the time waited, and the refusals that remain.
+local function await_acceptance(state, limit)
+  local start, found = core.now(), find_refusals(state)
+  while found[1] and core.now() - start < limit do
+    core.sleep(duration.SECOND)
+    found = find_refusals(state)
+  end
+  return core.now() - start, found
+end
+
 local function find_causes(state)
   local gaps, holes = core.losses(state.hosts)
-  local causes, seen, sum = {}, {}, { slots = 0, refused = 0, keys = 0 }
+  local causes, seen, size, sum = {}, {}, 0, { slots = 0, refused = 0, keys = 0 }
   local function add(cause)
-    if not seen[cause] and #causes < CAUSES_MAX then causes[#causes + 1], seen[cause] = cause, true end
+    if seen[cause] or #causes > 0 and size + #cause > CAUSES_SIZE_MAX then return end
+    causes[#causes + 1], seen[cause], size = cause, true, size + #cause + 2
   end
+  if state.was_down then add "down" end
+  for _, reason in ipairs(state.refusals) do add(format("refuses %s %s", host_name(reason[1]), first_sentence(reason))) end
   for _, gap in ipairs(gaps) do sum.slots, sum.refused, sum.keys = sum.slots + gap.slots, sum.refused + gap.refused, sum.keys + gap.keys end
   if #gaps > 0 then explain_outage(state, add) end
   for _, hole in ipairs(holes) do
@@ -218,19 +249,26 @@ end
 function drill.fault()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
-  local running = cluster:running()
-  if fault then read_fault(cluster, fault, running) end -- an invalid one is refused at once
+  local hosts, has_others = core.drilled()
+  local nodes = tables.map(hosts, function(host) return registry.by_host[host] end)
+  local running = tables.filter(nodes, is_running)
+  if fault then read_fault(nodes, fault, running) end -- an invalid one is refused at once
   local client = load_of(cluster)
   core.warm_up()
   fault = core.setting "fault" -- slotscope drill chooses it only now, so that all faults share the warm-up
-  local state = { fault = fault, hosts = registry.scope(cluster, "drill"), is_victim = {}, stuck = {} }
-  local victims, what, begin = read_fault(cluster, fault, running)
+  local state = { fault = fault, hosts = has_others and hosts or nil, is_victim = {}, stuck = {}, refusals = {} }
+  local victims, what, begin = read_fault(nodes, fault, running)
   state.has_victims = #victims > 0
   for _, node in ipairs(victims) do state.is_victim[node] = true end
-  core.served(state.hosts)
+  state.was_down = core.served(state.hosts) < SLOT_COUNT
   state.agreed = core.converged(state.hosts)
   narration.step("%s", (what:gsub("^%l", string.upper)))
   local longest, is_back = watch(state, function() return begin(cluster, running) end)
+  if is_back then
+    local waited
+    waited, state.refusals = await_acceptance(state, OUTAGE_MAX - longest)
+    longest, is_back = longest + waited, not state.refusals[1]
+  end
   client:stop()
   scheduler.wait "1s"
   local causes, sum = find_causes(state)

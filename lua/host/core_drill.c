@@ -30,6 +30,38 @@ void script_warm_up_drill(Script *script)
     script_run(script, sim_now(script->sim) + WARM_UP - 1, &err);
 }
 
+static bool is_cluster_node(const Sim *sim, HostId host)
+{
+    return !sim_host_is_client(sim, host) && sim_host_config(sim, host)->cluster_enabled;
+}
+
+void script_drilled_hosts(const Script *script, uint64_t hosts[BITSET_WORDS_HOSTS])
+{
+    memcpy(hosts, script->cluster_hosts, sizeof(script->cluster_hosts));
+    sim_add_acquainted(script->sim, hosts);
+    for (uint32_t i = 0; i < sim_host_count(script->sim); i++)
+        if (!is_cluster_node(script->sim, (HostId)i)) bitset_remove(hosts, i);
+}
+
+/* core.drilled() -> the hosts of script_drilled_hosts; whether the run has other cluster nodes */
+static int l_drilled(lua_State *L)
+{
+    const Script *script = host_of(L);
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    lua_Integer count = 0;
+    bool has_others = false;
+    script_drilled_hosts(script, hosts);
+    lua_newtable(L);
+    for (uint32_t i = 0; i < sim_host_count(script->sim); i++) {
+        if (bitset_has(hosts, i)) {
+            lua_pushinteger(L, i);
+            lua_rawseti(L, -2, ++count);
+        } else if (is_cluster_node(script->sim, (HostId)i)) has_others = true;
+    }
+    lua_pushboolean(L, has_others);
+    return 2;
+}
+
 /* core.warm_up(): waits while the load of a drill starts */
 static int l_warm_up(lua_State *L)
 {
@@ -191,6 +223,5 @@ static int l_reasons(lua_State *L)
 }
 
 const luaL_Reg core_drill_functions[] = {
-    {"after", l_after},   {"served", l_served},   {"missing", l_missing},
-    {"losses", l_losses}, {"reasons", l_reasons}, {"warm_up", l_warm_up},
-    {NULL, NULL}};
+    {"after", l_after},     {"served", l_served},   {"missing", l_missing}, {"losses", l_losses},
+    {"reasons", l_reasons}, {"warm_up", l_warm_up}, {"drilled", l_drilled}, {NULL, NULL}};

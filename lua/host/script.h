@@ -81,6 +81,8 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err);
 /* For a script that has finished while its setting `fault` was NULL: plays the part of a drill that is the same for all
  * faults, once. The setting must have its value before the next script_run. */
 void script_warm_up_drill(Script *script);
+/* The nodes that a drill tests, a bit for each host: the script's first cluster, and those that its nodes know. */
+void script_drilled_hosts(const Script *script, uint64_t hosts[BITSET_WORDS_HOSTS]);
 Sim *script_sim(Script *script); /* exists from the start; for the view: trace, commands by mouse */
 /* Network faults made by gestures take ids from here on, those of the script are below. */
 #define SCRIPT_INTERACTIVE_FAULTS LINE_INTERACTIVE_FAULTS

@@ -66,7 +66,7 @@ wants 0 twin nodes.txt -o "my twin.lua"
 repeats 0 out
 
 # --- a file for another command ---
-wants 2 drill nodes.txt
+wants 2 sweep nodes.txt
 holds "no remedy for a node list" grep -qF 'slotscope twin nodes.txt -o twin.lua' err
 printf 'seed 7\ninfo n1\n' >exam.txt
 wants 2 sweep exam.txt

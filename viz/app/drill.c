@@ -37,9 +37,7 @@ static void read_repaired(DrillScreen *board, const char *folder)
     size_t size;
     text_append(&path, "%s/" REPAIRED, folder);
     if (read_folder(text_chars(&path), &plan, &results, &cluster, &size, &err)) {
-        uint64_t wanted = (plan.last - plan.first + 1) * plan.groups.count;
         results_sort(&results);
-        board->is_repairing = results.lines.count < wanted;
         drill_screen_add_repaired(board, &plan, &results, &cluster);
         plan_deinit(&plan);
         results_deinit(&results);
@@ -64,9 +62,8 @@ void drill_reload(DrillScreen *board, const char *folder)
 {
     DrillScreen fresh;
     Error err = {{0}};
-    uint64_t wanted = (board->plan.last - board->plan.first + 1) * board->plan.groups.count;
-    bool is_whole = board->results.lines.count >= wanted;
-    if ((is_whole && !board->is_repairing) || !drill_open(&fresh, folder, &err)) return;
+    if ((board->drill.is_finished && !board->is_repairing) || !drill_open(&fresh, folder, &err))
+        return;
     drill_screen_replace(board, &fresh);
 }
 
@@ -111,37 +108,65 @@ OverviewWish drill_input(DrillScreen *board, const Input *input)
 
 /* --- the repaired twin --- */
 
+typedef ARRAY_OF(Text) Arguments;
+
+static Text *add_argument(Arguments *arguments, const char *start)
+{
+    array_push(NULL, arguments, (Text){0});
+    text_append(&arguments->items[arguments->count - 1], "%s", start);
+    return &arguments->items[arguments->count - 1];
+}
+
+/* The same kinds of failure, seeds and settings as in the first drill. */
+static void list_arguments(const DrillScreen *board, const char *folder, Arguments *arguments)
+{
+    Text *program = add_argument(arguments, "");
+    text_append(program, program_folder(program) ? "/slotscope" : "slotscope");
+    add_argument(arguments, "drill");
+    text_append(add_argument(arguments, folder), "/scenario.lua");
+    add_argument(arguments, "--repair");
+    add_argument(arguments, "--resume");
+    add_argument(arguments, "-o");
+    text_append(add_argument(arguments, folder), "/" REPAIRED);
+    text_append(add_argument(arguments, "--seeds="), "%llu..%llu",
+                (unsigned long long)board->plan.first, (unsigned long long)board->plan.last);
+    for (uint32_t i = 0; i < board->plan.fixed.count; i++) {
+        const RunSetting *setting = &board->plan.fixed.items[i];
+        if (strcmp(setting->name, "repair") != 0)
+            text_append(add_argument(arguments, "--set="), "%s=%s", setting->name, setting->value);
+    }
+    uint32_t planned = 0;
+    for (uint32_t i = 0; i < board->drill.faults.count; i++)
+        planned |= 1u << board->drill.faults.items[i].kind;
+    Text *kinds = add_argument(arguments, "--faults=");
+    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
+        if (planned >> kind & 1)
+            text_append(kinds, "%s%s", drill_kind_word((DrillKind)kind),
+                        planned >> kind > 1 ? "," : "");
+}
+
 bool drill_repair(DrillScreen *board, const char *folder, Error *err)
 {
-    Text program = {0}, scenario = {0}, output = {0}, kinds = {0}, seeds = {0};
-    text_append(&program, program_folder(&program) ? "/slotscope" : "slotscope");
-    text_append(&scenario, "%s/scenario.lua", folder);
-    text_append(&output, "%s/" REPAIRED, folder);
-    text_append(&seeds, "%llu..%llu", (unsigned long long)board->plan.first,
-                (unsigned long long)board->plan.last);
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
-        if (board->drill.rows[kind].tried == 0) continue;
-        text_append(&kinds, "%s%s", kinds.size > 0 ? "," : "", drill_kind_word((DrillKind)kind));
-    }
-    const char *words[] = {text_chars(&program), "drill",    text_chars(&scenario), "--repair",
-                           "--resume",           "--faults", text_chars(&kinds),    "--seeds",
-                           text_chars(&seeds),   "-o",       text_chars(&output),   NULL};
+    Arguments arguments = {0};
+    ARRAY_OF(char *) words = {0};
+    list_arguments(board, folder, &arguments);
+    for (uint32_t i = 0; i < arguments.count; i++)
+        array_push(NULL, &words, arguments.items[i].chars);
+    array_push(NULL, &words, NULL);
     pid_t process = fork();
     if (process == 0) {
         if (fork() != 0) _exit(0); /* it has no parent that waits for it */
         int nowhere = open("/dev/null", O_WRONLY);
         if (nowhere >= 0) dup2(nowhere, STDOUT_FILENO);
-        execv(words[0], (char *const *)(uintptr_t)words);
+        execv(words.items[0], words.items);
         _exit(127);
     }
     if (process > 0) waitpid(process, NULL, 0);
     if (process < 0)
         error_set(err, "the drill of the repaired twin cannot be started: %s", strerror(errno));
     else board->is_repairing = board->dirty = true;
-    text_deinit(&program);
-    text_deinit(&scenario);
-    text_deinit(&output);
-    text_deinit(&kinds);
-    text_deinit(&seeds);
+    for (uint32_t i = 0; i < arguments.count; i++) text_deinit(&arguments.items[i]);
+    array_deinit(NULL, &arguments);
+    array_deinit(NULL, &words);
     return process > 0;
 }

@@ -4,8 +4,11 @@
  * begins as a copy of this one. So a run is the same as `slotscope run FILE --seed N --set fault=...`, and needs a
  * part of the time. */
 #include "sim/analysis/sweep/line.h"
+#include "sim/base/quote.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/drill_print.h"
+#include "viz/cli/drill_report.h"
+#include "viz/cli/drill_scope.h"
 #include "viz/cli/drill_survey.h"
 #include "viz/cli/runs.h"
 #include "viz/cli/sweep_folder.h"
@@ -16,19 +19,38 @@
 
 #include <string.h>
 
-#define PAIRS_MOST 5000u /* that are tried without being asked for: those of 100 nodes */
+/* Ends the line of a run whose seed has given the cluster another layout than the one that was grouped. */
+#define OTHER_LAYOUT ",\"layout\":\"other\"}"
 
 typedef struct Drilling {
     Runs runs;
+    DrillSubject subject;
+    DrillCluster cluster; /* with the first seed */
+    DrillScope scope;
+    Drill live; /* the runs of this process so far */
+    OutFile json, junit;
+    bool is_quiet;  /* one of those is standard output */
+    bool has_found; /* a weak place was printed during the runs */
+
     /* The scenario at its end, with this seed; NULL: none was run yet. */
     Script *script;
     uint64_t seed;
+    bool has_other_layout;
     Error mistake;                            /* "" when it came to its end */
     ScriptSetting settings[RUN_SETTINGS_MAX]; /* perhaps `repair`; the last one is the fault */
     uint32_t setting_count;
 } Drilling;
 
 /* --- the scenario up to its end --- */
+
+static bool has_other_layout(const Drilling *drilling)
+{
+    DrillCluster cluster;
+    drill_survey(drilling->script, &cluster);
+    bool differs = drill_layout(&cluster) != drill_layout(&drilling->cluster);
+    cluster_deinit(&cluster);
+    return differs;
+}
 
 static void prepare(Drilling *drilling, uint64_t seed)
 {
@@ -53,6 +75,8 @@ static void prepare(Drilling *drilling, uint64_t seed)
         error_set(
             &drilling->mistake,
             "the scenario did not end within an hour of virtual time; a drill begins at its end");
+    drilling->has_other_layout = drilling->scope.is_grouped && drilling->mistake.text[0] == '\0' &&
+                                 has_other_layout(drilling);
 }
 
 /* --- one failure --- */
@@ -88,11 +112,36 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
     script_warm_up_drill(drilling->script);
     unsigned timeout = (unsigned)drilling->runs.timeout + 1; /* nobody waits for it any longer */
     ChildEnd end = run_in_child(play, &failure, timeout, line, &signal_number);
+    if (end == CHILD_DONE && drilling->has_other_layout && drilling->scope.is_grouped) {
+        text_cut(line, line->size - 1);
+        text_append(line, OTHER_LAYOUT);
+    }
     if (end == CHILD_DONE) return;
     text_clear(line);
     line_write_end(group, seed, "crashed",
                    end == CHILD_CRASHED ? strsignal(signal_number) : "no process can be started",
                    line);
+}
+
+static bool wants_run(void *state, uint32_t group, uint64_t seed)
+{
+    const Drilling *drilling = state;
+    return drilling->cluster.state != DRILL_DOWN &&
+           drill_scope_has(&drilling->scope, &drilling->runs.plan, group, seed);
+}
+
+static void print_new_places(void *state, const SweepLine *line)
+{
+    Drilling *drilling = state;
+    Drill *live = &drilling->live;
+    uint32_t known = live->places.count;
+    drill_add_run(live, line);
+    for (uint32_t i = known; i < live->places.count; i++) {
+        if (place_is_usual(&live->places.items[i])) continue;
+        progress_clear(&drilling->runs.progress);
+        drill_print_found(live, &live->places.items[i]);
+        drilling->has_found = true;
+    }
 }
 
 /* --- what is asked for --- */
@@ -116,64 +165,153 @@ static bool take_settings(Drilling *drilling, const CommandLine *line, Error *er
     return true;
 }
 
-/* Without a word from the user no pairs are tried when there are too many. */
-static uint32_t kinds_for(const DrillCluster *cluster, const char *asked, uint32_t kinds)
+static bool open_reports(Drilling *drilling, const OptionValue *values, Error *err)
 {
-    uint64_t nodes = cluster->nodes.count, pairs = nodes * (nodes - 1) / 2;
-    if (asked || pairs <= PAIRS_MOST) return kinds;
-    fprintf(stderr,
-            "slotscope: %u nodes are too many to test all pairs by default; --faults pairs tests "
-            "them\n",
-            cluster->nodes.count);
-    return kinds & ~(1u << DRILL_PAIRS);
+    const char *json = values[OPTION_JSON].text, *junit = values[OPTION_JUNIT].text;
+    const char *folder = drilling->runs.folder; /* the reports may be in it */
+    if ((json || junit) && folder && !output_make_folder(folder, err)) return false;
+    if ((json && !outfile_open(&drilling->json, json, err)) ||
+        (junit && !outfile_open(&drilling->junit, junit, err)))
+        return false;
+    drilling->is_quiet = drilling->json.stream == stdout || drilling->junit.stream == stdout;
+    return true;
 }
 
-/* Runs the scenario once to learn which failures its cluster can have. */
-static bool plan_faults(Drilling *drilling, const char *asked, DrillCluster *cluster, Error *err)
+/* A misspelt setting would have the drill test another cluster than the intended one. */
+static bool check_settings(const Drilling *drilling, Error *err)
 {
+    uint32_t fault = drilling->setting_count - 1;
+    if (fault < 64 &&
+        script_uses_setting(drilling->script, fault)) /* later ones always count as used */
+        return error_set(err, "%s has its own setting \"fault\", which the drill needs; rename it",
+                         drilling->runs.path);
+    for (uint32_t i = 0; i < fault; i++)
+        if (!script_uses_setting(drilling->script, i))
+            return error_set(err, "--set %s: the scenario has no such setting",
+                             drilling->settings[i].name);
+    return true;
+}
+
+/* Runs the scenario once to learn which failures its cluster can have, and its state before them. */
+static bool plan_faults(Drilling *drilling, const CommandLine *line, Error *err)
+{
+    DrillCluster *cluster = &drilling->cluster;
     uint32_t kinds;
-    if (!drill_read_kinds(asked, &kinds, err)) return false;
+    if (!drill_read_kinds(line->values[OPTION_FAULTS].text, &kinds, err)) return false;
     prepare(drilling, drilling->runs.plan.first);
     if (drilling->mistake.text[0] != '\0') return error_set(err, "%s", drilling->mistake.text);
-    drill_survey(script_sim(drilling->script), cluster);
+    if (!check_settings(drilling, err)) return false;
+    drill_survey(drilling->script, cluster);
     if (cluster->nodes.count == 0 || cluster->shards == 0)
         return error_set(
             err, "%s does not end with a cluster that has slots, so there is nothing to test",
-            drilling->runs.path);
-    drill_plan(cluster, kinds_for(cluster, asked, kinds), &drilling->runs.plan);
-    return drilling->runs.plan.groups.count > 0 ||
-           error_set(err, "--faults %s: none of these failures applies to this cluster",
-                     asked ? asked : "");
+            line->operands.items[0]);
+    script_warm_up_drill(drilling->script);
+    drill_check(drilling->script, cluster);
+    return drill_scope_choose(&drilling->scope, line, cluster, &drilling->runs.plan, err);
 }
 
-static int tell(const Drilling *drilling, const DrillCluster *cluster)
+/* --- all failures --- */
+
+static bool play_scope(Drilling *drilling, Error *err)
+{
+    Runs *runs = &drilling->runs;
+    return (!runs->folder || folder_write_cluster(runs->folder, &drilling->cluster, err)) &&
+           runs_play(runs, err);
+}
+
+static bool layouts_differ(const SweepResults *results)
+{
+    for (uint32_t i = 0; i < results->lines.count; i++)
+        if (strstr(results->lines.items[i].chars, OTHER_LAYOUT)) return true;
+    return false;
+}
+
+static bool play_all(Drilling *drilling, bool resume, Error *err)
+{
+    Runs *runs = &drilling->runs;
+    if (!runs_open(runs, resume, err)) return false;
+    results_remove(&runs->results, drill_line_is_inferred);
+    if (!drilling->is_quiet) {
+        const Text *account = &drilling->subject.account;
+        if (account->size > 0) printf("%s\n", text_chars(account));
+        drill_print_cluster(&drilling->cluster);
+        drill_begin(&drilling->live, &drilling->cluster, &runs->plan);
+        runs->ended = print_new_places;
+    }
+    if (!play_scope(drilling, err)) return false;
+    if (drilling->scope.is_grouped && layouts_differ(&runs->results)) {
+        report_error("slotscope", "the layout of the cluster depends on the seed, so no failure "
+                                  "can be inferred; all are played");
+        drill_scope_widen(&drilling->scope, &drilling->cluster);
+        if (!play_scope(drilling, err)) return false;
+    }
+    if (drilling->scope.is_grouped)
+        drill_infer(&drilling->cluster, &runs->plan, &drilling->scope.models, &runs->results);
+    return runs_close(runs, err);
+}
+
+/* --- the verdict --- */
+
+static bool write_report(OutFile *file, DrillWriter *write, const DrillReport *report, Error *err)
+{
+    if (!file->stream) return true;
+    Text document = {0};
+    write(report, &document);
+    bool fine = outfile_write(file, text_chars(&document), document.size, err);
+    text_deinit(&document);
+    return fine;
+}
+
+static void print_folder(const char *folder)
+{
+    Text word = {0};
+    quote_shell_path(&word, folder);
+    report_line("slotscope view %s", text_chars(&word));
+    text_deinit(&word);
+}
+
+static int conclude(Drilling *drilling)
 {
     Drill drill;
-    drill_read(&drill, cluster, &drilling->runs.plan, &drilling->runs.results);
-    bool survived = drill_print(&drill, &drilling->runs.plan, drilling->runs.path);
+    Error err = {{0}};
+    const Runs *runs = &drilling->runs;
+    DrillReport report = {&drill, &runs->plan, &drilling->subject};
+    drill_read(&drill, &drilling->cluster, &runs->plan, &runs->results);
+    if (drilling->has_found) printf("\n");
+    if (!drilling->is_quiet) drill_print(&drill, &runs->plan, &drilling->subject);
+    if (!drilling->is_quiet && runs->folder) print_folder(runs->folder);
+    int status = drill.verdict == VERDICT_SURVIVES ? EXIT_FINE : EXIT_NOT_HELD;
+    if (interrupt_signal) status = 128 + interrupt_signal;
+    if (!write_report(&drilling->json, drill_write_json, &report, &err) ||
+        !write_report(&drilling->junit, drill_write_junit, &report, &err))
+        status = cli_refuse("%s", err.text);
     drill_deinit(&drill);
-    if (drilling->runs.folder) printf("slotscope view %s\n", drilling->runs.folder);
-    return interrupt_signal ? 128 + interrupt_signal : survived ? EXIT_FINE : EXIT_NOT_HELD;
+    return status;
 }
 
 int cmd_drill(const CommandLine *line)
 {
     Error err = {{0}};
-    Text path = {0};
-    DrillCluster cluster = {0};
-    const OptionValue *values = line->values;
-    if (!cli_find_file(line, "a scenario (.lua)", &path)) return EXIT_BAD_INPUT;
-    Drilling drilling = {.runs = {.path = text_chars(&path), .by_seed = true, .run = run_one}};
+    Drilling drilling = {.runs = {.by_seed = true, .run = run_one, .wants = wants_run}};
     Runs *runs = &drilling.runs;
+    int status = EXIT_BAD_INPUT;
     runs->state = &drilling;
-    runs->cluster = &cluster;
-    bool fine = runs_init(runs, line, &err) && take_settings(&drilling, line, &err) &&
-                plan_faults(&drilling, values[OPTION_FAULTS].text, &cluster, &err) &&
-                runs_carry_out(runs, values[OPTION_RESUME].given, &err);
-    int status = fine ? tell(&drilling, &cluster) : cli_refuse("%s", err.text);
+    if (drill_subject_read(&drilling.subject, line, &runs->source)) {
+        runs->path = text_chars(&drilling.subject.name);
+        bool fine = runs_init(runs, line, &err) && take_settings(&drilling, line, &err) &&
+                    plan_faults(&drilling, line, &err) &&
+                    open_reports(&drilling, line->values, &err) &&
+                    play_all(&drilling, line->values[OPTION_RESUME].given, &err);
+        status = fine ? conclude(&drilling) : cli_refuse("%s", err.text);
+    }
+    outfile_abandon(&drilling.json);
+    outfile_abandon(&drilling.junit);
     script_destroy(drilling.script);
-    cluster_deinit(&cluster);
+    drill_deinit(&drilling.live);
+    drill_scope_deinit(&drilling.scope);
+    cluster_deinit(&drilling.cluster);
+    drill_subject_deinit(&drilling.subject);
     runs_deinit(runs);
-    text_deinit(&path);
     return status;
 }

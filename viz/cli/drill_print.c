@@ -4,11 +4,14 @@
 #include "viz/cli/cli.h"
 #include "viz/os/report.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
+#define ROW_PLACES_MAX 12u
+
 /* What has no slots, no replica to copy and no fault is not counted as a shard. */
-static void tell_cluster(const DrillCluster *cluster)
+void drill_print_cluster(const DrillCluster *cluster)
 {
     uint32_t running = 0, zones = 0;
     for (uint32_t i = 0; i < cluster->nodes.count; i++) {
@@ -21,27 +24,54 @@ static void tell_cluster(const DrillCluster *cluster)
     }
     printf("%u nodes running, %u shards", running, cluster->shards);
     if (zones > 0) printf(", %u zone%s", zones, zones == 1 ? "" : "s");
-    printf("\n\n");
+    printf("\nBefore the first failure: %s\n", drill_state_word(cluster->state));
+    for (uint32_t i = 0; i < cluster->findings.count; i++)
+        report_line("  %s", cluster->findings.items[i].text);
+    printf("\n");
+    fflush(stdout);
+}
+
+void drill_print_found(const Drill *drill, const WeakPlace *place)
+{
+    Text text = {0};
+    place_title(drill, place, &text);
+    text_append(&text, " (");
+    drill_fault_text(drill, &drill->faults.items[place->fault], &text);
+    report_line("Found: %s)", text_chars(&text));
+    fflush(stdout);
+    text_deinit(&text);
+}
+
+static void print_row_places(const Drill *drill, uint32_t kind)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < drill->weak; i++)
+        if (drill->places.items[i].kinds >> kind & 1 && ++count <= ROW_PLACES_MAX)
+            printf(" %u", i + 1);
+    if (count > ROW_PLACES_MAX) printf(" and %u more", count - ROW_PLACES_MAX);
 }
 
 static void tell_rows(const Drill *drill)
 {
-    printf("%-32s %14s %16s   %s\n", "Failure", "survived", "longest outage", "weak places");
+    bool has_inferred = drill->total.inferred > 0;
+    printf("%-32s %14s %16s%s   weak places\n", "Failure", "survived", "longest outage",
+           has_inferred ? "  inferred" : "");
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
         const DrillRow *row = &drill->rows[kind];
         char survived[40], slowest[24] = "-";
         if (row->tried == 0) continue;
         snprintf(survived, sizeof(survived), "%u of %u", row->survived, row->tried);
         if (row->survived > 0) snprintf(slowest, sizeof(slowest), "%.1f s", row->longest);
-        printf("%-32s %14s %16s  ", drill_kind_title((DrillKind)kind), survived, slowest);
-        for (uint32_t i = 0; i < drill->weak; i++)
-            if (row->places >> i & 1) printf(" %u", i + 1);
+        printf("%-32s %14s %16s", drill_kind_title((DrillKind)kind), survived, slowest);
+        if (has_inferred) printf(" %9u", row->inferred);
+        printf("  ");
+        print_row_places(drill, kind);
         printf("\n");
     }
 }
 
-static void print_text(const char *before, void (*write)(const Drill *, const WeakPlace *, Text *),
-                       const Drill *drill, const WeakPlace *place)
+static void print_text(const char *before, PlaceWords *write, const Drill *drill,
+                       const WeakPlace *place)
 {
     Text text = {0};
     write(drill, place, &text);
@@ -49,10 +79,10 @@ static void print_text(const char *before, void (*write)(const Drill *, const We
     text_deinit(&text);
 }
 
-static void tell_place(const Drill *drill, const SweepPlan *plan, const char *path, uint32_t index)
+static void tell_place(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject,
+                       uint32_t index)
 {
     const WeakPlace *place = &drill->places.items[index];
-    const DrillFault *fault = &drill->faults.items[place->fault];
     char number[16];
     snprintf(number, sizeof(number), "\n%u  ", index + 1);
     print_text(number, place_title, drill, place);
@@ -60,7 +90,10 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const char *pa
     print_text("\n   Remedy: ", place_help, drill, place);
     print_text("   ", place_command, drill, place);
     Text command = {0};
-    plan_command(plan, place->fault, "view", path, fault->seed, &command);
+    if (place->is_inferred)
+        report_print(stdout, "\n   Inferred from the same failure of %s.",
+                     drill->faults.items[place->fault].model);
+    drill_subject_command(subject, plan, drill, place->fault, &command);
     report_print(stdout, "\n   Reproduce: %s\n", text_chars(&command));
     text_deinit(&command);
 }
@@ -77,26 +110,21 @@ static void tell_usual(const Drill *drill)
     }
 }
 
-bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path)
+/* Kinds with the same reason share a line. */
+static void print_untried(const DrillNotes *untried)
 {
-    uint32_t tried = 0, survived = 0, runs = 0;
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
-        tried += drill->rows[kind].tried;
-        survived += drill->rows[kind].survived;
-        runs += drill->rows[kind].runs;
+    if (untried->count > 0) printf("\nNot tried:\n");
+    for (uint32_t i = 0; i < untried->count; i++) {
+        const DrillNote *note = &untried->items[i];
+        bool is_first = i == 0 || strcmp(note->text, note[-1].text) != 0;
+        printf("%s%s", is_first ? "  " : ", ", note->id);
+        if (i + 1 == untried->count || strcmp(note->text, note[1].text) != 0)
+            report_line(": %s", note->text);
     }
-    tell_cluster(drill->cluster);
-    if (drill->broken > 0)
-        report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
-                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; increase --timeout" : "");
-    if (tried == 0) {
-        printf("no test has finished\n");
-        return false;
-    }
-    tell_rows(drill);
-    printf("\n%u weak place%s\n", drill->weak, drill->weak == 1 ? "" : "s");
-    for (uint32_t i = 0; i < drill->weak; i++) tell_place(drill, plan, path, i);
-    tell_usual(drill);
+}
+
+static void print_exceptions(const Drill *drill)
+{
     if (drill->pending > 0)
         printf("\nIn %u runs all slots recovered, but client requests were still pending at the "
                "end.\nTheir waiting time counts as an outage; give the client a timeout.\n",
@@ -105,6 +133,43 @@ bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path)
         printf("\nIn %u runs a primary crashed after acknowledging a write and before replicating "
                "it.\nAny Redis Cluster can lose such a write, so the drill does not count it.\n",
                drill->last_writes);
-    printf("\n%u failures in %u runs, %u survived with every seed\n", tried, runs, survived);
-    return survived == tried && drill->broken == 0;
+}
+
+static void print_verdict(const Drill *drill)
+{
+    const DrillRow *total = &drill->total;
+    Text verdict = {0};
+    printf("\n");
+    if (total->tried > 0)
+        printf("%u failures in %" PRIu64 " runs, %u survived with every seed%s\n", total->tried,
+               drill->runs - drill->broken, total->survived, drill->is_finished ? "" : " so far");
+    if (total->inferred > 0)
+        printf("%u of them were inferred from failures that are alike; --all plays them\n",
+               total->inferred);
+    if (!drill->is_finished)
+        printf("Only %" PRIu64 " of %" PRIu64 " runs have ended\n", drill->runs,
+               drill->runs_wanted);
+    drill_verdict_text(drill, &verdict);
+    printf("%s\n", text_chars(&verdict));
+    text_deinit(&verdict);
+}
+
+void drill_print(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject)
+{
+    if (drill->broken > 0)
+        report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
+                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; increase --timeout" : "");
+    if (drill->total.tried > 0) {
+        tell_rows(drill);
+        printf("\n");
+    }
+    if (drill->total.tried == 0 && drill->weak == 0) printf("no test has finished\n");
+    else
+        printf("%u weak place%s%s\n", drill->weak, drill->weak == 1 ? "" : "s",
+               drill->is_finished && drill->broken == 0 ? "" : " in the runs that have a result");
+    for (uint32_t i = 0; i < drill->weak; i++) tell_place(drill, plan, subject, i);
+    tell_usual(drill);
+    print_exceptions(drill);
+    if (drill->cluster->state != DRILL_DOWN) print_untried(&drill->cluster->untried);
+    print_verdict(drill);
 }

@@ -1,10 +1,12 @@
-/* drill_print.h -- the outcome of a drill on standard output. */
+/* drill_print.h -- a drill on standard output: before its runs, while they end, and afterwards. */
 #ifndef CLI_DRILL_PRINT_H
 #define CLI_DRILL_PRINT_H
 
-#include "sim/analysis/sweep/drill.h"
+#include "viz/cli/drill_subject.h"
 
-/* `path` is the scenario, for the commands that play a failure again. True when all was survived. */
-bool drill_print(const Drill *drill, const SweepPlan *plan, const char *path);
+void drill_print_cluster(const DrillCluster *cluster);
+/* One line for a weak place that has just been found. */
+void drill_print_found(const Drill *drill, const WeakPlace *place);
+void drill_print(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject);
 
 #endif

@@ -1,10 +1,13 @@
-/* drill_survey.h -- the cluster at the end of a scenario, as a drill finds it: nodes, zones, shards, keys. */
+/* drill_survey.h -- the cluster at the end of a scenario, as a drill finds it: its nodes, and its health. */
 #ifndef CLI_DRILL_SURVEY_H
 #define CLI_DRILL_SURVEY_H
 
+#include "lua/host/script.h"
 #include "sim/analysis/sweep/drill.h"
-#include "sim/world/sim.h"
 
-void drill_survey(Sim *sim, DrillCluster *cluster);
+/* Fills *cluster with the nodes of the script's first cluster: zones, machines, shards, keys and traits. */
+void drill_survey(Script *script, DrillCluster *cluster);
+/* Adds the state and the findings of the present moment, which is that of the failures. */
+void drill_check(Script *script, DrillCluster *cluster);
 
 #endif

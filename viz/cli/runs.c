@@ -59,8 +59,10 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
         fprintf(runs->journal, "%s\n", text_chars(&line));
         fflush(runs->journal);
     }
-    results_add(&runs->results, text_chars(&line), runs->plan.groups.items,
-                runs->plan.groups.count);
+    if (results_add(&runs->results, text_chars(&line), runs->plan.groups.items,
+                    runs->plan.groups.count) &&
+        runs->ended)
+        runs->ended(runs->state, &runs->results.lines.items[runs->results.lines.count - 1]);
     runs->done++;
     runs->bad += strstr(text_chars(&line), "\"end\":\"held\"") == NULL;
     text_deinit(&line);
@@ -106,7 +108,7 @@ bool runs_init(Runs *runs, const CommandLine *line, Error *err)
         plan_set(&runs->plan.fixed, setting->name, setting->value, strlen(setting->value));
     }
     if (!read_seeds(runs, values[OPTION_SEEDS].text, err) ||
-        !file_read_scenario(runs->path, &runs->source, err))
+        (runs->source.size == 0 && !file_read_scenario(runs->path, &runs->source, err)))
         return false;
     runs->plan.hash = hash_bytes(HASH_START, runs->source.bytes, (uint32_t)runs->source.size);
     return true;
@@ -118,9 +120,13 @@ static void list_runs(Runs *runs)
 {
     uint64_t seeds = seed_count(runs), groups = runs->plan.groups.count;
     results_sort(&runs->results);
+    array_clear(&runs->todo);
+    runs->done = runs->bad = 0;
     for (uint64_t i = runs->part - 1; i < seeds * groups; i += runs->parts) {
         uint64_t group = runs->by_seed ? i % groups : i / seeds;
         uint64_t seed = runs->by_seed ? i / groups : i % seeds;
+        if (runs->wants && !runs->wants(runs->state, (uint32_t)group, runs->plan.first + seed))
+            continue;
         if (!results_have(&runs->results, (uint32_t)group, runs->plan.first + seed))
             array_push(NULL, &runs->todo, group * seeds + seed);
     }
@@ -129,13 +135,13 @@ static void list_runs(Runs *runs)
 static bool open_folder(Runs *runs, bool resume, Error *err)
 {
     return folder_open(runs->folder, &runs->plan, &runs->source, resume, err) &&
-           (!runs->cluster || folder_write_cluster(runs->folder, runs->cluster, err)) &&
            folder_read_results(runs->folder, &runs->plan, &runs->results, err) &&
            (runs->journal = folder_journal(runs->folder, err)) != NULL;
 }
 
-static bool run_all(Runs *runs, Error *err)
+bool runs_play(Runs *runs, Error *err)
 {
+    list_runs(runs);
     Pool pool = {.jobs = cli_jobs(runs->jobs),
                  .count = runs->todo.count,
                  .limit = runs->timeout,
@@ -148,10 +154,11 @@ static bool run_all(Runs *runs, Error *err)
     runs->progress = progress_begin();
     bool ok = runs->todo.count == 0 || pool_run(&pool, err);
     progress_clear(&runs->progress);
+    results_sort(&runs->results);
     return ok;
 }
 
-bool runs_carry_out(Runs *runs, bool resume, Error *err)
+bool runs_open(Runs *runs, bool resume, Error *err)
 {
     if (runs->parts == 0) runs->part = runs->parts = 1;
     if (resume && !runs->folder)
@@ -159,13 +166,19 @@ bool runs_carry_out(Runs *runs, bool resume, Error *err)
     if (runs_count(runs) > COUNT_MOST)
         return error_set(err, "%" PRIu64 " runs are too many; the limit is %u", runs_count(runs),
                          COUNT_MOST);
-    if (runs->folder && !open_folder(runs, resume, err)) return false;
-    list_runs(runs);
-    if (!run_all(runs, err)) return false;
-    results_sort(&runs->results);
+    return !runs->folder || open_folder(runs, resume, err);
+}
+
+bool runs_close(Runs *runs, Error *err)
+{
     if (runs->journal) fclose(runs->journal);
     runs->journal = NULL;
     return !runs->folder || folder_write_results(runs->folder, &runs->plan, &runs->results, err);
+}
+
+bool runs_carry_out(Runs *runs, bool resume, Error *err)
+{
+    return runs_open(runs, resume, err) && runs_play(runs, err) && runs_close(runs, err);
 }
 
 void runs_deinit(Runs *runs)

@@ -6,7 +6,7 @@
 #ifndef CLI_RUNS_H
 #define CLI_RUNS_H
 
-#include "sim/analysis/sweep/drill.h"
+#include "sim/analysis/sweep/plan.h"
 #include "sim/base/array.h"
 #include "viz/os/files.h"
 #include "viz/os/options.h"
@@ -17,28 +17,34 @@
 typedef struct Runs {
     const char *path, *folder; /* folder NULL: nothing is kept */
     SweepPlan plan;
-    ByteWriter source;           /* of the scenario, followed by a NUL */
-    uint64_t part, parts;        /* only the second of four: 2, 4 */
-    uint32_t jobs;               /* processes; 0: as many as there are cores */
-    double timeout;              /* seconds of real time for one run */
-    const DrillCluster *cluster; /* of a drill: it is kept, too */
+    ByteWriter source;    /* of the scenario, followed by a NUL */
+    uint64_t part, parts; /* only the second of four: 2, 4 */
+    uint32_t jobs;        /* processes; 0: as many as there are cores */
+    double timeout;       /* seconds of real time for one run */
     bool by_seed; /* all groups with one seed, then all with the next; else group by group */
     void *state;
     /* In another process: one run as a line of JSON. */
     void (*run)(void *state, const SweepGroup *group, uint64_t seed, Text *line);
+    bool (*wants)(void *state, uint32_t group, uint64_t seed); /* NULL: every run */
+    void (*ended)(void *state, const SweepLine *line);         /* in this process; may be NULL */
 
     SweepResults results;
+    Progress progress;
     /* runs.c only */
     ARRAY_OF(uint64_t) todo; /* number of the group times number of the seed */
     FILE *journal;
     uint32_t done, bad;
-    Progress progress;
 } Runs;
 
-/* Reads the scenario and the options that sweep and drill share. Call runs_deinit in either case. */
+/* Reads the scenario, unless `source` has it, and the options that sweep and drill share.
+ * Call runs_deinit in either case. */
 bool runs_init(Runs *runs, const CommandLine *line, Error *err);
 /* Opens the folder, does what is not done yet, and writes the results. Ctrl-C keeps what is done: interrupt_signal. */
 bool runs_carry_out(Runs *runs, bool resume, Error *err);
+/* Its three steps. runs_play may be repeated, and leaves the results sorted. */
+bool runs_open(Runs *runs, bool resume, Error *err);
+bool runs_play(Runs *runs, Error *err);
+bool runs_close(Runs *runs, Error *err);
 void runs_deinit(Runs *runs);
 
 #endif

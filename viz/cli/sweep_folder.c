@@ -136,6 +136,15 @@ FILE *folder_journal(const char *folder, Error *err)
     return journal;
 }
 
+bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err)
+{
+    ByteWriter bytes = {0};
+    bool fine = read_text(folder, "cluster.json", &bytes, err) &&
+                cluster_read(cluster, (const char *)bytes.bytes, err);
+    bytes_deinit(&bytes);
+    return fine;
+}
+
 bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error *err)
 {
     Text text = {0};

@@ -20,6 +20,7 @@ bool folder_read_results(const char *folder, const SweepPlan *plan, SweepResults
 /* Opens results.jsonl to add lines; NULL and *err when it cannot be. */
 FILE *folder_journal(const char *folder, Error *err);
 /* Of a drill: the cluster that was drilled. */
+bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err);
 bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error *err);
 bool folder_write_results(const char *folder, const SweepPlan *plan, const SweepResults *sorted,
                           Error *err);

@@ -6,69 +6,15 @@
 #include <cjson/cJSON.h>
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-/* The first word of a cause, as lua/api/drill.lua writes it. */
-static const char *const cause_words[PLACE_KINDS] = {
-    [PLACE_MAJORITY] = "majority", [PLACE_ZONE] = "zone",         [PLACE_ALONE] = "alone",
-    [PLACE_OPEN] = "open",         [PLACE_STUCK] = "stuck",       [PLACE_KEYS] = "keys",
-    [PLACE_WRITES] = "writes",     [PLACE_OPERATOR] = "operator", [PLACE_ADDRESSES] = "addresses",
-    [PLACE_UNSAVED] = "unsaved",   [PLACE_SHARD] = "shard",       [PLACE_HALF] = "half",
-    [PLACE_OTHER] = "other",
-};
+#define WORD(name, word) word,
+static const char *const cause_words[PLACE_KINDS] = {PLACE_KINDS_TABLE(WORD)};
+#undef WORD
 
-/* --- the failures --- */
-
-static uint32_t find_node(const DrillCluster *cluster, const char *name, size_t size)
+const char *place_kind_word(PlaceKind kind)
 {
-    for (uint32_t i = 0; i < cluster->nodes.count; i++) {
-        const char *other = cluster->nodes.items[i].name;
-        if (strlen(other) == size && memcmp(other, name, size) == 0) return i;
-    }
-    return DRILL_NONE;
-}
-
-static uint32_t find_in_zone(const DrillCluster *cluster, const char *zone)
-{
-    for (uint32_t i = 0; i < cluster->nodes.count; i++)
-        if (strcmp(cluster->nodes.items[i].zone, zone) == 0) return i;
-    return DRILL_NONE;
-}
-
-static DrillFault read_fault(const DrillCluster *cluster, const SweepGroup *group)
-{
-    const char *words = group->count > 0 ? group->items[0].value : "";
-    DrillFault fault = {.kind = DRILL_NODES, .nodes = {DRILL_NONE, DRILL_NONE}, .is_back = true};
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
-        if (strcmp(words, drill_kind_word((DrillKind)kind)) != 0) continue;
-        fault.kind = (DrillKind)kind;
-        return fault;
-    }
-    if (strncmp(words, "zone ", 5) == 0) {
-        fault.kind = DRILL_ZONES;
-        fault.nodes[0] = find_in_zone(cluster, words + 5);
-        return fault;
-    }
-    size_t size = strcspn(words, " ");
-    fault.nodes[0] = find_node(cluster, words, size);
-    if (words[size] == '\0') return fault;
-    fault.kind = DRILL_PAIRS;
-    fault.nodes[1] = find_node(cluster, words + size + 1, strlen(words + size + 1));
-    return fault;
-}
-
-void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out)
-{
-    const DrillNode *nodes = drill->cluster->nodes.items;
-    if (fault->nodes[0] == DRILL_NONE) text_append(out, "%s", drill_kind_title(fault->kind));
-    else if (fault->kind == DRILL_ZONES)
-        text_append(out, "Zone %s is lost", nodes[fault->nodes[0]].zone);
-    else if (fault->nodes[1] == DRILL_NONE)
-        text_append(out, "%s crashes", nodes[fault->nodes[0]].name);
-    else
-        text_append(out, "%s and %s crash at once", nodes[fault->nodes[0]].name,
-                    nodes[fault->nodes[1]].name);
+    return cause_words[kind];
 }
 
 /* --- the places --- */
@@ -101,11 +47,14 @@ static WeakPlace read_cause(const Drill *drill, const DrillFault *fault, const c
         place.words[0] = '\0';
     }
     const char *at = place.words;
-    if (place.kind == PLACE_SHARD) place.words[0] = '\0'; /* all of them are one place */
+    if (place.kind == PLACE_SHARD || place.kind == PLACE_DOWN)
+        place.words[0] = '\0'; /* all of them are one place */
+    if (place.kind == PLACE_MAJORITY && fault->kind != DRILL_PAIRS && fault->kind != DRILL_NODES)
+        return place; /* its words are not nodes */
     if (place.kind == PLACE_OPEN) at += strcspn(at, " ") + (strchr(at, ' ') != NULL);
     for (int i = 0; i < 2 && *at != '\0'; i++) {
         size_t length = strcspn(at, " ");
-        place.nodes[i] = find_node(drill->cluster, at, length);
+        place.nodes[i] = cluster_find_node(drill->cluster, at, length);
         at += length + (at[length] == ' ');
     }
     return place;
@@ -117,7 +66,6 @@ static uint32_t find_place(Drill *drill, const WeakPlace *wanted)
         const WeakPlace *place = &drill->places.items[i];
         if (place->kind == wanted->kind && strcmp(place->words, wanted->words) == 0) return i;
     }
-    if (drill->places.count == DRILL_PLACES_MAX) return DRILL_NONE;
     array_push(NULL, &drill->places, *wanted);
     return drill->places.count - 1;
 }
@@ -133,49 +81,97 @@ static double number_in(const cJSON *reports, const char *name)
     return cJSON_IsNumber(item) ? item->valuedouble : 0;
 }
 
-static void join_causes(Drill *drill, uint32_t number, const cJSON *reports)
+static const char *text_in(const cJSON *object, const char *name)
+{
+    const char *text = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(object, name));
+    return text ? text : "";
+}
+
+/* The example of a weak place is the failure that does the least else: the one with the lowest rank. */
+static uint32_t example_rank(const DrillFault *fault)
+{
+    if (fault->kind == DRILL_NODES) return 0;
+    if (fault->kind == DRILL_MACHINES) return 1;
+    return 2 + (uint32_t)fault->kind;
+}
+
+static void link_place(Drill *drill, uint32_t number, uint32_t index)
 {
     DrillFault *fault = &drill->faults.items[number];
-    const char *at = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(reports, "causes"));
-    while (at && *at != '\0') {
+    WeakPlace *place = &drill->places.items[index];
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        if (fault->places.items[i] == index) return;
+    array_push(NULL, &fault->places, index);
+    if (place->faults == 0 ||
+        example_rank(fault) < example_rank(&drill->faults.items[place->fault])) {
+        place->fault = number;
+        place->slots = place->keys = place->refused = 0;
+    }
+    place->is_inferred = fault->is_inferred && (place->faults == 0 || place->is_inferred);
+    place->faults++;
+    place->single += fault->kind != DRILL_PAIRS;
+    place->kinds |= 1u << fault->kind;
+}
+
+static void add_cause(Drill *drill, uint32_t number, const char *cause, size_t size,
+                      const cJSON *reports)
+{
+    WeakPlace wanted = read_cause(drill, &drill->faults.items[number], cause, size);
+    uint32_t index = find_place(drill, &wanted);
+    link_place(drill, number, index);
+    WeakPlace *place = &drill->places.items[index];
+    if (place->fault != number) return;
+    place->slots = larger(place->slots, number_in(reports, "slots lost"));
+    place->keys = larger(place->keys, number_in(reports, "keys lost"));
+    place->refused = larger(place->refused, number_in(reports, "slots refused"));
+}
+
+/* Every failed run gets a weak place, even if it names no cause. */
+static void add_causes(Drill *drill, uint32_t number, const cJSON *root, bool has_failed)
+{
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
+    const char *at = text_in(reports, "causes");
+    if (has_failed && *at == '\0') {
+        Text cause = {0};
+        if (strcmp(text_in(reports, "back"), "yes") == 0)
+            text_append(&cause, "expect %s", text_in(root, "why"));
+        else text_append(&cause, "other Some slots are unavailable for more than 60 s");
+        add_cause(drill, number, text_chars(&cause), cause.size, reports);
+        text_deinit(&cause);
+    }
+    while (*at != '\0') {
         size_t size = strcspn(at, ";");
-        WeakPlace cause = read_cause(drill, fault, at, size);
-        uint32_t index = find_place(drill, &cause);
+        add_cause(drill, number, at, size, reports);
         at += size + strspn(at + size, "; ");
-        if (index == DRILL_NONE) continue;
-        WeakPlace *place = &drill->places.items[index];
-        bool is_smaller =
-            fault->kind == DRILL_NODES && drill->faults.items[place->fault].kind == DRILL_ZONES;
-        if (place->faults == 0 || is_smaller) place->fault = number;
-        if (!(fault->places >> index & 1)) {
-            place->faults++;
-            place->single += fault->kind != DRILL_PAIRS;
-        }
-        fault->places |= UINT64_C(1) << index;
-        place->slots = larger(place->slots, number_in(reports, "slots lost"));
-        place->keys = larger(place->keys, number_in(reports, "keys lost"));
-        place->refused = larger(place->refused, number_in(reports, "slots refused"));
     }
 }
 
-static void take_run(Drill *drill, const SweepLine *line)
+/* What the check before the first failure has found. An open slot that the runs have exposed is not listed twice. */
+static void add_initial_state(Drill *drill)
 {
-    cJSON *root = json_parse(line->chars);
-    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
-    const char *end = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "end"));
-    const char *back = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(reports, "back"));
-    if (!end || (strcmp(end, "held") != 0 && strcmp(end, "failed") != 0)) {
-        const char *why = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "why"));
-        if (drill->broken++ == 0)
-            snprintf(drill->broken_why, sizeof(drill->broken_why), "%s", why ? why : "?");
-        cJSON_Delete(root);
-        return;
+    const DrillCluster *cluster = drill->cluster;
+    if (cluster->state < DRILL_DEGRADED) return;
+    bool is_open =
+        cluster->findings.count > 0 && strcmp(cluster->findings.items[0].id, "open-slot") == 0;
+    for (uint32_t i = 0; i < drill->places.count; i++) {
+        PlaceKind kind = drill->places.items[i].kind;
+        if (kind == PLACE_DOWN || (kind == PLACE_OPEN && is_open)) return;
     }
+    WeakPlace place = {.kind = cluster->state == DRILL_DOWN ? PLACE_DOWN : PLACE_DEGRADED,
+                       .nodes = {DRILL_NONE, DRILL_NONE},
+                       .fault = DRILL_NONE,
+                       .single = 1};
+    array_push(NULL, &drill->places, place);
+}
+
+/* --- one run --- */
+
+static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, bool has_failed)
+{
     DrillFault *fault = &drill->faults.items[line->group];
-    double longest = number_in(reports, "without service");
-    bool is_back = back && strcmp(back, "yes") == 0;
-    bool has_failed = strcmp(end, "held") != 0;
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
     const cJSON *measures = cJSON_GetObjectItemCaseSensitive(root, "measures");
+    double longest = number_in(reports, "without service");
     if (!has_failed && number_in(measures, "operations_pending") > 0) {
         double waited = number_in(measures, "without_service_s");
         if (waited > longest) longest = waited;
@@ -188,10 +184,30 @@ static void take_run(Drill *drill, const SweepLine *line)
     fault->runs++;
     fault->failed += has_failed;
     if (longest > fault->longest) fault->longest = longest;
-    fault->is_back = fault->is_back && is_back;
+    fault->is_back = fault->is_back && strcmp(text_in(reports, "back"), "yes") == 0;
     fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
-    drill->last_writes += number_in(reports, "last writes lost") > 0;
-    join_causes(drill, line->group, reports);
+    drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;
+    add_causes(drill, line->group, root, has_failed);
+}
+
+void drill_add_run(Drill *drill, const SweepLine *line)
+{
+    DrillFault *fault = &drill->faults.items[line->group];
+    cJSON *root = json_parse(line->chars);
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
+    const char *end = text_in(root, "end"), *why = text_in(root, "why");
+    bool has_failed = strcmp(end, "failed") == 0;
+    fault->is_inferred = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "inferred"));
+    snprintf(fault->model, sizeof(fault->model), "%s", text_in(reports, "inferred from"));
+    drill->runs += !fault->is_inferred;
+    if ((has_failed || strcmp(end, "held") == 0) && text_in(reports, "back")[0] != '\0') {
+        add_result(drill, line, root, has_failed);
+    } else {
+        fault->broken++;
+        if (!fault->is_inferred && drill->broken++ == 0)
+            snprintf(drill->broken_why, sizeof(drill->broken_why), "%s",
+                     why[0] != '\0' ? why : "the failure was not injected");
+    }
     cJSON_Delete(root);
 }
 
@@ -208,57 +224,81 @@ static bool is_worse(const WeakPlace *a, const WeakPlace *b)
 
 static void sort_places(Drill *drill)
 {
-    uint32_t count = drill->places.count, order[DRILL_PLACES_MAX], place_now[DRILL_PLACES_MAX];
-    WeakPlace sorted[DRILL_PLACES_MAX];
+    uint32_t count = drill->places.count;
+    if (count == 0) return;
+    WeakPlace *places = drill->places.items, *found = mem_alloc(NULL, count * sizeof(*found));
+    uint32_t *ranks = mem_alloc(NULL, count * sizeof(*ranks));
+    memcpy(found, places, count * sizeof(*found));
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t at = i;
-        for (; at > 0 && is_worse(&drill->places.items[i], &drill->places.items[order[at - 1]]);
-             at--)
-            order[at] = order[at - 1];
-        order[at] = i;
-    }
-    for (uint32_t i = 0; i < count; i++) {
-        sorted[i] = drill->places.items[order[i]];
-        place_now[order[i]] = i;
-        drill->weak += !place_is_usual(&sorted[i]);
-    }
-    if (count > 0) memcpy(drill->places.items, sorted, count * sizeof(*sorted));
-    for (uint32_t i = 0; i < drill->faults.count; i++) {
-        uint64_t before = drill->faults.items[i].places, now = 0;
+        ranks[i] = 0;
         for (uint32_t k = 0; k < count; k++)
-            if (before >> k & 1) now |= UINT64_C(1) << place_now[k];
-        drill->faults.items[i].places = now;
+            ranks[i] += k < i ? !is_worse(&found[i], &found[k]) : is_worse(&found[k], &found[i]);
+        places[ranks[i]] = found[i];
+        drill->weak += !place_is_usual(&found[i]);
     }
+    for (uint32_t i = 0; i < drill->faults.count; i++) {
+        DrillFault *fault = &drill->faults.items[i];
+        for (uint32_t k = 0; k < fault->places.count; k++)
+            fault->places.items[k] = ranks[fault->places.items[k]];
+    }
+    mem_free(NULL, ranks, count * sizeof(*ranks));
+    mem_free(NULL, found, count * sizeof(*found));
 }
 
-static void sum_up_rows(Drill *drill)
+static void add_to_row(DrillRow *row, const DrillFault *fault)
 {
+    row->tried++;
+    row->inferred += fault->is_inferred;
+    if (!fault_is_survived(fault)) return;
+    row->survived++;
+    if (fault->longest > row->longest) row->longest = fault->longest;
+}
+
+static void sum_up(Drill *drill)
+{
+    uint32_t begun = 0;
     for (uint32_t i = 0; i < drill->faults.count; i++) {
         const DrillFault *fault = &drill->faults.items[i];
-        DrillRow *row = &drill->rows[fault->kind];
+        begun += fault->runs + fault->broken > 0;
         if (fault->runs == 0) continue;
-        row->tried++;
-        row->runs += fault->runs;
-        row->places |= fault->places;
-        if (fault->failed > 0) continue;
-        row->survived++;
-        if (fault->longest > row->longest) row->longest = fault->longest;
+        add_to_row(&drill->rows[fault->kind], fault);
+        add_to_row(&drill->total, fault);
     }
+    drill->is_finished = drill->cluster->state == DRILL_DOWN ||
+                         (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
+    bool is_complete =
+        drill->is_finished && drill->broken == 0 && drill->cluster->other_primaries == 0;
+    drill->verdict = drill->places.count > 0 ? VERDICT_FAILS
+                     : is_complete           ? VERDICT_SURVIVES
+                                             : VERDICT_INCOMPLETE;
+}
+
+void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan)
+{
+    *drill = (Drill){.cluster = cluster};
+    for (uint32_t i = 0; i < plan->groups.count; i++)
+        array_push(NULL, &drill->faults,
+                   drill_fault_of(cluster, drill_fault_value(&plan->groups.items[i])));
+    if (cluster->state == DRILL_DOWN) return;
+    uint64_t all = (plan->last - plan->first + 1) * plan->groups.count;
+    drill->runs_wanted = cluster->runs > 0 ? cluster->runs : all;
 }
 
 void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan,
                 const SweepResults *results)
 {
-    *drill = (Drill){.cluster = cluster};
-    for (uint32_t i = 0; i < plan->groups.count; i++)
-        array_push(NULL, &drill->faults, read_fault(cluster, &plan->groups.items[i]));
-    for (uint32_t i = 0; i < results->lines.count; i++) take_run(drill, &results->lines.items[i]);
+    drill_begin(drill, cluster, plan);
+    for (uint32_t i = 0; i < results->lines.count; i++)
+        drill_add_run(drill, &results->lines.items[i]);
+    add_initial_state(drill);
     sort_places(drill);
-    sum_up_rows(drill);
+    sum_up(drill);
 }
 
 void drill_deinit(Drill *drill)
 {
+    for (uint32_t i = 0; i < drill->faults.count; i++)
+        array_deinit(NULL, &drill->faults.items[i].places);
     array_deinit(NULL, &drill->faults);
     array_deinit(NULL, &drill->places);
 }

@@ -1,66 +1,74 @@
-/* drill_cluster.c -- the cluster of a drill as JSON, and the failures that it has (drill.h). */
+/* drill_cluster.c -- the cluster of a drill, and cluster.json (drill.h). */
 #include "sim/analysis/sweep/drill.h"
 
 #include "sim/analysis/export/json.h"
+#include "sim/base/utf8.h"
 
 #include <cjson/cJSON.h>
 
 #include <stdio.h>
 #include <string.h>
 
-typedef struct Kind {
-    const char *word, *title;
-    bool is_usual;
-} Kind;
+static const char *const state_words[DRILL_STATES] = {"unchecked", "healthy", "at risk", "degraded",
+                                                      "down"};
 
-#define KIND(name, word, title, usual) [name] = {word, title, usual},
-static const Kind all_kinds[DRILL_KINDS] = {DRILL_KINDS_TABLE(KIND)};
-#undef KIND
-
-const char *drill_kind_word(DrillKind kind)
+const char *drill_state_word(DrillState state)
 {
-    return all_kinds[kind].word;
+    return state_words[state];
 }
 
-const char *drill_kind_title(DrillKind kind)
+void drill_note(DrillNotes *notes, const char *id, const char *format, ...)
 {
-    return all_kinds[kind].title;
+    DrillNote note = {0};
+    Error whole = {{0}};
+    va_list args;
+    va_start(args, format);
+    error_vset(&whole, format, args);
+    va_end(args);
+    snprintf(note.id, sizeof(note.id), "%s", id);
+    memcpy(note.text, whole.text, utf8_prefix(slice_of(whole.text), sizeof(note.text) - 1));
+    array_push(NULL, notes, note);
 }
 
-static bool add_kind(const char *word, size_t size, uint32_t *kinds, Error *err)
+uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t size)
 {
-    char copy[24];
-    const char *names[DRILL_KINDS];
-    for (uint32_t i = 0; i < DRILL_KINDS; i++) {
-        names[i] = all_kinds[i].word;
-        if (strlen(names[i]) != size || memcmp(names[i], word, size) != 0) continue;
-        *kinds |= 1u << i;
-        return true;
+    for (uint32_t i = 0; size < sizeof(cluster->nodes.items->name) && i < cluster->nodes.count;
+         i++) {
+        const char *other = cluster->nodes.items[i].name;
+        if (other[size] == '\0' && memcmp(other, name, size) == 0) return i;
     }
-    snprintf(copy, sizeof(copy), "%.*s", (int)size, word);
-    const char *near = text_nearest(copy, names, DRILL_KINDS);
-    Text list = {0};
-    for (uint32_t i = 0; i < DRILL_KINDS; i++) text_append(&list, "%s%s", i ? ", " : "", names[i]);
-    error_set(err, "--faults: \"%s\" is unknown; %s%s%sthe kinds are %s", copy,
-              near ? "did you mean " : "", near ? near : "", near ? "? " : "", text_chars(&list));
-    text_deinit(&list);
-    return false;
+    return DRILL_NONE;
 }
 
-bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
+uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard)
 {
-    *kinds = 0;
-    for (uint32_t i = 0; !words && i < DRILL_KINDS; i++)
-        if (all_kinds[i].is_usual) *kinds |= 1u << i;
-    while (words) {
-        size_t size = strcspn(words, ",");
-        if (!add_kind(words, size, kinds, err)) return false;
-        words = words[size] ? words + size + 1 : NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; shard != DRILL_NONE && i < cluster->nodes.count; i++) {
+        const DrillNode *node = &cluster->nodes.items[i];
+        count += node->shard == shard && !node->is_primary && node->runs;
     }
-    return true;
+    return count;
 }
 
 /* --- as JSON --- */
+
+static void write_notes(cJSON *root, const char *name, const DrillNotes *notes)
+{
+    cJSON *list = cJSON_AddArrayToObject(root, name);
+    for (uint32_t i = 0; i < notes->count; i++) {
+        cJSON *item = cJSON_CreateObject();
+        cJSON_AddStringToObject(item, "id", notes->items[i].id);
+        cJSON_AddStringToObject(item, "text", notes->items[i].text);
+        cJSON_AddItemToArray(list, item);
+    }
+}
+
+void cluster_add_scope(const DrillCluster *cluster, cJSON *root)
+{
+    cJSON_AddStringToObject(root, "state", state_words[cluster->state]);
+    write_notes(root, "findings", &cluster->findings);
+    write_notes(root, "not_tried", &cluster->untried);
+}
 
 void cluster_write(const DrillCluster *cluster, Text *out)
 {
@@ -70,6 +78,7 @@ void cluster_write(const DrillCluster *cluster, Text *out)
         cJSON *item = cJSON_CreateObject();
         cJSON_AddStringToObject(item, "name", node->name);
         cJSON_AddStringToObject(item, "zone", node->zone);
+        cJSON_AddStringToObject(item, "machine", node->machine);
         cJSON_AddNumberToObject(item, "shard",
                                 node->shard == DRILL_NONE ? -1.0 : (double)node->shard);
         cJSON_AddBoolToObject(item, "primary", node->is_primary);
@@ -78,15 +87,18 @@ void cluster_write(const DrillCluster *cluster, Text *out)
         cJSON_AddNumberToObject(item, "keys", node->keys);
         cJSON_AddItemToArray(nodes, item);
     }
+    cluster_add_scope(cluster, root);
+    cJSON_AddNumberToObject(root, "other_primaries", cluster->other_primaries);
+    cJSON_AddNumberToObject(root, "grouped_runs", (double)cluster->runs);
     json_print(root, JSON_INDENTED, out);
     text_append(out, "\n");
     cJSON_Delete(root);
 }
 
-static bool copy_name(const cJSON *item, const char *name, char out[24])
+static bool copy_text(const cJSON *item, const char *name, char *out, size_t size)
 {
     const char *chars = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(item, name));
-    if (chars) snprintf(out, 24, "%s", chars);
+    if (chars) snprintf(out, size, "%s", chars);
     return chars != NULL;
 }
 
@@ -103,9 +115,38 @@ static bool read_node(const cJSON *item, DrillNode *node)
 {
     node->is_primary = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(item, "primary"));
     node->runs = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(item, "runs"));
-    return copy_name(item, "name", node->name) && copy_name(item, "zone", node->zone) &&
+    copy_text(item, "machine", node->machine, sizeof(node->machine));
+    return copy_text(item, "name", node->name, sizeof(node->name)) &&
+           copy_text(item, "zone", node->zone, sizeof(node->zone)) &&
            read_count(item, "shard", -1, &node->shard) &&
            read_count(item, "slots", 0, &node->slots) && read_count(item, "keys", 0, &node->keys);
+}
+
+static void read_notes(const cJSON *root, const char *name, DrillNotes *notes)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, cJSON_GetObjectItemCaseSensitive(root, name))
+    {
+        DrillNote note = {0};
+        if (copy_text(item, "id", note.id, sizeof(note.id)) &&
+            copy_text(item, "text", note.text, sizeof(note.text)))
+            array_push(NULL, notes, note);
+    }
+}
+
+/* Older versions wrote only the nodes. */
+static void read_scope(const cJSON *root, DrillCluster *cluster)
+{
+    const char *word = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "state"));
+    for (uint32_t state = 0; word && state < DRILL_STATES; state++)
+        if (strcmp(word, drill_state_word((DrillState)state)) == 0)
+            cluster->state = (DrillState)state;
+    read_notes(root, "findings", &cluster->findings);
+    read_notes(root, "not_tried", &cluster->untried);
+    read_count(root, "other_primaries", 0, &cluster->other_primaries);
+    uint32_t runs = 0;
+    read_count(root, "grouped_runs", 0, &runs);
+    cluster->runs = runs;
 }
 
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err)
@@ -125,6 +166,7 @@ bool cluster_read(DrillCluster *cluster, const char *text, Error *err)
             cluster->shards = node.shard + 1;
         array_push(NULL, &cluster->nodes, node);
     }
+    read_scope(root, cluster);
     cJSON_Delete(root);
     if (fine) return true;
     cluster_deinit(cluster);
@@ -134,54 +176,7 @@ bool cluster_read(DrillCluster *cluster, const char *text, Error *err)
 void cluster_deinit(DrillCluster *cluster)
 {
     array_deinit(NULL, &cluster->nodes);
+    array_deinit(NULL, &cluster->findings);
+    array_deinit(NULL, &cluster->untried);
     *cluster = (DrillCluster){0};
-}
-
-/* --- its failures --- */
-
-static void add_fault(SweepPlan *plan, const char *first, const char *second)
-{
-    SweepGroup group = {0};
-    Text value = {0};
-    text_append(&value, "%s%s%s", first, second[0] ? " " : "", second);
-    plan_set(&group, "fault", text_chars(&value), value.size);
-    array_push(NULL, &plan->groups, group);
-    text_deinit(&value);
-}
-
-static void add_zones(const DrillCluster *cluster, SweepPlan *plan)
-{
-    for (uint32_t i = 0; i < cluster->nodes.count; i++) {
-        const DrillNode *node = &cluster->nodes.items[i];
-        bool is_known = node->zone[0] == '\0' || !node->runs;
-        for (uint32_t k = 0; k < i && !is_known; k++) {
-            const DrillNode *other = &cluster->nodes.items[k];
-            is_known = other->runs && strcmp(node->zone, other->zone) == 0;
-        }
-        if (!is_known) add_fault(plan, "zone", node->zone);
-    }
-}
-
-static void add_nodes(const DrillCluster *cluster, bool pairs, SweepPlan *plan)
-{
-    for (uint32_t i = 0; i < cluster->nodes.count; i++) {
-        const DrillNode *node = &cluster->nodes.items[i];
-        if (!node->runs) continue;
-        if (!pairs) add_fault(plan, node->name, "");
-        for (uint32_t k = i + 1; pairs && k < cluster->nodes.count; k++)
-            if (cluster->nodes.items[k].runs)
-                add_fault(plan, node->name, cluster->nodes.items[k].name);
-    }
-}
-
-void drill_plan(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan)
-{
-    array_clear(&plan->groups);
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
-        if (!(kinds >> kind & 1)) continue;
-        if (kind == DRILL_ZONES) add_zones(cluster, plan);
-        else if (kind == DRILL_NODES || kind == DRILL_PAIRS)
-            add_nodes(cluster, kind == DRILL_PAIRS, plan);
-        else add_fault(plan, all_kinds[kind].word, "");
-    }
 }

@@ -13,11 +13,61 @@ static const char *zone_of(const Drill *drill, uint32_t node)
     return node == DRILL_NONE ? "?" : drill->cluster->nodes.items[node].zone;
 }
 
+static const char *machine_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "?" : drill->cluster->nodes.items[node].machine;
+}
+
+void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out)
+{
+    uint32_t first = fault->nodes[0], second = fault->nodes[1];
+    if (first == DRILL_NONE) text_append(out, "%s", drill_kind_title(fault->kind));
+    else if (fault->kind == DRILL_ZONES) text_append(out, "Zone %s is lost", zone_of(drill, first));
+    else if (fault->kind == DRILL_MACHINES)
+        text_append(out, "Machine %s is lost", machine_of(drill, first));
+    else if (second == DRILL_NONE) text_append(out, "%s crashes", name_of(drill, first));
+    else text_append(out, "%s and %s crash at once", name_of(drill, first), name_of(drill, second));
+}
+
+void drill_verdict_text(const Drill *drill, Text *out)
+{
+    uint32_t failed = 0;
+    for (uint32_t i = 0; i < drill->faults.count; i++) failed += drill->faults.items[i].failed > 0;
+    if (drill->cluster->state == DRILL_DOWN)
+        text_append(out, "The cluster is down before any failure, so none was tried.");
+    else if (failed > 0)
+        text_append(out, "The cluster does not survive %u of %u failures%s.", failed,
+                    drill->total.tried, drill->is_finished ? "" : " so far");
+    else if (drill->verdict == VERDICT_FAILS)
+        text_append(out, "Some requests fail before any failure.");
+    else if (!drill->is_finished) text_append(out, "Incomplete: the drill has not finished.");
+    else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
+    else if (drill->verdict == VERDICT_INCOMPLETE)
+        text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
+    else text_append(out, "The cluster survives the failures that were tried.");
+}
+
+static bool is_of_machine(const Drill *drill, const WeakPlace *place)
+{
+    return drill->faults.items[place->fault].kind == DRILL_MACHINES;
+}
+
+/* The main finding of the check before the first failure, which sees only the first seed. */
+static const char *main_finding(const Drill *drill)
+{
+    const DrillCluster *cluster = drill->cluster;
+    return cluster->state >= DRILL_DEGRADED && cluster->findings.count > 0
+               ? cluster->findings.items[0].text
+               : "With some seeds, the scenario ends with slots that are not served.";
+}
+
 /* "zone c", "n6 and n7", or what else was played. */
 static void append_fault(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const DrillFault *fault = &drill->faults.items[place->fault];
     if (fault->kind == DRILL_ZONES) text_append(out, "zone %s", zone_of(drill, fault->nodes[0]));
+    else if (fault->kind == DRILL_MACHINES)
+        text_append(out, "machine %s", machine_of(drill, fault->nodes[0]));
     else if (fault->nodes[0] == DRILL_NONE) text_append(out, "the cluster");
     else if (fault->nodes[1] == DRILL_NONE) text_append(out, "%s", name_of(drill, fault->nodes[0]));
     else
@@ -34,9 +84,7 @@ static uint32_t count_primaries(const Drill *drill, const DrillFault *fault, uin
         const DrillNode *node = &drill->cluster->nodes.items[i];
         if (!node->is_primary || node->slots == 0) continue;
         ++*all;
-        bool in_zone =
-            fault->kind == DRILL_ZONES && strcmp(node->zone, zone_of(drill, fault->nodes[0])) == 0;
-        lost += in_zone || i == fault->nodes[0] || i == fault->nodes[1];
+        lost += drill_fault_hits(drill->cluster, fault, i);
     }
     return lost;
 }
@@ -51,9 +99,21 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     uint32_t all;
     switch (place->kind) {
+    case PLACE_DOWN:
+        text_append(out, "%s down before any failure",
+                    drill->cluster->state == DRILL_DOWN ? "The cluster is" : "Some slots are");
+        break;
+    case PLACE_DEGRADED: text_append(out, "The cluster is degraded before any failure"); break;
+    case PLACE_EXPECT: text_append(out, "An expectation of the scenario fails"); break;
+    case PLACE_REFUSES: text_append(out, "Requests to %s fail after a failure", first); break;
+    case PLACE_MACHINE:
+        text_append(out, "%s and its replicas are on machine %s", first,
+                    machine_of(drill, place->nodes[0]));
+        break;
     case PLACE_MAJORITY:
         text_append(out, "%u", count_primaries(drill, &drill->faults.items[place->fault], &all));
-        text_append(out, " of %u primaries are in ", all);
+        text_append(out, " of %u primaries are %s ", all,
+                    is_of_machine(drill, place) ? "on" : "in");
         append_fault(drill, place, out);
         break;
     case PLACE_ZONE:
@@ -91,6 +151,16 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
+    case PLACE_DOWN:
+    case PLACE_DEGRADED: text_append(out, "%s", main_finding(drill)); break;
+    case PLACE_REFUSES:
+        drill_fault_text(drill, &drill->faults.items[place->fault], out);
+        text_append(out, ", and then%s.", place->words + strcspn(place->words, " "));
+        break;
+    case PLACE_MACHINE:
+        text_append(out, "If machine %s is lost, ", machine_of(drill, place->nodes[0]));
+        append_loss(place, out);
+        break;
     case PLACE_MAJORITY:
         text_append(out, "If ");
         append_fault(drill, place, out);
@@ -125,6 +195,7 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_WRITES:
         text_append(out, "Cause: %s. See section 10.5 of the protocol description.", place->words);
         break;
+    case PLACE_EXPECT:
     case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
     case PLACE_OTHER: text_append(out, "%s.", place->words); break;
     case PLACE_ADDRESSES:
@@ -149,7 +220,17 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
-    case PLACE_MAJORITY: text_append(out, "Spread the primaries over three zones."); break;
+    case PLACE_DOWN:
+    case PLACE_DEGRADED:
+        text_append(out, "Repair it first. If it recovers by itself, let the scenario wait.");
+        break;
+    case PLACE_MAJORITY:
+        text_append(out, "Spread the primaries over three %s.",
+                    is_of_machine(drill, place) ? "machines" : "zones");
+        break;
+    case PLACE_MACHINE: text_append(out, "Move a replica of %s to another machine.", first); break;
+    case PLACE_REFUSES: text_append(out, "Reproduce the run and inspect %s.", first); break;
+    case PLACE_EXPECT: text_append(out, "Reproduce the run and check the expectation."); break;
     case PLACE_ZONE: text_append(out, "Move a replica of %s to another zone.", first); break;
     case PLACE_ALONE:
         if (place->nodes[1] != DRILL_NONE) text_append(out, "Forget %s. ", second);
@@ -175,6 +256,12 @@ void place_command(const Drill *drill, const WeakPlace *place, Text *out)
 {
     switch (place->kind) {
     case PLACE_MAJORITY:
+        text_append(out, "%s",
+                    is_of_machine(drill, place) ? "CLUSTER FAILOVER" : "c:spread_zones()");
+        break;
+    case PLACE_MACHINE:
+        text_append(out, "CLUSTER REPLICATE <%s>", name_of(drill, place->nodes[0]));
+        break;
     case PLACE_ZONE: text_append(out, "c:spread_zones()"); break;
     case PLACE_ALONE:
         if (place->nodes[1] != DRILL_NONE)
@@ -185,6 +272,10 @@ void place_command(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_WRITES: text_append(out, "WAIT 1 100"); break;
     case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
     case PLACE_UNSAVED: text_append(out, "appendonly yes"); break;
+    case PLACE_DOWN:
+    case PLACE_DEGRADED:
+    case PLACE_REFUSES:
+    case PLACE_EXPECT:
     case PLACE_STUCK:
     case PLACE_OTHER:
     case PLACE_KEYS:

@@ -49,11 +49,17 @@ void plan_init(SweepPlan *plan, const char *scenario)
     array_push(NULL, &plan->groups, (SweepGroup){0});
 }
 
+void plan_clear_groups(SweepPlan *plan)
+{
+    for (uint32_t i = 0; i < plan->groups.count; i++) free_group(&plan->groups.items[i]);
+    array_clear(&plan->groups);
+}
+
 void plan_deinit(SweepPlan *plan)
 {
     free_text(plan->scenario);
     free_group(&plan->fixed);
-    for (uint32_t i = 0; i < plan->groups.count; i++) free_group(&plan->groups.items[i]);
+    plan_clear_groups(plan);
     array_deinit(NULL, &plan->groups);
     *plan = (SweepPlan){0};
 }

@@ -19,6 +19,7 @@ typedef struct SweepPlan {
 
 void plan_init(SweepPlan *plan, const char *scenario); /* with one empty group */
 void plan_deinit(SweepPlan *plan);
+void plan_clear_groups(SweepPlan *plan);
 /* Adds a setting to a group; copies the texts. */
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size);
 /* Every group so far with each of the values: "1s,5s,15s". */

@@ -12,11 +12,13 @@ void sweep_group_text(const SweepGroup *group, Text *out)
         text_append(out, "%s%s=%s", i ? " " : "", group->items[i].name, group->items[i].value);
 }
 
-/* The group whose settings the line has. */
-static uint32_t group_of(const cJSON *line, const SweepGroup *groups, uint32_t count)
+/* The group whose settings the line has. The search begins at `first`, because lines mostly come in order. */
+static uint32_t group_of(const cJSON *line, const SweepGroup *groups, uint32_t count,
+                         uint32_t first)
 {
     const cJSON *set = cJSON_GetObjectItemCaseSensitive(line, "set");
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t step = 0; step < count; step++) {
+        uint32_t i = (first + step) % count;
         bool same = (uint32_t)cJSON_GetArraySize(set) == groups[i].count;
         for (uint32_t k = 0; same && k < groups[i].count; k++) {
             const cJSON *value = cJSON_GetObjectItemCaseSensitive(set, groups[i].items[k].name);
@@ -32,7 +34,9 @@ bool results_add(SweepResults *results, const char *line, const SweepGroup *grou
 {
     cJSON *root = json_parse(line);
     const cJSON *seed = cJSON_GetObjectItemCaseSensitive(root, "seed");
-    uint32_t group = root ? group_of(root, groups, count) : count;
+    uint32_t known = results->lines.count;
+    uint32_t last = known > 0 ? results->lines.items[known - 1].group : 0;
+    uint32_t group = root ? group_of(root, groups, count, last) : count;
     bool fits = cJSON_IsString(seed) && group < count;
     if (fits) {
         size_t size = strlen(line) + 1;
@@ -73,6 +77,16 @@ void results_sort(SweepResults *results)
     for (uint32_t i = 0; i < count; i++) {
         if (kept > 0 && compare(&lines[kept - 1], &lines[i]) == 0) drop(&lines[i]);
         else lines[kept++] = lines[i];
+    }
+    results->lines.count = kept;
+}
+
+void results_remove(SweepResults *results, bool (*is_unwanted)(const SweepLine *line))
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < results->lines.count; i++) {
+        if (is_unwanted(&results->lines.items[i])) drop(&results->lines.items[i]);
+        else results->lines.items[kept++] = results->lines.items[i];
     }
     results->lines.count = kept;
 }

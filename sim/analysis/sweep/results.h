@@ -36,6 +36,7 @@ bool results_add(SweepResults *results, const char *line, const SweepGroup *grou
 void results_read(SweepResults *results, char *text, const SweepGroup *groups, uint32_t count);
 /* By group and seed; of two with the same, one stays. */
 void results_sort(SweepResults *results);
+void results_remove(SweepResults *results, bool (*is_unwanted)(const SweepLine *line));
 bool results_have(const SweepResults *sorted, uint32_t group, uint64_t seed);
 void results_deinit(SweepResults *results);
 

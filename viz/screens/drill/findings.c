@@ -7,10 +7,8 @@
 #include <math.h>
 #include <stdio.h>
 
-typedef void (*Words)(const Drill *drill, const WeakPlace *place, Text *out);
-
-static float draw_words(const DrillScreen *board, const Ui *ui, const WeakPlace *place, Words write,
-                        Rect rect, TypeRole role, Color color, uint32_t lines)
+static float draw_words(const DrillScreen *board, const Ui *ui, const WeakPlace *place,
+                        PlaceWords *write, Rect rect, TypeRole role, Color color, uint32_t lines)
 {
     Text text = {0};
     RichStyle style = {
@@ -47,6 +45,9 @@ static void draw_card(const DrillScreen *board, const Ui *ui, uint32_t index, Re
               stroke_solid(chosen ? theme->text2 : theme->line2, chosen ? 2 : 1));
     ui_hit(ui, card, (Action){DRILL_SCREEN_PLACE, index});
     drill_screen_number(ui, (Point){card.x + 36, card.y + 32}, 14, index);
+    if (place->is_inferred)
+        label_draw(ui, (Point){rect_right(card) - 12, card.y + 16}, ALIGN_RIGHT, TYPE_LABEL,
+                   theme->text3, "inferred");
     bool narrow = card.w < 420;
     float title =
         draw_words(board, ui, place, place_title, (Rect){card.x + 62, card.y + 20, card.w - 78, 50},

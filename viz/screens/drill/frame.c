@@ -9,16 +9,17 @@
 static void draw_header(const DrillScreen *board, const Ui *ui)
 {
     char tried[80];
-    uint32_t faults = 0;
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) faults += board->drill.rows[kind].tried;
+    const Drill *drill = &board->drill;
     uint64_t seeds = board->plan.last - board->plan.first + 1;
-    uint64_t wanted = seeds * board->plan.groups.count;
-    if (board->results.lines.count < wanted)
-        snprintf(tried, sizeof(tried), "%u of %" PRIu64 " runs so far", board->results.lines.count,
-                 wanted);
+    if (!drill->is_finished)
+        snprintf(tried, sizeof(tried), "%" PRIu64 " of %" PRIu64 " runs so far", drill->runs,
+                 drill->runs_wanted);
+    else if (drill->total.inferred > 0)
+        snprintf(tried, sizeof(tried), "%u faults, %u inferred", drill->total.tried,
+                 drill->total.inferred);
     else
-        snprintf(tried, sizeof(tried), "%u faults, %" PRIu64 " seed%s each", faults, seeds,
-                 seeds == 1 ? "" : "s");
+        snprintf(tried, sizeof(tried), "%u faults, %" PRIu64 " seed%s each", drill->total.tried,
+                 seeds, seeds == 1 ? "" : "s");
     const HeaderField fields[] = {
         {"Drill of", board->plan.scenario, 0.22f},
         {"Tested", tried, 0.24f},

@@ -51,7 +51,8 @@ void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
     board->better = *cluster;
     *cluster = (DrillCluster){0};
     drill_read(&board->repaired, &board->better, plan, results);
-    board->repaired_runs = results->lines.count;
+    board->repaired_runs = (uint32_t)board->repaired.runs;
+    board->is_repairing = !board->repaired.is_finished;
     board->has_repaired = board->dirty = true;
 }
 

@@ -29,14 +29,15 @@ static void tell_zone(const DrillScreen *board, const Ui *ui, const DrillScreenZ
     const DrillFault *fault = &board->drill.faults.items[zone->fault];
     label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, "if it fails:");
     at.y += 22;
-    if (fault->failed == 0) {
+    if (fault_is_survived(fault)) {
         snprintf(words, sizeof(words), "recovers in %.1f s", fault->longest);
         icon_draw(ui->list, ICON_CHECK, (Point){at.x + 6, at.y - 4}, 13, ui->theme->text2);
         label_cut(ui, (Point){at.x + 20, at.y}, width - 20, TYPE_BODY_STRONG, ui->theme->text2,
                   words);
         return;
     }
-    if (fault->slots > 0) snprintf(words, sizeof(words), "%u slots unserved", fault->slots);
+    if (fault->failed == 0) snprintf(words, sizeof(words), "no result");
+    else if (fault->slots > 0) snprintf(words, sizeof(words), "%u slots unserved", fault->slots);
     else snprintf(words, sizeof(words), "%s", fault->is_back ? "data loss" : "no service");
     icon_draw(ui->list, ICON_WARNING, (Point){at.x + 6, at.y - 4}, 13, ui->theme->danger_text);
     label_cut(ui, (Point){at.x + 20, at.y}, width - 20, TYPE_BODY_STRONG, ui->theme->danger_text,
@@ -203,11 +204,13 @@ static void draw_title(const DrillScreen *board, const Ui *ui)
     char words[160];
     uint32_t weak = board->drill.weak;
     float y = board->stage.y + 28;
-    bool any = false;
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
-        any = any || board->drill.rows[kind].tried > 0;
-    if (!any) snprintf(words, sizeof(words), "No test has finished yet");
-    else if (weak == 0) snprintf(words, sizeof(words), "No weak place found");
+    if (weak == 0 && board->drill.total.tried == 0)
+        snprintf(words, sizeof(words), "No test has finished yet");
+    else if (weak == 0 && board->drill.broken > 0)
+        snprintf(words, sizeof(words), "%u runs have no result", board->drill.broken);
+    else if (weak == 0)
+        snprintf(words, sizeof(words), "No weak place found%s",
+                 board->drill.is_finished ? "" : " yet");
     else snprintf(words, sizeof(words), "%u weak place%s", weak, weak == 1 ? "" : "s");
     float wide = label_draw(ui, (Point){board->stage.x, y}, ALIGN_LEFT, TYPE_STAGE_TITLE,
                             ui->theme->text, words);

@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROW 42.0f
+#define ROW           42.0f
+#define INFERRED_FADE 0.3f
 
 /* --- the table --- */
 
@@ -38,6 +39,11 @@ static void draw_row(const DrillScreen *board, const Ui *ui, uint32_t kind, Rect
     label_cut(ui, (Point){rect.x + 36, y}, rect.w * 0.32f, TYPE_VALUE, theme->text,
               drill_kind_title((DrillKind)kind));
     Rect bar = {rect.x + rect.w * 0.41f, y - 10, rect.w * 0.15f, 10};
+    if (row->inferred > 0) {
+        bar.y -= 7;
+        snprintf(words, sizeof(words), "%u inferred", row->inferred);
+        label_cut(ui, (Point){bar.x, y + 8}, bar.w, TYPE_LABEL, theme->text3, words);
+    }
     float part = (float)row->survived / (float)row->tried;
     draw_rect(ui->list, bar, 2, all ? theme->text2 : theme->danger, STROKE_NONE);
     if (!all)
@@ -51,9 +57,21 @@ static void draw_row(const DrillScreen *board, const Ui *ui, uint32_t kind, Rect
                row->survived ? theme->text2 : theme->danger_text, row->survived ? words : "never");
     uint32_t shown = 0;
     for (uint32_t i = board->drill.weak; i-- > 0;) {
-        if (!(row->places >> i & 1) || i >= DRILL_SCREEN_CARDS) continue;
+        if (!(board->drill.places.items[i].kinds >> kind & 1) || i >= DRILL_SCREEN_CARDS) continue;
         drill_screen_number(ui, (Point){rect_right(rect) - 18 - 25 * (float)shown++, y - 5}, 11, i);
     }
+}
+
+/* "Not tried, or only in part: zones, power" */
+static void draw_untried(const DrillScreen *board, const Ui *ui, Point at, float width)
+{
+    const DrillNotes *untried = &board->cluster.untried;
+    Text text = {0};
+    for (uint32_t i = 0; i < untried->count; i++)
+        text_append(&text, "%s%s", i == 0 ? "Not tried, or only in part: " : ", ",
+                    untried->items[i].id);
+    if (text.size > 0) label_cut(ui, at, width, TYPE_LABEL, ui->theme->text2, text_chars(&text));
+    text_deinit(&text);
 }
 
 void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
@@ -72,10 +90,11 @@ void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
     ui_divider_h(ui, head.x, head.y + 33, head.w);
     uint32_t rows = 0;
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) rows += board->drill.rows[kind].tried > 0;
-    float high = fminf(ROW, (rest.h - 26) / (float)(rows > 0 ? rows : 1));
+    float high = fminf(ROW, (rest.h - 44) / (float)(rows > 0 ? rows : 1));
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
         if (board->drill.rows[kind].tried > 0)
             draw_row(board, ui, kind, rect_take_top(&rest, high));
+    draw_untried(board, ui, (Point){head.x + 8, rect_bottom(board->tried) - 35}, head.w - 16);
     label_cut(ui, (Point){head.x + 8, rect_bottom(board->tried) - 16}, head.w - 16, TYPE_LABEL,
               ui->theme->text3,
               "Click: open a failed run at the fault   C: copy the command   F10: theme");
@@ -83,14 +102,24 @@ void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui)
 
 /* --- the pairs --- */
 
+static bool has_weak_place(const DrillScreen *board, const DrillFault *fault)
+{
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        if (fault->places.items[i] < board->drill.weak) return true;
+    return false;
+}
+
+/* An inferred result is fainter than one that was played. */
 static Color color_of(const DrillScreen *board, const Ui *ui, uint32_t number)
 {
-    if (number == DRILL_NONE || board->drill.faults.items[number].runs == 0)
-        return ui->theme->raised;
+    const Theme *theme = ui->theme;
+    if (number == DRILL_NONE) return theme->raised;
     const DrillFault *fault = &board->drill.faults.items[number];
-    uint64_t weak = board->drill.weak >= 64 ? UINT64_MAX : (UINT64_C(1) << board->drill.weak) - 1;
-    if (fault->failed == 0) return ui->theme->line2;
-    return fault->places & weak ? ui->theme->danger_text : ui->theme->text2;
+    if (fault->failed == 0 && !fault_is_survived(fault)) return theme->raised;
+    Color color = fault->failed == 0             ? theme->line2
+                  : has_weak_place(board, fault) ? theme->danger_text
+                                                 : theme->text2;
+    return fault->is_inferred ? color_mix(color, theme->panel, INFERRED_FADE) : color;
 }
 
 /* Column by node, row by the other one. */
@@ -112,8 +141,8 @@ static void draw_cells_of(const DrillScreen *board, const Ui *ui)
 
 static bool has_kind(const DrillScreen *board, const DrillFault *fault, PlaceKind kind)
 {
-    for (uint32_t i = 0; i < board->drill.places.count; i++)
-        if ((fault->places >> i & 1) && board->drill.places.items[i].kind == kind) return true;
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        if (board->drill.places.items[fault->places.items[i]].kind == kind) return true;
     return false;
 }
 
@@ -124,11 +153,10 @@ static float tell_pairs(const DrillScreen *board, const Ui *ui, Rect rect)
     const Theme *theme = ui->theme;
     char words[160];
     uint32_t counts[3] = {0};
-    uint64_t mask = board->drill.weak >= 64 ? UINT64_MAX : (UINT64_C(1) << board->drill.weak) - 1;
     for (uint32_t i = 0; i < board->drill.faults.count; i++) {
         const DrillFault *fault = &board->drill.faults.items[i];
         if (fault->kind != DRILL_PAIRS || fault->failed == 0) continue;
-        counts[fault->places & mask ? 0 : has_kind(board, fault, PLACE_HALF) ? 2 : 1]++;
+        counts[has_weak_place(board, fault) ? 0 : has_kind(board, fault, PLACE_HALF) ? 2 : 1]++;
     }
     snprintf(words, sizeof(words), "%u of %u pairs cause an outage", row->tried - row->survived,
              row->tried);
@@ -163,7 +191,9 @@ static void tell_pair(const DrillScreen *board, const Ui *ui, Rect rect)
     drill_fault_text(&board->drill, fault, &text);
     if (fault->runs == 0) text_append(&text, ": not tested yet");
     else if (fault->failed > 0) text_append(&text, ": not survived");
+    else if (fault->broken > 0) text_append(&text, ": no result");
     else text_append(&text, ": recovers in %.1f s", fault->longest);
+    if (fault->is_inferred) text_append(&text, " (inferred)");
     label_cut(ui, (Point){rect.x, rect.y}, rect.w, TYPE_BODY_STRONG, ui->theme->text,
               text_chars(&text));
     text_deinit(&text);
@@ -175,6 +205,8 @@ static void tell_repaired(const DrillScreen *board, const Ui *ui, Point at, floa
     uint32_t weak = board->repaired.weak;
     if (board->is_repairing)
         snprintf(words, sizeof(words), "After repair: %u runs so far", board->repaired_runs);
+    else if (weak == 0 && board->repaired.broken > 0)
+        snprintf(words, sizeof(words), "After repair: runs without a result.");
     else if (weak == 0) snprintf(words, sizeof(words), "After repair: no weak place.");
     else
         snprintf(words, sizeof(words), "After repair: %u weak place%s.", weak,
@@ -205,8 +237,12 @@ void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui)
     bool has_pairs = board->drill.rows[DRILL_PAIRS].tried > 0 && board->cluster.nodes.count > 1 &&
                      board->cell >= 1;
     ui_panel(ui, panel);
-    label_draw(ui, (Point){panel.x + 24, panel.y + 32}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-               has_pairs ? "Two nodes crash together" : "Next steps");
+    float title =
+        label_draw(ui, (Point){panel.x + 24, panel.y + 32}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
+                   has_pairs ? "Two nodes crash together" : "Next steps");
+    if (has_pairs && board->drill.rows[DRILL_PAIRS].inferred > 0)
+        label_cut(ui, (Point){panel.x + 40 + title, panel.y + 32}, panel.w - 64 - title, TYPE_LABEL,
+                  ui->theme->text3, "fainter cells are inferred");
     Rect rest = {panel.x + 24, panel.y + 44, panel.w - 48, panel.h - 60};
     if (has_pairs) {
         draw_cells_of(board, ui);

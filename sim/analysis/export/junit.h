@@ -1,0 +1,35 @@
+/* junit.h -- test results in the JUnit XML format, which CI systems read.
+ *
+ * All texts may contain any bytes. Those that XML cannot hold are written as \xNN. */
+#ifndef ANALYSIS_EXPORT_JUNIT_H
+#define ANALYSIS_EXPORT_JUNIT_H
+
+#include "sim/base/text.h"
+
+typedef enum JunitResult {
+    JUNIT_PASSED,
+    JUNIT_FAILED,
+    JUNIT_ERROR, /* the test has no result */
+    JUNIT_SKIPPED,
+    JUNIT_RESULT_COUNT
+} JunitResult;
+
+typedef struct JunitCase {
+    const char *group, *name;
+    JunitResult result;
+    const char *message; /* one line; required unless it has passed */
+    const char *details; /* may be NULL */
+} JunitCase;
+
+/* All zero is empty. */
+typedef struct JunitSuite {
+    Text cases;
+    uint32_t counts[JUNIT_RESULT_COUNT];
+} JunitSuite;
+
+void junit_add(JunitSuite *suite, const JunitCase *test);
+/* Appends a whole document with this one suite. */
+void junit_write(const JunitSuite *suite, const char *name, Text *out);
+void junit_deinit(JunitSuite *suite);
+
+#endif
