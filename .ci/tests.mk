@@ -212,6 +212,13 @@ compare-addresses: packages
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/addresses/compare.sh $(OUT)
 
+# IPv6, names and TLS ports on real servers of three versions, on loopback.
+.PHONY: compare-transports
+compare-transports: servers
+	@.ci/packages.sh compare
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	REDIS="$(REDIS)" VALKEY="$(VALKEY)" tests/real/addresses/transports.py $(OUT)
+
 # Upgrades and the way back on real servers of three versions: do they still do what the stories have recorded?
 .PHONY: compare-versions
 compare-versions: servers

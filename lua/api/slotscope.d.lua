@@ -390,9 +390,13 @@ function Node:call(...) end
 ---@return string? output
 function Node:cli(text) end
 
+---@class ConnectOptions
+---@field port? integer The plain or the TLS port. Default: that of the cluster.
+
 ---Opens a persistent connection.
+---@param options? ConnectOptions
 ---@return Connection
-function Node:connect() end
+function Node:connect(options) end
 
 ---CLUSTER MEET.
 ---@param other Node

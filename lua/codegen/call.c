@@ -76,15 +76,15 @@ static const Method methods[] = {
 static HostId host_at(const ScriptWriter *writer, Slice line)
 {
     Slice ip, port;
-    uint32_t wanted;
+    AddrState wanted = {0};
     int64_t number;
     if (!next_word(&line, &ip) || !next_word(&line, &port)) return HOST_NONE;
-    if (!slice_ip(ip, &wanted) || !slice_integer(port, &number)) return HOST_NONE;
+    if (addr_set_ip(&wanted, ip) == IP_INVALID || !slice_integer(port, &number)) return HOST_NONE;
     const TraceState *state = &writer->recording.state;
     for (uint32_t i = 0; i < writer->machines; i++) {
         const HostState *host = &state->hosts.items[i];
         const AddrState *addr = &state->addrs.items[host->addr];
-        if (host->status != PROCESS_NEVER && addr->ip == wanted && addr->port == number)
+        if (host->status != PROCESS_NEVER && addr_same_ip(addr, &wanted) && addr->port == number)
             return (HostId)i;
     }
     return HOST_NONE;

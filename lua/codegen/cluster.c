@@ -2,6 +2,7 @@
 #include "lua/codegen/like.h"
 
 #include "sim/config/conffile.h"
+#include "sim/config/ports.h"
 #include "sim/world/form_plan.h"
 
 #include <stdio.h>
@@ -70,9 +71,13 @@ static bool take_host(Group *group, HostId host, const Command *add)
         text_deinit(&conf);
         if (!fits) return false;
     }
-    LikeNode node = {.host = host, .addr = {add->u.add.ip, add->u.add.port, add->u.add.bus_port}};
+    LikeNode node = {.host = host,
+                     .addr = {.ip = add->u.add.ip,
+                              .port = add->u.add.port,
+                              .bus_port = add->u.add.bus_port,
+                              .name = add->u.add.ip_name}};
     memcpy(node.zone.name, add->u.add.zone, sizeof(node.zone.name));
-    if (group->is_like) like_read_conf(add->text, NULL, node.host_name);
+    if (group->is_like) like_read_conf(add->text, NULL, &node);
     array_push(NULL, &group->nodes, node);
     group->count++;
     return true;
@@ -207,11 +212,9 @@ static void append_conf(ScriptWriter *writer, Group *group)
 /* Nodes of `slotscope serve` have one IP, and ports that go on by one. */
 static void append_address(ScriptWriter *writer, Group *group)
 {
-    uint32_t ip = group->add.u.add.ip;
     if (!group->shares_address) return;
     next_option(writer, group);
-    text_append(&writer->text, "ip = \"%u.%u.%u.%u\"", ip >> 24, ip >> 16 & 255, ip >> 8 & 255,
-                ip & 255);
+    text_append(&writer->text, "ip = \"%s\"", addr_ip(&group->nodes.items[0].addr).chars);
     next_option(writer, group);
     text_append(&writer->text, "port = %u", group->add.u.add.port);
 }
@@ -403,10 +406,10 @@ static bool has_usual_address(const Group *group)
 {
     uint32_t number = group->before + 1;
     uint32_t ip = 0x0A000000 + number / 250 * 256 + number % 250 + (number >= 250);
-    uint16_t port = conf_port((Slice){text_chars(&group->conf), group->conf.size}, "port");
+    uint16_t port = ports_read((Slice){text_chars(&group->conf), group->conf.size}).main;
     const AddrState *addr = &group->nodes.items[0].addr;
-    bool has_own = group->count > 1 && group->nodes.items[1].addr.ip != addr->ip;
-    return has_own || (addr->ip == ip && addr->port == (port ? port : 6379));
+    bool has_own = group->count > 1 && !addr_same_ip(&group->nodes.items[1].addr, addr);
+    return has_own || (addr->ip == ip && addr->port == port);
 }
 
 /* Those that are no option of the cluster. */

@@ -157,6 +157,10 @@ static void tell_connect(ScriptWriter *writer, uint32_t index, const Command *co
     line_host(&writer->names, command->host, &writer->text);
     text_append(&writer->text, ":connect(");
     if (to != command->host) line_host(&writer->names, to, &writer->text);
+    const TraceState *state = &writer->recording.state;
+    if (slice_is(command->text, CALL_OTHER_PORT))
+        text_append(&writer->text, "{ port = %u }",
+                    state->addrs.items[state->hosts.items[to].addr].other_port);
     text_append(&writer->text, ")");
     writer_end(writer);
 }

@@ -2,6 +2,8 @@
 #include "lua/codegen/like.h"
 
 #include "sim/base/bitset.h"
+#include "sim/config/conffile.h"
+#include "sim/twin/address.h"
 #include "sim/twin/twin.h"
 #include "sim/world/form_plan.h"
 
@@ -27,8 +29,24 @@ bool like_is_meant(const Recording *recording, uint32_t index)
     return is_meant;
 }
 
-void like_read_conf(Slice conf, Text *common, char *host_name)
+/* Reads the lines of lua/api/hosts/places.lua, which end the file, and returns those before them. */
+static Slice read_address_lines(Slice conf, LikeNode *node)
 {
+    static const char mark[] = "# the address of this node\n";
+    ConfLine line;
+    uint32_t at = 0, size = sizeof(mark) - 1;
+    while (at + size <= conf.size && memcmp(conf.chars + at, mark, size) != 0) at++;
+    if (at + size > conf.size) return conf;
+    Slice own = {conf.chars + at, conf.size - at};
+    if (node) node->ports = ports_read(own);
+    if (node && conf_find(own, "cluster-announce-ip", &line))
+        addr_set_ip(&node->announced, slice_of(line.value));
+    return (Slice){conf.chars, at};
+}
+
+void like_read_conf(Slice conf, Text *common, LikeNode *node)
+{
+    conf = read_address_lines(conf, node);
     static const char name[] = "cluster-announce-hostname ",
                       quiet[] = "cluster-replica-no-failover yes";
     for (const char *at = conf.chars, *end = at + conf.size; at < end;) {
@@ -36,8 +54,9 @@ void like_read_conf(Slice conf, Text *common, char *host_name)
         size_t size = stop ? (size_t)(stop - at) + 1 : (size_t)(end - at);
         bool is_name = size > sizeof(name) && memcmp(at, name, sizeof(name) - 1) == 0;
         bool is_quiet = size >= sizeof(quiet) && memcmp(at, quiet, sizeof(quiet) - 1) == 0;
-        if (is_name && host_name)
-            snprintf(host_name, 128, "%.*s", (int)(size - sizeof(name)), at + sizeof(name) - 1);
+        if (is_name && node)
+            snprintf(node->host_name, sizeof(node->host_name), "%.*s", (int)(size - sizeof(name)),
+                     at + sizeof(name) - 1);
         if (!is_name && !is_quiet && common) text_append_bytes(common, at, (uint32_t)size);
         at += size;
     }
@@ -93,12 +112,15 @@ static void add_node(Twin *twin, const LikeNode *made, const FormNode *node)
     AddrState addr = node->is_elsewhere ? node->seen : made->addr;
     uint16_t role = node->is_replica ? FLAG_REPLICA : FLAG_PRIMARY;
     if (node->marks & FLAG_REPLICA) role = FLAG_REPLICA;
-    TwinNode line = {.ip = addr.ip,
-                     .port = addr.port,
+    if (made->announced.ip != 0) addr = addr_with_ip(&addr, &made->announced);
+    TwinNode line = {.port = addr.port,
+                     .other_port = made->ports.other,
+                     .is_tls = made->ports.is_tls,
                      .bus_port = addr.bus_port,
                      .flags = (uint16_t)(role | node->marks),
                      .epoch = node->epoch,
                      .follows = TWIN_NO_NODE};
+    twin_set_ip(&line, slice_of(addr_ip(&addr).chars));
     memcpy(line.id, node->id, NODE_ID_SIZE);
     memcpy(line.host_name, made->host_name, sizeof(line.host_name));
     memcpy(line.slots, node->slots, sizeof(line.slots));

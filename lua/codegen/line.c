@@ -221,8 +221,7 @@ static void append_clock(const Command *command, Text *out)
 
 void line_address(const AddrState *addr, Text *out)
 {
-    text_append(out, "{ ip = \"%u.%u.%u.%u\"", addr->ip >> 24, addr->ip >> 16 & 255,
-                addr->ip >> 8 & 255, addr->ip & 255);
+    text_append(out, "{ ip = \"%s\"", addr_ip(addr).chars);
     if (addr->port > 0) text_append(out, ", port = %u", addr->port);
     if (addr->port > 0 && addr->bus_port > 0 && addr->bus_port != addr->port + 10000)
         text_append(out, ", bus_port = %u", addr->bus_port);

@@ -142,12 +142,14 @@ static int l_call(lua_State *L)
     return lua_yieldk(L, 0, context, after_call);
 }
 
-/* core.connect(host, client, trusted) -> number of a connection; from the host's own machine when
+/* core.connect(host, client, trusted, to its second port) -> number of a connection;
+ * from the host's own machine when
  * there is no client, and then perhaps by somebody who knows the password */
 static int l_connect(lua_State *L)
 {
     Command command = {.kind = CMD_CONNECT, .host = host_check_host(L, 1)};
     if (lua_toboolean(L, 3)) command.text = slice_of(CALL_TRUSTED);
+    if (lua_toboolean(L, 4)) command.text = slice_of(CALL_OTHER_PORT);
     if (!lua_isnoneornil(L, 2)) {
         command.kind = CMD_CLIENT_CONNECT;
         command.u.number = command.host;

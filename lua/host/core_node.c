@@ -3,8 +3,8 @@
 #include "lua/host/host.h"
 
 #include "sim/base/bitset.h"
-#include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
+#include "sim/config/ports.h"
 #include "sim/server/server.h"
 #include "sim/world/logs.h"
 
@@ -73,12 +73,53 @@ static void choose_level(Script *script, lua_Integer expected)
     sim_tell_lag(script->sim);
 }
 
+/* An IPv4 address as a number, or any address as a text. */
+static AddrState check_ip(lua_State *L, int index)
+{
+    AddrState addr = {0};
+    if (lua_type(L, index) != LUA_TSTRING) addr.ip = (uint32_t)luaL_checkinteger(L, index);
+    else
+        luaL_argcheck(L, addr_set_ip(&addr, host_text(L, index)) != IP_INVALID, index,
+                      "no address");
+    return addr;
+}
+
+/* core.parse_ip(text) -> "ipv4", "ipv6" or "name", and the text as servers print it; nil for anything else */
+static int l_parse_ip(lua_State *L)
+{
+    static const char *const kinds[] = {[IP_V4] = "ipv4", [IP_V6] = "ipv6", [IP_NAME] = "name"};
+    IpText text;
+    IpKind kind = ip_parse(host_text(L, 1), &text);
+    if (kind == IP_INVALID) return 0;
+    lua_pushstring(L, kinds[kind]);
+    lua_pushstring(L, text.chars);
+    return 2;
+}
+
+/* core.look_up(address or name, port) -> the host that accepts clients there, or nil */
+static int l_look_up(lua_State *L)
+{
+    HostId host = sim_host_at(host_of(L)->sim, host_text(L, 1), (uint16_t)luaL_checkinteger(L, 2));
+    if (host == HOST_NONE) return 0;
+    lua_pushinteger(L, host);
+    return 1;
+}
+
+/* core.main_port(redis.conf) -> the port that the cluster uses, if the file has a TLS port; else nil */
+static int l_main_port(lua_State *L)
+{
+    ConfPorts ports = ports_read(host_text(L, 1));
+    if ((!ports.is_tls && ports.other == 0) || ports.main == 0) return 0;
+    lua_pushinteger(L, ports.main);
+    return 1;
+}
+
 /* The ports that are given, else those of its redis.conf. */
 static void choose_ports(lua_State *L, Command *command)
 {
-    uint16_t port = conf_port(command->text, "port");
+    uint16_t port = ports_read(command->text).main;
     uint16_t bus_port = conf_port(command->text, "cluster-port");
-    port = (uint16_t)luaL_optinteger(L, 4, port ? port : 6379);
+    port = (uint16_t)luaL_optinteger(L, 4, port);
     if (bus_port == 0 && port > UINT16_MAX - 10000)
         host_error(L, "port %d is too high: the bus port (port + 10000) exceeds 65535", (int)port);
     command->u.add.port = port;
@@ -94,7 +135,8 @@ static int l_conf_ports(lua_State *L)
     size_t size;
     const char *chars = luaL_checklstring(L, 2, &size);
     Slice conf = {chars, (uint32_t)size};
-    uint16_t port = conf_port(conf, "port"), bus_port = conf_port(conf, "cluster-port");
+    ConfPorts ports = ports_read(conf);
+    uint16_t port = ports.is_set ? ports.main : 0, bus_port = conf_port(conf, "cluster-port");
     sim_host_ip(sim, host, &old_port);
     lua_createtable(L, 0, 2);
     if (port != 0 && port != old_port) host_set_integer(L, "port", port);
@@ -123,7 +165,9 @@ static int l_host_add(lua_State *L)
     Command command = {.kind = CMD_HOST_ADD, .host = HOST_NONE};
     check_name(L, 1, command.u.add.name, sizeof(command.u.add.name), "the name");
     check_name(L, 2, command.u.add.zone, sizeof(command.u.add.zone), "the zone");
-    command.u.add.ip = (uint32_t)luaL_checkinteger(L, 3);
+    AddrState machine = check_ip(L, 3);
+    command.u.add.ip = machine.ip;
+    command.u.add.ip_name = machine.name;
     command.text = host_text(L, 5);
     choose_ports(L, &command);
     choose_level(script, luaL_optinteger(L, 6, 1));
@@ -304,9 +348,9 @@ static int l_machine(lua_State *L)
 static int l_move(lua_State *L)
 {
     Command command = {.kind = CMD_MOVE, .host = host_check_host(L, 1)};
-    command.u.addr = (AddrState){.ip = (uint32_t)luaL_checkinteger(L, 2),
-                                 .port = (uint16_t)luaL_checkinteger(L, 3),
-                                 .bus_port = (uint16_t)luaL_checkinteger(L, 4)};
+    command.u.addr = check_ip(L, 2);
+    command.u.addr.port = (uint16_t)luaL_checkinteger(L, 3);
+    command.u.addr.bus_port = (uint16_t)luaL_checkinteger(L, 4);
     return submit_or_say(L, &command);
 }
 
@@ -316,7 +360,7 @@ static int l_publish(lua_State *L)
     Command command = {.kind = CMD_PUBLISH, .host = host_check_host(L, 1)};
     AddrState addr = {.port = (uint16_t)luaL_checkinteger(L, 3),
                       .bus_port = (uint16_t)luaL_checkinteger(L, 4)};
-    if (!announce_ip(slice_of(luaL_checkstring(L, 2)), &addr.ip)) addr.ip = 0;
+    if (addr_set_ip(&addr, slice_of(luaL_checkstring(L, 2))) == IP_NAME) addr.ip = 0;
     command.u.published.addr = addr;
     command.u.published.hairpin = lua_toboolean(L, 5) != 0;
     return submit_or_say(L, &command);
@@ -436,16 +480,15 @@ static int l_status(lua_State *L)
     return 1;
 }
 
-/* core.ip(host) -> its address as a number, its port, its bus port */
+/* core.ip(host) -> its address as a number, its port, its bus port, its second port for clients or 0 */
 static int l_ip(lua_State *L)
 {
-    uint16_t port;
-    Sim *sim = host_of(L)->sim;
-    HostId host = host_check_host(L, 1);
-    lua_pushinteger(L, sim_host_ip(sim, host, &port));
-    lua_pushinteger(L, port);
-    lua_pushinteger(L, sim_host_bus_port(sim, host));
-    return 3;
+    AddrState addr = sim_host_addr(host_of(L)->sim, host_check_host(L, 1));
+    lua_pushinteger(L, addr.ip);
+    lua_pushinteger(L, addr.port);
+    lua_pushinteger(L, addr.bus_port);
+    lua_pushinteger(L, addr.other_port);
+    return 4;
 }
 
 /* core.id(host) -> node ID, or nil before the first start */
@@ -622,6 +665,9 @@ const luaL_Reg core_node_functions[] = {
     {"status", l_status},
     {"ended_badly", l_ended_badly},
     {"ip", l_ip},
+    {"parse_ip", l_parse_ip},
+    {"look_up", l_look_up},
+    {"main_port", l_main_port},
     {"id", l_id},
     {"belief", l_belief},
     {"connected", l_connected},

@@ -30,7 +30,10 @@ static void push_node(lua_State *L, const TwinNode *node)
     host_set_text(L, "id", node->id);
     host_set_text(L, "host_name", node->host_name);
     host_set_text(L, "place", node->place);
-    host_set_integer(L, "ip", node->ip);
+    host_set_text(L, "ip", node->ip);
+    host_set_integer(L, "other_port", node->other_port);
+    lua_pushboolean(L, node->is_tls);
+    lua_setfield(L, -2, "is_tls");
     host_set_integer(L, "port", node->port);
     host_set_integer(L, "bus_port", node->bus_port);
     host_set_integer(L, "epoch", node->epoch);

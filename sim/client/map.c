@@ -137,14 +137,21 @@ static bool keep_name(Workload *workload, Slice name, uint32_t *ip)
     return true;
 }
 
-/* "10.0.0.1", or the name of a host, up to a colon or the end. */
-static bool read_endpoint(Workload *workload, Slice text, uint32_t *at, uint32_t *ip)
+void workload_name_ip(Workload *workload, uint32_t ip, Slice name)
 {
-    uint32_t first = *at, end = first;
-    while (end < text.size && text.chars[end] != ':') end++;
-    if (read_ip(text, at, ip) && *at == end) return true;
-    *at = end;
-    return keep_name(workload, (Slice){text.chars + first, end - first}, ip);
+    uint32_t kept;
+    if (!keep_name(workload, name, &kept)) return;
+    for (uint32_t i = 0; i < workload->nodes.count; i++) {
+        NodeAddress *address = &workload->nodes.items[i].address;
+        if (address->ip == ip) address->ip = kept;
+    }
+}
+
+/* "10.0.0.1", or else a text: the name of a host, or an IPv6 address. */
+static bool read_endpoint(Workload *workload, Slice text, uint32_t *ip)
+{
+    uint32_t at = 0;
+    return (read_ip(text, &at, ip) && at == text.size) || keep_name(workload, text, ip);
 }
 
 uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uint16_t *slot)
@@ -155,9 +162,12 @@ uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uin
     at++;
     if (!read_number(text, &at, SLOT_COUNT - 1, &number) || at++ >= text.size) return NODE_UNKNOWN;
     *slot = (uint16_t)number;
-    bool is_near = at < text.size && text.chars[at] == ':';
-    if (!is_near && !read_endpoint(workload, text, &at, &to.ip)) return NODE_UNKNOWN;
-    if (at++ >= text.size || !read_number(text, &at, UINT16_MAX, &port)) return NODE_UNKNOWN;
+    uint32_t first = at; /* the port is behind the last colon */
+    for (at = text.size; at > first && text.chars[at - 1] != ':';) at--;
+    if (at == first) return NODE_UNKNOWN;
+    Slice endpoint = {text.chars + first, at - 1 - first};
+    if (endpoint.size > 0 && !read_endpoint(workload, endpoint, &to.ip)) return NODE_UNKNOWN;
+    if (!read_number(text, &at, UINT16_MAX, &port)) return NODE_UNKNOWN;
     to.port = (uint16_t)port;
     return workload_know(workload, to);
 }
@@ -166,10 +176,9 @@ uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uin
  * address: it is the one that was asked. Port 0: nobody knows where it is. */
 static uint16_t read_node(Workload *workload, uint16_t from, const RespValue *node)
 {
-    uint32_t position = 0;
     NodeAddress address = workload->nodes.items[from].address;
     if (node->kind != RESP_ARRAY || node->count < 2 || node[2].integer == 0) return NODE_UNKNOWN;
-    if (node[1].text.size > 0 && !read_endpoint(workload, node[1].text, &position, &address.ip))
+    if (node[1].text.size > 0 && !read_endpoint(workload, node[1].text, &address.ip))
         return NODE_UNKNOWN;
     address.port = (uint16_t)node[2].integer;
     return workload_know(workload, address);

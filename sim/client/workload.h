@@ -201,6 +201,8 @@ NodeAddress workload_address(const Workload *workload, uint16_t node);
 /* The name that stands for such an IP, because a node has sent the client to a name
  * (cluster-preferred-endpoint-type): whoever opens the connection looks it up. Empty: it is an IP. */
 Slice workload_name(const Workload *workload, uint32_t ip);
+/* The known nodes at this IP are those that replies call by this text. */
+void workload_name_ip(Workload *workload, uint32_t ip, Slice name);
 const WorkloadCounts *workload_counts(const Workload *workload);
 uint32_t workload_under_way(const Workload *workload); /* operations not ended */
 /* It was stopped or has reached its limit, and all that it sent has ended. */

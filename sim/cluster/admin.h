@@ -19,7 +19,12 @@
 typedef struct AdminResolver {
     void *state;
     NodeId (*identify)(void *state, HostId host);
-    AddrId (*resolve)(void *state, uint32_t ip, uint16_t port, uint16_t bus_port);
+    AddrId (*resolve)(void *state, const AddrState *addr);
+    /* The IP at which a host finds this address or name (sim/world/routes.h); 0: the name is unknown. */
+    uint32_t (*look_up)(void *state, HostId host, Slice text, uint16_t port);
+    /* The name resolves to this host from now on. */
+    void (*claim_name)(void *state, HostId host, Slice name);
+    NodeId (*listener)(void *state, AddrId addr); /* the node that listens there; NODE_NONE */
     /* The process of this host listens at another port for clients; ADDR_NONE: somebody has it. */
     AddrId (*listen)(void *state, HostId host, uint16_t port);
     /* The process of this host announces these labels: LABEL_COUNT values of directives (labels.h). */

@@ -29,12 +29,10 @@ PeerRef admin_find(const AdminCall *call, Slice id);
 bool admin_find_node(AdminCall *call, Slice id, NodeId *node);
 
 /* What is told of a node. */
-typedef struct IpText {
-    char chars[16];
-} IpText;
-
 IpText admin_ip(const AdminCall *call, NodeId node); /* "" for my own while I have not learned it */
-uint16_t admin_port(const AdminCall *call, NodeId node);
+uint16_t admin_port(const AdminCall *call,
+                    NodeId node); /* for the kind of connection that the client has */
+uint16_t admin_port_of_kind(const AdminCall *call, NodeId node, bool is_tls); /* 0: it has none */
 uint64_t admin_offset(const AdminCall *call, NodeId node); /* no node keeps its own in its record */
 
 /* The sub-commands, by file. */

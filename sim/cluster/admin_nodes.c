@@ -28,7 +28,7 @@ static bool is_port(int64_t port)
 void admin_meet(AdminCall *call)
 {
     int64_t port, bus_port;
-    uint32_t ip;
+    AddrState given = {0};
     bool is_valkey = rule_on(call->env->rules, RULE_REPLIES_OF_VALKEY);
     const char *tcp = is_valkey || rule_on(call->env->rules, RULE_REPLIES_OF_REDIS) ? "" : "TCP ";
     if (!slice_integer(call->argv[3], &port)) {
@@ -51,13 +51,16 @@ void admin_meet(AdminCall *call)
         admin_error(call, "Cluster bus port number is out of range");
         return;
     }
-    if (!slice_ip(call->argv[2], &ip) || !is_port(port) || !is_port(bus_port)) {
+    IpKind kind = addr_set_ip(&given, call->argv[2]); /* redis-server resolves no name here */
+    if ((kind != IP_V4 && kind != IP_V6) || !is_port(port) || !is_port(bus_port)) {
         admin_error(call, "Invalid node address specified: %.*s:%.*s", (int)call->argv[2].size,
                     call->argv[2].chars, (int)call->argv[3].size, call->argv[3].chars);
         return;
     }
     const AdminResolver *resolver = call->resolver;
-    AddrId addr = resolver->resolve(resolver->state, ip, (uint16_t)port, (uint16_t)bus_port);
+    given.port = (uint16_t)port;
+    given.bus_port = (uint16_t)bus_port;
+    AddrId addr = resolver->resolve(resolver->state, &given);
     /* OK says nothing: not even that this was the first MEET (§4.1). */
     LOG_EVENT(call->env, LOG_MEET, .addr = addr);
     handshake_start(call->self, addr, FLAG_HANDSHAKE | FLAG_MEET, call->env);

@@ -34,19 +34,24 @@ static void list_node(AdminCall *call, NodeId node)
     const Peer *peer = &call->self->peers[node];
     bool is_replica = (peer->flags & FLAG_REPLICA) != 0;
     IpText ip = admin_ip(call, node);
-    uint16_t port = admin_port(call, node);
+    uint16_t port = admin_port_of_kind(call, node, false);
+    uint16_t tls_port = admin_port_of_kind(call, node, true);
     const char *health = "online";
     if (peer->flags & FLAG_FAIL) health = "fail";
     else if (is_replica && admin_offset(call, node) == 0) health = "loading";
     const char *host_name = labels_get(&call->self->labels, node, LABEL_HOSTNAME);
     const char *zone = labels_get(&call->self->labels, node, LABEL_ZONE);
-    reply_map(call->reply,
-              6 + (uint32_t)(zone != NULL) + (uint32_t)(port != 0) + (uint32_t)(host_name != NULL));
+    reply_map(call->reply, 6 + (uint32_t)(zone != NULL) + (uint32_t)(port != 0) +
+                               (uint32_t)(tls_port != 0) + (uint32_t)(host_name != NULL));
     reply_bulk_text(call->reply, "id");
     reply_bulk_format(call->reply, "%.40s", call->env->directory->nodes.items[node].id);
     if (port != 0) {
         reply_bulk_text(call->reply, "port");
         reply_integer(call->reply, port);
+    }
+    if (tls_port != 0) {
+        reply_bulk_text(call->reply, "tls-port");
+        reply_integer(call->reply, tls_port);
     }
     reply_bulk_text(call->reply, "ip");
     reply_bulk_text(call->reply, ip.chars);

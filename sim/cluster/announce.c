@@ -2,30 +2,15 @@
 #include "sim/cluster/announce.h"
 
 #include "sim/cluster/peers.h"
+#include "sim/config/rule.h"
 
-static bool take_number(Slice *word, uint32_t *number)
+bool announce_ip(Slice word, AddrState *addr)
 {
-    uint32_t digits = 0;
-    for (*number = 0; digits < word->size && digits < 4; digits++) {
-        char c = word->chars[digits];
-        if (c < '0' || c > '9') break;
-        *number = *number * 10 + (uint32_t)(c - '0');
-    }
-    *word = (Slice){word->chars + digits, word->size - digits};
-    return digits > 0 && digits < 4 && *number <= 255;
-}
-
-bool announce_ip(Slice word, uint32_t *ip)
-{
-    uint32_t number;
-    *ip = 0;
-    for (int i = 0; i < 4; i++) {
-        if (i > 0 && (word.size == 0 || word.chars[0] != '.')) return false;
-        if (i > 0) word = (Slice){word.chars + 1, word.size - 1};
-        if (!take_number(&word, &number)) return false;
-        *ip = *ip << 8 | number;
-    }
-    return word.size == 0 && *ip != 0;
+    AddrState announced = *addr;
+    if (word.size >= IP_BUS_TEXT_SIZE) word.size = IP_BUS_TEXT_SIZE - 1;
+    if (addr_set_ip(&announced, word) == IP_INVALID || announced.ip == 0) return false;
+    *addr = announced;
+    return true;
 }
 
 static uint16_t port_or(Slice word, uint16_t port)
@@ -35,12 +20,21 @@ static uint16_t port_or(Slice word, uint16_t port)
     return (uint16_t)number;
 }
 
-AddrState announce_addr(AddrState listens, const AnnounceWords *words)
+AddrState announce_addr(AddrState listens, const AnnounceWords *words, const Rules *rules)
 {
     AddrState told = listens;
-    uint32_t ip;
-    if (announce_ip(words->ip, &ip)) told.ip = ip;
-    told.port = port_or(words->port, listens.port);
+    announce_ip(words->ip, &told);
+    if (rule_on(rules, RULE_BOTH_PORTS)) {
+        told.port = port_or(words->is_tls ? words->tls_port : words->port, listens.port);
+        told.other_port =
+            port_or(words->is_tls ? words->port : words->tls_port, listens.other_port);
+    } else if (words->is_tls && port_or(words->tls_port, 0) != 0) {
+        told.port = port_or(words->tls_port, 0);
+        told.other_port = port_or(words->port, 0);
+    } else {
+        told.port = port_or(words->port, listens.port);
+        told.other_port = words->is_tls ? listens.other_port : 0;
+    }
     told.bus_port = port_or(words->bus_port, listens.bus_port);
     return told;
 }

@@ -7,14 +7,16 @@
 
 /* The values of the directives; empty or "0": not set. */
 typedef struct AnnounceWords {
-    Slice ip, port, bus_port;
+    Slice ip, port, bus_port, tls_port;
+    bool is_tls; /* tls-cluster */
 } AnnounceWords;
 
-/* An IPv4 address in digits. Simplified: redis-server also announces names, which others resolve. */
-bool announce_ip(Slice word, uint32_t *ip);
+/* Sets the host part of *addr to that of cluster-announce-ip; false if that is neither an address nor a name. A name is
+ * cut to the field of a packet, as redis-server cuts it. */
+bool announce_ip(Slice word, AddrState *addr);
 
 /* What a server announces that listens at this address. */
-AddrState announce_addr(AddrState listens, const AnnounceWords *words);
+AddrState announce_addr(AddrState listens, const AnnounceWords *words, const Rules *rules);
 
 /* The directives have changed. `told`: the new address; `own`: what the node's own record says from
  * now on; knows_ip: whether that has an IP (clusterUpdateMyselfIp,

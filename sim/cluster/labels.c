@@ -32,6 +32,11 @@ const char *label_directive(Label label)
     return rows[label].directive;
 }
 
+const char *label_field(Label label)
+{
+    return rows[label].field;
+}
+
 /* --- the labels of one node --- */
 
 static bool is_set(uint32_t label, Slice value)
@@ -116,6 +121,15 @@ static uint32_t understood_under(const Rules *rules)
     return bits;
 }
 
+void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem)
+{
+    const Labels *labels = labels_make(values, labels_of(table, node), mem);
+    if (!labels) return;
+    if (node >= table->size) resize(table, (node / 16u + 1) * 16, mem);
+    table->items[node] = labels;
+    table->understood = understood_under(rules);
+}
+
 /* Since 7.2 a change is saved; in 7.0 a host name waits for the next save.
  * Simplified: the labels are those that the sender announces now, not when the packet left. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env)
@@ -150,23 +164,28 @@ static void append_field(const LabelTable *table, NodeId node, Label label, Text
     if (value) text_append(out, ",%s=%s", rows[label].field, value);
 }
 
-void labels_append_fields(const LabelTable *table, NodeId node, Text *out)
+void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_port, Text *out)
 {
     for (uint32_t i = LABEL_ZONE; i > LABEL_NODENAME; i--) append_field(table, node, (Label)i, out);
-    text_append(out, ",tls-port=0");
+    text_append(out, ",tls-port=%u", tls_port);
     append_field(table, node, LABEL_NODENAME, out);
 }
 
-/* Every simulated client connects over IPv4 without TLS, so it is never given the other two labels. */
-AddrState labels_client_addr(const LabelTable *table, PeerRef ref, AddrState addr)
+AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *addr,
+                             ClientSide client)
 {
-    const char *ip_text = labels_get(table, ref, LABEL_CLIENT_IPV4);
-    const char *port_text = labels_get(table, ref, LABEL_CLIENT_PORT);
-    uint32_t ip;
     int64_t port;
-    if (ip_text && slice_ip(slice_of(ip_text), &ip)) addr.ip = ip;
-    if (port_text && slice_integer(slice_of(port_text), &port)) addr.port = (uint16_t)port;
-    return addr;
+    bool is_tls = self->is_tls != client.uses_other_port;
+    const char *ip_text =
+        labels_get(&self->labels, ref, client.is_v6 ? LABEL_CLIENT_IPV6 : LABEL_CLIENT_IPV4);
+    const char *port_text =
+        labels_get(&self->labels, ref, is_tls ? LABEL_CLIENT_TLS_PORT : LABEL_CLIENT_PORT);
+    /* A node that has announced only one port is listed with that. */
+    AddrState shown =
+        client.uses_other_port && addr->other_port != 0 ? addr_swap_ports(addr) : *addr;
+    if (ip_text) addr_set_ip(&shown, slice_of(ip_text));
+    if (port_text && slice_integer(slice_of(port_text), &port)) shown.port = (uint16_t)port;
+    return shown;
 }
 
 const char *labels_endpoint(const Node *self, NodeId node, const char *ip)

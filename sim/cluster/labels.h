@@ -26,11 +26,15 @@ struct Labels {
 };
 
 const char *label_directive(Label label);
+const char *
+label_field(Label label); /* in nodes.conf; NULL for the host name, which has no field name */
 /* The set with these values of the directives (LABEL_COUNT of them): NULL if none is set, and `old` if it is equal. */
 const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 
 /* NULL if the node has not announced it, or if the owner of the table does not understand that extension. */
 const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
+/* Enters what a line of nodes.conf says of a node: LABEL_COUNT values, as for labels_make. */
+void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem);
 void labels_forget(LabelTable *table, NodeId node);
 void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem);
 void labels_deinit(LabelTable *table, Mem *mem);
@@ -41,10 +45,12 @@ void labels_hear(Node *self, NodeId sender, NodeEnv *env);
 /* The size of the extensions in each heartbeat of this node. */
 uint32_t labels_bytes(const Node *self);
 /* The fields of a line of nodes.conf between the host name and the shard ID, each after a comma. */
-void labels_append_fields(const LabelTable *table, NodeId node, Text *out);
+void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_port, Text *out);
 
-/* The address at which clients are to reach a node: `addr`, unless it announces another IP or port for them. */
-AddrState labels_client_addr(const LabelTable *table, PeerRef ref, AddrState addr);
+/* The address at which a client is to reach a node: `addr` with the port of the client's kind of connection, unless the
+ * node announces another IP or port for such clients. */
+AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *addr,
+                             ClientSide client);
 /* Where clients are sent to find a node, by cluster-preferred-endpoint-type (§9.3): its IP, its host name or "?", or
  * "" for "where you are". */
 const char *labels_endpoint(const Node *self, NodeId node, const char *ip);

@@ -40,7 +40,7 @@ static void append_ip(const NodeEnv *env, AddrId addr, bool has_bus_port, Text *
 {
     const LogContext *context = env->log->context;
     LogWords words = serverlog_addr(env, addr);
-    text_append_bytes(out, words.chars, (uint32_t)strcspn(words.chars, ":"));
+    text_append_bytes(out, words.chars, (uint32_t)(strrchr(words.chars, ':') - words.chars));
     if (has_bus_port) text_append(out, ":%u", context->addrs(context->world)[addr].bus_port);
 }
 

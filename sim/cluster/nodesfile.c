@@ -2,6 +2,7 @@
 #include "sim/cluster/nodesfile.h"
 
 #include "sim/base/resp.h"
+#include "sim/cluster/labels.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -83,23 +84,29 @@ static bool is_id(Slice word)
     return true;
 }
 
-static bool read_ip(Slice word, uint32_t *ip)
+/* What newer versions write behind the host name: field=value, parted by commas. No chars: it is missing. */
+static Slice read_field(Slice word, const char *name)
 {
-    *ip = 0;
-    if (word.size == 0) return true;
-    for (int i = 0; i < 4; i++) {
-        Slice part = cut(&word, '.');
-        uint64_t value = leading_digits(part);
-        if (part.size == 0 || part.size > 3 || value > 255) return false;
-        for (uint32_t c = 0; c < part.size; c++) {
-            if (part.chars[c] < '0' || part.chars[c] > '9') return false;
-        }
-        *ip = *ip << 8 | (uint32_t)value;
+    cut(&word, ','); /* the address */
+    while (word.size > 0) {
+        Slice value = cut(&word, ',');
+        if (has(value, '=') && slice_is(cut(&value, '='), name)) return value;
     }
-    return word.size == 0;
+    return (Slice){0};
 }
 
-/* ip:port[@cport][,hostname] */
+/* The port before the bus port is the one that no field names. Without fields it is the reader's main port. */
+static void read_ports(const Reading *reading, Slice word, uint64_t *port, uint64_t *other_port)
+{
+    Slice plain = read_field(word, "tcp-port"), tls = read_field(word, "tls-port");
+    if (!plain.chars && !tls.chars) return;
+    uint64_t plain_port = plain.chars ? leading_digits(plain) : *port;
+    uint64_t tls_port = tls.chars ? leading_digits(tls) : *port;
+    *port = reading->names->is_tls ? tls_port : plain_port;
+    *other_port = reading->names->is_tls ? plain_port : tls_port;
+}
+
+/* ip:port[@cport][,hostname[,field=value...]] */
 static bool read_addr(Reading *reading, Slice word, AddrState *addr)
 {
     Slice rest = word, place = cut(&rest, ',');
@@ -108,30 +115,19 @@ static bool read_addr(Reading *reading, Slice word, AddrState *addr)
     if (colon == 0) return refuse(reading, CORRUPTED, "an address is ip:port@bus-port", word);
     Slice ip = {place.chars, colon - 1}, bus = {place.chars + colon, place.size - colon};
     Slice port = cut(&bus, '@');
-    uint64_t number = leading_digits(port);
+    uint64_t number = leading_digits(port), other_number = 0;
+    read_ports(reading, word, &number, &other_number);
     uint64_t bus_number = has(place, '@') ? leading_digits(bus) : number + BUS_PORT_STEP;
-    if (!read_ip(ip, &addr->ip)) {
-        return refuse(reading, CORRUPTED, "an address is IPv4 here, as 10.0.0.1:6379@16379", word);
+    if (ip.size > 0 && addr_set_ip(addr, ip) == IP_INVALID) {
+        return refuse(reading, CORRUPTED, "an address begins with an IP address or a host name",
+                      word);
     }
-    if (number > UINT16_MAX || bus_number > UINT16_MAX)
+    if (number > UINT16_MAX || other_number > UINT16_MAX || bus_number > UINT16_MAX)
         return refuse(reading, CORRUPTED, "a port is at most 65535", word);
     addr->port = (uint16_t)number;
     addr->bus_port = (uint16_t)bus_number;
+    addr->other_port = (uint16_t)other_number;
     return true;
-}
-
-/* What newer versions write behind the host name: field=value, parted by commas. */
-static Slice read_shard(Slice word)
-{
-    static const char field[] = "shard-id=";
-    cut(&word, ','); /* the address */
-    while (word.size > 0) {
-        Slice one = cut(&word, ',');
-        uint32_t size = sizeof(field) - 1;
-        if (one.size > size && memcmp(one.chars, field, size) == 0)
-            return (Slice){one.chars + size, one.size - size};
-    }
-    return (Slice){0};
 }
 
 static bool read_flags(Reading *reading, Slice word, uint16_t *flags)
@@ -254,6 +250,16 @@ static void keep_line(Reading *reading, NodeId node)
     array_push(reading->mem, &reading->disk->lines, node);
 }
 
+static void keep_labels(Reading *reading, Slice word, NodeId node)
+{
+    Slice values[LABEL_COUNT], rest = word;
+    cut(&rest, ','); /* the address */
+    values[LABEL_HOSTNAME] = cut(&rest, ',');
+    for (uint32_t i = LABEL_HOSTNAME + 1; i < LABEL_COUNT; i++)
+        values[i] = read_field(word, label_field((Label)i));
+    reading->names->labels(reading->names->state, reading->disk, node, values);
+}
+
 /* The record of a line whose form is right. */
 static bool fill_peer(Reading *reading, const Slices *words, AddrState addr, uint16_t flags,
                       NodeId *node)
@@ -276,12 +282,14 @@ static bool fill_peer(Reading *reading, const Slices *words, AddrState addr, uin
                        .pinged = leading_digits(words->items[4]) != 0,
                        .ponged = leading_digits(words->items[5]) != 0,
                        .epoch = follows ? 0 : leading_digits(words->items[6])};
-    Slice shard = read_shard(words->items[1]);
+    Slice shard = read_field(words->items[1], "shard-id");
     if (is_id(shard)) peer->shard = reading->names->shard(reading->names->state, shard.chars);
     keep_line(reading, *node);
+    if (reading->names->labels) keep_labels(reading, words->items[1], *node);
     if (!is_self) return true;
     reading->disk->self = *node;
     reading->disk->knows_ip = addr.ip != 0;
+    reading->disk->is_tls = reading->names->is_tls;
     return true;
 }
 

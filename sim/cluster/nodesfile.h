@@ -3,7 +3,7 @@
  *
  * Every refusal of redis-server is one here, with the line and what is wrong with it. What it lets
  * pass passes: blank lines, a missing bus port, a host name behind the address, unknown variables,
- * a slot that is claimed twice (the first claim counts). Simplified: addresses are IPv4, and
+ * a slot that is claimed twice (the first claim counts). Simplified:
  * records in handshake, which a save leaves out, are dropped. */
 #ifndef CLUSTER_NODESFILE_H
 #define CLUSTER_NODESFILE_H
@@ -21,6 +21,9 @@ typedef struct NodesNames {
     bool (*addr)(void *state, NodeId node, AddrState given, AddrId *addr, Error *err);
     /* The shard of this ID; SHARD_ID_NONE when no node of the run has drawn it. */
     ShardId (*shard)(void *state, const char *id);
+    /* The host name and the other labels of a node (labels.h), for disk->labels; NULL: they are skipped. */
+    void (*labels)(void *state, NodeDisk *disk, NodeId node, const Slice *values);
+    bool is_tls; /* the reader has tls-cluster yes */
 } NodesNames;
 
 typedef struct NodesProblem {

@@ -34,22 +34,22 @@ void nodestext_flags(uint16_t flags, Text *out)
     if (*separator == '\0') text_append(out, "noflags");
 }
 
-void nodestext_ip(uint32_t ip, Text *out)
+IpText nodestext_ip(const AddrState *addr)
 {
-    if (ip == 0) return;
-    text_append(out, "%" PRIu32 ".%" PRIu32 ".%" PRIu32 ".%" PRIu32, ip >> 24, (ip >> 16) & 255,
-                (ip >> 8) & 255, ip & 255);
+    return addr->ip == 0 ? (IpText){{0}} : addr_ip(addr);
 }
 
 void nodestext_line(const NodesLine *line, Text *out)
 {
-    text_append(out, "%.40s ", line->id);
-    nodestext_ip(line->addr.ip, out);
-    text_append(out, ":%u@%u%s%s", line->addr.port, line->addr.bus_port,
-                line->host_name || line->shard_id ? "," : "",
+    /* A nodes.conf with fields has the plain port first, also if that is 0. */
+    bool is_swapped = line->shard_id && line->is_tls;
+    uint16_t port = is_swapped ? line->addr.other_port : line->addr.port;
+    uint16_t tls_port = is_swapped ? line->addr.port : line->addr.other_port;
+    text_append(out, "%.40s %s:%u@%u%s%s", line->id, nodestext_ip(&line->addr).chars, port,
+                line->addr.bus_port, line->host_name || line->shard_id ? "," : "",
                 line->host_name ? line->host_name : "");
     if (line->shard_id) {
-        labels_append_fields(line->labels, line->node, out);
+        labels_append_fields(line->labels, line->node, tls_port, out);
         text_append(out, ",shard-id=%.40s", line->shard_id);
     }
     text_append(out, " ");
@@ -117,6 +117,7 @@ static void append_record(Node *self, PeerRef ref, const char *shard_id, const N
         .shard_id = shard_id,
         .labels = &self->labels,
         .node = ref,
+        .is_tls = self->is_tls,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms = nodestext_unix_ms(peer->ping_sent_ms, unix_base_ms),
@@ -126,7 +127,7 @@ static void append_record(Node *self, PeerRef ref, const char *shard_id, const N
         .slots = bitpool_words(env->slots, peer->slots),
     };
     if (is_self && !self->knows_ip) line.addr.ip = 0;
-    if (!shard_id) line.addr = labels_client_addr(&self->labels, ref, line.addr);
+    if (!shard_id) line.addr = labels_client_addr(self, ref, &line.addr, env->client);
     nodestext_line(&line, out);
     if (is_self)
         append_open_slots(self->open_slots.items, self->open_slots.count, env->directory, out);
@@ -255,6 +256,7 @@ static void append_disk_line(const NodeDisk *disk, NodeId node, const Directory 
         .shard_id = peer->shard == SHARD_ID_NONE ? NULL : shard_id,
         .labels = &disk->labels,
         .node = node,
+        .is_tls = disk->is_tls,
         .flags = peer->flags,
         .primary_id = peer->primary == NODE_NONE ? NULL : entries[peer->primary].id,
         .ping_ms =

@@ -17,6 +17,7 @@ typedef struct NodesLine {
     const char *shard_id;     /* in nodes.conf of versions that have them; NULL: none */
     const LabelTable *labels; /* with a shard ID: the labels of `node`; NULL: none */
     NodeId node;
+    bool is_tls;               /* with a shard ID: addr.port is the TLS port */
     uint16_t flags;            /* FLAG_* */
     const char *primary_id;    /* NULL: "-" */
     uint64_t ping_ms, pong_ms; /* Unix time; 0 never */
@@ -28,7 +29,7 @@ typedef struct NodesLine {
 void nodestext_line(const NodesLine *line, Text *out);
 /* The words of the flags: "myself,master"; "noflags" if there are none. */
 void nodestext_flags(uint16_t flags, Text *out);
-void nodestext_ip(uint32_t ip, Text *out); /* nothing for 0 */
+IpText nodestext_ip(const AddrState *addr); /* empty if it is unknown */
 /* The line of one record of a node, open slots of `myself` included, without line end. */
 void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState *addrs,
                     uint64_t unix_base_ms, Text *out);

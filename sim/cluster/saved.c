@@ -89,6 +89,7 @@ void node_save(Node *self, NodeDisk *disk, Mem *mem)
     array_clear(&self->derived.saved);
     disk->self = self->self;
     disk->knows_ip = self->knows_ip;
+    disk->is_tls = self->is_tls;
     if (self->labels.size > 0) labels_copy(&disk->labels, &self->labels, mem);
     array_clear(&disk->lines);
     disk->current_epoch = self->current_epoch;

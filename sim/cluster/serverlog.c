@@ -107,9 +107,8 @@ LogWords serverlog_addr(const NodeEnv *env, AddrId addr)
     const LogContext *context = env->log->context;
     LogWords words = {":0"};
     if (addr == ADDR_NONE) return words;
-    AddrState at = context->addrs(context->world)[addr];
-    snprintf(words.chars, sizeof(words.chars), "%u.%u.%u.%u:%u", at.ip >> 24, at.ip >> 16 & 255,
-             at.ip >> 8 & 255, at.ip & 255, at.port);
+    snprintf(words.chars, sizeof(words.chars), "%s",
+             addr_text(&context->addrs(context->world)[addr]).chars);
     return words;
 }
 

@@ -1,6 +1,7 @@
 /* conffile.c -- see conffile.h. */
 #include "sim/config/conffile.h"
 
+#include "sim/config/ports.h"
 #include "sim/config/settings.h"
 
 #include "sim/base/assert.h"
@@ -246,14 +247,12 @@ static bool is_obsolete(Profile version, Slice name)
     return false;
 }
 
-/* The line switches on TLS or RDMA. */
-static bool refuse_feature(ConfProblem *problem, const char *name)
+/* The line switches on RDMA. */
+static bool refuse_feature(ConfProblem *problem)
 {
-    Error advice = {{0}};
-    error_set(&advice,
-              "a virtual node does not support %s; remove the line, and set the port with port",
-              strncmp(name, "tls", 3) == 0 ? "TLS" : "RDMA");
-    return refuse(problem, "Bad directive or wrong number of arguments", advice.text);
+    return refuse(
+        problem, "Bad directive or wrong number of arguments",
+        "a virtual node does not support RDMA; remove the line, and set the port with port");
 }
 
 static bool apply(Reading *reading, const char *name, const Slices *words)
@@ -273,10 +272,6 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     if (slice_is(first, "loadmodule") && words->count > 1)
         return refuse(reading->problem, "Module loading failed",
                       "a virtual node does not support modules; remove the line");
-    if (slice_is(first, "port") && words->count == 2 && slice_is(words->items[1], "0"))
-        return refuse(
-            reading->problem, "Slotscope does not support TLS, so it needs a plain TCP port",
-            "port 0 leaves TLS only, which a virtual node does not support: write port 6379");
     if (slice_is(first, "rename-command")) /* sim/server/rename.c obeys it */
         return words->count == 3 ||
                refuse(reading->problem, "wrong number of arguments",
@@ -307,8 +302,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     }
     if (slice_is(first, "bind") && !check_bind(reading, words)) return false;
     bool in_form = setting_check(setting, value, &real);
-    if (in_form && !setting_is_possible(index, value))
-        return refuse_feature(reading->problem, setting->name);
+    if (in_form && !setting_is_possible(index, value)) return refuse_feature(reading->problem);
     bool fits =
         is_save ? add_save(reading, value, &err) : config_set(reading->config, name, value, &err);
     if (fits && in_form) return true;
@@ -334,13 +328,24 @@ static bool read_line(Reading *reading, Slice line, Slices *words, Text *scratch
     return apply(reading, name, words);
 }
 
+static bool check_ports(const Reading *reading, Slice text)
+{
+    ConfProblem *problem = reading->problem;
+    ConfPorts ports = ports_read(text);
+    if (ports_check(&ports, reading->config->cluster_enabled, &problem->advice)) return true;
+    problem->fault = CONF_START;
+    if (ports.main != 0 || ports.other != 0) problem->reason = problem->advice;
+    else error_set(&problem->reason, "Configured to not listen anywhere, exiting.");
+    return false;
+}
+
 bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
 {
     NodeConfig result = *config;
     Reading reading = {.config = &result, .problem = problem};
     Slices words = {0};
     Text scratch = {0};
-    Slice line;
+    Slice line, whole = text;
     bool fine = true;
     *problem = (ConfProblem){.version = config->version};
     while (fine && take_line(&text, &line)) {
@@ -349,7 +354,7 @@ bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
         if (says_nothing(line)) continue;
         fine = read_line(&reading, line, &words, &scratch);
     }
-    fine = fine && check_whole(&reading);
+    fine = fine && check_whole(&reading) && check_ports(&reading, whole);
     if (fine) *config = result;
     else snprintf(problem->shown, sizeof(problem->shown), "%.*s", (int)line.size, line.chars);
     array_deinit(NULL, &words);

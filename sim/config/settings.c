@@ -4,6 +4,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/base/ip.h"
 #include "sim/config/config.h"
 #include "sim/config/rule.h"
 
@@ -236,34 +237,14 @@ static bool check_scores(const char *text, Error *err)
            error_set(err, "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
 }
 
-/* As inet_pton reads it: eight groups of hexadecimal digits, or fewer and one "::". The last two may be an IPv4
- * address. */
-static bool is_ipv6(const char *text)
-{
-    uint32_t groups = 0, ip;
-    bool has_gap = strncmp(text, "::", 2) == 0;
-    for (text += has_gap ? 2 : 0; *text;) {
-        size_t digits = strspn(text, "0123456789abcdefABCDEF");
-        if (slice_ip(slice_of(text), &ip)) return has_gap ? groups < 6 : groups == 6;
-        if (digits == 0 || digits > 4) return false;
-        groups++;
-        text += digits;
-        if (*text == '\0') break;
-        if (*text++ != ':' || *text == '\0' || (*text == ':' && has_gap)) return false;
-        has_gap |= *text == ':';
-        text += *text == ':';
-    }
-    return has_gap ? groups < 8 : groups == 8;
-}
-
 /* What newer versions announce beside the host name. Each may be empty. */
 static bool check_announced(const char *name, const char *text, Error *err)
 {
-    uint32_t ip;
+    IpText ip;
     if (text[0] == '\0') return true;
-    if (strcmp(name, "cluster-announce-client-ipv4") == 0 && !slice_ip(slice_of(text), &ip))
+    if (strcmp(name, "cluster-announce-client-ipv4") == 0 && ip_parse(slice_of(text), &ip) != IP_V4)
         return error_set(err, "Invalid IPv4 address");
-    if (strcmp(name, "cluster-announce-client-ipv6") == 0 && !is_ipv6(text))
+    if (strcmp(name, "cluster-announce-client-ipv6") == 0 && ip_parse(slice_of(text), &ip) != IP_V6)
         return error_set(err, "Invalid IPv6 address");
     if (strcmp(name, "cluster-announce-human-nodename") == 0 &&
         strpbrk(text, "!#$%&()*+;<>?@[]^{|}~"))

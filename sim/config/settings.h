@@ -68,7 +68,7 @@ bool setting_is_named(const Setting *setting, Slice name); /* `setting` may be N
 
 /* Has the text the form and lies it within the limits; *err in the words of redis-server. */
 bool setting_check(const Setting *setting, const char *text, Error *err);
-/* False if the value asks for a feature that is not simulated, such as TLS. */
+/* False if the value asks for a feature that is not simulated, such as RDMA. */
 bool setting_is_possible(uint32_t index, const char *text);
 
 #endif

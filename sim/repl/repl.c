@@ -91,7 +91,7 @@ Repl *repl_create(const NodeConfig *config, HostId host, AddrId addr, Keyspace *
     Repl *repl = mem_alloc(env->mem, sizeof(*repl));
     repl->cfg = *config;
     repl->host = host;
-    repl->addr = addr;
+    repl->addr = repl->announced = addr;
     repl->keys = keys;
     repl->id = repl_draw_id(env);
     repl->no_replicas_since_s = repl_now_s(env);
@@ -216,6 +216,11 @@ static void follow(Repl *repl, NodeId primary, AddrId addr, bool keeps_history, 
     if (!keeps_history) repl->cached = false;
     follow_connect(repl, env);
     repl_note_changes(repl, env);
+}
+
+void repl_announce(Repl *repl, AddrId addr)
+{
+    repl->announced = addr != ADDR_NONE ? addr : repl->addr;
 }
 
 void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)

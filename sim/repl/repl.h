@@ -69,6 +69,7 @@ typedef struct ReplMsg {
     uint64_t stream;   /* STREAM: how many bytes of stream; RDB: pieces still to come */
     uint64_t data;     /* RDB, STREAM: size of the data set then */
     AddrId addr;       /* PING, CONF: where the replica listens */
+    AddrId announced;  /* CONF: where it says that it does */
     uint32_t database; /* FULLRESYNC: as ReplPoint.database */
     uint32_t client;   /* USE_CHANNEL, FULLRESYNC: ID of this connection; PSYNC: of the other one */
     ReplChannel channel; /* CONF, USE_CHANNEL */
@@ -172,6 +173,8 @@ void repl_set_passwords(Repl *repl, Slice own, Slice primary, Mem *mem);
 /* EFFECT_REPLICATE: follow this primary (replicationSetMaster): the old link is closed, a primary
  * remembers its own history to try a partial resync, and a connection is opened at once. */
 void repl_follow(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
+/* The address that it gives its primary in the next handshake: replica-announce-ip and -port. ADDR_NONE: its own. */
+void repl_announce(Repl *repl, AddrId addr);
 /* The same for a primary of another shard: the history is not kept, so the offset is 0 until a full synchronization.
  * Like Valkey, a replica that is disconnected already keeps it. */
 void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
@@ -185,7 +188,7 @@ void repl_change_id(Repl *repl, NodeEnv *env);
  * the same history and offset, and a backlog. Neither holds data yet. The changes are noted at the
  * replica alone: env is its own. */
 void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica_end,
-                NodeId identity, NodeEnv *env);
+                NodeId identity, AddrId primary_addr, NodeEnv *env);
 /* EFFECT_FLUSH: all keys are dropped; EFFECT_DROP_KEYS: those of `dropped` of `owned` slots, in
  * proportion. Simplified: keys are not kept by slot, so the data set shrinks evenly. */
 void repl_flush(Repl *repl);
@@ -265,7 +268,7 @@ bool repl_append_stream(const Repl *repl, uint64_t from, Text *out);
 
 /* An attached replica, as INFO replication and ROLE show it. */
 typedef struct ReplReplica {
-    AddrId addr;
+    AddrId addr, listens; /* as it announces it; the true one */
     LinkId link;
     uint64_t acked; /* offset it last acknowledged */
     uint32_t ack_s; /* when, node clock in seconds */

@@ -31,7 +31,7 @@ static ReplClient attached_client(const Attached *attached, const NodeEnv *env)
     bool is_replica = attached->phase != ATTACH_HANDSHAKE;
     return (ReplClient){.id = attached->client,
                         .link = attached->link,
-                        .addr = attached->addr,
+                        .addr = attached->listens,
                         .is_replica = is_replica,
                         .is_rdb_channel =
                             attached->is_rdb_channel && attached->channel == CHANNEL_REDIS,

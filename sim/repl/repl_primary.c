@@ -279,7 +279,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     if (!attached) {
         bool is_first = msg->kind == REPLMSG_PING || msg->is_rdb_channel;
         if (!is_first) return false; /* late, on a link that is given up */
-        add_attached(repl, (Attached){.link = link, .addr = msg->addr}, env);
+        add_attached(repl, (Attached){.link = link, .addr = msg->addr, .listens = msg->addr}, env);
         attached = find(repl, link);
         repl->stats.accepted++;
     }
@@ -291,7 +291,8 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     switch (msg->kind) {
     case REPLMSG_PING: repl_send(repl, link, (ReplMsg){.kind = REPLMSG_PONG}, env); return true;
     case REPLMSG_CONF:
-        attached->addr = msg->addr;
+        attached->listens = msg->addr;
+        attached->addr = msg->announced != ADDR_NONE ? msg->announced : msg->addr;
         attached->version = msg->version;
         attached->channel = msg->channel;
         attached->is_rdb_channel = msg->is_rdb_channel;
@@ -318,11 +319,12 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
     return false;
 }
 
-void primary_adopt(Repl *repl, LinkId link, AddrId replica, NodeEnv *env)
+void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env)
 {
     if (!repl->has_backlog) primary_create_backlog(repl);
     Attached attached = {.link = link,
-                         .addr = replica,
+                         .addr = replica->announced,
+                         .listens = replica->addr,
                          .phase = ATTACH_ONLINE,
                          .version = rdb_version_of(env->rules),
                          .sent = repl->offset,
@@ -405,6 +407,7 @@ ReplReplica repl_replica(const Repl *repl, uint32_t index)
         const Attached *attached = &repl->attached.items[i];
         if (attached->phase == ATTACH_HANDSHAKE || index-- > 0) continue;
         return (ReplReplica){.addr = attached->addr,
+                             .listens = attached->listens,
                              .link = attached->link,
                              .acked = attached->acked,
                              .ack_s = attached->since_s,

@@ -110,6 +110,7 @@ ReplMsg follow_conf(const Repl *repl, const NodeEnv *env)
 {
     return (ReplMsg){.kind = REPLMSG_CONF,
                      .addr = repl->addr,
+                     .announced = repl->announced,
                      .channel = channel_kind(repl, env),
                      .version = rdb_version_of(env->rules),
                      .content = blob_copy(env->mem, blob_slice(repl->primary_password))};
@@ -331,16 +332,16 @@ void repl_load_copy(Repl *repl, NodeEnv *env)
 }
 
 void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica_end,
-                NodeId identity, NodeEnv *env)
+                NodeId identity, AddrId primary_addr, NodeEnv *env)
 {
     SIM_ASSERT(primary->primary == NODE_NONE && replica->primary == NODE_NONE);
     SIM_ASSERT(primary->offset == 0 && primary->data == 0);
-    primary_adopt(primary, primary_end, replica->addr, env);
+    primary_adopt(primary, primary_end, replica, env);
 
     ByteWriter image = {.mem = env->mem};
     if (replica->keys) image_save(replica->keys, &image);
     replica->primary = identity;
-    replica->primary_addr = primary->addr;
+    replica->primary_addr = primary_addr;
     repl_log_role(replica, env);
     replica->link = replica_end;
     replica->last_io_s = repl_now_s(env);

@@ -43,7 +43,7 @@ typedef struct SlowCopy {
 
 typedef struct Attached {
     LinkId link;
-    AddrId addr;
+    AddrId addr, listens; /* as the replica announces it; the true one */
     AttachPhase phase;
     uint8_t version; /* of the RDB format, as it said in the handshake */
     uint64_t sent;   /* stream offset up to which it was served */
@@ -122,7 +122,7 @@ struct Repl {
     Text apply;                   /* commands received and not yet taken by the server */
     Text applied;                 /* what repl_next_apply gave last */
     HostId host;
-    AddrId addr;
+    AddrId addr, announced; /* where it listens; repl_announce */
     ReplHistory id, id2;
     uint64_t id2_end;
     uint64_t offset;
@@ -214,7 +214,7 @@ void primary_on_link_down(Repl *repl, LinkId link, NodeEnv *env);
 void primary_cron(Repl *repl, NodeEnv *env);
 
 /* A replica that has been online for long; the first one makes the backlog. */
-void primary_adopt(Repl *repl, LinkId link, AddrId replica, NodeEnv *env);
+void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 
 /* repl_sync.c */
 #define RDB_PIECE_BYTES ((uint64_t)1 << 20)

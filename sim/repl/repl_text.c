@@ -6,9 +6,7 @@
 
 static void append_ip(const AddrState *addrs, AddrId addr, Text *out)
 {
-    uint32_t ip = addrs[addr].ip;
-    text_append(out, "%" PRIu32 ".%" PRIu32 ".%" PRIu32 ".%" PRIu32, ip >> 24, (ip >> 16) & 255,
-                (ip >> 8) & 255, ip & 255);
+    text_append(out, "%s", addr_ip(&addrs[addr]).chars);
 }
 
 static void append_hex(const ReplHistory *id, Text *out)

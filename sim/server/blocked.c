@@ -326,7 +326,8 @@ static bool redirect_blocked(Server *server, Client *client, const NodeEnv *env)
         if (!reads) answer.what = REDIRECT_MOVED;
     }
     if (answer.what == REDIRECT_LOCAL) return false;
-    if (answer.what == REDIRECT_MOVED) server_endpoint(server, answer.node, &endpoint);
+    if (answer.what == REDIRECT_MOVED)
+        server_endpoint(server, answer.node, client->side, &endpoint);
     redirect_reply(&answer, text_chars(&endpoint), &client->reply);
     text_deinit(&endpoint);
     return true;

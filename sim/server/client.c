@@ -7,6 +7,7 @@ void client_init(Client *client, ClientId id, AddrState addr, uint64_t now_ms, M
         .id = id,
         .number = id,
         .addr = addr,
+        .side = {.is_v6 = addr_is_v6(&addr)},
         .protocol = 2,
         .created_ms = now_ms,
         .last_ms = now_ms,

@@ -7,6 +7,7 @@
 #define SERVER_CLIENT_H
 
 #include "sim/base/resp.h"
+#include "sim/cluster/effect.h"
 #include "sim/server/pending.h"
 #include "sim/server/tracking.h"
 #include "sim/trace/state.h"
@@ -72,8 +73,9 @@ typedef struct Client {
     uint32_t place;    /* in Server.clients */
     bool is_heard;     /* it stands in Server.heard */
     AddrState addr;    /* where it comes from, for CLIENT LIST */
-    uint8_t protocol;  /* 2 or 3, HELLO */
-    bool asking;       /* for one command (§9.4); kept through MULTI ... EXEC */
+    ClientSide side;
+    uint8_t protocol; /* 2 or 3, HELLO */
+    bool asking;      /* for one command (§9.4); kept through MULTI ... EXEC */
     bool readonly;
     bool authenticated;          /* auth.c */
     const struct AclUser *user;  /* acl.h; NULL: may do everything */

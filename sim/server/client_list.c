@@ -73,8 +73,15 @@ uint32_t client_plain_links(const Server *server, const NodeEnv *env, uint32_t *
 
 void client_append_addr(AddrState addr, Text *out)
 {
-    text_append(out, "%u.%u.%u.%u:%u", addr.ip >> 24, (addr.ip >> 16) & 255, (addr.ip >> 8) & 255,
-                addr.ip & 255, addr.port);
+    text_append(out, "%s", addr_socket_text(&addr).chars);
+}
+
+/* Of what client_append_addr has written: without port and brackets. */
+static Slice ip_of(const Text *addr)
+{
+    uint32_t bracket = addr->chars[0] == '[',
+             size = (uint32_t)(strrchr(addr->chars, ':') - addr->chars);
+    return (Slice){addr->chars + bracket, size - (2 * bracket)};
 }
 
 static AddrState from_port(AddrState addr, LinkId link)
@@ -93,6 +100,8 @@ static AddrState far_addr(const Server *server, const Connection *connection)
 static AddrState near_addr(const Server *server, const Connection *connection)
 {
     AddrState addr = server->addrs[server->parts.listens];
+    if (connection->client && connection->client->side.uses_other_port)
+        return addr_swap_ports(&addr);
     bool opened = !connection->client && connection->link.is_primary;
     return opened ? from_port(addr, connection->link.link) : addr;
 }
@@ -187,7 +196,7 @@ static void describe(const Request *request, const Connection *connection, Descr
     values[FIELD_IDLE].number = connection->link.idle_s;
     values[FIELD_ADDR].text = slice_of_text(&out->addr);
     values[FIELD_LADDR].text = slice_of_text(&out->laddr);
-    values[FIELD_IP].text = (Slice){out->addr.chars, (uint32_t)strcspn(out->addr.chars, ":")};
+    values[FIELD_IP].text = ip_of(&out->addr);
     values[FIELD_FLAGS].text = slice_of_text(&out->flags);
     if (user) values[FIELD_USER].text = blob_slice(user->name);
     if (connection->client) describe_client(request, connection->client, values);

@@ -162,6 +162,7 @@ void do_cluster(Request *request)
         return;
     }
     uint32_t errors = request->client->reply.errors;
+    request->env->client = request->client->side;
     bool done = admin_cluster_command(server->parts.node, request->argc, request->argv,
                                       server->parts.resolver, server->addrs,
                                       &request->client->reply, request->env);

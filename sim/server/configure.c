@@ -54,7 +54,9 @@ static void append_value(const Request *request, uint32_t setting, Text *out)
         config_value_text(&server->parts.node->cfg, index, value, sizeof(value));
         text_append(out, "%s", value);
     } else if (strcmp(setting_at(setting)->name, "port") == 0) {
-        text_append(out, "%u", server->addrs[server->parts.listens].port);
+        text_append(out, "%u", address_port(server, false));
+    } else if (strcmp(setting_at(setting)->name, "tls-port") == 0) {
+        text_append(out, "%u", address_port(server, true));
     } else if (strcmp(setting_at(setting)->name, SLOT_STATS_DIRECTIVE) == 0) {
         slotusage_append_config(server, out);
     } else if (strcmp(setting_at(setting)->name, "notify-keyspace-events") == 0) {
@@ -198,6 +200,9 @@ static bool take_text(Request *request, uint32_t setting, uint32_t at, const cha
         return failed(request, name, "memory tracking cannot be enabled at runtime");
     if (!setting_is_possible(setting, value))
         return failed(request, name, "this feature is not simulated by Slotscope");
+    if (address_is_fixed(request->server, row->name, slice_of(value)))
+        return failed(request, name,
+                      "Slotscope changes this only at a restart; set it in redis.conf");
     if (obeyed(setting_at(setting)->name, &index) &&
         !config_set(config, setting_at(setting)->name, value, &err))
         return failed(request, name,
@@ -253,11 +258,12 @@ static void keep_value(Server *server, uint32_t setting, Slice word, char mark)
 /* Could its value change what a real server does, although it changes nothing here? */
 static bool is_set_in_vain(const Server *server, uint32_t setting)
 {
-    uint32_t ip;
+    AddrState ip = {0};
     Slice value = kept_value(server, setting);
     const Setting *row = setting_in_file(setting, server->parts.node->cfg.version);
     if (!row || slice_equal(value, slice_of(row->value))) return false;
     if (strcmp(row->name, "cluster-announce-ip") == 0) return !announce_ip(value, &ip);
+    if (strcmp(row->name, "replica-announce-ip") == 0) return addr_set_ip(&ip, value) == IP_INVALID;
     return setting_at(setting)->status == SETTING_NO_EFFECT;
 }
 
@@ -375,7 +381,7 @@ bool configure_sets(const Request *request, const char *name)
 void config_set_all(Request *request)
 {
     Server *server = request->server;
-    uint32_t ip;
+    AddrState ip = {0};
     bool told_ip = announce_ip(configure_kept(server, "cluster-announce-ip"), &ip);
     NodeConfig config = server->parts.node->cfg;
     if (request->argc % 2 == 1) {
@@ -389,7 +395,7 @@ void config_set_all(Request *request)
     }
     for (uint32_t i = 2; i < request->argc; i += 2) {
         bool is_port = strcmp(setting_at(find_setting(request->argv[i]))->name, "port") == 0;
-        if (!is_port || address_listen(server, request->argv[i + 1])) continue;
+        if (!is_port || address_listen(server, request->argv[i + 1], request->env->rules)) continue;
         failed(request, request->argv[i], "Unable to listen on this port. Check server logs.");
         return;
     }

@@ -1,30 +1,30 @@
 /* handover.c -- see handover.h. */
 #include "sim/server/handover.h"
 
+#include "sim/cluster/peers.h"
 #include "sim/cluster/serverlog.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/server/server_inside.h"
 
 /* A real replica names its ID in the handshake; here its address stands for it. NODE_NONE: it is not in the table. */
-static NodeId node_at(const Node *node, AddrId addr, const Directory *directory)
+static NodeId node_at(const Server *server, AddrId listens)
 {
-    for (uint32_t i = 0; i < node->known.count; i++) {
-        PeerRef ref = node->known.items[i];
-        if (ref & PEER_HANDSHAKE || node->peers[ref].flags & FLAG_NOADDR) continue;
-        if (node->peers[ref].addr == addr || directory->nodes.items[ref].addr == addr) return ref;
-    }
-    return NODE_NONE;
+    const Node *self = server->parts.node;
+    const AdminResolver *world = server->parts.resolver;
+    NodeId node = world->listener(world->state, listens);
+    bool is_known = node != NODE_NONE && peer_known(self, node);
+    return is_known && !(self->peers[node].flags & FLAG_NOADDR) ? node : NODE_NONE;
 }
 
 /* Of several replicas that are up to date, the one that connected last. */
-static NodeId successor(const Server *server, const NodeEnv *env)
+static NodeId successor(const Server *server)
 {
     const Repl *repl = server->parts.repl;
     NodeId best = NODE_NONE;
     for (uint32_t i = 0; i < repl_replica_count(repl); i++) {
         ReplReplica replica = repl_replica(repl, i);
         if (!replica.online || replica.acked != repl_offset(repl)) continue;
-        NodeId node = node_at(server->parts.node, replica.addr, env->directory);
+        NodeId node = node_at(server, replica.listens);
         if (node != NODE_NONE) best = node;
     }
     return best;
@@ -40,7 +40,7 @@ void handover_at_shutdown(Server *server, NodeEnv *env)
                    "Unable to perform auto failover on shutdown since there are legacy replicas.");
         return;
     }
-    NodeId node = successor(server, env);
+    NodeId node = successor(server);
     if (node == NODE_NONE) {
         SERVER_LOG(env, LL_NOTICE,
                    "Unable to find a replica to perform the auto failover on shutdown.");

@@ -32,8 +32,8 @@ static void info_server(const Request *request, Text *out)
     text_append(out,
                 "tcp_port:%u\r\nserver_time_usec:%" PRIu64 "\r\nuptime_in_seconds:%" PRIu64
                 "\r\nuptime_in_days:%" PRIu64 "\r\nhz:10\r\nconfigured_hz:%.*s\r\n",
-                server->addrs[server->parts.listens].port, now_us, uptime_s, uptime_s / 86400,
-                (int)hz.size, hz.chars);
+                address_port(server, address_port(server, false) == 0), now_us, uptime_s,
+                uptime_s / 86400, (int)hz.size, hz.chars);
     text_append(out,
                 "lru_clock:%" PRIu64 "\r\nexecutable:redis-server\r\nconfig_file:\r\n"
                 "io_threads_active:0\r\n",
@@ -307,9 +307,7 @@ void do_info(Request *request)
 
 static void append_ip(const Request *request, AddrId id, Reply *reply)
 {
-    const AddrState *addr = &request->server->addrs[id];
-    reply_bulk_format(reply, "%u.%u.%u.%u", addr->ip >> 24, (addr->ip >> 16) & 255,
-                      (addr->ip >> 8) & 255, addr->ip & 255);
+    reply_bulk_text(reply, addr_ip(&request->server->addrs[id]).chars);
 }
 
 static void role_primary(Request *request)
@@ -351,7 +349,8 @@ static void role_replica(Request *request, NodeId primary)
     const Server *server = request->server;
     const Repl *repl = server->parts.repl;
     Reply *reply = &request->client->reply;
-    AddrId addr = server->parts.node->peers[primary].addr;
+    AddrId addr = repl_primary_addr(repl);
+    if (addr == ADDR_NONE) addr = server->parts.node->peers[primary].addr;
     reply_array(reply, 5);
     reply_bulk_text(reply, "slave");
     append_ip(request, addr, reply);

@@ -23,8 +23,10 @@ void info_newer_server(const Request *request, Text *out)
         if (i == 0 || addresses.chars[i - 1] == ' ') text_append(&binds, ",bind=");
         if (addresses.chars[i] != ' ') text_append(&binds, "%c", addresses.chars[i]);
     }
-    text_append(out, "listener0:name=tcp%s,port=%u\r\n", text_chars(&binds),
-                server->addrs[server->parts.listens].port);
+    uint16_t port = address_port(server, false), tls_port = address_port(server, true);
+    if (port != 0) text_append(out, "listener0:name=tcp%s,port=%u\r\n", text_chars(&binds), port);
+    if (tls_port != 0)
+        text_append(out, "listener2:name=tls%s,port=%u\r\n", text_chars(&binds), tls_port);
     text_deinit(&binds);
 }
 

@@ -260,14 +260,17 @@ static void ask(Server *server, NodeEnv *env)
 
 /* --- connecting, once more if need be --- */
 
-/* inet_pton, and atoi for the port; names of hosts are not resolved. */
-static bool read_place(const Migrate *migrate, uint32_t *ip, uint16_t *port)
+/* getaddrinfo, and atoi for the port. */
+static bool read_place(const Server *server, uint32_t *ip, uint16_t *port)
 {
+    const Migrate *migrate = &server->migrate;
+    const AdminResolver *world = server->parts.resolver;
     Slice name = migrate->command.words.items[1], number = migrate->command.words.items[2];
     int64_t value;
     if (!slice_integer(number, &value) || value < 1 || value > 65535) return false;
     *port = (uint16_t)value;
-    return slice_ip(name, ip);
+    *ip = world->look_up(world->state, server->parts.node->host, name, *port);
+    return *ip != 0 || slice_ip(name, ip);
 }
 
 static void lost(Server *server, bool writing, NodeEnv *env);
@@ -285,7 +288,7 @@ static void begin(Server *server, NodeEnv *env)
         else ask(server, env);
         return;
     }
-    if (!read_place(migrate, &ip, &port)) {
+    if (!read_place(server, &ip, &port)) {
         finish(server, "connecting to the client", env);
         return;
     }

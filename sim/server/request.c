@@ -226,7 +226,7 @@ static bool refuse_redirect(Request *request)
     RedirectAnswer answer = exec ? ask_for_queued(request) : ask_redirect(request, &one, 1);
     if (answer.what == REDIRECT_LOCAL) return false;
     if (answer.what == REDIRECT_MOVED || answer.what == REDIRECT_ASK) {
-        server_endpoint(server, answer.node, &endpoint);
+        server_endpoint(server, answer.node, client->side, &endpoint);
     }
     redirect_reply(&answer, text_chars(&endpoint), &client->reply);
     text_deinit(&endpoint);

@@ -162,7 +162,7 @@ Keyspace *server_keys(Server *server, const Client *client); /* the database tha
 void server_replay(Server *server, Slice commands, NodeEnv *env);
 void server_log(Server *server, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* "10.0.0.2:6379" of a node as its record says (§9.3). */
-void server_endpoint(const Server *server, NodeId node, Text *out);
+void server_endpoint(const Server *server, NodeId node, ClientSide client, Text *out);
 
 /* A client that ended while its script ran goes now. */
 void server_forget_if_gone(Server *server, Client *client);
@@ -229,8 +229,14 @@ RenamedAs rename_find(const Server *server, Slice word, Slice *name);
 void configure_keyspaces(Server *server);
 void configure_read(Server *server, Slice conf); /* a redis.conf that conf_read took */
 /* address.c */
-void address_read_endpoint(Server *server);      /* cluster-preferred-endpoint-type has its say */
-bool address_listen(Server *server, Slice port); /* CONFIG SET port; false: somebody else has it */
+void address_init(Server *server);
+uint16_t address_port(const Server *server, bool is_tls); /* at which it listens; 0: it has none */
+/* Would CONFIG SET change the use of TLS, or a port of a TLS node? That takes a restart here. */
+bool address_is_fixed(const Server *server, const char *directive, Slice value);
+/* Connects to the client port of a node. */
+OutboundId address_connect(Server *server, NodeId node, OutboundListener *listener);
+/* CONFIG SET port; false: somebody else has it */
+bool address_listen(Server *server, Slice port, const Rules *rules);
 void address_on_config(Request *request, bool told_ip); /* told_ip: it announced an IP before */
 /* Has this CONFIG SET the directive? */
 bool configure_sets(const Request *request, const char *name);

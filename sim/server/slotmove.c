@@ -149,7 +149,7 @@ void slotmove_enter(Server *server, SlotMove *move, SlotMoveState state, NodeEnv
     move->state = state;
     move->updated_s = unix_ms(server, env) / 1000;
     bool is_known = other != NODE_NONE && server->parts.node->peers[other].used; /* FORGET */
-    if (is_known) server_endpoint(server, other, &peer);
+    if (is_known) server_endpoint(server, other, (ClientSide){0}, &peer);
     server_log(server, "Slot migration %s %s, slots %.100s: %s%s%s",
                move->is_import ? "from" : "to", peer.size > 0 ? text_chars(&peer) : "another node",
                text_chars(&move->ranges), state_words[state], move->message.size > 0 ? ": " : "",

@@ -489,9 +489,8 @@ void slotmove_connect(Server *server, SlotMove *move, NodeEnv *env)
     const Node *node = server->parts.node;
     const AddrState *addr = &server->addrs[node->peers[move->target].addr];
     move->seen = node->peers[node->self].slots;
-    slotmove_log(move, env, LL_NOTICE, "Connecting slot migration {} (ip: %u.%u.%u.%u, port %u)",
-                 addr->ip >> 24, addr->ip >> 16 & 255, addr->ip >> 8 & 255, addr->ip & 255,
-                 addr->port);
-    move->export.conn = outbound_open(server, addr->ip, addr->port, on_news);
+    slotmove_log(move, env, LL_NOTICE, "Connecting slot migration {} (ip: %s, port %u)",
+                 addr_ip(addr).chars, addr->port);
+    move->export.conn = address_connect(server, move->target, on_news);
     slotmove_enter(server, move, SLOTMOVE_CONNECTING, env);
 }

@@ -107,7 +107,7 @@ void slottask_enter(Server *server, SlotTask *task, SlotTaskState state, NodeEnv
     task->state = state;
     slotnews_of_task(server, task, env);
     if (other != NODE_NONE && server->parts.node->peers[other].used) /* FORGET */
-        server_endpoint(server, other, &peer);
+        server_endpoint(server, other, (ClientSide){0}, &peer);
     bool explains = state >= TASK_FAILED && task->error.size > 0;
     server_log(server, "Slot migration %s %s, slots %.100s: %s%s%s",
                task->is_import ? "from" : "to", peer.size > 0 ? text_chars(&peer) : "another node",

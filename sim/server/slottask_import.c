@@ -157,9 +157,8 @@ static void carry_out(Server *server, SlotTask *task, TaskChannel *channel, Node
 static void connect_channel(Server *server, const SlotTask *task, TaskChannel *channel,
                             OutboundListener *listener)
 {
-    const AddrState *addr = &server->addrs[server->parts.node->peers[task->source].addr];
     channel->state = TASK_CONNECTING;
-    channel->conn = outbound_open(server, addr->ip, addr->port, listener);
+    channel->conn = address_connect(server, task->source, listener);
 }
 
 static void on_rdb_news(Server *server, const OutboundNews *news, NodeEnv *env);

@@ -52,9 +52,7 @@ static void add_entry(const Request *request, uint64_t duration_us)
     uint64_t end_ms = request->now_ms + duration_us / 1000;
     SlowEntry entry = {.id = log->next_id++, .time_s = end_ms / 1000, .duration_us = duration_us};
     copy_words(&entry, request);
-    snprintf(entry.peer, sizeof(entry.peer), "%u.%u.%u.%u:%u", client->addr.ip >> 24,
-             (client->addr.ip >> 16) & 255, (client->addr.ip >> 8) & 255, client->addr.ip & 255,
-             client->addr.port);
+    snprintf(entry.peer, sizeof(entry.peer), "%.55s", addr_socket_text(&client->addr).chars);
     snprintf(entry.name, sizeof(entry.name), "%s", client->name);
     array_push(request->server->mem, &log->entries, entry);
 }

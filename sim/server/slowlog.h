@@ -17,7 +17,7 @@ typedef struct SlowEntry {
     uint64_t time_s; /* Unix time of the end */
     uint64_t duration_us;
     ARRAY_OF(Blob) words;
-    char peer[24], name[64];
+    char peer[56], name[64];
 } SlowEntry;
 
 typedef struct LatencySample {

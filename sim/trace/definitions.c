@@ -36,7 +36,9 @@ void definitions_add(Definitions *definitions, const TraceState *state)
         array_push(definitions->mem, &definitions->addrs, state->addrs.items[i]);
     }
     for (uint32_t i = definitions->nodes.count; i < state->nodes.count; i++) {
-        array_push(definitions->mem, &definitions->nodes, state->nodes.items[i]);
+        NodeState node = state->nodes.items[i];
+        node.origin = NODE_STARTED_HERE; /* another origin can change, so keyframes have it */
+        array_push(definitions->mem, &definitions->nodes, node);
     }
     bitpool_assign(definitions->slots, state->slots, bitpool_count(state->slots));
 }
@@ -54,7 +56,7 @@ void definitions_cut(Definitions *definitions, DefinitionCounts counts)
 
 static bool same_addr(const AddrState *a, const AddrState *b)
 {
-    return a->ip == b->ip && a->port == b->port && a->bus_port == b->bus_port;
+    return a->ip == b->ip && addr_equal(a, b);
 }
 
 bool definitions_match(const Definitions *definitions, const TraceState *state)
@@ -66,7 +68,8 @@ bool definitions_match(const Definitions *definitions, const TraceState *state)
     }
     for (uint32_t i = 0; i < definitions->nodes.count; i++) {
         const NodeState *a = &definitions->nodes.items[i], *b = &state->nodes.items[i];
-        if (a->host != b->host || memcmp(a->id, b->id, NODE_ID_SIZE) != 0) return false;
+        bool has_moved = b->origin == NODE_STARTED_HERE && a->host != b->host;
+        if (has_moved || memcmp(a->id, b->id, NODE_ID_SIZE) != 0) return false;
     }
     return bitpool_common(definitions->slots, state->slots) == bitpool_count(definitions->slots);
 }
@@ -79,10 +82,11 @@ static bool read_addrs(Definitions *definitions, ByteReader *reader, Error *err)
         uint64_t ip = bytes_get_varint(reader);
         uint64_t port = bytes_get_varint(reader);
         uint64_t bus_port = bytes_get_varint(reader);
+        AddrState addr = {
+            .ip = (uint32_t)ip, .port = (uint16_t)port, .bus_port = (uint16_t)bus_port};
         if (ip > UINT32_MAX || port > UINT16_MAX || bus_port > UINT16_MAX) {
             return error_set(err, "an address is out of range");
         }
-        AddrState addr = {(uint32_t)ip, (uint16_t)port, (uint16_t)bus_port};
         array_push(definitions->mem, &definitions->addrs, addr);
     }
     return !reader->failed || error_set(err, "it ends among the addresses");

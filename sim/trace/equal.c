@@ -59,12 +59,12 @@ static bool same_counters(Compare *compare, const TraceState *a, const TraceStat
 
 static bool same_addr(Compare *compare, const AddrState *a, const AddrState *b)
 {
-    return SAME(ip) && SAME(port) && SAME(bus_port);
+    return SAME(ip) && SAME(port) && SAME(bus_port) && SAME(other_port) && SAME_BYTES(name.chars);
 }
 
 static bool same_node(Compare *compare, const NodeState *a, const NodeState *b)
 {
-    return SAME_BYTES(id) && SAME(host);
+    return SAME_BYTES(id) && SAME(host) && SAME(origin);
 }
 
 static bool same_rule(Compare *compare, const NetRuleState *a, const NetRuleState *b)

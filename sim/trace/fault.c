@@ -61,6 +61,8 @@ void faults_read(FaultList *faults, const TraceRecord *record)
         while (faults->nodes.count <= record->u.NODE_DEFINED.node)
             array_push(NULL, &faults->nodes, (FaultNode){record->seq, record->host});
     }
+    if (record->type == TRACE_NODE_ADOPTED && record->u.NODE_ADOPTED.node < faults->nodes.count)
+        faults->nodes.items[record->u.NODE_ADOPTED.node] = (FaultNode){record->seq, record->host};
     if (!fault_changes(record)) return;
     for (uint32_t i = rule_begins(record) ? 0 : faults->active.count; i-- > 0;) {
         Fault *fault = &faults->all.items[faults->active.items[i]];

@@ -276,7 +276,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     /* clang-format off */
     switch ((TraceType)record->type) {
     case TRACE_ADDR_DEFINED: case TRACE_HOST_ADDED: case TRACE_NODE_DEFINED: case TRACE_SLOTS_DEFINED:
-    case TRACE_CLIENT_ADDED:
+    case TRACE_CLIENT_ADDED: case TRACE_ADDR_EXTENDED: case TRACE_NODE_ABSENT: case TRACE_NODE_ADOPTED:
         return fold_definition(state, record, err);
     case TRACE_PROCESS_STARTED: case TRACE_IDENTIFIED: case TRACE_PROCESS_EXITED: case TRACE_PROCESS_FROZEN:
     case TRACE_PROCESS_THAWED: case TRACE_PROCESS_SLOWED: case TRACE_NODE_TIMEOUT:
@@ -340,7 +340,8 @@ bool state_apply(TraceState *state, const TraceRecord *record, Error *err)
     }
     if (record->time < state->time) return fold_refuse(err, record, "it is before the last one");
     /* A definition names the next id, which is not defined yet: fold_define.c looks at those. */
-    if (record->type > TRACE_SLOTS_DEFINED && record->type != TRACE_CLIENT_ADDED) {
+    if (record->type > TRACE_SLOTS_DEFINED && record->type != TRACE_CLIENT_ADDED &&
+        record->type != TRACE_ADDR_EXTENDED) {
         if (!actor_defined(state, record, err)) return false;
         if (!fields_defined(state, record, err)) return false;
     }

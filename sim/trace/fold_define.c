@@ -13,20 +13,35 @@ bool fold_is_node_id(TraceText text)
     if (text.size != NODE_ID_SIZE) return false;
     for (uint32_t i = 0; i < text.size; i++) {
         char c = text.chars[i];
-        if (!((c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'))) return false;
+        if (!((c >= '0' && c <= '9') || (c >= 'a' && c <= 'z'))) return false;
     }
     return true;
 }
 
-static bool fold_addr(TraceState *state, const TraceRecord *record, Error *err)
+static bool fold_addr(TraceState *state, const TraceRecord *record, AddrId id, Error *err)
 {
-    const TraceADDR_DEFINED *payload = &record->u.ADDR_DEFINED;
-    if (payload->addr != state->addrs.count || payload->addr >= ADDRS_MAX) {
-        return fold_refuse(err, record, "address %" PRIu32 " is not the next, %" PRIu32,
-                           payload->addr, state->addrs.count);
+    AddrState addr;
+    if (id != state->addrs.count || id >= ADDRS_MAX) {
+        return fold_refuse(err, record, "address %" PRIu32 " is not the next, %" PRIu32, id,
+                           state->addrs.count);
     }
-    *state_need_addr(state, payload->addr) =
-        (AddrState){payload->ip, payload->port, payload->bus_port};
+    if (!addr_of_record(record, &addr))
+        return fold_refuse(err, record, "its name is neither an IP address nor a host name");
+    *state_need_addr(state, id) = addr;
+    return true;
+}
+
+static bool fold_origin(TraceState *state, const TraceRecord *record, NodeId id, Error *err)
+{
+    bool is_adopted = record->type == TRACE_NODE_ADOPTED;
+    if (id >= state->nodes.count || record->host >= state->hosts.count)
+        return fold_refuse(err, record, "its node or its host is not defined");
+    NodeState *node = &state->nodes.items[id];
+    if (node->origin != (is_adopted ? NODE_ABSENT : NODE_STARTED_HERE))
+        return fold_refuse(err, record, "node %u %s", id,
+                           is_adopted ? "is not absent" : "was absent before");
+    node->origin = is_adopted ? NODE_ADOPTED : NODE_ABSENT;
+    node->host = record->host;
     return true;
 }
 
@@ -98,7 +113,7 @@ static bool fold_node(TraceState *state, const TraceRecord *record, Error *err)
         return fold_refuse(err, record, "host %u is not defined", record->host);
     }
     if (!fold_is_node_id(payload->id)) {
-        return fold_refuse(err, record, "a node ID has 40 lower-case hex digits");
+        return fold_refuse(err, record, "a node ID has 40 lower-case letters and digits");
     }
 
     NodeState *node = state_need_node(state, payload->node);
@@ -133,7 +148,10 @@ static bool fold_slots(TraceState *state, const TraceRecord *record, Error *err)
 bool fold_definition(TraceState *state, const TraceRecord *record, Error *err)
 {
     switch ((int)record->type) {
-    case TRACE_ADDR_DEFINED: return fold_addr(state, record, err);
+    case TRACE_ADDR_DEFINED: return fold_addr(state, record, record->u.ADDR_DEFINED.addr, err);
+    case TRACE_ADDR_EXTENDED: return fold_addr(state, record, record->u.ADDR_EXTENDED.addr, err);
+    case TRACE_NODE_ABSENT: return fold_origin(state, record, record->u.NODE_ABSENT.node, err);
+    case TRACE_NODE_ADOPTED: return fold_origin(state, record, record->u.NODE_ADOPTED.node, err);
     case TRACE_HOST_ADDED: return fold_host(state, record, err);
     case TRACE_CLIENT_ADDED: return fold_client(state, record, err);
     case TRACE_NODE_DEFINED: return fold_node(state, record, err);

@@ -127,6 +127,9 @@ void lags_take(Lags *lags, const TraceRecord *record)
         while (lags->born.count <= record->u.NODE_DEFINED.node)
             array_push(lags->mem, &lags->born, HOST_NONE);
         lags->born.items[record->u.NODE_DEFINED.node] = record->host;
+    } else if (record->type == TRACE_NODE_ADOPTED) {
+        NodeId node = record->u.NODE_ADOPTED.node;
+        if (node < lags->born.count) lags->born.items[node] = record->host;
     } else if (record->type == TRACE_PROCESS_EXITED) {
         LagHost *host = host_at(lags, record->host);
         host->primary = HOST_NONE;

@@ -84,6 +84,10 @@ void name_of_node(const TraceState *state, NodeId node, Text *out)
         text_append(out, "no node");
         return;
     }
+    if (state->nodes.items[node].origin == NODE_ABSENT) {
+        text_append(out, "node %.8s", state->nodes.items[node].id);
+        return;
+    }
     HostId host = state->nodes.items[node].host;
     const HostState *row = &state->hosts.items[host];
     if (row->node != node && row->node != NODE_NONE) text_append(out, "the former ");

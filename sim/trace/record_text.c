@@ -23,6 +23,8 @@
 static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_HOST_ADDED] = "is added at {addr}{zone? in zone :}{zone|} (node timeout {node_timeout_ms} ms)",
     [TRACE_NODE_DEFINED] = "is node {id}",
+    [TRACE_NODE_ABSENT] = "knows {node} only from its nodes.conf",
+    [TRACE_NODE_ADOPTED] = "takes the identity of {node} from its nodes.conf",
     [TRACE_PROCESS_STARTED] = "starts as {node} {fresh?with an empty disk:from its disk}",
     [TRACE_NET_RULE_ADDED] = "network rule {rule} starts",
     [TRACE_FIREWALL_ADDED] = "network rule {rule} starts",
@@ -174,10 +176,16 @@ void trace_node_name(const TraceState *state, NodeId node, Text *out)
         else text_append(out, "node %u", node);
         return;
     }
+    if (state->nodes.items[node].origin == NODE_ABSENT) {
+        text_append(out, "node %.8s", state->nodes.items[node].id);
+        return;
+    }
     HostId host = state->nodes.items[node].host;
     append_host(out, state, host);
     uint32_t earlier = 0;
-    for (uint32_t i = 0; i < node; i++) earlier += state->nodes.items[i].host == host;
+    for (uint32_t i = 0; i < node; i++)
+        earlier +=
+            state->nodes.items[i].host == host && state->nodes.items[i].origin != NODE_ABSENT;
     if (earlier > 0) text_append(out, "#%" PRIu32, earlier + 1);
 }
 
@@ -188,8 +196,7 @@ static void append_addr(Text *out, const TraceState *state, AddrId addr)
         return;
     }
     const AddrState *row = &state->addrs.items[addr];
-    text_append(out, "%u.%u.%u.%u:%u", row->ip >> 24, row->ip >> 16 & 255, row->ip >> 8 & 255,
-                row->ip & 255, row->port);
+    text_append(out, "%s", addr_text(row).chars);
     if (row->bus_port != row->port + 10000) text_append(out, "@%u", row->bus_port);
 }
 
@@ -356,10 +363,13 @@ static void append_phrase(const TraceRecord *record, const TraceState *state, co
 /* Definitions say what they define, which the state may not know yet. */
 static void append_addr_defined(const TraceRecord *record, Text *out)
 {
-    const TraceADDR_DEFINED *addr = &record->u.ADDR_DEFINED;
-    text_append(out, "address %" PRIu32 " is %u.%u.%u.%u:%u@%u", addr->addr, addr->ip >> 24,
-                addr->ip >> 16 & 255, addr->ip >> 8 & 255, addr->ip & 255, addr->port,
-                addr->bus_port);
+    AddrState addr;
+    bool is_plain = record->type == TRACE_ADDR_DEFINED;
+    addr_of_record(record, &addr);
+    text_append(out, "address %" PRIu32 " is %s@%u",
+                is_plain ? record->u.ADDR_DEFINED.addr : record->u.ADDR_EXTENDED.addr,
+                addr_text(&addr).chars, addr.bus_port);
+    if (addr.other_port != 0) text_append(out, ", with the second port %u", addr.other_port);
 }
 
 static void append_slots_defined(const TraceRecord *record, Text *out)
@@ -456,7 +466,8 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     const char *phrase = phrases[record->type];
     if (record->type == TRACE_RULES_SET && record->host != HOST_NONE)
         phrase = "switches to the rules {rules}";
-    if (record->type == TRACE_ADDR_DEFINED) append_addr_defined(record, out);
+    if (record->type == TRACE_ADDR_DEFINED || record->type == TRACE_ADDR_EXTENDED)
+        append_addr_defined(record, out);
     else if (record->type == TRACE_SLOTS_DEFINED) append_slots_defined(record, out);
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);
     else if (record->type == TRACE_REPORTS_CHANGED) append_reports_changed(record, state, out);

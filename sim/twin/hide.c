@@ -2,8 +2,12 @@
  * They follow from the order of the nodes alone, so nobody can work out the old ones. Nodes that
  * share an address or a zone still do; ports stay. */
 #include "sim/base/rng.h"
+#include "sim/trace/state.h"
+#include "sim/twin/address.h"
 #include "sim/twin/twin.h"
+#include "sim/twin/zones.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* 40 hex digits for node number `index`. */
@@ -20,26 +24,62 @@ static uint32_t zone_index(const Twin *twin, const TwinNode *node)
     return z;
 }
 
-/* Addresses 10.ZONE.0.1 and on; the same one for all nodes of a machine. */
+/* Machine `number` of a zone, from 1 on, with an address of this kind. */
+static void write_ip(IpKind kind, uint32_t zone, uint32_t number, char *out)
+{
+    if (kind == IP_V6) snprintf(out, IP_BUS_TEXT_SIZE, "fd00:%u::%u", zone, number);
+    else if (kind == IP_NAME)
+        snprintf(out, IP_BUS_TEXT_SIZE, "host-%u.zone-%u.example", number, zone);
+    else
+        snprintf(out, IP_BUS_TEXT_SIZE, "10.%u.%u.%u", zone, (number - 1) / 250,
+                 (number - 1) % 250 + 1);
+}
+
+/* Its IP, or without one its host name, stands for the machine of a node. */
+static const char *machine_of(const TwinNode *node)
+{
+    return node->ip[0] || node->flags & FLAG_NOADDR ? node->ip : node->host_name;
+}
+
+/* Each address keeps its kind, and all nodes of a machine get the same one. */
 static void hide_addresses(Twin *twin)
 {
     uint32_t count = twin->nodes.count;
-    uint32_t *ips = mem_alloc(NULL, count * sizeof(*ips));
+    IpText *ips = mem_alloc(NULL, count * sizeof(*ips));
     uint32_t given[256] = {0};
     for (uint32_t i = 0; i < count; i++) {
         const TwinNode *node = &twin->nodes.items[i];
         uint32_t same = 0, zone = zone_index(twin, node) + 1;
-        while (same < i && twin->nodes.items[same].ip != node->ip) same++;
-        if (node->ip == 0) ips[i] = 0;
-        else if (same < i) ips[i] = ips[same];
-        else {
-            uint32_t number = ++given[zone & 255];
-            ips[i] = UINT32_C(10) << 24 | zone << 16 | (number - 1) / 250 << 8 |
-                     ((number - 1) % 250 + 1);
-        }
+        while (same < i && strcmp(machine_of(&twin->nodes.items[same]), machine_of(node)) != 0)
+            same++;
+        if (!machine_of(node)[0]) continue;
+        if (same < i) ips[i] = ips[same];
+        else
+            write_ip(node->ip[0] ? twin_ip_kind(node) : IP_NAME, zone, ++given[zone & 255],
+                     ips[i].chars);
     }
-    for (uint32_t i = 0; i < count; i++) twin->nodes.items[i].ip = ips[i];
+    for (uint32_t i = 0; i < count; i++)
+        memcpy(twin->nodes.items[i].ip, ips[i].chars, IP_BUS_TEXT_SIZE);
     mem_free(NULL, ips, count * sizeof(*ips));
+}
+
+/* The pattern of the hidden addresses of a zone; none if they are of several kinds, or if a machine is in two zones. */
+static void write_pattern(const Twin *twin, uint32_t number, TwinZone *zone)
+{
+    for (IpKind kind = IP_V4; kind <= IP_NAME; kind++) {
+        bool fits = true;
+        if (kind == IP_NAME)
+            snprintf(zone->pattern, sizeof(zone->pattern), "*.zone-%u.example", number);
+        else
+            snprintf(zone->pattern, sizeof(zone->pattern), kind == IP_V4 ? "10.%u.*" : "fd00:%u::*",
+                     number);
+        for (uint32_t i = 0; fits && i < twin->nodes.count; i++) {
+            const TwinNode *node = &twin->nodes.items[i];
+            fits = zones_match(zone->pattern, node->ip) == (strcmp(node->zone, zone->name) == 0);
+        }
+        if (fits) return;
+    }
+    zone->pattern[0] = '\0';
 }
 
 void twin_hide(Twin *twin)
@@ -60,11 +100,8 @@ void twin_hide(Twin *twin)
     }
     for (uint32_t z = 0; z < twin->zones.count; z++) {
         TwinZone *zone = &twin->zones.items[z];
-        Text pattern = {0};
-        text_append(&pattern, "10.%u.*", z + 1);
         *zone = (TwinZone){{(char)('a' + z)}, {0}};
-        memcpy(zone->pattern, text_chars(&pattern), pattern.size);
-        text_deinit(&pattern);
+        write_pattern(twin, z + 1, zone);
     }
     text_clear(&twin->notes); /* they name files and nodes */
     twin->is_hidden = true;

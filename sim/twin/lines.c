@@ -2,6 +2,7 @@
 #include "sim/twin/lines.h"
 
 #include "sim/trace/state.h"
+#include "sim/twin/address.h"
 
 #include <string.h>
 
@@ -110,17 +111,23 @@ bool line_read_address(Slice word, TwinNode *node, Error *err)
     bus_port = port > 0 ? port + BUS_PORT_STEP : 0;
     if (bus.size > 0 && !read_number(bus, UINT16_MAX, &bus_port)) return refuse(err, wanted, word);
     if (bus_port > UINT16_MAX) return refuse(err, "the bus port must be at most 65535", word);
-    bool is_plain = ip.size == 0 || slice_ip(ip, &node->ip);
-    if (!is_plain && !memchr(ip.chars, ':', ip.size)) take_name(ip, node->host_name);
+    bool is_known = ip.size == 0 || twin_set_ip(node, ip);
+    if (!is_known && ip.size >= IP_TEXT_SIZE) take_name(ip, node->host_name);
+    int32_t plain_port = -1, tls_port = -1;
     node->port = (uint16_t)port;
     node->bus_port = (uint16_t)bus_port;
     for (bool is_first = true; rest.size > 0; is_first = false) {
         Slice value = cut(&rest, ',');
         bool has_name = value.size > 0 && memchr(value.chars, '=', value.size);
         Slice name = has_name ? cut(&value, '=') : (Slice){0};
-        if (is_first && !has_name) take_name(value, node->host_name);
+        if (is_first && !has_name && value.size > 0) take_name(value, node->host_name);
         else if (slice_is(name, "availability-zone")) take_name(value, node->place);
+        else if (slice_is(name, "tcp-port") && read_number(value, UINT16_MAX, &port))
+            plain_port = (int32_t)port;
+        else if (slice_is(name, "tls-port") && read_number(value, UINT16_MAX, &port))
+            tls_port = (int32_t)port;
     }
+    twin_set_ports(node, plain_port, tls_port);
     return true;
 }
 

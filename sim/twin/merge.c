@@ -2,6 +2,7 @@
 #include "sim/twin/merge.h"
 
 #include "sim/trace/state.h"
+#include "sim/twin/address.h"
 
 #include <string.h>
 
@@ -19,10 +20,7 @@ static void claim_slots(Twin *twin, uint32_t index, const TwinNode *node)
 /* What one text leaves out and another one says. */
 static void keep_known(TwinNode *node, const TwinNode *old)
 {
-    if (node->ip == 0 && !(node->flags & FLAG_NOADDR)) {
-        node->ip = old->ip;
-        if (node->port == 0) node->port = old->port, node->bus_port = old->bus_port;
-    }
+    twin_keep_address(node, old);
     if (!node->host_name[0]) memcpy(node->host_name, old->host_name, sizeof(node->host_name));
     if (!node->place[0]) memcpy(node->place, old->place, sizeof(node->place));
     if (node->has_epoch) return;

@@ -352,7 +352,7 @@ static void read_warning(Reading *reading)
     TwinMove move = {.importing = slice_is(words->items[6], "importing")};
     for (uint32_t i = 0; i < reading->nodes.count; i++) {
         const TwinNode *node = &reading->nodes.items[i];
-        if (node->ip == place.ip && node->port == place.port)
+        if (strcmp(node->ip, place.ip) == 0 && node->port == place.port)
             memcpy(move.id, node->id, sizeof(move.id));
     }
     for (uint32_t i = 8; move.id[0] && i < words->count; i++) {

@@ -2,6 +2,7 @@
 #include "sim/twin/twin.h"
 
 #include "sim/cluster/nodestext.h"
+#include "sim/twin/address.h"
 #include "sim/twin/view.h"
 #include "sim/twin/zones.h"
 
@@ -59,24 +60,23 @@ void twin_deinit(Twin *twin)
 
 bool twin_node_is_at(const TwinNode *node, const char *address)
 {
-    Text number = {0}, name = {0};
-    nodestext_ip(node->ip, &number);
-    text_append(&number, ":%u", node->port);
-    text_append(&name, "%s:%u", node->host_name, node->port);
-    bool is_at =
-        strcmp(text_chars(&number), address) == 0 || strcmp(text_chars(&name), address) == 0;
-    text_deinit(&number);
-    text_deinit(&name);
-    return is_at;
+    TwinNode at = {0};
+    int64_t port;
+    const char *colon = strrchr(address, ':');
+    if (!colon || !slice_integer(slice_of(colon + 1), &port)) return false;
+    if (port != node->port && (port == 0 || port != node->other_port)) return false;
+    Slice host = {address, (uint32_t)(colon - address)};
+    if (host.size == 0) return !node->ip[0];
+    return slice_equal(host, slice_of(node->host_name)) ||
+           (twin_set_ip(&at, host) && at.ip[0] && strcmp(at.ip, node->ip) == 0);
 }
 
 void twin_node_line(const Twin *twin, uint32_t index, Text *out)
 {
     const TwinNode *node = &twin->nodes.items[index];
     text_append(out, "%s ", node->id);
-    nodestext_ip(node->ip, out);
-    text_append(out, ":%u@%u%s%s ", node->port, node->bus_port, node->host_name[0] ? "," : "",
-                node->host_name);
+    twin_append_address(node, out);
+    text_append(out, " ");
     nodestext_flags(node->flags & (uint16_t)~FLAG_MYSELF, out);
     bool is_away = twin_is_dead(node);
     text_append(out, " %s 0 0 %" PRIu64 " %s", node->primary[0] ? node->primary : "-", node->epoch,
@@ -226,7 +226,7 @@ static bool is_before(const Twin *twin, uint32_t a, uint32_t b)
     uint32_t slot_left = bitset_next(main_left->slots, SLOT_COUNT, 0);
     uint32_t slot_right = bitset_next(main_right->slots, SLOT_COUNT, 0);
     if (slot_left != slot_right) return slot_left < slot_right;
-    if (left->ip != right->ip) return left->ip < right->ip;
+    if (strcmp(left->ip, right->ip) != 0) return twin_compare_ips(left, right) < 0;
     if (left->port != right->port) return left->port < right->port;
     return memcmp(left->id, right->id, NODE_ID_SIZE) < 0;
 }
@@ -388,6 +388,7 @@ bool twin_finish(Twin *twin, Error *err)
     if (!find_primaries(twin, err)) return false;
     drop_replica_slots(twin);
     make_epochs(twin);
+    twin_settle_ports(twin);
     sort_nodes(twin);
     settle_moves(twin);
     twin_views_resolve(twin);

@@ -20,6 +20,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/error.h"
 #include "sim/base/ids.h"
+#include "sim/base/ip.h"
 #include "sim/base/slice.h"
 #include "sim/base/text.h"
 
@@ -32,9 +33,11 @@ typedef struct TwinNode {
     char host_name[TWIN_NAME_SIZE];
     char place[TWIN_NAME_SIZE]; /* the availability zone that the text names; "" */
     char zone[TWIN_NAME_SIZE];  /* what twin_finish makes of it */
-    uint32_t ip;                /* 0: unknown, or no IPv4 address */
+    char ip[IP_BUS_TEXT_SIZE];  /* IPv4, IPv6 or the name that it announces; "": unknown */
     uint16_t port, bus_port;
-    uint16_t flags; /* FLAG_*; of several texts the newest */
+    uint16_t other_port; /* the plain port if is_tls, otherwise the TLS port; 0: none, or unknown */
+    bool is_tls;         /* `port` is its TLS port (tls-cluster) */
+    uint16_t flags;      /* FLAG_*; of several texts the newest */
     uint64_t epoch;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
     bool has_epoch;

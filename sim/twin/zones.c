@@ -2,6 +2,7 @@
 #include "sim/twin/zones.h"
 
 #include "sim/cluster/nodestext.h"
+#include "sim/twin/address.h"
 
 #include <string.h>
 
@@ -44,23 +45,21 @@ static void take_label(const char *name, uint32_t label, char *out)
     out[size] = '\0';
 }
 
-/* Way 0: the zone that the text names; 1, 2: the first two or three numbers of the address; from 3
+static const char *name_of(const TwinNode *node)
+{
+    return !node->host_name[0] && twin_ip_kind(node) == IP_NAME ? node->ip : node->host_name;
+}
+
+/* Way 0: the zone that the text names; 1, 2: a wide or a narrow prefix of the address; from 3
  * on: a part of the host name. */
 #define WAYS (3 + LABELS_MAX)
 
 static void group_of(const TwinNode *node, uint32_t way, char *out)
 {
-    Text text = {0};
     out[0] = '\0';
     if (way == 0) memcpy(out, node->place, TWIN_NAME_SIZE);
-    if (way > 2) take_label(node->host_name, way - 3, out);
-    if ((way == 1 || way == 2) && node->ip != 0) {
-        text_append(&text, "%u.%u.", node->ip >> 24, node->ip >> 16 & 255);
-        if (way == 2) text_append(&text, "%u.", node->ip >> 8 & 255);
-        text_append(&text, "*");
-        memcpy(out, text_chars(&text), text.size + 1);
-    }
-    text_deinit(&text);
+    if (way == 1 || way == 2) memcpy(out, twin_network(node, way == 2).chars, IP_TEXT_SIZE);
+    if (way > 2) take_label(name_of(node), way - 3, out);
 }
 
 typedef struct Division {
@@ -141,7 +140,7 @@ static void find_pattern(const Twin *twin, uint32_t way, TwinZone *zone)
             group_of(node, way, group);
             bool is_in = strcmp(group, zone->name) == 0;
             if (!(node->flags & FLAG_NOADDR))
-                fits = is_in == zones_match(text_chars(&pattern), node->host_name);
+                fits = is_in == zones_match(text_chars(&pattern), name_of(node));
         }
         if (fits) memcpy(zone->pattern, text_chars(&pattern), pattern.size + 1);
         text_deinit(&pattern);
@@ -154,7 +153,7 @@ static bool needs_letter(const Division *division)
 {
     for (uint32_t i = 0; i < division->count; i++) {
         const char *name = division->zones[i].name;
-        if (strchr("0123456789", name[0]) || strlen(name) > 20) return true;
+        if (strchr("0123456789", name[0]) || strchr(name, ':') || strlen(name) > 20) return true;
     }
     return false;
 }

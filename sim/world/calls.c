@@ -6,6 +6,7 @@
 #include "sim/server/server.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
+#include "sim/world/routes.h"
 
 #include <string.h>
 
@@ -39,9 +40,26 @@ void sim_forget_call(Sim *sim, uint32_t number)
     sim->call_place.items[number] = 0;
 }
 
-static AddrId resolve(void *sim, uint32_t ip, uint16_t port, uint16_t bus_port)
+static AddrId resolve(void *sim, const AddrState *addr)
 {
-    return world_addr(sim, ip, port, bus_port);
+    return world_addr(sim, *addr);
+}
+
+static uint32_t look_up(void *sim, HostId host, Slice text, uint16_t port)
+{
+    return routes_look_up(sim, host, text, port);
+}
+
+static void claim_name(void *sim, HostId host, Slice name)
+{
+    routes_claim_name(sim, world_host(sim, host), name);
+}
+
+static NodeId listener(void *state, AddrId addr)
+{
+    Sim *sim = state;
+    HostId host = sim->addr_places.items[addr].bus;
+    return host == HOST_NONE ? NODE_NONE : world_host(sim, host)->identity;
 }
 
 static AddrId listen_at(void *sim, HostId host, uint16_t port)
@@ -72,6 +90,9 @@ AdminResolver call_resolver(Sim *sim)
     return (AdminResolver){.state = sim,
                            .identify = identify,
                            .resolve = resolve,
+                           .look_up = look_up,
+                           .claim_name = claim_name,
+                           .listener = listener,
                            .set_labels = set_labels,
                            .listen = listen_at,
                            .table = table,
@@ -137,6 +158,7 @@ uint32_t command_connect(Sim *sim, const Command *command)
 {
     uint32_t conn = open_from(sim, command->host, command->host);
     conns_at(sim, conn)->trusted = slice_is(command->text, CALL_TRUSTED);
+    conns_at(sim, conn)->uses_other_port = slice_is(command->text, CALL_OTHER_PORT);
     return conn;
 }
 

@@ -166,11 +166,17 @@ static void put_workload(ByteWriter *out, const Command *command)
     put_work_later(out, config);
 }
 
+static void put_ip(ByteWriter *out, uint32_t ip, const IpText *name)
+{
+    bytes_put_u32(out, ip);
+    if (ip == IP_UNNUMBERED) put_name(out, name->chars);
+}
+
 static void put_client(ByteWriter *out, const Command *command)
 {
     put_name(out, command->u.add.name);
     put_name(out, command->u.add.zone);
-    bytes_put_u32(out, command->u.add.ip);
+    put_ip(out, command->u.add.ip, &command->u.add.ip_name);
 }
 
 static void put_node(ByteWriter *out, const Command *command)
@@ -224,7 +230,7 @@ static void put_machine(ByteWriter *out, const Machine *machine)
 
 static void put_addr(ByteWriter *out, const AddrState *addr)
 {
-    bytes_put_u32(out, addr->ip);
+    put_ip(out, addr->ip, &addr->name);
     bytes_put_varint(out, addr->port);
     bytes_put_varint(out, addr->bus_port);
 }
@@ -397,12 +403,20 @@ static bool get_rule(ByteReader *in, NetRule *rule)
            get_group(in, rule->to);
 }
 
+static bool get_ip(ByteReader *in, uint32_t *ip, IpText *name)
+{
+    Slice text = {0};
+    *ip = bytes_get_u32(in);
+    if (*ip != IP_UNNUMBERED) return true;
+    text.chars = bytes_get_text(in, &text.size);
+    return ip_parse(text, name) != IP_INVALID;
+}
+
 static bool get_client(ByteReader *in, Command *command)
 {
     if (!get_name(in, command->u.add.name, sizeof(command->u.add.name))) return false;
     if (!get_name(in, command->u.add.zone, sizeof(command->u.add.zone))) return false;
-    command->u.add.ip = bytes_get_u32(in);
-    return true;
+    return get_ip(in, &command->u.add.ip, &command->u.add.ip_name);
 }
 
 static bool get_node(ByteReader *in, Command *command)
@@ -492,7 +506,7 @@ static bool get_machine(ByteReader *in, Machine *machine)
 
 static bool get_addr(ByteReader *in, AddrState *addr)
 {
-    addr->ip = bytes_get_u32(in);
+    if (!get_ip(in, &addr->ip, &addr->name)) return false;
     uint64_t port = bytes_get_varint(in), bus_port = bytes_get_varint(in);
     addr->port = (uint16_t)port;
     addr->bus_port = (uint16_t)bus_port;

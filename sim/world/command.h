@@ -35,6 +35,8 @@ typedef enum CommandNeeds {
 
 /* text2 of a CMD_CALL by somebody who gives the password of the server, if it has one. */
 #define CALL_TRUSTED "trusted"
+/* text of a CMD_CONNECT to the second port for clients (AddrState.other_port). */
+#define CALL_OTHER_PORT "other-port"
 
 /* What becomes of an operation. */
 typedef enum OperationNews {
@@ -79,6 +81,7 @@ typedef struct Command {
         struct {
             char name[24], zone[24]; /* zone "" is a zone of its own name */
             uint32_t ip;
+            IpText ip_name; /* if ip is IP_UNNUMBERED (sim/trace/address.h) */
             uint16_t port, bus_port;
             NodeConfig config;
         } add;

@@ -5,6 +5,7 @@
 #include "sim/server/slotkeys.h"
 #include "sim/server/slottask.h"
 #include "sim/trace/record.h"
+#include "sim/world/routes.h"
 #include "sim/world/watch.h"
 #include "sim/world/world.h"
 
@@ -60,6 +61,13 @@ static void drop_keys(const Sim *sim, Host *host, SlotsId slots, NodeEnv *env)
     journal_commit(host->keys, KEY_DROPPED, 0);
 }
 
+static void follow(Sim *sim, Host *host, const Effect *effect, NodeEnv *env)
+{
+    AddrId addr = routes_replication_addr(sim, host, effect->addr);
+    if (effect->u.anew) repl_follow_anew(host->repl, effect->node, addr, env);
+    else repl_follow(host->repl, effect->node, addr, env);
+}
+
 void effects_for_data(Sim *sim, HostId number, const Effect *effect)
 {
     Host *host = world_host(sim, number);
@@ -68,8 +76,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     switch (effect->kind) {
     case EFFECT_REPLICATE:
         server_on_new_primary(host->server, &env);
-        if (effect->u.anew) repl_follow_anew(host->repl, effect->node, effect->addr, &env);
-        else repl_follow(host->repl, effect->node, effect->addr, &env);
+        follow(sim, host, effect, &env);
         break;
     case EFFECT_PROMOTED:
     case EFFECT_REPL_STOP: repl_promote(host->repl, &env); break;

@@ -87,12 +87,10 @@ void flow_process_died(Sim *sim, const Host *host)
 /* What redis-server logs then, without its list of the client's figures. */
 static void note_dropped(Sim *sim, HostId number, AddrId replica)
 {
-    char line[128];
-    const AddrState *addr = &sim->addrs.items[replica];
-    snprintf(
-        line, sizeof(line),
-        "Connection with replica %u.%u.%u.%u:%u closed for overcoming of output buffer limits.",
-        addr->ip >> 24, (addr->ip >> 16) & 255, (addr->ip >> 8) & 255, addr->ip & 255, addr->port);
+    char line[128 + IP_TEXT_SIZE];
+    snprintf(line, sizeof(line),
+             "Connection with replica %s closed for overcoming of output buffer limits.",
+             addr_socket_text(&sim->addrs.items[replica]).chars);
     TraceRecord record = {.type = TRACE_LOGGED};
     record.u.LOGGED.text = trace_text(line);
     world_note(sim, number, &record);

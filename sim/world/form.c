@@ -13,6 +13,7 @@
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
+#include "sim/world/routes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -122,8 +123,7 @@ static void name_members(Sim *sim, const FormPlan *plan, FormedMember *members)
         if (node->is_replica) members[i].primary = index_of(plan, node->follows);
         if (!node->is_elsewhere) continue;
         const AddrState *seen = &node->seen;
-        members[i].seen =
-            seen->ip ? world_addr(sim, seen->ip, seen->port, seen->bus_port) : ADDR_NONE;
+        members[i].seen = seen->ip ? world_addr(sim, *seen) : ADDR_NONE;
     }
 }
 
@@ -192,12 +192,17 @@ static void start_members(Sim *sim, const FormPlan *plan, const FormedMember *me
 static void follow(Sim *sim, const FormNode *node)
 {
     NodeFacts facts;
-    LinkId link = effects_adopt(sim, node->host, node->follows, LINK_REPL);
     Host *replica = world_host(sim, node->host), *primary = world_host(sim, node->follows);
+    AddrId addr = routes_replication_addr(sim, replica, primary->told);
+    bool is_reachable = !sim->needs_routes ||
+                        routes_find(sim, node->host, &sim->addrs.items[addr], LINK_REPL).listens;
+    /* Otherwise it tries to connect at its next tick, as after a restart. */
+    if (!is_reachable && replica->ports.is_tls != replica->ports.replicates_in_tls) return;
+    LinkId link = effects_adopt(sim, node->host, node->follows, LINK_REPL);
     primary->quiet = false;
     NodeEnv env = process_env(sim, replica, &facts);
     sim->cause = 0;
-    repl_adopt(primary->repl, link ^ 1, replica->repl, link, primary->identity, &env);
+    repl_adopt(primary->repl, link ^ 1, replica->repl, link, primary->identity, addr, &env);
     effects_carry_out(sim, node->host);
 }
 

@@ -73,12 +73,15 @@ static bool read_node(const Slice *words, uint32_t count, FormPlan *plan)
 
 static bool read_seen(const Slice *words, FormNode *node)
 {
-    uint32_t ip, port, bus_port;
-    if (!read_number(words[2], UINT32_MAX, &ip)) return false;
+    uint32_t port, bus_port;
+    AddrState *seen = &node->seen;
+    if (!read_number(words[2], UINT32_MAX, &seen->ip) && addr_set_ip(seen, words[2]) == IP_INVALID)
+        return false;
     if (!read_number(words[3], 65536, &port) || !read_number(words[4], 65536, &bus_port))
         return false;
     node->is_elsewhere = true;
-    node->seen = (AddrState){.ip = ip, .port = (uint16_t)port, .bus_port = (uint16_t)bus_port};
+    seen->port = (uint16_t)port;
+    seen->bus_port = (uint16_t)bus_port;
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include "sim/config/conffile.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
+#include "sim/world/routes.h"
 
 #include <string.h>
 
@@ -32,13 +33,22 @@ static void settle(Sim *sim, uint32_t ip)
     }
 }
 
-AddrId world_addr(Sim *sim, uint32_t ip, uint16_t port, uint16_t bus_port)
+uint32_t world_find_ip(const Sim *sim, const AddrState *addr)
 {
-    for (uint32_t i = 1; i < sim->addrs.count; i++) {
-        const AddrState *addr = &sim->addrs.items[i];
-        if (addr->ip == ip && addr->port == port && addr->bus_port == bus_port) return i;
+    for (uint32_t i = 1; addr->ip == IP_UNNUMBERED && i < sim->addrs.count; i++) {
+        if (addr_same_ip(&sim->addrs.items[i], addr)) return sim->addrs.items[i].ip;
     }
-    AddrState addr = {.ip = ip, .port = port, .bus_port = bus_port};
+    return addr->ip;
+}
+
+AddrId world_addr(Sim *sim, AddrState addr)
+{
+    addr.ip = world_find_ip(sim, &addr);
+    for (uint32_t i = 1; i < sim->addrs.count; i++) {
+        if (sim->addrs.items[i].ip == addr.ip && addr_equal(&sim->addrs.items[i], &addr)) return i;
+    }
+    if (addr.ip == IP_UNNUMBERED) addr.ip = IP_TEXT_FIRST + sim->addrs.count;
+    sim->needs_routes |= addr_is_name(&addr);
     array_push(sim->mem, &sim->addrs, addr);
     array_push(sim->mem, &sim->addr_places, find_place(sim, &addr));
     world_define_addr(sim, sim->addrs.count - 1);
@@ -67,22 +77,59 @@ static void read_labels(Sim *sim, Host *host)
 
 void world_read_told(Sim *sim, Host *host)
 {
-    uint32_t ip;
-    ConfLine lines[3];
+    ConfLine lines[4];
     AnnounceWords words = {.ip = conf_value(host, "cluster-announce-ip", &lines[0]),
                            .port = conf_value(host, "cluster-announce-port", &lines[1]),
-                           .bus_port = conf_value(host, "cluster-announce-bus-port", &lines[2])};
-    AddrState listens = {.ip = host->ip, .port = host->port, .bus_port = host->bus_port};
-    AddrState told = announce_addr(listens, &words);
-    host->tells_ip = announce_ip(words.ip, &ip);
-    host->told = world_addr(sim, told.ip, told.port, told.bus_port);
+                           .bus_port = conf_value(host, "cluster-announce-bus-port", &lines[2]),
+                           .tls_port = conf_value(host, "cluster-announce-tls-port", &lines[3]),
+                           .is_tls = host->ports.is_tls};
+    AddrState told = announce_addr(sim->addrs.items[host->addr], &words, &host->rules);
+    host->tells_ip = announce_ip(words.ip, &told);
+    host->told = world_addr(sim, told);
+    routes_claim_name(sim, host, words.ip);
     read_labels(sim, host);
 }
 
-/* Where the process of a host listens; for a client's machine without ports. */
-static void place_host(Sim *sim, Host *host)
+/* Where the process of a host listens, with the IP of `machine`. If its port is not that of redis.conf, as on a shared
+ * machine, the second port is shifted by as much. */
+static AddrId listening_addr(Sim *sim, const Host *host, const AddrState *machine)
 {
-    host->addr = world_addr(sim, host->ip, host->port, host->bus_port);
+    AddrState addr = {.port = host->port, .bus_port = host->bus_port};
+    int32_t shift = host->port_of_conf != 0 ? host->port_of_conf : host->port;
+    int32_t other = host->ports.other + shift - host->ports.main;
+    if (host->ports.other != 0)
+        addr.other_port = other > 0 && other <= UINT16_MAX ? (uint16_t)other : host->ports.other;
+    return world_addr(sim, addr_with_ip(&addr, machine));
+}
+
+static void read_ports(Sim *sim, Host *host)
+{
+    host->ports = ports_read((Slice){text_chars(&host->conf), host->conf.size});
+    sim->needs_routes |= host->ports.is_tls || host->ports.replicates_in_tls;
+}
+
+static void note_moved(Sim *sim, HostId number)
+{
+    TraceRecord record = {.type = TRACE_HOST_MOVED};
+    record.u.HOST_MOVED.addr = world_host(sim, number)->addr;
+    world_note(sim, number, &record);
+}
+
+void world_read_ports(Sim *sim, HostId number)
+{
+    Host *host = world_host(sim, number);
+    AddrId before = host->addr;
+    read_ports(sim, host);
+    host->addr = listening_addr(sim, host, &sim->addrs.items[before]);
+    if (host->addr != before) note_moved(sim, number);
+}
+
+/* A client's machine has no ports. */
+static void place_host(Sim *sim, Host *host, const AddrState *machine)
+{
+    if (!host->is_client) read_ports(sim, host);
+    host->addr = listening_addr(sim, host, machine);
+    host->ip = sim->addrs.items[host->addr].ip;
     if (host->is_client) host->told = host->addr;
     else world_read_told(sim, host);
 }
@@ -93,8 +140,7 @@ AddrId world_own_addr(Sim *sim, const Host *host)
     SIM_ASSERT(disk->self != NODE_NONE && disk->self < disk->peers.count);
     AddrId saved = disk->knows_ip ? disk->peers.items[disk->self].addr : ADDR_NONE;
     if (saved == ADDR_NONE || host->tells_ip) return host->told;
-    AddrState told = sim->addrs.items[host->told];
-    return world_addr(sim, sim->addrs.items[saved].ip, told.port, told.bus_port);
+    return world_addr(sim, addr_with_ip(&sim->addrs.items[host->told], &sim->addrs.items[saved]));
 }
 
 /* --- identities and zones --- */
@@ -157,6 +203,11 @@ static bool zone_fits(const Sim *sim, const char *name)
 
 /* --- adding a host --- */
 
+static AddrState added_machine(const Command *command)
+{
+    return (AddrState){.ip = command->u.add.ip, .name = command->u.add.ip_name};
+}
+
 bool allow_add(Sim *sim, const Command *command, Error *err)
 {
     if (sim->hosts.count >= HOSTS_MAX) {
@@ -171,11 +222,13 @@ bool allow_add(Sim *sim, const Command *command, Error *err)
         return error_set(err, "cannot add zone \"%s\": at most %d zones are allowed",
                          command->u.add.zone, ZONES_MAX);
     }
+    AddrState machine = added_machine(command);
+    uint32_t ip = world_find_ip(sim, &machine);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *other = &sim->hosts.items[i];
         bool is_node = !other->is_client && command->kind == CMD_HOST_ADD;
         bool same_port = !is_node || other->port == command->u.add.port;
-        if (other->ip == command->u.add.ip && same_port) {
+        if (other->ip == ip && same_port) {
             return error_set(err, "host \"%s\" has the address of \"%s\"", command->u.add.name,
                              other->name);
         }
@@ -213,12 +266,12 @@ bool allow_move(Sim *sim, const Command *command, Error *err)
         return error_set(err, "%s needs an IP and two different ports, for clients and for the bus",
                          name);
     }
+    uint32_t ip = world_find_ip(sim, &addr);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *other = &sim->hosts.items[i];
-        if (i == command->host || other->ip != addr.ip || !shares_port(other, &addr)) continue;
-        return error_set(err, "%s cannot have the address %u.%u.%u.%u:%u (bus port %u): %s uses it",
-                         name, addr.ip >> 24, (addr.ip >> 16) & 255, (addr.ip >> 8) & 255,
-                         addr.ip & 255, addr.port, addr.bus_port, other->name);
+        if (i == command->host || other->ip != ip || !shares_port(other, &addr)) continue;
+        return error_set(err, "%s cannot have the address %s (bus port %u): %s uses it", name,
+                         addr_text(&addr).chars, addr.bus_port, other->name);
     }
     return true;
 }
@@ -228,18 +281,14 @@ uint32_t command_move(Sim *sim, const Command *command)
     Host *host = world_host(sim, command->host);
     const AddrState addr = wanted_addr(host, command);
     uint32_t left = host->ip;
-    host->ip = addr.ip;
     host->port = addr.port;
     host->bus_port = addr.bus_port;
     host->port_of_conf = 0;
-    place_host(sim, host);
+    place_host(sim, host, &addr);
     settle(sim, left);
-    settle(sim, addr.ip);
-    if (left != addr.ip) net_move_host(sim->net, command->host);
-
-    TraceRecord record = {.type = TRACE_HOST_MOVED};
-    record.u.HOST_MOVED.addr = host->addr;
-    world_note(sim, command->host, &record);
+    settle(sim, host->ip);
+    if (left != host->ip) net_move_host(sim->net, command->host);
+    note_moved(sim, command->host);
     return 0;
 }
 
@@ -248,11 +297,9 @@ static void change_port(Sim *sim, HostId number, uint16_t port)
 {
     Host *host = world_host(sim, number);
     host->port = port;
-    host->addr = world_addr(sim, host->ip, port, host->bus_port);
+    host->addr = listening_addr(sim, host, &sim->addrs.items[host->addr]);
     settle(sim, host->ip);
-    TraceRecord record = {.type = TRACE_HOST_MOVED};
-    record.u.HOST_MOVED.addr = host->addr;
-    world_note(sim, number, &record);
+    note_moved(sim, number);
 }
 
 AddrId world_listen(Sim *sim, HostId number, uint16_t port)
@@ -294,7 +341,6 @@ static HostId push_host(Sim *sim, const Command *command, Host host)
     memcpy(host.name, command->u.add.name, sizeof(host.name));
     memcpy(host.zone, command->u.add.zone, sizeof(host.zone));
     host.zone_number = zone_number(sim, command->u.add.zone);
-    host.ip = command->u.add.ip;
     host.slow_permille = 1000;
     host.core_permille = host.machine.core_permille = CORE_USUAL;
     host.powered = true;
@@ -303,7 +349,8 @@ static HostId push_host(Sim *sim, const Command *command, Host host)
     host.disk.self = NODE_NONE;
     host.conf.mem = host.written_nodes.mem = sim->mem;
     text_append_bytes(&host.conf, command->text.chars, command->text.size);
-    place_host(sim, &host);
+    AddrState machine = added_machine(command);
+    place_host(sim, &host, &machine);
     array_push(sim->mem, &sim->hosts, host);
     settle(sim, host.ip);
     net_add_host(sim->net, number, host.zone_number);

@@ -13,7 +13,7 @@ static bool shares_network(const PublishedHosts *all, HostId a, HostId b)
 {
     const Published *one = published(all, a), *other = published(all, b);
     if (one == NULL || other == NULL) return one == other;
-    return one->addr.ip == other->addr.ip;
+    return addr_same_ip(&one->addr, &other->addr);
 }
 
 bool published_route(const PublishedHosts *all, HostId from, uint32_t ip, uint16_t port,

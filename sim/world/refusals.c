@@ -95,6 +95,7 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     NetAttempt attempt;
     if (!host->is_refused && !may_begin(sim, host)) return false;
     if (effect->ref & PEER_HANDSHAKE || to == HOST_NONE) return false;
+    if (sim->needs_routes && host->ports.is_tls != world_host(sim, to)->ports.is_tls) return false;
     /* A ping of this tick will be queued on the link. */
     bool is_parked = redial_is_parked(host->node, effect->ref);
     if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))

@@ -2,7 +2,6 @@
  * connections is told to it (sim/client/workload.h). */
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
-#include "sim/cluster/labels.h"
 #include "sim/commands/command.h"
 #include "sim/trace/record.h"
 #include "sim/client/last_error.h"
@@ -10,6 +9,7 @@
 #include "sim/world/carry.h"
 #include "sim/world/light.h"
 #include "sim/world/nat.h"
+#include "sim/world/routes.h"
 
 #include <string.h>
 
@@ -19,22 +19,23 @@ static WorkloadHost *workload_at(Sim *sim, uint32_t number)
     return &sim->workloads.items[number];
 }
 
-/* Looks a name up: whoever announces it, as the client reaches it, and of several the one with that
- * port. Nobody: no address. */
+/* The workload keeps names and IPv6 addresses as texts. An unknown name leads to no host. */
 static NodeAddress look_up(const Sim *sim, HostId from, const Workload *workload,
                            NodeAddress address)
 {
     Slice name = workload_name(workload, address.ip);
-    NodeAddress found = address;
-    for (uint32_t i = 0; name.size > 0 && i < sim->hosts.count; i++) {
-        const Labels *labels = sim->hosts.items[i].labels;
-        const char *announced = labels ? labels->values[LABEL_HOSTNAME] : NULL;
-        if (!announced || !slice_equal(name, slice_of(announced))) continue;
-        AddrState at = nat_address(sim, from, (HostId)i);
-        if (found.ip == address.ip || at.port == address.port) found.ip = at.ip;
-        if (at.port == address.port) break;
+    if (name.size > 0) address.ip = routes_look_up(sim, from, name, address.port);
+    return address;
+}
+
+static void name_seeds(const Sim *sim, const Command *command, Workload *workload)
+{
+    const uint64_t *known = command->u.workload.known;
+    for (uint32_t i = bitset_next(known, HOSTS_MAX, 0); i < HOSTS_MAX;
+         i = bitset_next(known, HOSTS_MAX, i + 1)) {
+        AddrState node = nat_address(sim, command->host, (HostId)i);
+        if (addr_is_v6(&node)) workload_name_ip(workload, node.ip, slice_of(node.name.chars));
     }
-    return found;
 }
 
 /* --- effects --- */
@@ -263,6 +264,7 @@ uint32_t command_add_workload(Sim *sim, const Command *command)
     array_push(sim->mem, &sim->workloads,
                ((WorkloadHost){.workload = workload, .host = command->host}));
     array_deinit(NULL, &nodes);
+    name_seeds(sim, command, workload);
     if (workload_weight(workload) > 1) begin_with_weight(sim, number, workload_weight(workload));
     workloads_carry_out(sim, number);
     return number;

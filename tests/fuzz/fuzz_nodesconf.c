@@ -60,7 +60,7 @@ static void write_text(const NodeDisk *disk, const Town *town, const BitPool *sl
 /* What was read, written and read again, is written the same. */
 static void check_accepted(const NodeDisk *disk, Town *town, BitPool *slots)
 {
-    NodesNames names = {town, find_node, find_addr, find_shard};
+    NodesNames names = {.state = town, .node = find_node, .addr = find_addr, .shard = find_shard};
     NodesProblem problem;
     NodeDisk again = {.self = NODE_NONE};
     Text once = {0}, twice = {0};
@@ -78,7 +78,7 @@ static void check_accepted(const NodeDisk *disk, Town *town, BitPool *slots)
 int fuzz_nodesconf(const uint8_t *bytes, size_t size)
 {
     Town town = {0};
-    NodesNames names = {&town, find_node, find_addr, find_shard};
+    NodesNames names = {.state = &town, .node = find_node, .addr = find_addr, .shard = find_shard};
     NodesProblem problem;
     NodeDisk disk = {.self = NODE_NONE};
     if (size > UINT32_MAX) return 0;

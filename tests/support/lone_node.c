@@ -18,7 +18,7 @@ static void make_identities(LoneNode *lone)
         snprintf(id, sizeof(id), "%04" PRIx32 "%036d", i, 0);
         memcpy(entry.id, id, NODE_ID_SIZE);
         array_push(NULL, &lone->directory.nodes, entry);
-        lone->addrs[i + 1] = (AddrState){0x0A000000 + i, 7000, 17000};
+        lone->addrs[i + 1] = (AddrState){.ip = 0x0A000000 + i, .port = 7000, .bus_port = 17000};
     }
     lone->addr_count = LONE_NODES + 1;
 }
@@ -259,15 +259,14 @@ bool lone_sent_to(const LoneNode *lone, MsgKind kind, NodeId node)
 
 /* --- commands --- */
 
-static AddrId resolve(void *state, uint32_t ip, uint16_t port, uint16_t bus_port)
+static AddrId resolve(void *state, const AddrState *addr)
 {
     LoneNode *lone = state;
     for (AddrId i = 1; i < lone->addr_count; i++) {
-        const AddrState *addr = &lone->addrs[i];
-        if (addr->ip == ip && addr->port == port && addr->bus_port == bus_port) return i;
+        if (addr_equal(&lone->addrs[i], addr)) return i;
     }
     SIM_ASSERT(lone->addr_count < ARRAY_LENGTH(lone->addrs));
-    lone->addrs[lone->addr_count] = (AddrState){ip, port, bus_port};
+    lone->addrs[lone->addr_count] = *addr;
     return lone->addr_count++;
 }
 

@@ -498,8 +498,7 @@ static void write_prompt(App *app, const ConsoleHost *host)
     }
     const AddrState *addr = &state->addrs.items[row->addr];
     bool open = host->conn != 0 && in_multi(app, host->conn);
-    snprintf(ui->prompt, sizeof(ui->prompt), "%u.%u.%u.%u:%u%s> ", addr->ip >> 24,
-             addr->ip >> 16 & 255, addr->ip >> 8 & 255, addr->ip & 255, addr->port,
+    snprintf(ui->prompt, sizeof(ui->prompt), "%.53s%s> ", addr_socket_text(addr).chars,
              open ? "(TX)" : "");
 }
 

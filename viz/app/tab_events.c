@@ -42,6 +42,7 @@ static bool is_event(const TraceRecord *record)
 {
     switch ((int)record->type) {
     case TRACE_ADDR_DEFINED:
+    case TRACE_ADDR_EXTENDED:
     case TRACE_SLOTS_DEFINED:
     case TRACE_PREDICT:
     case TRACE_TURN:
@@ -78,8 +79,8 @@ static bool matches(const TraceRecord *record, void *context)
 
 static bool defines_after(const App *app, uint64_t seq)
 {
-    static const TraceType types[] = {TRACE_HOST_ADDED, TRACE_CLIENT_ADDED, TRACE_NODE_DEFINED,
-                                      TRACE_ADDR_DEFINED, TRACE_SLOTS_DEFINED};
+    static const TraceType types[] = {TRACE_HOST_ADDED,   TRACE_CLIENT_ADDED,  TRACE_NODE_DEFINED,
+                                      TRACE_ADDR_DEFINED, TRACE_ADDR_EXTENDED, TRACE_SLOTS_DEFINED};
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
         if (records_between(&app->index.records, (int)types[i], seq, UINT64_MAX).count > 0)
             return true;

@@ -94,6 +94,8 @@ static void read_definition(History *history, const TraceRecord *record)
             if (history->nodes.items[i].host == record->host) node.ordinal++;
         }
         array_push(NULL, &history->nodes, node);
+    } else if (record->type == TRACE_NODE_ADOPTED) {
+        history->nodes.items[record->u.NODE_ADOPTED.node].host = record->host;
     } else if (record->type == TRACE_SLOTS_DEFINED) {
         uint64_t words[SLOT_COUNT / 64];
         Error err = {{0}};
@@ -298,6 +300,7 @@ static void read_record(History *history, const TraceRecord *record)
     case TRACE_HOST_ADDED:
     case TRACE_CLIENT_ADDED:
     case TRACE_NODE_DEFINED:
+    case TRACE_NODE_ADOPTED:
     case TRACE_SLOTS_DEFINED: read_definition(history, record); break;
     case TRACE_PROCESS_STARTED:
     case TRACE_IDENTIFIED:

@@ -40,14 +40,16 @@ static void take_label(Text *text, char *label)
 
 static HostId host_at(const TraceState *state, TraceText ip_text, TraceText port_text)
 {
-    uint32_t ip;
+    AddrState wanted = {0};
     int64_t port;
-    if (!slice_ip(slice_from(ip_text), &ip) || !slice_integer(slice_from(port_text), &port))
+    if (addr_set_ip(&wanted, slice_from(ip_text)) == IP_INVALID ||
+        !slice_integer(slice_from(port_text), &port))
         return HOST_NONE;
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         AddrId addr = state->hosts.items[i].addr;
         if (addr == ADDR_NONE || addr >= state->addrs.count) continue;
-        if (state->addrs.items[addr].ip == ip && state->addrs.items[addr].port == port)
+        if (addr_same_ip(&state->addrs.items[addr], &wanted) &&
+            state->addrs.items[addr].port == port)
             return (HostId)i;
     }
     return HOST_NONE;

@@ -112,8 +112,8 @@ void panel_address(const Model *model, HostId host, Text *out)
     const TraceState *state = &model->state;
     AddrId addr = host < state->hosts.count ? state->hosts.items[host].addr : ADDR_NONE;
     if (addr == ADDR_NONE || addr >= state->addrs.count) return;
-    uint32_t ip = state->addrs.items[addr].ip, port = state->addrs.items[addr].port;
-    text_append(out, "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255, ip & 255);
+    uint32_t port = state->addrs.items[addr].port;
+    text_append(out, "%s", addr_ip(&state->addrs.items[addr]).chars);
     if (port != 0) text_append(out, ":%u", port); /* a client has none */
 }
 

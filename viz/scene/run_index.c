@@ -282,6 +282,7 @@ static void look_at_failures(RunIndex *index, const TraceRecord *record)
     faults_read(&index->faults, record);
     switch (record->type) {
     case TRACE_NODE_DEFINED: define_node(index, record->u.NODE_DEFINED.node, record->host); break;
+    case TRACE_NODE_ADOPTED: define_node(index, record->u.NODE_ADOPTED.node, record->host); break;
     case TRACE_SELF_REPL:
         need_host(index, record->host);
         if (record->u.SELF_REPL.primary != NODE_NONE)

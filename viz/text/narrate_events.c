@@ -119,8 +119,7 @@ static void tell_address(Narrator *narrator, const TraceRecord *record, LineKind
 {
     Line *line = narrator_line(kind);
     const AddrState *addr = &narrator->state.addrs.items[id];
-    text_append(&line->word, ": %u.%u.%u.%u:%u", addr->ip >> 24, addr->ip >> 16 & 255,
-                addr->ip >> 8 & 255, addr->ip & 255, addr->port);
+    text_append(&line->word, ": %s", addr_text(addr).chars);
     narrator_add(narrator, record, line);
 }
 

@@ -118,16 +118,18 @@ local function node_at(ip, port)
     local machine = registry.by_host[host]
     if machine.ip == ip and tostring(machine.port or "") == port then return machine end
   end
-  return registry.published[ip .. ":" .. port]
+  local host = core.parse_ip(ip) == "name" and core.look_up(ip, tonumber(port))
+  return host and registry.by_host[host] or registry.published[ip .. ":" .. port]
 end
 
 -- Skips a node that is unreachable or flagged as failing.
 local function load_peer(state, line)
-  local ip, port, flags = line:match "^%S+ ([^:]*):(%d+)%S* (%S+)"
+  local ip, port, flags = line:match "^%S+ ([^@%s]*):(%d+)@%S* (%S+)"
   local node = node_at(ip, port)
   local ok = false
   if node then
     local member = admin.connect(state, node)
+    if core.parse_ip(ip) == "name" then member.address = ip .. ":" .. port end
     local _, err, unreachable = admin.load_member(state, member)
     if unreachable then put(state, "Could not connect to Redis at %s: Connection refused\n", member.address)
     elseif err then put(state, "[ERR] Unable to load info for node %s\n", member.address) end

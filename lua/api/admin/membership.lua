@@ -44,7 +44,7 @@ local function print_links(state)
   put(state, "\nWarning: %d node(s) may be unreachable\n", #names)
   for _, address in ipairs(names) do
     put(state, " - The port %s of node %s may be unreachable from:\n%sCluster bus ports must be reachable by every node.\n" ..
-      "Remember that cluster bus ports are different from standard instance ports.\n", address:match "@(%d+)", address:match "^[^:]*",
+      "Remember that cluster bus ports are different from standard instance ports.\n", address:match "@(%d+)", address:match "^([^@]*):",
       table.concat(silent[address]))
   end
 end

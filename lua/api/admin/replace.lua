@@ -29,7 +29,11 @@ end
 ---@param what string
 ---@return Node
 function replace.new_node(like, zone, what)
-  local node = servers.add(next_name(like), zone, registry.files.conf[registry.node_hosts[like]], 1, what, false, nil, nil, registry.files.profile[registry.node_hosts[like]])
+  -- A name that `like` announces as its IP still resolves to that node.
+  local conf = registry.files.conf[registry.node_hosts[like]]:gsub("cluster%-announce%-ip +(%S+)", function(ip)
+    return core.parse_ip(ip) == "name" and 'cluster-announce-ip ""'
+  end)
+  local node = servers.add(next_name(like), zone, conf, 1, what, false, nil, nil, registry.files.profile[registry.node_hosts[like]])
   registry.files.others[registry.node_hosts[node]] = registry.files.others[registry.node_hosts[like]]
   core.set_machine(registry.node_hosts[node], machines.values(registry.node_hosts[like], {}, what))
   core.process("start", registry.node_hosts[node])
@@ -56,7 +60,7 @@ local function all_know(state, node, id)
     local text = each ~= node and session.request(state, each, "CLUSTER NODES")
     if text then
       local line = topology.line_with(text, id)
-      local other = topology.line_with(member, format(" %s:%d@", each.ip, each.port))
+      local other = topology.line_at(member, each)
       if not line or line:find("handshake", 1, true) or not other or other:find("handshake", 1, true) then return false end
     end
   end

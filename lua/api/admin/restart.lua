@@ -3,7 +3,7 @@
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local object, tables = require "base.object", require "base.tables"
-local machines, servers = require "hosts.machines", require "hosts.nodes"
+local addresses, machines, servers = require "hosts.addresses", require "hosts.machines", require "hosts.nodes"
 local processes, registry = require "hosts.processes", require "hosts.registry"
 local executor, operation = require "admin.executor", require "admin.operation"
 local session, topology = require "admin.session", require "admin.topology"
@@ -52,7 +52,7 @@ function executor.actions.promote(state, step)
   end
   session.await(state, format("%s replicates %s", old, node), START_TIMEOUT, format("%s did not become a replica of %s after the failover.", old, node), function()
     local role, host = role_of(state, old)
-    return role == "slave" and host == node.ip or not role -- a crashed node follows when it restarts
+    return role == "slave" and addresses.leads_to(host, node) or not role -- a crashed node follows when it restarts
   end)
 end
 

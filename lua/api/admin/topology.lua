@@ -2,7 +2,7 @@
 -- the report of the node that reaches the most others is used.
 local core = require "core"
 local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
-local credentials = require "hosts.credentials"
+local addresses, credentials = require "hosts.addresses", require "hosts.credentials"
 local admin, operation, session = require "admin.cli", require "admin.operation", require "admin.session"
 local format = string.format
 
@@ -22,6 +22,18 @@ end
 ---@param needle string
 ---@return string?
 function topology.line_with(text, needle) return core.lines_with(text, needle)[1] end
+
+---The line of CLUSTER NODES that has the node's address, or a name for it.
+---@param text string
+---@param node Node
+---@return string?
+function topology.line_at(text, node)
+  local exact = topology.line_with(text, format(" %s:%d@", node.ip, node.port))
+  if exact then return exact end
+  for _, line in ipairs(core.lines_with(text, format(":%d@", node.port))) do
+    if addresses.leads_to(line:match "^%S+ ([^@%s]*):%d+@", node) then return line end
+  end
+end
 
 local function are_apart(rows)
   local ranges = {}
@@ -82,7 +94,7 @@ function topology.inspect(state)
   local by_id = {}
   for _, row in ipairs(rows) do
     if not row.answers then
-      local line = topology.line_with(speaker.text, format(" %s:%d@", row.node.ip, row.node.port))
+      local line = topology.line_at(speaker.text, row.node)
       if line then admin.parse_member(row, line) end
     end
     row.is_known = row.id ~= "" and speaker.text:find(row.id, 1, true) ~= nil
@@ -190,7 +202,7 @@ end
 ---@return boolean
 function topology.is_synced(state, replica, primary, mark)
   local info = session.info(state, replica, "replication")
-  if not info or info.role ~= "slave" or info.master_link_status ~= "up" or info.master_host ~= primary.ip then return false end
+  if not info or info.role ~= "slave" or info.master_link_status ~= "up" or not addresses.leads_to(info.master_host, primary) then return false end
   if not mark.offset then
     local source = session.info(state, primary, "replication")
     if not source or source.role ~= "master" then return false end

@@ -1,20 +1,19 @@
 -- Addresses of nodes. A node can restart with another address, as a pod does in Kubernetes (docs/protocol.md §4.5).
 local core = require "core"
 local check, errors = require "base.check", require "base.errors"
-local registry = require "hosts.registry"
+local redis_conf, registry = require "hosts.conf", require "hosts.registry"
 local fail, shown, cluster_methods = errors.fail, errors.shown, registry.Cluster.methods
 
 local addresses = {}
 local used = {} -- former addresses, as strings
 local moves = 0
 
-local function number_of(ip, what)
-  local number, parts = 0, 0
-  for part in (type(ip) == "string" and ip:match("^%d+%.%d+%.%d+%.%d+$") or ""):gmatch("%d+") do
-    if #part <= 3 and tonumber(part) <= 255 then number, parts = number << 8 | tonumber(part), parts + 1 end
-  end
-  if parts == 4 and number > 0 then return number end
-  fail("%s: ip must be an IPv4 address, as in \"10.0.9.1\", not %s", what, shown(ip))
+local function check_ip(ip, what)
+  -- Leading zeros in an IPv4 address are accepted.
+  local kind, text = core.parse_ip(type(ip) ~= "string" and "" or ip:find "^[%d.]+$" and ip:gsub("%f[%d]0+(%d)", "%1") or ip)
+  if kind == "ipv6" or kind == "ipv4" and text ~= "0.0.0.0" then return text end
+  fail("%s: ip must be an IPv4 address, as in \"10.0.9.1\", not %s%s", what, shown(ip),
+    kind == "name" and "; a node announces a name with the directive cluster-announce-ip" or "; an IPv6 address is also accepted")
 end
 
 ---The address that the options give, if any. Bus port 0 means that the port and redis.conf determine it.
@@ -29,28 +28,39 @@ function addresses.from_options(node, options, what)
   if options.port ~= nil and bus_port == 0 and port > 55535 then
     fail("%s: the bus port %d (port + 10000) exceeds 65535; set bus_port", what, port + 10000)
   end
-  return { ip = number_of(options.ip == nil and node.ip or options.ip, what), port = port, bus_port = bus_port }
+  return { ip = check_ip(options.ip == nil and node.ip or options.ip, what), port = port, bus_port = bus_port }
 end
 
 ---With the option `ip`, nodes share that address and have consecutive ports.
 ---@param options table
 ---@param index integer
 ---@param what string
+---@param conf string
 ---@return table? place
-function addresses.on_shared_ip(options, index, what)
+function addresses.on_shared_ip(options, index, what, conf)
   if options.ip == nil then return nil end
-  local place = addresses.from_options({ port = 6379 }, options, what)
+  local place = addresses.from_options({ port = core.main_port(conf) or 6379 },
+    { ip = options.ip, port = redis_conf.first_port(options), bus_port = options.bus_port }, what)
   if place.port + index - 1 > 55535 then fail("%s: port %d is too high: the bus port (port + 10000) exceeds 65535", what, place.port + index - 1) end
   return { ip = place.ip, port = place.port + index - 1 }
 end
 
--- An address that no host of this run has ever had.
-local function fresh_ip()
+---Is this the node's IP address, or a name that resolves to it?
+---@param ip any
+---@param node Node
+---@return boolean
+function addresses.leads_to(ip, node)
+  if ip == node.ip then return true end
+  return type(ip) == "string" and core.look_up(ip, node.port) == registry.node_hosts[node] and core.parse_ip(ip) == "name"
+end
+
+-- An address of the same family as `old` that no host of this run has ever had.
+local function fresh_ip(old)
   local taken = {}
   for host = 0, registry.host_count - 1 do taken[registry.by_host[host].ip] = true end
   while true do
     moves = moves + 1
-    local ip = 0x0A020000 + moves // 250 * 256 + moves % 250 + 1
+    local ip = old:find ":" and ("fd00:2::%x"):format(moves) or 0x0A020000 + moves // 250 * 256 + moves % 250 + 1
     if not taken[registry.ip_text(ip)] and not used[registry.ip_text(ip)] then return ip end
   end
 end
@@ -71,7 +81,7 @@ function addresses.move(node, place, what)
   for host = 0, registry.host_count - 1 do
     local other = registry.by_host[host]
     if other ~= node and registry.is_node(other) and other.ip == ip and other.port == place.port and other:status() == "dead" then
-      move(other, { ip = fresh_ip(), port = other.port, bus_port = 0 }, what)
+      move(other, { ip = fresh_ip(other.ip), port = other.port, bus_port = 0 }, what)
     end
   end
   move(node, place, what)
@@ -87,7 +97,7 @@ function cluster_methods.restart_all(self, options)
     if status == "running" or status == "frozen" then node:kill() end
   end
   for _, node in ipairs(options and options.new_addresses and nodes or {}) do
-    move(node, { ip = fresh_ip(), port = node.port, bus_port = 0 }, "restart_all")
+    move(node, { ip = fresh_ip(node.ip), port = node.port, bus_port = 0 }, "restart_all")
   end
   for _, node in ipairs(nodes) do node:restart() end
 end

@@ -169,7 +169,7 @@ function clusters.create(options)
     local zone = zones[zone_place(i - 1, primaries, replicas, #zones) % #zones + 1]
     if #zones == count then zone = zones[i] end -- a name for each node
     nodes[i] = servers.add(name_of_next(options, i), zone, conf, count, "cluster", not formed, options.machine,
-      addresses.on_shared_ip(options, i, "cluster"), options.profile)
+      addresses.on_shared_ip(options, i, "cluster", conf), options.profile)
     registry.files.others[registry.node_hosts[nodes[i]]] = options.files
   end
   if formed then form(nodes, replicas, options.keys) end

@@ -97,6 +97,13 @@ function redis_conf.locate_error(err, conf)
   return err
 end
 
+---With `ip`, the option `port` is the port of the first node. Beside `tls_port` it is the directive.
+---@param options table
+---@return any
+function redis_conf.first_port(options)
+  if options.ip and options.tls_port == nil and options.port ~= 0 then return options.port end
+end
+
 ---The redis.conf for the directives among the options; `known` lists the other options.
 ---@param options table
 ---@param what string
@@ -107,7 +114,7 @@ function redis_conf.from_options(options, what, known)
   check_files(options.files, what)
   if options.conf then lines[1] = redis_conf.expand(options.conf, options.files, what) end
   for _, key in ipairs(tables.sorted_keys(options)) do
-    if known[key] == nil and not (key == "port" and options.ip) then -- with `ip`, the port of the first node
+    if known[key] == nil and not (key == "port" and redis_conf.first_port(options)) then
       if type(key) ~= "string" then fail("%s: unknown option %s", what, shown(key)) end
       local name, value, place = tostring(key):gsub("_", "-"), options[key], what .. ": " .. tostring(key)
       if name == "node-timeout" then

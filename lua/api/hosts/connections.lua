@@ -1,6 +1,6 @@
 -- Sends commands to a node, as a client library or redis-cli does.
 local core = require "core"
-local errors, object, resp = require "base.errors", require "base.object", require "base.resp"
+local check, errors, object, resp = require "base.check", require "base.errors", require "base.object", require "base.resp"
 local duration, scheduler = require "base.duration", require "base.scheduler"
 local registry = require "hosts.registry"
 local fail, shown, format, node_methods = errors.fail, errors.shown, string.format, registry.Node.methods
@@ -17,6 +17,8 @@ function node_methods.call(self, ...)
 end
 
 local NO_REPLY = { lost = "Error: Server closed the connection", late = "Error: no answer within 60 s" }
+
+local function prompt_of(ip, port) return format(ip:find ":" and "[%s]:%d" or "%s:%d", ip, port) end
 
 -- Narrates each command and its output as in redis-cli. Returns the last output.
 local function cli(prompt, text, send)
@@ -39,27 +41,37 @@ end
 ---@return string? output
 function node_methods.cli(self, text)
   registry.self_host(self, "cli")
-  return cli(self.ip .. ":" .. self.port, text, function(line) return core.call(resp.TIMEOUT, line, registry.node_hosts[self], nil, true) end)
+  return cli(prompt_of(self.ip, self.port), text, function(line) return core.call(resp.TIMEOUT, line, registry.node_hosts[self], nil, true) end)
 end
 
 local Conn = object.class("connection")
 local conn_methods, conn_numbers, conn_nodes = Conn.methods, {}, {}
 
+local other_ports = {} -- connection -> its port, if that is the second one of the node
+
 ---Connects from a client host, or from the node's own.
 ---@param node Node
 ---@param client integer?
+---@param to_other_port boolean?
 ---@return Connection
-function connections.open(node, client)
+function connections.open(node, client, to_other_port)
   local conn = object.new(Conn)
-  conn_numbers[conn], conn_nodes[conn] = core.connect(registry.node_hosts[node], client), node
+  conn_numbers[conn], conn_nodes[conn] = core.connect(registry.node_hosts[node], client, false, to_other_port), node
+  if to_other_port then other_ports[conn] = select(4, core.ip(registry.node_hosts[node])) end
   return conn
 end
 
 ---@param self Node
+---@param options ConnectOptions?
 ---@return Connection
-function node_methods.connect(self)
-  registry.self_host(self, "connect")
-  return connections.open(self)
+function node_methods.connect(self, options)
+  local _, port, _, other_port = core.ip(registry.self_host(self, "connect"))
+  if options then check.options(options, { port = "number" }, "connect") end
+  local wanted = options and options.port or port
+  if wanted ~= port and (wanted ~= other_port or wanted == 0) then
+    fail("connect: %s accepts clients on port %d%s, not %s", self, port, other_port > 0 and " and " .. other_port or "", wanted)
+  end
+  return connections.open(self, nil, wanted ~= port)
 end
 local function conn_number(self, method)
   local number
@@ -90,7 +102,7 @@ end
 ---@return string? output
 function conn_methods.cli(self, text)
   local number, node = conn_number(self, "cli"), conn_nodes[self]
-  return cli(node.ip .. ":" .. node.port, text, function(line) return send_on(self, number, line, true) end)
+  return cli(prompt_of(node.ip, other_ports[self] or node.port), text, function(line) return send_on(self, number, line, true) end)
 end
 
 local Message = object.strict_class("a message", { pattern = true, payload = true })

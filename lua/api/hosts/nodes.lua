@@ -98,12 +98,13 @@ function servers.node(options)
   if type(options) == "string" then options = { conf = options } end
   if type(options) ~= "table" or core.meta(options) then fail("node expects the text of a redis.conf or a table, as in node { name = \"n7\" }, not %s", shown(options)) end
   check.types(options, node_options, "node")
-  local place = addresses.on_shared_ip(options, 1, "node")
+  local conf = redis_conf.from_options(options, "node", node_options)
+  local place = addresses.on_shared_ip(options, 1, "node", conf)
   if options.real_port then
     place = place or {}
     place.real_port = check.integer(options.real_port, 1, 55535, "node: real_port")
   end
-  local made = servers.add(options.name or format("n%d", registry.node_count + 1), options.zone or "", redis_conf.from_options(options, "node", node_options),
+  local made = servers.add(options.name or format("n%d", registry.node_count + 1), options.zone or "", conf,
     1, "node", true, options.machine, place, options.profile)
   registry.files.others[registry.node_hosts[made]] = options.files
   if not options.profile then default_profile_lines[made] = core.caller() end

@@ -105,13 +105,16 @@ end
 ---@param ip integer
 ---@return integer
 function registry.take_ip(ip)
-  while registry.taken_ips[ip] do ip = ip + 1 end
-  registry.taken_ips[ip] = true
+  while registry.taken_ips[registry.ip_text(ip)] do ip = ip + 1 end
+  registry.taken_ips[registry.ip_text(ip)] = true
   return ip
 end
 
----@param ip integer
+---@param ip integer|string An IPv4 address as a number, or an IPv6 address
 ---@return string
-function registry.ip_text(ip) return format("%d.%d.%d.%d", ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255) end
+function registry.ip_text(ip)
+  if type(ip) == "string" then return ip end
+  return format("%d.%d.%d.%d", ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255)
+end
 
 return registry

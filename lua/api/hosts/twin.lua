@@ -2,7 +2,7 @@
 local core = require "core"
 local check, errors = require "base.check", require "base.errors"
 local clusters, redis_conf, links = require "hosts.clusters", require "hosts.conf", require "hosts.links"
-local servers, registry = require "hosts.nodes", require "hosts.registry"
+local servers, like_places, registry = require "hosts.nodes", require "hosts.places", require "hosts.registry"
 local key_counts, tables = require "hosts.keys", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
@@ -28,7 +28,7 @@ end
 -- The zone of a node, from zones = { a = "10.0.1.*", b = { "10.0.2.*", "n7" } } or else from the text.
 local function zone_of(zones, row, name)
   if not zones then return row.place end
-  local names = { name, row.host_name, row.ip > 0 and registry.ip_text(row.ip) or "" }
+  local names = { name, row.host_name, row.ip }
   for zone, patterns in pairs(zones) do
     local what = format("cluster: zone %s", shown(zone))
     if type(zone) ~= "string" or zone == "" then fail("cluster: with like, zones must map names to patterns, as in { a = \"10.0.1.*\", b = \"10.0.2.*\" }") end
@@ -45,15 +45,6 @@ local function count_slots(row)
   return count
 end
 
--- nil if the text gives no address or another node has it. The other nodes still record the address of the text.
-local function address_of(row, used)
-  local address = format("%d:%d", row.ip, row.port)
-  if row.ip == 0 or row.port == 0 or used[address] then return nil end
-  used[address] = true
-  registry.taken_ips[row.ip] = true
-  return row
-end
-
 -- The lines of one node for sim/world/form_plan.h.
 local function plan_lines(lines, row, host, hosts, is_placed, keys)
   local function put(...) lines[#lines + 1] = format(...) end
@@ -64,7 +55,7 @@ local function plan_lines(lines, row, host, hosts, is_placed, keys)
   put("%d id %s", host, row.id)
   if row.marks > 0 then put("%d marked %d", host, row.marks) end
   if row.is_dead then put("%d dead", host) end
-  if not is_placed then put("%d seen %d %d %d", host, row.ip, row.port, row.bus_port) end
+  if not is_placed then put("%d seen %s %d %d", host, row.ip == "" and "0" or row.ip, row.port, row.bus_port) end
   if keys and keys > 0 then put("%d keys %d", host, keys) end
 end
 
@@ -74,11 +65,10 @@ local function make_like(options)
   if not rows then fail("cluster: %s", err) end
   if #rows > core.hosts_max - registry.host_count then fail("cluster: cannot create %d nodes; at most %d more hosts are supported", #rows, core.hosts_max - registry.host_count) end
   local conf = redis_conf.from_options(options, "cluster", like_options)
-  local names, zones, places, used, nodes, hosts = {}, {}, {}, {}, {}, {}
+  local names, zones, places, nodes, hosts = {}, {}, like_places.assign(rows), {}, {}
   for i, row in ipairs(rows) do
     names[i] = options.name and options.name .. i or (options.prefix or "n") .. registry.node_count + i
     zones[i] = zone_of(options.zones, row, names[i])
-    places[i] = address_of(row, used) or false
     if zones[i] ~= "" then registry.add_zone(zones[i]) end
   end
   local keys = key_counts.of_nodes(options.keys, names, tables.map(rows, count_slots))
@@ -86,6 +76,7 @@ local function make_like(options)
   for i, row in ipairs(rows) do
     local own = row.never_fails_over and conf .. "cluster-replica-no-failover yes\n" or conf
     if row.host_name ~= "" then own = own .. "cluster-announce-hostname " .. row.host_name .. "\n" end
+    own = own .. like_places.directives(row, places[i] ~= false, own)
     nodes[i] = servers.add(names[i], zones[i], own, #rows, "cluster", false, options.machine, places[i] or nil, options.profile)
     hosts[i] = registry.node_hosts[nodes[i]]
     registry.files.others[hosts[i]] = options.files

@@ -14,8 +14,8 @@
 typedef struct Settings {
     NodeConfig config;
     uint64_t password, masterauth;
-    bool has_users;        /* replication may use a password that is not `requirepass` */
-    char announced[3][24]; /* IP, port and bus port */
+    bool has_users;                  /* replication may use a password that is not `requirepass` */
+    char announced[5][IP_TEXT_SIZE]; /* IP, port, bus port and TLS port; tls-cluster */
 } Settings;
 
 typedef struct HostSettings {
@@ -35,7 +35,8 @@ typedef struct Reader {
 static void set_directive(Settings *settings, Slice name, Slice value)
 {
     static const char *const announcing[] = {"cluster-announce-ip", "cluster-announce-port",
-                                             "cluster-announce-bus-port"};
+                                             "cluster-announce-bus-port",
+                                             "cluster-announce-tls-port", "tls-cluster"};
     uint32_t index;
     if (setting_find(name, &index)) name = slice_of(setting_at(index)->name);
     if (slice_is(name, "requirepass")) settings->password = password_hash(value);
@@ -166,12 +167,13 @@ static void write_details(const Facts *facts, HostId host, const Settings *live)
     HostDetails *details = &facts->details[host];
     const HostState *state = facts_host(facts, host);
     AnnounceWords words = {slice_of(live->announced[0]), slice_of(live->announced[1]),
-                           slice_of(live->announced[2])};
+                           slice_of(live->announced[2]), slice_of(live->announced[3]),
+                           slice_is(slice_of(live->announced[4]), "yes")};
     details->config = live->config;
     if (state_in_cluster(state)) details->config.node_timeout_ms = state->node_timeout_ms;
     details->announced = facts->state.addrs.items[state->addr];
     if (!facts_has_process(facts, host)) return;
-    details->announced = announce_addr(details->announced, &words);
+    details->announced = announce_addr(details->announced, &words, &details->rules);
     details->server.password = live->password;
     details->server.masterauth = live->masterauth;
 }

@@ -20,8 +20,12 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
     findings->has_obstacle |= weight == (LASTS | DECISIVE);
     array_push(NULL, &out->causes, (Cause){.kind = kind, .is_decisive = (weight & DECISIVE) != 0});
     Cause *cause = &out->causes.items[out->causes.count - 1];
-    for (uint32_t i = 0; nodes && i < nodes->count; i++)
-        array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
+    for (uint32_t i = 0; nodes && i < nodes->count; i++) {
+        /* An absent node has no host of its own. */
+        bool is_absent =
+            findings->survey->facts->state.nodes.items[nodes->items[i]].origin == NODE_ABSENT;
+        if (!is_absent) array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
+    }
 
     char sentence[SENTENCE_SIZE];
     va_list args;
@@ -108,13 +112,22 @@ Words words_host(const Survey *survey, HostId host)
     return words;
 }
 
-static Words join_names(const Survey *survey, const HostId *first, uint32_t count)
+Words words_node(const Survey *survey, NodeId node)
+{
+    Words words = {{0}};
+    const NodeState *state = &survey->facts->state.nodes.items[node];
+    if (state->origin != NODE_ABSENT) return words_host(survey, survey->nodes[node].host);
+    append(&words, "node %.8s", state->id);
+    return words;
+}
+
+static Words join_names(const Words *first, uint32_t count)
 {
     Words words = {{0}};
     uint32_t named = count <= NAMES_MAX ? count : NAMES_MAX - 1;
     for (uint32_t i = 0; i < named; i++) {
         const char *separator = i + 1 == count ? " and " : ", ";
-        append(&words, "%s%s", i == 0 ? "" : separator, words_host(survey, first[i]).chars);
+        append(&words, "%s%s", i == 0 ? "" : separator, first[i].chars);
     }
     if (named < count) append(&words, " and %u more", count - named);
     return words;
@@ -122,15 +135,18 @@ static Words join_names(const Survey *survey, const HostId *first, uint32_t coun
 
 Words words_hosts(const Survey *survey, const Hosts *hosts)
 {
-    return join_names(survey, hosts->items, hosts->count);
+    Words first[NAMES_MAX] = {{{0}}};
+    for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
+        first[i] = words_host(survey, hosts->items[i]);
+    return join_names(first, hosts->count);
 }
 
 Words words_nodes(const Survey *survey, const Nodes *nodes)
 {
-    HostId first[NAMES_MAX] = {0};
+    Words first[NAMES_MAX] = {{{0}}};
     for (uint32_t i = 0; i < nodes->count && i < NAMES_MAX; i++)
-        first[i] = survey->nodes[nodes->items[i]].host;
-    return join_names(survey, first, nodes->count);
+        first[i] = words_node(survey, nodes->items[i]);
+    return join_names(first, nodes->count);
 }
 
 Words words_number(uint32_t number)
@@ -163,8 +179,7 @@ Words words_slots(const uint64_t *slots)
 Words words_address(const AddrState *addr)
 {
     Words words = {{0}};
-    append(&words, "%u.%u.%u.%u:%u", addr->ip >> 24, addr->ip >> 16 & 255, addr->ip >> 8 & 255,
-           addr->ip & 255, addr->port);
+    append(&words, "%s", addr_text(addr).chars);
     return words;
 }
 

@@ -60,7 +60,8 @@ typedef struct Words {
     char chars[128];
 } Words;
 
-Words words_host(const Survey *survey, HostId host);         /* "*n1*" */
+Words words_host(const Survey *survey, HostId host); /* "*n1*" */
+Words words_node(const Survey *survey, NodeId node); /* its host; "node 500d81aa" if it is absent */
 Words words_hosts(const Survey *survey, const Hosts *hosts); /* "*n1*, *n2* and 5 more" */
 Words words_nodes(const Survey *survey, const Nodes *nodes);
 Words words_number(uint32_t number);      /* "two", "13" */
@@ -69,7 +70,7 @@ Words words_slots(const uint64_t *slots); /* "slot 5", "slots 0-999", "1200 slot
 Words words_address(const AddrState *addr);
 Words words_about(SimSpan span); /* "6 s" */
 
-#define NAME(survey, node) (words_host((survey), (survey)->nodes[node].host).chars)
+#define NAME(survey, node) (words_node((survey), (node)).chars)
 #define LIST(survey, list) (words_nodes((survey), (list)).chars)
 /* The form of a verb for a list. */
 #define VERB(list, one, many) ((list)->count == 1 ? (one) : (many))

@@ -27,8 +27,11 @@ static bool listens_at(const Survey *survey, HostId host, const AddrState *at, S
 {
     const HostState *state = facts_host(survey->facts, host);
     const AddrState *own = &survey->facts->state.addrs.items[state->addr];
-    return state->status != PROCESS_NEVER && own->ip == at->ip &&
-           port_of(own, port) == port_of(at, port);
+    bool has_port = port_of(own, port) == port_of(at, port) ||
+                    (port == PORT_CLIENTS && at->port != 0 && at->port == own->other_port);
+    if (state->status == PROCESS_NEVER || !has_port) return false;
+    /* A name resolves to the host that announces it. */
+    return addr_same_ip(addr_is_name(at) ? &survey->facts->details[host].announced : own, at);
 }
 
 static HostId *find_listeners(const Survey *survey, ServerPort port)
@@ -76,7 +79,13 @@ static HostId route_to(const Survey *survey, HostId from, const AddrState *at, S
     const PublishedHosts *published = &survey->facts->published;
     Route route = {.to = HOST_NONE};
     if (published->count == 0) return direct;
-    if (published_route(published, from, at->ip, port_of(at, port), port, &route))
+    uint32_t ip = at->ip;
+    for (uint32_t i = 0; i < published->count; i++) {
+        const Published *row = &published->items[i];
+        const AddrState *announced = &survey->facts->details[row->host].announced;
+        if (addr_same_ip(addr_is_name(at) ? announced : &row->addr, at)) ip = row->addr.ip;
+    }
+    if (published_route(published, from, ip, port_of(at, port), port, &route))
         return route.listens && !route.is_lost ? route.to : HOST_NONE;
     return direct == HOST_NONE || published_apart(published, from, direct) ? HOST_NONE : direct;
 }

@@ -284,6 +284,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_MEMORY_FULL: raise_memory(planner, subject); break;
     case CAUSE_DISK_FULL: free_disk(planner, subject); break;
     case CAUSE_WRONG_ADDRESS: remedies_announce(planner, subject); break;
+    case CAUSE_ABSENT_NODE: remedies_forget_absent(planner, subject); break;
     case CAUSE_NEW_IDENTITY: remedies_replace_identity(planner, subject); break;
     case CAUSE_BUS_PORT_CLOSED: open_port(planner, cause, PORT_BUS); break;
     case CAUSE_CLIENT_PORT_CLOSED: open_port(planner, cause, PORT_CLIENTS); break;
@@ -299,10 +300,13 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
             promote_replicas_of(planner, cause->hosts.items[i]);
         break;
     case CAUSE_FAILURE_UNDETECTED:
-    case CAUSE_AWAITING_TIMEOUT: promote_replicas_of(planner, subject); break;
+    case CAUSE_AWAITING_TIMEOUT:
+        if (subject != HOST_NONE)
+            promote_replicas_of(planner, subject); /* none for an absent node */
+        break;
     case CAUSE_NO_REPLICA:
         restart(planner, &cause->hosts);
-        remedies_abandon(planner, subject);
+        if (subject != HOST_NONE) remedies_abandon(planner, subject);
         break;
     case CAUSE_NO_FAILOVER:
         call_on(planner, subject, "allow a failover to",

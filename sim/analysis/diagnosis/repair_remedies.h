@@ -27,6 +27,7 @@ void remedies_meet(Planner *planner, const Hosts *lost);
 void remedies_announce(Planner *planner, HostId host);
 void remedies_forget(Planner *planner, HostId host);
 void remedies_replace_identity(Planner *planner, HostId host);
+void remedies_forget_absent(Planner *planner, HostId host);
 void remedies_cover(Planner *planner, const Hosts *former_owners);
 void remedies_abandon(Planner *planner, HostId primary);
 

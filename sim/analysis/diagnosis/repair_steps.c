@@ -14,9 +14,9 @@
 #define REPLY_LIMIT (5 * SIM_SEC)
 #define NAMES_SHOWN 4
 
-static void append_ip(Text *out, uint32_t ip)
+static void append_ip(Text *out, AddrState addr)
 {
-    text_append(out, "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255, ip & 255);
+    text_append(out, "%s", addr_ip(&addr).chars);
 }
 
 /* --- on a branch --- */
@@ -54,11 +54,11 @@ static bool write_migrate(const Sim *sim, HostId target, Slice reply, Text *line
     RespValues keys = {0};
     Error err;
     uint32_t used;
-    uint16_t port;
+    AddrState addr = sim_host_addr(sim, target);
     Credentials login = sim_credentials(sim, target, CREDENTIALS_MIGRATE);
     text_append(line, "MIGRATE ");
-    append_ip(line, sim_host_ip(sim, target, &port));
-    text_append(line, " %u \"\" 0 60000 REPLACE", port);
+    append_ip(line, addr);
+    text_append(line, " %u \"\" 0 60000 REPLACE", addr.port);
     if (login.status == CREDENTIALS_FOUND) {
         text_append(line, has_own_user(login) ? " AUTH2" : " AUTH");
         if (has_own_user(login)) append_word(line, login.user);
@@ -197,7 +197,7 @@ static AddrState address_of(const TraceState *state, HostId host)
 static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
 {
     text_append(out, "ssh ");
-    append_ip(out, address_of(state, host).ip);
+    append_ip(out, address_of(state, host));
     text_append(out, " %s", command);
 }
 
@@ -213,7 +213,7 @@ static void append_cli(Text *out, const TraceState *state, HostId host)
 {
     AddrState address = address_of(state, host);
     text_append(out, "redis-cli -h ");
-    append_ip(out, address.ip);
+    append_ip(out, address);
     if (address.port != 6379) text_append(out, " -p %u", address.port);
 }
 
@@ -287,7 +287,7 @@ static void append_command(Text *out, const Action *action, const TraceState *st
                     action->number);
         append_cli(out, state, host);
         text_append(out, " MIGRATE ");
-        append_ip(out, address_of(state, action->other).ip);
+        append_ip(out, address_of(state, action->other));
         text_append(out, " %u '' 0 60000 REPLACE KEYS", address_of(state, action->other).port);
         break;
     case ACTION_SET_MASTERAUTH:

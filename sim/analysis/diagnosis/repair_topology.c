@@ -6,18 +6,6 @@
 
 #define RANGES_BYTES 80 /* of one command, so that it fits Action.line */
 
-typedef struct IpText {
-    char chars[16];
-} IpText;
-
-static IpText ip_text(uint32_t ip)
-{
-    IpText text;
-    snprintf(text.chars, sizeof(text.chars), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255,
-             ip & 255);
-    return text;
-}
-
 static AddrState address_of(const Planner *planner, HostId host)
 {
     return planner->state->addrs.items[host_of(planner, host)->addr];
@@ -31,7 +19,7 @@ static void meet(Planner *planner, HostId from, HostId to)
     char bus_port[8] = "";
     if (address.bus_port != address.port + 10000)
         snprintf(bus_port, sizeof(bus_port), " %u", address.bus_port);
-    remedy_call(planner, from, "CLUSTER MEET %s %u%s", ip_text(address.ip).chars, address.port,
+    remedy_call(planner, from, "CLUSTER MEET %s %u%s", addr_ip(&address).chars, address.port,
                 bus_port);
 }
 
@@ -82,7 +70,7 @@ void remedies_announce(Planner *planner, HostId host)
     remedy_call(planner, host,
                 "CONFIG SET cluster-announce-ip %s cluster-announce-port %u "
                 "cluster-announce-bus-port %u",
-                ip_text(address.ip).chars, address.port, address.bus_port);
+                addr_ip(&address).chars, address.port, address.bus_port);
 }
 
 /* At every node that may: not at the node itself, nor at its replicas. */
@@ -286,4 +274,23 @@ void remedies_abandon(Planner *planner, HostId primary)
     remedy_begin(planner, HARM_ABANDON_DATA, "give the slots of *%s* to *%s*",
                  name_of(planner, primary), name_of(planner, heir));
     assign(planner, heir, slots);
+}
+
+/* The host takes over the slots of the absent nodes in its table, without their data. */
+void remedies_forget_absent(Planner *planner, HostId host)
+{
+    uint64_t slots[SLOT_WORDS] = {0};
+    const TraceState *state = planner->state;
+    if (!runs(planner, host)) return;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state->nodes.items[node].origin == NODE_ABSENT)
+            slots_add(slots, slots_of(planner, state_belief(state, host, (NodeId)node)));
+    }
+    bool has_slots = bitset_count(slots, SLOT_WORDS) > 0;
+    remedy_begin(planner, has_slots ? HARM_ABANDON_DATA : HARM_SETTING,
+                 "forget the absent nodes that *%s* lists", name_of(planner, host));
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state->nodes.items[node].origin == NODE_ABSENT) forget(planner, (NodeId)node);
+    }
+    if (has_slots) call_with_ranges(planner, host, "ADDSLOTSRANGE", slots);
 }

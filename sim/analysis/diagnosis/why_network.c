@@ -231,8 +231,8 @@ static bool is_not_found(const Survey *survey, NodeId node)
 static bool has_old_own_address(const Survey *survey, NodeId node)
 {
     AddrId own = survey_belief(survey, node, node)->addr;
-    uint32_t ip = own == ADDR_NONE ? 0 : survey->facts->state.addrs.items[own].ip;
-    return ip != 0 && ip != survey_details(survey, node)->announced.ip;
+    const AddrState *addr = &survey->facts->state.addrs.items[own];
+    return addr->ip != 0 && !addr_same_ip(addr, &survey_details(survey, node)->announced);
 }
 
 static void find_addresses(Findings *findings)

@@ -252,6 +252,18 @@ static void find_outsiders(Findings *findings)
                  NAME(survey, survey->witness));
 }
 
+static void add_absent(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[node];
+    unsigned weight =
+        LASTS | findings_weight(findings, NODES(node)) | (member->owned > 0 ? DECISIVE : 0);
+    Cause *cause = findings_add(findings, CAUSE_ABSENT_NODE, weight, NULL,
+                                "The `nodes.conf` of %s lists %s, which no host of this run has.",
+                                words_host(survey, member->host).chars, NAME(survey, node));
+    array_push(NULL, &cause->hosts, member->host);
+}
+
 void find_node_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -259,7 +271,9 @@ void find_node_causes(Findings *findings)
     find_outsiders(findings);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (member->is_replaced) {
+        if (survey->facts->state.nodes.items[node].origin == NODE_ABSENT) {
+            add_absent(findings, node);
+        } else if (member->is_replaced) {
             findings_add(findings, CAUSE_NEW_IDENTITY,
                          LASTS | findings_weight(findings, NODES(node)) |
                              (member->owned > 0 ? DECISIVE : 0),

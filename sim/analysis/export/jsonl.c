@@ -20,7 +20,8 @@
 /* A node is called as trace_node_name says: its host, and "#2" for the second one born there. */
 typedef struct NodeName {
     HostId host;
-    uint32_t number; /* 1: the first */
+    uint32_t number; /* 1: the first; 0: it is absent, and called by the start of its ID */
+    char id[8];
 } NodeName;
 
 /* Texts are copied, because a trace with a spill does not keep them. */
@@ -113,6 +114,10 @@ static void put_node(Writer *writer, NodeId node)
         return;
     }
     NodeName name = writer->names.nodes.items[node];
+    if (name.number == 0) {
+        text_append(&writer->out, "\"node %.8s\"", name.id);
+        return;
+    }
     put(&writer->out, "\"");
     put_chars(&writer->out, text_of(writer, writer->names.hosts.items[name.host]));
     if (name.number > 1) {
@@ -129,8 +134,7 @@ static void put_addr(Writer *writer, AddrId addr)
         return;
     }
     const AddrState *row = &writer->names.addrs.items[addr];
-    text_append(&writer->out, "\"%u.%u.%u.%u:%u@%u\"", row->ip >> 24, row->ip >> 16 & 255,
-                row->ip >> 8 & 255, row->ip & 255, row->port, row->bus_port);
+    text_append(&writer->out, "\"%s@%u\"", addr_text(row).chars, row->bus_port);
 }
 
 static void put_slots(Writer *writer, SlotsId slots)
@@ -150,16 +154,27 @@ static void put_flags(Text *out, uint16_t flags)
 static void learn_node(Names *names, const TraceRecord *record)
 {
     SIM_ASSERT(record->host < names->births.count);
-    NodeName name = {record->host, ++names->births.items[record->host]};
+    NodeName name = {.host = record->host, .number = ++names->births.items[record->host]};
+    TraceText id = record->u.NODE_DEFINED.id;
+    memcpy(name.id, id.chars, id.size < sizeof(name.id) ? id.size : sizeof(name.id));
     array_push(NULL, &names->nodes, name);
 }
 
 /* Remembers what the record defines. */
 static void learn(Names *names, const TraceRecord *record)
 {
-    if (record->type == TRACE_ADDR_DEFINED) {
-        const TraceADDR_DEFINED *addr = &record->u.ADDR_DEFINED;
-        array_push(NULL, &names->addrs, (AddrState){addr->ip, addr->port, addr->bus_port});
+    if (record->type == TRACE_ADDR_DEFINED || record->type == TRACE_ADDR_EXTENDED) {
+        AddrState addr;
+        addr_of_record(record, &addr);
+        array_push(NULL, &names->addrs, addr);
+    } else if (record->type == TRACE_NODE_ABSENT) {
+        NodeName *name = &names->nodes.items[record->u.NODE_ABSENT.node];
+        if (name->number == names->births.items[name->host]) names->births.items[name->host]--;
+        name->number = 0;
+    } else if (record->type == TRACE_NODE_ADOPTED) {
+        NodeName *name = &names->nodes.items[record->u.NODE_ADOPTED.node];
+        name->host = record->host;
+        name->number = ++names->births.items[record->host];
     } else if (record->type == TRACE_HOST_ADDED) {
         array_push(NULL, &names->hosts, keep_text(names, record->u.HOST_ADDED.name));
         array_push(NULL, &names->births, 0);

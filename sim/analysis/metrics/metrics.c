@@ -367,6 +367,7 @@ static void take(Metrics *measure, const TraceRecord *record)
         lags_take(measure->lags, record);
         break;
     case TRACE_NODE_DEFINED:
+    case TRACE_NODE_ADOPTED:
     case TRACE_SELF_REPL: lags_take(measure->lags, record); break;
     case TRACE_SELF_OFFSET: lags_take(measure->lags, record); break;
     case TRACE_REPLICA_BEHIND: take_lag(measure, record); break;

@@ -13,7 +13,7 @@ void test_nodesfile_suite(void);
 static bool read_text(const char *chars, Text *again, NodesProblem *problem)
 {
     Town town = {0};
-    NodesNames names = {&town, find_node, find_addr, find_shard};
+    NodesNames names = {.state = &town, .node = find_node, .addr = find_addr, .shard = find_shard};
     NodeDisk disk = {.self = NODE_NONE};
     BitPool *slots = bitpool_create(NULL, SLOT_COUNT);
     bool read = nodesfile_read(slice_of(chars), &names, slots, &disk, NULL, problem);

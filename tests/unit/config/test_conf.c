@@ -99,7 +99,8 @@ static void conf_is_taken_as_it_was_saved_or_typed(void)
         {"include /etc/redis/conf.d/*.conf", "", ""},
         {"bind", "", ""},
         {"tls-port 0\ntls-replication no\ntls-cert-file /etc/redis.crt", "", ""},
-        {"tls-port 7000", "Bad directive", "a virtual node does not support TLS"},
+        {"port 0\ntls-port 7000\ntls-cluster yes", "", ""},
+        {"port 0", "Configured to not listen anywhere", "no tls-port"},
         {"\xEF\xBB\xBF# my node\nport 7000", "Bad directive", "a byte order mark (U+FEFF)"},
         {"port\xC2\xA0"
          "7000",

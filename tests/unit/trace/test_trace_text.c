@@ -17,8 +17,8 @@ void test_trace_text_suite(void);
 static void named_state(TraceState *state)
 {
     state_init(state, NULL);
-    *state_need_addr(state, 1) = (AddrState){0x0A000002, 6379, 16379};
-    *state_need_addr(state, 2) = (AddrState){0x0A000003, 6379, 7000};
+    *state_need_addr(state, 1) = (AddrState){.ip = 0x0A000002, .port = 6379, .bus_port = 16379};
+    *state_need_addr(state, 2) = (AddrState){.ip = 0x0A000003, .port = 6379, .bus_port = 7000};
     for (HostId host = 0; host < 8; host++) {
         snprintf(state_need_host(state, host)->name, sizeof(state->hosts.items[0].name), "n%u",
                  host + 1u);

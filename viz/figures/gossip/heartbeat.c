@@ -26,14 +26,6 @@ static const Measures wide = {24, 44, 74, 168, 52, 56, false, false};
 static const Measures narrow = {16, 44, 66, 164, 52, 52, false, true};
 static const Measures portrait = {16, 34, 52, 78, 34, 39, true, false};
 
-IpText heartbeat_ip_text(uint32_t ip)
-{
-    IpText text;
-    snprintf(text.chars, sizeof(text.chars), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 0xFF,
-             ip >> 8 & 0xFF, ip & 0xFF);
-    return text;
-}
-
 static const TextStyle heading = {.weight = WEIGHT_BOLD};
 
 static const char *name_of(const Model *model, HostId host)
@@ -216,8 +208,8 @@ static void draw_entry(Diagram *diagram, const Measures *measures, const Model *
     diagram_label(diagram, (Point){x, y}, style, "%s",
                   entry.flags & FLAG_REPLICA ? "replica" : "primary");
     if (entry.host < model->state.hosts.count) {
-        IpText address = heartbeat_ip_text(
-            model->state.addrs.items[model->state.hosts.items[entry.host].addr].ip);
+        IpText address =
+            addr_ip(&model->state.addrs.items[model->state.hosts.items[entry.host].addr]);
         style.is_mono = true;
         if (x + 104 + diagram_text_width(diagram, style, address.chars) + 8 < right)
             diagram_label(diagram, (Point){x + 104, y}, style, "%s", address.chars);

@@ -10,9 +10,4 @@
 void heartbeat_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
                     const TraceRecord *record, Rect card);
 
-typedef struct IpText {
-    char chars[16];
-} IpText;
-IpText heartbeat_ip_text(uint32_t ip); /* as a gossip entry shows it: "10.0.0.1" */
-
 #endif

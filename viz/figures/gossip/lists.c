@@ -154,16 +154,13 @@ static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size
     else snprintf(out, size, "%s slot%s", count_text(count).chars, count == 1 ? "" : "s");
 }
 
-static uint32_t ip_of(const Lists *self, AddrId addr)
-{
-    return self->state->addrs.items[addr].ip;
-}
-
 /* Does the list have another address for this node than its present one? */
 static bool is_outdated(const Lists *self, uint32_t list, uint32_t row)
 {
-    return ip_of(self, belief_at(self, list, row).addr) !=
-           ip_of(self, self->state->hosts.items[self->hosts[row]].addr);
+    const AddrState *addrs = self->state->addrs.items,
+                    *listed = &addrs[belief_at(self, list, row).addr];
+    return !addr_is_name(listed) &&
+           listed->ip != addrs[self->state->hosts.items[self->hosts[row]].addr].ip;
 }
 
 /* What stands at the right of an entry; may be "". */
@@ -178,7 +175,7 @@ static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
             snprintf(note.chars, size, "%u s", (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
     } else if (figure_lists(self->input, "show", "addresses")) {
         snprintf(note.chars, size, "%s%s", is_outdated(self, list, row) ? "outdated: " : "",
-                 heartbeat_ip_text(ip_of(self, belief.addr)).chars);
+                 addr_ip(&self->state->addrs.items[belief.addr]).chars);
     } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
                entry->from != HOST_NONE && entry->from != self->subject) {
         snprintf(note.chars, size, "from %s", self->state->hosts.items[entry->from].name);
@@ -297,8 +294,9 @@ static FigureText caption_of(const Lists *self, NodeLook look)
 {
     FigureText text = {"lists"};
     if (figure_lists(self->input, "show", "addresses"))
-        snprintf(text.chars, sizeof(text.chars), "at %s",
-                 heartbeat_ip_text(ip_of(self, self->state->hosts.items[look.host].addr)).chars);
+        snprintf(
+            text.chars, sizeof(text.chars), "at %s",
+            addr_ip(&self->state->addrs.items[self->state->hosts.items[look.host].addr]).chars);
     if (look.is_down || figure_lists(self->input, "hide", "entries")) text.chars[0] = '\0';
     return text;
 }

@@ -46,13 +46,11 @@ static const char *node_named(const Model *model, TraceText word)
         if (memcmp(state->nodes.items[i].id, word.chars, NODE_ID_SIZE) == 0)
             return panel_host(model, state->nodes.items[i].host);
     }
-    for (uint32_t i = 0; i < state->hosts.count && word.size < 16; i++) {
+    for (uint32_t i = 0; i < state->hosts.count && word.size < IP_TEXT_SIZE; i++) {
         AddrId addr = state->hosts.items[i].addr;
         if (addr == ADDR_NONE || addr >= state->addrs.count) continue;
-        char ip[20];
-        uint32_t at = state->addrs.items[addr].ip;
-        snprintf(ip, sizeof(ip), "%u.%u.%u.%u", at >> 24, at >> 16 & 255, at >> 8 & 255, at & 255);
-        if (strlen(ip) == word.size && memcmp(ip, word.chars, word.size) == 0)
+        IpText ip = addr_ip(&state->addrs.items[addr]);
+        if (slice_equal(slice_of(ip.chars), (Slice){word.chars, word.size}))
             return state->hosts.items[i].name;
     }
     return NULL;

@@ -210,8 +210,7 @@ static void add_row(const Scene *scene, NodesTable *table, HostId host, NodeId n
     fill(table, 0, TABLE_PLAIN, chars);
     if (belief->addr < state->addrs.count && belief->addr != ADDR_NONE) {
         const AddrState *addr = &state->addrs.items[belief->addr];
-        nodestext_ip(addr->ip, &text);
-        text_append(&text, ":%u", addr->port);
+        text_append(&text, "%s:%u", nodestext_ip(addr).chars, addr->port);
     }
     fill(table, 1, TABLE_PLAIN, text_chars(&text));
     text_clear(&text);

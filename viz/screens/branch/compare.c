@@ -350,7 +350,7 @@ static void add_difference(BranchScreen *futures, BranchDifference difference)
 static bool is_definition(const TraceRecord *record)
 {
     return record->type == TRACE_ADDR_DEFINED || record->type == TRACE_NODE_DEFINED ||
-           record->type == TRACE_SLOTS_DEFINED;
+           record->type == TRACE_ADDR_EXTENDED || record->type == TRACE_SLOTS_DEFINED;
 }
 
 static bool find_first(BranchScreen *futures, BranchDifference *first)

@@ -1,0 +1,50 @@
+-- Where the nodes of cluster { like = text } listen, and the directives that give them the addresses of the text.
+local core = require "core"
+local registry = require "hosts.registry"
+local format = string.format
+
+local places = {}
+local FIRST_NAMED_IP = 0x0A030001 -- of the machines that the text knows only by name
+
+local function is_named(row) return row.ip == "" or core.parse_ip(row.ip) == "name" end
+
+---A place for each row; false if the text gives no address or an earlier node has it. Nodes with the same IP or name
+---share a machine.
+---@param rows table[]
+---@return (table|false)[]
+function places.assign(rows)
+  local list, used, machines = {}, {}, {}
+  for _, row in ipairs(rows) do
+    if not is_named(row) then registry.taken_ips[row.ip], machines[row.ip] = true, row.ip end
+  end
+  for i, row in ipairs(rows) do
+    local machine = row.ip ~= "" and row.ip or row.host_name
+    local address = format("%s:%d", machine, row.port)
+    list[i] = false
+    if machine ~= "" and row.port > 0 and not used[address] then
+      used[address], machines[machine] = true, machines[machine] or registry.take_ip(FIRST_NAMED_IP)
+      list[i] = { ip = machines[machine], port = row.port, bus_port = row.bus_port }
+    end
+  end
+  return list
+end
+
+---The lines that follow the node's other directives `conf`. lua/codegen/like.c recognises them by the comment.
+---@param row table
+---@param is_placed boolean
+---@param conf string
+---@return string
+function places.directives(row, is_placed, conf)
+  local lines, port = {}, row.port > 0 and row.port or 6379
+  local has_gateway = core.real_place(1) ~= nil -- real clients could not resolve the name
+  if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then lines[1] = "cluster-announce-ip " .. row.ip end
+  if row.is_tls then
+    lines[#lines + 1] = format("port %d\ntls-port %d\ntls-cluster yes", row.other_port, port)
+    if not ("\n" .. conf:lower()):find "\n%s*tls%-replication%s" then lines[#lines + 1] = "tls-replication yes" end
+  elseif row.other_port > 0 then
+    lines[#lines + 1] = format("port %d\ntls-port %d", port, row.other_port)
+  end
+  return #lines > 0 and "# the address of this node\n" .. table.concat(lines, "\n") .. "\n" or ""
+end
+
+return places

@@ -1,0 +1,21 @@
+/* ports.h -- the two ports for clients in a redis.conf, plain and TLS, and which of them a node uses for what. */
+#ifndef CONFIG_PORTS_H
+#define CONFIG_PORTS_H
+
+#include "sim/base/error.h"
+#include "sim/base/slice.h"
+
+typedef struct ConfPorts {
+    /* The main port is the one that the cluster uses: tls-port with `tls-cluster yes` or `port 0`, otherwise port. */
+    uint16_t main, other;
+    bool is_set;            /* the file has a line for the main port */
+    bool is_tls;            /* the main port is the TLS port */
+    bool has_tls_cluster;   /* tls-cluster */
+    bool replicates_in_tls; /* tls-replication */
+} ConfPorts;
+
+ConfPorts ports_read(Slice conf);
+/* False and *err if a server with these ports cannot be reached. */
+bool ports_check(const ConfPorts *ports, bool is_cluster, Error *err);
+
+#endif

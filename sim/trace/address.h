@@ -1,0 +1,52 @@
+/* address.h -- where a server listens, or says that it does: an IP address or a name, and its ports.
+ *
+ * An IPv4 address is its number. Any other host part is a text, to which the run gives a number of the reserved network
+ * 0.0.0.0/8 when it defines the first address with it (world_addr). So two defined addresses of a run have the same
+ * host part exactly if their numbers are equal. Nodes, messages and records hold only an AddrId. */
+#ifndef TRACE_ADDRESS_H
+#define TRACE_ADDRESS_H
+
+#include "sim/base/ip.h"
+
+#define IP_TEXT_FIRST                                                                              \
+    0x00010000u /* a workload uses the numbers below for the names that it reads */
+#define IP_UNNUMBERED 0x00FFFFFFu /* a text that the run has not numbered */
+
+typedef struct AddrState {
+    uint32_t ip;             /* 10.0.0.1 is 0x0A000001; 0: unknown */
+    uint16_t port, bus_port; /* in a TLS cluster, `port` is the TLS port */
+    uint16_t other_port;     /* the plain port in a TLS cluster, otherwise the TLS port; 0: none */
+    IpText name;             /* an IPv6 address or a name; empty for an IPv4 address */
+} AddrState;
+
+typedef struct AddrText {
+    char chars[IP_TEXT_SIZE + sizeof("[]:65535")];
+} AddrText;
+
+/* Sets the host part and keeps the ports. For IP_INVALID, *addr is unchanged. */
+IpKind addr_set_ip(AddrState *addr, Slice text);
+/* `ports` with the host part of `host`. */
+AddrState addr_with_ip(const AddrState *ports, const AddrState *host);
+/* The address as seen over the other kind of connection, TLS or plain. */
+AddrState addr_swap_ports(const AddrState *addr);
+
+bool addr_is_v6(const AddrState *addr);
+bool addr_is_name(const AddrState *addr);
+bool addr_same_ip(const AddrState *a, const AddrState *b); /* numbered or not */
+bool addr_equal(const AddrState *a, const AddrState *b);
+
+IpText addr_ip(const AddrState *addr);
+AddrText addr_text(const AddrState *addr);        /* "::1:6379", as in MOVED and in the log */
+AddrText addr_socket_text(const AddrState *addr); /* "[::1]:6379", as in CLIENT LIST */
+
+/* What an ADDR_DEFINED or ADDR_EXTENDED defines. False if it is malformed. */
+struct TraceRecord;
+bool addr_of_record(const struct TraceRecord *record, AddrState *addr);
+
+/* Is it more than an IPv4 address with two ports? */
+static inline bool addr_is_extended(const AddrState *addr)
+{
+    return addr->name.chars[0] != '\0' || addr->other_port != 0;
+}
+
+#endif
