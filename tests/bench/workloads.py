@@ -35,6 +35,7 @@ WORKLOADS = [
     Workload("capacity", "Lesson 19's rebalances and saturated clients", "run capacity.lua --story"),
     Workload("reshard", "4,096 slots move; 200,000 keys in all", "run reshard.lua --story"),
     Workload("drill", "A drill of 10 nodes, 2 seeds", "drill zones.lua --seeds 1..2 --jobs 1", status=1),
+    Workload("drill-60", "The default drill of 60 nodes", "drill zones.lua --set primaries=30 --jobs 1", status=1),
     Workload("sweep", "A failover of 10 nodes, 100 seeds", "sweep failover.lua --seeds 1..100 --jobs 1"),
     Workload("requests", "90 minutes of 100 requests per second", "run requests.lua --story"),
     Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --quiet --rdb ../dump.rdb --set keys={RDB_KEYS}"),
@@ -46,6 +47,13 @@ WORKLOADS = [
     Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
     Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
     Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua --quiet", is_long=True),
+    Workload(
+        "drill-200",
+        "The default drill of 200 nodes",
+        "drill zones.lua --set primaries=100 --jobs 1",
+        status=1,
+        is_long=True,
+    ),
     Workload("day", "A day of 100 requests per second", "run requests.lua --story --set time=1d", is_long=True),
 ]
 

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 SLOTS = 16384
+QUICK_LAYOUT = 8  # it is small, and has many weak places and inferred failures
 SETTINGS = [
     "cluster-replica-no-failover yes",
     "cluster-require-full-coverage no",
@@ -115,7 +116,7 @@ def compare(program: Path, number: int, folder: Path) -> tuple[bool, int]:
 def main() -> int:
     program = Path(sys.argv[1], "slotscope").resolve()
     count = int(sys.argv[2]) if sys.argv[2:] else 1
-    first = int(sys.argv[3]) if sys.argv[3:] else 1
+    first = int(sys.argv[3]) if sys.argv[3:] else 1 if sys.argv[2:] else QUICK_LAYOUT
     with tempfile.TemporaryDirectory() as work:
         results = [compare(program, number, Path(work)) for number in range(first, first + count)]
     failed, inferred = sum(not is_same for is_same, _ in results), sum(each for _, each in results)

@@ -109,6 +109,23 @@ static void causes_become_places(void)
     drill_screen_close(&board);
 }
 
+static void every_weak_place_is_kept(void)
+{
+    enum { SHARDS = 80 };
+    char faults[SHARDS][8], causes[SHARDS][16];
+    Outcome outcomes[SHARDS];
+    for (uint32_t i = 0; i < SHARDS; i++) {
+        snprintf(faults[i], sizeof(faults[i]), "n%u", i + 1);
+        snprintf(causes[i], sizeof(causes[i]), "alone n%u", i + 1);
+        outcomes[i] = (Outcome){faults[i], causes[i], 60};
+    }
+    DrillScreen board;
+    open_made_up(&board, SHARDS, outcomes, SHARDS);
+    CU_ASSERT_EQUAL(board.drill.weak, SHARDS);
+    CU_ASSERT_EQUAL(board.drill.verdict, VERDICT_FAILS);
+    drill_screen_close(&board);
+}
+
 static void cluster_survives_its_file(void)
 {
     DrillCluster cluster, again;
@@ -200,6 +217,7 @@ void test_drill_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: a drill and its weak places", NULL, NULL);
     CU_ADD_TEST(suite, causes_become_places);
+    CU_ADD_TEST(suite, every_weak_place_is_kept);
     CU_ADD_TEST(suite, cluster_survives_its_file);
     CU_ADD_TEST(suite, everything_has_its_place);
     CU_ADD_TEST(suite, mouse_and_keys_choose);

@@ -227,11 +227,18 @@ static bool layouts_differ(const SweepResults *results)
     return false;
 }
 
+/* A resumed drill infers anew, and repeats the runs that were cut off. */
+static bool is_provisional(const SweepLine *line)
+{
+    return drill_line_is_inferred(line) || strstr(line->chars, "\"end\":\"endless\"") ||
+           strstr(line->chars, "\"end\":\"crashed\"");
+}
+
 static bool play_all(Drilling *drilling, bool resume, Error *err)
 {
     Runs *runs = &drilling->runs;
     if (!runs_open(runs, resume, err)) return false;
-    results_remove(&runs->results, drill_line_is_inferred);
+    results_remove(&runs->results, is_provisional);
     if (!drilling->is_quiet) {
         const Text *account = &drilling->subject.account;
         if (account->size > 0) printf("%s\n", text_chars(account));

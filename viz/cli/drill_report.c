@@ -93,6 +93,8 @@ void drill_write_json(const DrillReport *report, Text *out)
     cJSON_AddStringToObject(root, "verdict", verdicts[drill->verdict]);
     drill_verdict_text(drill, &text);
     give_text(root, "summary", &text);
+    if (report->subject->account.size > 0)
+        cJSON_AddStringToObject(root, "twin", text_chars(&report->subject->account));
     cluster_add_scope(drill->cluster, root);
     cJSON_AddBoolToObject(root, "finished", drill->is_finished);
     cJSON_AddNumberToObject(root, "runs", (double)drill->runs);

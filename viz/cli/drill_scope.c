@@ -38,33 +38,39 @@ static uint32_t make_plan(const Choice *choice)
            drill_find_models(choice->cluster, choice->plan, &choice->scope->models);
 }
 
-/* A resumed drill keeps its scope: it is not grouped unless it was, and an older one gets no new default kinds. */
-static void follow_folder(Choice *choice, const char *folder, bool has_default_kinds)
+/* A resumed drill is grouped only if it was before. Returns the kinds in its plan; 0 if there is none. */
+static uint32_t follow_folder(DrillScope *scope, const char *folder)
 {
     DrillCluster before;
     SweepPlan plan;
-    if (!folder_read_cluster(folder, &before, NULL)) return;
-    if (before.runs == 0) choice->scope->is_grouped = false;
-    if (has_default_kinds && folder_read_plan(folder, &plan, NULL)) {
-        uint32_t had = 0;
+    uint32_t kinds = 0;
+    if (!folder_read_cluster(folder, &before, NULL)) return 0;
+    if (before.runs == 0) scope->is_grouped = false;
+    if (folder_read_plan(folder, &plan, NULL)) {
         for (uint32_t i = 0; i < plan.groups.count; i++)
-            had |= 1u << drill_fault_of(&before, drill_fault_value(&plan.groups.items[i])).kind;
-        bool has_machines = had >> DRILL_MACHINES & 1 || !drill_has_shared_machine(choice->cluster);
-        if (!has_machines) omit(choice, DRILL_MACHINES, "the resumed drill began without it");
-        if (!(had >> DRILL_PAIRS & 1) && before.state == DRILL_UNCHECKED &&
-            before.nodes.count > 100)
-            omit(choice, DRILL_PAIRS, "the resumed drill began without it");
+            kinds |= 1u << drill_fault_of(&before, drill_fault_value(&plan.groups.items[i])).kind;
         plan_deinit(&plan);
     }
     cluster_deinit(&before);
+    return kinds;
+}
+
+/* It may have begun with other defaults. */
+static void keep_kinds(Choice *choice, uint32_t before)
+{
+    static const char why[] = "the resumed drill began without it";
+    if (!(before >> DRILL_MACHINES & 1) && drill_has_shared_machine(choice->cluster))
+        omit(choice, DRILL_MACHINES, why);
+    if (!(before >> DRILL_PAIRS & 1)) omit(choice, DRILL_PAIRS, why);
 }
 
 static void limit_pairs(Choice *choice)
 {
-    if (!(choice->kinds >> DRILL_PAIRS & 1)) return;
+    Choice pairs = *choice;
+    pairs.kinds = 1u << DRILL_PAIRS;
     if (choice->cluster->nodes.count > PAIRS_NODES_MAX)
         omit(choice, DRILL_PAIRS, "the cluster has too many pairs");
-    else if (make_plan(choice) > PAIRS_PLAYED_MAX)
+    else if (make_plan(&pairs) > PAIRS_PLAYED_MAX)
         omit(choice, DRILL_PAIRS, "too many pairs differ from each other");
 }
 
@@ -94,8 +100,9 @@ bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster
     if (!drill_read_kinds(asked, &choice.kinds, err)) return false;
     uint32_t selected = choice.kinds;
     scope->is_grouped = !wants_all && cluster->nodes.count > UNGROUPED_NODES_MAX;
-    if (folder && values[OPTION_RESUME].given) follow_folder(&choice, folder, !asked);
-    if (!asked && !wants_all) limit_pairs(&choice);
+    uint32_t before = folder && values[OPTION_RESUME].given ? follow_folder(scope, folder) : 0;
+    if (!asked && before != 0) keep_kinds(&choice, before);
+    else if (!asked && !wants_all) limit_pairs(&choice);
     drill_note_inapplicable(cluster, choice.kinds);
     uint32_t played = make_plan(&choice);
     if (played == 0)
