@@ -4,7 +4,7 @@
 #include "sim/base/rng.h"
 #include "sim/trace/state.h"
 #include "sim/twin/address.h"
-#include "sim/twin/twin.h"
+#include "sim/twin/view.h"
 #include "sim/twin/zones.h"
 
 #include <stdio.h>
@@ -82,6 +82,19 @@ static void write_pattern(const Twin *twin, uint32_t number, TwinZone *zone)
     zone->pattern[0] = '\0';
 }
 
+/* Without host names, MOVED could name no node. */
+static void drop_host_name_endpoints(Twin *twin)
+{
+    for (uint32_t i = twin->settings.count; i-- > 0;) {
+        TwinSetting *setting = &twin->settings.items[i];
+        if (strcmp(setting->name, "cluster-preferred-endpoint-type") != 0) continue;
+        if (strcmp(setting->value, "hostname") != 0) continue;
+        memcpy(setting->value, "ip", sizeof("ip"));
+        twin_note(twin, TWIN_ASSUMED,
+                  "cluster-preferred-endpoint-type is ip, because host names are hidden");
+    }
+}
+
 void twin_hide(Twin *twin)
 {
     hide_addresses(twin);
@@ -103,6 +116,11 @@ void twin_hide(Twin *twin)
         *zone = (TwinZone){{(char)('a' + z)}, {0}};
         write_pattern(twin, z + 1, zone);
     }
-    text_clear(&twin->notes); /* they name files and nodes */
+    for (uint32_t i = 0; i < twin->views.count; i++) { /* the account needs only their nodes */
+        TwinView *view = &twin->views.items[i];
+        twin_view_deinit(view);
+        *view = (TwinView){.node = view->node};
+    }
+    drop_host_name_endpoints(twin);
     twin->is_hidden = true;
 }

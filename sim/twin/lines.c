@@ -29,8 +29,8 @@ void line_split(Slice line, Words *words)
         uint32_t start = at;
         while (at < line.size && !is_in(line.chars[at], " \t")) at++;
         Slice word = {line.chars + start, at - start};
-        while (word.size > 0 && is_in(word.chars[0], "\"'`|")) word.chars++, word.size--;
-        while (word.size > 0 && is_in(word.chars[word.size - 1], "\"'`|,;")) word.size--;
+        while (word.size > 0 && is_in(word.chars[0], "\"'`|*\\")) word.chars++, word.size--;
+        while (word.size > 0 && is_in(word.chars[word.size - 1], "\"'`|,;*\\")) word.size--;
         if (word.size > 0) array_push(NULL, words, word);
         while (at < line.size && is_in(line.chars[at], " \t")) at++;
     }

@@ -1,111 +1,175 @@
 /* paste.c -- see paste.h. */
 #include "sim/twin/paste.h"
 
-#include "sim/trace/state.h"
+#include "sim/base/ids.h"
+#include "sim/twin/markup.h"
+#include "sim/twin/prefix.h"
+#include "sim/twin/scan.h"
 
-#include <string.h>
+#define BLANKS " \t"
 
-/* What programs write in place of plain letters. */
-static const struct {
-    const char *written, *meant;
-} letters[] = {
-    {"\xEF\xBB\xBF", ""},  /* byte order mark */
-    {"\xE2\x80\x8B", ""},  /* blank without width */
-    {"\xC2\xA0", " "},     /* blank that does not break */
-    {"\xE2\x80\x93", "-"}, /* dashes */
-    {"\xE2\x80\x94", "-"},  {"\xE2\x80\x91", "-"},  {"\xE2\x88\x92", "-"},
-    {"\xE2\x86\x92", "->"}, /* arrows, which word processors make of -> and <- */
-    {"\xE2\x86\x90", "<-"}, {"\xE2\x80\x9C", "\""},                   /* curly quotes */
-    {"\xE2\x80\x9D", "\""}, {"&gt;", ">"},                            /* HTML */
-    {"&lt;", "<"},          {"&amp;", "&"},         {"\\u003e", ">"}, /* JSON */
-    {"\\u003c", "<"},       {"\\r\\n", "\n"}, /* redis-cli shows a text as a quoted one */
-    {"\\n", "\n"},          {"\\t", " "},           {"\\\"", "\""},
-};
-
-/* A colour of the terminal: ESC [ numbers letter. Returns its size, or 0. */
-static uint32_t colour_size(Slice text)
+void paste_skip(Paste *paste, uint32_t i, uint32_t size)
 {
-    if (text.size < 3 || text.chars[0] != '\x1B' || text.chars[1] != '[') return 0;
-    uint32_t size = 2;
-    while (size < text.size && strchr("0123456789;", text.chars[size]) && text.chars[size]) size++;
-    return size < text.size ? size + 1 : size;
+    size = scan_over(paste_line(paste, i), size, BLANKS);
+    paste->lines.items[i].start += size;
+    paste->lines.items[i].size -= size;
 }
 
-static void end_line(Paste *paste, uint32_t number, uint32_t start, uint32_t width)
+/* --- lines of the file --- */
+
+/* "*12" and "$5" of the protocol itself, as nc and telnet show it */
+static bool is_resp_header(Slice line)
 {
-    PasteLine line = {
-        .number = number, .start = start, .size = paste->text.size - start, .width = width};
-    const char *chars = text_chars(&paste->text);
-    line.begins_blank = line.size > 0 && chars[line.start] == ' ';
-    line.ends_blank = line.size > 0 && chars[line.start + line.size - 1] == ' ';
-    while (line.size > 0 && strchr(" \t>", chars[line.start])) line.start++, line.size--;
-    while (line.size > 0 && strchr(" \t", chars[line.start + line.size - 1])) line.size--;
+    return scan_at(line, 0, "*$%=") && scan_is_all(scan_from(line, 1), SCAN_DIGITS);
+}
+
+static void add_line(Paste *paste, PasteLine line, Slice text)
+{
+    Slice origin = {text.chars, 0};
+    uint32_t prefix = prefix_size(text, &origin);
+    if (is_resp_header(scan_from(text, prefix))) return;
+    line.start = paste->text.size + prefix;
+    line.size = text.size - prefix;
+    line.origin = paste->text.size + (uint32_t)(origin.chars - text.chars);
+    line.origin_size = origin.size;
+    line.begins_blank = scan_starts(text, " ");
+    line.ends_blank = scan_ends(text, " ");
+    text_append_bytes(&paste->text, text.chars, text.size);
     array_push(NULL, &paste->lines, line);
 }
 
-static bool is_in(char letter, const char *set)
+/* A line of the file with escaped line ends becomes several, which have its number. */
+static void add_lines(Paste *paste, PasteLine line, const Text *plain)
 {
-    return letter != '\0' && strchr(set, letter) != NULL;
+    Slice text = {text_chars(plain), plain->size};
+    uint32_t width = line.width, at = 0;
+    do {
+        uint32_t end = scan_until(text, at, "\n");
+        line.width = end == text.size ? width : 0;
+        add_line(paste, line, (Slice){text.chars + at, end - at});
+        at = end + 1;
+    } while (at < text.size);
 }
 
-/* Web pages lose line ends: "... 1 connected07c37dfe... 10.0.0.2:6379 ...". Does the line of another
- * node, or the last one of a nodes.conf, begin at `at`? */
-static bool is_glued(Slice line, uint32_t at)
+static void split_file(Slice text, Paste *paste)
 {
-    static const char last[] = "vars currentEpoch ";
-    uint32_t end = at, left = line.size - at;
-    if (at == 0 || is_in(line.chars[at - 1], " \t\"'`|(:=")) return false;
-    if (left >= sizeof(last) && memcmp(line.chars + at, last, sizeof(last) - 1) == 0) return true;
-    while (end < line.size && is_in(line.chars[end], "0123456789abcdef")) end++;
-    if (end - at != NODE_ID_SIZE || end == line.size || line.chars[end] != ' ') return false;
-    while (end < line.size && line.chars[end] == ' ') end++;
-    while (end < line.size && !is_in(line.chars[end], " :")) end++;
-    return end < line.size && line.chars[end] == ':';
-}
-
-/* Letters of a line of the file. One with \n in it becomes several, which have its number. */
-static void take_line(Paste *paste, Slice line, uint32_t number)
-{
-    uint32_t start = paste->text.size;
-    for (uint32_t at = 0; at < line.size;) {
-        Slice rest = {line.chars + at, line.size - at};
-        uint32_t used = colour_size(rest);
-        if (is_glued(line, at)) {
-            end_line(paste, number, start, 0);
-            start = paste->text.size;
-        }
-        const char *meant = used ? "" : NULL;
-        for (size_t i = 0; !meant && i < ARRAY_LENGTH(letters); i++) {
-            uint32_t size = (uint32_t)strlen(letters[i].written);
-            if (size > rest.size || memcmp(rest.chars, letters[i].written, size) != 0) continue;
-            meant = letters[i].meant;
-            used = size;
-        }
-        if (meant && *meant == '\n') {
-            end_line(paste, number, start, 0);
-            start = paste->text.size;
-        } else if (meant) {
-            text_append(&paste->text, "%s", meant);
-        } else {
-            char letter = rest.chars[0] == '\0' ? ' ' : rest.chars[0];
-            text_append_bytes(&paste->text, &letter, 1);
-        }
-        at += used ? used : 1;
+    bool is_encoded = markup_is_quoted_printable(text);
+    Text decoded = {0}, plain = {0};
+    for (uint32_t at = 0, first = 1, number = 1; at < text.size; number++) {
+        uint32_t end = scan_until(text, at, "\r\n");
+        Slice line = {text.chars + at, end - at};
+        at = end + (scan_starts(scan_from(text, end), "\r\n") ? 2 : 1);
+        if (is_encoded && markup_decode_printable(line, &decoded) && at < text.size) continue;
+        if (is_encoded) line = (Slice){text_chars(&decoded), decoded.size};
+        markup_remove(line, &plain);
+        add_lines(paste, (PasteLine){.number = first, .last_number = number, .width = line.size},
+                  &plain);
+        text_clear(&decoded);
+        first = number + 1;
     }
-    end_line(paste, number, start, line.size);
+    text_deinit(&decoded);
+    text_deinit(&plain);
+}
+
+/* --- what shows only in several lines --- */
+
+/* Three lines in a row, or all lines of a shorter text, that begin with consecutive numbers are numbered. */
+static void remove_numbers(Paste *paste)
+{
+    uint32_t count = paste->lines.count;
+    for (uint32_t first = 0, end = 0; first<count; first = end> first ? end : first + 1) {
+        uint32_t start = 0, number = 0;
+        end = first;
+        prefix_number(paste_line(paste, first), &start);
+        while (prefix_number(paste_line(paste, end), &number) && number == start + end - first)
+            end++;
+        if (end - first < 3 && (count == 1 || end - first < count)) continue;
+        for (uint32_t i = first; i < end; i++)
+            paste_skip(paste, i, prefix_number(paste_line(paste, i), &number));
+    }
+}
+
+static void trim_ends(Paste *paste)
+{
+    for (uint32_t i = 0; i < paste->lines.count; i++) {
+        PasteLine *line = &paste->lines.items[i];
+        while (line->size > 0 && scan_at(paste_line(paste, i), line->size - 1, BLANKS))
+            line->size--;
+    }
+}
+
+/* Some mail programs and editors put a blank line after every line. */
+static void remove_double_spacing(Paste *paste)
+{
+    PasteLines *lines = &paste->lines;
+    uint32_t kept = 0;
+    for (uint32_t i = 1; i < lines->count; i++) {
+        if (lines->items[i - 1].size > 0 && lines->items[i].size > 0) return;
+    }
+    for (uint32_t i = 0; i < lines->count; i++) {
+        if (lines->items[i].size > 0) lines->items[kept++] = lines->items[i];
+    }
+    lines->count = kept;
+}
+
+/* --- lost line breaks --- */
+
+/* Whether a node line can end here: with its link state, or with a slot. */
+static bool ends_record(Slice text)
+{
+    while (scan_ends(text, " ")) text.size--;
+    uint32_t start = text.size;
+    while (start > 0 && text.chars[start - 1] != ' ') start--;
+    Slice word = scan_from(text, start);
+    bool is_slots = scan_at(word, 0, SCAN_DIGITS) && scan_is_all(word, SCAN_DIGITS "-");
+    return scan_ends(word, "connected") || is_slots ||
+           (scan_ends(word, "]") && (scan_has(word, "->-") || scan_has(word, "-<-")));
+}
+
+/* Where the word that ends at `end` starts the line of another node, or the last line of a nodes.conf; else 0. Web pages
+ * join lines with a blank or with nothing: "... 1 connected07c37dfe... 10.0.0.2:6379 ...". */
+static uint32_t find_join(Slice line, uint32_t end)
+{
+    Slice head = {line.chars, end};
+    if (scan_ends(head, "vars") && scan_starts(scan_from(line, end), " currentEpoch "))
+        return end - 4;
+    if (end <= NODE_ID_SIZE || !scan_is_all(scan_from(head, end - NODE_ID_SIZE), SCAN_HEX))
+        return 0;
+    head.size -= NODE_ID_SIZE;
+    uint32_t next = scan_over(line, end, " ");
+    bool has_address = scan_at(line, scan_until(line, next, " :"), ":");
+    return (has_address || next == line.size) && ends_record(head) ? head.size : 0;
+}
+
+static void split_joined(Paste *paste)
+{
+    PasteLines lines = {0};
+    for (uint32_t i = 0; i < paste->lines.count; i++) {
+        for (uint32_t end = 0; end < paste->lines.items[i].size;) {
+            Slice text = paste_line(paste, i);
+            end = scan_until(text, end + 1, " ");
+            PasteLine head = paste->lines.items[i];
+            head.size = find_join(text, end);
+            if (head.size == 0) continue;
+            paste_skip(paste, i, head.size);
+            while (head.size > 1 && text.chars[head.size - 1] == ' ') head.size--;
+            head.width = 0;
+            array_push(NULL, &lines, head);
+            end = 0;
+        }
+        array_push(NULL, &lines, paste->lines.items[i]);
+    }
+    array_deinit(NULL, &paste->lines);
+    paste->lines = lines;
 }
 
 void paste_read(Slice text, Paste *paste)
 {
-    uint32_t at = 0;
-    for (uint32_t number = 1; at < text.size; number++) {
-        uint32_t end = at;
-        while (end < text.size && text.chars[end] != '\n' && text.chars[end] != '\r') end++;
-        take_line(paste, (Slice){text.chars + at, end - at}, number);
-        bool is_windows =
-            end + 1 < text.size && text.chars[end] == '\r' && text.chars[end + 1] == '\n';
-        at = end + (is_windows ? 2 : 1);
-    }
+    split_file(text, paste);
+    remove_numbers(paste);
+    trim_ends(paste);
+    remove_double_spacing(paste);
+    split_joined(paste);
 }
 
 void paste_deinit(Paste *paste)

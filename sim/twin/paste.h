@@ -1,5 +1,5 @@
-/* paste.h -- a text that somebody copied, as lines: what terminals, mails, editors and chat programs
- * add is taken away, and a line that they have broken is whole again. */
+/* paste.h -- a pasted text as lines, without what terminals, mail, logs and chat programs add (markup.h, prefix.h).
+ * Node lines that have lost the line break between them are separate again. */
 #ifndef TWIN_PASTE_H
 #define TWIN_PASTE_H
 
@@ -8,23 +8,38 @@
 #include "sim/base/text.h"
 
 typedef struct PasteLine {
-    uint32_t number; /* in the file, from 1 */
+    uint32_t number, last_number; /* the lines of the file that it stands for, from 1 */
     uint32_t start, size;
-    uint32_t width; /* in the file, before anything was taken away */
+    uint32_t width;               /* in the file, before anything was taken away */
+    uint32_t origin, origin_size; /* the pod, host or file that its prefix names */
     bool begins_blank, ends_blank;
 } PasteLine;
 
+typedef ARRAY_OF(PasteLine) PasteLines;
+
 typedef struct Paste {
     Text text;
-    ARRAY_OF(PasteLine) lines; /* blank ones are kept, with size 0 */
+    PasteLines lines; /* blank ones are kept, with size 0 */
 } Paste;
 
 void paste_read(Slice text, Paste *paste);
 void paste_deinit(Paste *paste);
+
+/* Empty past the last line. */
 static inline Slice paste_line(const Paste *paste, uint32_t i)
 {
+    if (i >= paste->lines.count) return (Slice){"", 0};
     return (Slice){text_chars(&paste->text) + paste->lines.items[i].start,
                    paste->lines.items[i].size};
 }
+
+static inline Slice paste_origin(const Paste *paste, uint32_t i)
+{
+    return (Slice){text_chars(&paste->text) + paste->lines.items[i].origin,
+                   paste->lines.items[i].origin_size};
+}
+
+/* Removes the first `size` characters of a line, and the blanks behind them. */
+void paste_skip(Paste *paste, uint32_t i, uint32_t size);
 
 #endif

@@ -48,13 +48,6 @@ static void say_moves(const Twin *twin, Text *out)
         text_append(out, "--   slot %u is partly migrated from n%u to n%u\n", move->slot,
                     move->node + 1, move->to + 1);
     }
-    for (uint32_t i = 0; i < twin->moves.count; i++) {
-        const TwinMove *move = &twin->moves.items[i];
-        if (move->is_guessed)
-            text_append(
-                out, "--   (the input has no output of n%u, so it is assumed that it %s slot %u)\n",
-                move->node + 1, move->importing ? "imports" : "migrates", move->slot);
-    }
 }
 
 /* In a cluster with zones a replica that shares the one of its primary is in the wrong place. */
@@ -87,30 +80,14 @@ static void say_slots(const Twin *twin, Text *out)
     text_deinit(&ranges);
 }
 
-static void say_settings(const Twin *twin, Text *out)
+static void say_account(const Twin *twin, Text *out)
 {
-    for (uint32_t i = 0; i < twin->settings.count; i++) {
-        const TwinSetting *setting = &twin->settings.items[i];
-        if (!setting->differs) continue;
-        text_append(out, "--   the nodes differ in %s; all use ", setting->name);
-        quote_terminal(out, slice_of(setting->value), TERMINAL_LINE);
-        text_append(out, " here\n");
-    }
-}
-
-static void say_notes(const Twin *twin, Text *out)
-{
-    const char *at = text_chars(&twin->notes);
-    while (*at != '\0') {
-        size_t size = strcspn(at, "\n");
-        text_append(out, "--   %.*s\n", (int)size, at);
-        at += size + 1;
-    }
-}
-
-void twin_account(const Twin *twin, Text *out)
-{
-    quote_terminal(out, slice_of(text_chars(&twin->notes)), TERMINAL_LINES);
+    Text account = {0};
+    twin_account(twin, &account);
+    text_append(out, "--\n");
+    for (const char *at = text_chars(&account); *at != '\0'; at += strcspn(at, "\n") + 1)
+        text_append(out, "-- %.*s\n", (int)strcspn(at, "\n"), at);
+    text_deinit(&account);
 }
 
 /* --- the head --- */
@@ -137,13 +114,12 @@ static void say_head(const Twin *twin, Text *out)
         text_append(out,
                     "-- The input came from n%u: compare it with c.n%u:cli \"CLUSTER NODES\".\n",
                     speaker + 1, speaker + 1);
+    say_account(twin, out);
     Text odd = {0};
     say_dead(twin, &odd);
     say_moves(twin, &odd);
     say_zones(twin, &odd);
     say_slots(twin, &odd);
-    say_settings(twin, &odd);
-    say_notes(twin, &odd);
     if (odd.size > 0) text_append(out, "--\n-- Anomalies:\n");
     quote_terminal(out, slice_of(text_chars(&odd)), TERMINAL_LINES); /* each line is a comment */
     text_deinit(&odd);
@@ -151,46 +127,78 @@ static void say_head(const Twin *twin, Text *out)
 
 /* --- the options of the cluster --- */
 
-/* Valkey names a version of Redis, too. Before 8 and 9 both elect nearly as Redis 7.0 does. */
-static Profile profile_of(const Twin *twin)
-{
-    if (twin->valkey >= 9) return PROFILE_VALKEY_9_1;
-    return twin->valkey == 0 && twin->redis >= 8 ? PROFILE_REDIS_8_6 : PROFILE_REDIS_7_0;
-}
-
 static void append_version(const Twin *twin, Text *out)
 {
-    if (profile_of(twin) != PROFILE_REDIS_7_0)
-        text_append(out, "  profile = \"%s\",\n", profile_name(profile_of(twin)));
+    if (twin->profile != PROFILE_REDIS_7_0)
+        text_append(out, "  profile = \"%s\",\n", profile_name(twin->profile));
 }
 
-static bool is_default(const Twin *twin, const TwinSetting *setting)
+/* As an option of `cluster`. The option `timeout` takes values such as 3600 for a mistake, so that goes into `conf`. */
+static void append_setting(const TwinSetting *setting, Text *out)
 {
-    char value[CONFIG_VALUE_SIZE];
-    uint32_t index;
-    NodeConfig defaults = config_default_of(profile_of(twin));
-    if (!config_find(setting->name, &index)) return false;
-    config_value_text(&defaults, index, value, sizeof(value));
-    return strcmp(value, setting->value) == 0;
+    Text name = {0}, value = {0};
+    if (strcmp(setting->name, "cluster-node-timeout") == 0) {
+        text_append(&name, "node_timeout");
+        text_append(&value, "%sms", setting->value);
+    } else if (strcmp(setting->name, "timeout") == 0) {
+        text_append(&name, "conf");
+        text_append(&value, "timeout %s", setting->value);
+    } else {
+        for (const char *at = setting->name; *at != '\0'; at++)
+            text_append(&name, "%c", *at == '-' ? '_' : *at);
+        text_append(&value, "%s", setting->value);
+    }
+    quote_lua_key(out, slice_of(text_chars(&name)));
+    text_append(out, " = ");
+    quote_lua(out, slice_of(text_chars(&value)));
+    text_deinit(&name);
+    text_deinit(&value);
 }
 
 static void append_settings(const Twin *twin, Text *out)
 {
     for (uint32_t i = 0; i < twin->settings.count; i++) {
-        const TwinSetting *setting = &twin->settings.items[i];
-        if (is_default(twin, setting)) continue;
-        Text name = {0}, value = {0};
-        bool is_timeout = strcmp(setting->name, "cluster-node-timeout") == 0;
-        for (const char *at = is_timeout ? "node-timeout" : setting->name; *at != '\0'; at++)
-            text_append(&name, "%c", *at == '-' ? '_' : *at);
-        text_append(&value, "%s%s", setting->value, is_timeout ? "ms" : "");
+        if (twin->settings.items[i].node != TWIN_NO_NODE) continue;
         text_append(out, "  ");
-        quote_lua_key(out, slice_of(text_chars(&name)));
-        text_append(out, " = ");
-        quote_lua(out, slice_of(text_chars(&value)));
+        append_setting(&twin->settings.items[i], out);
         text_append(out, ",\n");
-        text_deinit(&name);
-        text_deinit(&value);
+    }
+}
+
+/* ", a = 1, b = 2" for what the node does not share with the cluster */
+static void append_own_options(const Twin *twin, uint32_t node, Text *out)
+{
+    Profile profile = twin->nodes.items[node].profile;
+    if (profile != twin->profile) text_append(out, ", profile = \"%s\"", profile_name(profile));
+    for (uint32_t i = 0; i < twin->settings.count; i++) {
+        if (twin->settings.items[i].node != node) continue;
+        text_append(out, ", ");
+        append_setting(&twin->settings.items[i], out);
+    }
+}
+
+static void append_node_options(const Twin *twin, Text *out)
+{
+    Text all = {0}, own = {0};
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        text_clear(&own);
+        append_own_options(twin, i, &own);
+        if (own.size > 0) text_append(&all, "    n%u = {%s },\n", i + 1, text_chars(&own) + 1);
+    }
+    if (all.size > 0) text_append(out, "  node_options = {\n%s  },\n", text_chars(&all));
+    text_deinit(&all);
+    text_deinit(&own);
+}
+
+/* A formed cluster has all replicas in sync. */
+static void append_empty_replicas(const Twin *twin, Text *out)
+{
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        if (twin->nodes.items[i].cannot_sync)
+            text_append(
+                out,
+                "c.n%u:restart { delete_data = true } -- it cannot load the data of its primary\n",
+                i + 1);
     }
 }
 
@@ -271,11 +279,13 @@ void twin_script(const Twin *twin, Text *out)
                 twin->nodes.count);
     append_version(twin, out);
     append_settings(twin, out);
+    append_node_options(twin, out);
     append_zones(twin, out);
     append_keys(twin, out);
     text_append(out, "  like = ");
     twin_nodes_literal(twin, out);
     text_append(out, " }\n");
+    append_empty_replicas(twin, out);
     text_append(
         out, "\nwait \"10s\"\n"
              "say(\"%%d nodes are running. Converged: %%s.\", #c:running(), c:converged())\n\n"

@@ -1,14 +1,37 @@
-/* settings.h -- directives in the output of CONFIG GET and in a redis.conf. Only those of a list are
- * taken, so no password can get into a twin. */
+/* settings.h -- the directives of the input, and which of them each node of the twin gets.
+ *
+ * settings_read.c sorts directives by name while the texts are read. Secrets end there: they are never stored.
+ * settings.c passes the others through the parser of the nodes (sim/config/conffile.h), once the profiles are known. */
 #ifndef TWIN_SETTINGS_H
 #define TWIN_SETTINGS_H
 
-#include "sim/twin/twin.h"
+#include "sim/twin/account.h"
 
-/* Whether a line is a directive: "cluster-node-timeout 5000", or its name alone; then *next is the
- * name, and the value comes in the next line. Directives that a twin does not need count, too. */
-bool settings_read(Twin *twin, const Slice *words, uint32_t count, const char **next);
-/* The value of a directive that a line before has named. */
-void settings_take(Twin *twin, const char *name, Slice line);
+/* For one node, a later source overrides an earlier one. */
+typedef enum SettingSource { SOURCE_FILE, SOURCE_INFO, SOURCE_REPLY, SOURCE_COUNT } SettingSource;
+
+#define DIRECTIVE_INCLUDE UINT32_MAX
+
+struct TwinDirective {
+    uint32_t setting; /* index in settings.def; DIRECTIVE_INCLUDE */
+    uint32_t view;
+    SettingSource source;
+    TwinPlace place;
+    uint32_t
+        line; /* offset in Twin.directive_lines: a line of a redis.conf, or the path to include */
+};
+
+/* Whether some version has a directive of this name. */
+bool settings_knows(Slice name);
+bool settings_is_secret(Slice name);
+/* Adds a line of a file that begins with a known name. */
+void settings_add_line(Twin *twin, uint32_t view, TwinPlace place, Slice line);
+/* Adds a known name with its unquoted value. */
+void settings_add_pair(Twin *twin, uint32_t view, SettingSource source, TwinPlace place, Slice name,
+                       Slice value);
+bool settings_has(const Twin *twin, uint32_t view, SettingSource source, Slice name);
+
+/* For twin_finish: fills twin->settings. */
+void settings_settle(Twin *twin);
 
 #endif

@@ -3,6 +3,9 @@
 
 #include "sim/cluster/nodestext.h"
 #include "sim/twin/address.h"
+#include "sim/twin/assumptions.h"
+#include "sim/twin/settings.h"
+#include "sim/twin/versions.h"
 #include "sim/twin/view.h"
 #include "sim/twin/zones.h"
 
@@ -22,16 +25,6 @@ uint32_t twin_find(const Twin *twin, const char *id)
     return TWIN_NO_NODE;
 }
 
-void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
-{
-    Error line;
-    va_list args;
-    va_start(args, format);
-    error_vset(&line, format, args);
-    va_end(args);
-    text_append(&twin->notes, "%s%s\n", kind == TWIN_UNUSED ? "not used: " : "", line.text);
-}
-
 Twin *twin_create(void)
 {
     return mem_alloc(NULL, sizeof(Twin));
@@ -49,11 +42,12 @@ void twin_deinit(Twin *twin)
     for (uint32_t i = 0; i < twin->views.count; i++) twin_view_deinit(&twin->views.items[i]);
     array_deinit(NULL, &twin->views);
     for (uint32_t i = 0; i < twin->files.count; i++) text_deinit(&twin->files.items[i]);
-    text_deinit(&twin->notes);
+    account_deinit(twin);
+    text_deinit(&twin->directive_lines);
     array_deinit(NULL, &twin->files);
     array_deinit(NULL, &twin->nodes);
     array_deinit(NULL, &twin->moves);
-    array_deinit(NULL, &twin->keys);
+    array_deinit(NULL, &twin->directives);
     array_deinit(NULL, &twin->settings);
     array_deinit(NULL, &twin->zones);
 }
@@ -106,9 +100,8 @@ static void drop_handshakes(Twin *twin)
     for (uint32_t i = twin->nodes.count; i-- > 0;) {
         const TwinNode *node = &twin->nodes.items[i];
         if (!(node->flags & FLAG_HANDSHAKE)) continue;
-        twin_note(twin, TWIN_ASSUMED,
-                  "%s, line %" PRIu32 ": a node in handshake is not a member yet and is skipped",
-                  file_of(twin, node), node->line);
+        account_cite(twin, TWIN_UNUSED, place_of_line(node->file, node->line),
+                     "nodes in handshake, which are not members yet", NULL);
         array_remove(&twin->nodes, i);
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
             if (twin->slot_epoch[slot] && twin->slot_node[slot] > i) twin->slot_node[slot]--;
@@ -139,10 +132,10 @@ static void add_unlisted(Twin *twin)
         if (!is_checked || twin_find(twin, replica->primary) != TWIN_NO_NODE) continue;
         memcpy(node.id, replica->primary, sizeof(node.id));
         array_push(NULL, &twin->nodes, node);
-        twin_note(
-            twin, TWIN_ASSUMED,
-            "redis-cli --cluster check does not list node %.8s..., so it is assumed to be down",
-            node.id);
+        twin_note(twin, TWIN_ASSUMED,
+                  "node " TWIN_PRIVATE(
+                      "%.8s...") " is down, because redis-cli --cluster check does not list it",
+                  node.id);
     }
     if (twin->nodes.count != count + 1) return;
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
@@ -150,8 +143,7 @@ static void add_unlisted(Twin *twin)
         bitset_add(twin->nodes.items[count].slots, slot);
         slots++;
     }
-    if (slots > 0)
-        twin_note(twin, TWIN_ASSUMED, "it is assumed to own the %u unassigned slots", slots);
+    if (slots > 0) twin_note(twin, TWIN_ASSUMED, "that node owns the %u unassigned slots", slots);
 }
 
 /* Who follows whom. A replica of a replica, which lasts for a moment, follows the primary of both. */
@@ -189,9 +181,8 @@ static void drop_replica_slots(Twin *twin)
         uint32_t slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT));
         if (slots == 0) continue;
         memset(node->slots, 0, sizeof(node->slots));
-        twin_note(twin, TWIN_ASSUMED,
-                  "%s, line %" PRIu32 ": %" PRIu32 " slots of a replica are ignored",
-                  file_of(twin, node), node->line, slots);
+        account_cite(twin, TWIN_UNUSED, place_of_line(node->file, node->line),
+                     "the slots of a replica", NULL);
     }
 }
 
@@ -301,14 +292,15 @@ static void settle_moves(Twin *twin)
             twin->moves.items[kept++] = move;
             continue;
         }
-        bool is_copy =
-            move.node != TWIN_NO_NODE && /* new versions tell it to their replicas, too */
-            twin->nodes.items[move.node].follows != TWIN_NO_NODE;
-        if (is_copy) continue;
-        twin_note(twin, TWIN_ASSUMED,
-                  "slot %u is open at node %.8s..., but the other node is unknown or the migration "
-                  "has ended; ignored",
-                  move.slot, move.id);
+        /* New versions pass open slots on to their replicas. */
+        if (move.node == TWIN_NO_NODE || twin->nodes.items[move.node].follows != TWIN_NO_NODE)
+            continue;
+        Text slot = {0};
+        text_append(&slot, "%u at n%" PRIu32, move.slot, move.node + 1);
+        account_cite(twin, TWIN_UNUSED, (TwinPlace){0},
+                     "open slots whose other node is unknown, or whose migration has ended",
+                     text_chars(&slot));
+        text_deinit(&slot);
     }
     twin->moves.count = kept;
     for (uint32_t i = 0; i < kept; i++) {
@@ -323,46 +315,19 @@ static void settle_moves(Twin *twin)
 
 /* --- keys --- */
 
-static uint32_t find_address(const Twin *twin, const char *wanted)
-{
-    for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        if (twin_node_is_at(&twin->nodes.items[i], wanted)) return i;
-    }
-    return TWIN_NO_NODE;
-}
-
-/* By the line of `myself` in the same text, by the prompt, or by a port that one node alone has. */
-static uint32_t node_of_keys(const Twin *twin, const TwinKeys *keys)
-{
-    uint32_t found = keys->id[0] ? twin_find(twin, keys->id) : TWIN_NO_NODE, count = 0;
-    bool fits =
-        found != TWIN_NO_NODE && (keys->port == 0 || twin->nodes.items[found].port == keys->port);
-    if (fits) return found;
-    found = keys->address[0] ? find_address(twin, keys->address) : TWIN_NO_NODE;
-    if (found != TWIN_NO_NODE) return found;
-    for (uint32_t i = 0; keys->port && i < twin->nodes.count; i++) {
-        if (twin->nodes.items[i].port != keys->port) continue;
-        found = i;
-        count++;
-    }
-    return count == 1 ? found : TWIN_NO_NODE;
-}
-
 static void settle_keys(Twin *twin)
 {
-    for (uint32_t i = 0; i < twin->keys.count; i++) {
-        const TwinKeys *keys = &twin->keys.items[i];
-        uint32_t index = node_of_keys(twin, keys);
-        if (index != TWIN_NO_NODE) {
-            twin->nodes.items[index].keys = keys->keys;
-            twin->nodes.items[index].has_keys = true;
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        const TwinView *view = &twin->views.items[i];
+        if (view->keys_line == 0) continue;
+        if (view->node != TWIN_NO_NODE) {
+            twin->nodes.items[view->node].keys = view->keys;
+            twin->nodes.items[view->node].has_keys = true;
             continue;
         }
-        twin_note(twin, TWIN_ASSUMED,
-                  "%s, line %" PRIu32 ": the count of %" PRIu64
-                  " keys is ignored because its node is unknown; copy the prompt too, or add "
-                  "CLUSTER NODES of the same node to the file",
-                  text_chars(&twin->files.items[keys->file]), keys->line, keys->keys);
+        account_cite(twin, TWIN_UNUSED, place_of_line(view->file, view->keys_line),
+                     "key counts of nodes that could not be identified; add each node's prompt",
+                     NULL);
     }
     for (uint32_t i = 0; i < twin->nodes.count; i++) { /* a replica has those of its primary */
         const TwinNode *node = &twin->nodes.items[i];
@@ -393,6 +358,9 @@ bool twin_finish(Twin *twin, Error *err)
     settle_moves(twin);
     twin_views_resolve(twin);
     settle_keys(twin);
-    zones_guess(twin);
+    versions_settle(twin);
+    settings_settle(twin);
+    zones_settle(twin);
+    assumptions_note(twin);
     return true;
 }

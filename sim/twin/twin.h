@@ -6,13 +6,22 @@
  *     twin_script(&twin, &out);                    the scenario (docs/howto/twin.md)
  *     twin_deinit(&twin);
  *
- *   paste.c    a copied text as lines: without prompts, quotes, colours, marks of mails
- *   lines.c    lines of CLUSTER NODES, nodes.conf and `redis-cli --cluster check`
- *   read.c     which line is what, and whom INFO, CONFIG GET and DBSIZE are about
- *   twin.c     what several texts say together
- *   zones.c    which nodes share a zone
- *   hide.c     other IDs, addresses and host names
- *   script.c   the scenario in Lua */
+ * Reading a text:
+ *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c); scan.h has tests on them
+ *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
+ *   lines.c, tokens.c  the fields of a node line, and the elements of a nested reply
+ *   sections.c         which node the lines are about; each section becomes a view (view.c)
+ *   merge.c            the node lists of all views as one
+ * Finishing:
+ *   twin.c             roles, order, open slots and key counts
+ *   versions.c         the profile of each node
+ *   settings.c         its directives, from settings_read.c and layer.c
+ *   zones.c            its zone
+ *   assumptions.c      what the input leaves open
+ * Writing:
+ *   account.c          what was taken, assumed and not used
+ *   hide.c             other IDs, addresses and host names
+ *   script.c           the scenario in Lua */
 #ifndef TWIN_TWIN_H
 #define TWIN_TWIN_H
 
@@ -23,6 +32,8 @@
 #include "sim/base/ip.h"
 #include "sim/base/slice.h"
 #include "sim/base/text.h"
+#include "sim/config/config.h"
+#include "sim/config/settings.h"
 
 #define TWIN_NODES_MAX 1000
 #define TWIN_NAME_SIZE 128 /* of a host name, an address or a zone, with its NUL */
@@ -47,6 +58,8 @@ typedef struct TwinNode {
     /* Where it was read, and how good that text is for this node. */
     uint32_t file, line;
     uint64_t rank;
+    Profile profile;
+    bool cannot_sync; /* a replica whose version cannot have loaded the data of its primary */
 } TwinNode;
 
 /* One half of a slot on its way. */
@@ -58,26 +71,20 @@ typedef struct TwinMove {
     bool is_guessed; /* only the other half stands in a text */
 } TwinMove;
 
-/* How many keys a node has; whose number it is can turn out at the end. */
-typedef struct TwinKeys {
-    char id[NODE_ID_SIZE + 1];    /* "" when it is not known */
-    char address[TWIN_NAME_SIZE]; /* "10.0.0.1:6379"; "" when it is not known */
-    uint16_t port;                /* 0 when it is not known */
-    uint64_t keys;
-    uint32_t file, line;
-} TwinKeys;
-
-/* A directive that all nodes have, from CONFIG GET or a redis.conf. */
+/* A directive of the twin. That of the cluster comes before those of single nodes. */
 typedef struct TwinSetting {
-    char name[48], value[TWIN_NAME_SIZE];
-    bool differs; /* another node has another value */
+    const char *name;
+    char value[CONFIG_VALUE_SIZE];
+    uint32_t node; /* TWIN_NO_NODE: the whole cluster */
 } TwinSetting;
 
 typedef struct TwinZone {
     char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern "": its nodes are listed */
 } TwinZone;
 
-typedef struct TwinView TwinView; /* view.h */
+typedef struct TwinView TwinView;           /* view.h */
+typedef struct TwinNote TwinNote;           /* account.h */
+typedef struct TwinDirective TwinDirective; /* settings.h */
 
 /* The parts of the account. */
 typedef enum TwinNoteKind { TWIN_TAKEN, TWIN_ASSUMED, TWIN_UNUSED } TwinNoteKind;
@@ -89,17 +96,18 @@ typedef struct Twin {
     ARRAY_OF(TwinView) views; /* in the order of the input */
     ARRAY_OF(TwinNode) nodes; /* primaries by their slots, then replicas */
     ARRAY_OF(TwinMove) moves;
-    ARRAY_OF(TwinKeys) keys;
+    ARRAY_OF(TwinDirective) directives; /* of the input, in its order */
+    Text directive_lines;
+    uint64_t given[BITSET_WORDS(SETTINGS_MAX)]; /* the directives that the input sets */
     ARRAY_OF(TwinSetting) settings;
     ARRAY_OF(TwinZone) zones;
     ARRAY_OF(Text) files;
-    Text notes; /* what was left out, a sentence a line */
+    ARRAY_OF(TwinNote) notes;
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
-    uint64_t redis,
-        valkey; /* the highest version that INFO names, without what stands behind the dot; 0: none */
-    bool is_hidden; /* IDs, addresses and host names are others (twin_hide) */
+    Profile profile; /* of most nodes */
+    bool is_hidden;  /* IDs, addresses and host names are others (twin_hide) */
 } Twin;
 
 /* Adds what a text says. False and *err, which names file and line, for a text that is no such
@@ -112,6 +120,8 @@ void twin_hide(Twin *twin);
 void twin_script(const Twin *twin, Text *out);
 /* What was taken, assumed and not used, as lines that are safe for a terminal. */
 void twin_account(const Twin *twin, Text *out);
+/* One part of the account, a sentence a line. */
+void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out);
 void twin_deinit(Twin *twin);
 Twin *twin_create(void);
 void twin_destroy(Twin *twin); /* NULL is allowed */
@@ -121,6 +131,10 @@ bool twin_text_has_nodes(Slice text);
 /* A node that does not run: others believe so, or it has no address any more. */
 bool twin_is_dead(const TwinNode *node);
 uint32_t twin_find(const Twin *twin, const char *id); /* TWIN_NO_NODE when there is none */
+/* The configuration that the scenario gives to a node; its `version` is the profile of the node. */
+NodeConfig twin_node_config(const Twin *twin, uint32_t node);
+/* Whether the input sets this simulated directive, for any node and to any value. */
+bool twin_has_directive(const Twin *twin, const char *name);
 /* Whether "10.0.0.1:6379" or "host:6379" is the address of the node. */
 bool twin_node_is_at(const TwinNode *node, const char *address);
 /* Adds a sentence to the account. */

@@ -1,8 +1,11 @@
 /* view.c -- see view.h. */
 #include "sim/twin/view.h"
 
+#include "sim/twin/address.h"
 #include "sim/twin/lines.h"
+#include "sim/twin/scan.h"
 
+#include <stdio.h>
 #include <string.h>
 
 TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address)
@@ -53,29 +56,110 @@ void twin_view_deinit(TwinView *view)
     array_deinit(NULL, &view->ranges);
     array_deinit(NULL, &view->moves);
     text_deinit(&view->fields);
+    text_deinit(&view->names);
+    text_deinit(&view->hosts);
 }
 
-/* By the line of `myself`, by the prompt, or by a port that only one node has. */
-static uint32_t find_reporter(const Twin *twin, const TwinView *view)
+/* --- who reported a view --- */
+
+/* Whether `word` stands in the text, and not as a part of a longer name or number. */
+static bool mentions(const char *chars, const char *word)
 {
-    uint32_t found = view->id[0] ? twin_find(twin, view->id) : TWIN_NO_NODE, count = 0;
-    if (found != TWIN_NO_NODE) return found;
-    for (uint32_t i = 0; view->address[0] && i < twin->nodes.count; i++) {
-        if (twin_node_is_at(&twin->nodes.items[i], view->address)) return i;
+    Slice text = slice_of(chars);
+    uint32_t size = (uint32_t)strlen(word);
+    for (uint32_t at = scan_find(text, 0, word); size > 0 && at < text.size;
+         at = scan_find(text, at + 1, word)) {
+        if (!scan_at(text, at - 1, SCAN_ALNUM) && !scan_at(text, at + size, SCAN_ALNUM))
+            return true;
     }
-    for (uint32_t i = 0; view->port && i < twin->nodes.count; i++) {
-        if (twin->nodes.items[i].port != view->port) continue;
-        found = i;
+    return false;
+}
+
+static bool mentions_host(const char *text, const TwinNode *node)
+{
+    Text label = {0};
+    bool announces_name = !node->host_name[0] && twin_ip_kind(node) == IP_NAME;
+    const char *name = announces_name ? node->ip : node->host_name;
+    text_append(&label, "%.*s", (int)strcspn(name, "."), name);
+    bool is_mentioned = mentions(text, node->ip) || mentions(text, text_chars(&label));
+    text_deinit(&label);
+    return is_mentioned;
+}
+
+static bool mentions_port(const char *text, const TwinNode *node)
+{
+    char port[8];
+    snprintf(port, sizeof(port), "%u", node->port);
+    return mentions(text, port);
+}
+
+/* The only node whose host the text mentions, or else the only one of those, or of all, that has the port. */
+static uint32_t find_mentioned(const Twin *twin, const char *text, uint16_t port)
+{
+    enum { BY_HOST, BY_BOTH, BY_PORT, WAYS };
+    uint32_t found[WAYS] = {0}, count[WAYS] = {0};
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const TwinNode *node = &twin->nodes.items[i];
+        bool fits[WAYS] = {[BY_HOST] = *text != '\0' && mentions_host(text, node)};
+        fits[BY_PORT] = port ? node->port == port || node->other_port == port
+                             : *text != '\0' && mentions_port(text, node);
+        fits[BY_BOTH] = fits[BY_HOST] && fits[BY_PORT];
+        for (int way = 0; way < WAYS; way++) {
+            count[way] += fits[way];
+            if (fits[way]) found[way] = i;
+        }
+    }
+    if (count[BY_HOST] == 1) return found[BY_HOST];
+    int way = count[BY_HOST] > 1 ? BY_BOTH : BY_PORT;
+    return count[way] == 1 ? found[way] : TWIN_NO_NODE;
+}
+
+/* The owner of the only nodes.conf in the folder of the file. */
+static uint32_t find_neighbour(const Twin *twin, const char *path)
+{
+    size_t size = (size_t)(text_file_name(path) - path);
+    uint32_t found = TWIN_NO_NODE, count = 0;
+    for (uint32_t v = 0; size > 0 && v < twin->views.count; v++) {
+        const TwinView *view = &twin->views.items[v];
+        const char *other = text_chars(&twin->files.items[view->file]);
+        bool is_beside = text_file_name(other) == other + size && strncmp(path, other, size) == 0;
+        if (view->list != LIST_NODES_CONF || !view->id[0] || !is_beside) continue;
+        found = twin_find(twin, view->id);
         count++;
     }
     return count == 1 ? found : TWIN_NO_NODE;
+}
+
+static bool is_alone_in_file(const Twin *twin, uint32_t v)
+{
+    const TwinView *views = twin->views.items;
+    return (v == 0 || views[v - 1].file != views[v].file) &&
+           (v + 1 == twin->views.count || views[v + 1].file != views[v].file);
+}
+
+/* From the most to the least certain evidence. */
+static uint32_t find_reporter(const Twin *twin, uint32_t v)
+{
+    const TwinView *view = &twin->views.items[v];
+    const char *path = text_chars(&twin->files.items[view->file]);
+    uint32_t found = view->id[0] ? twin_find(twin, view->id) : TWIN_NO_NODE;
+    for (uint32_t i = 0; found == TWIN_NO_NODE && view->address[0] && i < twin->nodes.count; i++) {
+        if (twin_node_is_at(&twin->nodes.items[i], view->address)) found = i;
+    }
+    if (found == TWIN_NO_NODE && view->names.size > 0)
+        found = find_mentioned(twin, text_chars(&view->names), view->port);
+    if (found == TWIN_NO_NODE) found = find_mentioned(twin, text_chars(&view->hosts), view->port);
+    if (found == TWIN_NO_NODE) found = find_mentioned(twin, view->address, view->port);
+    if (found != TWIN_NO_NODE || !is_alone_in_file(twin, v)) return found;
+    found = find_mentioned(twin, path, 0);
+    return found != TWIN_NO_NODE ? found : find_neighbour(twin, path);
 }
 
 void twin_views_resolve(Twin *twin)
 {
     for (uint32_t v = 0; v < twin->views.count; v++) {
         TwinView *view = &twin->views.items[v];
-        view->node = find_reporter(twin, view);
+        view->node = find_reporter(twin, v);
         for (uint32_t i = 0; i < view->rows.count; i++)
             view->rows.items[i].node = twin_find(twin, view->rows.items[i].id);
     }

@@ -41,12 +41,19 @@ struct TwinView {
     char id[NODE_ID_SIZE + 1];
     char address[TWIN_NAME_SIZE]; /* of the prompt: "10.0.0.1:6379" */
     uint16_t port;
+    Text names; /* a heading, prefix or command line, which may mention its host or port */
+    Text hosts; /* the addresses and host names in its directives */
 
     TwinList list;
     ARRAY_OF(TwinRow) rows;
     ARRAY_OF(TwinRange) ranges;
     ARRAY_OF(TwinMove) moves; /* open slots; only the IDs, `slot` and `importing` are set */
     Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
+    bool has_data;            /* anything but a node list */
+    bool has_tls_cluster;
+    uint16_t plain_port, tls_port; /* the directives port and tls-port */
+    uint64_t keys;
+    uint32_t keys_line; /* 0: the view has no key count */
 };
 
 /* Adds `node` to the list. `address` is the word that describes its address. */

@@ -2,11 +2,16 @@
 #include "sim/twin/zones.h"
 
 #include "sim/cluster/nodestext.h"
+#include "sim/twin/account.h"
 #include "sim/twin/address.h"
+#include "sim/twin/lines.h"
+#include "sim/twin/scan.h"
+#include "sim/twin/view.h"
 
 #include <string.h>
 
-#define LABELS_MAX 16
+#define LABELS_MAX    16
+#define ZONE_NAME_MAX 23 /* of the simulator */
 
 bool zones_match(const char *pattern, const char *text)
 {
@@ -77,6 +82,7 @@ static bool divide(const Twin *twin, uint32_t way, Division *division)
         const TwinNode *node = &twin->nodes.items[i];
         if (node->flags & FLAG_NOADDR) continue;
         group_of(node, way, group);
+        if (!group[0] && twin_is_dead(node)) continue; /* it could not be asked */
         uint32_t at = 0;
         while (at < division->count && strcmp(division->zones[at].name, group) != 0) at++;
         if (!group[0] || at == ZONES_GUESSED_MAX) return false;
@@ -153,7 +159,8 @@ static bool needs_letter(const Division *division)
 {
     for (uint32_t i = 0; i < division->count; i++) {
         const char *name = division->zones[i].name;
-        if (strchr("0123456789", name[0]) || strchr(name, ':') || strlen(name) > 20) return true;
+        if (strchr("0123456789", name[0]) || strchr(name, ':') || strlen(name) > ZONE_NAME_MAX)
+            return true;
     }
     return false;
 }
@@ -177,18 +184,109 @@ static void keep(Twin *twin, uint32_t way, Division *division)
     }
 }
 
-void zones_guess(Twin *twin)
+/* --- the account --- */
+
+/* Names that have other characters are left out, as in a node line. */
+static void take_named_zones(Twin *twin)
+{
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        const TwinView *view = &twin->views.items[i];
+        Slice name;
+        if (!twin_view_field(view, "availability_zone", &name) || name.size == 0) continue;
+        if (view->node != TWIN_NO_NODE && scan_is_all(name, SCAN_ALNUM "._-"))
+            line_copy(name, twin->nodes.items[view->node].place, TWIN_NAME_SIZE);
+        else
+            account_cite(twin, TWIN_UNUSED, place_of_line(view->file, view->line),
+                         "zones of nodes that could not be identified, or with unusual names",
+                         NULL);
+    }
+}
+
+/* Whether all running nodes name one zone. Otherwise *named are those that name any. */
+static bool is_one_named_zone(const Twin *twin, TwinSet *named)
+{
+    const char *first = NULL;
+    bool is_one = true;
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const TwinNode *node = &twin->nodes.items[i];
+        if (node->place[0]) bitset_add(named->bits, i);
+        if (twin_is_dead(node)) continue;
+        if (!first) first = node->place;
+        is_one = is_one && node->place[0] && strcmp(first, node->place) == 0;
+    }
+    return first && is_one;
+}
+
+static void note_division(Twin *twin, TwinNoteKind kind, const char *topic,
+                          const Division *division)
+{
+    for (uint32_t z = 0; z < division->count; z++) {
+        Text name = {0};
+        text_append(&name, TWIN_PRIVATE("%s"), division->zones[z].name);
+        account_cite(twin, kind, (TwinPlace){0}, topic, text_chars(&name));
+        text_deinit(&name);
+    }
+}
+
+/* Subnets that keep replicas with their primaries are no evidence of zones, but they are a risk if they are zones. */
+static void note_no_zones(Twin *twin)
+{
+    Division division;
+    twin_note(
+        twin, TWIN_ASSUMED,
+        "there are no zones, because none can be inferred from the addresses and host names; a "
+        "drill tries no zone failure until you add `zones` to the scenario");
+    uint32_t way = divide(twin, 2, &division) ? 2 : 1;
+    if (!divide(twin, way, &division)) return;
+    sort_zones(&division);
+    note_division(twin, TWIN_ASSUMED,
+                  count_apart(twin, way) == 0
+                      ? "each replica is in the subnet of its primary; if these subnets are zones, "
+                        "the failure of one takes a whole shard"
+                      : "most replicas are in the subnet of their primary; if these subnets are "
+                        "zones, the failure of one can take a whole shard",
+                  &division);
+}
+
+/* WAYS if no division puts half of the replicas apart from their primaries. */
+static uint32_t find_best_way(const Twin *twin)
 {
     Division division;
     uint32_t best = WAYS, most = 499;
-    for (uint32_t way = 0; way < WAYS; way++) {
-        if (!divide(twin, way, &division)) continue;
-        uint32_t apart =
-            way == 0 ? 1001 : count_apart(twin, way); /* no guess is better than a fact */
+    if (divide(twin, 0, &division)) return 0; /* no guess is better than a fact */
+    for (uint32_t way = 1; way < WAYS; way++) {
+        uint32_t apart = divide(twin, way, &division) ? count_apart(twin, way) : 0;
         if (apart <= most) continue;
         most = apart;
         best = way;
     }
-    if (best == WAYS || !divide(twin, best, &division)) return;
-    keep(twin, best, &division);
+    return best;
+}
+
+void zones_settle(Twin *twin)
+{
+    Division division;
+    TwinSet named = {{0}};
+    take_named_zones(twin);
+    if (is_one_named_zone(twin, &named)) {
+        twin_note(twin, TWIN_TAKEN,
+                  "all nodes are in one availability zone, so its failure stops the cluster");
+        return;
+    }
+    uint32_t way = find_best_way(twin);
+    if (way != 0)
+        account_nodes(twin, TWIN_UNUSED, "the availability zones of ", &named,
+                      ", because other nodes name none or there are more than 12");
+    if (way == WAYS || !divide(twin, way, &division)) {
+        note_no_zones(twin);
+        return;
+    }
+    keep(twin, way, &division);
+    note_division(
+        twin, way == 0 ? TWIN_TAKEN : TWIN_ASSUMED,
+        way == 0 ? "availability zones"
+        : way < 3
+            ? "these subnets are zones; if not, correct `zones` in the scenario"
+            : "these parts of the host names are zones; if not, correct `zones` in the scenario",
+        &division);
 }

@@ -8,7 +8,8 @@
 
 #define ZONES_GUESSED_MAX 12
 
-void zones_guess(Twin *twin);
+/* Uses the zones that the input names, or else guesses. The account says which, and says so if there are none. */
+void zones_settle(Twin *twin);
 /* Whether a text has this form: * stands for any letters. */
 bool zones_match(const char *pattern, const char *text);
 

@@ -8,7 +8,8 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local twin = {}
 local like_options = { like = "string", zones = "table", keys = "any", link = "table", zone_link = "table",
-  name = "string", prefix = "string", conf = "string", files = "table", machine = "table", profile = "string" }
+  name = "string", prefix = "string", conf = "string", files = "table", machine = "table", profile = "string",
+  node_options = "table" }
 local said_by_text = { "primaries", "replicas", "nodes", "formed" }
 
 local function check_like(options)
@@ -45,6 +46,30 @@ local function count_slots(row)
   return count
 end
 
+-- The redis.conf and the profile of a node. Its entry in node_options overrides the options of the cluster.
+local function configuration_of(options, name, conf)
+  local own = options.node_options and options.node_options[name]
+  if own == nil then return conf, options.profile end
+  local what, merged = "cluster: node_options of " .. name, {}
+  if type(own) ~= "table" or core.meta(own) then fail("%s must be a table, as in { maxmemory = \"1gb\" }, not %s", what, shown(own)) end
+  check.types(own, like_options, what)
+  for key, value in pairs(options) do merged[key] = value end
+  for key, value in pairs(own) do
+    if like_options[key] and key ~= "conf" and key ~= "profile" then fail("%s: %s applies only to the whole cluster", what, key) end
+    merged[key] = value
+  end
+  if own.conf and options.conf then merged.conf = options.conf .. "\n" .. own.conf end
+  return redis_conf.from_options(merged, what, like_options), merged.profile
+end
+
+local function check_node_names(node_options, names)
+  local is_known = {}
+  for _, name in ipairs(names) do is_known[name] = true end
+  for name in pairs(node_options or {}) do
+    if not is_known[name] then fail("cluster: node_options: unknown node %s%s", shown(name), errors.hint(name, names)) end
+  end
+end
+
 -- The lines of one node for sim/world/form_plan.h.
 local function plan_lines(lines, row, host, hosts, is_placed, keys)
   local function put(...) lines[#lines + 1] = format(...) end
@@ -72,12 +97,14 @@ local function make_like(options)
     if zones[i] ~= "" then registry.add_zone(zones[i]) end
   end
   local keys = key_counts.of_nodes(options.keys, names, tables.map(rows, count_slots))
+  check_node_names(options.node_options, names)
   links.configure(options)
   for i, row in ipairs(rows) do
-    local own = row.never_fails_over and conf .. "cluster-replica-no-failover yes\n" or conf
+    local own, profile = configuration_of(options, names[i], conf)
+    if row.never_fails_over then own = own .. "cluster-replica-no-failover yes\n" end
     if row.host_name ~= "" then own = own .. "cluster-announce-hostname " .. row.host_name .. "\n" end
     own = own .. like_places.directives(row, places[i] ~= false, own)
-    nodes[i] = servers.add(names[i], zones[i], own, #rows, "cluster", false, options.machine, places[i] or nil, options.profile)
+    nodes[i] = servers.add(names[i], zones[i], own, #rows, "cluster", false, options.machine, places[i] or nil, profile)
     hosts[i] = registry.node_hosts[nodes[i]]
     registry.files.others[hosts[i]] = options.files
   end

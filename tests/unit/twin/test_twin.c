@@ -377,7 +377,8 @@ static void a_twin_holds_no_password(void)
     make_script(files, false, &script);
     CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "horse"));
     CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "5f4dcc3b"));
-    CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "pass"));
+    expect_part(&script, "never copied: requirepass, masterauth");
+    CU_ASSERT_PTR_NULL(strstr(strstr(text_chars(&script), "\ntitle"), "pass"));
     text_deinit(&script);
 }
 
@@ -405,7 +406,10 @@ static void a_twin_has_the_version_of_the_cluster(void)
         const char *info, *profile;
     } rows[] = {{"redis_version:7.0.15", NULL},
                 {"redis_version:8.6.2", "profile = \"redis-8.6\""},
-                {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.3", NULL},
+                {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.3",
+                 "profile = \"valkey-9.1\""},
+                {"redis_version:7.2.5", NULL},
+                {"redis_version:7.4.1", "profile = \"redis-8.6\""},
                 {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.0",
                  "profile = \"valkey-9.1\""}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
@@ -420,7 +424,7 @@ static void a_twin_has_the_version_of_the_cluster(void)
         CU_ASSERT_TRUE_FATAL(twin_finish(twin, &err));
         twin_script(twin, &script);
         if (rows[i].profile) expect_part(&script, rows[i].profile);
-        else CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "profile"));
+        else CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "profile ="));
         text_deinit(&script);
         text_deinit(&text);
         free_twin(twin);

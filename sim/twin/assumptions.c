@@ -1,0 +1,117 @@
+/* assumptions.c -- see assumptions.h. */
+#include "sim/twin/assumptions.h"
+
+#include "sim/trace/state.h"
+#include "sim/twin/account.h"
+#include "sim/twin/view.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static bool differs(const Twin *twin, const TwinView *view, const TwinRow *row)
+{
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
+    const TwinNode *node = &twin->nodes.items[row->node];
+    bool has_flags = view->list != LIST_CHECK && view->list != LIST_SLOTS;
+    bool is_dead = (row->flags & (FLAG_FAIL | FLAG_PFAIL | FLAG_NOADDR)) != 0;
+    twin_row_slots(view, row, slots);
+    return strcmp(row->primary, node->primary) != 0 ||
+           memcmp(slots, node->slots, sizeof(slots)) != 0 ||
+           (has_flags && is_dead != twin_is_dead(node));
+}
+
+/* All nodes of a twin agree. The real ones may not. */
+static void note_disagreements(Twin *twin)
+{
+    for (uint32_t v = 0; v < twin->views.count; v++) {
+        const TwinView *view = &twin->views.items[v];
+        uint32_t members = 0;
+        for (uint32_t i = 0; i < view->rows.count; i++) {
+            const TwinRow *row = &view->rows.items[i];
+            if (row->node == TWIN_NO_NODE) continue;
+            members++;
+            if (differs(twin, view, row))
+                account_cite(twin, TWIN_UNUSED, place_of_line(view->file, row->line),
+                             "roles, slots or failure flags that a newer list contradicts; "
+                             "slotscope explain shows the differences",
+                             NULL);
+        }
+        bool is_complete = view->list == LIST_NODES || view->list == LIST_NODES_CONF;
+        if (is_complete && members < twin->nodes.count)
+            account_cite(
+                twin, TWIN_ASSUMED, place_of_line(view->file, view->line),
+                "all lists describe one cluster, although some lack nodes that others have", NULL);
+    }
+}
+
+static void note_lists(Twin *twin)
+{
+    TwinSet unflagged = {{0}}, suspected = {{0}};
+    bool has[LIST_SLOTS + 1] = {false};
+    for (uint32_t v = 0; v < twin->views.count; v++) has[twin->views.items[v].list] = true;
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const TwinNode *node = &twin->nodes.items[i];
+        if (!node->has_epoch && node->port > 0) bitset_add(unflagged.bits, i);
+        if ((node->flags & (FLAG_PFAIL | FLAG_FAIL)) == FLAG_PFAIL) bitset_add(suspected.bits, i);
+    }
+    account_nodes(
+        twin, TWIN_ASSUMED, "the bus port of ", &unflagged,
+        " is the port plus 10000, and no flag such as nofailover is set; add the output of "
+        "CLUSTER NODES");
+    account_nodes(twin, TWIN_ASSUMED, "the flag fail? on ", &suspected,
+                  " means down, and not just unreachable from some nodes");
+    if (has[LIST_SLOTS] && !has[LIST_NODES] && !has[LIST_NODES_CONF] && !has[LIST_SHARDS])
+        twin_note(
+            twin, TWIN_ASSUMED,
+            "all listed nodes are running and there are no others; CLUSTER SLOTS does not mark "
+            "failed primaries, and leaves out failed replicas and empty nodes");
+}
+
+static void note_moves(Twin *twin)
+{
+    uint32_t guessed = 0;
+    for (uint32_t i = 0; i < twin->moves.count; i++) {
+        const TwinMove *move = &twin->moves.items[i];
+        if (move->is_guessed && guessed++ < 3)
+            twin_note(twin, TWIN_ASSUMED,
+                      "n%" PRIu32 " %s slot %u; the input has only the other side", move->node + 1,
+                      move->importing ? "imports" : "migrates", move->slot);
+    }
+    if (guessed > 3)
+        twin_note(twin, TWIN_ASSUMED, "the same for %" PRIu32 " more open slots", guessed - 3);
+}
+
+static void note_health(Twin *twin)
+{
+    TwinSet unlinked = {{0}}, uncounted = {{0}};
+    for (uint32_t v = 0; v < twin->views.count; v++) {
+        const TwinView *view = &twin->views.items[v];
+        Slice value;
+        bool is_down =
+            twin_view_field(view, "master_link_status", &value) && slice_is(value, "down");
+        if (!is_down) continue;
+        if (view->node == TWIN_NO_NODE)
+            account_cite(twin, TWIN_UNUSED, place_of_line(view->file, view->line),
+                         "that the link of an unidentified replica to its primary is down", NULL);
+        else if (!twin->nodes.items[view->node].cannot_sync) bitset_add(unlinked.bits, view->node);
+    }
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const TwinNode *node = &twin->nodes.items[i];
+        if (!node->has_keys && bitset_count(node->slots, ARRAY_LENGTH(node->slots)) > 0)
+            bitset_add(uncounted.bits, i);
+    }
+    account_nodes(twin, TWIN_UNUSED, "that INFO of ", &unlinked,
+                  " reports master_link_status:down; the twin starts in sync, but the real cluster "
+                  "may not fail over, or may lose data");
+    account_nodes(twin, TWIN_ASSUMED, "no keys on ", &uncounted,
+                  ", so a full synchronization is quick; add the output of INFO or DBSIZE");
+    twin_note(twin, TWIN_ASSUMED, "all links work, replicas are in sync, and no node is busy");
+}
+
+void assumptions_note(Twin *twin)
+{
+    note_disagreements(twin);
+    note_lists(twin);
+    note_moves(twin);
+    note_health(twin);
+}

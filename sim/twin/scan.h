@@ -1,0 +1,88 @@
+/* scan.h -- tests on slices that the readers of this folder share. */
+#ifndef TWIN_SCAN_H
+#define TWIN_SCAN_H
+
+#include "sim/base/slice.h"
+
+#define SCAN_DIGITS "0123456789"
+#define SCAN_HEX    SCAN_DIGITS "abcdef"
+#define SCAN_LOWER  "abcdefghijklmnopqrstuvwxyz"
+#define SCAN_UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define SCAN_ALNUM  SCAN_LOWER SCAN_UPPER SCAN_DIGITS
+
+static inline bool scan_is_in(char c, const char *set)
+{
+    return c != '\0' && strchr(set, c) != NULL;
+}
+
+/* Whether the text has a character at `at`, and that is in the set. */
+static inline bool scan_at(Slice text, uint32_t at, const char *set)
+{
+    return at < text.size && scan_is_in(text.chars[at], set);
+}
+
+/* The index of the first character from `at` on that is not in the set, or the size. */
+static inline uint32_t scan_over(Slice text, uint32_t at, const char *set)
+{
+    while (scan_at(text, at, set)) at++;
+    return at;
+}
+
+/* The index of the first character from `at` on that is in the set, or the size. */
+static inline uint32_t scan_until(Slice text, uint32_t at, const char *set)
+{
+    while (at < text.size && !scan_is_in(text.chars[at], set)) at++;
+    return at;
+}
+
+/* Whether the text is not empty and has only characters of the set. */
+static inline bool scan_is_all(Slice text, const char *set)
+{
+    return text.size > 0 && scan_over(text, 0, set) == text.size;
+}
+
+static inline Slice scan_from(Slice text, uint32_t at)
+{
+    return at < text.size ? (Slice){text.chars + at, text.size - at} : (Slice){"", 0};
+}
+
+static inline bool scan_starts(Slice text, const char *start)
+{
+    size_t size = strlen(start);
+    return text.size >= size && memcmp(text.chars, start, size) == 0;
+}
+
+static inline bool scan_ends(Slice text, const char *end)
+{
+    size_t size = strlen(end);
+    return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
+}
+
+/* The index of the first occurrence of `part` from `at` on, or the size. */
+static inline uint32_t scan_find(Slice text, uint32_t at, const char *part)
+{
+    while (at < text.size && (text.chars[at] != *part || !scan_starts(scan_from(text, at), part)))
+        at++;
+    return at;
+}
+
+static inline bool scan_has(Slice text, const char *part)
+{
+    return scan_find(text, 0, part) < text.size;
+}
+
+/* Whether `word`, in either case, is one of the words of `list`, which blanks separate. */
+static inline bool scan_is_one_of(Slice word, const char *list)
+{
+    for (size_t size = 0; *list != '\0'; list += size + (list[size] == ' ')) {
+        size = strcspn(list, " ");
+        uint32_t same = 0;
+        while (size == word.size && same < size &&
+               list[same] == word.chars[same] + (scan_at(word, same, SCAN_UPPER) ? 'a' - 'A' : 0))
+            same++;
+        if (same == size) return true;
+    }
+    return false;
+}
+
+#endif
