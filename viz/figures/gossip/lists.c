@@ -174,7 +174,7 @@ static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
         if (entry->left > 0)
             snprintf(note.chars, size, "%u s", (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
     } else if (figure_lists(self->input, "show", "addresses")) {
-        snprintf(note.chars, size, "%s%s", is_outdated(self, list, row) ? "outdated: " : "",
+        snprintf(note.chars, size, "%s%.45s", is_outdated(self, list, row) ? "outdated: " : "",
                  addr_ip(&self->state->addrs.items[belief.addr]).chars);
     } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
                entry->from != HOST_NONE && entry->from != self->subject) {
@@ -295,7 +295,7 @@ static FigureText caption_of(const Lists *self, NodeLook look)
     FigureText text = {"lists"};
     if (figure_lists(self->input, "show", "addresses"))
         snprintf(
-            text.chars, sizeof(text.chars), "at %s",
+            text.chars, sizeof(text.chars), "at %.45s",
             addr_ip(&self->state->addrs.items[self->state->hosts.items[look.host].addr]).chars);
     if (look.is_down || figure_lists(self->input, "hide", "entries")) text.chars[0] = '\0';
     return text;
