@@ -662,6 +662,24 @@ function Connection:call(...) end
 ---@return string? output
 function Connection:cli(text) end
 
+---@class Message
+---@field kind "message"|"pmessage"|"smessage"|"sunsubscribe"
+---@field channel string
+---@field payload string? nil for "sunsubscribe"
+---@field pattern string? of a "pmessage"
+---@field time Duration of arrival
+
+---Returns the oldest unread Pub/Sub message, and waits for one if necessary.
+---@param timeout DurationLike? default 60 s
+---@return Message? message
+---@return string? error "timeout", "connection closed" or "connection refused"
+function Connection:receive(timeout) end
+
+---Returns all unread Pub/Sub messages, without waiting.
+---@return Message[] messages
+---@return string? error if the connection has ended
+function Connection:messages() end
+
 function Connection:close() end
 
 -- Clusters

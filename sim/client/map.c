@@ -65,15 +65,20 @@ static uint32_t count_nodes(const Workload *workload)
     return count;
 }
 
-uint16_t workload_any_primary(Workload *workload)
+static bool has_role(const KnownNode *node, AnyRole role)
+{
+    return role == ANY_PRIMARY ? node->is_primary : node->is_listed && !node->is_primary;
+}
+
+uint16_t workload_any_node(Workload *workload, AnyRole role)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < workload->nodes.count; i++)
-        count += workload->nodes.items[i].is_primary;
+        count += has_role(&workload->nodes.items[i], role);
     if (count == 0) return nth_node(workload, rng_below(&workload->rng, count_nodes(workload)));
     uint32_t left = rng_below(&workload->rng, count);
     for (uint32_t i = 0; i < workload->nodes.count; i++) {
-        if (workload->nodes.items[i].is_primary && left-- == 0) return (uint16_t)i;
+        if (has_role(&workload->nodes.items[i], role) && left-- == 0) return (uint16_t)i;
     }
     return NODE_UNKNOWN;
 }

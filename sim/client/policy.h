@@ -117,7 +117,7 @@ typedef enum HabitNext {
     NEXT_SAME,
     NEXT_TWICE,     /* SAME after the first send; later MAPPED, and reads avoid the node */
     NEXT_UNCHANGED, /* as the last attempt: to the target of a redirect, or MAPPED */
-    NEXT_ANY,       /* primary */
+    NEXT_ANY,       /* a random primary; a replica for reads from replicas */
     NEXT_ANEW,      /* MAPPED, in the next round */
     NEXT_FAILS
 } HabitNext;

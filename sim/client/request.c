@@ -11,10 +11,10 @@ static uint16_t destination(Workload *workload, const Request *request)
 {
     if (request->to != NODE_UNKNOWN) return request->to;
     workload_check_map_age(workload);
-    if (request->anywhere) return workload_any_primary(workload);
-    if (request->is_read && workload->config.reads_replicas)
-        return workload_reader(workload, request->slot);
-    return workload->map[request->slot];
+    bool to_replica = request->is_read && workload->config.reads_replicas;
+    if (request->anywhere)
+        return workload_any_node(workload, to_replica ? ANY_REPLICA : ANY_PRIMARY);
+    return to_replica ? workload_reader(workload, request->slot) : workload->map[request->slot];
 }
 
 /* A connection that reads from a replica must say so once. */

@@ -252,8 +252,9 @@ void workload_learn(Workload *workload, uint16_t from, uint16_t slot,
                     uint16_t owner);                                  /* by MOVED */
 void workload_stay(Workload *workload, uint16_t from, uint16_t node); /* all goes to one node */
 void workload_read_map(Workload *workload, uint16_t from, const RespValues *values);
-uint16_t workload_any_primary(Workload *workload);
-uint16_t workload_reader(Workload *workload, uint16_t slot); /* the node that a read goes to */
+typedef enum AnyRole { ANY_PRIMARY, ANY_REPLICA } AnyRole;
+uint16_t workload_any_node(Workload *workload, AnyRole role); /* without one: any known node */
+uint16_t workload_reader(Workload *workload, uint16_t slot);  /* the node that a read goes to */
 /* "MOVED 3999 10.0.0.2:6379": the slot and the node; NODE_UNKNOWN when it cannot be read. */
 uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uint16_t *slot);
 

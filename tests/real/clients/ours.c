@@ -249,6 +249,7 @@ void ours_play(const Story *story, PolicyId policy, uint64_t seed, Text *transcr
     }
     for (; command; command = servers_next_command(&play.servers, play.now)) {
         cut_wires(&play);
+        if (play.workload) run_until(&play, play.now + HOP, false); /* the library sees the ends */
         play.has_ended = false;
         if (has_several_keys(command)) {
             begin(&play, policy, seed, command);

@@ -9,7 +9,7 @@
 
 void test_policies_suite(void);
 
-static const char *const libraries[] = {"redis-cli", "ioredis", "redis-py"};
+static const char *const libraries[] = {"redis-cli", "ioredis", "redis-py", "jedis", "go-redis"};
 
 static PolicyId policy_called(const char *name)
 {
