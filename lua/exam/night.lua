@@ -4,6 +4,8 @@
 -- student gets may come from the truth of the simulator: a look shows what a process answers or what its log file says, and a repair has
 -- only the words at the end.
 title "3 a.m."
+-- A record is graded by playing it again, and a shift of microseconds changes the random course of the night.
+profile { name = "redis-7.0", rules = { ["reports-take-time"] = false } }
 
 local T = duration "5s"
 local c = cluster { primaries = 3, replicas = 1, node_timeout = T, appendonly = true, formed = true, link = { latency = "200us", jitter = "100us" } }

@@ -268,6 +268,7 @@ void cmd_combine(Cmd *cmd)
 {
     Dict *result = combine_named(cmd, 1, cmd->argc - 1);
     if (!result) return;
+    if (operation_of(cmd) != SET_INTER) work_temporary(cmd_work(cmd), dict_count(result));
     reply_members(cmd, result);
     dict_destroy(result, cmd->mem);
 }

@@ -219,6 +219,8 @@ void cmd_zcombine(Cmd *cmd)
         Zset *result = combine(cmd, &combination, COMBINE_REPLY);
         bool scores = combination.with_scores, pairs = scores && cmd->reply->protocol == 3;
         uint32_t count = zset_count(result);
+        work_temporary(cmd_work(cmd), count);
+        work_search(cmd_work(cmd), &(Value){.type = VALUE_ZSET, .u.zset = result}, count);
         reply_array(cmd->reply, scores && !pairs ? 2 * count : count);
         for (uint32_t i = 0; i < count; i++) {
             if (pairs) reply_array(cmd->reply, 2);

@@ -267,6 +267,10 @@ void cmd_zrange(Cmd *cmd)
     key = zset_find_key(cmd, cmd->argv[options.key], &wrong);
     if (wrong) return;
     if (!key) span.count = 0;
+    if (key && options.has_limit && options.offset > 0) { /* the members before it are walked */
+        uint64_t skipped = options.offset < span.count ? (uint64_t)options.offset : span.count;
+        work_add(cmd_work(cmd), WORK_PASSED, skipped);
+    }
     span = apply_limit(span, &options);
     if (options.store) store_span(cmd, zset, span);
     else reply_span(cmd, zset, span, &options);

@@ -242,8 +242,8 @@ uint64_t memory_of_key(const Key *key)
 void memory_usage(Request *request)
 {
     Reply *reply = &request->client->reply;
+    int64_t samples = 5;
     for (uint32_t i = 3; i < request->argc; i += 2) {
-        int64_t samples;
         if (!slice_is(request->argv[i], "samples") || i + 1 == request->argc) {
             reply_error(reply, "ERR syntax error");
             return;
@@ -258,6 +258,13 @@ void memory_usage(Request *request)
         }
     }
     const Key *key = keyspace_find(server_keys(request->server, request->client), request->argv[2]);
-    if (key) reply_integer(reply, (int64_t)memory_of_key(key));
-    else reply_null(reply);
+    if (!key) {
+        reply_null(reply);
+        return;
+    }
+    uint32_t count = value_count(&key->value);
+    if (value_is_loose(&key->value))
+        work_read(keyspace_work(request->server->parts.keys), &key->value,
+                  samples > 0 && samples < count ? (uint64_t)samples : count);
+    reply_integer(reply, (int64_t)memory_of_key(key));
 }

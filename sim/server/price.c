@@ -13,6 +13,7 @@ static const uint32_t prices[][PROFILE_COUNT] = {
 
 void price_add(const Request *request, Price price, uint64_t count)
 {
+    if (!rule_on(request->env->rules, RULE_REPORTS_TAKE_TIME)) return;
     request->server->extra_cost += count * prices[price][rules_version(request->env->rules)];
 }
 
