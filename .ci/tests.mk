@@ -292,6 +292,11 @@ reshards: packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	RESHARD_SLOTS=4096 RESHARD_SEEDS=$(or $(N),200) $(OUT)/tests test_reshards
 
+.PHONY: drill-groups
+drill-groups: packages
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/e2e/drill_groups.py $(OUT) $(or $(N),30)
+
 .PHONY: broken-states
 broken-states: packages
 	@$(MAKE) $(SUB) $(OUT)/tests

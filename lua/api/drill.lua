@@ -133,6 +133,11 @@ local function is_hopeless(state)
   return not tables.find((core.losses(state.hosts)), function(gap) return gap.slots > 0 and not has_none[gap.host] end)
 end
 
+-- Whether a node rejects requests because of an interrupted import, which only an operator can end.
+local function is_import_blocked(state)
+  return tables.find(core.reasons(state.hosts), function(reason) return reason.id == "import-blocked" end) ~= nil
+end
+
 -- Causes for which requests fail although every slot has an owner that reports cluster_state:ok.
 local refusals = { ["min-replicas"] = true, ["memory-full"] = true, ["disk-full"] = true, ["wrong-address"] = true,
   ["client-port-closed"] = true }
@@ -210,6 +215,7 @@ end
 -- Waits until all slots are served and the cluster has converged, if it had before. Returns the longest outage, and whether it ended.
 local function watch(state, begin)
   local start, gap_began, longest, over, checked = core.now(), nil, 0, false, 0
+  local missed, refused = 0, 0 -- slots that were missing at the last poll, and at the last diagnosis of refusals
   scheduler.spawn(function()
     local ok, err = begin()
     if ok == nil and err then state.err = err end
@@ -227,6 +233,10 @@ local function watch(state, begin)
     end
     local hopeless = false
     if state.has_victims and settled and vacant > 0 and vacant ~= checked then hopeless, checked = is_hopeless(state), vacant end
+    if state.has_victims and settled and vacant == 0 and missing > 0 and missing == missed and missing ~= refused then
+      hopeless, refused = is_import_blocked(state), missing
+    end
+    missed = missing
     if gap_began and (hopeless or now - gap_began >= OUTAGE_MAX) then return longest, false end
     if over and not gap_began and now - start >= OUTAGE_MAX then return longest, true end
     if now - start >= DURATION_MAX then state.err = state.err or "the operation took more than an hour" return longest, false end

@@ -45,6 +45,10 @@ wants 1 drill majority.txt redis.conf --seeds 1 --faults machines
 says '^1  2 of 3 primaries are on machine 10.0.0.1$'
 says '^One machine is lost  *2 of 3 '
 
+six fd00::1 fd00::2 fd00::3 fd00::1 fd00::3 fd00::2 >ipv6.txt
+wants 1 drill ipv6.txt redis.conf --seeds 1 --faults machines
+says '^1  n1 and its replicas are on machine fd00::1$'
+
 six 127.0.0.1 127.0.0.1 127.0.0.1 127.0.0.1 127.0.0.1 127.0.0.1 >laptop.txt
 wants 0 drill laptop.txt redis.conf --seeds 1 --faults machines,restart
 says '^  machines: all nodes share one address'

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/base/bitset.h"
+#include "sim/trace/address.h"
 #include "sim/world/service.h"
 #include "viz/cli/drill_traits.h"
 
@@ -40,9 +41,8 @@ static void add_node(const TraceState *state, const Sim *sim, uint32_t host, Dri
     DrillNode node = {.shard = DRILL_NONE, .runs = state_runs_node(row)};
     memcpy(node.name, row->name, sizeof(node.name));
     memcpy(node.zone, row->zone, sizeof(node.zone));
-    uint32_t ip = state->addrs.items[row->addr].ip;
-    snprintf(node.machine, sizeof(node.machine), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255,
-             ip >> 8 & 255, ip & 255);
+    snprintf(node.machine, sizeof(node.machine), "%s",
+             addr_ip(&state->addrs.items[row->addr]).chars);
     node.is_primary = belief && (belief->flags & FLAG_PRIMARY);
     if (node.is_primary) node.slots = sim_slot_count(sim, belief->slots);
     if (node.slots > 0) node.shard = cluster->shards++;

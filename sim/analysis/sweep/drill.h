@@ -12,6 +12,7 @@
 #define ANALYSIS_SWEEP_DRILL_H
 
 #include "sim/analysis/sweep/plan.h"
+#include "sim/base/ip.h"
 
 struct cJSON;
 
@@ -40,8 +41,8 @@ bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
 
 typedef struct DrillNode {
     char name[24], zone[24];
-    char machine[48]; /* its IP address */
-    uint32_t shard;   /* from 0; DRILL_NONE: it copies nobody and owns nothing */
+    char machine[IP_TEXT_SIZE]; /* its IP address */
+    uint32_t shard;             /* from 0; DRILL_NONE: it copies nobody and owns nothing */
     bool is_primary, runs;
     uint32_t slots, keys;
     uint64_t traits; /* a hash of its version, settings and condition; not in the JSON */
@@ -102,13 +103,13 @@ typedef struct DrillFault { /* by group of the plan */
     uint32_t runs, failed; /* so far; an inferred result counts as one run */
     uint32_t broken;       /* further runs, without a result */
     bool is_inferred;
-    char model[80];            /* the failure that was played in its place */
-    double longest;            /* without service of some slot, in seconds */
-    uint32_t slots;            /* the most that had no owner at the end */
-    bool is_back;              /* all slots were served again, in every run */
-    uint64_t seed;             /* of the first run, or of the first that was not survived */
-    double at;                 /* when the failure happens in it, in seconds */
-    ARRAY_OF(uint32_t) places; /* that explain it */
+    char model[IP_TEXT_SIZE + 8]; /* the failure that was played in its place */
+    double longest;               /* without service of some slot, in seconds */
+    uint32_t slots;               /* the most that had no owner at the end */
+    bool is_back;                 /* all slots were served again, in every run */
+    uint64_t seed;                /* of the first run, or of the first that was not survived */
+    double at;                    /* when the failure happens in it, in seconds */
+    ARRAY_OF(uint32_t) places;    /* that explain it */
 } DrillFault;
 
 /* The value of the setting `fault`. */

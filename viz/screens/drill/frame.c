@@ -15,14 +15,14 @@ static void draw_header(const DrillScreen *board, const Ui *ui)
         snprintf(tried, sizeof(tried), "%" PRIu64 " of %" PRIu64 " runs so far", drill->runs,
                  drill->runs_wanted);
     else if (drill->total.inferred > 0)
-        snprintf(tried, sizeof(tried), "%u faults, %u inferred", drill->total.tried,
-                 drill->total.inferred);
+        snprintf(tried, sizeof(tried), "%u of %u inferred", drill->total.inferred,
+                 drill->total.tried);
     else
         snprintf(tried, sizeof(tried), "%u faults, %" PRIu64 " seed%s each", drill->total.tried,
                  seeds, seeds == 1 ? "" : "s");
     const HeaderField fields[] = {
-        {"Drill of", board->plan.scenario, 0.22f},
-        {"Tested", tried, 0.24f},
+        {"Drill of", board->plan.scenario, 0.18f},
+        {"Tested", tried, 0.28f},
         {"Pass criterion", "all slots served within 60 s, no acknowledged write lost", 0.54f}};
     label_header(ui, (Rect){24, 0, board->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }
