@@ -313,6 +313,18 @@ static bool read_line(Slice line, Slices *words, Text *scratch, uint16_t *slot, 
     return true;
 }
 
+/* A library's shared connection expects one reply for each command. These may have more. */
+static bool has_further_replies(const Slices *words)
+{
+    static const char *const subscribes[] = {"subscribe", "psubscribe", "ssubscribe", "monitor"};
+    static const char *const unsubscribes[] = {"unsubscribe", "punsubscribe", "sunsubscribe"};
+    for (size_t i = 0; i < ARRAY_LENGTH(subscribes); i++)
+        if (slice_is(words->items[0], subscribes[i])) return true;
+    for (size_t i = 0; i < ARRAY_LENGTH(unsubscribes); i++)
+        if (slice_is(words->items[0], unsubscribes[i])) return words->count > 2;
+    return false;
+}
+
 bool allow_call_by(Sim *sim, const Command *command, Error *err)
 {
     Slices words = {0};
@@ -320,9 +332,13 @@ bool allow_call_by(Sim *sim, const Command *command, Error *err)
     uint16_t slot;
     bool is_read;
     bool read = read_line(command->text, &words, &scratch, &slot, &is_read);
+    bool needs_connection = read && has_further_replies(&words);
     array_deinit(NULL, &words);
     text_deinit(&scratch);
     if (!read) return error_set(err, "the command line is empty or has unbalanced quotes");
+    if (needs_connection)
+        return error_set(
+            err, "this command needs a connection of its own; open one with node:connect()");
     return allow_known_workload(sim, command, err) && allow_call(sim, command, err);
 }
 

@@ -128,12 +128,12 @@ end
 ---@return string? error
 function conn_methods.receive(self, timeout)
   conn_number(self, "receive")
-  local limit = duration.from_ns(timeout == nil and resp.TIMEOUT or duration.to_ns(timeout, "receive: the timeout"))
+  local limit = timeout == nil and resp.TIMEOUT or duration.to_ns(timeout, "receive: the timeout")
   local message, err
   scheduler.wait_until(function()
     message, err = next_message(self, "receive")
     return message or err
-  end, limit)
+  end, duration.from_ns(limit))
   if message then return message end
   return nil, err or "timeout"
 end

@@ -34,7 +34,8 @@ end)
 
 wait "30s"
 expect(shops["crashed go-redis"].under_way < 5, "after 20 failed attempts go-redis fails without dialing")
-expect(shops["frozen go-redis"].failed > 50 and shops["frozen go-redis"].under_way > 190, "each command has 4 timeouts of its own")
+local stalled = shops["frozen go-redis"]
+expect(stalled.failed > 50 and stalled.under_way > 190, "each command has 4 timeouts of its own")
 local lettuce = shops["crashed lettuce"]
 local queued = lettuce.under_way
 expect(lettuce.failed == 0 and queued > 80, "Lettuce keeps %d commands for the dead node", queued)

@@ -17,12 +17,13 @@ for protocol = 2, 3 do
   local sent = now()
   c.n2:call("PUBLISH", "news", "a\0b")
   local plain, matched = conn:receive(), conn:receive()
-  expect(plain.kind == "message" and plain.channel == "news" and plain.payload == "a\0b" and not plain.pattern, "%s", plain.kind)
+  expect(plain.kind == "message" and plain.channel == "news" and not plain.pattern, "%s", plain.kind)
+  expect(plain.payload == "a\0b", "payloads are binary safe")
   expect(matched.kind == "pmessage" and matched.pattern == "n*" and matched.channel == "news", "%s", matched.kind)
   expect(plain.time > sent and plain.time <= now(), "it has its time of arrival")
   spawn(function() wait "1234ms" c.n1:call("SPUBLISH", "{06S}orders", "7") end)
   local sharded = conn:receive "5s"
-  expect(sharded.kind == "smessage" and sharded.payload == "7" and sharded.time == now(), "receive returns at the arrival")
+  expect(sharded.kind == "smessage" and sharded.payload == "7" and sharded.time == now(), "at its arrival")
   local start = now()
   local none, err = conn:receive "1s"
   expect(none == nil and err == "timeout" and now() - start == duration "1s", "%s", err)
@@ -64,7 +65,7 @@ expect(#idle:messages() == 16, "the others remain")
 local reader = c.n3:connect()
 reader:call("SUBSCRIBE", "news")
 c.n2:call("PUBLISH", "news", "before")
-wait "10ms"
+wait "100ms"
 local partition = isolate(c.n3)
 wait "1500ms"
 c.n2:call("PUBLISH", "news", "during")
@@ -73,12 +74,16 @@ partition:heal()
 wait_until(function() return c:converged() end, "30s")
 wait "5s"
 c.n2:call("PUBLISH", "news", "after")
-wait "10ms"
+wait "100ms"
 
 -- A crash closes the connection; what had arrived can still be read.
 c.n3:kill()
-wait "10ms"
+wait "100ms"
 local kept, closed = reader:messages()
 expect(#kept == 2 and kept[1].payload == "before" and kept[2].payload == "after", "%d messages", #kept)
 expect(closed == "connection closed" and select(2, reader:receive()) == closed, "%s", closed)
 expect(select(2, c.n3:connect():receive()) == "connection refused", "the node is down")
+
+-- A library's shared connection cannot subscribe.
+local sent, refusal = pcall(c.call, c, "SUBSCRIBE", "news")
+expect(not sent and refusal:find "needs a connection of its own", "%s", refusal)
