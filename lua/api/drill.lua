@@ -70,7 +70,10 @@ local function read_fault(nodes, fault, running)
     if not by_name[name] then fail("--set fault=%s: unknown node or fault %s%s", fault, shown(name), errors.hint(name, names)) end
     victims[#victims + 1] = by_name[name]
   end
-  if #victims == 0 then fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), a machine (fault=\"machine 10.0.0.1\"), or one of %s", table.concat(tables.names_of(whole_cluster), ", ")) end
+  if #victims == 0 then
+    fail("--set fault expects nodes (fault=\"n1 n2\"), a zone (fault=\"zone a\"), a machine (fault=\"machine 10.0.0.1\"), or one of %s",
+      table.concat(tables.names_of(whole_cluster), ", "))
+  end
   return victims, name_list(victims) .. (#victims == 1 and " crashes" or " crash together"), function() kill_all(victims) end
 end
 

@@ -1,4 +1,4 @@
-/* drill_scope.h -- which runs a drill plays: its kinds of failure, the models of those that are alike, and their seeds. */
+/* drill_scope.h -- which runs a drill plays: the kinds of failure, the models of those that are alike, the seeds. */
 #ifndef CLI_DRILL_SCOPE_H
 #define CLI_DRILL_SCOPE_H
 

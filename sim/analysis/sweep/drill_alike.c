@@ -356,28 +356,32 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
     cJSON_Delete(root);
 }
 
+typedef struct WorstRun {
+    cJSON *json; /* NULL: the failure is no model, or has no run */
+} WorstRun;
+
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
                  SweepResults *results)
 {
     const SweepGroup *groups = plan->groups.items;
     Translation translation = {.cluster = cluster};
-    ARRAY_OF(cJSON *) worst = {0};
+    ARRAY_OF(WorstRun) worst = {0}; /* by group */
     Text line = {0};
     for (uint32_t i = 0; i < models->count; i++)
-        array_push(NULL, &worst, models->items[i] == i ? worst_run(results, i) : NULL);
+        array_push(NULL, &worst, (WorstRun){models->items[i] == i ? worst_run(results, i) : NULL});
     for (uint32_t i = 0; i < worst.count; i++) {
         uint32_t model = models->items[i];
-        if (model == i || !worst.items[model]) continue;
+        if (model == i || !worst.items[model].json) continue;
         translation.model = &groups[model];
         translation.group = &groups[i];
         outline_read(&translation.from, cluster, translation.model);
         outline_read(&translation.to, cluster, translation.group);
         text_clear(&line);
-        translate_run(&translation, worst.items[model], &line);
+        translate_run(&translation, worst.items[model].json, &line);
         results_add(results, text_chars(&line), groups, plan->groups.count);
     }
     results_sort(results);
-    for (uint32_t i = 0; i < worst.count; i++) cJSON_Delete(worst.items[i]);
+    for (uint32_t i = 0; i < worst.count; i++) cJSON_Delete(worst.items[i].json);
     array_deinit(NULL, &worst);
     array_deinit(NULL, &translation.from.members);
     array_deinit(NULL, &translation.to.members);

@@ -5,7 +5,7 @@
  *
  * `end` is held, failed (an expect did not hold), mistake (of the script), crashed or endless. `at` is the
  * moment of the run that is worth a look. The lines come in any order; whoever sorts them gets the same
- * bytes, however the sweep was cut into parts. */
+ * bytes, however the sweep was cut into parts. table.c writes them as tables. */
 #ifndef ANALYSIS_SWEEP_RESULTS_H
 #define ANALYSIS_SWEEP_RESULTS_H
 
