@@ -695,6 +695,7 @@ function Connection:close() end
 ---@field prefix? string Replaces "n" in the names of the nodes.
 ---@field nodes? Node[] Groups existing nodes and starts none.
 ---@field like? string The output of CLUSTER NODES of a real cluster.
+---@field node_options? table<string, table<string, any>> # With like: the profile, conf and directives of single nodes, by name.
 ---@field keys? integer|table<string, integer> # The number of keys in total or by node. The cluster starts formed.
 
 ---Starts the nodes of a cluster. They do not know each other until create().

@@ -25,7 +25,9 @@ typedef struct Group {
     bool is_formed;
     Text plan; /* of CMD_FORM */
     LikeNodes nodes;
-    bool is_like; /* it starts as a real cluster is */
+    bool is_like;      /* it starts as a real cluster is */
+    bool nodes_differ; /* in directives or profile; only such a cluster can say that */
+    Text node_options; /* the entries of all its nodes */
     uint32_t zone_count;
     uint32_t row;        /* where the present line of options begins */
     uint32_t replicas;   /* of each primary */
@@ -53,7 +55,7 @@ static bool is_next(const Group *group, const Command *add, const Text *conf)
     snprintf(name, sizeof(name), "%s%u", group->base, group->number + group->count);
     bool by_rule = group->number == 1 || group->number == group->before + 1;
     return group->is_numbered && by_rule && strcmp(name, add->u.add.name) == 0 &&
-           strcmp(text_chars(conf), text_chars(&group->conf)) == 0;
+           (group->is_like || strcmp(text_chars(conf), text_chars(&group->conf)) == 0);
 }
 
 static bool take_host(Group *group, HostId host, const Command *add)
@@ -68,6 +70,8 @@ static bool take_host(Group *group, HostId host, const Command *add)
         read_name(group, add->u.add.name);
     } else {
         bool fits = is_next(group, add, &conf);
+        if (fits && strcmp(text_chars(&conf), text_chars(&group->conf)) != 0)
+            group->nodes_differ = true;
         text_deinit(&conf);
         if (!fits) return false;
     }
@@ -116,7 +120,28 @@ static bool take_profile(const ScriptWriter *writer, uint32_t index, Group *grou
     char profile[RULES_TEXT_SIZE];
     read_profile(writer, index, profile);
     if (group->count == 0) memcpy(group->profile, profile, sizeof(profile));
-    return strcmp(profile, group->profile) == 0;
+    bool is_same = strcmp(profile, group->profile) == 0;
+    if (!is_same && group->is_like) group->nodes_differ = true;
+    return is_same || group->is_like;
+}
+
+static void take_node_options(const ScriptWriter *writer, uint32_t index, Group *group,
+                              const Command *add)
+{
+    char profile[RULES_TEXT_SIZE];
+    Text conf = {0}, *out = &group->node_options;
+    read_profile(writer, index, profile);
+    like_read_conf(add->text, &conf, NULL);
+    if (conf.size > 0 && conf.chars[conf.size - 1] == '\n')
+        text_cut(&conf, conf.size - 1); /* lua/api adds it */
+    text_append(out, "\n    ");
+    quote_lua_key(out, slice_of(add->u.add.name));
+    text_append(out, " = { conf = ");
+    quote_lua(out, (Slice){text_chars(&conf), conf.size});
+    if (profile[0] != '\0') text_append(out, ", profile = ");
+    if (profile[0] != '\0') quote_lua(out, slice_of(profile));
+    text_append(out, " },");
+    text_deinit(&conf);
 }
 
 /* Takes one more command into the group; false when it ends before. */
@@ -126,7 +151,10 @@ static bool take(const ScriptWriter *writer, uint32_t index, Group *group, const
     case CMD_HOST_ADD:
         if (!take_profile(writer, index, group)) return false;
         group->is_started = false;
-        return take_host(group, (HostId)writer->recording.outcomes.items[index].given, command);
+        if (!take_host(group, (HostId)writer->recording.outcomes.items[index].given, command))
+            return false;
+        if (group->is_like) take_node_options(writer, index, group, command);
+        return true;
     case CMD_MACHINE: return take_machine(group, command);
     case CMD_RULES: return !group->is_started && command->host == group->first + group->count - 1;
     case CMD_START:
@@ -198,6 +226,11 @@ static bool append_directives(ScriptWriter *writer, Group *group, bool only_look
 static void append_conf(ScriptWriter *writer, Group *group)
 {
     Text *conf = &group->conf;
+    if (group->nodes_differ) {
+        next_option(writer, group);
+        text_append(&writer->text, "node_options = {%s\n  }", text_chars(&group->node_options));
+        return;
+    }
     if (conf->size == 0 || strcmp(text_chars(conf), "\n") == 0) return;
     if (append_directives(writer, group, true)) {
         append_directives(writer, group, false);
@@ -308,7 +341,7 @@ static void append_machine(ScriptWriter *writer, Group *group)
 
 static void append_profile(ScriptWriter *writer, Group *group)
 {
-    if (group->profile[0] == '\0') return;
+    if (group->profile[0] == '\0' || group->nodes_differ) return;
     next_option(writer, group);
     text_append(&writer->text, "profile = ");
     quote_lua(&writer->text, slice_of(group->profile));
@@ -466,5 +499,6 @@ void emit_nodes(ScriptWriter *writer, uint32_t index)
     writer->machines = group.first + group.count;
     text_deinit(&group.conf);
     text_deinit(&group.plan);
+    text_deinit(&group.node_options);
     array_deinit(NULL, &group.nodes);
 }

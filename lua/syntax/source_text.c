@@ -203,7 +203,13 @@ static void mend_lines(Text *text)
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem)
 {
     *problem = (SourceProblem){0};
-    if (is_document(bytes, problem)) return false;
+    return !is_document(bytes, problem) && source_text_read_pasted(bytes, out, problem);
+}
+
+bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem)
+{
+    *problem = (SourceProblem){0};
+    if (!begins(bytes, "<", 1) && is_document(bytes, problem)) return false;
     if (!decode(bytes, out, problem)) return false;
     if (out->size > 0) mend_lines(out);
     return true;

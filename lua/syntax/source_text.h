@@ -19,6 +19,8 @@ typedef struct SourceProblem {
 
 /* Appends the text to *out; false and *problem when it cannot be told what the bytes mean. */
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem);
+/* The same, but HTML is accepted: for the text of a cluster, whose reader removes markup. */
+bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem);
 
 /* The letter that begins at chars[0], of `size` bytes in all; *used is how many bytes it has. -1
  * when they are no UTF-8. */

@@ -180,7 +180,8 @@ static void append_note(const Twin *twin, const TwinNote *note, Text *out)
     }
     if (!is_empty(&nodes)) text_append(out, " of ");
     append_nodes(&nodes, out);
-    if (note->names.size > 0) {
+    bool has_private_names = note->names.size > 0 && note->names.chars[2] == '\x01';
+    if (note->names.size > 0 && !(twin->is_hidden && has_private_names)) {
         text_append(out, ":");
         append_public(twin, (Slice){note->names.chars + 1, note->names.size - 2}, out);
     }

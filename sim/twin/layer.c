@@ -10,7 +10,8 @@
 /* Simulated, but they would hide the nodes from the clients of a scenario, or disclose names. */
 static const char client_names[] =
     "cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-client-port "
-    "cluster-announce-client-tls-port cluster-announce-human-nodename";
+    "cluster-announce-client-tls-port cluster-announce-human-nodename "
+    "replica-announce-ip replica-announce-port";
 
 typedef struct Parse {
     Twin *twin;
@@ -123,7 +124,7 @@ static const char *find_obstacle(const Setting *setting, const char *value, bool
     if (slice_is(name, "cluster-enabled") && strcmp(value, "no") == 0)
         return "directives of a server without cluster mode";
     if (scan_is_one_of(name, client_names) && !is_default)
-        return "directives that announce other names and addresses to clients";
+        return "directives that announce further names and addresses";
     if (setting->status != SETTING_SIMULATED && !is_default)
         return "directives that are not simulated";
     return NULL;

@@ -15,7 +15,8 @@ static bool has_soft_break(Slice line)
 {
     bool fits = line.size >= SOFT_BREAK_MIN && line.size <= SOFT_BREAK_MAX;
     if (!fits || !scan_ends(line, "=") || scan_ends(line, "==")) return false;
-    return scan_over(line, scan_over(line, 0, "> "), SCAN_HEX) >= 40 || scan_has(line, "\",\"");
+    return scan_over(line, scan_over(line, 0, "> "), SCAN_HEX) >= 40 || scan_has(line, "\",") ||
+           scan_has(line, "',");
 }
 
 bool markup_is_quoted_printable(Slice text)
@@ -25,7 +26,11 @@ bool markup_is_quoted_printable(Slice text)
     for (uint32_t at = 0, end; at < text.size; at = end + 1) {
         end = scan_until(text, at, "\r\n");
         Slice line = {text.chars + at, end - at};
-        if (has_soft_break(line) || scan_ends(line, "=0D") || scan_has(line, "=C2=A0")) return true;
+        bool ends_blank = scan_ends(line, "=20") && scan_until(line, 0, "=") + 3 == line.size &&
+                          !scan_has(line, "_");
+        if (has_soft_break(line) || ends_blank || scan_ends(line, "=0D") ||
+            scan_has(line, "=C2=A0"))
+            return true;
     }
     return false;
 }
@@ -147,12 +152,14 @@ static uint32_t take_link(Slice text, Text *out)
 /* Colours of a terminal, "```sh" and "{code:java}" mean nothing. */
 static uint32_t size_of_decoration(Slice text)
 {
+    static const char languages[] = "sh bash shell console text txt plain plaintext log conf ini "
+                                    "json yaml redis";
     if (scan_starts(text, "\x1B[")) {
         uint32_t end = scan_over(text, 2, SCAN_DIGITS ";?");
         return end + (end < text.size);
     }
     if (scan_starts(text, "```"))
-        return text.size < 16 && scan_over(text, 3, SCAN_LOWER "-") == text.size ? text.size : 3;
+        return scan_is_one_of(scan_from(text, 3), languages) ? text.size : 3;
     uint32_t end = scan_starts(text, "{code") ? scan_until(text, 0, "}") : text.size;
     return end < text.size ? end + 1 : 0;
 }

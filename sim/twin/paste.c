@@ -6,7 +6,8 @@
 #include "sim/twin/prefix.h"
 #include "sim/twin/scan.h"
 
-#define BLANKS " \t"
+#define BLANKS        " \t"
+#define CUT_WIDTH_MIN 60
 
 void paste_skip(Paste *paste, uint32_t i, uint32_t size)
 {
@@ -51,16 +52,29 @@ static void add_lines(Paste *paste, PasteLine line, const Text *plain)
     } while (at < text.size);
 }
 
+/* One long line of JSON or CSV that a terminal has cut into rows of `width` characters. */
+static bool is_cut_data(Slice line, uint32_t width)
+{
+    bool has_strings = scan_has(line, "\",") || scan_has(line, "\":") || scan_has(line, "',");
+    bool is_data = scan_at(line, 0, "[{\"" SCAN_DIGITS) && has_strings && !scan_has(line, "] ");
+    return line.size >= CUT_WIDTH_MIN && line.size == width && is_data;
+}
+
 static void split_file(Slice text, Paste *paste)
 {
     bool is_encoded = markup_is_quoted_printable(text);
     Text decoded = {0}, plain = {0};
-    for (uint32_t at = 0, first = 1, number = 1; at < text.size; number++) {
+    for (uint32_t at = 0, first = 1, number = 1, width = 0; at < text.size; number++) {
         uint32_t end = scan_until(text, at, "\r\n");
         Slice line = {text.chars + at, end - at};
         at = end + (scan_starts(scan_from(text, end), "\r\n") ? 2 : 1);
-        if (is_encoded && markup_decode_printable(line, &decoded) && at < text.size) continue;
-        if (is_encoded) line = (Slice){text_chars(&decoded), decoded.size};
+        if (number == first) width = at < text.size ? scan_until(text, at, "\r\n") - at : 0;
+        bool continues = is_encoded
+                             ? markup_decode_printable(line, &decoded)
+                             : is_cut_data(line, width) || (number > first && line.size == width);
+        if (!is_encoded) text_append_bytes(&decoded, line.chars, line.size);
+        if (continues && at < text.size) continue;
+        line = (Slice){text_chars(&decoded), decoded.size};
         markup_remove(line, &plain);
         add_lines(paste, (PasteLine){.number = first, .last_number = number, .width = line.size},
                   &plain);
@@ -83,9 +97,11 @@ static void remove_numbers(Paste *paste)
         prefix_number(paste_line(paste, first), &start);
         while (prefix_number(paste_line(paste, end), &number) && number == start + end - first)
             end++;
-        if (end - first < 3 && (count == 1 || end - first < count)) continue;
-        for (uint32_t i = first; i < end; i++)
-            paste_skip(paste, i, prefix_number(paste_line(paste, i), &number));
+        bool is_run = end - first >= 3 || (count > 1 && end - first == count);
+        for (uint32_t i = first; i < end; i++) {
+            Slice line = paste_line(paste, i);
+            paste_skip(paste, i, is_run ? prefix_number(line, &number) : prefix_lone_number(line));
+        }
     }
 }
 

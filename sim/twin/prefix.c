@@ -87,14 +87,6 @@ static uint32_t nick_size(Slice line)
     return end > 1 && scan_at(line, end, ">") && is_word_end(line, end + 1) ? end + 1 : 0;
 }
 
-/* "12:" of grep -n. An IPv6 address has more colons. */
-static uint32_t match_number_size(Slice line)
-{
-    uint32_t colon = scan_over(line, 0, SCAN_DIGITS), end = scan_until(line, colon + 1, ": ");
-    bool fits = colon > 0 && scan_at(line, colon, ":") && scan_at(line, colon + 1, SCAN_LOWER "#");
-    return fits && scan_at(line, end, " ") ? colon + 1 : 0;
-}
-
 uint32_t prefix_size(Slice line, Slice *origin)
 {
     for (uint32_t at = 0;;) {
@@ -106,7 +98,7 @@ uint32_t prefix_size(Slice line, Slice *origin)
         if (size == 0) size = container_size(rest, origin);
         if (size == 0) size = name_size(rest, origin);
         if (size == 0) size = nick_size(rest);
-        if (size == 0) size = match_number_size(rest);
+
         if (size == 0) return at;
         at += size;
     }
@@ -122,4 +114,13 @@ uint32_t prefix_number(Slice line, uint32_t *number)
     if (scan_at(line, end, ":.")) return end + 1;
     uint32_t bar = scan_over(line, end, " \t");
     return scan_at(line, bar, "|") ? bar + 1 : bar > end ? bar : 0;
+}
+
+/* An IPv6 address has more colons. */
+uint32_t prefix_lone_number(Slice line)
+{
+    uint32_t mark = scan_over(line, 0, SCAN_DIGITS), end = scan_until(line, mark + 1, ": ");
+    if (mark == 0 || !scan_at(line, mark, ":\t")) return 0;
+    bool is_directive = scan_at(line, mark + 1, SCAN_LOWER "#") && scan_at(line, end, " ");
+    return is_directive || scan_at(line, mark + 1, "[{\"") ? mark + 1 : 0;
 }

@@ -11,4 +11,7 @@ uint32_t prefix_size(Slice line, Slice *origin);
  * number. */
 uint32_t prefix_number(Slice line, uint32_t *number);
 
+/* The size of a line number that needs no neighbours, as in "12:maxmemory 1gb" of grep -n, or 0. */
+uint32_t prefix_lone_number(Slice line);
+
 #endif

@@ -101,7 +101,8 @@ static bool has_one_line(const Paste *paste)
     return filled == 1;
 }
 
-bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
+/* *is_damaged: the text was refused because of a node in it. */
+static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool *is_damaged)
 {
     Reading reading = {.twin = twin, .file = twin->files.count, .err = err};
     Text name = {0};
@@ -122,7 +123,14 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     array_deinit(NULL, &reading.nodes);
     array_deinit(NULL, &reading.list_places);
     paste_deinit(&reading.paste);
+    *is_damaged = reading.has_failed;
     return fine;
+}
+
+bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
+{
+    bool is_damaged;
+    return read_text(twin, file, text, err, &is_damaged);
 }
 
 /* A scenario contains the lines of nodes only as the value of `like` or for write_nodes. */
@@ -139,8 +147,9 @@ bool twin_text_has_nodes(Slice text)
 {
     if (is_scenario(text)) return false;
     Twin *twin = twin_create();
-    twin_read(twin, "", text, NULL);
-    bool has_nodes = twin->nodes.count > 0;
+    bool is_damaged;
+    read_text(twin, "", text, NULL, &is_damaged);
+    bool has_nodes = twin->nodes.count > 0 || is_damaged;
     twin_destroy(twin);
     return has_nodes;
 }

@@ -117,6 +117,18 @@ static bool is_meant_as_slots(Slice word)
            (scan_at(word, dash + 1, SCAN_DIGITS) && scan_at(word, 0, "OolI"));
 }
 
+/* Whether the words from `first` on have the "0 7 connected" of a node line. */
+static bool has_link_state(const Words *words, uint32_t first)
+{
+    for (uint32_t i = first + 2; i < words->count; i++) {
+        if (scan_is_one_of(words->items[i], "connected disconnected") &&
+            scan_is_all(words->items[i - 1], SCAN_DIGITS) &&
+            scan_is_all(words->items[i - 2], SCAN_DIGITS))
+            return true;
+    }
+    return false;
+}
+
 static bool parse(Reading *reading, Break how, Record *record)
 {
     const Words *words = &reading->words;
@@ -127,6 +139,9 @@ static bool parse(Reading *reading, Break how, Record *record)
         (TwinNode){.file = reading->file, .line = reading->paste.lines.items[reading->at].number};
     if (start == words->count) return error_set(&record->why, "a node ID has no address");
     while (end < words->count && is_meant_as_slots(words->items[end])) end++;
+    if (has_link_state(words, end))
+        return error_set(&record->why,
+                         "the line of another node is joined to this one, and its ID is damaged");
     record->has_remark = end < words->count;
     record->words = words->items + start;
     if (end > words->count) end = words->count;
@@ -212,12 +227,7 @@ bool reading_damaged_line(Reading *reading)
     const Words *words = &reading->words;
     bool is_damaged = words->count >= 3 && scan_over(words->items[0], 0, SCAN_HEX) >= 20 &&
                       (scan_has(words->items[1], ":") || line_is_part(words->items[1]));
-    for (uint32_t i = 3; i < words->count; i++) {
-        is_damaged = is_damaged || (scan_is_one_of(words->items[i], "connected disconnected") &&
-                                    scan_is_all(words->items[i - 1], SCAN_DIGITS) &&
-                                    scan_is_all(words->items[i - 2], SCAN_DIGITS));
-    }
-    return is_damaged &&
+    return (is_damaged || has_link_state(words, 1)) &&
            reading_refuse(reading, reading->at,
                           "this node line is damaged; it must begin with an ID of 40 characters "
                           "and an address such as 10.0.0.1:6379@16379");

@@ -99,8 +99,12 @@ static void take_field(Tokens *tokens, char *value)
     Token token;
     take(tokens, &token);
     Tokens ahead = *tokens;
-    bool is_empty = !tokens_next(&ahead, &token) || token.line > tokens->line + 1;
-    if (is_empty || (!token.is_quoted && is_name_next(*tokens))) return;
+    if (!tokens_next(&ahead, &token)) return;
+    if (!token.is_quoted && is_name_next(*tokens)) return;
+    /* In the raw form a blank line is the value. */
+    if (!token.is_quoted && paste_line(tokens->paste, token.line - 1).size == 0 &&
+        token.line > tokens->line)
+        return;
     line_copy(slice_of(token.text), value, TWIN_NAME_SIZE);
     *tokens = ahead;
 }

@@ -351,7 +351,7 @@ bool reading_error(Reading *reading)
         if (!scan_starts(line, errors[i].start)) continue;
         Text topic = {0};
         TwinPlace place = reading_place(reading, reading->at, reading->at);
-        place.view = reading->view;
+        if (reading->asked != ASKED_UNKNOWN) place.view = reading->view;
         reading_view(reading)->has_data = true;
         text_append(&topic, "failed %s", asked_names[reading->asked]);
         account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), errors[i].name);

@@ -139,7 +139,8 @@ static Version most_common(const Version *versions, uint32_t count)
     return best;
 }
 
-/* Fills in the versions that nodes report. Returns the newest version of an unidentified node, or else the most common. */
+/* Fills in the versions that nodes report. Returns the version of an unidentified node, preferring one
+ * whose files the others cannot read, or else the most common version. */
 static Version collect(Twin *twin, Version *versions)
 {
     Version stray = {0};
@@ -158,7 +159,7 @@ static Version collect(Twin *twin, Version *versions)
                 "that the versions differ, because their nodes could not be identified; add "
                 "each node's prompt",
                 NULL);
-        if (stray.major == 0 || family_of(version) > family_of(stray)) stray = version;
+        if (stray.major == 0 || !can_follow(stray, version)) stray = version;
     }
     return stray.major > 0 ? stray : most_common(versions, twin->nodes.count);
 }
@@ -178,6 +179,9 @@ static void note_profile(Twin *twin, Version version, const TwinSet *nodes, Prof
                 profile_name(profile));
     if (rdb_of(version) > rdb_of(simulated[profile]))
         text_append(&after, "; a real %s server cannot read its RDB files", profile_name(profile));
+    if (!is_exact && !can_follow(simulated[PROFILE_VALKEY_9_1], version))
+        text_append(&after,
+                    "; Valkey cannot read the RDB files of either, so an upgrade to it fails");
     account_nodes(twin, is_exact ? TWIN_TAKEN : TWIN_ASSUMED, text_chars(&before), nodes,
                   text_chars(&after));
     text_deinit(&before);

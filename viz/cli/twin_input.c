@@ -21,7 +21,7 @@ static bool read_bytes(Twin *twin, const char *name, Slice bytes, Error *err)
 {
     Text text = {0};
     SourceProblem problem = {0};
-    bool fine = source_text_read(bytes, &text, &problem) ||
+    bool fine = source_text_read_pasted(bytes, &text, &problem) ||
                 error_set(err, "%s: %s", name, problem.what.text);
     fine = fine && twin_read(twin, name, (Slice){text_chars(&text), text.size}, err);
     text_deinit(&text);

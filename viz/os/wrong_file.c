@@ -29,7 +29,7 @@ bool file_lists_nodes(const char *path)
     SourceProblem problem = {0};
     bool lists = !is_named_lua(path) && !file_holds_trace(path) &&
                  file_read_head(path, LIST_HEAD_SIZE, &head) &&
-                 source_text_read((Slice){text_chars(&head), head.size}, &text, &problem) &&
+                 source_text_read_pasted((Slice){text_chars(&head), head.size}, &text, &problem) &&
                  twin_text_has_nodes((Slice){text_chars(&text), text.size});
     text_deinit(&head);
     text_deinit(&text);

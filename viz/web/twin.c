@@ -13,7 +13,7 @@ static bool read_twin(Twin *twin, const char *pasted, Error *err)
 {
     Text text = {0};
     SourceProblem problem = {0};
-    bool ok = source_text_read(slice_of(pasted), &text, &problem) ||
+    bool ok = source_text_read_pasted(slice_of(pasted), &text, &problem) ||
               error_set(err, "%s: %s", INPUT_NAME, problem.what.text);
     ok = ok && twin_read(twin, INPUT_NAME, (Slice){text_chars(&text), text.size}, err) &&
          twin_finish(twin, err);
