@@ -225,6 +225,13 @@ compare-versions: servers
 	@.ci/packages.sh compare
 	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
 
+# Breaks real clusters, checks the diagnosis of their node lists, and carries out its repairs. RECORD=1 keeps the lists for `make test`.
+.PHONY: broken-clusters
+broken-clusters: servers
+	@.ci/packages.sh compare
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/broken/real.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
+
 # Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
 .PHONY: record-coverage coverage-tables
 record-coverage: servers

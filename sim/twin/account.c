@@ -201,10 +201,10 @@ static void append_wrapped(const char *text, Text *out)
     }
 }
 
-void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out)
+static void append_notes(const Twin *twin, TwinNoteKind kind, uint32_t count, Text *out)
 {
     Text sentence = {0};
-    for (uint32_t i = 0; i < twin->notes.count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         if (twin->notes.items[i].kind != kind) continue;
         text_clear(&sentence);
         append_note(twin, &twin->notes.items[i], &sentence);
@@ -212,6 +212,16 @@ void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out)
         text_append(out, "\n");
     }
     text_deinit(&sentence);
+}
+
+void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out)
+{
+    append_notes(twin, kind, twin->notes.count, out);
+}
+
+void twin_unread_notes(const Twin *twin, Text *out)
+{
+    append_notes(twin, TWIN_UNUSED, twin->reading_notes, out);
 }
 
 void twin_account(const Twin *twin, Text *out)

@@ -341,6 +341,7 @@ static void settle_keys(Twin *twin)
 
 bool twin_finish(Twin *twin, Error *err)
 {
+    twin->reading_notes = twin->notes.count;
     drop_handshakes(twin);
     if (twin->nodes.count == 0)
         return error_set(err,

@@ -103,6 +103,7 @@ typedef struct Twin {
     ARRAY_OF(TwinZone) zones;
     ARRAY_OF(Text) files;
     ARRAY_OF(TwinNote) notes;
+    uint32_t reading_notes; /* so many of them were made before twin_finish */
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
@@ -122,6 +123,8 @@ void twin_script(const Twin *twin, Text *out);
 void twin_account(const Twin *twin, Text *out);
 /* One part of the account, a sentence a line. */
 void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out);
+/* The same for input that could not be read, without what only the scenario leaves out. */
+void twin_unread_notes(const Twin *twin, Text *out);
 void twin_deinit(Twin *twin);
 Twin *twin_create(void);
 void twin_destroy(Twin *twin); /* NULL is allowed */

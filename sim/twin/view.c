@@ -50,6 +50,11 @@ bool twin_view_field(const TwinView *view, const char *name, Slice *value)
     return false;
 }
 
+bool twin_view_address(const char *address, TwinNode *node)
+{
+    return line_read_address(slice_of(address), node, NULL);
+}
+
 void twin_view_deinit(TwinView *view)
 {
     array_deinit(NULL, &view->rows);

@@ -62,6 +62,8 @@ TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address);
 void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
 /* The value of a field of INFO or CLUSTER INFO, such as "cluster_state"; false if the view has none. */
 bool twin_view_field(const TwinView *view, const char *name, Slice *value);
+/* Reads the `address` of a row or a view into the address fields of `node`; false if it is no address. */
+bool twin_view_address(const char *address, TwinNode *node);
 void twin_view_deinit(TwinView *view);
 
 /* For twin_finish: sets the `node` of all views and rows. */

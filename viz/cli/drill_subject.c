@@ -5,16 +5,11 @@
 #include "viz/cli/cli.h"
 #include "viz/cli/twin_input.h"
 #include "viz/os/files.h"
+#include "viz/os/wrong_file.h"
 
 #include <string.h>
 
 #define TWIN_NAME "scenario.lua" /* as in the folder of the results */
-
-static bool is_named_lua(const char *path)
-{
-    const char *dot = strrchr(path, '.');
-    return dot && strcmp(dot, ".lua") == 0;
-}
 
 static void locate_twin(DrillSubject *subject, const CommandLine *line)
 {
@@ -61,7 +56,7 @@ static bool read_one(DrillSubject *subject, const CommandLine *line, ByteWriter 
     if (!file_read_scenario(name, source, err)) return false;
     TwinInput input = {.name = strcmp(name, "-") == 0 ? "standard input" : line->operands.items[0],
                        .text = {(const char *)source->bytes, (uint32_t)source->size}};
-    if (!is_named_lua(name) && twin_text_has_nodes(input.text))
+    if (!file_is_named_lua(name) && twin_text_has_nodes(input.text))
         return make_twin(subject, line, &input, source, err);
     text_append(&subject->path, "%s", name);
     return true;
@@ -74,7 +69,7 @@ bool drill_subject_read(DrillSubject *subject, const CommandLine *line, ByteWrit
     bool fine;
     *subject = (DrillSubject){0};
     if (twin_input_recognise(input.paths, input.path_count) ||
-        (input.path_count > 1 && !is_named_lua(input.paths[0])))
+        (input.path_count > 1 && !file_is_named_lua(input.paths[0])))
         fine = make_twin(subject, line, &input, source, &err);
     else if (cli_find_file(line, "a scenario (.lua) or the output of CLUSTER NODES",
                            &subject->name))

@@ -1,4 +1,4 @@
-/* explain.c -- `slotscope explain`: the diagnosis of a run at one moment (docs/howto/explain.md).
+/* explain.c -- `slotscope explain`: the diagnosis of a run at one moment, or of node lists (docs/howto/explain.md).
  *
  * A scenario is run up to that moment, and a trace is replayed, so that repairs can be tested on
  * branches. A trace that this version does not reproduce is diagnosed from its records. */
@@ -6,9 +6,13 @@
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
 #include "viz/cli/replay.h"
+#include "viz/cli/twin_input.h"
+#include "viz/os/wrong_file.h"
 #include "viz/text/explanation.h"
+#include "viz/text/list_explanation.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* The run at the chosen moment. */
 typedef struct Subject {
@@ -76,31 +80,68 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
 
 /* --- the diagnosis --- */
 
-static bool write_results(const Explanation *explanation, OutFile *json, Error *err)
+/* Writes the printed text and the JSON document, and frees both. */
+static int write_results(Printer *printer, Text *document, OutFile *json, bool is_healthy)
 {
-    Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
-    Text document = {0};
-    if (json->stream != stdout) explanation_print(explanation, &printer);
-    fwrite(text_chars(&printer.out), 1, printer.out.size, stdout);
-    if (json->stream) explanation_write_json(explanation, &document);
-    bool ok = !json->stream || outfile_write(json, text_chars(&document), document.size, err);
-    text_deinit(&printer.out);
-    text_deinit(&document);
-    return ok;
+    Error err = {{0}};
+    if (json->stream != stdout) fwrite(text_chars(&printer->out), 1, printer->out.size, stdout);
+    bool ok = !json->stream || outfile_write(json, text_chars(document), document->size, &err);
+    text_deinit(&printer->out);
+    text_deinit(document);
+    if (!ok) return cli_refuse("%s", err.text);
+    return is_healthy ? EXIT_FINE : EXIT_NOT_HELD;
 }
 
 static int explain(const Subject *subject, OutFile *json)
 {
     Explanation explanation;
-    Error err = {{0}};
+    Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
+    Text document = {0};
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
-    int status = explanation_is_healthy(&explanation) ? EXIT_FINE : EXIT_NOT_HELD;
-    if (!write_results(&explanation, json, &err)) status = cli_refuse("%s", err.text);
+    explanation_print(&explanation, &printer);
+    if (json->stream) explanation_write_json(&explanation, &document);
+    int status = write_results(&printer, &document, json, explanation_is_healthy(&explanation));
     explanation_deinit(&explanation);
     return status;
 }
 
-int cmd_explain(const CommandLine *line)
+/* --- node lists --- */
+
+static int explain_twin(const Twin *twin, OutFile *json)
+{
+    ListDiagnosis lists;
+    Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
+    Text document = {0};
+    list_diagnosis_init(&lists, twin);
+    list_explanation_print(&lists, &printer);
+    if (json->stream) list_explanation_write_json(&lists, &document);
+    int status = write_results(&printer, &document, json, diagnosis_is_healthy(&lists.diagnosis));
+    list_diagnosis_deinit(&lists);
+    return status;
+}
+
+static int explain_lists(const CommandLine *line, const TwinInput *input)
+{
+    const OptionValue *output = &line->values[OPTION_JSON];
+    OutFile json = {0};
+    Error err = {{0}};
+    for (const Option *option = line->command->options; option->name; option++) {
+        if (line->values[option->id].given && option->id != OPTION_JSON)
+            return cli_refuse("%s has no effect on the node lists of a real cluster; remove it",
+                              option->name);
+    }
+    Twin *twin = twin_input_read(input, &err);
+    bool ok = twin && output_check_stdout(&err) &&
+              (!output->given || outfile_open(&json, output->text, &err));
+    int status = ok ? explain_twin(twin, &json) : cli_refuse("%s", err.text);
+    outfile_abandon(&json);
+    twin_destroy(twin);
+    return status;
+}
+
+/* --- the command --- */
+
+static int explain_one_file(const CommandLine *line)
 {
     const OptionValue *output = &line->values[OPTION_JSON];
     Subject subject = {.time = line->values[OPTION_AT].number};
@@ -108,10 +149,18 @@ int cmd_explain(const CommandLine *line)
     Text found = {0};
     Error err = {{0}};
     int status = EXIT_BAD_INPUT;
-    bool is_found = cli_find_file(line, "a scenario (.lua) or a trace", &found);
+    bool is_found =
+        cli_find_file(line, "a scenario (.lua), a trace or the output of CLUSTER NODES", &found);
     const char *path = text_chars(&found);
     bool is_trace = is_found && file_holds_trace(path);
-    if (is_trace || (is_found && origin_read(&subject.origin, line))) {
+    bool is_read = is_found && !is_trace && origin_read(&subject.origin, line);
+    /* A pipe can be examined only after it is read. */
+    TwinInput piped = {
+        .name = strcmp(path, "-") == 0 ? "standard input" : path,
+        .text = {(const char *)subject.origin.source.bytes, (uint32_t)subject.origin.source.size}};
+    if (is_read && !file_is_named_lua(path) && twin_text_has_nodes(piped.text)) {
+        status = explain_lists(line, &piped);
+    } else if (is_trace || is_read) {
         bool ok =
             (!output->given || outfile_open(&json, output->text, &err)) &&
             (is_trace ? replay_trace(&subject, line, path, &err) : run_scenario(&subject, &err));
@@ -121,4 +170,13 @@ int cmd_explain(const CommandLine *line)
     subject_deinit(&subject);
     text_deinit(&found);
     return status;
+}
+
+int cmd_explain(const CommandLine *line)
+{
+    TwinInput input = {.paths = line->operands.items, .path_count = line->operands.count};
+    bool are_lists = twin_input_recognise(input.paths, input.path_count) ||
+                     (input.path_count > 1 && !file_is_named_lua(input.paths[0]) &&
+                      !file_holds_trace(input.paths[0]));
+    return are_lists ? explain_lists(line, &input) : explain_one_file(line);
 }

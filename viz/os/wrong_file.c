@@ -17,7 +17,7 @@ static bool begins_with_number(const char *text, const char *prefix)
     return strncmp(text, prefix, size) == 0 && text[size] >= '0' && text[size] <= '9';
 }
 
-static bool is_named_lua(const char *path)
+bool file_is_named_lua(const char *path)
 {
     size_t size = strlen(path);
     return size >= 4 && strcmp(path + size - 4, ".lua") == 0;
@@ -27,7 +27,7 @@ bool file_lists_nodes(const char *path)
 {
     Text head = {0}, text = {0};
     SourceProblem problem = {0};
-    bool lists = !is_named_lua(path) && !file_holds_trace(path) &&
+    bool lists = !file_is_named_lua(path) && !file_holds_trace(path) &&
                  file_read_head(path, LIST_HEAD_SIZE, &head) &&
                  source_text_read_pasted((Slice){text_chars(&head), head.size}, &text, &problem) &&
                  twin_text_has_nodes((Slice){text_chars(&text), text.size});
@@ -40,7 +40,7 @@ bool wrong_file_check(const char *path, Error *err)
 {
     Text head = {0}, text = {0}, word = {0};
     SourceProblem problem = {0};
-    if (!is_named_lua(path)) file_read_head(path, HEAD_SIZE, &head);
+    if (!file_is_named_lua(path)) file_read_head(path, HEAD_SIZE, &head);
     const char *raw = text_chars(&head);
     bool is_text = head.size > 0 && source_text_read((Slice){raw, head.size}, &text, &problem);
     quote_shell_path(&word, path);

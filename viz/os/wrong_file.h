@@ -9,5 +9,6 @@
 bool wrong_file_check(const char *path, Error *err);
 /* Whether a regular file, not named *.lua, lists the nodes of a real cluster. */
 bool file_lists_nodes(const char *path);
+bool file_is_named_lua(const char *path);
 
 #endif

@@ -86,20 +86,24 @@ void explanation_deinit(Explanation *explanation)
 
 /* --- text --- */
 
-void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster, Text *out)
+const char *explanation_condition(const Diagnosis *diagnosis)
 {
     static const char *const verdicts[] = {[IMPACT_NONE] =
                                                "serves all requests, but is not healthy",
                                            [IMPACT_DEGRADED] = "is degraded",
                                            [IMPACT_DOWN] = "is down"};
-    bool is_healthy = diagnosis_is_healthy(&cluster->diagnosis);
+    return diagnosis_is_healthy(diagnosis) ? "is healthy" : verdicts[diagnosis->impact];
+}
+
+void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster, Text *out)
+{
     text_append(out, "At ");
     text_append_time(out, explanation->time);
     text_append(out, " s, the cluster ");
     if (explanation->clusters.count > 1)
         text_append(out, "of %s ",
                     explanation->names.items[bitset_next(cluster->hosts, HOSTS_MAX, 0)]);
-    text_append(out, "%s.", is_healthy ? "is healthy" : verdicts[cluster->diagnosis.impact]);
+    text_append(out, "%s.", explanation_condition(&cluster->diagnosis));
 }
 
 static void print_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
@@ -128,16 +132,22 @@ static void print_line(const OutlineLine *line, Printer *printer)
     }
 }
 
+void explanation_print_diagnosis(const Diagnosis *diagnosis, const char *const *names,
+                                 Printer *printer)
+{
+    Outline outline = {0};
+    outline_write(&outline, diagnosis, names);
+    for (uint32_t i = 0; i < outline.count; i++) print_line(&outline.items[i], printer);
+    outline_deinit(&outline);
+}
+
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         const ExplainedCluster *cluster = &explanation->clusters.items[i];
-        Outline outline = {0};
         if (i > 0) text_append(&printer->out, "\n");
         print_verdict(explanation, cluster, printer);
-        outline_write(&outline, &cluster->diagnosis, explanation->names.items);
-        for (uint32_t k = 0; k < outline.count; k++) print_line(&outline.items[k], printer);
-        outline_deinit(&outline);
+        explanation_print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }
     if (!explanation->is_stored) return;
     text_append(&printer->out, "\n");
@@ -149,8 +159,7 @@ void explanation_print(const Explanation *explanation, Printer *printer)
 
 /* --- JSON --- */
 
-/* One line, without the stars around names. */
-static void add_prose(cJSON *object, const char *name, const Text *prose)
+void explanation_add_prose(cJSON *object, const char *name, const Text *prose)
 {
     Printer printer = {.width = UINT16_MAX};
     printer_prose(&printer, "", STYLE_PLAIN, text_chars(prose), STYLE_PLAIN);
@@ -184,7 +193,7 @@ static void add_cause(cJSON *object, const Cause *cause, const char *const *name
     cJSON_AddStringToObject(object, "rule", cause_rule(cause->kind));
     add_hosts(object, "nodes", &cause->hosts, names);
     cJSON_AddBoolToObject(object, "decisive", cause->is_decisive);
-    add_prose(object, "text", &cause->text);
+    explanation_add_prose(object, "text", &cause->text);
 }
 
 static void add_quorum(cJSON *object, const Quorum *quorum, const char *const *names)
@@ -196,11 +205,11 @@ static void add_quorum(cJSON *object, const Quorum *quorum, const char *const *n
 
 static void add_repair(cJSON *object, const Repair *repair, const char *const *names)
 {
-    add_prose(object, "title", &repair->title);
+    explanation_add_prose(object, "title", &repair->title);
     cJSON_AddBoolToObject(object, "tested", repair->is_tested);
     if (repair->is_tested) add_seconds(object, "takes_s", repair->takes);
-    if (repair->loss.size > 0) add_prose(object, "loss", &repair->loss);
-    if (repair->warning.size > 0) add_prose(object, "warning", &repair->warning);
+    if (repair->loss.size > 0) explanation_add_prose(object, "loss", &repair->loss);
+    if (repair->warning.size > 0) explanation_add_prose(object, "warning", &repair->warning);
     cJSON *steps = cJSON_AddArrayToObject(object, "steps");
     for (uint32_t i = 0; i < repair->steps.count; i++) {
         const RepairStep *step = &repair->steps.items[i];
@@ -208,21 +217,15 @@ static void add_repair(cJSON *object, const Repair *repair, const char *const *n
         if (step->host != HOST_NONE) cJSON_AddStringToObject(element, "node", names[step->host]);
         add_seconds(element, "after_s", step->after);
         cJSON_AddStringToObject(element, "command", text_chars(&step->command));
-        cJSON_AddStringToObject(element, "lua", text_chars(&step->lua));
+        if (step->lua.size > 0) cJSON_AddStringToObject(element, "lua", text_chars(&step->lua));
     }
 }
 
-static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const char *const *names)
+void explanation_add_diagnosis(cJSON *object, const Diagnosis *diagnosis, const char *const *names)
 {
-    const Diagnosis *diagnosis = &cluster->diagnosis;
-    cJSON *nodes = cJSON_AddArrayToObject(object, "nodes");
-    for (uint32_t host = 0; host < HOSTS_MAX; host++) {
-        if (bitset_has(cluster->hosts, host))
-            cJSON_AddItemToArray(nodes, cJSON_CreateString(names[host]));
-    }
     cJSON_AddBoolToObject(object, "healthy", diagnosis_is_healthy(diagnosis));
     cJSON_AddStringToObject(object, "impact", impact_id(diagnosis->impact));
-    add_prose(object, "clients", &diagnosis->clients);
+    explanation_add_prose(object, "clients", &diagnosis->clients);
     cJSON *causes = cJSON_AddArrayToObject(object, "causes");
     for (uint32_t i = 0; i < diagnosis->causes.count; i++)
         add_cause(add_element(causes), &diagnosis->causes.items[i], names);
@@ -232,17 +235,33 @@ static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const ch
     if (diagnosis->outlook == OUTLOOK_RECOVERS)
         add_seconds(object, "recovers_in_s", diagnosis->recovers_in);
     cJSON_AddBoolToObject(object, "needs_repair", diagnosis->needs_repair);
-    add_prose(object, "forecast", &diagnosis->forecast);
+    explanation_add_prose(object, "forecast", &diagnosis->forecast);
     cJSON *repairs = cJSON_AddArrayToObject(object, "repairs");
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         add_repair(add_element(repairs), &diagnosis->repairs.items[i], names);
 }
 
-void explanation_write_json(const Explanation *explanation, Text *out)
+static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const char *const *names)
+{
+    cJSON *nodes = cJSON_AddArrayToObject(object, "nodes");
+    for (uint32_t host = 0; host < HOSTS_MAX; host++) {
+        if (bitset_has(cluster->hosts, host))
+            cJSON_AddItemToArray(nodes, cJSON_CreateString(names[host]));
+    }
+    explanation_add_diagnosis(object, &cluster->diagnosis, names);
+}
+
+cJSON *explanation_create_json(void)
 {
     cJSON *root = cJSON_CreateObject();
     cJSON_AddStringToObject(root, "format", "slotscope-diagnosis");
     cJSON_AddNumberToObject(root, "version", 1);
+    return root;
+}
+
+void explanation_write_json(const Explanation *explanation, Text *out)
+{
+    cJSON *root = explanation_create_json();
     add_seconds(root, "time_s", explanation->time);
     cJSON_AddBoolToObject(root, "healthy", explanation_is_healthy(explanation));
     cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");

@@ -30,4 +30,15 @@ void explanation_print(const Explanation *explanation, Printer *printer);
 void explanation_write_json(const Explanation *explanation, Text *out);
 void explanation_deinit(Explanation *explanation);
 
+/* --- shared with list_explanation.c; `names` has the name of each host --- */
+
+const char *explanation_condition(const Diagnosis *diagnosis); /* "is down" */
+void explanation_print_diagnosis(const Diagnosis *diagnosis, const char *const *names,
+                                 Printer *printer);
+struct cJSON *explanation_create_json(void); /* with `format` and `version` */
+void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
+                               const char *const *names);
+/* Adds it as one line, without the stars around names. */
+void explanation_add_prose(struct cJSON *object, const char *name, const Text *prose);
+
 #endif

@@ -78,7 +78,7 @@ static void diagnose_without_beliefs(Findings *findings)
     text_append(&out->forecast, "The trace does not tell whether this cluster is healthy.");
 }
 
-static void find_all(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
+void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
 {
     Findings findings = {.survey = survey, .out = out};
     diagnosis_deinit(out);
@@ -94,7 +94,9 @@ static void find_all(Diagnosis *out, const Survey *survey, const uint64_t *hosts
         find_network_causes(&findings);
         find_node_causes(&findings);
         find_standalone(&findings, hosts);
+        if (survey->facts->lists) find_list_causes(&findings);
         find_delays(&findings);
+        if (survey->facts->lists) find_unexplained_disagreement(&findings);
         summarize(&findings);
     }
     findings_sort(&findings);
@@ -104,7 +106,7 @@ static void diagnose_facts(Diagnosis *out, Facts *facts, const uint64_t *hosts)
 {
     Survey survey;
     survey_init(&survey, facts, hosts);
-    find_all(out, &survey, hosts);
+    findings_collect(out, &survey, hosts);
     survey_deinit(&survey);
     facts_deinit(facts);
 }

@@ -1,7 +1,7 @@
-/* facts.h -- the state that a diagnosis reads, in one form for a simulator and for a trace.
+/* facts.h -- the state that a diagnosis reads, in one form for a simulator, a trace and node lists.
  *
  * From a simulator all of it is exact. A trace has the TraceState; its details are rebuilt from the
- * commands and the earlier records (facts_trace.c, facts_config.c). */
+ * commands and the earlier records (facts_trace.c, facts_config.c). For the node lists of a real cluster, see lists.h. */
 #ifndef DIAGNOSIS_FACTS_H
 #define DIAGNOSIS_FACTS_H
 
@@ -31,6 +31,10 @@ typedef struct Facts {
     const Sim *sim;       /* NULL: from a trace */
     HostHistory *history; /* from a trace: by HostId */
     bool has_acl_users;   /* from a trace: so the passwords of replication are not known */
+
+    const struct Lists *lists; /* NULL: from a run */
+    uint64_t
+        overdue[BITSET_WORDS_HOSTS]; /* from lists: failed primaries whose election is overdue */
 } Facts;
 
 /* The facts borrow from the simulator, and are valid until it runs on or is restored. */

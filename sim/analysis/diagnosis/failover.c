@@ -248,6 +248,9 @@ static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
     member->votes = count_votes(survey, replica, primary);
     if (member->votes < survey->quorum || !matrix_has(&survey->marks, primary, replica))
         member->bars |= BAR_VOTES;
+    if (member->bars == 0 && survey->nodes[primary].is_lost &&
+        bitset_has(survey->facts->overdue, survey->nodes[primary].host))
+        member->bars = BAR_UNSEEN;
     return wins_in;
 }
 

@@ -5,6 +5,7 @@
  *   why_slots.c        owners, open slots, refused writes
  *   why_network.c      partitions, firewalls, addresses
  *   why_nodes.c        processes, replication, membership
+ *   why_lists.c        what only the node lists of a real cluster have
  *   standalone.c       servers without cluster mode
  *   summary.c          impact and outlook */
 #ifndef DIAGNOSIS_FINDINGS_H
@@ -38,12 +39,18 @@ bool findings_have(const Findings *findings, CauseKind kind);
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
 void findings_sort(Findings *findings);
 
+/* diagnosis.c: replaces *out with all causes, the impact and the outlook. */
+void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
 void find_failover_causes(Findings *findings);
 void find_slot_causes(Findings *findings);
 void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
 /* Hosts that do not run. `needed` has those whose absence clients notice. */
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
+/* The same for node lists, which show only that a node does not answer. */
+void find_silent_nodes(Findings *findings, const uint64_t *needed);
+void find_list_causes(Findings *findings);
+void find_unexplained_disagreement(Findings *findings); /* after all other causes */
 void find_standalone(Findings *findings, const uint64_t *hosts);
 /* Last, because it depends on what else was found. */
 void find_delays(Findings *findings);

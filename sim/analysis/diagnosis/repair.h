@@ -2,6 +2,7 @@
  *
  *   repairs.c          searches for combinations of remedies that work
  *   repair_guess.c     the same without a branch
+ *   repair_lists.c     the same for the node lists of a real cluster
  *   repair_run.c       carries out one combination on a branch, and judges the result
  *   repair_plans.c     orders the combinations, and names them
  *   repair_remedies.c  what may help against each cause; repair_topology.c for node tables and the
@@ -19,6 +20,10 @@
 #define REPAIRS_MOST  3
 #define REMEDIES_MOST 12             /* of one repair */
 #define STEP_GAP      (100 * SIM_MS) /* steps lie at multiples of it */
+
+#define TAKEOVER_WARNING                                                                           \
+    "Before `TAKEOVER`, make sure that the old primary is really down. If it still runs, the "     \
+    "writes that it accepts are lost."
 
 typedef enum ActionKind {
     ACTION_START,
@@ -124,6 +129,9 @@ bool trial_would_serve(Trial *trial);
 /* repair_steps.c */
 bool action_perform(Trial *trial, const Action *action); /* false: it has failed */
 RepairStep action_step(const Action *action, const TraceState *state);
+/* As an operator types it. `cli` is the program with its options: "redis-cli". */
+void action_append_command(Text *out, const Action *action, const TraceState *state,
+                           const char *cli);
 
 /* repair_loss.c */
 typedef struct Holdings {
@@ -158,6 +166,8 @@ bool remedy_stands_for(const Remedy *remedy, const Remedy *other);
 /* It does all that one of them does, and is no better. A loss that is not measured yet counts as none. */
 bool plans_cover(const Plans *plans, const Plan *plan);
 bool plan_starts_node(const Plan *plan);
+bool plan_has_harm(const Plan *plan, Harm harm);
+void plan_append_title(const Plan *plan, Text *out);
 void plans_keep(Plans *plans,
                 Plan *plan); /* takes it over; the list stays sorted, the best first */
 /* Adds the best ones to the diagnosis, and frees all. */

@@ -31,8 +31,10 @@ static void finish(Planner *planner, uint16_t slot, HostId source, HostId target
     const Belief *listed = state_belief(planner->state, target, host_of(planner, source)->node);
     if (!bitset_has(slots_of(planner, listed), slot))
         set_slot(planner, target, slot, "NODE", source);
-    if (!find_mark(planner, target, slot)) set_slot(planner, target, slot, "IMPORTING", source);
-    if (!leaving || leaving->peer != host_of(planner, target)->node)
+    bool is_unsure = planner->facts->lists != NULL; /* a mark may only be assumed */
+    if (is_unsure || !find_mark(planner, target, slot))
+        set_slot(planner, target, slot, "IMPORTING", source);
+    if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
         set_slot(planner, source, slot, "MIGRATING", target);
     remedy_add(
         planner,

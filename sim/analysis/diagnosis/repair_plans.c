@@ -108,8 +108,9 @@ static size_t shared_verb(const Remedies *remedies, uint32_t index)
 }
 
 /* "Restart *n1* and *n2*, then heal the partition" */
-static void write_title(const Remedies *remedies, Text *out)
+void plan_append_title(const Plan *plan, Text *out)
 {
+    const Remedies *remedies = &plan->remedies;
     for (uint32_t i = 0; i < remedies->count; i++) {
         if (i > 0 && strcmp(remedies->items[i].title, remedies->items[i - 1].title) == 0) continue;
         size_t verb = i > 0 ? shared_verb(remedies, i - 1) : 0;
@@ -126,7 +127,7 @@ static void write_title(const Remedies *remedies, Text *out)
     if (out->size > 0) out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
 }
 
-static bool has_harm(const Plan *plan, Harm harm)
+bool plan_has_harm(const Plan *plan, Harm harm)
 {
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
         if (plan->remedies.items[i].harm == harm) return true;
@@ -138,7 +139,7 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState 
                        bool is_tested)
 {
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
-    write_title(&plan->remedies, &repair.title);
+    plan_append_title(plan, &repair.title);
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
         const Remedy *remedy = &plan->remedies.items[i];
         for (uint32_t k = 0; k < remedy->actions.count; k++) {
@@ -148,11 +149,8 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const TraceState 
         }
     }
     loss_text(plan->loss, state, &repair.loss);
-    if (has_harm(plan, HARM_TAKEOVER))
-        text_append(&repair.warning,
-                    "Before `TAKEOVER`, make sure that the old primary is really "
-                    "down. If it still runs, the writes that it accepts are lost.");
-    if (repair.loss.size == 0 && has_harm(plan, HARM_ABANDON_DATA))
+    if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
+    if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
         text_append(&repair.warning,
                     "%sThis repair abandons data. A real cluster that has keys there loses them.",
                     repair.warning.size > 0 ? " " : "");

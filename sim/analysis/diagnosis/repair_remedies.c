@@ -345,6 +345,11 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_NO_CLUSTER_MODE:
     case CAUSE_INCOMPATIBLE_REPLICA:
     case CAUSE_UNKNOWN:
+    /* These are of node lists only (repair_lists.c). */
+    case CAUSE_SEPARATE_CLUSTERS:
+    case CAUSE_WRONG_OWNER:
+    case CAUSE_NOT_PROMOTED:
+    case CAUSE_UNREACHABLE:
     case CAUSE_KIND_COUNT: break;
     }
 }

@@ -209,10 +209,10 @@ static void append_systemctl(Text *out, const TraceState *state, HostId host, co
     if (address_of(state, host).port != 6379) text_append(out, "@%u", address_of(state, host).port);
 }
 
-static void append_cli(Text *out, const TraceState *state, HostId host)
+static void append_cli(Text *out, const TraceState *state, HostId host, const char *cli)
 {
     AddrState address = address_of(state, host);
-    text_append(out, "redis-cli -h ");
+    text_append(out, "%s -h ", cli);
     append_ip(out, address);
     if (address.port != 6379) text_append(out, " -p %u", address.port);
 }
@@ -258,7 +258,8 @@ static void append_heal(Text *out, const TraceState *state, const Action *action
     }
 }
 
-static void append_command(Text *out, const Action *action, const TraceState *state)
+void action_append_command(Text *out, const Action *action, const TraceState *state,
+                           const char *cli)
 {
     HostId host = action->host;
     switch (action->kind) {
@@ -278,20 +279,20 @@ static void append_command(Text *out, const Action *action, const TraceState *st
     case ACTION_WAIT: break;
     case ACTION_HEAL: append_heal(out, state, action); break;
     case ACTION_CALL:
-        append_cli(out, state, host);
+        append_cli(out, state, host, cli);
         text_append(out, " %s", action->line);
         break;
     case ACTION_MIGRATE_KEYS:
-        append_cli(out, state, host);
+        append_cli(out, state, host, cli);
         text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | xargs -r -d '\\n' -n 100 ",
                     action->number);
-        append_cli(out, state, host);
+        append_cli(out, state, host, cli);
         text_append(out, " MIGRATE ");
         append_ip(out, address_of(state, action->other));
         text_append(out, " %u '' 0 60000 REPLACE KEYS", address_of(state, action->other).port);
         break;
     case ACTION_SET_MASTERAUTH:
-        append_cli(out, state, host);
+        append_cli(out, state, host, cli);
         text_append(out, " CONFIG SET masterauth \"$PASSWORD\"");
         break;
     }
@@ -300,7 +301,7 @@ static void append_command(Text *out, const Action *action, const TraceState *st
 RepairStep action_step(const Action *action, const TraceState *state)
 {
     RepairStep step = {.host = action->host, .after = action->after};
-    append_command(&step.command, action, state);
+    action_append_command(&step.command, action, state, "redis-cli");
     append_lua(&step.lua, action, state);
     return step;
 }

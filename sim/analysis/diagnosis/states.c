@@ -81,7 +81,10 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
         SlotsId listed = survey_belief(survey, table_of(survey, node), other)->slots;
         SlotsId claimed = survey->nodes[other].slots;
         if (listed != SLOTS_EMPTY) slots_add(view->covered, facts_slots(survey->facts, listed));
-        if (claimed != SLOTS_EMPTY &&
+        /* It ignores the claims of a node that it has forgotten. */
+        bool is_heeded = survey_belief(survey, table_of(survey, node), other)->known ||
+                         matrix_has(&survey->links, node, other);
+        if (claimed != SLOTS_EMPTY && is_heeded &&
             survey_learns_of(survey, node, survey_heir(survey, other, claimed), false))
             slots_add(view->covered, facts_slots(survey->facts, claimed));
     }

@@ -124,7 +124,9 @@ static void describe_clients(Findings *findings)
                     words_host(survey, cut->hosts.items[0]).chars);
     } else {
         out->impact = IMPACT_NONE;
-        text_append(&out->clients, "Every request succeeds.");
+        text_append(&out->clients, "%s",
+                    survey->facts->lists ? "Every slot has a primary that answers."
+                                         : "Every request succeeds.");
     }
 }
 

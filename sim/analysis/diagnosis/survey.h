@@ -28,7 +28,13 @@ typedef struct Matrix { /* of bits */
 } Matrix;
 
 /* Why a replica will not replace its primary: a bit each. */
-enum { BAR_NO_FAILOVER = 1, BAR_NEVER_SYNCED = 2, BAR_STALE = 4, BAR_VOTES = 8 };
+enum {
+    BAR_NO_FAILOVER = 1,
+    BAR_NEVER_SYNCED = 2,
+    BAR_STALE = 4,
+    BAR_VOTES = 8,
+    BAR_UNSEEN = 16 /* a reason that node lists do not show */
+};
 
 /* Why a primary refuses writes until it is repaired: a bit each. */
 enum { REFUSES_MEMORY = 1, REFUSES_DISK = 2, REFUSES_REPLICAS = 4 };

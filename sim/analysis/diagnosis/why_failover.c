@@ -170,6 +170,15 @@ static void find_bars(Findings *findings, NodeId replica, NodeId primary, bool i
             "The data of %s %s too old for it to replace %s (`cluster-replica-validity-factor`).",
             NAME(survey, replica), is_stale_now ? "is" : "will be", NAME(survey, primary));
     }
+    if (member->bars & BAR_UNSEEN) {
+        findings_add(
+            findings, CAUSE_NOT_PROMOTED, LASTS | DECISIVE, pair,
+            "%s is marked FAIL, but its replica %s has not taken over. An election takes a "
+            "second or two. After that, the usual reason is a replica that has never "
+            "synchronized, or whose data is too old (`cluster-replica-validity-factor`); "
+            "its `INFO replication` shows which.",
+            NAME(survey, primary), NAME(survey, replica));
+    }
     if (member->bars & BAR_VOTES && is_detected && survey_is_on_main_side(survey, replica)) {
         if (member->votes >= survey->quorum) {
             findings_add(findings, CAUSE_VOTES_UNREACHABLE, LASTS | DECISIVE, pair,
@@ -350,7 +359,7 @@ void find_delays(Findings *findings)
             "%s %s briefly before serving, as a primary does after a start or a partition.",
             LIST(survey, &waiting), VERB(&waiting, "waits", "wait"));
     }
-    bool is_explained = false;
+    bool is_explained = findings_have(findings, CAUSE_WRONG_OWNER);
     for (uint32_t i = 0; i < findings->out->causes.count; i++)
         is_explained |= findings->out->causes.items[i].is_decisive;
     for (EACH_NODE(node, &survey->members)) {

@@ -180,7 +180,12 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
     for (EACH_NODE(node, &nodes)) {
         if (rule->port == PORT_CLIENTS && is_unserved(survey, node)) weight |= DECISIVE;
     }
-    if (nodes.count > 0 && rule->port == PORT_BUS) {
+    if (nodes.count > 0 && survey->facts->lists) {
+        findings_add(findings, CAUSE_BUS_PORT_CLOSED, weight, &nodes,
+                     "The bus port of %s is unreachable%s, but connections in the other direction "
+                     "work. A firewall blocks the port, or the announced address is wrong.",
+                     LIST(survey, &nodes), text_chars(&whom));
+    } else if (nodes.count > 0 && rule->port == PORT_BUS) {
         findings_add(
             findings, CAUSE_BUS_PORT_CLOSED, weight, &nodes,
             "A firewall blocks %sthe bus port of %s%s. Pings and votes arrive through that port.",

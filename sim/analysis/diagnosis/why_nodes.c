@@ -83,7 +83,8 @@ static void find_processes(Findings *findings)
             bitset_has(findings->involved, node))
             bitset_add(needed, member->host);
     }
-    find_downtimes(findings, hosts, needed);
+    if (survey->facts->lists) find_silent_nodes(findings, needed);
+    else find_downtimes(findings, hosts, needed);
 }
 
 static void find_machine(Findings *findings, NodeId node)
@@ -231,10 +232,12 @@ static void find_forgotten(Findings *findings, NodeId node)
             array_push(NULL, &others, other);
     }
     if (others.count > 0 && listing.count == 0) {
-        findings_add(findings, CAUSE_FORGOTTEN, LASTS | findings_weight(findings, NODES(node)),
-                     NODES(node),
-                     "The other nodes have forgotten %s, but it still runs and lists them.",
-                     NAME(survey, node));
+        findings_add(
+            findings, CAUSE_FORGOTTEN,
+            LASTS |
+                (survey->nodes[node].owned > 0 ? DECISIVE : findings_weight(findings, NODES(node))),
+            NODES(node), "The other nodes have forgotten %s, but it still runs and lists them.",
+            NAME(survey, node));
     }
     array_deinit(NULL, &listing);
     array_deinit(NULL, &others);
@@ -268,7 +271,7 @@ void find_node_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
     find_processes(findings);
-    find_outsiders(findings);
+    if (!survey->facts->lists) find_outsiders(findings);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (survey->facts->state.nodes.items[node].origin == NODE_ABSENT) {

@@ -1,0 +1,108 @@
+/* list_diagnosis.c -- see list_diagnosis.h. */
+#include "sim/analysis/diagnosis/list_diagnosis.h"
+
+#include "sim/analysis/diagnosis/lists.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- names --- */
+
+static bool shares_address(const Lists *lists, NodeId node)
+{
+    const AddrState *own = lists_addr(lists, facts_host(&lists->facts, node)->addr);
+    for (NodeId other = 0; other < lists->node_count; other++) {
+        const AddrState *at = lists_addr(lists, facts_host(&lists->facts, other)->addr);
+        if (other != node && at->ip == own->ip && at->port == own->port) return true;
+    }
+    return false;
+}
+
+static void name_nodes(const Lists *lists)
+{
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        const ListedNode *listed = &lists->nodes[node];
+        AddrId addr = facts_host(&lists->facts, node)->addr;
+        NamedNode named = {.has_list = listed->own && !listed->own->is_anonymous,
+                           .answers = listed->source != NULL};
+        memcpy(named.id, lists->twin->nodes.items[node].id, sizeof(named.id));
+        if (lists_has_ip(lists, addr) && !shares_address(lists, node))
+            text_append(&named.name, "%s", words_address(lists_addr(lists, addr)).chars);
+        else text_append(&named.name, "node %.8s", named.id);
+        array_push(NULL, &lists->out->nodes, named);
+    }
+}
+
+static void insert_names(const ListDiagnosis *diagnosis, Text *text)
+{
+    Text named = {0};
+    const char *at = text_chars(text);
+    for (const char *mark; (mark = strchr(at, NAME_MARK)) != NULL;) {
+        char *end;
+        unsigned long node = strtoul(mark + 1, &end, 10);
+        SIM_ASSERT(*end == NAME_MARK && node < diagnosis->nodes.count);
+        text_append(&named, "%.*s%s", (int)(mark - at), at,
+                    text_chars(&diagnosis->nodes.items[node].name));
+        at = end + 1;
+    }
+    text_append(&named, "%s", at);
+    text_deinit(text);
+    *text = named;
+}
+
+static void insert_all_names(ListDiagnosis *out)
+{
+    Diagnosis *diagnosis = &out->diagnosis;
+    Remarks *remarks[] = {&out->disagreements, &out->risks, &out->limits};
+    insert_names(out, &diagnosis->clients);
+    insert_names(out, &diagnosis->forecast);
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        insert_names(out, &diagnosis->causes.items[i].text);
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        Repair *repair = &diagnosis->repairs.items[i];
+        insert_names(out, &repair->title);
+        for (uint32_t k = 0; k < repair->steps.count; k++)
+            insert_names(out, &repair->steps.items[k].command);
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(remarks); i++) {
+        for (uint32_t k = 0; k < remarks[i]->count; k++)
+            insert_names(out, &remarks[i]->items[k].text);
+    }
+}
+
+/* --- the interface --- */
+
+void list_diagnosis_init(ListDiagnosis *out, const Twin *twin)
+{
+    Lists lists;
+    Survey survey;
+    *out = (ListDiagnosis){0};
+    lists_init(&lists, twin, out);
+    survey_init(&survey, &lists.facts, NULL);
+    lists_find_disagreements(&survey);
+    findings_collect(&out->diagnosis, &survey, NULL);
+    lists_add_repairs(&out->diagnosis, &survey);
+    lists_find_remarks(&survey);
+    diagnosis_shorten(&out->diagnosis);
+    name_nodes(&lists);
+    insert_all_names(out);
+    survey_deinit(&survey);
+    lists_deinit(&lists);
+}
+
+static void remarks_deinit(Remarks *remarks)
+{
+    for (uint32_t i = 0; i < remarks->count; i++) text_deinit(&remarks->items[i].text);
+    array_deinit(NULL, remarks);
+}
+
+void list_diagnosis_deinit(ListDiagnosis *diagnosis)
+{
+    for (uint32_t i = 0; i < diagnosis->nodes.count; i++)
+        text_deinit(&diagnosis->nodes.items[i].name);
+    array_deinit(NULL, &diagnosis->nodes);
+    remarks_deinit(&diagnosis->disagreements);
+    remarks_deinit(&diagnosis->risks);
+    remarks_deinit(&diagnosis->limits);
+    diagnosis_deinit(&diagnosis->diagnosis);
+}

@@ -1,0 +1,139 @@
+#!/bin/sh
+# `slotscope explain` on node lists: those that tests/real/broken/real.py has recorded from broken real clusters, and edited ones.
+#   tests/e2e/explain_lists.sh BUILD
+set -u
+suite=explain_lists
+recorded=$PWD/tests/real/broken/recorded
+. tests/e2e/wants.sh
+
+# The impact and the causes of the text in `out`, as in the head of a recording.
+summary() {
+    awk 'NR <= 2 { verdict = verdict " " $0 }
+        $1 == "Cause:" { sub(/\.$/, "", $2); if (!seen[$2]++) causes = causes " " $2 }
+        END { print (verdict ~ /is healthy/ ? "healthy" : verdict ~ /is down/ ? "down" : verdict ~ /is degraded/ ? "degraded" : "none") causes }' out
+}
+# diagnoses SUMMARY FILE...
+diagnoses() {
+    expected=$1
+    shift
+    if [ "$expected" = healthy ]; then wants 0 explain "$@"; else wants 1 explain "$@"; fi
+    holds "explain $*: $(summary), not $expected" test "$(summary)" = "$expected"
+}
+# says PATTERN...: in the text, wherever its lines are wrapped.
+says() {
+    tr -s ' \n' '  ' <out >joined
+    for pattern; do holds "the text lacks $pattern: $(cat out)" grep -q -- "$pattern" joined; done
+}
+lacks() { holds "the text has $1: $(cat out)" test "$(grep -c -- "$1" out)" = 0; }
+recording() { grep -v '^#' "$recorded/$1".*.txt >all.txt; sed '/^$/q' all.txt >first.txt; }
+
+for file in "$recorded"/*.txt; do
+    name=$(basename "$file" | cut -d. -f1)
+    recording "$name"
+    cp all.txt "$name.txt"
+    cp first.txt "$name.first.txt"
+    diagnoses "$(sed -n 's/^# all lists: //p' "$file")" "$name.txt"
+    lacks '\bn[0-9]\b'
+    diagnoses "$(sed -n 's/^# first list: //p' "$file")" "$name.first.txt"
+done
+holds "fewer than ten recordings" test "$(find "$recorded" -name '*.txt' | wc -l)" -ge 10
+
+# One side of a partition cannot rule out a crash. With both sides, no primary that runs is replaced without a vote.
+wants 1 explain primary-cut-off.first.txt
+says 'seen from a minority is not a crash' TAKEOVER
+wants 1 explain primary-cut-off.txt
+says 'Where the nodes disagree' 'The owner of slots 0-5460 is [0-9.]*\.1:[0-9]* according' 'is a replica of' 'fail. according'
+lacks TAKEOVER
+wants 1 explain shard-cut-off.txt
+holds "a partition is not one cut" test "$(grep -c 'restore the network' out)" = 1
+wants 1 explain two-clusters.txt
+lacks '-cli .*MEET'
+wants 1 explain new-addresses.txt
+says '-cli -h [0-9.]*\.101 -p [0-9]* CLUSTER MEET [0-9.]*\.102 '
+wants 1 explain forgotten.txt
+says '\.6:[0-9]* is unknown according'
+wants 0 explain healthy.first.txt
+says 'What was assumed' 'The input has no list of'
+lacks Risks
+
+id() { printf "%040d" 0 | tr 0 "$1"; }
+cat >nodes.txt <<END
+$(id a) 10.1.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460
+$(id b) 10.1.0.2:6379@16379 master - 0 1700000100000 2 connected 5461-10922
+$(id c) 10.1.0.3:6379@16379 master - 0 1700000100000 3 connected 10923-16383
+$(id d) 10.1.0.4:6379@16379 slave $(id a) 0 1700000100000 1 connected
+$(id e) 10.1.0.5:6379@16379 slave $(id b) 0 1700000100000 2 connected
+$(id f) 10.1.0.6:7000@17000 slave $(id c) 0 1700000100000 3 connected
+END
+edit() { sed "$@" nodes.txt >edited.txt; }
+diagnoses healthy nodes.txt
+says '^As 10.1.0.1:6379 sees it, the cluster is healthy\.' 'node timeout of 15 s'
+
+# The state that was pasted is explained, although a twin would fail over within a second.
+edit '3s/master - 0 \(.*\) connected/master,fail - 1700000010000 \1 disconnected/'
+diagnoses 'down not-promoted unreachable' edited.txt
+says 'will not recover' 'redis-cli -h 10.1.0.6 -p 7000 CLUSTER FAILOVER FORCE'
+cp edited.txt failed.txt
+printf '10.1.0.1:6379> cluster info\ncluster_state:ok\n' >info.txt
+diagnoses 'degraded not-promoted unreachable' failed.txt info.txt
+edit '3s/master - 0/master,fail? - 1700000084000/'
+diagnoses 'degraded awaiting-timeout unreachable' edited.txt
+says 'does not tell whether'
+edit '3s/master - 0/master - 1700000090000/'
+diagnoses 'degraded awaiting-timeout unreachable' edited.txt
+says 'not suspected yet'
+edit "6s/$(id c)/$(id e)/"
+diagnoses 'none replica-disconnected' edited.txt
+says "-h 10.1.0.6 -p 7000 CLUSTER REPLICATE $(id b)"
+
+# Risks do not change the exit status.
+edit -e '4s/10.1.0.4:6379@16379/10.1.0.1:6380@16380/' -e '5s/slave/slave,nofailover/' -e 6d
+diagnoses healthy edited.txt
+says 'healthy, but at risk' '10.1.0.3:6379 has no replica' '10.1.0.2:6379 has only replicas with' '10.1.0.1:6379 has no eligible replica'
+
+# Other addresses and formats.
+sed 's/10\.1\.0\./2001:db8:1234:5678:9abc:def0:1234:/' failed.txt >ipv6.txt
+diagnoses 'down not-promoted unreachable' ipv6.txt
+says '-h 2001:db8:1234:5678:9abc:def0:1234:6 -p 7000 CLUSTER FAILOVER FORCE'
+{ cat nodes.txt; echo 'vars currentEpoch 3 lastVoteEpoch 0'; } >nodes.conf
+diagnoses healthy nodes.conf
+says 'not whether any node runs'
+sed 's/:\([0-9]*\)@\([0-9]*\)/:0@\2,,tls-port=\1/' failed.txt >tls.txt
+diagnoses 'down not-promoted unreachable' tls.txt
+says 'redis-cli --tls -h 10.1.0.6 -p 7000 CLUSTER'
+sed 's/myself,//' failed.txt >anonymous.txt
+diagnoses 'down not-promoted unreachable' anonymous.txt
+says '^According to the input'
+cat >check.txt <<END
+M: $(id a) 10.1.0.1:6379
+   slots:[0-16383] (16384 slots) master
+M: $(id b) 10.1.0.2:6379
+   slots: (0 slots) master
+[WARNING] Node 10.1.0.2:6379 has slots in importing state 77.
+END
+diagnoses 'none open-slot' check.txt
+says '-h 10.1.0.2 CLUSTER SETSLOT 77 STABLE'
+echo "$(id a) :6379@16379 myself,master - 0 0 0 connected" >lone.txt
+diagnoses 'down uncovered-slots' lone.txt
+says 'ADDSLOTSRANGE 0 16383'
+
+# A failure in a list that is set aside is not lost, and the name of its file is not markup.
+{ cat failed.txt; echo 'vars currentEpoch 3 lastVoteEpoch 0'; } >'*old*.conf'
+diagnoses 'none converging' nodes.txt '*old*.conf'
+says 'failing only in the list at line 1 of \*old\*\.conf'
+
+# Standard input, JSON and invalid input.
+wants 1 explain failed.txt --json failed.json
+"$program" explain - <failed.txt >piped.txt
+holds "standard input is explained differently" cmp out piped.txt
+holds "the JSON is incomplete" python3 -c "
+import json
+c = json.load(open('failed.json'))['clusters'][0]
+assert c['causes'][0]['nodes'] == ['10.1.0.6:7000', '10.1.0.3:6379'] and c['outlook'] == 'stays' and c['assumptions']
+assert {'name': '10.1.0.3:6379', 'id': 'c' * 40, 'has_list': False, 'answers': False} in c['members']
+assert not any(r['tested'] or 'lua' in r['steps'][0] for r in c['repairs']) and c['disagreements'] == []"
+wants 2 explain nodes.txt --at 5
+wants 2 explain nodes.txt missing.txt
+wants 2 explain nodes.txt --json nodes.txt
+
+verdict "explain"

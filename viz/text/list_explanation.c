@@ -1,0 +1,118 @@
+/* list_explanation.c -- see list_explanation.h. */
+#include "viz/text/list_explanation.h"
+
+#include "sim/analysis/export/json.h"
+#include "viz/text/explanation.h"
+
+#include <string.h>
+
+#define DISAGREEMENTS_SHOWN 4 /* of one kind; JSON has all */
+
+typedef ARRAY_OF(const char *) Names;
+
+static Names names_of(const ListDiagnosis *lists)
+{
+    Names names = {0};
+    for (uint32_t i = 0; i < lists->nodes.count; i++)
+        array_push(NULL, &names, text_chars(&lists->nodes.items[i].name));
+    return names;
+}
+
+/* --- text --- */
+
+static void print_verdict(const ListDiagnosis *lists, Printer *printer)
+{
+    const NamedNode *reporter = NULL;
+    uint32_t count = 0;
+    Text text = {0};
+    for (uint32_t i = 0; i < lists->nodes.count; i++) {
+        if (!lists->nodes.items[i].has_list) continue;
+        reporter = &lists->nodes.items[i];
+        count++;
+    }
+    if (count == 0) text_append(&text, "According to the input");
+    else if (count == 1) text_append(&text, "As %s sees it", text_chars(&reporter->name));
+    else if (count == lists->nodes.count) text_append(&text, "As its %u nodes see it", count);
+    else text_append(&text, "As %u of its %u nodes see it", count, lists->nodes.count);
+    bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
+    text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
+                is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
+    Style style = !is_healthy ? STYLE_BAD : lists->risks.count > 0 ? STYLE_DOUBT : STYLE_GOOD;
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), style);
+    text_deinit(&text);
+}
+
+/* Remarks of one kind follow each other. */
+static void print_remarks(const char *heading, const Remarks *remarks, uint32_t shown,
+                          Printer *printer)
+{
+    if (remarks->count == 0) return;
+    text_append(&printer->out, "\n");
+    printer_wrap(printer, "", STYLE_PLAIN, heading, STYLE_HEADING);
+    for (uint32_t i = 0, run = 0; i < remarks->count; i++) {
+        const Remark *remark = &remarks->items[i];
+        if (++run <= shown)
+            printer_prose(printer, "  - ", STYLE_PLAIN, text_chars(&remark->text), STYLE_PLAIN);
+        if (i + 1 < remarks->count && strcmp(remark[1].id, remark->id) == 0) continue;
+        if (run > shown)
+            text_append(&printer->out, "  - %u more of this kind (%s); --json has all.\n",
+                        run - shown, remark->id);
+        run = 0;
+    }
+}
+
+void list_explanation_print(const ListDiagnosis *lists, Printer *printer)
+{
+    Names names = names_of(lists);
+    print_verdict(lists, printer);
+    explanation_print_diagnosis(&lists->diagnosis, names.items, printer);
+    print_remarks("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, printer);
+    print_remarks("Risks", &lists->risks, UINT32_MAX, printer);
+    print_remarks("What was assumed", &lists->limits, UINT32_MAX, printer);
+    array_deinit(NULL, &names);
+}
+
+/* --- JSON --- */
+
+static void add_remarks(cJSON *object, const char *name, const Remarks *remarks)
+{
+    cJSON *array = cJSON_AddArrayToObject(object, name);
+    for (uint32_t i = 0; i < remarks->count; i++) {
+        cJSON *element = cJSON_CreateObject();
+        cJSON_AddStringToObject(element, "id", remarks->items[i].id);
+        explanation_add_prose(element, "text", &remarks->items[i].text);
+        cJSON_AddItemToArray(array, element);
+    }
+}
+
+static void add_members(cJSON *object, const ListDiagnosis *lists)
+{
+    cJSON *array = cJSON_AddArrayToObject(object, "members");
+    for (uint32_t i = 0; i < lists->nodes.count; i++) {
+        const NamedNode *node = &lists->nodes.items[i];
+        cJSON *element = cJSON_CreateObject();
+        cJSON_AddStringToObject(element, "name", text_chars(&node->name));
+        cJSON_AddStringToObject(element, "id", node->id);
+        cJSON_AddBoolToObject(element, "has_list", node->has_list);
+        cJSON_AddBoolToObject(element, "answers", node->answers);
+        cJSON_AddItemToArray(array, element);
+    }
+}
+
+void list_explanation_write_json(const ListDiagnosis *lists, Text *out)
+{
+    Names names = names_of(lists);
+    cJSON *root = explanation_create_json(), *cluster = cJSON_CreateObject();
+    cJSON_AddBoolToObject(root, "healthy", diagnosis_is_healthy(&lists->diagnosis));
+    cJSON_AddItemToArray(cJSON_AddArrayToObject(root, "clusters"), cluster);
+    cJSON_AddItemToObject(cluster, "nodes", cJSON_CreateStringArray(names.items, (int)names.count));
+    explanation_add_diagnosis(cluster, &lists->diagnosis, names.items);
+    add_members(cluster, lists);
+    add_remarks(cluster, "disagreements", &lists->disagreements);
+    add_remarks(cluster, "risks", &lists->risks);
+    add_remarks(cluster, "assumptions", &lists->limits);
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
+    cJSON_Delete(root);
+    array_deinit(NULL, &names);
+}
