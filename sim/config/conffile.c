@@ -334,6 +334,7 @@ static bool check_ports(const Reading *reading, Slice text)
     ConfPorts ports = ports_read(text);
     if (ports_check(&ports, reading->config->cluster_enabled, &problem->advice)) return true;
     problem->fault = CONF_START;
+    problem->line = 0; /* no single line is wrong */
     if (ports.main != 0 || ports.other != 0) problem->reason = problem->advice;
     else error_set(&problem->reason, "Configured to not listen anywhere, exiting.");
     return false;
@@ -454,7 +455,8 @@ bool config_read(NodeConfig *config, const char *text, Error *err)
 {
     ConfProblem problem;
     if (conf_read(config, slice_of(text), &problem)) return true;
-    if (problem.fault == CONF_FILE) return error_set(err, "%s", problem.advice.text);
+    if (problem.fault == CONF_FILE || problem.line == 0)
+        return error_set(err, "%s", problem.advice.text);
     return error_set(err, "line %" PRIu32 ": %s", problem.line, problem.advice.text);
 }
 

@@ -34,8 +34,9 @@ ConfPorts ports_read(Slice conf)
 bool ports_check(const ConfPorts *ports, bool is_cluster, Error *err)
 {
     if (ports->main == 0 && ports->other == 0)
-        return error_set(err,
-                         "with port 0 and no tls-port the server has no port; set one of them");
+        return error_set(
+            err,
+            "with port 0 and no tls-port the server has no port; write port 6379, or set tls-port");
     if (ports->main == 0)
         return error_set(
             err, "with tls-cluster yes a node announces its tls-port, which is 0; set tls-port");

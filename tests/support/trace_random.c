@@ -218,6 +218,10 @@ static void fix(TraceRandom *random, TraceRecord *record)
     bool ignored;
     switch ((int)record->type) {
     case TRACE_ADDR_DEFINED: record->u.ADDR_DEFINED.addr = state->addrs.count; break;
+    case TRACE_ADDR_EXTENDED:
+        record->u.ADDR_EXTENDED.addr = state->addrs.count;
+        record->u.ADDR_EXTENDED.name = trace_text(below(random, 2) == 0 ? "2001:db8::1" : "db-1");
+        break;
     case TRACE_HOST_ADDED: fix_host(random, record); break;
     case TRACE_CLIENT_ADDED:
         record->host = (HostId)state->hosts.count;
