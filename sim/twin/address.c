@@ -86,6 +86,19 @@ void twin_use_tls(Twin *twin, uint16_t plain_port, uint16_t tls_port)
     }
 }
 
+void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t tls_port)
+{
+    for (uint32_t i = 0; tls_port != 0 && i < twin->nodes.count; i++) {
+        TwinNode *each = &twin->nodes.items[i];
+        if (each->is_tls || each->other_port != 0) continue;
+        if (each->port == tls_port && plain_port != 0 &&
+            each->bus_port == plain_port + BUS_PORT_STEP)
+            each->port = plain_port; /* the list was read over TLS */
+        bool is_meant = i == node || each->port == plain_port;
+        if (is_meant && each->port != tls_port) each->other_port = tls_port;
+    }
+}
+
 void twin_settle_ports(Twin *twin)
 {
     for (uint32_t i = 0; i < twin->nodes.count; i++) {

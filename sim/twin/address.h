@@ -14,6 +14,9 @@ void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port);
 void twin_keep_address(TwinNode *node, const TwinNode *old);
 /* The cluster has `tls-cluster yes`; its directives port and tls-port are these, or 0 if they are not known. */
 void twin_use_tls(Twin *twin, uint16_t plain_port, uint16_t tls_port);
+/* A configuration without tls-cluster has these ports.
+ * It is that of `node` (or TWIN_NO_NODE), and of those with its port. */
+void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t tls_port);
 /* If the address of one node shows that the cluster uses TLS, all nodes do. */
 void twin_settle_ports(Twin *twin);
 

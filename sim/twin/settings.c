@@ -139,8 +139,16 @@ static void drop_impossible(Settling *settling, uint32_t setting)
     text_deinit(&before);
 }
 
+/* Unless it is written, `like` turns tls-replication on for a node of a TLS cluster. */
+static bool is_tls_replication(const Twin *twin, uint32_t setting, uint32_t node)
+{
+    return twin->nodes.items[node].is_tls &&
+           strcmp(setting_at(setting)->name, "tls-replication") == 0;
+}
+
 static bool is_default(Settling *settling, uint32_t setting, uint32_t node)
 {
+    if (is_tls_replication(settling->twin, setting, node)) return false;
     Profile profile = settling->twin->nodes.items[node].profile;
     return settling->values[node] == layer_value_default(&settling->pool, setting, profile);
 }
@@ -199,11 +207,30 @@ static void cite_line(Settling *settling, const Layer *layer, LayerLine line)
     }
 }
 
+/* No layer has tls-replication. Returns true if a configuration file thereby leaves it off. */
+static bool leaves_tls_replication_off(Settling *settling, uint32_t setting, uint32_t *shared)
+{
+    Twin *twin = settling->twin;
+    if (!is_tls_replication(twin, setting, 0)) return false;
+    for (uint32_t i = 0; i < settling->layers.count; i++) {
+        if (settling->layers.items[i].source != SOURCE_FILE) continue;
+        *shared = layer_value_default(&settling->pool, setting, twin->profile);
+        twin_note(twin, TWIN_ASSUMED,
+                  "tls-replication is off, because no configuration file sets it");
+        return true;
+    }
+    twin_note(twin, TWIN_ASSUMED,
+              "tls-replication is on; without it, replicas of a TLS cluster may never synchronise");
+    return false;
+}
+
 static void settle_directive(Settling *settling, uint32_t setting)
 {
     Twin *twin = settling->twin;
     uint32_t shared = VALUE_NONE;
-    if (!apply_layers(settling, setting, &shared)) return;
+    if (!apply_layers(settling, setting, &shared) &&
+        !leaves_tls_replication_off(settling, setting, &shared))
+        return;
     bitset_add(twin->given, setting);
     fill_values(settling, setting, shared);
     drop_impossible(settling, setting);
@@ -224,7 +251,10 @@ static void settle_tls(Twin *twin)
     const TwinView *last = NULL;
     for (uint32_t i = 0; i < twin->views.count; i++) {
         const TwinView *view = &twin->views.items[i];
-        if (!view->has_tls_cluster) continue;
+        if (!view->has_tls_cluster) {
+            twin_add_tls_port(twin, view->node, view->plain_port, view->tls_port);
+            continue;
+        }
         last = view;
         TwinNode *node = view->node == TWIN_NO_NODE ? NULL : &twin->nodes.items[view->node];
         if (node && (node->port == view->plain_port || node->port == view->tls_port))

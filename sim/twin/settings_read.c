@@ -16,7 +16,7 @@ static const char secrets[] = "requirepass masterauth primaryauth masteruser pri
 static const char identities[] = "port tls-port cluster-port bind cluster-announce-ip "
                                  "cluster-announce-port cluster-announce-bus-port "
                                  "cluster-announce-tls-port cluster-announce-hostname "
-                                 "availability-zone tls-cluster tls-replication";
+                                 "availability-zone tls-cluster";
 
 bool settings_knows(Slice name)
 {

@@ -57,6 +57,16 @@ check '172.16.M.5:0@1700P,,tls-port=700P' 172.16.3.5:7003 10.3.0.1:7003
 check '172.16.M.5:600P@1700P,,tls-port=700P' 172.16.3.5:7003 10.3.0.1:7003
 check '172.16.M.5:700P@1700P,,tls-port=600P' 172.16.3.5:7003 10.3.0.1:7003
 
+# CLUSTER NODES does not show TLS, but redis.conf does, and whether replicas can connect.
+list '172.16.M.P:6380@16380'
+for replication in "yes:up" "no:down" ":down"; do
+    printf 'port 0\ntls-port 6380\ntls-cluster yes\ncluster-node-timeout 2000\n' >"$work/redis.conf"
+    [ -z "${replication%:*}" ] || echo "tls-replication ${replication%:*}" >>"$work/redis.conf"
+    "$program" twin "$work/nodes.txt" "$work/redis.conf" -o "$work/twin.lua" >"$work/out" 2>&1
+    echo "wait '7s' expect(c.n4:call 'INFO replication':find 'link_status:${replication#*:}', '$replication')" >>"$work/twin.lua"
+    "$program" run "$work/twin.lua" --quiet
+done
+
 # Nodes that only a nodes.conf names, and that later start on other hosts, are in the keyframes of a trace.
 "$program" run tests/scenarios/scripts/good/foreign_nodes_conf.lua --trace "$work/absent.trace" --json "$work/absent.json" >"$work/out"
 "$program" check "$work/absent.trace" >"$work/out"

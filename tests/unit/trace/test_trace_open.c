@@ -172,13 +172,28 @@ static void forge(TraceState *state, Forgery forgery)
     CU_FAIL("no process knows another node");
 }
 
+/* The first random trace at whose end a process knows another node; each new type of record changes which that is. */
+static Trace *trace_with_beliefs(TraceState *state)
+{
+    for (uint64_t seed = 2;; seed++) {
+        Trace *trace = trace_random_make(seed, 900, 0);
+        trace_state_at(trace, trace_count(trace), state);
+        for (uint32_t i = 0; i < state->hosts.count * state->nodes.count; i++) {
+            HostId host = (HostId)(i / state->nodes.count);
+            NodeId node = (NodeId)(i % state->nodes.count);
+            if (state_belief(state, host, node)->known && node != state->hosts.items[host].node)
+                return trace;
+        }
+        trace_destroy(trace);
+    }
+}
+
 static void keyframe_that_no_records_could_make_is_refused(void)
 {
     for (Forgery forgery = 0; forgery < FORGERY_COUNT; forgery++) {
         TraceState state;
         state_init(&state, NULL);
-        Trace *trace = trace_random_make(2, 900, 0);
-        trace_state_at(trace, trace_count(trace), &state);
+        Trace *trace = trace_with_beliefs(&state);
         forge(&state, forgery);
         trace_add_keyframe(trace, &state);
         ByteWriter file = file_of(trace, TRACE_COMPRESSED);
