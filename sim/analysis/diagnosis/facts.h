@@ -1,7 +1,7 @@
 /* facts.h -- the state that a diagnosis reads, in one form for a simulator, a trace and node lists.
  *
  * From a simulator all of it is exact. A trace has the TraceState; its details are rebuilt from the
- * commands and the earlier records (facts_trace.c, facts_config.c). For the node lists of a real cluster, see lists.h. */
+ * commands and the earlier records (facts_trace.c, facts_config.c). For node lists, see lists.h. */
 #ifndef DIAGNOSIS_FACTS_H
 #define DIAGNOSIS_FACTS_H
 
