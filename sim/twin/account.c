@@ -49,6 +49,19 @@ void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *to
     else if (place.last > last->last) last->last = place.last;
 }
 
+void account_routine(Twin *twin, const char *name)
+{
+    TwinNote *note = find_note(twin, TWIN_TAKEN, "also read");
+    note->is_routine = true;
+    add_name(note, name);
+}
+
+void account_ignore(Twin *twin, TwinPlace place, const char *topic)
+{
+    account_cite(twin, TWIN_UNUSED, place, topic, NULL);
+    find_note(twin, TWIN_UNUSED, topic)->is_routine = true;
+}
+
 void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
 {
     Error sentence;
@@ -122,12 +135,10 @@ static uint32_t join_places(TwinPlace *places, uint32_t count)
     return kept;
 }
 
-/* "redis.conf, lines 3-5, 9"; all places are in one file. */
-static void append_lines(const Twin *twin, const TwinPlace *places, uint32_t count, Text *out)
+/* ", lines 3-5, 9"; all places are in one file. */
+static void append_lines(const TwinPlace *places, uint32_t count, Text *out)
 {
     uint32_t shown = count <= RANGES_SHOWN + 2 ? count : RANGES_SHOWN, more = 0;
-    if (twin->is_hidden) text_append(out, "file %" PRIu32, places[0].file + 1);
-    else text_append(out, "%s", text_chars(&twin->files.items[places[0].file]));
     text_append(out, count == 1 && places[0].first == places[0].last ? ", line" : ", lines");
     for (uint32_t i = 0; i < shown; i++) {
         text_append(out, "%s %" PRIu32, i > 0 ? "," : "", places[i].first);
@@ -146,12 +157,15 @@ static void append_places(const Twin *twin, const TwinNote *note, Text *out)
     uint32_t count = join_places(places, note->places.count), files = 0;
     for (uint32_t first = 0, end = 0; first < count; first = end) {
         while (end < count && places[end].file == places[first].file) end++;
-        if (++files > FILES_SHOWN) continue;
+        uint32_t file = places[first].file;
+        if ((file == 0 && twin->is_live) || ++files > FILES_SHOWN) continue;
         text_append(out, files == 1 ? " (" : "; ");
-        append_lines(twin, places + first, end - first, out);
+        if (twin->is_hidden) text_append(out, "file %" PRIu32, file + 1);
+        else text_append(out, "%s", text_chars(&twin->files.items[file]));
+        if (note->kind != TWIN_TAKEN) append_lines(places + first, end - first, out);
     }
     if (files > FILES_SHOWN) text_append(out, "; in %" PRIu32 " files in all", files);
-    text_append(out, ")");
+    if (files > 0) text_append(out, ")");
     mem_free(NULL, places, size);
 }
 
@@ -204,10 +218,11 @@ static void append_wrapped(const char *text, Text *out)
 static void append_notes(const Twin *twin, TwinNoteKind kind, uint32_t count, Text *out)
 {
     Text sentence = {0};
-    for (uint32_t i = 0; i < count; i++) {
-        if (twin->notes.items[i].kind != kind) continue;
+    for (uint32_t i = 0; i < 2 * count; i++) {
+        const TwinNote *note = &twin->notes.items[i % count];
+        if (note->kind != kind || note->is_routine != (i >= count)) continue;
         text_clear(&sentence);
-        append_note(twin, &twin->notes.items[i], &sentence);
+        append_note(twin, note, &sentence);
         quote_terminal(out, slice_of(text_chars(&sentence)), TERMINAL_LINE);
         text_append(out, "\n");
     }

@@ -14,9 +14,10 @@ typedef struct TwinPlace {
     uint32_t view;              /* the note names the node of this view; TWIN_NO_VIEW */
 } TwinPlace;
 
-/* Printed as "TOPIC of NODES: NAMES (PLACES)". */
+/* Printed as "TOPIC of NODES: NAMES (PLACES)". What was taken has file names without line numbers. */
 struct TwinNote {
     TwinNoteKind kind;
+    bool is_routine; /* printed after the others */
     Text topic;
     Text names; /* ", a, b," */
     ARRAY_OF(TwinPlace) places;
@@ -34,6 +35,10 @@ static inline TwinPlace place_of_line(uint32_t file, uint32_t line)
 /* Adds a place, and `name` unless it is NULL, to the note with this topic. */
 void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *topic,
                   const char *name);
+/* Lines that were read and need no attention: they are named together, at the end of what was taken. */
+void account_routine(Twin *twin, const char *name);
+/* Lines that a reader does not expect a twin to use: they come last among those not used. */
+void account_ignore(Twin *twin, TwinPlace place, const char *topic);
 /* Adds the note "BEFORE n1-n3, n5 AFTER", without the blanks, unless the set is empty. */
 void account_nodes(Twin *twin, TwinNoteKind kind, const char *before, const TwinSet *nodes,
                    const char *after);

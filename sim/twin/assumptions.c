@@ -64,7 +64,8 @@ static void note_lists(Twin *twin)
         twin_note(
             twin, TWIN_ASSUMED,
             "all listed nodes are running and there are no others; CLUSTER SLOTS does not mark "
-            "failed primaries, and leaves out failed replicas and empty nodes");
+            "failed primaries, and leaves out empty nodes and replicas that are failed or have no "
+            "data");
 }
 
 static void note_moves(Twin *twin)
@@ -79,6 +80,22 @@ static void note_moves(Twin *twin)
     }
     if (guessed > 3)
         twin_note(twin, TWIN_ASSUMED, "the same for %" PRIu32 " more open slots", guessed - 3);
+}
+
+static void note_silent(Twin *twin)
+{
+    TwinSet running = {{0}}, down = {{0}};
+    for (uint32_t v = 0; v < twin->views.count; v++) {
+        const TwinView *view = &twin->views.items[v];
+        if (!view->is_silent || view->node == TWIN_NO_NODE) continue;
+        bitset_add(twin_is_dead(&twin->nodes.items[view->node]) ? down.bits : running.bits,
+                   view->node);
+    }
+    account_nodes(twin, TWIN_ASSUMED, "a running process on ", &running,
+                  ", which did not answer but which no node flags as failed; if it is down, kill "
+                  "it in the scenario");
+    account_nodes(twin, TWIN_TAKEN, "no running process on ", &down,
+                  ", which did not answer and is flagged as failed");
 }
 
 static void note_health(Twin *twin)
@@ -113,5 +130,6 @@ void assumptions_note(Twin *twin)
     note_disagreements(twin);
     note_lists(twin);
     note_moves(twin);
+    note_silent(twin);
     note_health(twin);
 }

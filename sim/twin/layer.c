@@ -144,13 +144,12 @@ static void read_directive(Parse *parse, uint32_t index)
     const char *obstacle = find_obstacle(row, text_chars(&value), is_default);
     bool is_foreign = !setting_in(directive->setting, parse->layer->profile);
     if (row->status == SETTING_HARMLESS)
-        account_cite(twin, TWIN_UNUSED, directive->place,
-                     "directives that cannot change a run, such as file names", NULL);
+        account_ignore(twin, directive->place,
+                       "directives that cannot change a run, such as file names");
     else if (obstacle) account_cite(twin, TWIN_UNUSED, directive->place, obstacle, row->name);
     else if (row->status != SETTING_SIMULATED || (is_foreign && is_default) ||
              (strcmp(row->name, "cluster-enabled") == 0 && strcmp(text_chars(&value), "yes") == 0))
-        account_cite(twin, TWIN_TAKEN, directive->place, "directives with their default value",
-                     NULL);
+        account_routine(twin, "directives with their default value");
     else if (!is_accepted(line, parse->layer->profile, &problem))
         cite_refused(parse, directive, line, &problem);
     else accept(parse, index, line, text_chars(&value));

@@ -41,7 +41,7 @@ bool reading_refuse(Reading *reading, uint32_t line, const char *why)
 static bool read_comment(Reading *reading)
 {
     if (!scan_starts(reading->words.items[0], "#")) return false;
-    reading_cite(reading, TWIN_UNUSED, reading->at, reading->at, "comments");
+    account_ignore(reading->twin, reading_place(reading, reading->at, reading->at), "comments");
     return true;
 }
 

@@ -47,7 +47,8 @@ static bool is_title(const Reading *reading, uint32_t i)
     Slice line = unquoted(paste_line(&reading->paste, i)), word = scan_from(line, 2);
     if (!scan_starts(line, "# ") || !scan_is_all(word, SCAN_ALNUM "_")) return false;
     return is_field(reading, i + 1) ||
-           scan_is_one_of(word, "keyspace modules errorstats commandstats latencystats keysizes");
+           scan_is_one_of(word,
+                          "keyspace modules errorstats commandstats latencystats keysizes hotkeys");
 }
 
 static uint64_t leading_number(Slice text)

@@ -217,7 +217,8 @@ static bool set_command(Reading *reading, Asked asked)
     reading->asked = asked;
     if (asked == ASKED_OTHER)
         reading_cite(reading, TWIN_UNUSED, reading->at, reading->at, "other commands");
-    else reading_cite(reading, TWIN_TAKEN, reading->at, reading->at, "prompts and headings");
+    else if (reading->file > 0 || !reading->twin->is_live)
+        account_routine(reading->twin, "prompts and headings");
     return true;
 }
 
@@ -327,37 +328,53 @@ bool reading_heading(Reading *reading)
 
 /* --- errors in place of replies --- */
 
-bool reading_error(Reading *reading)
+/* The reply to a command can repeat its arguments, so only the kind of error is shown. NULL if the line has none. */
+static const char *find_error(Slice line)
 {
-    static const struct {
-        const char *start, *name;
-    } errors[] = {{"ERR unknown", "unknown command"},
-                  {"ERR ", "ERR"},
-                  {"NOPERM ", "NOPERM"},
-                  {"NOAUTH ", "NOAUTH"},
-                  {"WRONGPASS ", "WRONGPASS"},
-                  {"AUTH failed", "AUTH failed"},
-                  {"LOADING ", "LOADING"},
-                  {"BUSY ", "BUSY"},
-                  {"DENIED ", "DENIED"},
-                  {"MASTERDOWN ", "MASTERDOWN"},
-                  {"CLUSTERDOWN ", "CLUSTERDOWN"},
-                  {"Could not connect", "no connection"},
-                  {"I/O error", "no answer"},
-                  {"Error: ", "no answer"}};
-    Slice line = paste_line(&reading->paste, reading->at);
+    static const char *const kinds[] = {
+        "ERR unknown command", "ERR",     "NOPERM", "NOAUTH", "WRONGPASS",
+        "AUTH failed",         "LOADING", "BUSY",   "DENIED", "MASTERDOWN",
+        "CLUSTERDOWN"};
     line = scan_from(line, scan_starts(line, "(error) ") ? 8 : scan_starts(line, "-"));
-    for (size_t i = 0; i < ARRAY_LENGTH(errors); i++) {
-        if (!scan_starts(line, errors[i].start)) continue;
-        Text topic = {0};
-        TwinPlace place = reading_place(reading, reading->at, reading->at);
-        if (reading->asked != ASKED_UNKNOWN) place.view = reading->view;
-        reading_view(reading)->has_data = true;
-        text_append(&topic, "failed %s", asked_names[reading->asked]);
-        account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), errors[i].name);
-        text_deinit(&topic);
-        reading->is_understood = true;
+    for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
+        if (scan_starts(line, kinds[i]) && scan_at(line, (uint32_t)strlen(kinds[i]), " :"))
+            return kinds[i];
+    }
+    return NULL;
+}
+
+/* "Could not connect to Redis at 10.0.0.2:6379: Connection refused", "Error: no answer within 5 s" */
+static bool append_silence(Reading *reading, Slice line, Text *out)
+{
+    TwinView *view = reading_view(reading);
+    if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
+        !scan_starts(line, "I/O error"))
+        return false;
+    if (reading->asked == ASKED_UNKNOWN) { /* not a reply, so it may be any text */
+        text_append(out, "no answer");
         return true;
     }
-    return false;
+    while (scan_has(line, ": ")) line = scan_from(line, scan_find(line, 0, ": ") + 2);
+    view->is_silent = true;
+    text_append(out, TWIN_PRIVATE("%s: %.*s"), view->address,
+                line.size < 100 ? (int)line.size : 100, line.chars);
+    return true;
+}
+
+bool reading_error(Reading *reading)
+{
+    Slice line = paste_line(&reading->paste, reading->at);
+    Text topic = {0}, cause = {0};
+    if (find_error(line)) text_append(&cause, "%s", find_error(line));
+    else if (!append_silence(reading, line, &cause)) return false;
+    TwinPlace place = reading_place(reading, reading->at, reading->at);
+    if (reading->asked != ASKED_UNKNOWN) place.view = reading->view;
+    reading_view(reading)->has_data = true;
+    text_append(&topic, reading_view(reading)->is_silent ? "unanswered %s" : "failed %s",
+                asked_names[reading->asked]);
+    account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), text_chars(&cause));
+    text_deinit(&topic);
+    text_deinit(&cause);
+    reading->is_understood = true;
+    return true;
 }

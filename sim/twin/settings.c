@@ -199,11 +199,16 @@ static void cite_line(Settling *settling, const Layer *layer, LayerLine line)
                 : "directives that have another value in the twin",
             name);
     } else if (value == layer_value_default(&settling->pool, directive->setting, layer->profile)) {
-        account_cite(twin, TWIN_TAKEN, place, "directives with their default value", NULL);
+        account_routine(twin, "directives with their default value");
     } else {
         place.view = layer->node == TWIN_NO_NODE ? TWIN_NO_VIEW : directive->view;
+        Text shown = {0};
+        const char *text = layer_value_text(&settling->pool, value);
+        text_append(&shown, "%s %s", name, *text != '\0' ? text : "\"\"");
         account_cite(twin, TWIN_TAKEN, place,
-                     layer->node == TWIN_NO_NODE ? "directives for all nodes" : "directives", name);
+                     layer->node == TWIN_NO_NODE ? "directives for all nodes" : "directives",
+                     text_chars(&shown));
+        text_deinit(&shown);
     }
 }
 

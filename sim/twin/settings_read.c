@@ -84,15 +84,16 @@ static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Sl
     view->has_data = true;
     if (settings_is_secret(name)) {
         if (value.size == 0 && directive.source != SOURCE_FILE)
-            account_cite(twin, TWIN_TAKEN, place, "directives with their default value", NULL);
+            account_routine(twin, "directives with their default value");
         else
             cite_named(twin, TWIN_UNUSED, place,
                        "passwords, users and renamed commands, which are never copied", name);
     } else if (scan_is_one_of(name, identities)) {
         take_identity(view, name, value);
-        account_cite(
-            twin, TWIN_TAKEN, place,
-            "directives for addresses, TLS and zones, only to identify and place the nodes", NULL);
+        account_routine(twin,
+                        "directives for addresses and zones (to identify and place the nodes)");
+    } else if (directive.source == SOURCE_REPLY && scan_is_one_of(name, "replicaof slaveof")) {
+        account_routine(twin, "replicaof (which repeats the node list)");
     } else if (slice_is(name, "include")) {
         directive.setting = DIRECTIVE_INCLUDE;
         store(twin, directive, value);

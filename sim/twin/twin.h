@@ -108,6 +108,7 @@ typedef struct Twin {
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
     Profile profile; /* of most nodes */
+    bool is_live;    /* the first text was collected by the program, so its lines are not cited */
     bool is_hidden;  /* IDs, addresses and host names are others (twin_hide) */
 } Twin;
 

@@ -50,6 +50,7 @@ struct TwinView {
     ARRAY_OF(TwinMove) moves; /* open slots; only the IDs, `slot` and `importing` are set */
     Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
     bool has_data;            /* anything but a node list */
+    bool is_silent;           /* the node did not answer a command */
     bool has_tls_cluster;
     uint16_t plain_port, tls_port; /* the directives port and tls-port */
     uint64_t keys;

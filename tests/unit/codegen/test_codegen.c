@@ -136,6 +136,15 @@ static const struct {
      "10923-16383\n"
      "]] }\n"
      "wait '5s' c.n2:restart() wait '5s'"},
+    {"a real cluster whose nodes differ",
+     "local c = cluster { save = '60 1', node_options = { n2 = { profile = 'redis-8.6', save = '' "
+     "} },\n"
+     "  like = [[\n"
+     "07c37dfeb235213a872192d90877d0cd55635b91 10.0.1.1:6379@16379 master - 0 0 1 connected 0-99\n"
+     "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 10.0.2.1:6379@16379 master - 0 0 2 connected "
+     "100-16383\n"
+     "]] }\n"
+     "wait '1s' c.n2:restart() wait '1s'"},
 };
 
 static void what_a_script_did_comes_again_bit_for_bit(void)
