@@ -42,11 +42,14 @@ void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *to
     TwinNote *note = find_note(twin, kind, topic);
     if (name) add_name(note, name);
     if (place.first == 0) return;
-    TwinPlace *last = note->places.count ? &note->places.items[note->places.count - 1] : NULL;
-    bool continues = last && last->file == place.file && last->view == place.view &&
-                     last->first <= place.first && place.first <= last->last + 1;
-    if (!continues) array_push(NULL, &note->places, place);
-    else if (place.last > last->last) last->last = place.last;
+    if (note->places.count > 0) {
+        TwinPlace *last = &note->places.items[note->places.count - 1];
+        bool continues = last->file == place.file && last->view == place.view &&
+                         last->first <= place.first && place.first <= last->last + 1;
+        if (continues && place.last > last->last) last->last = place.last;
+        if (continues) return;
+    }
+    array_push(NULL, &note->places, place);
 }
 
 void account_routine(Twin *twin, const char *name)
@@ -219,7 +222,7 @@ static void append_notes(const Twin *twin, TwinNoteKind kind, uint32_t count, Te
 {
     Text sentence = {0};
     for (uint32_t i = 0; i < 2 * count; i++) {
-        const TwinNote *note = &twin->notes.items[i % count];
+        const TwinNote *note = &twin->notes.items[i < count ? i : i - count];
         if (note->kind != kind || note->is_routine != (i >= count)) continue;
         text_clear(&sentence);
         append_note(twin, note, &sentence);

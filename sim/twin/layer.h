@@ -29,7 +29,8 @@ uint32_t layer_value_add(ValuePool *pool, const char *text);
 const char *layer_value_text(const ValuePool *pool, uint32_t value);
 uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile);
 
-/* The file among the inputs that an `include` names, from file number `from` on; the number of files if there is none. */
+/* The file among the inputs that an `include` names, from file number `from` on; the number of files if
+ * there is none. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from);
 /* Reads the directives of layer->source among those from `first` to `end`, and the files that they include. */
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer);

@@ -62,8 +62,10 @@ static const struct {
     const char *written, *meant;
 } replacements[] = {
     /* clang-format off */
-    {"\xEF\xBB\xBF", ""}, {"\xE2\x80\x8B", ""}, {"\xE2\x80\x8E", ""}, {"\xE2\x81\xA0", ""}, {"\xC2\xAD", ""}, /* invisible */
-    {"\xC2\xA0", " "}, {"\xE2\x80\xAF", " "}, {"\xE2\x80\x89", " "}, {"\xE3\x80\x80", " "},                   /* blanks */
+    /* invisible */
+    {"\xEF\xBB\xBF", ""}, {"\xE2\x80\x8B", ""}, {"\xE2\x80\x8E", ""}, {"\xE2\x81\xA0", ""}, {"\xC2\xAD", ""},
+    /* blanks */
+    {"\xC2\xA0", " "}, {"\xE2\x80\xAF", " "}, {"\xE2\x80\x89", " "}, {"\xE3\x80\x80", " "},
     {"\xE2\x80\x93", "-"}, {"\xE2\x80\x94", "-"}, {"\xE2\x80\x90", "-"}, {"\xE2\x80\x91", "-"}, {"\xE2\x88\x92", "-"},
     {"\xE2\x86\x92", "->"}, {"\xE2\x86\x90", "<-"}, {"\xE2\x94\x82", "|"},
     {"\xE2\x80\x9C", "\""}, {"\xE2\x80\x9D", "\""}, {"\xE2\x80\x98", "'"}, {"\xE2\x80\x99", "'"},

@@ -142,7 +142,8 @@ static bool ends_record(Slice text)
            (scan_ends(word, "]") && (scan_has(word, "->-") || scan_has(word, "-<-")));
 }
 
-/* Where the word that ends at `end` starts the line of another node, or the last line of a nodes.conf; else 0. Web pages
+/* Where the word that ends at `end` starts the line of another node, or the last line of a nodes.conf;
+ * else 0. Web pages
  * join lines with a blank or with nothing: "... 1 connected07c37dfe... 10.0.0.2:6379 ...". */
 static uint32_t find_join(Slice line, uint32_t end)
 {

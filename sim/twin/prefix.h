@@ -4,7 +4,8 @@
 
 #include "sim/base/slice.h"
 
-/* The size of all prefixes of a line, including blanks and the "> " of mail. If one names the origin of the line (a pod,
+/* The size of all prefixes of a line, including blanks and the "> " of mail. If one names the origin of
+ * the line (a pod,
  * container, host or file), *origin is set to that name. */
 uint32_t prefix_size(Slice line, Slice *origin);
 /* The size of "12 ", "12:", "12." or "12|" at the start of a line, or 0. Only its neighbours show whether it is a line

@@ -1,4 +1,5 @@
-/* read_info.c -- the replies to INFO, CLUSTER INFO and DBSIZE, and the output of `redis-server --version` (reading.h). */
+/* read_info.c -- the replies to INFO, CLUSTER INFO and DBSIZE, and the output of `redis-server --version`
+ * (reading.h). */
 #include "sim/twin/reading.h"
 #include "sim/twin/scan.h"
 #include "sim/twin/settings.h"

@@ -70,7 +70,8 @@ Break reading_find_break(Reading *reading)
     return count > 1 && widest - least <= 1 ? BREAK_ANYWHERE : BREAK_WORDS;
 }
 
-/* A single number below a complete record is a wrapped slot or the reply to DBSIZE. It is a slot if the list continues. */
+/* A single number below a complete record is a wrapped slot or the reply to DBSIZE. It is a slot if the
+ * list continues. */
 static bool is_wrapped_slot(Reading *reading, uint32_t i)
 {
     return reading->paste.lines.items[i - 1].width >= WRAP_WIDTH_MIN &&

@@ -1,4 +1,5 @@
-/* read_topology.c -- the replies to CLUSTER SHARDS and CLUSTER SLOTS, as a flat sequence of tokens (reading.h, tokens.h).
+/* read_topology.c -- the replies to CLUSTER SHARDS and CLUSTER SLOTS, as a flat sequence of tokens
+ * (reading.h, tokens.h).
  *
  * Neither reply has epochs, bus ports or open slots. */
 #include "sim/trace/state.h"

@@ -126,9 +126,11 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
 {
     const TwinView *old = reading_view(reading);
     bool is_second_myself = node->flags & FLAG_MYSELF && old->id[0] && old->list == list;
-    if (old->list == LIST_NODES_CONF) reading_section_next(reading);
-    else if (old->list != LIST_NONE && old->list != list) reading_section_continue(reading);
-    else if (is_second_myself || has_node(reading, node->id)) reading_section_next(reading);
+    bool is_complete = old->list == LIST_NODES_CONF;
+    if (!is_complete && old->list != LIST_NONE && old->list != list)
+        reading_section_continue(reading);
+    else if (is_complete || is_second_myself || has_node(reading, node->id))
+        reading_section_next(reading);
     TwinView *view = reading_view(reading);
     view->list = list;
     if (node->flags & FLAG_MYSELF) memcpy(view->id, node->id, sizeof(view->id));

@@ -203,7 +203,8 @@ static void note_profiles(Twin *twin, const Version *versions)
     }
 }
 
-/* Valkey cannot have received the data of Redis 7.4 or later, so such a replica starts empty. An older replica of a newer
+/* Valkey cannot have received the data of Redis 7.4 or later, so such a replica starts empty. An older
+ * replica of a newer
  * primary may be in sync, after a failover. */
 static void check_replicas(Twin *twin, const Version *versions)
 {
