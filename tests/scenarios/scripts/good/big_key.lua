@@ -35,9 +35,9 @@ expect(answer == "OK" and busy > "50ms" and busy < "400ms", "an idle machine cop
 expect(other > "50ms", "another client of the source waits for %s", other)
 expect(c:owner(12000) == source, "nobody has missed the source")
 
-source:slow(15) -- it gets a fifteenth of a processor
+source:slow(18) -- it gets an eighteenth of a processor
 answer, busy = move "REPLACE"
-expect(busy > "800ms" and busy < "1300ms", "a busy machine needs %s, more than the node timeout", busy)
+expect(busy > "960ms" and busy < "1560ms", "a busy machine needs %s, more than the node timeout", busy)
 expect(answer:find "CLUSTERDOWN", "by then the target takes no keys any more: %s", answer)
 expect(c:owner(12000) ~= source, "a replica has taken the slots of the busy source")
 source:slow(1)

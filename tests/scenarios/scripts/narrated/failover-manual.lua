@@ -44,9 +44,10 @@ step "And again, within 2 T"
 asked = now()
 expect(heir:call "CLUSTER FAILOVER" == "OK", "OK")
 expect(wait_until(function() return heir:role() == "primary" end, "1s"), "it wins with the votes of the first time")
+synced[heir] = nil -- the synchronization after "Back" may have ended only now
 expect(heir:epoch() < epoch, "and with the epoch of the first time: %d, not %d", heir:epoch(), epoch)
 expect(wait_until(function() return heir:role() == "replica" end, "1s"), "a claim of a lower epoch does not last")
-expect(wait_until(function() return synced[heir] and synced[heir].time > asked end, "5s"), "it copies")
+expect(wait_until(function() return synced[heir] end, "5s"), "it copies")
 expect(synced[heir].full, "everything, as its history was its own for a moment")
 expect(old:call("SET", "hello", "x") == "OK", "a write waits until the pause is over")
 local paused = now() - asked
