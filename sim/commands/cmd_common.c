@@ -169,6 +169,7 @@ void cmd_remove_members(Cmd *cmd, ValueType type)
     uint32_t removed = 0;
     Key *key = cmd_lookup_type(cmd, cmd->argv[1], type, &wrong);
     if (wrong) return;
+    if (key && type == VALUE_ZSET) work_search(cmd_work(cmd), &key->value, cmd->argc - 3);
     for (uint32_t i = 2; key && i < cmd->argc; i++) {
         if (!value_remove(cmd->mem, &key->value, cmd->argv[i])) continue;
         cmd_changed(cmd, key);

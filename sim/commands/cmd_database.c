@@ -100,6 +100,16 @@ static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
     return target;
 }
 
+static void count_copy(Work *work, const Value *value)
+{
+    if (value->type == VALUE_LIST) { /* its blocks are copied whole */
+        work_add(work, WORK_KIB, value_bytes(value) / 1024 * 2);
+        return;
+    }
+    work_read(work, value, value_count(value));
+    work_build(work, value);
+}
+
 void cmd_copy(Cmd *cmd)
 {
     bool replace = false;
@@ -120,8 +130,7 @@ void cmd_copy(Cmd *cmd)
     if (old) keyspace_remove(target, old);
     Key *to =
         add_in(cmd, target, cmd->argv[2], value_copy(cmd->mem, &from->value), from->expire_ms);
-    work_read(cmd_work(cmd), &from->value, value_count(&from->value));
-    work_build(cmd_work(cmd), &from->value);
+    count_copy(cmd_work(cmd), &from->value);
     changed_in(cmd, target, to, "copy_to");
     reply_integer(cmd->reply, 1);
 }

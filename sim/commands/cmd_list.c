@@ -259,7 +259,7 @@ void cmd_lrem(Cmd *cmd)
     uint32_t i = count < 0 && list ? list_count(list) : 0;
     while (list && (count < 0 ? i > 0 : i < list_count(list))) {
         uint32_t index = count < 0 ? i - 1 : i;
-        work_add(cmd_work(cmd), WORK_PASSED, 1);
+        work_add(cmd_work(cmd), WORK_PASSED, 2); /* measured: twice as long as LPOS */
         if (slice_equal(list_at(list, index), cmd->argv[3])) {
             list_remove(list, index, cmd->mem);
             cmd_changed(cmd, key);

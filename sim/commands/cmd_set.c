@@ -84,6 +84,9 @@ void cmd_smismember(Cmd *cmd)
     const Dict *set = read_set(cmd, cmd->argv[1], &wrong);
     if (wrong) return;
     reply_array(cmd->reply, cmd->argc - 2);
+    if (set)
+        work_reply(cmd_work(cmd), 2 * (uint64_t)(cmd->argc - 3),
+                   cmd->reads_loose); /* a look-up, and its answer */
     for (uint32_t i = 2; i < cmd->argc; i++)
         reply_integer(cmd->reply, set && dict_find(set, cmd->argv[i]));
 }

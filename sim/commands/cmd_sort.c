@@ -240,6 +240,7 @@ static void sort(Cmd *cmd, SortOptions options)
     if (type == VALUE_ZSET) zset_make_skiplist(key->value.u.zset);
     if (key) collect(&key->value, &items, cmd->mem);
     work_add(cmd_work(cmd), WORK_COMPACT, items.count);
+    if (key && value_is_loose(&key->value)) work_temporary(cmd_work(cmd), items.count); /* copies */
     if (options.unsorted && options.descending && type == VALUE_ZSET) reverse(&items);
     if (options.unsorted || sort_items(cmd, &options, &items)) answer(cmd, &options, &items);
     array_deinit(cmd->mem, &items);

@@ -220,6 +220,7 @@ void cmd_zcombine(Cmd *cmd)
         bool scores = combination.with_scores, pairs = scores && cmd->reply->protocol == 3;
         uint32_t count = zset_count(result);
         work_temporary(cmd_work(cmd), count);
+        if (combination.operation == 'u') work_add(cmd_work(cmd), WORK_CHANGED, count); /* sums */
         work_search(cmd_work(cmd), &(Value){.type = VALUE_ZSET, .u.zset = result}, count);
         reply_array(cmd->reply, scores && !pairs ? 2 * count : count);
         for (uint32_t i = 0; i < count; i++) {

@@ -223,6 +223,13 @@ static Span apply_limit(Span span, const RangeOptions *options)
     return (Span){span.first + skip, count};
 }
 
+/* Redis 7.0 walks over the members before the offset; later versions find it by its rank. */
+static void count_skipped(Cmd *cmd, const Value *zset, int64_t offset)
+{
+    if (value_version(zset) == PROFILE_REDIS_7_0 && offset > 0 && offset < value_count(zset))
+        work_reply(cmd_work(cmd), (uint64_t)offset, value_is_loose(zset));
+}
+
 static uint32_t rank_at(Span span, uint32_t i, bool reverse)
 {
     return reverse ? span.first + span.count - 1 - i : span.first + i;
@@ -267,10 +274,7 @@ void cmd_zrange(Cmd *cmd)
     key = zset_find_key(cmd, cmd->argv[options.key], &wrong);
     if (wrong) return;
     if (!key) span.count = 0;
-    if (key && options.has_limit && options.offset > 0) { /* the members before it are walked */
-        uint64_t skipped = options.offset < span.count ? (uint64_t)options.offset : span.count;
-        work_add(cmd_work(cmd), WORK_PASSED, skipped);
-    }
+    if (key && options.has_limit) count_skipped(cmd, &key->value, options.offset);
     span = apply_limit(span, &options);
     if (options.store) store_span(cmd, zset, span);
     else reply_span(cmd, zset, span, &options);

@@ -180,6 +180,7 @@ void cmd_zmscore(Cmd *cmd)
     const Key *key = zset_find_key(cmd, cmd->argv[1], &wrong);
     if (wrong) return;
     reply_array(cmd->reply, cmd->argc - 2);
+    if (key) work_search(cmd_work(cmd), &key->value, cmd->argc - 3);
     for (uint32_t i = 2; i < cmd->argc; i++) reply_score_of(cmd, key, cmd->argv[i]);
 }
 

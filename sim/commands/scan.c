@@ -131,7 +131,8 @@ void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options)
     ScanBatch batch = {.mem = cmd->mem, .count = (uint64_t)options->count};
     uint32_t cursor = value ? scan_names(cmd, value, options->cursor, &batch) : 0, given = 0;
     bool pairs = value && value->type != VALUE_SET && !options->names_only;
-    if (value) work_read(cmd_work(cmd), value, batch.names.count);
+    /* Each element is read, and then copied to a list that MATCH filters. */
+    if (value) work_read(cmd_work(cmd), value, 2 * (uint64_t)batch.names.count);
     reply_array(cmd->reply, 2);
     reply_bulk_format(cmd->reply, "%" PRIu32, cursor);
     uint32_t mark = reply_mark(cmd->reply);

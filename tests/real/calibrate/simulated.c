@@ -33,12 +33,12 @@ static uint64_t read_ns(Simulated *simulated, Slice name)
     char row[64];
     uint64_t calls = 1, us = 0;
     Text reply = {0};
-    int size = snprintf(row, sizeof(row), "cmdstat_%.*s:", (int)name.size, name.chars);
+    int size = snprintf(row, sizeof(row), "cmdstat_%.*s", (int)name.size, name.chars);
     for (int i = 0; i < size; i++)
         row[i] = (char)(row[i] >= 'A' && row[i] <= 'Z' ? row[i] + 32 : row[i]);
     say(simulated, words, 2, &reply);
     const char *at = strstr(text_chars(&reply), row);
-    if (at) sscanf(at + size, "calls=%" SCNu64 ",usec=%" SCNu64, &calls, &us);
+    if (at) sscanf(strchr(at, ':'), ":calls=%" SCNu64 ",usec=%" SCNu64, &calls, &us);
     text_deinit(&reply);
     return us * 1000 / calls + load_socket_ns;
 }
