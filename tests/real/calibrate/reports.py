@@ -70,7 +70,7 @@ def measure(program: str, port: int, state: State, commands: list[str]) -> list[
         server.call("DEBUG", "POPULATE", "1", "{06S}text", str(state.keys // 10))
         server.call("CONFIG", "SET", "slowlog-log-slower-than", "0")
         rounds = [[shortest_us(server, command) for command in commands] for _ in range(ROUNDS)]
-        return [min(times) for times in zip(*rounds, strict=True)]
+    return [min(times) for times in zip(*rounds, strict=True)]
 
 
 def main(port: int) -> None:
