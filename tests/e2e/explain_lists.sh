@@ -1,5 +1,5 @@
 #!/bin/sh
-# `slotscope explain` on node lists: those that tests/real/broken/real.py has recorded from broken real clusters, and edited ones.
+# `slotscope explain` on node lists: the recordings of tests/real/broken/real.py, and edited lists.
 #   tests/e2e/explain_lists.sh BUILD
 set -u
 suite=explain_lists
@@ -10,7 +10,8 @@ recorded=$PWD/tests/real/broken/recorded
 summary() {
     awk 'NR <= 2 { verdict = verdict " " $0 }
         $1 == "Cause:" { sub(/\.$/, "", $2); if (!seen[$2]++) causes = causes " " $2 }
-        END { print (verdict ~ /is healthy/ ? "healthy" : verdict ~ /is down/ ? "down" : verdict ~ /is degraded/ ? "degraded" : "none") causes }' out
+        END { impact = match(verdict, /is (healthy|down|degraded)/) ? substr(verdict, RSTART + 3, RLENGTH - 3) : "none"
+            print impact causes }' out
 }
 # diagnoses SUMMARY FILE...
 diagnoses() {
@@ -42,7 +43,8 @@ holds "fewer than ten recordings" test "$(find "$recorded" -name '*.txt' | wc -l
 wants 1 explain primary-cut-off.first.txt
 says 'seen from a minority is not a crash' TAKEOVER
 wants 1 explain primary-cut-off.txt
-says 'Where the nodes disagree' 'The owner of slots 0-5460 is [0-9.]*\.1:[0-9]* according' 'is a replica of' 'fail. according'
+says 'Where the nodes disagree' 'The owner of slots 0-5460 is [0-9.]*\.1:[0-9]* according'
+says 'is a replica of' 'fail. according'
 lacks TAKEOVER
 wants 1 explain shard-cut-off.txt
 holds "a partition is not one cut" test "$(grep -c 'restore the network' out)" = 1
@@ -89,7 +91,8 @@ says "-h 10.1.0.6 -p 7000 CLUSTER REPLICATE $(id b)"
 # Risks do not change the exit status.
 edit -e '4s/10.1.0.4:6379@16379/10.1.0.1:6380@16380/' -e '5s/slave/slave,nofailover/' -e 6d
 diagnoses healthy edited.txt
-says 'healthy, but at risk' '10.1.0.3:6379 has no replica' '10.1.0.2:6379 has only replicas with' '10.1.0.1:6379 has no eligible replica'
+says 'healthy, but at risk' '10.1.0.3:6379 has no replica'
+says '10.1.0.2:6379 has only replicas with' '10.1.0.1:6379 has no eligible replica'
 
 # Other addresses and formats.
 sed 's/10\.1\.0\./2001:db8:1234:5678:9abc:def0:1234:/' failed.txt >ipv6.txt

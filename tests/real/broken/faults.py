@@ -25,7 +25,9 @@ def fault(
 ) -> Callable[[Callable[[Cluster], None]], Callable[[Cluster], None]]:
     def register(cause: Callable[[Cluster], None]) -> Callable[[Cluster], None]:
         name = cause.__name__.replace("_", "-")
-        FAULTS.append(Fault(name, cause, expected, from_first or expected, with_info, lasts_on))
+        FAULTS.append(
+            Fault(name, cause, expected, from_first or expected, with_info, lasts_on)
+        )
         return cause
 
     return register
@@ -115,7 +117,11 @@ def no_failover(c: Cluster) -> None:
     stop(n[2])
 
 
-@fault("down never-synced unreachable", from_first="down not-promoted unreachable", with_info=True)
+@fault(
+    "down never-synced unreachable",
+    from_first="down not-promoted unreachable",
+    with_info=True,
+)
 def never_synced(c: Cluster) -> None:
     n = c.form()
     n[5].kill()
@@ -129,7 +135,9 @@ def never_synced(c: Cluster) -> None:
 @fault("down not-promoted unreachable")
 def stale_replica(c: Cluster) -> None:
     n = c.form()
-    n[5].must("CONFIG", "SET", "cluster-replica-validity-factor", 1, "masterauth", "wrong")
+    n[5].must(
+        "CONFIG", "SET", "cluster-replica-validity-factor", 1, "masterauth", "wrong"
+    )
     n[2].must("CLIENT", "KILL", "TYPE", "replica")
     settle()
     stop(n[2])
@@ -143,7 +151,10 @@ def wrong_masterauth(c: Cluster) -> None:
     time.sleep(2)
 
 
-@fault("none not-met new-identity lost-replica", from_first="none new-identity lost-replica")
+@fault(
+    "none not-met new-identity lost-replica",
+    from_first="none new-identity lost-replica",
+)
 def replica_reset_hard(c: Cluster) -> None:
     c.form()[5].must("CLUSTER", "RESET", "HARD")
     settle()
@@ -174,17 +185,24 @@ def stuck_handshake(c: Cluster) -> None:
 
 @fault("degraded wrong-address", from_first="degraded no-replica unreachable")
 def wrong_ip(c: Cluster) -> None:
-    c.form(replicas=2)[2].must("CONFIG", "SET", "cluster-announce-ip", f"127.0.{c.network}.99")
+    c.form(replicas=2)[2].must(
+        "CONFIG", "SET", "cluster-announce-ip", f"127.0.{c.network}.99"
+    )
     settle()
 
 
 @fault("none wrong-address", from_first="degraded no-replica unreachable")
 def wrong_bus_port(c: Cluster) -> None:
-    c.form(replicas=2)[2].must("CONFIG", "SET", "cluster-announce-bus-port", c.port + BUS_OFFSET + 1)
+    c.form(replicas=2)[2].must(
+        "CONFIG", "SET", "cluster-announce-bus-port", c.port + BUS_OFFSET + 1
+    )
     settle()
 
 
-@fault("down stale-addresses too-few-voters no-replica", from_first="down too-few-voters no-replica unreachable old-own-address")
+@fault(
+    "down stale-addresses too-few-voters no-replica",
+    from_first="down too-few-voters no-replica unreachable old-own-address",
+)
 def new_addresses(c: Cluster) -> None:
     n = c.form(replicas=0)
     for node in n:
@@ -208,12 +226,18 @@ def partition(c: Cluster, minority: list[Node]) -> None:
     settle()
 
 
-@fault("none two-owners minority-side lost-replica", from_first="down too-few-voters no-replica unreachable lost-replica")
+@fault(
+    "none two-owners minority-side lost-replica",
+    from_first="down too-few-voters no-replica unreachable lost-replica",
+)
 def primary_cut_off(c: Cluster) -> None:
     partition(c, c.form(relays=True)[:1])
 
 
-@fault("down no-replica minority-side", from_first="down too-few-voters no-replica unreachable")
+@fault(
+    "down no-replica minority-side",
+    from_first="down too-few-voters no-replica unreachable",
+)
 def shard_cut_off(c: Cluster) -> None:
     n = c.form(relays=True)
     partition(c, [n[0], n[3]])
