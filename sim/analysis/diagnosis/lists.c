@@ -188,7 +188,7 @@ static void find_sources(Lists *lists)
 static void add_hosts(Lists *lists)
 {
     Facts *facts = &lists->facts;
-    uint32_t count = lists->node_count;
+    NodeId count = lists->node_count;
     *facts = (Facts){.now = LISTS_NOW, .has_beliefs = true, .lists = lists};
     state_init(&facts->state, NULL);
     state_cover(&facts->state, count, count);
@@ -208,7 +208,7 @@ static void add_hosts(Lists *lists)
 
 void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out)
 {
-    *lists = (Lists){.twin = twin, .node_count = twin->nodes.count, .out = out};
+    *lists = (Lists){.twin = twin, .node_count = (NodeId)twin->nodes.count, .out = out};
     lists->nodes = mem_alloc(NULL, lists->node_count * sizeof(*lists->nodes));
     add_hosts(lists);
     choose_lists(lists);

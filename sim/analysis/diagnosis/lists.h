@@ -63,7 +63,7 @@ typedef struct Lists {
     Facts facts;
     ARRAY_OF(NodeList) items;
     ListedNode *nodes; /* by NodeId */
-    uint32_t node_count;
+    NodeId node_count;
     TwinView merged; /* the only list if the input has neither CLUSTER NODES nor a nodes.conf */
     OpenSlotStates
         lone_marks; /* whose other end is unknown; `peer` is the node that has the mark */
