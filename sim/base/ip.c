@@ -31,7 +31,7 @@ static bool read_group(Slice word, Groups *groups)
     uint32_t value = 0;
     if (word.size == 0 || word.size > 4 || groups->count == V6_GROUPS) return false;
     for (uint32_t i = 0; i < word.size; i++) {
-        int c = word.chars[i], lower = c | 0x20;
+        int c = (unsigned char)word.chars[i], lower = c | 0x20;
         if (c >= '0' && c <= '9') value = value << 4 | (uint32_t)(c - '0');
         else if (lower >= 'a' && lower <= 'f') value = value << 4 | (uint32_t)(lower - 'a' + 10);
         else return false;
@@ -107,7 +107,7 @@ static bool is_name(Slice text)
 {
     bool has_letter = false;
     for (uint32_t i = 0; i < text.size; i++) {
-        int c = text.chars[i], lower = c | 0x20;
+        int c = (unsigned char)text.chars[i], lower = c | 0x20;
         if (lower >= 'a' && lower <= 'z') has_letter = true;
         else if ((c < '0' || c > '9') && c != '.' && c != '-' && c != '_') return false;
     }

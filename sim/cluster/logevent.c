@@ -44,6 +44,13 @@ static void append_ip(const NodeEnv *env, AddrId addr, bool has_bus_port, Text *
     if (has_bus_port) text_append(out, ":%u", context->addrs(context->world)[addr].bus_port);
 }
 
+static void append_replica(const NodeEnv *env, AddrId addr, Text *out)
+{
+    const LogContext *context = env->log->context;
+    if (addr == ADDR_NONE) text_append(out, "%s", serverlog_addr(env, addr).chars);
+    else text_append(out, "%s", addr_socket_text(&context->addrs(context->world)[addr]).chars);
+}
+
 /* A letter for the kind, and a digit for which of the facts. */
 static void append_fact(const NodeEnv *env, const LogFacts *facts, Slice name, Text *out)
 {
@@ -55,6 +62,7 @@ static void append_fact(const NodeEnv *env, const LogFacts *facts, Slice name, T
     case 'i': text_append(out, "%.40s", env->directory->nodes.items[node].id); break;
     case 's': text_append(out, "%s", serverlog_shard(env, node).chars); break;
     case 'a': text_append(out, "%s", serverlog_addr(env, facts->addr).chars); break;
+    case 'r': append_replica(env, facts->addr, out); break;
     case 'b':
     case 'p': append_ip(env, facts->addr, name.chars[0] == 'b', out); break;
     case 'c': text_append(out, "%s", env->log->client); break;

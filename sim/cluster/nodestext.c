@@ -36,7 +36,8 @@ void nodestext_flags(uint16_t flags, Text *out)
 
 IpText nodestext_ip(const AddrState *addr)
 {
-    return addr->ip == 0 ? (IpText){{0}} : addr_ip(addr);
+    if (addr->ip == 0) return (IpText){{0}};
+    return addr_ip(addr);
 }
 
 void nodestext_line(const NodesLine *line, Text *out)

@@ -18,7 +18,8 @@ IpKind addr_set_ip(AddrState *addr, Slice text)
     if (kind == IP_INVALID) return kind;
     bool is_number = slice_ip(text, &ip) && (ip < IP_TEXT_FIRST || ip > IP_UNNUMBERED);
     addr->ip = is_number ? ip : IP_UNNUMBERED;
-    addr->name = is_number ? (IpText){{0}} : name;
+    if (is_number) memset(&name, 0, sizeof(name));
+    addr->name = name;
     return kind;
 }
 

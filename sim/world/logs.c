@@ -22,8 +22,10 @@ static ServerLog *log_of(Sim *sim, HostId number)
 
 static void log_mode(const Host *host, const NodeEnv *env)
 {
+    bool has_plain_port = host->ports.is_tls && host->ports.other != 0; /* beside its main one */
     SERVER_LOG(env, LL_NOTICE, "Running mode=%s, port=%u.",
-               host->config.cluster_enabled ? "cluster" : "standalone", host->port);
+               host->config.cluster_enabled ? "cluster" : "standalone",
+               has_plain_port ? host->ports.other : host->port);
 }
 
 static void log_start(const Host *host, const NodeEnv *env)

@@ -63,12 +63,14 @@ for replication in "yes:up" "no:down" ":down"; do
     printf 'port 0\ntls-port 6380\ntls-cluster yes\ncluster-node-timeout 2000\n' >"$work/redis.conf"
     [ -z "${replication%:*}" ] || echo "tls-replication ${replication%:*}" >>"$work/redis.conf"
     "$program" twin "$work/nodes.txt" "$work/redis.conf" -o "$work/twin.lua" >"$work/out" 2>&1
-    echo "wait '7s' expect(c.n4:call 'INFO replication':find 'link_status:${replication#*:}', '$replication')" >>"$work/twin.lua"
+    echo "wait '7s' expect(c.n4:call 'INFO replication':find 'link_status:${replication#*:}', '$replication')" \
+        >>"$work/twin.lua"
     "$program" run "$work/twin.lua" --quiet
 done
 
 # Nodes that only a nodes.conf names, and that later start on other hosts, are in the keyframes of a trace.
-"$program" run tests/scenarios/scripts/good/foreign_nodes_conf.lua --trace "$work/absent.trace" --json "$work/absent.json" >"$work/out"
+"$program" run tests/scenarios/scripts/good/foreign_nodes_conf.lua \
+    --trace "$work/absent.trace" --json "$work/absent.json" >"$work/out"
 "$program" check "$work/absent.trace" >"$work/out"
 has '"node bbbbbbbb"' "$work/absent.json"
 echo "addresses: ok"

@@ -37,7 +37,9 @@ end
 function places.directives(row, is_placed, conf)
   local lines, port = {}, row.port > 0 and row.port or 6379
   local has_gateway = core.real_place(1) ~= nil -- real clients could not resolve the name
-  if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then lines[1] = "cluster-announce-ip " .. row.ip end
+  if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then
+    lines[1] = "cluster-announce-ip " .. row.ip
+  end
   if row.is_tls then
     lines[#lines + 1] = format("port %d\ntls-port %d\ntls-cluster yes", row.other_port, port)
     if not ("\n" .. conf:lower()):find "\n%s*tls%-replication%s" then lines[#lines + 1] = "tls-replication yes" end

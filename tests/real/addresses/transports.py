@@ -184,9 +184,11 @@ def compare(program: Path, version: str, cluster: RealCluster) -> bool:
     questions = questions_of(cluster.case, cluster.base)
     sides = [cluster.replies(questions), virtual_replies(program, version, cluster, questions)]
     questions.append((0, cluster.base, "nodes.conf", "."))
-    real, virtual = (
-        [line for pair in zip(questions, replies, strict=True) for line in comparable(*pair)] for replies in sides
-    )
+    real: list[str] = []
+    virtual: list[str] = []
+    for question, real_reply, virtual_reply in zip(questions, *sides, strict=True):
+        real += comparable(question, real_reply)
+        virtual += comparable(question, virtual_reply)
     print(f"{'same' if real == virtual else 'DIFFERENT'}: {version}, {cluster.case.name}, {len(real)} lines")
     for line in difflib.unified_diff(real, virtual, "real", "virtual", n=1, lineterm=""):
         print(line)
