@@ -178,8 +178,8 @@ static void every_rule_has_its_row(void)
         bool chapter = strcmp(section, "8") == 0; /* replica migration as a whole */
         expect(chapter || has_name(&sections, section), section, "a rule cites it, and it is none");
     }
-    for (const char *at = strstr(text, "## Rules"); (at = strstr(at, "\n| `")) != NULL; at++)
-        rows++;
+    const char *at = strstr(text, "## Rules"), *end = strstr(at, "\n## ");
+    for (; (at = strstr(at, "\n| `")) != NULL && (!end || at < end); at++) rows++;
     CU_ASSERT_EQUAL(rows, RULE_COUNT);
 }
 
