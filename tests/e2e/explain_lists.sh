@@ -1,5 +1,5 @@
 #!/bin/sh
-# `slotscope explain` on node lists: the recordings of tests/real/broken/real.py, and edited lists.
+# `slotscope explain` on node lists: the recordings of tests/real/broken/break_clusters.py, and edited lists.
 #   tests/e2e/explain_lists.sh BUILD
 set -u
 suite=explain_lists

@@ -108,6 +108,8 @@ end
 local Message = object.strict_class("a message", { pattern = true, payload = true })
 
 -- The oldest unread message. Without one: nil, and the error if the connection has ended.
+---@return Message? message
+---@return string? error
 local function next_message(conn, method)
   local status, words, time = core.next_message(conn_numbers[conn] or 0)
   if status == "overflow" then

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Breaks real clusters on loopback, and checks what `slotscope explain` says about their node lists.
 
-    tests/real/broken/real.py [--record] [--all-versions] [--jobs N] SLOTSCOPE REDIS_8_6 VALKEY_9_1 [FAULT...]
+    tests/real/broken/break_clusters.py [--record] [--all-versions] [--jobs N] SLOTSCOPE REDIS_8_6 VALKEY_9_1 [FAULT...]
 
 Each repair is then carried out on a cluster of its own: its commands are run by the shell as they are printed, and its
 comments by this script. Afterwards, writes must succeed from every node. The faults take turns with the three versions;
