@@ -26,7 +26,7 @@ case $task in
     echo "$fonts"
     exit 0
     ;;
-test) want="$want redis-tools python3 poppler-utils" ;;
+test) want="$want redis-tools openssl python3 poppler-utils" ;;
 compare) want="$want redis-tools strace" ;;
 addresses) want="$want redis-tools iproute2" ;;
 lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;

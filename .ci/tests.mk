@@ -219,6 +219,13 @@ compare-transports: servers
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	REDIS="$(REDIS)" VALKEY="$(VALKEY)" tests/real/addresses/transports.py $(OUT)
 
+# `twin --connect` and `drill` on a real Valkey cluster, which then suffers the worst failure.
+.PHONY: compare-drill
+compare-drill: $(VALKEY)
+	@.ci/packages.sh test
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/twin/rehearse.py $(OUT) "$(VALKEY)" "$(dir $(VALKEY))valkey-cli"
+
 # Upgrades and the way back on real servers of three versions: do they still do what the stories have recorded?
 .PHONY: compare-versions
 compare-versions: servers
@@ -230,7 +237,7 @@ compare-versions: servers
 broken-clusters: servers
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope
-	tests/real/broken/real.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
+	tests/real/broken/break_clusters.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
 
 # Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
 .PHONY: record-coverage coverage-tables

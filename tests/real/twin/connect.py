@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""`slotscope twin --connect` against Debian's redis-server on loopback, with a password and TLS.
+
+tests/real/twin/connect.py BUILD
+"""
+
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from servers import PASSWORD, Cluster, Server, free_ports, wait_until
+
+PROGRAM = str(Path(sys.argv[1], "slotscope").resolve())
+SERVER = str(Path("tests/real/bin/redis-server").resolve())
+READER = "user reader on >reader-7b20 -@all +cluster|nodes +cluster|info +info"
+
+
+class Connect(unittest.TestCase):
+    cluster: Cluster
+    first: Server
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.cluster = cls.enterClassContext(Cluster(folder, SERVER, "redis-cli", tls=True))
+        servers = [cls.cluster.start(f"127.0.0.{i}", "cluster-node-timeout 47000", READER) for i in (1, 2, 3)]
+        cls.cluster.join(servers)
+        cls.first = servers[0]
+
+    def twin(self, *words: str, status: int = 0, **variables: str) -> "subprocess.CompletedProcess[str]":
+        environment = {**os.environ, "REDISCLI_AUTH": PASSWORD, **variables}
+        done = subprocess.run([PROGRAM, "twin", *words], env=environment, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, status, done.stderr)
+        self.assertNotIn(PASSWORD, done.stdout + done.stderr)
+        return done
+
+    def connect(self, *words: str, status: int = 0, **variables: str) -> "subprocess.CompletedProcess[str]":
+        arguments = ["--connect", self.first.address, "--timeout", "2", "--", *self.cluster.tls_options, *words]
+        return self.twin(*arguments, status=status, **variables)
+
+    def test_the_twin_has_each_node_and_its_configuration(self) -> None:
+        script = self.connect().stdout
+        for server in self.cluster.servers:
+            script += f'expect(c.n1:call("CLUSTER NODES"):find("{server.call("CLUSTER", "MYID")} {server.address}@", 1, true), "node")\n'
+        script += 'expect(c.n3:call("CONFIG GET cluster-node-timeout")[2] == "47000", "timeout")\n'
+        done = subprocess.run([PROGRAM, "run", "--quiet", "-"], input=script, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_only_the_commands_of_the_help_are_sent(self) -> None:
+        server = self.cluster.servers[2]
+        server.call("CONFIG", "RESETSTAT")
+        self.connect()
+        sent = set(re.findall(r"cmdstat_([^:]+)", server.call("INFO", "commandstats"))) - {"auth", "config|resetstat"}
+        self.assertEqual(sent, {"cluster|nodes", "cluster|info", "info", "config|get"})
+        for command in sent:
+            self.assertIn(command.replace("|", " ").upper(), self.twin("--help").stdout)
+
+    def test_a_refused_command_is_named(self) -> None:
+        account = self.connect("--user", "reader", REDISCLI_AUTH="reader-7b20").stderr
+        self.assertRegex(account, r"(?s)CONFIG.*NOPERM|NOPERM.*CONFIG")
+
+    def test_a_node_that_does_not_answer_is_named_and_kept(self) -> None:
+        frozen = self.cluster.servers[1]
+        identity = frozen.call("CLUSTER", "MYID")
+        frozen.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(frozen.process.send_signal, signal.SIGCONT)
+        done = self.connect()
+        self.assertIn(identity, done.stdout)
+        self.assertIn(frozen.address, done.stderr)
+        self.assertIn("no answer within 2 s", " ".join(done.stderr.split()))
+
+    def test_a_failure_at_the_first_node_has_a_remedy(self) -> None:
+        self.assertRegex(self.connect(status=2, REDISCLI_AUTH="wrong").stderr, "WRONGPASS.*set REDISCLI_AUTH")
+        self.assertIn("TLS", self.twin("--connect", self.first.address, "--timeout", "1", status=2).stderr)
+        self.assertIn("refused", self.twin("--connect", f"127.0.0.1:{free_ports(1)[0]}", status=2).stderr)
+        self.assertIn("install one", self.connect(status=2, PATH=str(self.cluster.folder)).stderr)
+
+    def test_options_cannot_add_a_command(self) -> None:
+        for words in (["DEL"], ["--eval", "x.lua"], ["--cluster", "fix"], ["-r", "9"], ["-h", "127.0.0.2"], ["--user"]):
+            self.assertIn("after --", self.connect(*words, status=2).stderr)
+        self.connect(f"--pass={PASSWORD}", status=2)
+        self.connect(PASSWORD, status=2)
+        for address in ("127.0.0.1", "127.0.0.1:0", "a b:1", "$(id):1", f"redis://:{PASSWORD}@127.0.0.1:1"):
+            self.assertIn("HOST:PORT", self.twin("--connect", address, status=2).stderr)
+
+    def test_a_signal_ends_the_programs_too(self) -> None:
+        cli, started = self.cluster.folder / "slow-cli", self.cluster.folder / "pid"
+        cli.write_text(f'#!/bin/sh\necho $$ >"{started}"\nexec {shutil.which("sleep")} 60\n')
+        cli.chmod(0o755)
+        with subprocess.Popen([PROGRAM, "twin", "--connect", self.first.address, "--cli", cli, "--timeout", "60"]) as twin:
+            wait_until("the program starts", lambda: started.exists() and started.read_text().endswith("\n"))
+            twin.terminate()
+            self.assertEqual(twin.wait(10), 128 + signal.SIGTERM)
+        self.assertRaises(ProcessLookupError, os.kill, int(started.read_text()), 0)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
