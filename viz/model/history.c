@@ -95,7 +95,11 @@ static void read_definition(History *history, const TraceRecord *record)
         }
         array_push(NULL, &history->nodes, node);
     } else if (record->type == TRACE_NODE_ADOPTED) {
-        history->nodes.items[record->u.NODE_ADOPTED.node].host = record->host;
+        NodeTrack *node = &history->nodes.items[record->u.NODE_ADOPTED.node];
+        node->adopted_seq = record->seq;
+        node->former_host = node->host;
+        node->host = record->host;
+        array_push(NULL, &history->changes, record->seq); /* its lane has another name */
     } else if (record->type == TRACE_SLOTS_DEFINED) {
         uint64_t words[SLOT_COUNT / 64];
         Error err = {{0}};

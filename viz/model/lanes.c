@@ -96,8 +96,9 @@ const char *lane_host(const LaneWork *work, HostId host)
 const char *lane_node(LaneWork *work, NodeId node)
 {
     const NodeTrack *track = &work->history->nodes.items[node];
-    if (track->ordinal == 1) return lane_host(work, track->host);
-    snprintf(work->name, sizeof(work->name), "%s#%u", lane_host(work, track->host), track->ordinal);
+    HostId host = work->seq < track->adopted_seq ? track->former_host : track->host;
+    if (track->ordinal == 1) return lane_host(work, host);
+    snprintf(work->name, sizeof(work->name), "%s#%u", lane_host(work, host), track->ordinal);
     return work->name;
 }
 
