@@ -159,6 +159,8 @@ local function await_acceptance(state, limit)
   return core.now() - start, found
 end
 
+local stops_all = { power = true, restart = true, addresses = true } -- only the disks keep the data
+
 local function find_causes(state)
   local gaps, holes = core.losses(state.hosts)
   local causes, seen, size, sum = {}, {}, 0, { slots = 0, refused = 0, keys = 0 }
@@ -173,7 +175,7 @@ local function find_causes(state)
   for _, hole in ipairs(holes) do
     sum.keys = sum.keys + hole.keys
     if hole.target then add(format("open %d %s %s", hole.slot, host_name(hole.host), host_name(hole.target)))
-    else add(state.fault == "power" and "unsaved" or "keys " .. host_name(hole.host)) end
+    else add(stops_all[state.fault] and "unsaved" or "keys " .. host_name(hole.host)) end
   end
   if state.err then add("operator " .. state.err) end
   return causes, sum

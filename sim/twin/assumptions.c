@@ -98,6 +98,14 @@ static void note_silent(Twin *twin)
                   ", which did not answer and is flagged as failed");
 }
 
+/* For a replica whose version can synchronize. */
+static bool has_running_primary(const Twin *twin, uint32_t index)
+{
+    const TwinNode *node = &twin->nodes.items[index];
+    return node->follows != TWIN_NO_NODE && !node->cannot_sync && !twin_is_dead(node) &&
+           !twin_is_dead(&twin->nodes.items[node->follows]);
+}
+
 static void note_health(Twin *twin)
 {
     TwinSet unlinked = {{0}}, uncounted = {{0}};
@@ -110,19 +118,23 @@ static void note_health(Twin *twin)
         if (view->node == TWIN_NO_NODE)
             account_cite(twin, TWIN_UNUSED, place_of_line(view->file, view->line),
                          "that the link of an unidentified replica to its primary is down", NULL);
-        else if (!twin->nodes.items[view->node].cannot_sync) bitset_add(unlinked.bits, view->node);
+        else if (has_running_primary(twin, view->node)) bitset_add(unlinked.bits, view->node);
     }
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        const TwinNode *node = &twin->nodes.items[i];
+        TwinNode *node = &twin->nodes.items[i];
+        node->is_unlinked = bitset_has(unlinked.bits, i);
         if (!node->has_keys && bitset_count(node->slots, ARRAY_LENGTH(node->slots)) > 0)
             bitset_add(uncounted.bits, i);
     }
-    account_nodes(twin, TWIN_UNUSED, "that INFO of ", &unlinked,
-                  " reports master_link_status:down; the twin starts in sync, but the real cluster "
-                  "may not fail over, or may lose data");
+    account_nodes(
+        twin, TWIN_ASSUMED, "INFO of ", &unlinked,
+        " reports master_link_status:down, so that link stays down and the replica cannot "
+        "take over; if it was only synchronizing, collect the input again later");
     account_nodes(twin, TWIN_ASSUMED, "no keys on ", &uncounted,
                   ", so a full synchronization is quick; add the output of INFO or DBSIZE");
-    twin_note(twin, TWIN_ASSUMED, "all links work, replicas are in sync, and no node is busy");
+    bool has_unlinked = bitset_count(unlinked.bits, ARRAY_LENGTH(unlinked.bits)) > 0;
+    twin_note(twin, TWIN_ASSUMED, "%sall links work, replicas are in sync, and no node is busy",
+              has_unlinked ? "otherwise, " : "");
 }
 
 void assumptions_note(Twin *twin)

@@ -170,6 +170,8 @@ static void append_own_options(const Twin *twin, uint32_t node, Text *out)
 {
     Profile profile = twin->nodes.items[node].profile;
     if (profile != twin->profile) text_append(out, ", profile = \"%s\"", profile_name(profile));
+    /* The primary rejects this password, which keeps the link down across restarts. */
+    if (twin->nodes.items[node].is_unlinked) text_append(out, ", masterauth = \"link-is-down\"");
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         if (twin->settings.items[i].node != node) continue;
         text_append(out, ", ");
@@ -194,7 +196,7 @@ static void append_node_options(const Twin *twin, Text *out)
 static void append_empty_replicas(const Twin *twin, Text *out)
 {
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        if (twin->nodes.items[i].cannot_sync)
+        if (twin->nodes.items[i].cannot_sync || twin->nodes.items[i].is_unlinked)
             text_append(
                 out,
                 "c.n%u:restart { delete_data = true } -- it cannot load the data of its primary\n",

@@ -60,6 +60,7 @@ typedef struct TwinNode {
     uint32_t file, line;
     uint64_t rank;
     Profile profile;
+    bool is_unlinked; /* a replica that reports no link to its running primary */
     bool cannot_sync; /* a replica whose version cannot have loaded the data of its primary */
 } TwinNode;
 

@@ -125,4 +125,17 @@ echo 'local c = cluster { primaries = 13, formed = true } c[seed]:call "CONFIG S
 wants 1 drill varied.lua --seeds 2 --faults nodes
 says '^13 failures in 26 runs'
 
+# --- what only INFO and the configuration show ---
+six 10.0.0.1 10.0.0.2 10.0.0.3 10.0.0.4 10.0.0.5 10.0.0.6 >sound.txt
+printf '10.0.0.5:7005> INFO\nrole:slave\nmaster_link_status:down\nmaster_sync_in_progress:1\nmaster_sync_read_bytes:0\n' >info.txt
+wants 0 drill sound.txt redis.conf --seeds 1 --faults nodes
+wants 1 drill sound.txt redis.conf info.txt --seeds 1 --faults nodes
+says 'INFO of n5 reports master_link_status:down'
+says '^1  n5 does not take over from n2$'
+wants 1 explain sound.txt info.txt
+says 'Cause: replica-disconnected'
+echo 'save ""' >volatile.conf
+wants 1 drill sound.txt volatile.conf --seeds 1 --faults restart
+says '^1  The newest keys are not persisted$'
+
 verdict "verdicts"

@@ -110,7 +110,9 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     uint32_t now_s = facts_clock(&lists->facts, node, 0) / 1000;
     Slice value;
     int64_t down_s;
-    bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1");
+    /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
+    bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
+                      !lists_field_is(lists, node, "master_sync_read_bytes", "0");
     host_at(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
     host_at(lists, node)->repl_primary = primary;
     *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};

@@ -264,8 +264,7 @@ static void unused_lines_are_named(void)
         {"10.0.2.1:6379> CONFIG GET *\nNOPERM no\n", "failed CONFIG GET of n2: NOPERM (x, line 2)"},
         {"10.0.2.1:6379> INFO\nError: timeout\n", "unanswered INFO of n2: 10.0.2.1:6379: timeout"},
         {"# Keyspace\ndb0:keys=5,expires=0\n", "key counts of nodes that could not be identified"},
-        {"10.0.2.2:6379> info\nrole:slave\nmaster_link_status:down\n",
-         "INFO of n3 reports master_link_status:down"},
+        {"# Replication\nrole:slave\nmaster_link_status:down\n", "link of an unidentified replica"},
         {LINE_1 "\n" B " 10.0.2.1:6379@16379 master - 0 0 2 connected 9000-16383\n", "contradicts"},
         {LINE_1 " <- here\n", "remarks at the end of a line (x, line 1)"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
