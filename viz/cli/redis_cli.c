@@ -72,7 +72,8 @@ static bool refuse_option(const char *word, uint32_t position, Error *err)
     static const char remedy[] = "only connection options are passed on, such as --user, --tls and "
                                  "--cacert, each with its value as a separate word";
     if (word[0] == '-')
-        return error_set(err, "%.*s after --: %s", (int)strcspn(word, "="), word, remedy);
+        return error_set(err, "%.*s after --: %s", word[1] == '-' ? (int)strcspn(word, "=") : 2,
+                         word, remedy);
     return error_set(err, "word %" PRIu32 " after -- is not an option; %s", position + 1, remedy);
 }
 
