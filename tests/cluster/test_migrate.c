@@ -205,7 +205,7 @@ static void values_lifetimes_and_replicas_follow(void)
     };
     static const Said there[] = {
         {1, "LRANGE {bar}l 0 -1", "*2\n  $a\n  $b"},
-        {1, "SMEMBERS {bar}s", "*2\n  $a\n  $b"},
+        {1, "SORT {bar}s ALPHA", "*2\n  $a\n  $b"},
         {1, "HGETALL {bar}h", "*2\n  $a\n  $1"},
         {1, "ZRANGE {bar}z 0 -1 WITHSCORES", "*2\n  $a\n  $1.5"},
     };

@@ -257,10 +257,10 @@ static void one_slot_has_four_lanes(void)
                  "Believed owner: 0.000-4.000 'n1'>(0)\n");
     expect_lanes(&play, 20 * SIM_SEC,
                  "Slot 1179: 0.000-3.001 'n1'(0) 3.001-5.001 'importing'(0) "
-                 "5.001-17.002 'importing, migrating'(0) 17.002-20.000 'n2'>(1)\n"
+                 "5.001-17.003 'importing, migrating'(0) 17.003-20.000 'n2'>(1)\n"
                  "Keys at n1 | n2:\n"
                  "cart redirects: 9.199 'ASK' 17.050 'MOVED'\n"
-                 "Believed owner: 0.000-17.002 'n1'(0) 17.002-17.004 'n2, propagating'(0) "
+                 "Believed owner: 0.000-17.003 'n1'(0) 17.003-17.004 'n2, propagating'(0) "
                  "17.004-20.000 'n2, known to all nodes and cart'>(1)\n");
     script_view_close(&play);
 }

@@ -25,7 +25,7 @@ local function flat(reply)
   return table.concat(words, " ")
 end
 for _, row in ipairs {
-  { "text", "GET", "string" }, { "a b c", "SMEMBERS", "set" }, { "1 2", "SMEMBERS", "numbers" }, { "a 1", "HGETALL", "hash" },
+  { "text", "GET", "string" }, { "a b c", "SORT", "set", "ALPHA" }, { "1 2", "SMEMBERS", "numbers" }, { "a 1", "HGETALL", "hash" },
   { "a b", "LRANGE", "list", 0, -1 }, { "a 1", "ZRANGE", "zset", 0, -1, "WITHSCORES" },
   { "1-1 a 1 2-1 a 2", "XRANGE", "stream", "-", "+" }, { "1 1-1 1-1 c 1", "XPENDING", "stream", "g" },
 } do
