@@ -7,7 +7,7 @@ title "Mass failure among 2,000 nodes"
 local shards, crashes = setting("shards", 1000), setting("crashes", 330)
 local latency, fsync = setting("latency", duration "50us"), setting("fsync", duration "1ms")
 local LIMIT = duration "175s" -- after that, the data of a replica is too old for an election
-assert(crashes >= 1 and 2 * crashes < shards, ("crashes is %d; use --set crashes=N with N from 1 to %d"):format(crashes, (shards - 1) // 2))
+assert(crashes >= 1 and 2 * crashes < shards, ("crashes is %d; use --set crashes=N, with at least 1 and less than half of shards"):format(crashes))
 
 profile(setting("profile", "valkey-9.1"))
 -- In Valkey 9.0, even the replica whose turn it is waits for its election delay.

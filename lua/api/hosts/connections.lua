@@ -121,7 +121,7 @@ local function next_message(conn, method)
   if message.kind == "pmessage" then message.pattern = table.remove(words, 2) end
   message.channel = words[2]
   if type(words[3]) == "string" then message.payload = words[3] end
-  return setmetatable(message, Message)
+  return setmetatable(message, Message), nil
 end
 
 ---@param self Connection
