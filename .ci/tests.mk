@@ -18,12 +18,14 @@ UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
 # One CUnit runner for all tests. tests/<folder>/test_x.c defines `void test_x_suite(void)`, which adds
 # its suite; the list of calls is generated from the file names.
 SUITES := $(sort $(filter test_%,$(basename $(notdir $(UNIT_SRC)))))
-$(OUT)/gen/suites.inc: $(UNIT_SRC) Makefile
+RUNNER_SRC := $(foreach file,$(UNIT_SRC),$(if $(filter-out $(SUITES),$(filter test_%,$(basename $(notdir $(file))))),,$(file)))
+.PHONY: always
+$(OUT)/gen/suites.inc: always
 	@mkdir -p $(@D)
-	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; touch $@; else mv $@.new $@; fi
+	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 $(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
 $(OUT)/obj/tests/support/runner.o: EXTRA = -I$(OUT)/gen $(POSIX)
-$(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+$(OUT)/tests: $(call obj,tests/support/runner.c $(RUNNER_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
 
 # What tests/e2e/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
@@ -46,11 +48,13 @@ asan: packages
 	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
 
 # For .ci/run: a share of the quick suites under the sanitizers, the monkey, and the comparison of traces with that build.
+# A runner with only the suites of the share, because compiling the others takes longer than running these.
+SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf .ci/slow.txt | .ci/share.sh 12)
 .PHONY: asan-share
 asan-share: packages
 	@$(MAKE) $(SUB) programs
-	@$(MAKE) $(SUB) MODE=asan-O0 $(addprefix build/asan-O0/,tests slotscope monkey-test)
-	@.ci/test.py build/asan-O0 $$(build/asan-O0/tests --list | grep -vxFf .ci/slow.txt | .ci/share.sh 12)
+	@$(MAKE) $(SUB) MODE=asan-O0 SUITES="$(SHARED_SUITES)" $(addprefix build/asan-O0/,tests slotscope monkey-test)
+	@.ci/test.py build/asan-O0 $(SHARED_SUITES)
 	@build/asan-O0/monkey-test
 	@tests/e2e/compilers.sh build asan-O0
 
