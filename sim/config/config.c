@@ -472,12 +472,6 @@ bool config_find(const char *name, uint32_t *index)
     return false;
 }
 
-bool config_known(const char *name)
-{
-    uint32_t index;
-    return setting_find(slice_of(name), &index);
-}
-
 /* --- client-output-buffer-limit --- */
 
 const char *output_class_word(OutputClass class)

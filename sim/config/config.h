@@ -93,7 +93,6 @@ NodeConfig config_default_of(Profile version);
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
 /* The same check for a line of a file, which also requires that the version has the directive. */
 bool config_check(Profile version, const char *name, const char *value, Error *err);
-bool config_known(const char *name);                      /* in any version */
 bool config_find(const char *name, uint32_t *index);      /* of an obeyed one, by either name */
 bool config_read_size(const char *text, uint64_t *value); /* "1048576", "1mb", "64kb" */
 /* How many directives there are, their names, and their value as text (for listing and CONFIG GET).

@@ -113,6 +113,7 @@ const Setting *setting_nearest(uint32_t index, Profile version)
 
 static uint32_t directive_of_row(uint32_t row)
 {
+    /* cppcheck-suppress arrayIndexOutOfBoundsCond ; the callers pass rows of the table */
     while (row > 0 && settings[row].status == SETTING_VARIANT) row--;
     return row;
 }

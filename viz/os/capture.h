@@ -1,4 +1,4 @@
-/* capture.h -- runs other programs, several at a time and never through a shell, and collects their output in memory. */
+/* capture.h -- runs other programs, several at a time and never through a shell, and collects their output. */
 #ifndef OS_CAPTURE_H
 #define OS_CAPTURE_H
 
