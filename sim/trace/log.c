@@ -41,7 +41,6 @@ static void evict_oldest(const Log *log)
             oldest = block;
     }
     SIM_ASSERT(oldest != NULL);
-    SIM_ASSERT(oldest != NULL);
     /* cppcheck-suppress nullPointer ; it does not know that the assertion ends the program */
     if (oldest->packed.size == 0)
         oldest->packed = packed_create(log->mem, log->spill, oldest->bytes, oldest->size);
