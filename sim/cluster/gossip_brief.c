@@ -38,6 +38,7 @@ static void stamp_unnamed(const uint16_t *restrict traits, uint8_t *restrict sta
 {
     for (uint32_t i = 0; i < STAMP_BLOCK; i++) {
         uint8_t before = stamps[i];
+        /* cppcheck-suppress objectIndex ; `traits` points into an array */
         stamps[i] = traits[i] & TRAITS_UNNAMED ? stamp : before;
     }
 }
