@@ -98,7 +98,7 @@ local function stuck_replica(state, reason)
 end
 
 -- Which replica loses depends on the seed, so all such runs are one weak place.
-local function lost_election() return "other A replica loses its election, and its next attempt comes too late" end
+local function lost_election() return "election" end
 
 -- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
 local places = {

@@ -19,6 +19,12 @@ holds "a restart of all is not survived" grep -q '^All nodes restart at once  *1
 wants 0 drill twin.lua --seeds 1..1 --faults zones --repair
 holds "the mended cluster does not survive" grep -q '^One zone is lost  *3 of 3 ' out
 
+# The same loss of a zone with the default node timeout: the remedy is the setting with which it was survived above.
+wants 0 twin "$text" -o default.lua
+wants 1 drill default.lua --seeds 1..1 --faults zones
+holds "no word about the lost election" grep -q '^4  A lost election prolongs the outage$' out
+holds "no remedy for the lost election" grep -q 'Remedy: Lower the node timeout' out
+
 # The half-moved slot: n10 waits for it for ever when n9 dies.
 wants 1 run twin.lua --set fault=n9 --quiet
 holds "n9 may die" grep -q 'the cluster survives when n9 crashes' out

@@ -138,6 +138,7 @@ static inline bool fault_is_survived(const DrillFault *fault)
     V(PLACE_WRITES, "writes")       /* acknowledged writes were lost */                            \
     V(PLACE_OPERATOR, "operator")   /* the work itself was refused */                              \
     V(PLACE_ADDRESSES, "addresses") /* nobody finds the others */                                  \
+    V(PLACE_ELECTION, "election")   /* a replica loses an election, and retries too late */        \
     V(PLACE_OTHER, "other")         /* any other cause of the diagnosis */                         \
     V(PLACE_UNSAVED, "unsaved")     /* what was not on a disk */                                   \
     V(PLACE_EXPECT, "expect")       /* an expectation of the scenario itself */                    \

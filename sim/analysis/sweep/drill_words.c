@@ -131,6 +131,7 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_WRITES: text_append(out, "Acknowledged writes are lost"); break;
     case PLACE_OPERATOR: text_append(out, "The operation fails"); break;
     case PLACE_ADDRESSES: text_append(out, "Nodes with new addresses cannot reconnect"); break;
+    case PLACE_ELECTION: text_append(out, "A lost election prolongs the outage"); break;
     case PLACE_OTHER: text_append(out, "The cluster does not recover in time"); break;
     case PLACE_UNSAVED: text_append(out, "The newest keys are not persisted"); break;
     case PLACE_SHARD: text_append(out, "A primary and all its replicas crash"); break;
@@ -197,6 +198,9 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
         break;
     case PLACE_EXPECT:
     case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
+    case PLACE_ELECTION:
+        text_append(out, "A replica that gets too few votes tries again after four node timeouts.");
+        break;
     case PLACE_OTHER: text_append(out, "%s.", place->words); break;
     case PLACE_ADDRESSES:
         text_append(out, "Each nodes.conf has only the old addresses of the other nodes.");
@@ -238,6 +242,7 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
         break;
     case PLACE_OPEN: text_append(out, "Complete the migration first."); break;
     case PLACE_STUCK: text_append(out, "Reproduce the run and inspect %s.", second); break;
+    case PLACE_ELECTION: text_append(out, "Lower the node timeout."); break;
     case PLACE_OTHER: text_append(out, "Reproduce the run and read its diagnosis."); break;
     case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
     case PLACE_WRITES: text_append(out, "Use WAIT after important writes."); break;
@@ -271,6 +276,7 @@ void place_command(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_OPEN: text_append(out, "redis-cli --cluster fix"); break;
     case PLACE_WRITES: text_append(out, "WAIT 1 100"); break;
     case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
+    case PLACE_ELECTION: text_append(out, "cluster-node-timeout"); break;
     case PLACE_UNSAVED: text_append(out, "appendonly yes"); break;
     case PLACE_DOWN:
     case PLACE_DEGRADED:
