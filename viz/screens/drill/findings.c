@@ -7,6 +7,9 @@
 #include <math.h>
 #include <stdio.h>
 
+#define CARDS_MAX           5u
+#define CARDS_MAX_PROJECTOR 3u /* narrower cards would truncate their titles */
+
 static float draw_words(const DrillScreen *board, const Ui *ui, const WeakPlace *place,
                         PlaceWords *write, Rect rect, TypeRole role, Color color, uint32_t lines)
 {
@@ -67,10 +70,15 @@ static void draw_card(const DrillScreen *board, const Ui *ui, uint32_t index, Re
                theme->text, 1);
 }
 
+uint32_t drill_screen_card_count(const DrillScreen *board)
+{
+    uint32_t most = board->projector ? CARDS_MAX_PROJECTOR : CARDS_MAX;
+    return board->drill.weak < most ? board->drill.weak : most;
+}
+
 void drill_screen_draw_cards(const DrillScreen *board, const Ui *ui)
 {
-    uint32_t weak = board->drill.weak,
-             cards = weak < DRILL_SCREEN_CARDS ? weak : DRILL_SCREEN_CARDS;
+    uint32_t weak = board->drill.weak, cards = drill_screen_card_count(board);
     char words[40];
     for (uint32_t i = 0; i < cards; i++)
         draw_card(board, ui, i, rect_column(board->cards, i, cards, 12));

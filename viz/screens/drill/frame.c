@@ -15,8 +15,8 @@ static void draw_header(const DrillScreen *board, const Ui *ui)
         snprintf(tried, sizeof(tried), "%" PRIu64 " of %" PRIu64 " runs so far", drill->runs,
                  drill->runs_wanted);
     else if (drill->total.inferred > 0)
-        snprintf(tried, sizeof(tried), "%u of %u inferred", drill->total.inferred,
-                 drill->total.tried);
+        snprintf(tried, sizeof(tried), "%u faults, %u inferred", drill->total.tried,
+                 drill->total.inferred);
     else
         snprintf(tried, sizeof(tried), "%u faults, %" PRIu64 " seed%s each", drill->total.tried,
                  seeds, seeds == 1 ? "" : "s");

@@ -13,8 +13,6 @@
 #include "viz/draw/theme.h"
 #include "viz/ui/ui.h"
 
-#define DRILL_SCREEN_CARDS 5u /* weak places with a card; the others are counted */
-
 enum {
     DRILL_SCREEN_PLACE = 1, /* argument: the weak place */
     DRILL_SCREEN_ROW,       /* the kind of failure */
@@ -89,6 +87,8 @@ uint32_t drill_screen_find_pair(const DrillScreen *board, uint32_t a, uint32_t b
 /* Numbers in a disc: "1" of a weak place. */
 void drill_screen_number(const Ui *ui, Point center, float radius, uint32_t place);
 void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui);
+/* How many weak places have a card; the others are only counted. */
+uint32_t drill_screen_card_count(const DrillScreen *board);
 void drill_screen_draw_cards(const DrillScreen *board, const Ui *ui);
 void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui);
 void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui);

@@ -181,8 +181,7 @@ void drill_screen_number(const Ui *ui, Point center, float radius, uint32_t plac
 
 static void draw_leads(const DrillScreen *board, const Ui *ui)
 {
-    uint32_t cards =
-        board->drill.weak < DRILL_SCREEN_CARDS ? board->drill.weak : DRILL_SCREEN_CARDS;
+    uint32_t cards = drill_screen_card_count(board);
     for (uint32_t i = 0; i < cards; i++) {
         uint32_t node = board->drill.places.items[i].nodes[0];
         if (node == DRILL_NONE) continue;

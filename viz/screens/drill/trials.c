@@ -56,8 +56,8 @@ static void draw_row(const DrillScreen *board, const Ui *ui, uint32_t kind, Rect
     label_draw(ui, (Point){rect.x + rect.w * 0.85f, y}, ALIGN_RIGHT, TYPE_VALUE_MONO,
                row->survived ? theme->text2 : theme->danger_text, row->survived ? words : "never");
     uint32_t shown = 0;
-    for (uint32_t i = board->drill.weak; i-- > 0;) {
-        if (!(board->drill.places.items[i].kinds >> kind & 1) || i >= DRILL_SCREEN_CARDS) continue;
+    for (uint32_t i = drill_screen_card_count(board); i-- > 0;) {
+        if (!(board->drill.places.items[i].kinds >> kind & 1)) continue;
         drill_screen_number(ui, (Point){rect_right(rect) - 18 - 25 * (float)shown++, y - 5}, 11, i);
     }
 }
