@@ -101,6 +101,7 @@ void number_append_grisu(Text *out, double value)
 
 void number_append_shortest(Text *out, double value)
 {
+    /* cppcheck-suppress incorrectLogicOperator ; it misreads a negative hexadecimal float */
     bool is_integer = value >= -0x1p62 && value <= 0x1p62 && value == (double)(int64_t)value;
     if (is_integer) text_append(out, "%.0f", value);
     else number_append_grisu(out, value);
