@@ -132,6 +132,9 @@ static bool strikes(const Legible *frame, const DrawItem *item, Rect ink)
     Rect letters = rect_inset(ink, 2, 2), around = rect_inset(ink, -STRUCK, -STRUCK);
     if (ends[0].y == ends[1].y && rect_contains(around, ends[0]) && rect_contains(around, ends[1]))
         return false;
+    if (fmaxf(ends[0].x, ends[1].x) < ink.x || fminf(ends[0].x, ends[1].x) > rect_right(ink) ||
+        fmaxf(ends[0].y, ends[1].y) < ink.y || fminf(ends[0].y, ends[1].y) > rect_bottom(ink))
+        return false;
     for (float t = 0; t <= 1; t += 0.01f) {
         Point at = {ends[0].x + (ends[1].x - ends[0].x) * t,
                     ends[0].y + (ends[1].y - ends[0].y) * t};
