@@ -31,18 +31,19 @@ for archive in "$viz" "$lib"; do
     done
 done
 
-for source in $(find lua -name '*.c' | sort); do
-    for symbol in $(nm -u "${lib%/*}/obj/${source%.c}.o" | awk '{print $2}' | grep -E "$inexact"); do
-        say "$source calls $symbol, whose result depends on the C library; lua/stdlib/elementary.h has exact functions"
-    done
+objects=${lib%/*}/obj
+for call in $(find lua -name '*.c' | sort | sed "s|\(.*\)c$|$objects/\1o|" | xargs nm -uPA | awk -v inexact="$inexact" '$2 ~ inexact { print $1 $2 }'); do
+    object=${call#"$objects"/}
+    say "${object%.o:*}.c calls ${call##*:}, whose result depends on the C library; lua/stdlib/elementary.h has exact functions"
 done
 
 # --- comments ---
-for cited in $(grep -rohE --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' '[a-z][a-z-]*\.md' sim viz lua tests | sort -u); do
-    [ -n "$(find . -name "$cited" -not -path './build/*' -not -path './node_modules/*' | head -1)" ] || say "a comment cites $cited, which is not there: $(grep -rlF --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' "$cited" sim viz lua tests | head -1)"
+documents=$(find . \( -path ./build -o -path ./node_modules -o -path ./.git \) -prune -o -name '*.md' -print | sed 's|.*/||')
+for cited in $(grep -rohE --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' '[a-z][a-z-]*\.md' sim viz lua tests | sort -u | grep -vxF "$documents"); do
+    say "a comment cites $cited, which is not there: $(grep -rlF --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' "$cited" sim viz lua tests | head -1)"
 done
 # A header with a list of the files beside it ( *   name.c  what it does) names each that has no header of its own.
-for folder in $(printf '%s\n' "$sources" | xargs -n1 dirname | sort -u); do
+for folder in $(printf '%s\n' "$sources" | xargs dirname | sort -u); do
     heads=$(find "$folder" -maxdepth 1 -name '*.h')
     [ -n "$heads" ] || continue
     # shellcheck disable=SC2086

@@ -22,9 +22,10 @@ printf '%s' "$analysed" | xargs -r cppcheck -j "$(nproc)" --quiet --std=c11 --in
     --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck || status=1
 # shellcheck disable=SC2086 # the flags are several words
 printf '%s' "$analysed" | xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
-# shellcheck disable=SC2086
-with '\.c' | grep -vxF "$analysed" |
-    xargs -r -P "$(nproc)" -I FILE clang-tidy --quiet '--checks=-clang-analyzer-*' FILE -- $flags -fno-caret-diagnostics || status=1
+# Without the analyser, starting clang-tidy is more than a third of the time for a file, so a call takes several.
+# shellcheck disable=SC2016 # expanded by the inner shell
+with '\.c' | grep -vxF "$analysed" | FLAGS=$flags xargs -r -P "$(nproc)" -n 16 \
+    sh -c 'clang-tidy --quiet "--checks=-clang-analyzer-*" "$@" -- $FLAGS -fno-caret-diagnostics' sh || status=1
 with '(\.sh|\.ci/run)' | xargs -r shellcheck --external-sources || status=1
 with '\.py' | xargs -r build/tools/bin/ruff check --quiet --no-cache --config .ci/ruff.toml || status=1
 with '\.lua' | xargs -r luacheck --quiet --no-color || status=1

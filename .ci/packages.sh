@@ -16,45 +16,51 @@
 #   .ci/packages.sh bench    also Python and GNU time
 #   .ci/packages.sh deb      also what `make deb` needs
 #   .ci/packages.sh --fonts  only prints the fonts that the view needs, for the .deb
+# Several tasks in one call are installed together.
 set -eu
-task=${1:-}
 fonts="fonts-inter fonts-jetbrains-mono fonts-dejavu-core fonts-noto-ui-core fonts-wqy-microhei fonts-noto-color-emoji"
 want="gcc make pkg-config libsdl2-dev libsdl2-ttf-dev libcairo2-dev libpango1.0-dev liblua5.4-dev lua5.4 liblua5.1-0-dev lua-cjson-dev libcjson-dev liblzf-dev libxxhash-dev libzstd-dev libutf8proc-dev libuv1-dev libcunit1-dev
 $fonts"
-case $task in
---fonts)
-    echo "$fonts"
-    exit 0
-    ;;
-test) want="$want redis-tools openssl python3 poppler-utils" ;;
-compare) want="$want redis-tools strace" ;;
-addresses) want="$want redis-tools iproute2" ;;
-lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;
-bench) want="$want python3 time" ;;
-deb) want="$want dpkg-dev" ;;
-browser) want="$want chromium" ;;
-web)
-    want="$want clang emscripten dpkg-dev fonttools python3-brotli"
-    command -v npm >/dev/null 2>&1 || want="$want nodejs npm"
-    ;;
-machines) want="$want parallel rsync openssh-client openssh-server netcat-openbsd" ;;
-clients)
-    want="$want redis-tools python3-redis iproute2 nftables"
-    command -v npm >/dev/null 2>&1 || want="$want nodejs npm" # some have Node.js from elsewhere
-    ;;
-esac
+for task; do
+    case $task in
+    --fonts)
+        echo "$fonts"
+        exit 0
+        ;;
+    test) want="$want redis-tools openssl python3 poppler-utils" ;;
+    compare) want="$want redis-tools strace" ;;
+    addresses) want="$want redis-tools iproute2" ;;
+    lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;
+    bench) want="$want python3 time" ;;
+    deb) want="$want dpkg-dev" ;;
+    browser) want="$want chromium" ;;
+    web)
+        want="$want clang emscripten dpkg-dev fonttools python3-brotli"
+        command -v npm >/dev/null 2>&1 || want="$want nodejs npm"
+        ;;
+    machines) want="$want parallel rsync openssh-client openssh-server netcat-openbsd" ;;
+    clients)
+        want="$want redis-tools python3-redis iproute2 nftables"
+        command -v npm >/dev/null 2>&1 || want="$want nodejs npm" # some have Node.js from elsewhere
+        ;;
+    esac
+done
 
 refuse() {
     echo "slotscope: $*" >&2
     exit 1
 }
 
-# A package may be held, and it may be there for two architectures: then there is a status for each.
-is_installed() {
-    case $(dpkg-query -W -f '${Status}\n' "$1" 2>/dev/null) in
-    *" ok installed"*) return 0 ;;
-    *) return 1 ;;
-    esac
+# The wanted packages that are not installed, each once and after a space. A package may be held, and it may be there for two
+# architectures: then there is a status for each.
+find_missing() {
+    # shellcheck disable=SC2086 # several packages
+    dpkg-query -W -f '${Package} ${Status}\n' $want 2>/dev/null | WANT=$want awk '
+        / ok installed/ { settled[$1] = 1 }
+        END {
+            count = split(ENVIRON["WANT"], names)
+            for (i = 1; i <= count; i++) if (!settled[names[i]]++) printf " %s", names[i]
+        }'
 }
 
 install_missing() {
@@ -74,23 +80,26 @@ install_missing() {
         refuse "apt-get could not install$missing; its messages above say why"
 }
 
-missing=""
-for package in $want; do is_installed "$package" || missing="$missing $package"; done
+missing=$(find_missing)
 [ -z "$missing" ] || install_missing
 # Libraries for Node.js, in the versions with which virtual nodes have been compared.
 npm_libraries() {
     [ -d build/npm/node_modules/bullmq ] ||
         npm install --silent --no-save --no-package-lock --prefix build/npm "$@" ioredis@6.2.0 redis@6.4.0 bullmq@6.7.12
 }
-case $task in
-clients) npm_libraries ;;
-test) # a real job queue is one of the tests, where there is npm and its registry answers
-    if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
-    ;;
-esac
-if [ "$task" = tools ] && [ ! -x build/tools/bin/ruff ]; then
+linters() {
+    [ ! -x build/tools/bin/ruff ] || return 0
     command -v micromamba >/dev/null 2>&1 ||
         refuse "the lints need ruff, actionlint and lua-language-server from conda-forge; install micromamba and try again"
     micromamba create --quiet --yes --prefix "$PWD/build/tools" --channel conda-forge ruff=0.16 actionlint=1.7 lua-language-server=3.17
-fi
-[ "$task" != web ] || viz/web/sources.sh build/web
+}
+for task; do
+    case $task in
+    clients) npm_libraries ;;
+    test) # a real job queue is one of the tests, where there is npm and its registry answers
+        if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
+        ;;
+    tools) linters ;;
+    web) viz/web/sources.sh build/web ;;
+    esac
+done

@@ -3,7 +3,8 @@
 $(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
 # The suites spend their time in the libraries, so optimising their own code would only slow the build.
 ifeq ($(MODE),release)
-$(call obj,$(call under,tests/unit tests/cluster tests/scenarios)): EXTRA += -O0 -Wno-format-truncation
+$(call obj,$(call under,tests/unit tests/cluster tests/scenarios) $(filter tests/viz/test_%,$(SOURCES))): \
+  EXTRA += -O0 -Wno-format-truncation
 endif
 
 LIBSUPPORT := $(OUT)/libsupport.a
@@ -18,14 +19,13 @@ UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
 # One CUnit runner for all tests. tests/<folder>/test_x.c defines `void test_x_suite(void)`, which adds
 # its suite; the list of calls is generated from the file names.
 SUITES := $(sort $(filter test_%,$(basename $(notdir $(UNIT_SRC)))))
-RUNNER_SRC := $(foreach file,$(UNIT_SRC),$(if $(filter-out $(SUITES),$(filter test_%,$(basename $(notdir $(file))))),,$(file)))
 .PHONY: always
 $(OUT)/gen/suites.inc: always
 	@mkdir -p $(@D)
 	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 $(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
 $(OUT)/obj/tests/support/runner.o: EXTRA = -I$(OUT)/gen $(POSIX)
-$(OUT)/tests: $(call obj,tests/support/runner.c $(RUNNER_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+$(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
 
 # What tests/e2e/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
@@ -36,27 +36,27 @@ $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 $(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
 
-.PHONY: test
+.PHONY: test test-programs
+test-programs: programs $(addprefix $(OUT)/,tests fuzz-corpus e2e-helper beats)
 test: packages
 	@.ci/packages.sh test
-	@$(MAKE) $(SUB) programs $(OUT)/tests $(OUT)/fuzz-corpus $(OUT)/e2e-helper $(OUT)/beats
-	@TRIES_SHARE=$$(seq 0 2 | .ci/share.sh 3) .ci/test.py $(OUT)
+	@$(MAKE) $(SUB) test-programs
+	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) .ci/test.py $(OUT)
 
 .PHONY: asan
 asan: packages
 	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper build/asan/beats
 	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
 
-# For .ci/run: a share of the quick suites under the sanitizers, the monkey, and the comparison of traces with that build.
-# A runner with only the suites of the share, because compiling the others takes longer than running these.
-SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf .ci/slow.txt | .ci/share.sh 12)
+# For .ci/run: the monkey and a share of the quick suites, with a share of the files under the sanitizers (asan_share.mk),
+# and the comparison of traces with that build. The two shares have no common divisor, so every suite meets every file.
+SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf .ci/slow.txt | .ci/share.sh 5)
 .PHONY: asan-share
 asan-share: packages
-	@$(MAKE) $(SUB) programs
-	@$(MAKE) $(SUB) MODE=asan-O0 SUITES="$(SHARED_SUITES)" $(addprefix build/asan-O0/,tests slotscope monkey-test)
-	@.ci/test.py build/asan-O0 $(SHARED_SUITES)
-	@build/asan-O0/monkey-test
-	@tests/e2e/compilers.sh build asan-O0
+	@$(MAKE) $(SUB) programs build/tests
+	@$(MAKE) $(SUB) MODE=asan-share build/asan-share/tests build/asan-share/slotscope
+	@.ci/test.py build/asan-share test_monkey $(SHARED_SUITES)
+	@tests/e2e/compilers.sh build asan-share
 
 .PHONY: test-compilers
 test-compilers: packages
@@ -80,27 +80,25 @@ monkey: packages
 	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/monkey-test
 	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
 
-# SHARE=N: cppcheck looks at only every N-th of the older files of the library.
+# SHARE=N: the path analysers look at only every N-th file. new_files.sh runs cppcheck on the newer files of the library.
 TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS) \
   $(patsubst --sysroot=%,-idirafter %/include,$(filter --sysroot=%,$(WEB_TARGET)))
 .PHONY: lint tidy
-lint: packages
-	@.ci/packages.sh lint
-	@.ci/packages.sh tools
+lint:
+	@.ci/packages.sh lint tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
-	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
 	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests .ci -name '*.py'))
 	@tsc --noEmit --allowJs --checkJs --strict --target es2020 $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
 	@build/tools/bin/lua-language-server --check="$(CURDIR)/lua/api" --check_format=pretty --logpath=build/luals >build/luals.log || \
 	  { cat build/luals.log; exit 1; }
 	@build/tools/bin/actionlint .github/workflows/*.yml
-	@printf '%s\n' $(SIM_SRC) | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(nproc)" --quiet --std=c11 --inline-suppr \
-	  --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem --suppress=unknownMacro \
-	  --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
+	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
+	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(nproc)" --quiet \
+	  --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem \
+	  --suppress=unknownMacro --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
 tidy:
-	@.ci/packages.sh lint
-	@.ci/packages.sh tools
+	@.ci/packages.sh lint tools
 	@.ci/new_files.sh "$(TIDY_FLAGS)" $(FILES)
 
 FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))

@@ -11,9 +11,19 @@ suite=packages
 # A package's status stands in the file with its name; without one it is installed.
 cat >"$work/dpkg-query" <<'END'
 #!/bin/sh
-for package; do :; done
 cd "$(dirname "$0")/status" || exit 2
-if [ ! -f "$package" ]; then printf 'install ok installed\n'; elif [ -s "$package" ]; then cat "$package"; else exit 1; fi
+shift 3 # -W -f FORMAT
+status=0
+for package; do
+    if [ ! -f "$package" ]; then
+        echo "$package install ok installed"
+    elif [ -s "$package" ]; then
+        awk -v package="$package" '{ print package, $0 }' "$package"
+    else
+        status=1
+    fi
+done
+exit $status
 END
 # Keeps what it is asked for; "update" and "install" end with the status in the file of that name.
 cat >"$work/apt-get" <<'END'
@@ -82,5 +92,10 @@ silent "lint"
 looks 0 lint
 asked '^install .* libclang-rt-dev$'
 grep -q '[a-z]-[0-9][0-9]*\(-\| \|$\)' "$work/asked" && fail "a version of clang is asked for: $(cat "$work/asked")"
+
+prepare # several tasks: one call of apt-get, with each package once
+for package in clang chromium redis-tools; do : >"$work/status/$package"; done
+looks 0 lint browser lint
+asked '^install .*recommends clang chromium$'
 
 verdict "the search for packages"

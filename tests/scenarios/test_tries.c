@@ -3,7 +3,7 @@
  * Each solution must win, and random tries must reach a verdict. tests/scenarios/tries has a file for
  * each lesson, whose lines are: name, value, "won" or "lost", and a phrase of the verdict, with tabs
  * between them. TRIES_SEEDS=20 tries more seeds, and TRIES_ONLY=10 only lesson 10.
- * TRIES_SHARE=0, 1 or 2 plays a third of the lessons; in `make test` the commit chooses it. */
+ * `make test` plays a share of the lessons (tests/support/depth.h). */
 #include "tests/support/script_run.h"
 
 #include "lua/host/try.h"
@@ -112,10 +112,9 @@ static uint32_t count_lines(TraceText text)
 
 static uint32_t seed_count(const char *name)
 {
-    uint32_t lesson = (uint32_t)strtoul(name, NULL, 10), share = lesson % 3;
+    uint32_t lesson = (uint32_t)strtoul(name, NULL, 10);
     if (number_from("TRIES_ONLY", lesson) != lesson) return 0;
-    bool is_due = test_depth(number_from("TRIES_SHARE", share) == share, true);
-    return is_due ? number_from("TRIES_SEEDS", test_depth(1, 2)) : 0;
+    return test_is_in_share(lesson) ? number_from("TRIES_SEEDS", test_depth(1, 2)) : 0;
 }
 
 static void play_lesson(const char *path, void *state)

@@ -14,6 +14,14 @@ static inline uint32_t test_depth(uint32_t usual, uint32_t thorough)
     return getenv("THOROUGH") ? thorough : usual;
 }
 
+/* Whether a test that plays many lessons plays the one with this number. LESSON_SHARE=0, 1 or 2 selects a third of
+ * them; in `make test` the commit chooses it. Without it, and with THOROUGH=1, all are played. */
+static inline bool test_is_in_share(size_t number)
+{
+    const char *share = getenv("LESSON_SHARE");
+    return !share || test_depth(strtoul(share, NULL, 10) == number % 3, true);
+}
+
 /* Each of these takes as long as many other scenarios, so tests that go through whole folders
  * run them only with THOROUGH=1. The golden transcripts include every lesson and incident. */
 static inline bool test_skips_scenario(const char *path)
