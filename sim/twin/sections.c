@@ -109,6 +109,7 @@ static void reading_section_continue(Reading *reading)
     memcpy(view->id, old.id, sizeof(view->id));
     memcpy(view->address, old.address, sizeof(view->address));
     view->port = old.port;
+    view->is_over_tls = old.is_over_tls;
     view->names = names;
     reading->asked = asked;
 }
@@ -262,6 +263,16 @@ static bool append_target(const Words *words, uint32_t first, Text *out)
     return is_named;
 }
 
+static bool asks_for_tls(const Words *words, uint32_t first)
+{
+    for (uint32_t i = first; i < words->count; i++) {
+        Slice word = words->items[i];
+        if (slice_is(word, "--tls") || scan_has(word, "rediss://") || scan_has(word, "valkeys://"))
+            return true;
+    }
+    return false;
+}
+
 /* "$", "root@cache-0:/data#", "[me@host ~]$" */
 static bool has_shell_prompt(const Words *words)
 {
@@ -288,6 +299,7 @@ static bool read_command_line(Reading *reading)
         reading_section_next(reading);
         if (cli == words->count)
             text_append_bytes(&reading_view(reading)->names, line.chars, line.size);
+        reading_view(reading)->is_over_tls = asks_for_tls(words, cli + 1);
         return set_command(reading, is_wanted ? asked : ASKED_UNKNOWN);
     }
     Text address = {0};
@@ -295,7 +307,9 @@ static bool read_command_line(Reading *reading)
     if (append_target(words, cli + 1, &address)) before.size = 0;
     turn_to(reading, slice_of(text_chars(&address)), before);
     text_deinit(&address);
-    return set_command(reading, asked);
+    set_command(reading, asked);
+    reading_view(reading)->is_over_tls |= asks_for_tls(words, cli + 1);
+    return true;
 }
 
 bool reading_prompt(Reading *reading)

@@ -4,6 +4,7 @@
 #include "sim/cluster/nodestext.h"
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
+#include "sim/twin/missing.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/versions.h"
 #include "sim/twin/view.h"
@@ -358,6 +359,7 @@ bool twin_finish(Twin *twin, Error *err)
     sort_nodes(twin);
     settle_moves(twin);
     twin_views_resolve(twin);
+    if (!missing_check(twin, err)) return false;
     settle_keys(twin);
     versions_settle(twin);
     settings_settle(twin);

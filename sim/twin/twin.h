@@ -15,6 +15,7 @@
  *   merge.c            the node lists of all views as one
  * Finishing:
  *   twin.c             roles, order, open slots and key counts
+ *   missing.c          whether lines of a node list are missing
  *   versions.c         the profile of each node
  *   settings.c         its directives, from settings_read.c and layer.c
  *   zones.c            its zone
@@ -106,12 +107,14 @@ typedef struct Twin {
     ARRAY_OF(Text) files;
     ARRAY_OF(TwinNote) notes;
     uint32_t reading_notes; /* so many of them were made before twin_finish */
+    uint64_t missing_nodes; /* that CLUSTER INFO counts, and an input without CLUSTER NODES lacks */
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
-    Profile profile; /* of most nodes */
-    bool is_live;    /* the first text was collected by the program, so its lines are not cited */
-    bool is_hidden;  /* IDs, addresses and host names are others (twin_hide) */
+    Profile profile;   /* of most nodes */
+    bool is_live;      /* the first text was collected by the program, so its lines are not cited */
+    bool is_collected; /* that text is from the servers themselves, so nothing is cut off */
+    bool is_hidden;    /* IDs, addresses and host names are others (twin_hide) */
 } Twin;
 
 /* Adds what a text says. False and *err, which names file and line, for a text that is no such

@@ -65,6 +65,31 @@ void twin_view_deinit(TwinView *view)
     text_deinit(&view->hosts);
 }
 
+/* --- TLS --- */
+
+/* INFO has a line such as "listener2:name=tls,bind=*,port=6379" for each kind of connection. */
+static bool listens_only_in_tls(const TwinView *view)
+{
+    const char *fields = text_chars(&view->fields);
+    return strstr(fields, ":name=tls,") && !strstr(fields, ":name=tcp,");
+}
+
+bool twin_port_is_tls(const Twin *twin, uint32_t node)
+{
+    const TwinNode *asked = &twin->nodes.items[node];
+    if (asked->is_tls || asked->other_port != 0) return asked->is_tls;
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        const TwinView *view = &twin->views.items[i];
+        /* A list has the ports for the kind of connection over which it was read. */
+        if (view->is_over_tls && view->rows.count > 0) return true;
+        /* The nodes of a cluster are taken to be alike in this. */
+        const TwinNode *own = view->node == TWIN_NO_NODE ? asked : &twin->nodes.items[view->node];
+        if (listens_only_in_tls(view) || (view->tls_port != 0 && view->tls_port == own->port))
+            return true;
+    }
+    return false;
+}
+
 /* --- who reported a view --- */
 
 /* Whether `word` stands in the text, and not as a part of a longer name or number. */

@@ -52,6 +52,7 @@ struct TwinView {
     bool has_data;            /* anything but a node list */
     bool is_silent;           /* the node did not answer a command */
     bool has_tls_cluster;
+    bool is_over_tls;              /* its command line has --tls or a rediss:// address */
     uint16_t plain_port, tls_port; /* the directives port and tls-port */
     uint64_t keys;
     uint32_t keys_line; /* 0: the view has no key count */
@@ -65,6 +66,8 @@ void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
 bool twin_view_field(const TwinView *view, const char *name, Slice *value);
 /* Reads the `address` of a row or a view into the address fields of `node`; false if it is no address. */
 bool twin_view_address(const char *address, TwinNode *node);
+/* After twin_finish: whether the input shows that the `port` of a node requires TLS. */
+bool twin_port_is_tls(const Twin *twin, uint32_t node);
 void twin_view_deinit(TwinView *view);
 
 /* For twin_finish: sets the `node` of all views and rows. */

@@ -125,6 +125,63 @@ says 'ADDSLOTSRANGE 0 16383'
 diagnoses 'none converging' nodes.txt '*old*.conf'
 says 'failing only in the list at line 1 of \*old\*\.conf'
 
+# A list that is shorter than CLUSTER INFO says is no fault of the cluster, and no healthy cluster either.
+for lines in 6d '3d;6d'; do
+    { sed "$lines" nodes.txt; echo cluster_known_nodes:6; } >cut.txt
+    for command in explain twin drill; do
+        wants 2 "$command" cut.txt
+        holds "$command cut.txt: $(cat err)" grep -q 'cut.txt, line 1: . lines* [a-z]* missing' err
+    done
+done
+sed -e 's/myself,//' -e '2s/master/myself,master/' nodes.txt >second.txt
+wants 2 explain second.txt cut.txt
+{ cat nodes.txt; echo "$(id 1) 10.1.0.9:6379@16379 handshake - 0 0 0 disconnected"; echo cluster_known_nodes:7; } >met.txt
+wants 1 explain met.txt
+printf 'M: %s 10.1.0.1:6379\n   slots:[0-99] (100 slots) master\ncluster_known_nodes:3\n' "$(id a)" >short.txt
+wants 1 explain short.txt
+says 'lacks 2 of the nodes'
+lacks ADDSLOTS
+wants 0 twin short.txt
+says 'although CLUSTER INFO counts 3'
+
+# CLUSTER INFO that contradicts the list.
+{ cat nodes.txt; echo cluster_state:fail; } >contrary.txt
+diagnoses 'degraded contradiction' contrary.txt
+says 'taken at different times' 'does not tell whether'
+lacks 'will recover by itself in'
+{ cat failed.txt; echo cluster_state:fail; } >agreeing.txt
+diagnoses 'down not-promoted unreachable' agreeing.txt
+
+# CLUSTER NODES does not show that its ports require TLS, but the rest of the input can.
+for evidence in 'redis-cli --tls -h 10.1.0.1 cluster nodes' 'redis-cli -u rediss://10.1.0.1:6379 cluster nodes' \
+    'redis_version:7.2.4\nlistener2:name=tls,bind=*,port=6379' 'port 0\ntls-port 6379' 'port 0\ntls-port 6379\ntls-cluster yes'; do
+    { printf '%b\n' "$evidence"; cat failed.txt; } >secure.txt
+    wants 1 explain secure.txt
+    says 'redis-cli --tls -h 10.1.0.6 -p 7000 CLUSTER'
+done
+{ printf 'port 6379\ntls-port 6380\n'; cat failed.txt; } >both.txt
+wants 1 explain both.txt
+says 'redis-cli -h 10.1.0.6 -p 7000 CLUSTER'
+
+# The repairs of a run with TLS have the option, too.
+sed '6s/slave/slave,nofailover/' tls.txt >stuck.txt
+wants 0 twin stuck.txt -o stuck.lua
+wants 1 explain stuck.lua --at 5
+says 'redis-cli --tls -h 10.1.0.6 -p 7000 '
+
+# The value of an unknown option can be a password.
+for option in -aSECRET -a=SECRET --pass=SECRET; do
+    wants 2 explain nodes.txt "$option"
+    holds "$option is repeated: $(cat err)" test "$(grep -c SECRET err)" = 0
+    wants 2 "$option" explain nodes.txt
+    holds "$option is repeated: $(cat err)" test "$(grep -c SECRET err)" = 0
+done
+
+for address in -x:1 a..b:1 127.0.0.300:1 'localhost%lo:1' :::1:1; do
+    wants 2 twin --cli "$work/absent-cli" --connect "$address"
+    holds "$address is accepted: $(cat err)" grep -q HOST:PORT err
+done
+
 # Standard input, JSON and invalid input.
 wants 1 explain failed.txt --json failed.json
 "$program" explain - <failed.txt >piped.txt

@@ -33,6 +33,9 @@ static void invalid_arguments_name_the_cause(void)
     } rows[] = {
         {"view a.lua b.lua", "unexpected argument \"b.lua\"; expected at most 1 file"},
         {"view a.lua --nonsense 1", "option \"--nonsense\" is unknown; --help lists the options"},
+        {"view a.lua -aSECRET", "option \"-a...\" is unknown"},
+        {"view a.lua --pass=SECRET", "option \"--pass\" is unknown"},
+        {"view a.lua -seed 1", "option \"-s...\" is unknown; did you mean --seed?"},
         {"view a.lua --seed", "option --seed requires a value: N"},
         {"view a.lua --level 3", "--level 3: expected an integer from 0 to 2"},
         {"view a.lua --size 12", "--size 12: expected WIDTHxHEIGHT from 320x240 to 7680x4320"},

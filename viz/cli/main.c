@@ -57,9 +57,9 @@ int main(int argc, char **argv)
         status = argc > 2 ? cli_refuse("--version takes no arguments") : EXIT_FINE;
         if (status == EXIT_FINE) puts("slotscope " PROGRAM_VERSION);
     } else if (name[0] == '-') {
-        status = cli_refuse("expected a command, not the option \"%s\"; `slotscope --help` lists "
+        status = cli_refuse("expected a command, not the option \"%.*s\"; `slotscope --help` lists "
                             "the commands",
-                            name);
+                            options_name_size(name), name);
     } else {
         status = run_command(argc, argv);
     }

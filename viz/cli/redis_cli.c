@@ -1,6 +1,7 @@
 /* redis_cli.c -- see redis_cli.h. */
 #include "viz/cli/redis_cli.h"
 
+#include "sim/base/ip.h"
 #include "viz/os/capture.h"
 #include "viz/os/options.h"
 
@@ -9,6 +10,33 @@
 #include <string.h>
 
 /* --- endpoints --- */
+
+/* Label by label, because a DNS name can be longer than an IpText. It must not look like an option. */
+static bool is_name(Slice name)
+{
+    IpText parsed;
+    bool has_letter = false;
+    for (uint32_t at = 0, end; at < name.size; at = end + 1) {
+        for (end = at; end < name.size && name.chars[end] != '.';) end++;
+        Slice label = {name.chars + at, end - at};
+        if (ip_parse(label, &parsed) == IP_NAME) has_letter = true;
+        else if (label.size == 0 || strspn(label.chars, "0123456789-_") < label.size) return false;
+    }
+    return has_letter && name.chars[0] != '-';
+}
+
+/* An address or a name. An IPv6 address can have a zone, as in "fe80::1%eth0". */
+static bool is_host(Slice host)
+{
+    IpText parsed;
+    int64_t index;
+    const char *percent = memchr(host.chars, '%', host.size);
+    uint32_t size = percent ? (uint32_t)(percent - host.chars) : host.size;
+    IpKind kind = ip_parse((Slice){host.chars, size}, &parsed);
+    if (!percent) return kind == IP_V4 || kind == IP_V6 || is_name(host);
+    Slice zone = {percent + 1, host.size - size - 1};
+    return kind == IP_V6 && (is_name(zone) || slice_integer(zone, &index));
+}
 
 bool endpoint_parse(const char *text, Endpoint *endpoint)
 {
@@ -20,10 +48,7 @@ bool endpoint_parse(const char *text, Endpoint *endpoint)
         text++;
         size -= 2;
     }
-    static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-                                  "0123456789.-_:%";
-    if (size == 0 || size >= sizeof(endpoint->host) || strspn(text, allowed) < size) return false;
-    if (text[0] == '-' || text[size - 1] == '%') return false;
+    if (size >= sizeof(endpoint->host) || !is_host((Slice){text, (uint32_t)size})) return false;
     snprintf(endpoint->host, sizeof(endpoint->host), "%.*s", (int)size, text);
     snprintf(endpoint->port, sizeof(endpoint->port), "%u", (unsigned)(uint16_t)port);
     return true;
@@ -72,8 +97,7 @@ static bool refuse_option(const char *word, uint32_t position, Error *err)
     static const char remedy[] = "only connection options are passed on, such as --user, --tls and "
                                  "--cacert, each with its value as a separate word";
     if (word[0] == '-')
-        return error_set(err, "%.*s after --: %s", word[1] == '-' ? (int)strcspn(word, "=") : 2,
-                         word, remedy);
+        return error_set(err, "%.*s after --: %s", options_name_size(word), word, remedy);
     return error_set(err, "word %" PRIu32 " after -- is not an option; %s", position + 1, remedy);
 }
 

@@ -40,6 +40,7 @@ static Twin *read_live(const CommandLine *line, TwinInput *input, Error *err)
                     .timeout_s = (uint32_t)line->values[OPTION_TIMEOUT].number};
     bool fine = twin_connect(&cli, line->values[OPTION_CONNECT].text, &transcript, err);
     input->name = "the live cluster";
+    input->is_collected = true;
     input->text = (Slice){text_chars(&transcript), transcript.size};
     Twin *twin = fine ? twin_input_read(input, err) : NULL;
     text_deinit(&transcript);

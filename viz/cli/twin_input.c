@@ -42,6 +42,7 @@ static bool read_file(Twin *twin, const char *path, Error *err)
 Twin *twin_input_read(const TwinInput *input, Error *err)
 {
     Twin *twin = twin_create();
+    twin->is_collected = input->is_collected;
     twin->is_live = input->name != NULL;
     bool fine = !input->name || read_bytes(twin, input->name, input->text, err);
     for (uint32_t i = 0; fine && i < input->path_count; i++)

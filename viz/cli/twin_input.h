@@ -9,6 +9,7 @@ typedef struct TwinInput {
     uint32_t path_count;
     const char *name; /* of `text` in the account; NULL if there are only files */
     Slice text;
+    bool is_collected; /* `text` is from --connect */
     bool is_anonymous;
 } TwinInput;
 

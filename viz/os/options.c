@@ -20,6 +20,14 @@ bool options_number(const char *chars, uint64_t high, uint64_t *number)
     return value <= high;
 }
 
+int options_name_size(const char *word)
+{
+    if (word[1] == '-') return (int)strcspn(word, "=");
+    int size = word[1] == '\0' ? 1 : 2;
+    while (((unsigned char)word[size] & 0xC0) == 0x80) size++; /* the rest of a letter in UTF-8 */
+    return size;
+}
+
 const char *command_line_copy(CommandLine *line, const char *text, size_t size)
 {
     Text copy = {0};
@@ -49,8 +57,12 @@ static bool refuse_unknown(const CliCommand *command, const char *name, Error *e
     }
     names[count] = "--help";
     const char *near = completions == 1 ? completed : text_nearest(name, names, count + 1);
-    if (near) return error_set(err, "option \"%s\" is unknown; did you mean %s?", name, near);
-    return error_set(err, "option \"%s\" is unknown; %s", name,
+    int size = options_name_size(name);
+    const char *rest = name[size] != '\0' ? "..." : "";
+    if (near)
+        return error_set(err, "option \"%.*s%s\" is unknown; did you mean %s?", size, name, rest,
+                         near);
+    return error_set(err, "option \"%.*s%s\" is unknown; %s", size, name, rest,
                      count > 0 ? "--help lists the options" : "this command has no options");
 }
 

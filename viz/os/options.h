@@ -91,6 +91,10 @@ void command_line_deinit(CommandLine *line);
 /* A copy of the text that lives as long as the command line. */
 const char *command_line_copy(CommandLine *line, const char *text, size_t size);
 
+/* The size of the name in a word that begins with a hyphen: "-a" of "-aVALUE", "--pass" of "--pass=VALUE". Messages
+ * repeat no more of an unknown option, because its value may be a password. */
+int options_name_size(const char *word);
+
 /* Parses a decimal integer from 0 to `high`, and nothing else. */
 bool options_number(const char *chars, uint64_t high, uint64_t *number);
 

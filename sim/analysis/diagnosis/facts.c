@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/facts.h"
 
 #include "sim/base/bitset.h"
+#include "sim/config/ports.h"
 
 _Static_assert(CMD_KIND_COUNT <= 64, "a set of command kinds is one word");
 
@@ -40,10 +41,26 @@ static void take_command(void *context, const Command *command)
         bitset_add(facts->replica_readers, command->host);
 }
 
+typedef struct TlsReader {
+    Facts *facts;
+    uint32_t added; /* hosts are numbered in the order of their addition */
+} TlsReader;
+
+static void take_conf(void *context, const Command *command)
+{
+    TlsReader *reader = context;
+    uint32_t host = command->kind == CMD_WRITE_CONF ? command->host : reader->added++;
+    if (command->kind == CMD_CLIENT_ADD || host >= reader->facts->state.hosts.count) return;
+    if (ports_read(command->text).is_tls) bitset_add(reader->facts->tls_hosts, host);
+    else bitset_remove(reader->facts->tls_hosts, host);
+}
+
 void facts_read_commands(Facts *facts, const Trace *trace, SimTime until)
 {
     uint64_t kinds = COMMAND_BIT(OPERATION) | COMMAND_BIT(PUBLISH) | COMMAND_BIT(WORKLOAD_ADD);
     facts_each_command(trace, until, kinds, take_command, facts);
+    kinds = COMMAND_BIT(HOST_ADD) | COMMAND_BIT(CLIENT_ADD) | COMMAND_BIT(WRITE_CONF);
+    facts_each_command(trace, until, kinds, take_conf, &(TlsReader){.facts = facts});
 }
 
 void facts_of_sim(Facts *facts, const Sim *sim)

@@ -25,6 +25,7 @@ typedef struct Facts {
     OpenSlotStates *copied_marks; /* by HostId, as sim_copied_marks */
     PublishedHosts published;
     uint64_t replica_readers[BITSET_WORDS_HOSTS]; /* clients that read from replicas */
+    uint64_t tls_hosts[BITSET_WORDS_HOSTS];       /* whose main port requires TLS */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* false: a trace of level 0 */
 
@@ -69,7 +70,7 @@ typedef void CommandTaker(void *context, const Command *command);
 void facts_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
                         void *context);
 #define COMMAND_BIT(kind) (UINT64_C(1) << CMD_##kind)
-/* Published ports, clients and operations. */
+/* Published ports, TLS, clients and operations. */
 void facts_read_commands(Facts *facts, const Trace *trace, SimTime until);
 /* facts_config.c: the configuration of each host, as the commands have left it. */
 void facts_read_config(Facts *facts, const Trace *trace, SimTime until);

@@ -56,6 +56,7 @@ typedef struct ListedNode {
     bool is_replaced;                                  /* another node ID answers at its address */
     bool is_at_prompt;                                 /* no list has its present address */
     bool has_guessed_bus_port;
+    bool contradicts_table; /* it reports cluster_state:fail, but its table implies ok */
 } ListedNode;
 
 typedef struct Lists {

@@ -80,8 +80,9 @@ static void find_state(Lists *lists, NodeId node)
     }
     bool is_ok = reachable >= clusterstate_quorum_of(size) &&
                  (covered >= SLOT_COUNT || !config->require_full_coverage);
-    if (lists_field_is(lists, node, "cluster_state", "fail")) is_ok = false;
-    host_at(lists, node)->state = is_ok ? STATE_OK : STATE_FAIL;
+    bool reports_fail = lists_field_is(lists, node, "cluster_state", "fail");
+    lists->nodes[node].contradicts_table = is_ok && reports_fail;
+    host_at(lists, node)->state = is_ok && !reports_fail ? STATE_OK : STATE_FAIL;
 }
 
 /* A node that reports cluster_state:ok in spite of a gap does not require full coverage. */

@@ -155,6 +155,12 @@ static void note_sources(const Survey *survey, Remarks *limits)
             "A `nodes.conf` shows the table when it was last saved, not whether any node "
             "runs. Nodes without a failure flag are taken to run. `CLUSTER NODES` shows more.");
     }
+    if (lists->twin->missing_nodes > 0)
+        remarks_add(
+            limits, "complete",
+            "The input lacks %llu of the nodes that `cluster_known_nodes` counts: lines are "
+            "missing, or this format omits nodes. No repair is offered without them.",
+            (unsigned long long)lists->twin->missing_nodes);
     if (unheard.count > 0) {
         remarks_add(limits, "missing-lists",
                     "The input has no list of %s; %s taken to agree with the nodes that reach %s. "
@@ -262,6 +268,10 @@ static void note_addresses(const Survey *survey, const Diagnosis *diagnosis, Rem
 
 static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
 {
+    if (diagnosis->repairs.count > 0)
+        remarks_add(limits, "connection",
+                    "Add your options for passwords and certificates to the commands. They have "
+                    "`--tls` only if the input shows that the ports require it.");
     if (diagnosis_has(diagnosis, CAUSE_OPEN_SLOT))
         remarks_add(limits, "open-slot",
                     "A reshard that is still running also has an open slot. Repair it only if a "

@@ -128,7 +128,7 @@ bool trial_would_serve(Trial *trial);
 
 /* repair_steps.c */
 bool action_perform(Trial *trial, const Action *action); /* false: it has failed */
-RepairStep action_step(const Action *action, const TraceState *state);
+RepairStep action_step(const Action *action, const Facts *facts);
 /* As an operator types it. `cli` is the program with its options: "redis-cli". */
 void action_append_command(Text *out, const Action *action, const TraceState *state,
                            const char *cli);
@@ -171,7 +171,7 @@ void plan_append_title(const Plan *plan, Text *out);
 void plans_keep(Plans *plans,
                 Plan *plan); /* takes it over; the list stays sorted, the best first */
 /* Adds the best ones to the diagnosis, and frees all. */
-void plans_offer(Diagnosis *diagnosis, Plans *plans, const TraceState *state, bool is_tested);
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const Facts *facts, bool is_tested);
 
 /* repair_run.c */
 typedef struct Search {

@@ -58,6 +58,6 @@ void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hos
         guess_times(&plan);
         plans_keep(&plans, &plan);
     }
-    plans_offer(diagnosis, &plans, &facts->state, false);
+    plans_offer(diagnosis, &plans, facts, false);
     remedies_deinit(&offered);
 }

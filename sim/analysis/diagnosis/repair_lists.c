@@ -303,7 +303,7 @@ static Text command_of(const Proposal *proposal, const Action *action)
         bool is_valkey =
             rules_version(&proposal->lists->facts.details[0].rules) == PROFILE_VALKEY_9_1;
         bool is_tls =
-            action->host != HOST_NONE && proposal->lists->twin->nodes.items[action->host].is_tls;
+            action->host != HOST_NONE && twin_port_is_tls(proposal->lists->twin, action->host);
         const char *programs[] = {"redis-cli", "redis-cli --tls", "valkey-cli", "valkey-cli --tls"};
         action_append_command(&out, action, state, programs[2 * is_valkey + is_tls]);
     }
@@ -401,7 +401,7 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
         .diagnosis = diagnosis, .facts = facts, .state = &facts->state, .hosts = hosts};
     Remedies offered = {0};
     Plans plans = {0};
-    if (!diagnosis_wants_repair(diagnosis)) return;
+    if (!diagnosis_wants_repair(diagnosis) || facts->lists->twin->missing_nodes > 0) return;
     for (EACH_NODE(node, &survey->members)) array_push(NULL, &planner.members, node);
     for (EACH_NODE(node, &survey->outsiders)) {
         if (!diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS))

@@ -350,6 +350,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_WRONG_OWNER:
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:
+    case CAUSE_CONTRADICTION:
     case CAUSE_KIND_COUNT: break;
     }
 }

@@ -298,10 +298,12 @@ void action_append_command(Text *out, const Action *action, const TraceState *st
     }
 }
 
-RepairStep action_step(const Action *action, const TraceState *state)
+RepairStep action_step(const Action *action, const Facts *facts)
 {
     RepairStep step = {.host = action->host, .after = action->after};
-    action_append_command(&step.command, action, state, "redis-cli");
-    append_lua(&step.lua, action, state);
+    bool is_tls = action->host != HOST_NONE && bitset_has(facts->tls_hosts, action->host);
+    action_append_command(&step.command, action, &facts->state,
+                          is_tls ? "redis-cli --tls" : "redis-cli");
+    append_lua(&step.lua, action, &facts->state);
     return step;
 }

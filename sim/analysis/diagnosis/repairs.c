@@ -160,7 +160,7 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
         trial_close(&search.trial);
     }
     if (plans.count == 0 && search.trial.budget == 0) repairs_guess(diagnosis, &facts, members);
-    plans_offer(diagnosis, &plans, &facts.state, true);
+    plans_offer(diagnosis, &plans, &facts, true);
     remedies_deinit(&offered);
     array_deinit(NULL, &search.holdings.keys);
     diagnosis_deinit(&search.now);

@@ -253,6 +253,8 @@ void summarize(Findings *findings)
     for (uint32_t i = 0; i < out->causes.count; i++)
         is_explained |= out->causes.items[i].is_decisive;
     describe_clients(findings);
+    if (out->impact != IMPACT_NONE && findings_have(findings, CAUSE_CONTRADICTION))
+        text_append(&out->clients, " That holds only if `cluster_state:fail` is current.");
     if ((!is_explained && out->impact != IMPACT_NONE) ||
         (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
         add_unknown(findings);

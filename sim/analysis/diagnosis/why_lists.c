@@ -227,6 +227,26 @@ static void find_uncertainty(Findings *findings)
     findings->is_uncertain |= is_open && !is_stuck;
 }
 
+/* Beside a lasting outage, the report is taken to be a later stage of it. */
+static void find_contradiction(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Nodes nodes = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        if (survey->facts->lists->nodes[node].contradicts_table) array_push(NULL, &nodes, node);
+    }
+    if (nodes.count > 0 && !findings->has_obstacle) {
+        findings->is_uncertain = true;
+        findings_add(findings, CAUSE_CONTRADICTION, DECISIVE, &nodes,
+                     "%s %s `cluster_state:fail`, but the node list implies `ok`: the two outputs "
+                     "contradict each other, or were taken at different times. Run `CLUSTER INFO` "
+                     "and `CLUSTER NODES` there again, together. A primary also reports `fail` for "
+                     "up to 5 s after a start or a partition.",
+                     LIST(survey, &nodes), VERB(&nodes, "reports", "report"));
+    }
+    array_deinit(NULL, &nodes);
+}
+
 void find_list_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -241,6 +261,7 @@ void find_list_causes(Findings *findings)
     }
     find_lone_marks(findings);
     find_uncertainty(findings);
+    find_contradiction(findings);
 }
 
 void find_unexplained_disagreement(Findings *findings)

@@ -300,7 +300,7 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     facts_of_sim(&facts, by_lua);
     CU_ASSERT_FATAL(trial_open(&trial, tested, hosts));
     for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
-        RepairStep step = action_step(&actions[i], &facts.state);
+        RepairStep step = action_step(&actions[i], &facts);
         CU_ASSERT(script_do(runs[0].script, text_chars(&step.lua), &err));
         CU_ASSERT(!strstr(text_chars(&step.lua), "cret") &&
                   !strstr(text_chars(&step.command), "cret"));
