@@ -1,0 +1,55 @@
+/* clock.c -- keeps the virtual time of the run in step with real time (gateway.h). */
+#include "sim/gateway/gateway_inside.h"
+
+#define AHEAD_MAX (5 * SIM_MS) /* of real time */
+#define STEP      (50 * SIM_US)
+
+static SimTime real_time(const Gateway *gateway)
+{
+    return (gateway->paused > 0 ? gateway->paused : uv_hrtime()) - gateway->began;
+}
+
+void clock_start(Gateway *gateway)
+{
+    gateway->began = uv_hrtime() - sim_now(gateway->sim);
+}
+
+void gateway_pause(Gateway *gateway, bool paused)
+{
+    uint64_t now = uv_hrtime();
+    if (paused == (gateway->paused > 0)) return;
+    if (!paused) gateway->began += now - gateway->paused;
+    gateway->paused = paused ? now : 0;
+}
+
+static void run_to(Gateway *gateway, SimTime time)
+{
+    if (time > sim_now(gateway->sim)) gateway->config.run(gateway->config.state, time);
+}
+
+void clock_catch_up(Gateway *gateway)
+{
+    if (!gateway->is_current) run_to(gateway, real_time(gateway));
+    gateway->is_current = gateway->is_owed = true;
+}
+
+void clock_run(Gateway *gateway)
+{
+    Sim *sim = gateway->sim;
+    SimTime now = real_time(gateway);
+    run_to(gateway, now);
+    while (gateway->is_owed && gateway->paused == 0 && !sim_gate_has_news(sim) &&
+           sim_now(sim) < now + AHEAD_MAX)
+        run_to(gateway, sim_now(sim) + STEP);
+    if (sim_gate_has_news(sim)) gateway->is_owed = false;
+}
+
+uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most)
+{
+    SimTime next = sim_next_time(gateway->sim), now = real_time(gateway);
+    if (gateway->paused > 0) return most;
+    if (gateway->is_owed) return most > 0;
+    if (next <= now) return 0;
+    SimSpan wait = (next - now + SIM_MS - 1) / SIM_MS;
+    return wait < most ? (uint32_t)wait : most;
+}

@@ -1,0 +1,143 @@
+/* connections.c -- accepts and ends the TCP connections of clients. Each is one connection of the run. */
+#include "sim/gateway/gateway_inside.h"
+
+/* --- lists --- */
+
+void clients_remove(Clients *clients, const Client *client)
+{
+    for (uint32_t i = clients->count; i-- > 0;) {
+        if (clients->items[i] != client) continue;
+        array_remove(clients, i);
+        return;
+    }
+}
+
+static uint32_t index_of_conn(const Gateway *gateway, uint32_t conn)
+{
+    uint32_t at;
+    array_search(at, 0, gateway->by_conn.count, gateway->by_conn.items[at]->conn < conn);
+    return at;
+}
+
+Client *connections_find(const Gateway *gateway, uint32_t conn)
+{
+    uint32_t at = index_of_conn(gateway, conn);
+    Client *client = at < gateway->by_conn.count ? gateway->by_conn.items[at] : NULL;
+    return client && client->conn == conn ? client : NULL;
+}
+
+static void forget_conn(Client *client)
+{
+    Gateway *gateway = client->gateway;
+    if (client->conn == 0) return;
+    uint32_t at = index_of_conn(gateway, client->conn);
+    array_remove(&gateway->by_conn, at);
+    client->conn = 0;
+}
+
+/* --- the end --- */
+
+static void on_closed(uv_handle_t *handle)
+{
+    Client *client = handle->data;
+    replies_deinit(client);
+    text_deinit(&client->input);
+    mem_free(NULL, client, sizeof(*client));
+}
+
+/* Removes the client from the run and from all lists. */
+static void detach(Client *client)
+{
+    Gateway *gateway = client->gateway;
+    client->is_closing = true;
+    requests_stop(client);
+    if (client->backlog.is_listed) clients_remove(&gateway->slow, client);
+    if (client->conn > 0)
+        gateway_submit(gateway, CMD_GATE_CLOSE, HOST_NONE, client->conn, (Slice){NULL, 0});
+    account_close(gateway->account, &client->caller, client->is_orphan);
+    forget_conn(client);
+    Client *last = gateway->clients.items[--gateway->clients.count];
+    last->place = client->place;
+    gateway->clients.items[client->place] = last;
+}
+
+void connections_close(Client *client)
+{
+    if (client->is_closing) return;
+    detach(client);
+    uv_close((uv_handle_t *)&client->tcp, on_closed);
+}
+
+static void reset(Client *client)
+{
+    detach(client);
+    if (uv_tcp_close_reset(&client->tcp, on_closed) != 0)
+        uv_close((uv_handle_t *)&client->tcp, on_closed);
+}
+
+static void on_shut_down(uv_shutdown_t *request, int status)
+{
+    Client *client = request->handle->data;
+    (void)status;
+    mem_free(NULL, request, sizeof(*request));
+    connections_close(client);
+}
+
+void connections_shut_down(Client *client)
+{
+    uv_shutdown_t *request = mem_alloc(NULL, sizeof(*request));
+    if (uv_shutdown(request, (uv_stream_t *)&client->tcp, on_shut_down) == 0) return;
+    mem_free(NULL, request, sizeof(*request));
+    connections_close(client);
+}
+
+/* A kernel resets the connection of a dead process only if requests were unread. A reset can cost the client replies
+ * that it has received and not read, so a job queue would not know what was done. */
+void connections_end(Client *client, const GateNews *news)
+{
+    ProcessStatus status = sim_host_status(client->gateway->sim, client->host);
+    bool has_unread = news->unread || client->is_waiting;
+    forget_conn(client);
+    if (client->is_closing) return;
+    requests_stop(client);
+    client->is_orphan = status != PROCESS_RUNNING && status != PROCESS_IS_FROZEN;
+    if (client->is_orphan && has_unread) reset(client);
+    else if (client->backlog.size == 0) connections_shut_down(client);
+    else client->is_ending = true;
+}
+
+/* --- the beginning --- */
+
+/* All zero if the client has already gone. */
+static struct sockaddr_in peer_of(const uv_tcp_t *tcp)
+{
+    struct sockaddr_in address = {0};
+    int size = sizeof(address);
+    uv_tcp_getpeername(tcp, (struct sockaddr *)&address, &size);
+    return address;
+}
+
+void connections_accept(uv_stream_t *listener, int status)
+{
+    const Listener *port = listener->data;
+    Gateway *gateway = port->gateway;
+    if (status < 0) return;
+    Client *client = mem_alloc(NULL, sizeof(*client));
+    *client = (Client){.gateway = gateway, .host = port->host, .place = gateway->clients.count};
+    uv_tcp_init(&gateway->loop, &client->tcp);
+    client->tcp.data = client;
+    array_push(NULL, &gateway->clients, client);
+    account_open(gateway->account, &client->caller, port->host);
+    if (uv_accept(listener, (uv_stream_t *)&client->tcp) != 0) {
+        connections_close(client);
+        return;
+    }
+    clock_catch_up(gateway);
+    uv_tcp_nodelay(&client->tcp, 1);
+    struct sockaddr_in peer = peer_of(&client->tcp);
+    client->caller.ip = ntohl(peer.sin_addr.s_addr);
+    client->conn =
+        gateway_submit(gateway, CMD_GATE_OPEN, port->host, ntohs(peer.sin_port), (Slice){NULL, 0});
+    if (client->conn > 0) array_push(NULL, &gateway->by_conn, client); /* numbers only grow */
+    requests_start(client);
+}

@@ -1,0 +1,76 @@
+/* ports.c -- the listening socket of each node. It is open while the node's process exists. */
+#include "sim/gateway/gateway_inside.h"
+
+#define LISTEN_BACKLOG 511
+
+static bool open_port(Listener *listener, Error *err)
+{
+    Gateway *gateway = listener->gateway;
+    struct sockaddr_in at = gateway->address;
+    uint16_t port;
+    sim_host_ip(gateway->sim, listener->host, &port);
+    at.sin_port = htons(port);
+    uv_tcp_init(&gateway->loop, &listener->tcp);
+    listener->tcp.data = listener;
+    int status = uv_tcp_bind(&listener->tcp, (const struct sockaddr *)&at, 0);
+    if (status == 0)
+        status = uv_listen((uv_stream_t *)&listener->tcp, LISTEN_BACKLOG, connections_accept);
+    return status == 0 ||
+           error_set(err, "port %u of %s cannot be opened for %s: %s", port,
+                     gateway->config.address, sim_host_name(gateway->sim, listener->host),
+                     uv_strerror(status));
+}
+
+static void on_port_closed(uv_handle_t *handle)
+{
+    mem_free(NULL, handle->data, sizeof(Listener));
+}
+
+static void close_port(Listener **place)
+{
+    if (*place) uv_close((uv_handle_t *)&(*place)->tcp, on_port_closed);
+    *place = NULL;
+}
+
+static bool follow_process(Gateway *gateway, HostId host, Error *err)
+{
+    Listener **place = &gateway->listeners.items[host];
+    ProcessStatus status = sim_host_status(gateway->sim, host);
+    bool runs = status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+    if (!runs) close_port(place);
+    if (!runs || *place) return true;
+    *place = mem_alloc(NULL, sizeof(Listener));
+    **place = (Listener){.gateway = gateway, .host = host};
+    if (open_port(*place, err)) return true;
+    close_port(place);
+    return false;
+}
+
+/* As redis-server does when its port is taken. The other nodes keep running. */
+static void end_process(Gateway *gateway, HostId host, const Error *why)
+{
+    Error err;
+    gateway_say(gateway, why->text);
+    sim_submit(gateway->sim, &(Command){.kind = CMD_KILL, .host = host}, NULL, &err);
+}
+
+bool ports_follow(Gateway *gateway, Error *err)
+{
+    bool fine = true;
+    while (gateway->listeners.count < sim_host_count(gateway->sim))
+        array_push(NULL, &gateway->listeners, NULL);
+    for (uint32_t i = 0; i < gateway->listeners.count; i++) {
+        if (sim_host_is_client(gateway->sim, (HostId)i) || follow_process(gateway, (HostId)i, err))
+            continue;
+        fine = false;
+        if (gateway->has_begun) end_process(gateway, (HostId)i, err);
+    }
+    return fine;
+}
+
+void ports_close(Gateway *gateway)
+{
+    for (uint32_t i = 0; i < gateway->listeners.count; i++)
+        close_port(&gateway->listeners.items[i]);
+    array_deinit(NULL, &gateway->listeners);
+}

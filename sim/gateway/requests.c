@@ -1,0 +1,204 @@
+/* requests.c -- reads from clients, and passes their requests to the run.
+ *
+ * A few bytes can ask for much: COMMAND returns 170 KB. So requests are passed on in portions, which grow while their
+ * replies are small. A client with more than a portion waits in Gateway.waiting, and is not read until its node has
+ * caught up. That never depends on whether the client reads: redis-server keeps reading, too, and many clients write a
+ * whole pipeline before they read. */
+#include "sim/gateway/control.h"
+#include "sim/gateway/gateway_inside.h"
+
+#include <string.h>
+
+#define PORTION_FIRST 8u
+#define PORTION_MAX   200u /* other clients need their turn */
+#define REPLIES_LARGE ((size_t)1 << 20)
+/* With so many bytes in all backlogs, the requests of clients that have one are stored instead of executed. */
+#define BACKLOG_TOTAL_MAX ((uint64_t)384 << 20)
+#define STORED_MAX        (1u << 30) /* of one client: the default of client-query-buffer-limit */
+
+/* --- passing requests on --- */
+
+static void pass(void *state, Slice bytes)
+{
+    Client *client = state;
+    uint64_t asked = client->split.requests;
+    account_ask(client->gateway->account, &client->caller, bytes, asked - client->asked);
+    client->asked = asked;
+    if (client->conn > 0)
+        gateway_submit(client->gateway, CMD_GATE_SEND, HOST_NONE, client->conn, bytes);
+}
+
+static void obey(void *state, const Slices *words)
+{
+    Client *client = state;
+    Gateway *gateway = client->gateway;
+    GatewayConfig *config = &gateway->config;
+    Reply reply = {.protocol = 2};
+    Error err = {{0}};
+    if (!control_answer(gateway->sim, words, &reply)) {
+        bool done = config->obey(config->state, words, &err) && ports_follow(gateway, &err);
+        if (done) reply_status(&reply, "OK");
+        else reply_error(&reply, "ERR %s", err.text);
+    }
+    replies_send(client, (Slice){text_chars(&reply.out), reply.out.size});
+    reply_deinit(&reply);
+}
+
+/* How many requests follow the last portion and its replies. */
+static uint32_t next_portion(const Client *client)
+{
+    uint32_t portion = client->portion;
+    if (portion == 0) return PORTION_FIRST;
+    if (client->answered > REPLIES_LARGE) return portion < 4 ? 1 : portion / 4;
+    return portion < PORTION_MAX / 2 ? portion * 2 : PORTION_MAX;
+}
+
+/* Passes the next portion on, and returns its size. *is_all: no whole request is left. */
+static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
+{
+    SplitSink sink = {client, pass, obey};
+    uint64_t before = client->split.requests;
+    client->portion = next_portion(client);
+    client->answered = 0;
+    uint32_t size = split_take(&client->split, bytes, client->portion, &sink);
+    *is_all = size == bytes.size || client->split.requests - before < client->portion;
+    return size;
+}
+
+/* The same for the stored input. True if no whole request is left. */
+static bool hand_on_input(Client *client)
+{
+    bool is_all;
+    Text *input = &client->input;
+    Slice stored = {text_chars(input) + client->done, input->size - client->done};
+    client->done += hand_on(client, stored, &is_all);
+    uint32_t left = input->size - client->done;
+    if (!is_all && left > client->done) return false;
+    if (left > 0) memmove(input->chars, input->chars + client->done, left);
+    if (left == 0 && input->capacity > READ_SIZE) text_deinit(input);
+    else text_cut(input, left);
+    client->done = 0;
+    return is_all;
+}
+
+static bool is_deferred(const Client *client)
+{
+    return client->backlog.size > 0 && client->gateway->backlog_size >= BACKLOG_TOTAL_MAX;
+}
+
+/* --- reading --- */
+
+static void set_reading(Client *client, bool reads);
+
+static void begin_waiting(Client *client)
+{
+    if (client->is_closing) return;
+    client->is_waiting = true;
+    array_push(NULL, &client->gateway->waiting, client);
+    set_reading(client, false);
+}
+
+static void store(Client *client, Slice bytes)
+{
+    if (client->input.size - client->done + bytes.size <= STORED_MAX) {
+        text_append_bytes(&client->input, bytes.chars, bytes.size);
+        return;
+    }
+    gateway_say(client->gateway,
+                "a real client is disconnected: more than 1 GiB of its requests are waiting");
+    connections_close(client);
+}
+
+static void take_input(Client *client, Slice bytes)
+{
+    bool is_all = false;
+    if (client->is_waiting) {
+        store(client, bytes);
+        return;
+    }
+    if (is_deferred(client)) {
+        store(client, bytes);
+    } else if (client->input.size == 0) {
+        uint32_t size = hand_on(client, bytes, &is_all);
+        if (size < bytes.size) store(client, (Slice){bytes.chars + size, bytes.size - size});
+    } else {
+        store(client, bytes);
+        is_all = hand_on_input(client);
+    }
+    if (!is_all) begin_waiting(client);
+}
+
+/* The client has shut down its side, and can still read. */
+static void pass_end(Client *client)
+{
+    if (client->conn > 0)
+        gateway_submit(client->gateway, CMD_GATE_FINISH, HOST_NONE, client->conn, (Slice){NULL, 0});
+}
+
+static void give_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
+{
+    Client *client = handle->data;
+    (void)wanted;
+    *buffer = uv_buf_init(client->gateway->bytes, READ_SIZE);
+}
+
+static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
+{
+    Client *client = stream->data;
+    if (size == 0) return;
+    clock_catch_up(client->gateway);
+    if (size > 0) {
+        take_input(client, (Slice){buffer->base, (uint32_t)size});
+    } else if (size == UV_EOF) {
+        client->has_finished = true;
+        set_reading(client, false);
+        if (!client->is_waiting) pass_end(client);
+    } else {
+        connections_close(client);
+    }
+}
+
+static void set_reading(Client *client, bool reads)
+{
+    reads = reads && !client->has_finished && !client->is_closing;
+    if (reads == client->is_reading) return;
+    client->is_reading = reads;
+    if (reads) uv_read_start((uv_stream_t *)&client->tcp, give_buffer, on_read);
+    else uv_read_stop((uv_stream_t *)&client->tcp);
+}
+
+void requests_start(Client *client)
+{
+    set_reading(client, true);
+}
+
+static void end_waiting(Client *client)
+{
+    if (client->is_waiting) clients_remove(&client->gateway->waiting, client);
+    client->is_waiting = false;
+}
+
+void requests_stop(Client *client)
+{
+    end_waiting(client);
+    set_reading(client, false);
+}
+
+/* --- clients that wait --- */
+
+static void feed(Client *client)
+{
+    set_reading(client, is_deferred(client));
+    if (is_deferred(client)) return;
+    if (client->conn > 0 && !sim_gate_has_read(client->gateway->sim, client->conn)) return;
+    client->gateway->is_owed = true;
+    if (!hand_on_input(client)) return;
+    end_waiting(client);
+    if (client->has_finished) pass_end(client);
+    set_reading(client, true);
+}
+
+void requests_feed(Gateway *gateway)
+{
+    for (uint32_t i = gateway->waiting.count; i-- > 0;) feed(gateway->waiting.items[i]);
+}
