@@ -114,7 +114,7 @@ bool host_excuses_failure(Script *script, const Task *task)
 {
     if (task->by_hand) return false;
     if (script->change.is_paused) return true;
-    if (!script->change.has_happened) return false;
+    if (!script->change.has_happened || script->options.is_strict) return false;
     script->change.has_stopped = true;
     script->change.stopped_at = sim_now(script->sim);
     end_narration(script, "The script does not expect this change, so its narration stops here.");

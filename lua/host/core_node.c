@@ -187,8 +187,12 @@ static int l_host_add(lua_State *L)
 static int l_real_place(lua_State *L)
 {
     const ScriptOptions *options = &host_of(L)->options;
-    lua_Integer port = options->real_port + luaL_checkinteger(L, 1) - 1;
-    if (options->real_port == 0) return 0;
+    lua_Integer number = luaL_checkinteger(L, 1), port = options->real_port + number - 1;
+    Error err = {{0}};
+    if (options->real_port == 0 && !options->pick_port) return 0;
+    if (options->pick_port)
+        port = options->pick_port(options->pick_port_state, (uint32_t)number, &err);
+    if (port == 0) return host_error(L, "%s", err.text);
     if (port > UINT16_MAX - 10000)
         return host_error(
             L, "port %d is too high for a node: the bus port (port + 10000) exceeds 65535",
@@ -197,6 +201,13 @@ static int l_real_place(lua_State *L)
     host_set_integer(L, "ip", options->real_ip);
     host_set_integer(L, "port", (uint64_t)port);
     host_set_integer(L, "bus_port", (uint64_t)port + 10000);
+    return 1;
+}
+
+/* core.real_name() -> the host name that nodes announce to real clients, or nil */
+static int l_real_name(lua_State *L)
+{
+    lua_pushstring(L, host_of(L)->options.real_name);
     return 1;
 }
 
@@ -673,6 +684,7 @@ const luaL_Reg core_node_functions[] = {
     {"connected", l_connected},
     {"bus_bytes", l_bus_bytes},
     {"real_place", l_real_place},
+    {"real_name", l_real_name},
     {"owner", l_owner},
     {"owner_among", l_owner},
     {"owner_seen", l_owner_seen},

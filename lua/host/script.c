@@ -372,6 +372,14 @@ Sim *script_sim(Script *script)
     return script->sim;
 }
 
+bool script_has_checks(const Script *script)
+{
+    static const char *const words[] = {"expect", "invariant", "assert", "error"};
+    for (size_t i = 0; i < ARRAY_LENGTH(words); i++)
+        if (strstr(text_chars(&script->source), words[i])) return true;
+    return false;
+}
+
 bool script_uses_setting(const Script *script, uint32_t index)
 {
     return index >= 64 || (script->settings_used >> index & 1);

@@ -52,6 +52,11 @@ typedef struct ScriptOptions {
      * addresses of their own. */
     uint32_t real_ip;
     uint16_t real_port;
+    const char *real_name; /* which they announce instead of real_ip; NULL: none */
+    /* If not NULL, it chooses the port of each node (from 1) instead of real_port; 0 and *err if it cannot. */
+    uint16_t (*pick_port)(void *state, uint32_t number, Error *err);
+    void *pick_port_state;
+    bool is_strict;   /* an error of the script counts even after a change by hand */
     uint64_t unix_ms; /* at virtual time 0; 0: the usual one */
     ScriptSkippedFault spared;
     ScriptPause pause;
@@ -138,6 +143,8 @@ typedef struct ScriptWarning {
 const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
 /* Is it a lesson? Its source calls the built-in `beat`, and its trace begins with BACKSTAGE. */
 bool script_has_beats(const Script *script);
+/* Does its source mention expect, invariant, assert or error? If not, the rest of it checks nothing. */
+bool script_has_checks(const Script *script);
 /* The calls of `beat` and `predict` in the source of a lesson; a run may have more or fewer beats. */
 uint32_t script_beat_estimate(const Script *script);
 /* Line of the script's main process now executing or waiting (1..), 0 when ended. */

@@ -17,7 +17,7 @@ while read -r command; do
     # The options are parsed before any work begins. The extra one is the last, so it must be the
     # one that is refused.
     while read -r example; do
-        eval "wants 2 $example --no-such-option"
+        eval "wants 2 ${example%% -- *} --no-such-option"
         holds "slotscope $example: $(cat err)" grep -q '"--no-such-option" is unknown' err
     done <examples
 done <commands

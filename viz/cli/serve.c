@@ -1,32 +1,16 @@
 /* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/gateway.md). */
-#include "sim/gateway/control.h"
-#include "sim/gateway/gateway.h"
-#include "viz/cli/cli.h"
-#include "viz/cli/log_files.h"
+#include "viz/cli/serve.h"
+
 #include "viz/os/files.h"
-#include "viz/os/spill_file.h"
 #include "viz/os/scenarios.h"
-#include "viz/text/narrate.h"
 
 #include <stdio.h>
-#include <string.h>
 #include <sys/resource.h>
-#include <time.h>
 #include <unistd.h>
 
-#define WAIT_MOST 100   /* ms */
-#define FILES     16384 /* open ones that clients may need */
-
-typedef struct Serving {
-    Text found, reproduce;
-    Script *script;
-    bool is_over; /* the script has come to its end; the cluster goes on */
-    Gateway *gateway;
-    Printer printer;
-    Narrator *narrator;
-    OutFile record;
-    LogFiles logs;
-} Serving;
+#define WAIT_MS         100
+#define COMMAND_WAIT_MS 10    /* the end of the command does not wake the gateway */
+#define FILES           16384 /* open ones that clients may need */
 
 /* --- the run --- */
 
@@ -40,121 +24,104 @@ static void write_logs(void *state)
     serving->logs.folder = NULL;
 }
 
-static void run_to(void *state, SimTime time)
+void serve_flush(Serving *serving)
 {
-    Serving *serving = state;
-    Error err = {{0}};
-    Sim *sim = script_sim(serving->script);
-    if (time <= sim_now(sim)) return;
-    ScriptStatus status = script_run(serving->script, time, &err);
-    if (status == SCRIPT_FAILED && !serving->is_over)
-        cli_refuse("%s; the nodes keep running", err.text);
-    serving->is_over = serving->is_over || status != SCRIPT_RUNNING;
-    if (sim_now(sim) < time) sim_run_until(sim, time);
-}
-
-/* --- what clients ask of us --- */
-
-static bool obey(void *state, const Slices *words, Error *err)
-{
-    Serving *serving = state;
-    Text line = {0};
-    bool done =
-        control_line(words, &line, err) && script_do(serving->script, text_chars(&line), err);
-    text_deinit(&line);
-    return done;
-}
-
-static void tell(Serving *serving)
-{
-    narrator_read(serving->narrator);
     if (serving->printer.out.size == 0) return;
-    fwrite(text_chars(&serving->printer.out), 1, serving->printer.out.size, stdout);
-    fflush(stdout);
+    fwrite(text_chars(&serving->printer.out), 1, serving->printer.out.size, serving->out);
+    fflush(serving->out);
     text_clear(&serving->printer.out);
 }
 
-static bool serve(Serving *serving, Error *err)
+static bool turn(Serving *serving, uint32_t wait_ms, Error *err)
 {
-    while (!interrupt_signal) {
-        if (!gateway_turn(serving->gateway, WAIT_MOST, err)) return false;
-        tell(serving);
-    }
+    if (!gateway_turn(serving->gateway, wait_ms, err)) return false;
+    serve_control_turn(serving);
+    serve_report_turn(serving);
     return true;
 }
 
-/* --- the beginning and the end --- */
-
-static bool is_loopback(const char *address)
+static bool narrated_turn(Serving *serving, uint32_t wait_ms, Error *err)
 {
-    return strncmp(address, "127.", 4) == 0;
+    if (!turn(serving, wait_ms, err)) return false;
+    narrator_read(serving->narrator);
+    serve_flush(serving);
+    serve_scenario_warn(serving);
+    return true;
 }
 
-/* Other nodes and clients are told this address; whoever listens everywhere is reached here at least. */
-static uint32_t announced_ip(const char *address)
+/* The first turn opens the ports. */
+static bool become_ready(Serving *serving, Error *err)
 {
-    uint32_t ip;
-    return slice_ip(slice_of(address), &ip) && ip != 0 ? ip : 0x7F000001;
-}
-
-static bool start(Serving *serving, const CommandLine *line, Error *err)
-{
-    const OptionValue *values = line->values;
-    const char *address = values[OPTION_BIND].text, *path = text_chars(&serving->found);
-    ByteWriter source = {0};
-    struct timespec now;
-    clock_gettime(CLOCK_REALTIME, &now);
-    ScriptOptions options = {.seed = values[OPTION_SEED].number,
-                             .has_level = true,
-                             .level = 1,
-                             .settings = line->settings.items,
-                             .setting_count = line->settings.count,
-                             .skips_keyframes = !serving->record.stream,
-                             .spill = spill_file_device(),
-                             .real_ip = announced_ip(address),
-                             .real_port = (uint16_t)values[OPTION_PORT].number,
-                             .unix_ms =
-                                 (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
-    run_command_line(&serving->reproduce, "serve", path, options.seed, options.settings,
-                     options.setting_count);
-    options.reproduce = text_chars(&serving->reproduce);
-    if (file_read_scenario(path, &source, err))
-        serving->script =
-            script_create(path, (const char *)source.bytes, source.size, &options, err);
-    bytes_deinit(&source);
-    if (!serving->script) return false;
-    run_to(serving, 1); /* its first nodes exist */
-    if (!cli_import(line, serving->script, err)) return false;
-    GatewayConfig config = {.address = address,
-                            .records = serving->record.stream != NULL,
-                            .state = serving,
-                            .run = run_to,
-                            .obey = obey,
-                            .before_replies = write_logs};
-    serving->gateway = gateway_create(script_sim(serving->script), &config, err);
-    if (serving->gateway && !is_loopback(address))
-        fprintf(stderr,
-                "slotscope: %s is reachable from other machines; any client that connects can run "
-                "every command\n",
-                address);
-    return serving->gateway != NULL;
-}
-
-static void say_hello(const Serving *serving, uint16_t port, bool is_fresh)
-{
-    uint32_t nodes = 0;
-    const Sim *sim = script_sim(serving->script);
-    for (uint32_t i = 0; i < sim_host_count(sim); i++) nodes += !sim_host_is_client(sim, (HostId)i);
-    if (nodes == 0) return;
-    printf("%u nodes, ports %u to %u. Press Ctrl-C to stop.\n", nodes, port, port + nodes - 1);
-    if (is_fresh) {
-        printf("\n  redis-cli --cluster create");
-        for (uint32_t i = 0; i < nodes; i++) printf(" 127.0.0.1:%u", port + i);
-        printf(" --cluster-replicas 1\n");
+    double begun = progress_clock();
+    bool is_ready = false;
+    for (uint32_t wait_ms = 0; !is_ready; wait_ms = COMMAND_WAIT_MS) {
+        if (interrupt_signal) return true;
+        if (!turn(serving, wait_ms, err) ||
+            !serve_ready_check(serving, progress_clock() - begun, &is_ready, err))
+            return false;
     }
-    printf("  redis-cli -c -p %u\n  redis-cli -p %u SLOTSCOPE KILL n2\n\n", port, port);
-    fflush(stdout);
+    if (!serve_ready_publish(serving, err)) return false;
+    serve_scenario_print_idle(serving);
+    return serve_control_begin(serving, err);
 }
+
+static bool run_until_interrupted(Serving *serving, Error *err)
+{
+    while (!interrupt_signal)
+        if (!narrated_turn(serving, WAIT_MS, err)) return false;
+    return true;
+}
+
+static bool run_command(Serving *serving, Error *err)
+{
+    ServeOutcome *outcome = &serving->outcome;
+    if (interrupt_signal) {
+        outcome->status = 128 + interrupt_signal;
+        return true;
+    }
+    launch_start(serving->launch);
+    while (!launch_poll(serving->launch, &outcome->command_status))
+        if (!narrated_turn(serving, COMMAND_WAIT_MS, err)) return false;
+    outcome->status = outcome->command_status;
+    if (launch_finish(serving->launch))
+        fputs("slotscope: the command left processes running; they were terminated\n", stderr);
+    serving->launch = NULL;
+    /* Its last requests, and then the ends of its connections. */
+    for (int i = 0; i < 2; i++)
+        if (!narrated_turn(serving, 0, err)) return false;
+    return true;
+}
+
+/* The files are written even after an error. Returns the exit status. */
+static int run(Serving *serving)
+{
+    ServeOutcome *outcome = &serving->outcome;
+    Error err = {{0}};
+    bool ok =
+        become_ready(serving, &err) &&
+        (outcome->has_command ? run_command(serving, &err) : run_until_interrupted(serving, &err));
+    launch_finish(serving->launch);
+    serving->launch = NULL;
+    serve_control_end(serving);
+    serve_report_end(serving);
+    if (ok) {
+        narrator_finish(serving->narrator);
+        serve_flush(serving);
+        serve_scenario_judge(serving);
+    } else {
+        outcome->status = EXIT_BAD_INPUT;
+        outcome->problem = err;
+    }
+    int status = outcome->status;
+    const Trace *trace = sim_trace(script_sim(serving->script));
+    if (serving->record.stream && !outfile_write_trace(&serving->record, trace, &err))
+        status = cli_refuse("%s", err.text);
+    if (!serve_report_write(serving, &err)) status = cli_refuse("%s", err.text);
+    if (outcome->problem.text[0] != '\0') report_error("slotscope", outcome->problem.text);
+    return outcome->command_status != 0 ? outcome->command_status : status;
+}
+
+/* --- the beginning and the end --- */
 
 static void allow_clients(void)
 {
@@ -164,47 +131,102 @@ static void allow_clients(void)
     setrlimit(RLIMIT_NOFILE, &files);
 }
 
-static bool find_nodes(const CommandLine *line, Text *path)
+/* Prints the error. */
+static bool find_scenario(Serving *serving)
 {
     Error err = {{0}};
-    if (line->operands.count > 0) return cli_find_file(line, "a scenario (.lua)", path);
-    if (scenario_find(cli_served_scenario(line), path, &err)) return true;
-    cli_refuse("%s", err.text);
-    return false;
+    Text *path = &serving->scenario.path;
+    CommandLine without_command = *serving->line;
+    without_command.operands.count -= serving->plan.command_count;
+    if (serving->plan.has_file) return cli_find_file(&without_command, "a scenario (.lua)", path);
+    if (serving->plan.is_generated) return true;
+    bool found = scenario_find(cli_served_scenario(&without_command), path, &err);
+    if (found) output_protect(text_chars(path));
+    else cli_refuse("%s", err.text);
+    return found;
+}
+
+static bool open_files(Serving *serving, Error *err)
+{
+    const OptionValue *record = &serving->line->values[OPTION_RECORD];
+    serving->logs.folder = serving->line->values[OPTION_LOG].text;
+    return (!record->given || outfile_open(&serving->record, record->text, err)) &&
+           (!serving->logs.folder || output_make_folder(serving->logs.folder, err)) &&
+           serve_report_open(serving, err) && serve_ready_open(serving, err);
+}
+
+static bool open_gateway(Serving *serving, Error *err)
+{
+    GatewayConfig config = {.address = serving->line->values[OPTION_BIND].text,
+                            .records = serving->record.stream != NULL,
+                            .state = serving,
+                            .run = serve_scenario_run,
+                            .before_replies = write_logs};
+    serve_control_configure(serving, &config);
+    serve_report_configure(serving, &config);
+    serving->gateway = gateway_create(script_sim(serving->script), &config, err);
+    if (!serving->gateway) return false;
+    if (serving->plan.bind_ip >> 24 != 127)
+        fprintf(stderr,
+                "slotscope: %s is reachable from other machines; any client that connects can run "
+                "every command\n",
+                config.address);
+    return serve_control_open(serving, err);
+}
+
+static bool start(Serving *serving, Error *err)
+{
+    const ServePlan *plan = &serving->plan;
+    serving->outcome.has_command = plan->command_count > 0;
+    serving->out = serving->outcome.has_command ? stderr : stdout;
+    serving->printer = (Printer){.width = cli_width(),
+                                 .colour = cli_wants_colour() && isatty(fileno(serving->out))};
+    serve_command_line(serving->line, plan->seed, &serving->reproduce);
+    if (serving->outcome.has_command) {
+        serving->launch = launch_prepare(plan->command, plan->command_count, err);
+        if (!serving->launch) return false;
+    }
+    allow_clients();
+    if (plan->has_free_ports) serving->free_ports = free_ports_create(plan->bind_ip);
+    if (!open_files(serving, err)) return false;
+    interrupt_catch();
+    if (!serve_scenario_start(serving, err) || !open_gateway(serving, err)) return false;
+    serving->narrator = narrator_create(sim_trace(script_sim(serving->script)), &serving->printer);
+    return true;
+}
+
+static void serving_deinit(Serving *serving)
+{
+    launch_finish(serving->launch);
+    serve_control_close(serving);
+    gateway_destroy(serving->gateway);
+    serve_report_close(serving);
+    narrator_destroy(serving->narrator);
+    outfile_abandon(&serving->record);
+    outfile_abandon(&serving->ready_file);
+    log_files_deinit(&serving->logs);
+    script_destroy(serving->script);
+    free_ports_destroy(serving->free_ports);
+    text_deinit(&serving->scenario.path);
+    text_deinit(&serving->scenario.idle_settings);
+    text_deinit(&serving->reproduce);
+    text_deinit(&serving->printer.out);
 }
 
 int cmd_serve(const CommandLine *line)
 {
     Error err = {{0}};
-    const OptionValue *record = &line->values[OPTION_RECORD], *port = &line->values[OPTION_PORT];
-    Serving serving = {.printer = {.width = cli_width(), .colour = cli_wants_colour()}};
-    int status = EXIT_BAD_INPUT;
-    if (!find_nodes(line, &serving.found)) return status;
-    allow_clients();
-    serving.logs.folder = line->values[OPTION_LOG].text;
-    if (serving.logs.folder && line->values[OPTION_VIEW].given)
-        return cli_refuse("--logs does not work with --view; the window shows the logs in a tab");
-    if (line->values[OPTION_VIEW].given) return cli_start_view(line);
-    output_protect(text_chars(&serving.found));
-    bool fine = !record->given || outfile_open(&serving.record, record->text, &err);
-    fine = fine && (!serving.logs.folder || output_make_folder(serving.logs.folder, &err));
-    interrupt_catch();
-    if (fine && start(&serving, line, &err)) {
-        say_hello(&serving, (uint16_t)port->number, line->operands.count + line->files.count == 0);
-        serving.narrator = narrator_create(sim_trace(script_sim(serving.script)), &serving.printer);
-        bool served = serve(&serving, &err); /* the record is written even after an error */
-        const Trace *trace = sim_trace(script_sim(serving.script));
-        if ((!record->given || outfile_write_trace(&serving.record, trace, &err)) && served)
-            status = EXIT_FINE;
+    Serving serving = {.line = line};
+    int status;
+    if (!serve_plan(line, &serving.plan, &err)) return cli_refuse("%s", err.text);
+    if (!find_scenario(&serving)) {
+        status = EXIT_BAD_INPUT;
+    } else if (line->values[OPTION_VIEW].given) {
+        allow_clients();
+        status = cli_start_view(line);
+    } else {
+        status = start(&serving, &err) ? run(&serving) : cli_refuse("%s", err.text);
     }
-    if (status != EXIT_FINE) cli_refuse("%s", err.text);
-    gateway_destroy(serving.gateway);
-    narrator_destroy(serving.narrator);
-    outfile_abandon(&serving.record);
-    log_files_deinit(&serving.logs);
-    script_destroy(serving.script);
-    text_deinit(&serving.found);
-    text_deinit(&serving.reproduce);
-    text_deinit(&serving.printer.out);
+    serving_deinit(&serving);
     return status;
 }

@@ -132,8 +132,7 @@ void summary_print(const Summary *summary, Printer *printer)
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_FAINT);
     text_clear(&text);
     if (summary->idle_settings && summary->idle_settings[0]) {
-        text_append(&text, "these settings have no effect in the simulation: %s",
-                    summary->idle_settings);
+        text_append(&text, SUMMARY_IDLE_SETTINGS "%s", summary->idle_settings);
         printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_FAINT);
     }
     text_deinit(&text);

@@ -6,6 +6,8 @@
 #include "sim/trace/trace.h"
 #include "viz/text/printer.h"
 
+#define SUMMARY_IDLE_SETTINGS "these settings have no effect in the simulation: "
+
 typedef struct SummaryFailure {
     SimTime time;
     Text text;

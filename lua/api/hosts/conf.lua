@@ -48,6 +48,14 @@ local function files_of(files, path)
   return found
 end
 
+---The file as a node gets it: under `serve --announce NAME`, with a last line that announces the name.
+---@param text string
+---@return string
+function redis_conf.with_real_name(text)
+  local name = core.real_name()
+  return name and format("%s\ncluster-announce-ip %s\n", text, name) or text
+end
+
 ---Replaces `include` and `aclfile` with the lines of the named files.
 ---@param text string
 ---@param files table<string, string>?

@@ -38,7 +38,7 @@ local function write(self, what, text)
   if type(text) ~= "string" then fail("write_%s expects the file contents as a string, not %s", what, shown(text)) end
   if text:find("\0", 1, true) then fail("write_%s: the file must not contain a NUL byte", what) end
   if what == "conf" then text = redis_conf.expand(text, registry.files.others[host], "write_conf") end
-  local err = core.write(what, host, text)
+  local err = core.write(what, host, what == "conf" and redis_conf.with_real_name(text) or text)
   if what == "conf" and not err then
     registry.files.conf[host] = text
     local place = addresses.from_options(self, core.conf_ports(host, text), "write_conf")

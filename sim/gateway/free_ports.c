@@ -1,0 +1,117 @@
+/* free_ports.c -- see free_ports.h. */
+#include "sim/gateway/free_ports.h"
+
+#include "sim/base/array.h"
+#include "sim/base/ip.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+#include <uv.h>
+
+/* In a range of this width, no node's port is the bus port (port + 10000) of another. */
+#define PORT_FIRST 32768u
+#define PORT_COUNT 10000u
+
+/* A reservation is a bound socket that does not listen. On BSD systems, a TCP socket in that state discards connection
+ * attempts, which a dead node must refuse. */
+#ifdef __linux__
+#define RESERVATION_TYPE SOCK_STREAM
+#else
+#define RESERVATION_TYPE SOCK_DGRAM
+#endif
+
+typedef struct Reservation {
+    int socket;
+    uint16_t port;
+} Reservation;
+
+struct FreePorts {
+    uint32_t ip;
+    uint32_t next; /* the offset of the next port to try */
+    ARRAY_OF(Reservation) reserved;
+};
+
+FreePorts *free_ports_create(uint32_t ip)
+{
+    FreePorts *ports = mem_alloc(NULL, sizeof(*ports));
+    ports->ip = ip;
+    ports->next = (uint32_t)((uv_hrtime() / 1000 + (uint64_t)getpid() * 997) % PORT_COUNT);
+    return ports;
+}
+
+void free_ports_destroy(FreePorts *ports)
+{
+    if (!ports) return;
+    for (uint32_t i = 0; i < ports->reserved.count; i++) close(ports->reserved.items[i].socket);
+    array_deinit(NULL, &ports->reserved);
+    mem_free(NULL, ports, sizeof(*ports));
+}
+
+/* Without SO_REUSEADDR, so it fails if any socket has the port. Returns the socket, or a negative errno. */
+static int bind_exclusively(int type, uint32_t ip, uint16_t port)
+{
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(port)};
+    address.sin_addr.s_addr = htonl(ip);
+    int bound = socket(AF_INET, type, 0);
+    if (bound < 0) return -errno;
+    fcntl(bound, F_SETFD, FD_CLOEXEC);
+    if (bind(bound, (const struct sockaddr *)&address, sizeof(address)) == 0) return bound;
+    int failure = errno;
+    close(bound);
+    return -failure;
+}
+
+static int reserve(uint32_t ip, uint16_t port)
+{
+    int reservation = bind_exclusively(RESERVATION_TYPE, ip, port);
+#ifndef __linux__
+    int probe = reservation < 0 ? reservation : bind_exclusively(SOCK_STREAM, ip, port);
+    if (reservation >= 0) close(probe < 0 ? reservation : probe);
+    if (probe < 0) return probe;
+#endif
+    return reservation;
+}
+
+static bool reserve_next(FreePorts *ports, Error *err)
+{
+    int result = -EADDRINUSE;
+    for (uint32_t tries = 0; tries < PORT_COUNT && result == -EADDRINUSE; tries++) {
+        uint16_t port = (uint16_t)(PORT_FIRST + ports->next++ % PORT_COUNT);
+        result = reserve(ports->ip, port);
+        if (result >= 0) array_push(NULL, &ports->reserved, ((Reservation){result, port}));
+    }
+    IpText ip = ip_v4_text(ports->ip);
+    return result >= 0 || error_set(err, "no port of %s from %u to %u can be opened: %s", ip.chars,
+                                    PORT_FIRST, PORT_FIRST + PORT_COUNT - 1, strerror(-result));
+}
+
+uint16_t free_ports_get(FreePorts *ports, uint32_t number, Error *err)
+{
+    while (ports->reserved.count < number)
+        if (!reserve_next(ports, err)) return 0;
+    free_ports_unlock(ports, ports->reserved.items[number - 1].port);
+    return ports->reserved.items[number - 1].port;
+}
+
+static void set_reuse(const FreePorts *ports, uint16_t port, int reuse)
+{
+    for (uint32_t i = 0; ports && i < ports->reserved.count; i++) {
+        const Reservation *each = &ports->reserved.items[i];
+        if (each->port == port)
+            setsockopt(each->socket, SOL_SOCKET, SO_REUSEADDR, &reuse, sizeof(reuse));
+    }
+}
+
+void free_ports_unlock(const FreePorts *ports, uint16_t port)
+{
+    set_reuse(ports, port, 1);
+}
+
+void free_ports_lock(const FreePorts *ports, uint16_t port)
+{
+    set_reuse(ports, port, 0);
+}

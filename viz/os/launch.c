@@ -1,0 +1,293 @@
+/* launch.c -- see launch.h. It uses fork, because uv_spawn cannot create a process group within the session. */
+#include "viz/os/launch.h"
+
+#include "viz/os/interrupt.h"
+#include "viz/os/process_tree.h"
+#include "viz/os/progress.h"
+#include "viz/os/report.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/* timeout(1) signals a process and then its group. A repetition within this time is the same event. */
+#define REPEAT_SECONDS 0.1
+
+enum { STATUS_NOT_EXECUTABLE = 126, STATUS_NOT_FOUND = 127, STATUS_SIGNAL = 128 };
+
+static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2, SIGTSTP,
+#ifdef SIGWINCH
+                                SIGWINCH
+#endif
+};
+
+struct Launch {
+    pid_t pid;      /* of the command, and of its group */
+    pid_t guard;    /* it acts when `lifeline` is closed */
+    int start;      /* a pipe: the command runs when it has read its variables from it */
+    int lifeline;   /* a pipe that is never written */
+    int terminal;   /* the controlling terminal, or -1 */
+    Text variables; /* names and values, each with its NUL */
+    Pids spared;    /* children of this process that are not the command's */
+    bool has_started, has_ended;
+    bool has_terminal, waits_for_terminal;
+    int status;
+    struct sigaction previous[ARRAY_LENGTH(forwarded)];
+};
+
+/* --- signals --- */
+
+static volatile sig_atomic_t target_group, child_changed, stop_requested;
+static volatile sig_atomic_t last_signal;
+static volatile double
+    last_signal_at; /* only the handler uses these two, and handlers do not nest */
+
+static void on_child(int number)
+{
+    (void)number;
+    child_changed = 1;
+}
+
+static void forward(int number)
+{
+    int saved = errno;
+    double now = progress_clock();
+    if (number != last_signal || now - last_signal_at >= REPEAT_SECONDS) {
+        last_signal = number;
+        last_signal_at = now;
+        kill(-target_group, number);
+        if (number == SIGTSTP) stop_requested = 1;
+        else kill(-target_group, SIGCONT); /* a stopped process would not act on it */
+    }
+    errno = saved;
+}
+
+static void handle(int number, void (*handler)(int))
+{
+    struct sigaction action = {.sa_handler = handler, .sa_flags = SA_RESTART};
+    sigfillset(&action.sa_mask);
+    sigaction(number, &action, NULL);
+}
+
+/* A signal that was ignored, as SIGHUP is under nohup, stays ignored. */
+static void forward_signals(Launch *launch)
+{
+    target_group = launch->pid;
+    for (size_t i = 0; i < ARRAY_LENGTH(forwarded); i++) {
+        sigaction(forwarded[i], NULL, &launch->previous[i]);
+        if (launch->previous[i].sa_handler != SIG_IGN) handle(forwarded[i], forward);
+    }
+    if (interrupt_signal) kill(-launch->pid, interrupt_signal);
+}
+
+/* --- the two child processes --- */
+
+static void read_all(int pipe, Text *text)
+{
+    char bytes[4096];
+    for (;;) {
+        ssize_t size = read(pipe, bytes, sizeof(bytes));
+        if (size > 0) text_append_bytes(text, bytes, (uint32_t)size);
+        else if (size == 0 || errno != EINTR) return;
+    }
+}
+
+/* The variables end with an empty name. Without that, the start was cancelled. */
+static bool receive_variables(int pipe)
+{
+    Text received = {0};
+    read_all(pipe, &received);
+    close(pipe);
+    const char *name = text_chars(&received), *end = name + received.size;
+    while (name < end && *name != '\0') {
+        const char *value = name + strlen(name) + 1;
+        if (value >= end) break;
+        setenv(name, value, 1);
+        name = value + strlen(value) + 1;
+    }
+    bool is_complete = name < end && *name == '\0';
+    text_deinit(&received);
+    return is_complete;
+}
+
+static _Noreturn void become_command(int pipe, const char *const *words, uint32_t count)
+{
+    signal(SIGPIPE, SIG_DFL); /* main() ignores these two */
+    signal(SIGXFSZ, SIG_DFL);
+    signal(SIGINT, SIG_DFL); /* this program obeys it even as a background job of a script */
+    if (!receive_variables(pipe)) _exit(STATUS_NOT_EXECUTABLE);
+    char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
+    memcpy(arguments, words, count * sizeof(*arguments));
+    execvp(words[0], arguments);
+    bool is_missing = errno == ENOENT || errno == ENOTDIR;
+    if (is_missing && strchr(words[0], ' '))
+        report_print(stderr,
+                     "slotscope: command \"%s\" was not found; give its words separately, or use "
+                     "sh -c\n",
+                     words[0]);
+    else if (is_missing)
+        report_print(stderr, "slotscope: command \"%s\" was not found\n", words[0]);
+    else
+        report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n", words[0],
+                     strerror(errno));
+    _exit(is_missing ? STATUS_NOT_FOUND : STATUS_NOT_EXECUTABLE);
+}
+
+static _Noreturn void become_guard(int pipe, const Launch *launch)
+{
+    Text nothing = {0};
+    close(launch->start);
+    for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++)
+        if (stream != pipe) close(stream);
+    read_all(pipe, &nothing);
+    process_tree_end(launch->pid, launch->pid, &launch->spared);
+    _exit(0);
+}
+
+/* Creates a process in a new group, with a pipe to it. *end is the reading end there, and the writing end here. */
+static pid_t fork_with_pipe(int *end)
+{
+    int ends[2];
+    if (pipe(ends) != 0) return -1;
+    pid_t pid = fork();
+    int failure = errno;
+    if (pid >= 0) setpgid(pid, pid); /* in both processes, since either may run first */
+    close(ends[pid == 0]);
+    *end = ends[pid != 0];
+    errno = failure;
+    return pid;
+}
+
+Launch *launch_prepare(const char *const *words, uint32_t count, Error *err)
+{
+    Launch *launch = mem_alloc(NULL, sizeof(*launch));
+    launch->start = launch->lifeline = launch->terminal = -1;
+    handle(SIGCHLD, on_child);
+    process_tree_adopt(&launch->spared);
+    launch->pid = fork_with_pipe(&launch->start);
+    if (launch->pid == 0) become_command(launch->start, words, count);
+    launch->guard = launch->pid > 0 ? fork_with_pipe(&launch->lifeline) : -1;
+    if (launch->guard == 0) become_guard(launch->lifeline, launch);
+    if (launch->guard > 0) {
+        array_push(NULL, &launch->spared, launch->guard);
+        return launch;
+    }
+    error_set(err, "no process can be created for \"%s\": %s", words[0], strerror(errno));
+    launch_finish(launch);
+    return NULL;
+}
+
+/* --- the terminal --- */
+
+/* Only a foreground job may pass the terminal on. */
+static bool give_terminal(Launch *launch)
+{
+    launch->has_terminal = launch->terminal >= 0 && tcgetpgrp(launch->terminal) == getpgrp() &&
+                           tcsetpgrp(launch->terminal, launch->pid) == 0;
+    return launch->has_terminal;
+}
+
+static void take_terminal(Launch *launch)
+{
+    if (launch->has_terminal) tcsetpgrp(launch->terminal, getpgrp());
+    launch->has_terminal = false;
+}
+
+/* Otherwise the group includes a script or a pipeline, which must keep the keyboard and Ctrl-C if possible. */
+static bool is_interactive_job(void)
+{
+    return getpgrp() == getpid() && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
+}
+
+/* Ctrl-Z has stopped the command. The shell notices only if this process stops too. */
+static void suspend(Launch *launch)
+{
+    bool had_terminal = launch->has_terminal;
+    stop_requested = 0;
+    take_terminal(launch);
+    handle(SIGTSTP, SIG_DFL);
+    kill(had_terminal ? 0 : getpid(), SIGTSTP);
+    handle(SIGTSTP, forward);
+    if (had_terminal) give_terminal(launch);
+    kill(-launch->pid, SIGCONT);
+}
+
+/* --- the run --- */
+
+void launch_set(Launch *launch, const char *name, const char *value)
+{
+    text_append_bytes(&launch->variables, name, (uint32_t)strlen(name) + 1);
+    text_append_bytes(&launch->variables, value, (uint32_t)strlen(value) + 1);
+}
+
+void launch_start(Launch *launch)
+{
+    Text *variables = &launch->variables;
+    launch->has_started = true;
+    launch->terminal = open("/dev/tty", O_RDWR | O_CLOEXEC);
+    signal(SIGTTOU,
+           SIG_IGN); /* this process prints, and takes the terminal back, from the background */
+    forward_signals(launch);
+    if (is_interactive_job()) give_terminal(launch);
+    text_append_bytes(variables, "", 1);
+    for (uint32_t sent = 0; sent < variables->size;) {
+        ssize_t size = write(launch->start, variables->chars + sent, variables->size - sent);
+        if (size < 0 && errno != EINTR) break;
+        if (size > 0) sent += (uint32_t)size;
+    }
+    close(launch->start);
+    launch->start = -1;
+}
+
+static void take_change(Launch *launch, int change)
+{
+    if (!WIFSTOPPED(change)) {
+        launch->has_ended = true;
+        launch->status = WIFEXITED(change) ? WEXITSTATUS(change) : STATUS_SIGNAL + WTERMSIG(change);
+    } else if (WSTOPSIG(change) == SIGTTIN || WSTOPSIG(change) == SIGTTOU) {
+        launch->waits_for_terminal = true;
+    } else if (launch->has_terminal || stop_requested) {
+        suspend(launch);
+    }
+}
+
+bool launch_poll(Launch *launch, int *status)
+{
+    if (child_changed) {
+        int change;
+        child_changed = 0;
+        for (pid_t pid; (pid = waitpid(-1, &change, WNOHANG | WUNTRACED)) > 0;)
+            if (pid == launch->pid) take_change(launch, change);
+    }
+    if (launch->waits_for_terminal && give_terminal(launch)) {
+        launch->waits_for_terminal = false;
+        kill(-launch->pid, SIGCONT);
+    }
+    *status = launch->status;
+    return launch->has_ended;
+}
+
+bool launch_finish(Launch *launch)
+{
+    if (!launch) return false;
+    for (size_t i = 0; launch->has_started && i < ARRAY_LENGTH(forwarded); i++)
+        sigaction(forwarded[i], &launch->previous[i], NULL);
+    bool has_left_some = launch->pid > 0 &&
+                         process_tree_end(launch->pid, getpid(), &launch->spared) &&
+                         launch->has_ended;
+    take_terminal(launch);
+    if (launch->guard > 0 && waitpid(launch->guard, NULL, WNOHANG) == 0) {
+        kill(launch->guard, SIGKILL);
+        waitpid(launch->guard, NULL, 0);
+    }
+    if (launch->start >= 0) close(launch->start);
+    if (launch->lifeline >= 0) close(launch->lifeline);
+    if (launch->terminal >= 0) close(launch->terminal);
+    text_deinit(&launch->variables);
+    array_deinit(NULL, &launch->spared);
+    mem_free(NULL, launch, sizeof(*launch));
+    return has_left_some;
+}

@@ -1,0 +1,22 @@
+/* process_tree.h -- finds and ends the processes that a command has started.
+ *
+ * Everywhere these are the members of its process group. On Linux they include descendants that have left the group. */
+#ifndef OS_PROCESS_TREE_H
+#define OS_PROCESS_TREE_H
+
+#include "sim/base/array.h"
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+typedef ARRAY_OF(pid_t) Pids;
+
+/* From now on, orphaned descendants become children of this process, so that they can be found. Appends the descendants
+ * that it already has: a shell that execs a program leaves its own children to it. */
+void process_tree_adopt(Pids *existing);
+
+/* Sends SIGTERM to the group and to the descendants of `root` except `spared`, and SIGKILL to those that remain after
+ * two seconds. Reaps the children of this process. Returns whether there was any process to end. */
+bool process_tree_end(pid_t group, pid_t root, const Pids *spared);
+
+#endif
