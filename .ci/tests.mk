@@ -293,6 +293,7 @@ bench: packages
 bench-gateway: packages
 	@.ci/packages.sh test
 	@$(MAKE) $(SUB) $(OUT)/slotscope
+	@tests/real/gateway/startup.py $(OUT)
 	@tests/real/gateway/bench.sh $(OUT) $(or $(N),100000)
 
 # Every trace of the commit BASE and of today's program, byte for byte.

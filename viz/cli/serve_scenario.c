@@ -182,7 +182,7 @@ static int verdict(Serving *serving, bool must_end, Error *problem)
 void serve_scenario_judge(Serving *serving)
 {
     ServeOutcome *outcome = &serving->outcome;
-    bool has_checks = script_has_checks(serving->script);
+    bool has_checks = serving->plan.has_file && script_has_checks(serving->script);
     bool must_end = outcome->has_command && outcome->status == EXIT_FINE && has_checks;
     if (!serving->scenario.is_over && must_end) play_rest(serving);
     else if (!serving->scenario.is_over && has_checks)

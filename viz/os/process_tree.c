@@ -17,7 +17,7 @@
 
 #define GRACE_SECONDS 2.0
 #define KILL_SECONDS  1.0 /* a process that outlasts SIGKILL is stuck in the kernel, or a zombie */
-#define POLL_NS       5000000
+#define POLL_NS       20000000
 
 static bool contains(const Pids *pids, pid_t pid)
 {
