@@ -48,11 +48,16 @@ local function group_of(value, what)
   return hosts
 end
 
+-- A partition cuts real clients off only if it names them. A degraded link of a node reaches them, too.
 local function everybody_but(hosts, what)
   local listed, rest = {}, {}
   for _, host in ipairs(hosts) do listed[host] = true end
   for host = 0, registry.host_count - 1 do
-    if not listed[host] then rest[#rest + 1] = host end
+    if not listed[host] and not registry.real_programs[host] then rest[#rest + 1] = host end
+  end
+  if what == "link" and core.has_real_clients() and registry.is_node(registry.by_host[hosts[1]]) then
+    local all = registry.client_hosts[require("real_clients").real_clients()]
+    if not listed[all] then rest[#rest + 1] = all end
   end
   if #rest == 0 then fail("%s: no host is left for the other side", what) end
   return rest

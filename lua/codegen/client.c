@@ -119,11 +119,24 @@ static HostId first_known(const Command *work)
     return (HostId)bitset_next(work->u.workload.known, HOSTS_MAX, 0);
 }
 
+static void emit_real_clients(ScriptWriter *writer, const Command *client)
+{
+    writer_begin(writer, client->time, client->time);
+    text_append(&writer->text, "real_clients(");
+    if (client->text.size > 0) quote_lua(&writer->text, client->text);
+    text_append(&writer->text, ")");
+    writer_end(writer);
+}
+
 static void tell_client_add(ScriptWriter *writer, uint32_t index, const Command *client)
 {
     Text texts = {0};
     Command work;
     writer->machines = writer->recording.outcomes.items[index].given + 1;
+    if (slice_is(client->text2, GATE_EXTERNAL)) {
+        emit_real_clients(writer, client);
+        return;
+    }
     bool works = has_workload(writer, index, client, &work, &texts);
     if (works) writer->recording.outcomes.items[index + 1].is_told = true;
     if (!works || !is_user(&work)) {

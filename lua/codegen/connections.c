@@ -18,7 +18,7 @@ bool recording_opens_connection(CommandKind kind)
 bool recording_uses_connection(CommandKind kind)
 {
     return kind == CMD_CONN_CALL || kind == CMD_DISCONNECT || kind == CMD_GATE_SEND ||
-           kind == CMD_GATE_FINISH || kind == CMD_GATE_CLOSE;
+           kind == CMD_GATE_FINISH || kind == CMD_GATE_CLOSE || kind == CMD_GATE_BACKLOG;
 }
 
 /* --- from the records --- */

@@ -165,6 +165,19 @@ static void tell_connect(ScriptWriter *writer, uint32_t index, const Command *co
     writer_end(writer);
 }
 
+static void emit_drop_reply(ScriptWriter *writer, const Command *command)
+{
+    writer_begin(writer, command->time, command->time);
+    text_append(&writer->text, "drop_reply { from = ");
+    line_host(&writer->names, command->host, &writer->text);
+    if (command->text.size > 0) {
+        text_append(&writer->text, ", to = real_clients ");
+        quote_lua(&writer->text, command->text);
+    }
+    text_append(&writer->text, ", count = %u }", command->u.number);
+    writer_end(writer);
+}
+
 void emit_command(ScriptWriter *writer, uint32_t index)
 {
     Text texts = {0};
@@ -188,10 +201,13 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_CALL:
     case CMD_CONN_CALL: emit_call(writer, index, &command); break;
     case CMD_REAL_CLIENTS: /* what the commands of these clients say already */
-    case CMD_NEXT_PID:     /* only for programs outside */
-    case CMD_WATCH:        /* `figure` asks for it again */
-    case CMD_CALL_CANCEL:  /* whoever waits too long gives up by himself */
+    case CMD_GATE_BACKLOG: /* the connections of a script read everything */
+    case CMD_FIRST_PID:
+    case CMD_NEXT_PID:    /* only for programs outside */
+    case CMD_WATCH:       /* `figure` asks for it again */
+    case CMD_CALL_CANCEL: /* whoever waits too long gives up by himself */
     case CMD_FORM: /* a part of emit_nodes */ break;
+    case CMD_DROP_REPLY: emit_drop_reply(writer, &command); break;
     case CMD_NOTE: emit_note(writer, index, &command); break;
     case CMD_CONNECT:
     case CMD_CLIENT_CONNECT: tell_connect(writer, index, &command); break;

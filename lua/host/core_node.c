@@ -211,7 +211,15 @@ static int l_real_name(lua_State *L)
     return 1;
 }
 
-/* core.client_add(name, zone, ip) -> host number of the machine; nil and a sentence */
+/* core.has_real_clients() -> whether the run is served on real ports */
+static int l_has_real_clients(lua_State *L)
+{
+    lua_pushboolean(L, host_of(L)->options.real_ip != 0);
+    return 1;
+}
+
+/* core.client_add(name, zone, ip, program) -> host number of the machine; nil and a sentence. With a program, the
+ * machine stands for its real clients; "" is all programs. */
 static int l_client_add(lua_State *L)
 {
     Error err = {{0}};
@@ -220,6 +228,10 @@ static int l_client_add(lua_State *L)
     check_name(L, 1, command.u.add.name, sizeof(command.u.add.name), "the name");
     check_name(L, 2, command.u.add.zone, sizeof(command.u.add.zone), "the zone");
     command.u.add.ip = (uint32_t)luaL_checkinteger(L, 3);
+    if (!lua_isnoneornil(L, 4)) {
+        command.text = slice_of(luaL_checkstring(L, 4));
+        command.text2 = slice_of(GATE_EXTERNAL);
+    }
     if (!host_try(L, &command, &number, &err)) {
         lua_pushnil(L);
         lua_pushstring(L, err.text);
@@ -317,6 +329,15 @@ static int l_message_fault(lua_State *L)
     fault->after = (SimTime)luaL_checkinteger(L, 4);
     fault->skip = (uint32_t)luaL_checkinteger(L, 5);
     fault->delay = (SimSpan)luaL_checkinteger(L, 6);
+    return submit_or_say(L, &command);
+}
+
+/* core.drop_reply(host, program, count) -> nil, or why not */
+static int l_drop_reply(lua_State *L)
+{
+    Command command = {.kind = CMD_DROP_REPLY, .host = host_check_host(L, 1)};
+    command.text = slice_of(luaL_checkstring(L, 2));
+    command.u.number = (uint32_t)luaL_checkinteger(L, 3);
     return submit_or_say(L, &command);
 }
 
@@ -660,6 +681,8 @@ const luaL_Reg core_node_functions[] = {
     {"slow", l_slow},
     {"set_clock", l_set_clock},
     {"message_fault", l_message_fault},
+    {"drop_reply", l_drop_reply},
+    {"has_real_clients", l_has_real_clients},
     {"fill_disk", l_fill_disk},
     {"slow_disk", l_slow_disk},
     {"set_machine", l_set_machine},

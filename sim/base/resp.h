@@ -68,7 +68,7 @@ void resp_request(Text *out, const Slice *words, uint32_t count);
 
 /* --- requests, read (networking.c: processMultibulkBuffer, processInlineBuffer) --- */
 
-#define RESP_WORDS_MAX  (1024 * 1024)
+#define RESP_WORDS_MAX  INT32_MAX
 #define RESP_WORD_MAX   (512u * 1024 * 1024)
 #define RESP_INLINE_MAX (64 * 1024)
 
@@ -85,6 +85,13 @@ RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t
 /* The same; no word of an array may be longer than this (proto-max-bulk-len). */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
+/* How far an array that is not complete has been checked. All zero: not at all. */
+typedef struct RespProgress {
+    uint32_t at, words_left;
+} RespProgress;
+/* Would resp_take_short_request return RESP_MORE for an array? It looks only at the bytes that are new since the last
+ * call, so a request of millions of words that comes in pieces is not read again and again. */
+bool resp_lacks_words(Slice bytes, uint64_t word_max, RespProgress *progress);
 void resp_append_quoted(Text *out, Slice text); /* as resp_split_line reads it */
 /* Splits a line as redis-cli does: quotes "..." with \n \r \t \b \a \\ \" \xHH, and '...'. False
  * when quotes are not balanced. */

@@ -82,7 +82,7 @@ static RespStatus take_children(Reader *reader, uint32_t index, int64_t count, u
         return RESP_DONE;
     }
     if (count < 0 || count > RESP_WORDS_MAX)
-        return fail(reader, "an array has 0 to 1048576 elements");
+        return fail(reader, "an array has 0 to 2147483647 elements");
     if (depth + 1 >= RESP_DEPTH_MAX)
         return fail(reader, "arrays are nested too deeply; 32 are allowed");
     value->count = (uint32_t)count;

@@ -112,6 +112,24 @@ static RespStatus take_array(Slice bytes, uint64_t word_max, Slices *words, uint
     return RESP_DONE;
 }
 
+bool resp_lacks_words(Slice bytes, uint64_t word_max, RespProgress *progress)
+{
+    Error err;
+    Slice word;
+    if (word_max > RESP_WORD_MAX) word_max = RESP_WORD_MAX;
+    if (progress->at == 0 && bytes.size > 0 && bytes.chars[0] == '*') {
+        int64_t count = 0;
+        progress->at = take_usual_number(bytes, 0, &count);
+        progress->words_left = (uint32_t)count;
+    }
+    for (; progress->words_left > 0; progress->words_left--) {
+        if (progress->at == bytes.size) return true;
+        RespStatus status = take_bulk(bytes, word_max, &progress->at, &word, &err);
+        if (status != RESP_DONE) return status == RESP_MORE;
+    }
+    return false;
+}
+
 RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t *used, Error *err,
                              Mem *mem)
 {

@@ -44,11 +44,16 @@ void clock_run(Gateway *gateway)
     if (sim_gate_has_news(sim)) gateway->is_owed = false;
 }
 
+bool clock_holds_replies(const Gateway *gateway)
+{
+    return sim_gate_has_delayed_news(gateway->sim) && sim_now(gateway->sim) > real_time(gateway);
+}
+
 uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most)
 {
     SimTime next = sim_next_time(gateway->sim), now = real_time(gateway);
     if (gateway->paused > 0) return most;
-    if (gateway->is_owed) return most > 0;
+    if (gateway->is_owed || sim_gate_has_news(gateway->sim)) return most > 0;
     if (next <= now) return 0;
     SimSpan wait = (next - now + SIM_MS - 1) / SIM_MS;
     return wait < most ? (uint32_t)wait : most;

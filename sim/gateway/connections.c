@@ -91,6 +91,16 @@ void connections_shut_down(Client *client)
     connections_close(client);
 }
 
+static void note_dropped_reply(const Client *client)
+{
+    Text text = {0};
+    text_append(&text, "a reply of %s to %s is lost, and its connection is reset",
+                sim_host_name(client->gateway->sim, client->host),
+                client->program[0] != '\0' ? client->program : "a real client");
+    gateway_say(client->gateway, text_chars(&text));
+    text_deinit(&text);
+}
+
 /* A kernel resets the connection of a dead process only if requests were unread. A reset can cost the client replies
  * that it has received and not read, so a job queue would not know what was done. */
 void connections_end(Client *client, const GateNews *news)
@@ -101,8 +111,10 @@ void connections_end(Client *client, const GateNews *news)
     if (client->is_closing) return;
     requests_stop(client);
     client->is_orphan = status != PROCESS_RUNNING && status != PROCESS_IS_FROZEN;
-    if (client->is_orphan && has_unread) reset(client);
+    if (news->dropped_reply) note_dropped_reply(client);
+    if (news->reset || (client->is_orphan && has_unread)) reset(client);
     else if (client->backlog.size == 0) connections_shut_down(client);
+    else if (news->discards) connections_close(client);
     else client->is_ending = true;
 }
 
@@ -136,8 +148,8 @@ void connections_accept(uv_stream_t *listener, int status)
     uv_tcp_nodelay(&client->tcp, 1);
     struct sockaddr_in peer = peer_of(&client->tcp);
     client->caller.ip = ntohl(peer.sin_addr.s_addr);
-    client->conn =
-        gateway_submit(gateway, CMD_GATE_OPEN, port->host, ntohs(peer.sin_port), (Slice){NULL, 0});
+    client->conn = gateway_submit(gateway, CMD_GATE_OPEN, port->host, ntohs(peer.sin_port),
+                                  slice_of(GATE_EXTERNAL));
     if (client->conn > 0) array_push(NULL, &gateway->by_conn, client); /* numbers only grow */
     requests_start(client);
 }

@@ -49,7 +49,7 @@ static bool give(Gateway *gateway, Error *err)
     bool fine = ports_follow(gateway, err) || gateway->has_begun;
     gateway->has_begun = true;
     if (gateway->config.before_replies) gateway->config.before_replies(gateway->config.state);
-    replies_deliver(gateway);
+    if (!clock_holds_replies(gateway)) replies_deliver(gateway);
     return fine;
 }
 

@@ -23,12 +23,14 @@ typedef struct Listener { /* of one host */
     uv_tcp_t tcp;
     Gateway *gateway;
     HostId host;
+    uint16_t port;
+    bool is_silent; /* it does not answer connection attempts */
 } Listener;
 
 /* Replies that the kernel has not taken: the output buffer of the virtual node. */
 typedef struct Backlog {
     struct Block *first, *last;
-    uint64_t size;
+    uint64_t size, reported; /* reported: the size that the run knows */
     uv_write_t write;
     uint32_t writing; /* bytes of the first block that `write` has; 0: it is idle */
     bool is_listed;   /* in Gateway.slow */
@@ -53,7 +55,8 @@ typedef struct Client {
     bool is_closing;
     bool is_orphan; /* its server has died */
     Caller caller;
-    uint64_t asked; /* requests that the account knows of */
+    char program[GREETING_NAME]; /* as the run knows it */
+    uint64_t asked;              /* requests that the account knows of */
 } Client;
 
 typedef ARRAY_OF(Client *) Clients;
@@ -91,6 +94,8 @@ void clock_start(Gateway *gateway);
 void clock_catch_up(Gateway *gateway);
 /* The same at the end of a turn; if a client waits for a reply, the run goes ahead until there is one. */
 void clock_run(Gateway *gateway);
+/* A reply that has come over a slow path must not leave before real time has caught up with the run. */
+bool clock_holds_replies(const Gateway *gateway);
 /* Milliseconds until there is something to do if no client sends, at most `most`. */
 uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most);
 

@@ -1,5 +1,7 @@
-/* ports.c -- the listening socket of each node. It is open while the node's process exists. */
+/* ports.c -- the listening socket of each node. It is open while the node's process exists. While the node is out of
+ * reach it is held, too, but silent: a closed port would refuse connections. */
 #include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/silence.h"
 
 #define LISTEN_BACKLOG 511
 
@@ -9,6 +11,7 @@ static bool open_port(Listener *listener, Error *err)
     struct sockaddr_in at = gateway->address;
     uint16_t port;
     sim_host_ip(gateway->sim, listener->host, &port);
+    listener->port = port;
     at.sin_port = htons(port);
     uv_tcp_init(&gateway->loop, &listener->tcp);
     listener->tcp.data = listener;
@@ -32,18 +35,42 @@ static void close_port(Listener **place)
     *place = NULL;
 }
 
+static bool has_moved(const Listener *listener)
+{
+    uint16_t port;
+    sim_host_ip(listener->gateway->sim, listener->host, &port);
+    return port != listener->port;
+}
+
+static void set_silent(Listener *listener, bool is_silent)
+{
+    uv_os_fd_t socket;
+    if (is_silent != listener->is_silent && uv_fileno((uv_handle_t *)&listener->tcp, &socket) == 0)
+        silence_set(socket, is_silent);
+    listener->is_silent = is_silent;
+}
+
+/* False and *err if a process needs its port, and cannot have it. */
 static bool follow_process(Gateway *gateway, HostId host, Error *err)
 {
     Listener **place = &gateway->listeners.items[host];
-    ProcessStatus status = sim_host_status(gateway->sim, host);
-    bool runs = status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
-    if (!runs) close_port(place);
-    if (!runs || *place) return true;
-    *place = mem_alloc(NULL, sizeof(Listener));
-    **place = (Listener){.gateway = gateway, .host = host};
-    if (open_port(*place, err)) return true;
-    close_port(place);
-    return false;
+    GatePort wanted = sim_gate_port(gateway->sim, host);
+    if (wanted == GATE_PORT_CLOSED || (*place && (*place)->is_silent && has_moved(*place)))
+        close_port(place);
+    if (wanted == GATE_PORT_CLOSED) return true;
+    if (!*place) {
+        ProcessStatus status = sim_host_status(gateway->sim, host);
+        bool runs = status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+        Error ignored;
+        *place = mem_alloc(NULL, sizeof(Listener));
+        **place = (Listener){.gateway = gateway, .host = host};
+        if (!open_port(*place, runs ? err : &ignored)) {
+            close_port(place);
+            return !runs;
+        }
+    }
+    set_silent(*place, wanted == GATE_PORT_SILENT);
+    return true;
 }
 
 /* As redis-server does when its port is taken. The other nodes keep running. */

@@ -1,4 +1,7 @@
-/* replies.c -- writes to clients. What the kernel does not take waits in the client's backlog, a list of blocks. */
+/* replies.c -- writes to clients. What the kernel does not take waits in the client's backlog, a list of blocks.
+ *
+ * The backlog is the output buffer of the virtual node: the run is told its size, so the node's limits apply, and it
+ * is written only while the node could write it. */
 #include "sim/gateway/gateway_inside.h"
 
 #include <string.h>
@@ -82,6 +85,7 @@ static void on_written(uv_write_t *write, int status)
 static void flush(Client *client)
 {
     Backlog *backlog = &client->backlog;
+    if (client->conn > 0 && !sim_gate_can_write(client->gateway->sim, client->conn)) return;
     while (backlog->first && backlog->writing == 0) {
         Block *first = backlog->first;
         uv_buf_t rest = uv_buf_init(first->bytes + first->start, first->end - first->start);
@@ -106,10 +110,22 @@ void replies_send(Client *client, Slice bytes)
     if (taken < bytes.size) append(client, (Slice){bytes.chars + taken, bytes.size - taken});
 }
 
+static void report_backlog(Client *client)
+{
+    Error err;
+    Backlog *backlog = &client->backlog;
+    if (client->conn == 0 || backlog->size == backlog->reported) return;
+    Command command = {.kind = CMD_GATE_BACKLOG, .host = HOST_NONE};
+    command.u.backlog.conn = client->conn;
+    command.u.backlog.bytes = backlog->reported = backlog->size;
+    sim_submit(client->gateway->sim, &command, NULL, &err);
+}
+
 static void serve_slow_client(Client *client)
 {
     Backlog *backlog = &client->backlog;
     flush(client);
+    report_backlog(client);
     if (client->is_closing || backlog->size > 0) return;
     backlog->is_listed = false;
     clients_remove(&client->gateway->slow, client);

@@ -18,14 +18,27 @@
 
 /* --- passing requests on --- */
 
+/* The name of its program goes with the first bytes after the client has given it. */
+static void submit_bytes(Client *client, Slice bytes)
+{
+    Error err;
+    const char *program = client->caller.greeting.name;
+    Command command = {
+        .kind = CMD_GATE_SEND, .host = HOST_NONE, .u.number = client->conn, .text = bytes};
+    if (strcmp(program, client->program) != 0) {
+        memcpy(client->program, program, sizeof(client->program));
+        command.text2 = slice_of(program);
+    }
+    sim_submit(client->gateway->sim, &command, NULL, &err);
+}
+
 static void pass(void *state, Slice bytes)
 {
     Client *client = state;
     uint64_t asked = client->split.requests;
     account_ask(client->gateway->account, &client->caller, bytes, asked - client->asked);
     client->asked = asked;
-    if (client->conn > 0)
-        gateway_submit(client->gateway, CMD_GATE_SEND, HOST_NONE, client->conn, bytes);
+    if (client->conn > 0) submit_bytes(client, bytes);
 }
 
 static void obey(void *state, const Slices *words)
@@ -125,7 +138,8 @@ static void take_input(Client *client, Slice bytes)
         store(client, bytes);
         is_all = hand_on_input(client);
     }
-    if (!is_all) begin_waiting(client);
+    bool is_full = client->conn > 0 && sim_gate_is_full(client->gateway->sim, client->conn);
+    if (!is_all || is_full) begin_waiting(client);
 }
 
 /* The client has shut down its side, and can still read. */
@@ -188,11 +202,14 @@ void requests_stop(Client *client)
 
 static void feed(Client *client)
 {
-    set_reading(client, is_deferred(client));
-    if (is_deferred(client)) return;
-    if (client->conn > 0 && !sim_gate_has_read(client->gateway->sim, client->conn)) return;
+    GateIntake intake =
+        client->conn > 0 ? sim_gate_intake(client->gateway->sim, client->conn) : GATE_READY;
+    /* redis-server reads on in both cases, and frees a blocked client as soon as it has gone. */
+    set_reading(client, intake == GATE_BLOCKED || is_deferred(client));
+    bool has_left = intake == GATE_BLOCKED && client->has_finished;
+    if (!has_left && (intake != GATE_READY || is_deferred(client))) return;
     client->gateway->is_owed = true;
-    if (!hand_on_input(client)) return;
+    if (!has_left && !hand_on_input(client)) return;
     end_waiting(client);
     if (client->has_finished) pass_end(client);
     set_reading(client, true);

@@ -42,6 +42,7 @@ typedef struct NextRequest {
     Slices words;
     Text scratch;
     uint32_t used;
+    RespProgress progress; /* of a long one that comes in pieces */
     Error err;
 } NextRequest;
 
@@ -53,10 +54,12 @@ typedef struct Follower { /* follower.c */
     bool no_keys;      /* REPLCONF rdb-filter-only functions */
     bool acknowledges; /* it came with PSYNC */
     uint64_t sent;     /* offset of the stream up to which it got all */
+    uint64_t began;    /* the same, when it began to follow */
 } Follower;
 
 typedef struct ClientTotals { /* since it connected; CLIENT LIST */
     uint64_t bytes_in, bytes_out, commands;
+    uint64_t data_commands; /* of them: those that read or write keys */
 } ClientTotals;
 
 typedef struct RequestUsage { /* of the request that it has sent last; slotusage.h */
@@ -80,6 +83,8 @@ typedef struct Client {
     bool authenticated;          /* auth.c */
     const struct AclUser *user;  /* acl.h; NULL: may do everything */
     OutputExcess excess;         /* limits.c */
+    uint64_t backlog;            /* backlog.c */
+    bool backlog_is_stream;      /* it counts as that of a replica */
     bool in_multi, multi_failed; /* an error while queueing: EXEC answers EXECABORT */
     bool close_after_reply;
     bool replies_off; /* CLIENT REPLY OFF */

@@ -234,7 +234,9 @@ static void append_field(const char *name, Slice value, Text *out)
     text_append(out, " %s=%.*s", name, (int)value.size, value.size > 0 ? value.chars : "");
 }
 
-/* Simplified: buffers count what waits in them, the sizes of their memory are 0. */
+#define REPLY_BLOCK 16384 /* PROTO_REPLY_CHUNK_BYTES */
+
+/* Simplified: buffers count what waits in them, without the overhead of their memory. */
 static void append_state(const Rules *rules, const Client *client, Text *out)
 {
     text_append(
@@ -245,8 +247,10 @@ static void append_state(const Rules *rules, const Client *client, Text *out)
         text_append(out, " watch=%" PRIu32, client->watched.count);
     text_append(out,
                 " qbuf=%" PRIu32 " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=%" PRIu32
-                " oll=0 omem=0 tot-mem=0 events=r",
-                client->input.size, client->reply.out.size);
+                " oll=%" PRIu64 " omem=%" PRIu64 " tot-mem=%" PRIu64 " events=%s",
+                client->input.size, client->reply.out.size,
+                (client->backlog + REPLY_BLOCK - 1) / REPLY_BLOCK, client->backlog, client->backlog,
+                client->backlog > 0 ? "rw" : "r");
 }
 
 static void append_newer_fields(const Rules *rules, const Client *client, Text *out)

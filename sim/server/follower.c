@@ -76,7 +76,7 @@ static void begin(Request *request, uint64_t offset)
     Server *server = request->server;
     Follower *follower = &request->client->follower;
     follower->is_on = true;
-    follower->sent = offset;
+    follower->sent = follower->began = offset;
     server->followers++;
     if (server->has_followers) return; /* follower_serve says how much all of them have */
     server->has_followers = true;
@@ -87,7 +87,8 @@ static void copy_all(Request *request)
 {
     Repl *repl = request->server->parts.repl;
     begin(request, repl_offset(repl));
-    request->client->follower.sent = repl_offset(repl); /* a new history may have begun */
+    Follower *follower = &request->client->follower;
+    follower->sent = follower->began = repl_offset(repl); /* a new history may have begun */
     repl_outside_synced(repl);
     if (command_is(request->row, COMMAND_PSYNC)) {
         Text line = {.mem = request->server->mem};
@@ -99,6 +100,12 @@ static void copy_all(Request *request)
     }
     send_file(request);
     if (request->client->follower.wants_file) request->client->close_after_reply = true;
+}
+
+bool server_sends_file(const Server *server, ClientId id)
+{
+    const Client *client = server_client(server, id);
+    return client && client->follower.is_on && client->follower.wants_file;
 }
 
 void do_sync(Request *request)

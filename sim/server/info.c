@@ -71,6 +71,7 @@ static void info_clients(const Request *request, Text *out)
                 server->clients.count - slottask_client_count(server) + links,
                 2 * (server->parts.node->known.count - 1), server->parts.node->cfg.maxclients,
                 blocked, server->tracking.clients, timed);
+    backlog_append_info(server, request->now_ms, out);
     if (has_slot_exports(request)) pause_append_info(server, request->now_ms, out);
     info_newer_clients(request, out);
 }

@@ -127,7 +127,8 @@ void info_memory(const Request *request, Text *out)
         append_bytes("mem_replica_full_sync_buffer", repl_buffer_size(server->parts.repl), out);
     if (rule_on(request->env->rules, RULE_DUAL_CHANNEL))
         append_bytes("mem_replicas_repl_buffer", repl_buffer_size(server->parts.repl), out);
-    text_append(out, "mem_clients_slaves:0\r\nmem_clients_normal:0\r\n");
+    append_bytes("mem_clients_slaves", server->backlogs.of_replicas, out);
+    append_bytes("mem_clients_normal", server->backlogs.of_others, out);
     append_bytes("mem_cluster_links", now.links, out);
     if (rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION))
         slotmove_append_memory(server, out);

@@ -1,6 +1,7 @@
 /* limits.c -- how many clients a server takes, how long they may be idle, how much may wait for
  * them: maxclients, timeout, client-output-buffer-limit (protocol.md §10.6; redis-server 7.0:
  * networking.c). Replicas have their limit in repl_primary.c. */
+#include "sim/cluster/serverlog.h"
 #include "sim/server/server_inside.h"
 
 static const NodeConfig *config_of(const Server *server)
@@ -43,15 +44,36 @@ void limits_on_cron(Server *server, uint64_t now_ms, NodeEnv *env)
     }
 }
 
+void limits_close_for_input(Server *server, Client *client, NodeEnv *env)
+{
+    if (client->close_after_reply) return;
+    SERVER_LOG(env, LL_WARNING, "Closing client that reached max query buffer length: id=%u",
+               client->shown_id);
+    client->close_after_reply = true;
+    server_flush(server, client, env);
+}
+
+/* Only the stream counts, not the RDB file before it. As for other replicas, the limit is at least the backlog. */
+static bool follower_is_over(const Server *server, Client *client, uint64_t waits, SimTime now)
+{
+    OutputLimit limit = config_of(server)->output[OUTPUT_REPLICA];
+    uint64_t stream = client->follower.sent - client->follower.began;
+    if (limit.hard > 0 && limit.hard < config_of(server)->repl_backlog_size)
+        limit.hard = config_of(server)->repl_backlog_size;
+    return output_is_over(&limit, &client->excess, waits < stream ? waits : stream, now / SIM_SEC);
+}
+
 bool server_is_over_limit(Server *server, ClientId id, uint64_t waits, SimTime now)
 {
     Client *client = server_client(server, id);
     if (!client) return false;
     const OutputLimit *limit =
-        &config_of(server)->output[client->follower.is_on || client->is_internal ? OUTPUT_REPLICA
-                                   : client_is_subscriber(client)                ? OUTPUT_PUBSUB
-                                                                                 : OUTPUT_NORMAL];
-    if (!output_is_over(limit, &client->excess, waits, now / SIM_SEC)) return false;
+        &config_of(server)->output[client->is_internal            ? OUTPUT_REPLICA
+                                   : client_is_subscriber(client) ? OUTPUT_PUBSUB
+                                                                  : OUTPUT_NORMAL];
+    if (client->follower.is_on ? !follower_is_over(server, client, waits, now)
+                               : !output_is_over(limit, &client->excess, waits, now / SIM_SEC))
+        return false;
     usage_note_over_limit(server);
     return true;
 }

@@ -22,7 +22,7 @@ uint64_t memory_startup(Profile version)
 uint64_t memory_used(const Server *server)
 {
     return memory_startup(server->parts.node->cfg.version) + repl_backlog_used(server->parts.repl) +
-           server->link_memory + memory_data(server);
+           server->link_memory + server->backlogs.of_others + memory_data(server);
 }
 
 uint64_t server_memory(const Server *server)

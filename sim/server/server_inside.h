@@ -38,6 +38,12 @@ typedef struct Renamed { /* rename-command */
     Blob name; /* empty: it is forbidden */
 } Renamed;
 
+typedef struct Backlogs { /* backlog.c */
+    bool is_known;        /* a client outside the simulator has connected */
+    uint64_t of_replicas, of_others;
+    uint64_t peak, peak_ms; /* of one client, and when that was */
+} Backlogs;
+
 struct Server {
     ServerParts parts;
     Mem *mem;
@@ -92,7 +98,8 @@ struct Server {
     Text spare_stream;        /* an empty buffer for what the next request propagates */
     SlotUsage slot_usage;
     uint64_t link_memory; /* of the send buffers of the bus, as last measured */
-    bool has_published;   /* since the last tick */
+    Backlogs backlogs;
+    bool has_published; /* since the last tick */
     Tracking tracking;
     Usage usage;
     bool tracks_latency;    /* latency-tracking */
@@ -265,6 +272,8 @@ uint64_t forks_copied(const Server *server);         /* bytes, because a child h
 
 /* limits.c */
 const char *limits_refuse(Server *server); /* what a client too many is told, or NULL */
+void limits_close_for_input(Server *server, Client *client,
+                            NodeEnv *env); /* it has sent too much */
 void limits_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 
 /* auth.c */
@@ -352,5 +361,9 @@ void blocked_serve(Server *server, NodeEnv *env);   /* time-outs; whoever waits 
 bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env);
 /* The node has a new primary: blocked clients get an error and are disconnected, or are redirected (§13.6). */
 void blocked_on_new_primary(Server *server, NodeEnv *env);
+
+/* backlog.c */
+void backlog_set(Server *server, Client *client, uint64_t bytes);
+void backlog_append_info(const Server *server, uint64_t now_ms, Text *out); /* INFO clients */
 
 #endif

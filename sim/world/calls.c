@@ -183,7 +183,7 @@ uint32_t command_connect_from(Sim *sim, const Command *command)
 /* Its opener has not closed it. */
 static bool is_open(Sim *sim, uint32_t conn)
 {
-    if (conn == 0 || conn >= sim->conn_place.count) return false;
+    if (conn == 0 || conn > sim->conn_count) return false;
     return conns_at(sim, conn)->open && conns_at(sim, conn)->owner == CONN_OF_SCRIPT;
 }
 

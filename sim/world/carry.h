@@ -6,7 +6,7 @@
  *   faults.c    processes, disks, network faults
  *   story.c     what the script says
  *   futures.c   random numbers and rules that change in the middle of a run
- *   calls.c, workloads.c, files.c, form.c, import.c, message_faults.c    theirs */
+ *   calls.c, workloads.c, files.c, form.c, import.c, message_faults.c, gate.c, gate_faults.c    theirs */
 #ifndef WORLD_CARRY_H
 #define WORLD_CARRY_H
 

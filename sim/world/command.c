@@ -18,6 +18,7 @@ typedef enum Fields {
     FIELDS_RULE,
     FIELDS_NUMBER,
     FIELDS_BYTES,
+    FIELDS_BACKLOG,
     FIELDS_NOTE,
     FIELDS_WORKLOAD,
     FIELDS_OPERATION,
@@ -282,6 +283,10 @@ void command_encode(const Command *command, ByteWriter *out)
     case FIELDS_RULE: put_rule(out, &command->u.rule); break;
     case FIELDS_NUMBER: bytes_put_varint(out, command->u.number); break;
     case FIELDS_BYTES: bytes_put_varint(out, command->u.bytes); break;
+    case FIELDS_BACKLOG:
+        bytes_put_varint(out, command->u.backlog.conn);
+        bytes_put_varint(out, command->u.backlog.bytes);
+        break;
     case FIELDS_NOTE: put_note(out, command); break;
     case FIELDS_WORKLOAD: put_workload(out, command); break;
     case FIELDS_OPERATION: put_operation(out, command); break;
@@ -577,6 +582,10 @@ static bool get_fields(ByteReader *in, Command *command)
     case FIELDS_CLOCK:
         command->u.clock.behind = bytes_get_u8(in) != 0;
         command->u.clock.by = bytes_get_varint(in);
+        return true;
+    case FIELDS_BACKLOG:
+        command->u.backlog.conn = (uint32_t)bytes_get_varint(in);
+        command->u.backlog.bytes = bytes_get_varint(in);
         return true;
     case FIELDS_REAL: return get_real(in, command);
     case FIELDS_WATCH: return get_watch(in, &command->u.watch);

@@ -38,6 +38,10 @@ typedef enum CommandNeeds {
 /* text of a CMD_CONNECT to the second port for clients (AddrState.other_port). */
 #define CALL_OTHER_PORT "other-port"
 
+/* text of a CMD_GATE_OPEN of a real client, which has a place in the network (gate.h). Also text2 of a CMD_CLIENT_ADD
+ * whose machine stands for real clients: those of the program in `text`, or all. */
+#define GATE_EXTERNAL "external"
+
 /* What becomes of an operation. */
 typedef enum OperationNews {
     OPERATION_BEGINS,
@@ -117,6 +121,10 @@ typedef struct Command {
             WorkloadConfig config;
             uint64_t known[BITSET_WORDS_HOSTS]; /* nodes that it may ask first */
         } workload;
+        struct {
+            uint32_t conn; /* the same as `number` */
+            uint64_t bytes;
+        } backlog;
         Machine machine;
         AddrState addr;
         struct {

@@ -47,6 +47,12 @@ uint32_t command_next_pid(Sim *sim, const Command *command)
     return 0;
 }
 
+uint32_t command_first_pid(Sim *sim, const Command *command)
+{
+    sim->free_pid = command->u.number;
+    return 0;
+}
+
 uint32_t command_feed(Sim *sim, const Command *command)
 {
     process_feed(sim, command->host, command->u.bytes);

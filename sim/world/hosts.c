@@ -366,6 +366,7 @@ uint32_t command_add_client(Sim *sim, const Command *command)
     record.u.CLIENT_ADDED.zone = trace_text(host->zone);
     record.u.CLIENT_ADDED.addr = host->addr;
     world_note(sim, number, &record);
+    if (slice_is(command->text2, GATE_EXTERNAL)) gate_add_machine(sim, number, command->text);
     return number;
 }
 

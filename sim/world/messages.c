@@ -90,7 +90,7 @@ bool messages_take(Sim *sim, Messages *messages, const RespValues *values, Slice
 
 ReceiveStatus sim_next_message(Sim *sim, uint32_t conn, ReceivedMessage *message)
 {
-    if (conn == 0 || conn >= sim->conn_place.count) return RECEIVE_CLOSED;
+    if (conn == 0 || conn > sim->conn_count) return RECEIVE_CLOSED;
     Conn *on = conns_at(sim, conn);
     Messages *messages = &on->messages;
     MessageHead head;

@@ -15,7 +15,7 @@ static HostId host_of_node(const Sim *sim, NodeId node)
 /* The server that opened this connection, as MIGRATE does; HOST_NONE for a client. */
 static HostId server_of_connection(Sim *sim, uint32_t number)
 {
-    if (number == 0 || number >= sim->conn_place.count) return HOST_NONE;
+    if (number == 0 || number > sim->conn_count) return HOST_NONE;
     const Conn *conn = conns_at(sim, number);
     return conn->number == number && conn->owner == CONN_OF_PROCESS ? conn->from : HOST_NONE;
 }

@@ -47,18 +47,28 @@ end
 
 local client_options = { name = "string", zone = "string" }
 
-local function add_client(options)
-  local name, zone = options.name or ("client%d"):format(client_count + 1), options.zone or ""
-  check.name(name, "client")
-  if zone ~= "" then registry.add_zone(zone) end
-  local ip = registry.take_ip(0x0A010001 + client_count)
-  local host, err = core.client_add(name, zone, ip)
+---@param name string
+---@param zone string
+---@param ip integer
+---@param program string? The machine stands for the real clients of this program; "" is all programs
+---@return Client
+function clients.add_machine(name, zone, ip, program)
+  local host, err = core.client_add(name, zone, ip, program)
   if not host then fail("client: %s", err) end
-  client_count, registry.host_count = client_count + 1, registry.host_count + 1
+  registry.host_count, registry.real_programs[host] = registry.host_count + 1, program
   local self = object.new(clients.Client)
   registry.client_hosts[self], registry.by_host[host] = host, self
   client_fields[self] = { name = name, zone = zone,
     ip = registry.ip_text(ip) }
+  return self
+end
+
+local function add_client(options)
+  local name, zone = options.name or ("client%d"):format(client_count + 1), options.zone or ""
+  check.name(name, "client")
+  if zone ~= "" then registry.add_zone(zone) end
+  local self = clients.add_machine(name, zone, registry.take_ip(0x0A010001 + client_count))
+  client_count = client_count + 1
   return self
 end
 

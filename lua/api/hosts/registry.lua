@@ -7,6 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local registry = {}
 registry.node_hosts = {} -- node -> host number
 registry.client_hosts = {} -- client -> host number
+registry.real_programs = {} -- host number of a client that stands for real clients -> their program; "" is all
 registry.by_host = {} -- host number -> node or client
 registry.fields = {} -- node -> its readable fields: name, zone, ip, port
 registry.expected_status = {} -- host number -> the state in which the scenario left its process

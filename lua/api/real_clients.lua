@@ -1,0 +1,40 @@
+-- Real clients of `slotscope serve` in faults. A client machine stands for all of them, or for those of one program.
+local core = require "core"
+local check, errors = require "base.check", require "base.errors"
+local clients, registry = require "hosts.clients", require "hosts.registry"
+local fail, shown = errors.fail, errors.shown
+
+local real_clients = {}
+local FIRST_IP = 0x0A020001
+local PROGRAM_MAX = 23 -- bytes (GATE_PROGRAM_SIZE)
+local NAME_MAX = 20 -- bytes of a host's name, without a number that makes it unique
+local COUNT_MAX = 1000000000
+local machines = {} -- program -> client; "" is all programs
+
+---@param program string?
+---@return Client
+function real_clients.real_clients(program)
+  if program ~= nil and (type(program) ~= "string" or #program > PROGRAM_MAX or not program:find("^[^%c (]+$")) then
+    fail("real_clients expects the name of a program (1 to %d bytes, without spaces or parentheses), as in " ..
+      "real_clients \"shop\", not %s", PROGRAM_MAX, shown(program))
+  end
+  local key = program or ""
+  if not machines[key] then
+    local name = ("real_" .. (program or "clients"):gsub("%W", "_")):sub(1, NAME_MAX)
+    machines[key] = clients.add_machine(registry.unique_name(name), "", registry.take_ip(FIRST_IP), key)
+  end
+  return machines[key]
+end
+
+---@param options DropReplyOptions
+function real_clients.drop_reply(options)
+  check.table(options, "drop_reply", "drop_reply { from = c.n1 }")
+  check.options(options, { from = "any", to = "any", count = "number" }, "drop_reply")
+  local host = registry.host_of(options.from, "drop_reply: from")
+  local program = options.to == nil and "" or registry.real_programs[registry.client_hosts[options.to]]
+  if not program then fail("drop_reply: to must be a result of real_clients, not %s", shown(options.to)) end
+  local why = core.drop_reply(host, program, check.integer(options.count or 1, 0, COUNT_MAX, "drop_reply: count"))
+  if why then fail("drop_reply: %s", why) end
+end
+
+return real_clients
