@@ -93,7 +93,6 @@ uint16_t free_ports_get(FreePorts *ports, uint32_t number, Error *err)
 {
     while (ports->reserved.count < number)
         if (!reserve_next(ports, err)) return 0;
-    free_ports_unlock(ports, ports->reserved.items[number - 1].port);
     return ports->reserved.items[number - 1].port;
 }
 

@@ -14,12 +14,14 @@
 #define GATEWAY_GATEWAY_H
 
 #include "sim/base/resp.h"
+#include "sim/gateway/free_ports.h"
 #include "sim/world/sim.h"
 
 typedef struct GatewayConfig {
     const char *address; /* to listen at: "127.0.0.1" */
     bool records;        /* what clients send is kept in the trace */
     bool is_seen;        /* somebody looks at the run: it is told who the clients are (account.h) */
+    const FreePorts *free_ports; /* the reservations of the nodes' ports; NULL: there are none */
     void *state;
     void (*run)(void *state, SimTime until); /* brings the run there */
     /* A request that begins with SLOTSCOPE: false and *err when it is refused. */

@@ -15,9 +15,11 @@ static bool open_port(Listener *listener, Error *err)
     at.sin_port = htons(port);
     uv_tcp_init(&gateway->loop, &listener->tcp);
     listener->tcp.data = listener;
+    free_ports_unlock(gateway->config.free_ports, port);
     int status = uv_tcp_bind(&listener->tcp, (const struct sockaddr *)&at, 0);
     if (status == 0)
         status = uv_listen((uv_stream_t *)&listener->tcp, LISTEN_BACKLOG, connections_accept);
+    free_ports_lock(gateway->config.free_ports, port);
     return status == 0 ||
            error_set(err, "port %u of %s cannot be opened for %s: %s", port,
                      gateway->config.address, sim_host_name(gateway->sim, listener->host),

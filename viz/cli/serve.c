@@ -159,6 +159,7 @@ static bool open_gateway(Serving *serving, Error *err)
 {
     GatewayConfig config = {.address = serving->line->values[OPTION_BIND].text,
                             .records = serving->record.stream != NULL,
+                            .free_ports = serving->free_ports,
                             .state = serving,
                             .run = serve_scenario_run,
                             .before_replies = write_logs};
