@@ -6,7 +6,7 @@
 
 /* --- connections --- */
 
-static void wish(Workload *workload, WorkloadEffect effect)
+static void add_effect(Workload *workload, WorkloadEffect effect)
 {
     effect.kind = WORKLOAD_CONN;
     array_push(workload->mem, &workload->effects.items, effect);
@@ -17,14 +17,15 @@ static void send_now(Workload *workload, uint16_t node, Slice bytes)
     Text *texts = &workload->effects.texts;
     uint32_t first = texts->size;
     text_append_bytes(texts, bytes.chars, bytes.size);
-    wish(workload,
-         (WorkloadEffect){.wish = CONN_SEND, .node = node, .text = first, .text_size = bytes.size});
+    add_effect(
+        workload,
+        (WorkloadEffect){.wish = CONN_SEND, .node = node, .text = first, .text_size = bytes.size});
 }
 
 void workload_open(Workload *workload, uint16_t node)
 {
     KnownNode *to = &workload->nodes.items[node];
-    wish(workload, (WorkloadEffect){.wish = CONN_OPEN, .node = node, .address = to->address});
+    add_effect(workload, (WorkloadEffect){.wish = CONN_OPEN, .node = node, .address = to->address});
     to->is_open = true;
     workload_on_opening(workload, node);
 }
@@ -104,13 +105,13 @@ static void lose_line(Workload *workload, uint16_t node, LineEnd end)
 
 void workload_hang_up(Workload *workload, uint16_t node)
 {
-    wish(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
+    add_effect(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
     lose_line(workload, node, END_BY_CLIENT);
 }
 
 void workload_give_up_connecting(Workload *workload, uint16_t node)
 {
-    wish(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
+    add_effect(workload, (WorkloadEffect){.wish = CONN_CLOSE, .node = node});
     workload_on_news(workload, node, CONN_TIMED_OUT, (Slice){0}, workload->now);
 }
 

@@ -89,9 +89,9 @@ typedef struct Policy {
     uint32_t rounds;         /* how often these three may start again */
     bool counts_consecutive; /* a redirect or a refresh resets its count of lost connections */
 
-    uint32_t timeout_ms;  /* for a reply */
-    uint32_t patience_ms; /* for the map */
-    uint32_t connect_ms;  /* for a connection */
+    uint32_t timeout_ms;     /* for a reply */
+    uint32_t map_timeout_ms; /* for the map */
+    uint32_t connect_ms;     /* for a connection */
     PolicyLate late;
     PolicyReconnect reconnect;
     PolicyBackoff backoff;

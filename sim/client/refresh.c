@@ -70,10 +70,10 @@ bool workload_is_refreshing(const Workload *workload)
 static void set_timeout(Workload *workload)
 {
     const Policy *policy = workload->policy;
-    SimSpan patience = workload->config.timeout, own = policy->patience_ms * SIM_MS;
-    if (patience == 0 || (policy->timeout_ms == 0 && own > 0 && own < patience)) patience = own;
-    workload->question.due = patience > 0 ? workload->now + patience : 0;
-    if (patience > 0) workload_wake(workload, PLACE_MAP, 0, workload->question.due);
+    SimSpan timeout = workload->config.timeout, own = policy->map_timeout_ms * SIM_MS;
+    if (timeout == 0 || (policy->timeout_ms == 0 && own > 0 && own < timeout)) timeout = own;
+    workload->question.due = timeout > 0 ? workload->now + timeout : 0;
+    if (timeout > 0) workload_wake(workload, PLACE_MAP, 0, workload->question.due);
 }
 
 /* The map is there, or no node has one: the requests that waited for it go on. */
