@@ -62,9 +62,14 @@ void reading_section_begin(Reading *reading);
 void reading_section_end(Reading *reading);
 /* Ends the section and begins one about an unknown node. */
 void reading_section_next(Reading *reading);
+/* The same for another section about the same node. */
+void reading_section_continue(Reading *reading);
 /* Adds an entry of a node list, which stands in lines `first` to `last`. A repeated node begins a new section. */
 TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node, Slice address,
                           uint32_t first, uint32_t last);
+
+/* --- read_prompts.c, read_errors.c --- */
+
 /* Follows the pod, host or file that the prefix of the line names. */
 void reading_follow_origin(Reading *reading);
 bool reading_prompt(Reading *reading);

@@ -9,6 +9,7 @@
  * Reading a text:
  *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c); scan.h has tests on them
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
+ *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
  *   lines.c, tokens.c  the fields of a node line, and the elements of a nested reply
  *   address.c          IP addresses, names and ports
  *   sections.c         which node the lines are about; each section becomes a view (view.c)

@@ -82,6 +82,7 @@ void list_diagnosis_init(ListDiagnosis *out, const Twin *twin)
     lists_find_disagreements(&survey);
     findings_collect(&out->diagnosis, &survey, NULL);
     lists_add_repairs(&out->diagnosis, &survey);
+    lists_find_risks(&survey);
     lists_find_remarks(&survey);
     diagnosis_shorten(&out->diagnosis);
     name_nodes(&lists);

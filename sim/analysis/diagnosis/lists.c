@@ -217,6 +217,8 @@ void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out)
     find_sources(lists);
     lists_find_addresses(lists);
     lists_infer_facts(lists);
+    lists_infer_open_slots(lists);
+    lists_infer_network(lists);
 }
 
 void lists_deinit(Lists *lists)

@@ -6,11 +6,14 @@
  *
  *   lists.c                 chooses one list for each reporting node, and reads its rows
  *   lists_addresses.c       where each node listens, and what it announces
- *   lists_facts.c           processes, the tables of nodes without a list, network faults
+ *   lists_facts.c           processes, and the tables of nodes without a list
+ *   lists_open_slots.c      open slots
+ *   lists_network.c         network faults
  *   lists_disagreements.c   where the lists differ
- *   lists_remarks.c         risks, assumptions and limits
+ *   lists_risks.c           risks
+ *   lists_remarks.c         assumptions and limits
  *   why_lists.c             the causes that only lists have
- *   repair_lists.c          repairs
+ *   repair_lists.c          repairs, which repair_proposal.c puts into words
  *   list_diagnosis.c        all of these in order, and the names in the result */
 #ifndef DIAGNOSIS_LISTS_H
 #define DIAGNOSIS_LISTS_H
@@ -87,9 +90,15 @@ uint16_t lists_flags(const Lists *lists, NodeId node);
 AddrId lists_read_address(Lists *lists, const char *text, NodeId node);
 void lists_find_addresses(Lists *lists);
 bool lists_has_ip(const Lists *lists, AddrId addr);
+/* In this order. */
 void lists_infer_facts(Lists *lists);
+void lists_infer_open_slots(Lists *lists);
+void lists_infer_network(Lists *lists);
+/* What a node that runs believes about itself. */
+Belief lists_own_belief(const Lists *lists, NodeId node);
 
 void lists_find_disagreements(const Survey *survey);
+void lists_find_risks(const Survey *survey);
 void lists_find_remarks(const Survey *survey);
 /* Returns the text of the new remark, which is valid until the next one is added. */
 Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
@@ -105,6 +114,16 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey);
 static inline const AddrState *lists_addr(const Lists *lists, AddrId addr)
 {
     return &lists->facts.state.addrs.items[addr];
+}
+
+static inline bool lists_runs(const Lists *lists, NodeId node)
+{
+    return lists->nodes[node].source != NULL;
+}
+
+static inline HostState *lists_host(Lists *lists, NodeId node)
+{
+    return &lists->facts.state.hosts.items[node];
 }
 
 static inline bool list_has_links(const NodeList *list)

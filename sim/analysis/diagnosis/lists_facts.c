@@ -1,22 +1,8 @@
-/* lists_facts.c -- what the lists imply: processes, the tables of nodes without a list, and the faults of the network
- * (lists.h). */
+/* lists_facts.c -- what the lists imply: the processes, and the tables of nodes without a list (lists.h). */
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/cluster/clusterstate.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
-
-static bool runs(const Lists *lists, NodeId node)
-{
-    return lists->nodes[node].source != NULL;
-}
-
-static HostState *host_at(Lists *lists, NodeId node)
-{
-    return &lists->facts.state.hosts.items[node];
-}
 
 /* --- tables --- */
 
@@ -39,7 +25,7 @@ static bool is_taken_to_reach(const Lists *lists, NodeId node, NodeId other)
                                                      : list_reaches(source, other);
 }
 
-static Belief own_belief(const Lists *lists, NodeId node)
+Belief lists_own_belief(const Lists *lists, NodeId node)
 {
     const NodeList *own = lists->nodes[node].own;
     Belief belief = own ? own->entries[node].belief : lists_newest(lists, node)->belief;
@@ -53,10 +39,10 @@ static Belief own_belief(const Lists *lists, NodeId node)
 static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
 {
     const ListedNode *listed = &lists->nodes[node];
-    if (node == other) return own_belief(lists, node);
+    if (node == other) return lists_own_belief(lists, node);
     Belief belief = listed->source->entries[other].belief;
     belief.flags &= (uint16_t)~FLAG_MYSELF;
-    if (listed->own || !belief.known || !runs(lists, other)) return belief;
+    if (listed->own || !belief.known || !lists_runs(lists, other)) return belief;
     bool reaches = is_taken_to_reach(lists, node, other);
     if (reaches && (!belief.up || other == listed->source->reporter))
         belief.addr = facts_host(&lists->facts, other)->addr;
@@ -82,7 +68,7 @@ static void find_state(Lists *lists, NodeId node)
                  (covered >= SLOT_COUNT || !config->require_full_coverage);
     bool reports_fail = lists_field_is(lists, node, "cluster_state", "fail");
     lists->nodes[node].contradicts_table = is_ok && reports_fail;
-    host_at(lists, node)->state = is_ok && !reports_fail ? STATE_OK : STATE_FAIL;
+    lists_host(lists, node)->state = is_ok && !reports_fail ? STATE_OK : STATE_FAIL;
 }
 
 /* A node that reports cluster_state:ok in spite of a gap does not require full coverage. */
@@ -114,8 +100,8 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
     bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
                       !lists_field_is(lists, node, "master_sync_read_bytes", "0");
-    host_at(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
-    host_at(lists, node)->repl_primary = primary;
+    lists_host(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
+    lists_host(lists, node)->repl_primary = primary;
     *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
     if (!lists_field(lists, node, "master_link_down_since_seconds", &value) ||
         !slice_integer(value, &down_s))
@@ -128,14 +114,14 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
 {
     Facts *facts = &lists->facts;
     HostDetails *details = &facts->details[node];
-    HostState *host = host_at(lists, node);
+    HostState *host = lists_host(lists, node);
     details->config = twin_node_config(lists->twin, node);
     rules_profile(profile_name(details->config.version), &details->rules, NULL);
     if (has_tolerance) details->config.require_full_coverage = false;
     host->node_timeout_ms =
         details->config.node_timeout_ms > 0 ? details->config.node_timeout_ms : 1;
-    host->status = runs(lists, node) ? PROCESS_RUNNING : PROCESS_DEAD;
-    if (!runs(lists, node)) {
+    host->status = lists_runs(lists, node) ? PROCESS_RUNNING : PROCESS_DEAD;
+    if (!lists_runs(lists, node)) {
         host->since =
             facts->now - span_min(lists->nodes[node].silent_ms, facts->now / SIM_MS) * SIM_MS;
         return;
@@ -144,7 +130,7 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
         Belief belief = belief_of(lists, node, other);
         state_set_belief(&facts->state, node, other, &belief);
     }
-    Belief self = own_belief(lists, node);
+    Belief self = lists_own_belief(lists, node);
     details->config.replica_no_failover = (self.flags & FLAG_NOFAILOVER) != 0;
     if (self.primary != NODE_NONE) find_replication(lists, node, self.primary);
     find_state(lists, node);
@@ -157,131 +143,8 @@ static void find_handshakes(Lists *lists, const NodeList *list)
         if (!(row->flags & FLAG_HANDSHAKE)) continue;
         HandshakeState handshake = {.handshake = i,
                                     .addr = lists_read_address(lists, row->address, NODE_NONE)};
-        array_push(NULL, &host_at(lists, list->reporter)->handshakes, handshake);
+        array_push(NULL, &lists_host(lists, list->reporter)->handshakes, handshake);
     }
-}
-
-/* --- open slots --- */
-
-static int compare_marks(const void *a, const void *b)
-{
-    const OpenSlotState *left = a, *right = b;
-    if (left->slot != right->slot) return left->slot - right->slot;
-    if (left->importing != right->importing) return left->importing - right->importing;
-    return left->peer - right->peer;
-}
-
-static void add_mark(Lists *lists, NodeId node, OpenSlotState mark)
-{
-    if (runs(lists, node)) array_push(NULL, &host_at(lists, node)->open_slots, mark);
-}
-
-/* A node lists only its own open slots. The other end is taken to have its mark, unless it has a list. */
-static void read_move(Lists *lists, const TwinMove *move)
-{
-    uint32_t node = twin_find(lists->twin, move->id);
-    uint32_t peer = move->other[0] ? twin_find(lists->twin, move->other) : TWIN_NO_NODE;
-    if (node == TWIN_NO_NODE || !runs(lists, (NodeId)node)) return;
-    NodeId primary = own_belief(lists, (NodeId)node).primary;
-    if (primary != NODE_NONE) { /* Valkey replicates the marks */
-        if (lists->nodes[primary].own && !lists->nodes[primary].own->is_anonymous) return;
-        node = primary;
-    }
-    OpenSlotState mark = {.slot = move->slot, .peer = (NodeId)peer, .importing = move->importing};
-    if (peer == TWIN_NO_NODE) {
-        mark.peer = (NodeId)node;
-        array_push(NULL, &lists->lone_marks, mark);
-        return;
-    }
-    add_mark(lists, (NodeId)node, mark);
-    if (lists->nodes[peer].own) return;
-    mark.peer = (NodeId)node;
-    mark.importing = !mark.importing;
-    add_mark(lists, (NodeId)peer, mark);
-}
-
-static void sort_marks(OpenSlotStates *marks)
-{
-    uint32_t kept = 0;
-    if (marks->count > 0) qsort(marks->items, marks->count, sizeof(*marks->items), compare_marks);
-    for (uint32_t i = 0; i < marks->count; i++) {
-        if (kept == 0 || compare_marks(&marks->items[kept - 1], &marks->items[i]) != 0)
-            marks->items[kept++] = marks->items[i];
-    }
-    marks->count = kept;
-}
-
-/* --- the network --- */
-
-/* Both run and `from` has the right address, but it gets no answer. */
-static bool is_blocked(const Lists *lists, NodeId from, NodeId to)
-{
-    if (from == to || !runs(lists, from) || !runs(lists, to)) return false;
-    const Belief *belief = state_belief(&lists->facts.state, from, to);
-    if (!belief->known || belief->up) return false;
-    const AddrState *used = lists_addr(lists, belief->addr);
-    const AddrState *right = lists_addr(lists, facts_host(&lists->facts, to)->addr);
-    return used->ip == right->ip && used->bus_port == right->bus_port;
-}
-
-/* Hosts that are blocked in the same way share a rule. */
-static void add_rule(Lists *lists, NetRuleState *rule)
-{
-    TraceState *state = &lists->facts.state;
-    for (uint32_t i = 0; i < state->rules.count; i++) {
-        NetRuleState *old = &state->rules.items[i];
-        bool is_alike = rule->cut ? memcmp(old->to, rule->to, sizeof(old->to)) == 0
-                                  : memcmp(old->from, rule->from, sizeof(old->from)) == 0;
-        if (old->cut != rule->cut || !is_alike) continue;
-        for (uint32_t w = 0; w < BITSET_WORDS_HOSTS; w++) {
-            old->from[w] |= rule->from[w];
-            old->to[w] |= rule->to[w];
-        }
-        return;
-    }
-    array_push(NULL, &state->rules, *rule);
-}
-
-static bool is_subset(const uint64_t *part, const uint64_t *hosts)
-{
-    for (uint32_t w = 0; w < BITSET_WORDS_HOSTS; w++) {
-        if (part[w] & ~hosts[w]) return false;
-    }
-    return true;
-}
-
-/* Each cut was added from both of its ends. */
-static void drop_repeated_cuts(TraceState *state)
-{
-    for (uint32_t i = state->rules.count; i-- > 0;) {
-        const NetRuleState *rule = &state->rules.items[i];
-        uint64_t covered[BITSET_WORDS_HOSTS] = {0};
-        for (uint32_t k = 0; k < state->rules.count; k++) {
-            const NetRuleState *other = &state->rules.items[k];
-            if (k == i || !other->cut || !is_subset(rule->from, other->to)) continue;
-            for (uint32_t w = 0; w < BITSET_WORDS_HOSTS; w++) covered[w] |= other->from[w];
-        }
-        if (rule->cut && is_subset(rule->to, covered)) array_remove(&state->rules, i);
-    }
-    for (uint32_t i = 0; i < state->rules.count; i++) state->rules.items[i].rule = i + 1;
-}
-
-/* A pair that is blocked in both directions is cut. If only one direction is, the bus port is closed. */
-static void find_faults(Lists *lists, NodeId node)
-{
-    NetRuleState cut = {.cut = true}, firewall = {.port = PORT_BUS};
-    bool is_reached = false;
-    bitset_add(cut.from, node);
-    bitset_add(firewall.to, node);
-    for (NodeId other = 0; other < lists->node_count; other++) {
-        if (!is_blocked(lists, other, node)) is_reached |= other != node && runs(lists, other);
-        else if (!is_blocked(lists, node, other)) bitset_add(firewall.from, other);
-        else bitset_add(cut.to, other);
-    }
-    if (bitset_count(cut.to, BITSET_WORDS_HOSTS) > 0) add_rule(lists, &cut);
-    if (bitset_count(firewall.from, BITSET_WORDS_HOSTS) == 0) return;
-    if (!is_reached) memset(firewall.from, 0xFF, sizeof(firewall.from));
-    add_rule(lists, &firewall);
 }
 
 /* An election follows FAIL within seconds. So a list with a failed primary and its replica nearly always shows a
@@ -300,16 +163,6 @@ void lists_infer_facts(Lists *lists)
     lists->knows_timeout = twin_has_directive(lists->twin, "cluster-node-timeout");
     for (NodeId node = 0; node < lists->node_count; node++)
         find_process(lists, node, has_tolerance);
-    for (EACH_LIST(list, lists)) {
-        find_handshakes(lists, list);
-        for (uint32_t i = 0; i < list->view->moves.count; i++)
-            read_move(lists, &list->view->moves.items[i]);
-    }
-    for (NodeId node = 0; node < lists->node_count; node++) {
-        sort_marks(&host_at(lists, node)->open_slots);
-        find_faults(lists, node);
-        find_overdue(lists, node);
-    }
-    sort_marks(&lists->lone_marks);
-    drop_repeated_cuts(&lists->facts.state);
+    for (EACH_LIST(list, lists)) find_handshakes(lists, list);
+    for (NodeId node = 0; node < lists->node_count; node++) find_overdue(lists, node);
 }

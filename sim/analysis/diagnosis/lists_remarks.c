@@ -1,4 +1,4 @@
-/* lists_remarks.c -- the risks of a cluster that works, and what its lists cannot show (lists.h). */
+/* lists_remarks.c -- what a diagnosis of node lists assumes, and what they cannot show (lists.h). */
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/analysis/diagnosis/repair.h"
 #include "sim/base/duration.h"
@@ -43,94 +43,6 @@ void lists_append_source(const Survey *survey, const NodeList *list, Text *out)
 {
     if (list->is_anonymous) lists_append_place(survey->facts->lists, list->view, out);
     else text_append(out, "%s", NAME(survey, list->reporter));
-}
-
-/* --- risks --- */
-
-typedef enum Exposure {
-    EXPOSURE_NO_REPLICA,
-    EXPOSURE_NO_FAILOVER,
-    EXPOSURE_ONE_MACHINE,
-    EXPOSURE_NONE
-} Exposure;
-
-static uint32_t ip_of(const Survey *survey, NodeId node)
-{
-    return lists_addr(survey->facts->lists, survey_state(survey, node)->addr)->ip;
-}
-
-static Exposure exposure_of(const Survey *survey, NodeId primary)
-{
-    Exposure least = EXPOSURE_NO_REPLICA;
-    if (survey->nodes[primary].is_lost) return EXPOSURE_NONE;
-    for (EACH_REPLICA(replica, survey, primary)) {
-        if (!survey_is_on_main_side(survey, replica)) continue;
-        Exposure exposure = EXPOSURE_NONE;
-        if (survey_details(survey, replica)->config.replica_no_failover)
-            exposure = EXPOSURE_NO_FAILOVER;
-        else if (ip_of(survey, replica) == ip_of(survey, primary)) exposure = EXPOSURE_ONE_MACHINE;
-        if (exposure > least) least = exposure;
-    }
-    return least;
-}
-
-/* That is a cause, and is not repeated as a risk. */
-static bool has_lost_replica(const Survey *survey, NodeId primary)
-{
-    const Diagnosis *diagnosis = &survey->facts->lists->out->diagnosis;
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *cause = &diagnosis->causes.items[i];
-        if (cause->kind == CAUSE_LOST_REPLICA && cause->hosts.items[0] == primary) return true;
-    }
-    return false;
-}
-
-static void find_exposed(const Survey *survey, Remarks *risks, Exposure exposure)
-{
-    static const struct {
-        const char *id, *text;
-    } rows[EXPOSURE_NONE] = {
-        [EXPOSURE_NO_REPLICA] = {"no-replica", "no replica"},
-        [EXPOSURE_NO_FAILOVER] = {"no-failover", "only replicas with `nofailover`"},
-        [EXPOSURE_ONE_MACHINE] = {"one-machine", "no eligible replica on another machine"}};
-    Nodes nodes = {0};
-    for (EACH_NODE(primary, &survey->voters)) {
-        if (exposure_of(survey, primary) == exposure &&
-            !(exposure == EXPOSURE_NO_REPLICA && has_lost_replica(survey, primary)))
-            array_push(NULL, &nodes, primary);
-    }
-    if (nodes.count > 0) {
-        remarks_add(risks, rows[exposure].id, "%s %s %s, so no node takes over if %s fails.",
-                    LIST(survey, &nodes), VERB(&nodes, "has", "have"), rows[exposure].text,
-                    exposure == EXPOSURE_ONE_MACHINE ? VERB(&nodes, "its machine", "a machine")
-                                                     : VERB(&nodes, "it", "one of them"));
-    }
-    array_deinit(NULL, &nodes);
-}
-
-static void find_fragile_majority(const Survey *survey, Remarks *risks)
-{
-    uint32_t count = survey->voters.count;
-    if (count > 0 && count - 1 < survey->quorum) {
-        remarks_add(risks, "majority",
-                    "With fewer than three primaries, no majority is left to vote if one fails.");
-        return;
-    }
-    for (EACH_NODE(primary, &survey->voters)) {
-        Nodes together = {0};
-        for (EACH_NODE(other, &survey->voters)) {
-            if (ip_of(survey, other) == ip_of(survey, primary)) array_push(NULL, &together, other);
-        }
-        bool is_fragile = ip_of(survey, primary) != 0 && count - together.count < survey->quorum;
-        if (is_fragile) {
-            remarks_add(
-                risks, "majority",
-                "The primaries %s share a machine. If it fails, no majority is left to vote.",
-                LIST(survey, &together));
-        }
-        array_deinit(NULL, &together);
-        if (is_fragile) return;
-    }
 }
 
 /* --- the sources --- */
@@ -328,9 +240,6 @@ static void note_unused(const Lists *lists, Remarks *limits)
 void lists_find_remarks(const Survey *survey)
 {
     ListDiagnosis *out = survey->facts->lists->out;
-    for (Exposure exposure = 0; exposure < EXPOSURE_NONE; exposure++)
-        find_exposed(survey, &out->risks, exposure);
-    find_fragile_majority(survey, &out->risks);
     note_silence(survey, &out->diagnosis, &out->limits);
     note_addresses(survey, &out->diagnosis, &out->limits);
     note_causes(&out->diagnosis, &out->limits);

@@ -3,6 +3,7 @@
  *   repairs.c          searches for combinations of remedies that work
  *   repair_guess.c     the same without a branch
  *   repair_lists.c     the same for the node lists of a real cluster
+ *   repair_proposal.c  the commands and warnings of those plans
  *   repair_run.c       carries out one combination on a branch, and judges the result
  *   repair_plans.c     orders the combinations, and names them
  *   repair_remedies.c  what may help against each cause; repair_topology.c for node tables and the

@@ -5,7 +5,8 @@
  *
  *   drill_cluster.c  the cluster and the scope of its drill, as JSON
  *   drill_plan.c     which failures are tried, and why the others are not
- *   drill_alike.c    which failures are alike, and the results that are inferred (drill_alike.h)
+ *   drill_alike.c    which failures are alike (drill_alike.h, drill_outline.h)
+ *   drill_infer.c    the results that are inferred
  *   drill.c          the runs summed up by failure and by weak place
  *   drill_words.c    weak places and the verdict as sentences */
 #ifndef ANALYSIS_SWEEP_DRILL_H
