@@ -242,7 +242,7 @@ uint16_t address_port(const Server *server, bool is_tls); /* at which it listens
 bool address_is_fixed(const Server *server, const char *directive, Slice value);
 /* Connects to the client port of a node. */
 OutboundId address_connect(Server *server, NodeId node, OutboundListener *listener);
-/* CONFIG SET port; false: somebody else has it */
+/* CONFIG SET port; false if the port is in use */
 bool address_listen(Server *server, Slice port, const Rules *rules);
 void address_on_config(Request *request, bool told_ip); /* told_ip: it announced an IP before */
 /* Has this CONFIG SET the directive? */
