@@ -8,6 +8,7 @@
  *   api.c             loads the modules of lua/api, which are written on the table `core`
  *   command_to_lua.c  the Lua line of a command
  *   user_action.c     a Lua line that the user enters during a run
+ *   script_control.c  the command SLOTSCOPE, and --chaos
  *   change.c          the script after a change by hand
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
@@ -229,6 +230,10 @@ uint32_t host_submit(lua_State *L, const Command *command);
 /* skip_fault.c: is this the fault that shall not happen, or what mends it? */
 bool host_skips_fault(Script *script, const Command *command);
 
+/* user_action.c: calls `function` as if by hand, with `argument` as a light userdata. False and *err if it raises an
+ * error. */
+bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, Error *err);
+
 /* change.c */
 void host_note_change(Script *script);
 void host_check_pause(Script *script); /* pauses the lesson if its moment has come */
@@ -271,7 +276,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_drill_functions[], core_grade_functions[], core_invariant_functions[],
     core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
     core_try_functions[], core_explain_functions[], core_poll_functions[], core_text_functions[],
-    reply_functions[];
+    core_control_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */

@@ -296,6 +296,13 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
     return true;
 }
 
+/* Test harnesses send signals to the process ID in INFO. No system gives out one that is this high. */
+static void use_harmless_pids(Sim *sim)
+{
+    Command command = {.kind = CMD_FIRST_PID, .host = HOST_NONE, .u.number = 5000001};
+    sim_submit(sim, &command, NULL, NULL);
+}
+
 Script *script_create(const char *name, const char *source, size_t size,
                       const ScriptOptions *options, Error *err)
 {
@@ -320,6 +327,7 @@ Script *script_create(const char *name, const char *source, size_t size,
         return NULL;
     }
     if (options->tells_lag) sim_tell_lag(script->sim);
+    if (options->real_ip != 0) use_harmless_pids(script->sim);
     script->seed = options->seed;
     script->rng = rng_derive(options->seed, "script", 0);
     script->L = lua_newstate(allocate, script);

@@ -19,36 +19,43 @@ static void forget_failure(Script *script)
     script->failed = false;
 }
 
-static bool call_chunk(Script *script, const Text *chunk)
+bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, Error *err)
 {
     lua_State *L = script->L;
+    int place;
+    forget_failure(script);
     script->is_inside = script->by_hand = true;
     script->steps = 0;
-    int status = luaL_loadbufferx(L, chunk->chars, chunk->size, "=command", "t");
-    if (status == LUA_OK) {
-        lua_rawgeti(L, LUA_REGISTRYINDEX, script->cluster);
-        status = lua_pcall(L, 1, 0, 0);
-    }
+    script->lua_revision++;
+    lua_pushcfunction(L, function);
+    lua_pushlightuserdata(L, argument);
+    int status = lua_pcall(L, 1, 0, 0);
     script->is_inside = script->by_hand = false;
-    return status == LUA_OK;
+    if (status == LUA_OK) return true;
+    const char *why = lua_tostring(L, -1);
+    error_set(err, "%s", why ? host_after_place(script, why, &place) : "the command failed");
+    lua_pop(L, 1);
+    return false;
+}
+
+static int call_chunk(lua_State *L)
+{
+    const Text *chunk = lua_touserdata(L, 1);
+    if (luaL_loadbufferx(L, chunk->chars, chunk->size, "=command", "t") != LUA_OK)
+        return lua_error(L);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, host_of(L)->cluster);
+    lua_call(L, 1, 0);
+    return 0;
 }
 
 bool script_do(Script *script, const char *line, Error *err)
 {
     Text chunk = {0};
-    int place;
     Error later; /* of the script itself, which tells it when it runs on */
     write_chunk(script, line, &chunk);
-    forget_failure(script);
-    bool done = call_chunk(script, &chunk);
+    bool done = host_call_by_hand(script, call_chunk, &chunk, err);
     text_deinit(&chunk);
-    if (!done) {
-        const char *why = lua_tostring(script->L, -1);
-        error_set(err, "%s", why ? host_after_place(script, why, &place) : "the command failed");
-        lua_pop(script->L, 1);
-        return false;
-    }
     /* What it has spawned begins at this moment. */
-    script_run(script, sim_now(script->sim), &later);
-    return true;
+    if (done) script_run(script, sim_now(script->sim), &later);
+    return done;
 }

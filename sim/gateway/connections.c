@@ -41,6 +41,7 @@ static void on_closed(uv_handle_t *handle)
 {
     Client *client = handle->data;
     replies_deinit(client);
+    relay_deinit(&client->relay);
     text_deinit(&client->input);
     mem_free(NULL, client, sizeof(*client));
 }
@@ -50,6 +51,7 @@ static void detach(Client *client)
 {
     Gateway *gateway = client->gateway;
     client->is_closing = true;
+    controls_watch(client);
     requests_stop(client);
     if (client->backlog.is_listed) clients_remove(&gateway->slow, client);
     if (client->conn > 0)

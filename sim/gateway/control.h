@@ -1,13 +1,51 @@
-/* control.h -- SLOTSCOPE KILL n2 and its like, as the line of Lua that does the same. */
+/* control.h -- the command SLOTSCOPE (docs/reference/slotscope-command.md): who may run it, and the call of the program
+ * that carries it out. The verbs are in lua/api/control.
+ *
+ *   split.h             finds it in the bytes for a node       relay.h       answers it in order on a node's port
+ *   control_protocol.h  the commands of the control port       control_port.h  its sockets */
 #ifndef GATEWAY_CONTROL_H
 #define GATEWAY_CONTROL_H
 
 #include "sim/base/resp.h"
+#include "sim/server/acl.h"
 #include "sim/world/sim.h"
 
-/* False and *err when the words are no such request. */
-bool control_line(const Slices *words, Text *line, Error *err);
-/* SLOTSCOPE NODES, LOG, NODESCONF and PID, which need no Lua. False when the words ask for something else. */
-bool control_answer(Sim *sim, const Slices *words, Reply *reply);
+#define CONTROL_WRONGPASS "WRONGPASS invalid username-password pair or user is disabled."
+#define CONTROL_NO_PASSWORD                                                                        \
+    "ERR AUTH <password> called without any password configured for the default user. Are you "    \
+    "sure your configuration is correct?"
+
+/* Carries out a request and writes its reply. If the verb takes time, it sets *ticket, which is 0 at first, and
+ * returns false; it is then called again later with the same words and ticket. */
+typedef bool ControlObey(void *state, const Slices *words, int64_t *ticket, Reply *reply);
+
+typedef struct Control {
+    Sim *sim;
+    void *state;
+    ControlObey *obey;
+} Control;
+
+typedef struct ControlCall { /* all zero: not begun */
+    int64_t ticket;
+    SimTime next_poll;
+} ControlCall;
+
+/* Begins or continues a request. True when *reply has its reply. */
+bool control_call(const Control *control, ControlCall *call, const Slices *words, Reply *reply);
+
+typedef struct ControlLogin {
+    Slice user, password;
+    bool names_user;
+} ControlLogin;
+
+/* Reads AUTH [user] password, or the option AUTH of HELLO. False if the request has no credentials. */
+bool control_read_login(const Slices *words, ControlLogin *login);
+/* The user of a connection that has not logged in; NULL if a password is required. `users` may be NULL. */
+const AclUser *control_anonymous(const AclUsers *users);
+/* The user with these credentials, or NULL. */
+const AclUser *control_log_in(const AclUsers *users, const ControlLogin *login);
+/* Whether this user may run the request; NULL is a client that has not authenticated. If not, and `refusal` is not
+ * NULL, the error is written there. */
+bool control_permits(const AclUser *user, const Slices *words, Reply *refusal);
 
 #endif

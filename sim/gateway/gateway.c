@@ -59,7 +59,9 @@ bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err)
     requests_feed(gateway);
     clock_run(gateway);
     if (gateway->config.records || gateway->config.is_seen) account_tell(gateway->account);
-    return give(gateway, err);
+    bool fine = give(gateway, err);
+    controls_turn(gateway);
+    return fine;
 }
 
 /* --- life --- */
@@ -82,7 +84,9 @@ Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err)
     sim_gate_listen(sim, config->records);
     gateway->account = account_create(sim);
     clock_start(gateway);
-    return gateway;
+    if (controls_open(gateway, err)) return gateway;
+    gateway_destroy(gateway);
+    return NULL;
 }
 
 void gateway_destroy(Gateway *gateway)
@@ -90,6 +94,7 @@ void gateway_destroy(Gateway *gateway)
     if (!gateway) return;
     while (gateway->clients.count > 0) connections_close(gateway->clients.items[0]);
     ports_close(gateway);
+    controls_close(gateway);
     uv_close((uv_handle_t *)&gateway->timer, NULL);
     uv_run(&gateway->loop, UV_RUN_DEFAULT);
     uv_loop_close(&gateway->loop);

@@ -13,7 +13,7 @@
 #ifndef GATEWAY_GATEWAY_H
 #define GATEWAY_GATEWAY_H
 
-#include "sim/base/resp.h"
+#include "sim/gateway/control.h"
 #include "sim/gateway/free_ports.h"
 #include "sim/world/sim.h"
 
@@ -24,8 +24,9 @@ typedef struct GatewayConfig {
     const FreePorts *free_ports; /* the reservations of the nodes' ports; NULL: there are none */
     void *state;
     void (*run)(void *state, SimTime until); /* brings the run there */
-    /* A request that begins with SLOTSCOPE: false and *err when it is refused. */
-    bool (*obey)(void *state, const Slices *words, Error *err);
+    ControlObey *obey;                       /* carries out SLOTSCOPE */
+    bool has_control_port;
+    uint16_t control_port; /* 0: any free one */
     /* Called in each turn when the ports are up to date, and before replies are sent. May be NULL. */
     void (*before_replies)(void *state);
 } GatewayConfig;
@@ -40,5 +41,7 @@ void gateway_destroy(Gateway *gateway);
 bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
 /* The nodes stand still, all at once, and with them their time: clients wait. */
 void gateway_pause(Gateway *gateway, bool paused);
+uint16_t gateway_control_port(const Gateway *gateway); /* 0: there is none */
+bool gateway_has_had_client(const Gateway *gateway);   /* on the port of a node */
 
 #endif

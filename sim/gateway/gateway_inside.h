@@ -5,14 +5,16 @@
  *   ports.c        the listening socket of each node
  *   connections.c  accepts and ends connections
  *   requests.c     reads from clients, and passes their requests to the run
+ *   controls.c     answers SLOTSCOPE, on the ports of nodes and on the control port
  *   replies.c      writes to clients, and keeps what they have not read */
 #ifndef GATEWAY_GATEWAY_INSIDE_H
 #define GATEWAY_GATEWAY_INSIDE_H
 
 #include "sim/base/array.h"
 #include "sim/gateway/account.h"
+#include "sim/gateway/control_port.h"
 #include "sim/gateway/gateway.h"
-#include "sim/gateway/split.h"
+#include "sim/gateway/relay.h"
 #include "sim/world/gate.h"
 
 #include <uv.h>
@@ -42,13 +44,14 @@ typedef struct Client {
     HostId host;
     uint32_t conn;  /* of the run; 0: it has ended there */
     uint32_t place; /* in Gateway.clients */
-    Split split;
+    Relay relay;
     Text input;       /* that has not been passed on, ... */
     uint32_t done;    /* ... after so many bytes that have */
     uint32_t portion; /* requests to pass on at once */
     size_t answered;  /* bytes that came for it since the last portion */
     Backlog backlog;
-    bool is_waiting; /* in Gateway.waiting */
+    bool is_waiting;     /* in Gateway.waiting */
+    bool is_controlling; /* in Gateway.controlling */
     bool is_reading;
     bool has_finished; /* it has sent all that it will send */
     bool is_ending;    /* the connection ends when the backlog is written */
@@ -56,7 +59,6 @@ typedef struct Client {
     bool is_orphan; /* its server has died */
     Caller caller;
     char program[GREETING_NAME]; /* as the run knows it */
-    uint64_t asked;              /* requests that the account knows of */
 } Client;
 
 typedef ARRAY_OF(Client *) Clients;
@@ -78,6 +80,10 @@ struct Gateway {
     bool is_current;       /* the run was brought to the present in this turn */
     bool is_owed;          /* clients wait for replies */
     bool has_begun;        /* its first nodes listen */
+    bool has_had_client;
+    Control control;
+    ControlPort *control_port; /* NULL: there is none */
+    Clients controlling;       /* whose relay is waiting */
     Account *account;
     char bytes[READ_SIZE];
 };
@@ -118,6 +124,13 @@ void requests_start(Client *client);
 void requests_stop(Client *client);
 /* Passes on the next portion of each waiting client whose node is ready for it. */
 void requests_feed(Gateway *gateway);
+
+/* controls.c */
+bool controls_open(Gateway *gateway, Error *err);
+void controls_close(Gateway *gateway);
+/* The client's relay may have begun or ceased to wait. */
+void controls_watch(Client *client);
+void controls_turn(Gateway *gateway);
 
 /* replies.c */
 void replies_send(Client *client, Slice bytes);

@@ -135,7 +135,8 @@ static void deliver(Client *client, const GateNews *news)
 {
     client->answered += news->bytes.size;
     account_answer(client->gateway->account, &client->caller, news->bytes);
-    replies_send(client, news->bytes);
+    relay_give(&client->relay, news->bytes);
+    if (news->ended) relay_end(&client->relay);
     if (news->ended) connections_end(client, news);
 }
 

@@ -4,7 +4,6 @@
  * replies are small. A client with more than a portion waits in Gateway.waiting, and is not read until its node has
  * caught up. That never depends on whether the client reads: redis-server keeps reading, too, and many clients write a
  * whole pipeline before they read. */
-#include "sim/gateway/control.h"
 #include "sim/gateway/gateway_inside.h"
 
 #include <string.h>
@@ -32,29 +31,39 @@ static void submit_bytes(Client *client, Slice bytes)
     sim_submit(client->gateway->sim, &command, NULL, &err);
 }
 
-static void pass(void *state, Slice bytes)
+static void pass(void *state, Slice bytes, uint64_t requests)
 {
     Client *client = state;
-    uint64_t asked = client->split.requests;
-    account_ask(client->gateway->account, &client->caller, bytes, asked - client->asked);
-    client->asked = asked;
+    client->gateway->is_owed = true;
+    account_ask(client->gateway->account, &client->caller, bytes, requests);
     if (client->conn > 0) submit_bytes(client, bytes);
 }
 
-static void obey(void *state, const Slices *words)
+/* The client has shut down its side, and can still read. */
+static void pass_end(void *state)
 {
-    Client *client = state;
-    Gateway *gateway = client->gateway;
-    GatewayConfig *config = &gateway->config;
-    Reply reply = {.protocol = 2};
-    Error err = {{0}};
-    if (!control_answer(gateway->sim, words, &reply)) {
-        bool done = config->obey(config->state, words, &err) && ports_follow(gateway, &err);
-        if (done) reply_status(&reply, "OK");
-        else reply_error(&reply, "ERR %s", err.text);
-    }
-    replies_send(client, (Slice){text_chars(&reply.out), reply.out.size});
-    reply_deinit(&reply);
+    const Client *client = state;
+    if (client->conn > 0)
+        gateway_submit(client->gateway, CMD_GATE_FINISH, HOST_NONE, client->conn, (Slice){NULL, 0});
+}
+
+static void send_bytes(void *state, Slice bytes)
+{
+    replies_send(state, bytes);
+}
+
+static bool is_congested(void *state)
+{
+    return ((const Client *)state)->backlog.size > REPLIES_LARGE;
+}
+
+static const RelaySink relay_sink = {pass, pass_end, send_bytes, is_congested};
+
+static void refuse_excess(Client *client)
+{
+    gateway_say(client->gateway,
+                "a real client is disconnected: more than 1 GiB of its requests are waiting");
+    connections_close(client);
 }
 
 /* How many requests follow the last portion and its replies. */
@@ -69,12 +78,13 @@ static uint32_t next_portion(const Client *client)
 /* Passes the next portion on, and returns its size. *is_all: no whole request is left. */
 static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
 {
-    SplitSink sink = {client, pass, obey};
-    uint64_t before = client->split.requests;
+    uint64_t before = client->relay.split.requests;
     client->portion = next_portion(client);
     client->answered = 0;
-    uint32_t size = split_take(&client->split, bytes, client->portion, &sink);
-    *is_all = size == bytes.size || client->split.requests - before < client->portion;
+    uint32_t size = relay_take(&client->relay, bytes, client->portion);
+    if (client->relay.queued_bytes > STORED_MAX) refuse_excess(client);
+    controls_watch(client);
+    *is_all = size == bytes.size || client->relay.split.requests - before < client->portion;
     return size;
 }
 
@@ -117,9 +127,7 @@ static void store(Client *client, Slice bytes)
         text_append_bytes(&client->input, bytes.chars, bytes.size);
         return;
     }
-    gateway_say(client->gateway,
-                "a real client is disconnected: more than 1 GiB of its requests are waiting");
-    connections_close(client);
+    refuse_excess(client);
 }
 
 static void take_input(Client *client, Slice bytes)
@@ -142,13 +150,6 @@ static void take_input(Client *client, Slice bytes)
     if (!is_all || is_full) begin_waiting(client);
 }
 
-/* The client has shut down its side, and can still read. */
-static void pass_end(Client *client)
-{
-    if (client->conn > 0)
-        gateway_submit(client->gateway, CMD_GATE_FINISH, HOST_NONE, client->conn, (Slice){NULL, 0});
-}
-
 static void give_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
 {
     Client *client = handle->data;
@@ -166,7 +167,7 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
     } else if (size == UV_EOF) {
         client->has_finished = true;
         set_reading(client, false);
-        if (!client->is_waiting) pass_end(client);
+        if (!client->is_waiting) relay_finish(&client->relay);
     } else {
         connections_close(client);
     }
@@ -183,6 +184,9 @@ static void set_reading(Client *client, bool reads)
 
 void requests_start(Client *client)
 {
+    relay_init(&client->relay, &client->gateway->control, &relay_sink, client, client->host,
+               client->conn);
+    client->gateway->has_had_client = true;
     set_reading(client, true);
 }
 
@@ -211,7 +215,7 @@ static void feed(Client *client)
     client->gateway->is_owed = true;
     if (!has_left && !hand_on_input(client)) return;
     end_waiting(client);
-    if (client->has_finished) pass_end(client);
+    if (client->has_finished) relay_finish(&client->relay);
     set_reading(client, true);
 }
 

@@ -3,9 +3,16 @@
 
 #include <string.h>
 
-static const char word[] = "SLOTSCOPE";
-#define WORD_SIZE   ((uint32_t)sizeof(word) - 1)
 #define DIGITS_MOST 19u
+
+static const struct {
+    const char *word;
+    uint32_t size; /* one digit */
+    SplitCommand command;
+} names[] = {
+    {"SLOTSCOPE", 9, SPLIT_SLOTSCOPE}, {"AUTH", 4, SPLIT_AUTH}, {"HELLO", 5, SPLIT_HELLO},
+    {"MULTI", 5, SPLIT_MULTI},         {"EXEC", 4, SPLIT_EXEC}, {"DISCARD", 7, SPLIT_DISCARD},
+    {"RESET", 5, SPLIT_DISCARD},       {"POST", 4, SPLIT_HTTP}, {"HOST:", 5, SPLIT_HTTP}};
 
 /* --- is it ours? --- */
 
@@ -26,42 +33,76 @@ static Match match(Slice bytes, const char *wanted, uint32_t size)
     return MATCH_YES;
 }
 
-/* "*2\r\n$9\r\nSLOTSCOPE\r\n", or "SLOTSCOPE ". */
-static Match match_request(Slice bytes)
+/* "SLOTSCOPE " */
+static Match match_inline(Slice bytes, SplitCommand *command)
 {
-    static const char size[] = "$9\r\n";
-    if (bytes.chars[0] != '*') {
-        Match found = match(bytes, word, WORD_SIZE);
-        if (found != MATCH_YES) return found;
-        if (bytes.size == WORD_SIZE) return MATCH_MORE;
-        return strchr(" \t\r\n", bytes.chars[WORD_SIZE]) ? MATCH_YES : MATCH_NO;
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        uint32_t size = names[i].size;
+        Match found = match(bytes, names[i].word, size);
+        if (found == MATCH_NO) continue;
+        if (bytes.size <= size) return MATCH_MORE;
+        *command = names[i].command;
+        return strchr(" \t\r\n", bytes.chars[size]) ? MATCH_YES : MATCH_NO;
     }
+    return MATCH_NO;
+}
+
+/* "*2\r\n$9\r\nSLOTSCOPE" */
+static Match match_array(Slice bytes, SplitCommand *command)
+{
     uint32_t at = 1;
     while (at < bytes.size && bytes.chars[at] >= '0' && bytes.chars[at] <= '9') at++;
     if (at > 4) return MATCH_NO; /* thousands of words */
-    for (const char *next = "\r\n"; *next != '\0'; next++, at++) {
-        if (at >= bytes.size) return MATCH_MORE;
-        if (bytes.chars[at] != *next) return MATCH_NO;
-    }
     Slice rest = {bytes.chars + at, bytes.size - at};
-    Match found = match(rest, size, sizeof(size) - 1);
+    Match found = match(rest, "\r\n$", 3);
     if (found != MATCH_YES) return found;
-    return match((Slice){rest.chars + sizeof(size) - 1, rest.size - (uint32_t)sizeof(size) + 1},
-                 word, WORD_SIZE);
+    if (rest.size == 3) return MATCH_MORE;
+    uint32_t size = (uint32_t)(rest.chars[3] - '0');
+    if (size < 4) return MATCH_NO; /* GET and SET, at once */
+    found = match((Slice){rest.chars + 4, rest.size - 4}, "\r\n", 2);
+    if (found != MATCH_YES) return found;
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        if (names[i].size != size) continue;
+        found = match((Slice){rest.chars + 6, rest.size - 6}, names[i].word, size);
+        *command = names[i].command;
+        if (found != MATCH_NO) return found;
+    }
+    return MATCH_NO;
 }
 
-/* Its words are told, and its size returned; 0 when it is not whole. */
-static uint32_t obey(Slice bytes, const SplitSink *sink)
+/* Whether the request that begins here is to be taken whole. */
+static Match match_request(Split *split, Slice bytes, const SplitSink *sink, SplitCommand *command)
+{
+    Match found =
+        bytes.chars[0] == '*' ? match_array(bytes, command) : match_inline(bytes, command);
+    if (found != MATCH_YES) return found;
+    if (*command != SPLIT_HTTP) return sink->wants(sink->state, *command) ? MATCH_YES : MATCH_NO;
+    split->state = SPLIT_RAW;
+    return MATCH_NO;
+}
+
+/* *size is that of the request, if it is whole. */
+static RespStatus measure(Slice bytes, uint32_t *size)
 {
     Slices words = {0};
     Text scratch = {0};
     Error err = {{0}};
-    uint32_t used = 0;
-    RespStatus status = resp_take_request(bytes, &words, &scratch, &used, &err, NULL);
-    if (status == RESP_DONE) sink->obey(sink->state, &words);
+    RespStatus status = resp_take_request(bytes, &words, &scratch, size, &err, NULL);
+    if (status == RESP_DONE && words.count == 0) status = RESP_BAD; /* "*0" before a name */
     array_deinit(NULL, &words);
     text_deinit(&scratch);
-    return status == RESP_DONE ? used : 0;
+    return status;
+}
+
+/* Looks for the end of an HTTP request line, whatever its method is. */
+static bool ends_request_line(Split *split, Slice part)
+{
+    static const char mark[] = " HTTP/";
+    for (uint32_t i = 0; i < part.size; i++) {
+        split->http = part.chars[i] == mark[split->http] ? split->http + 1 : part.chars[i] == ' ';
+        if (mark[split->http] == '\0') return true;
+    }
+    return false;
 }
 
 /* --- where requests end --- */
@@ -103,8 +144,11 @@ static uint32_t follow(Split *split, Slice bytes)
         return size;
     case SPLIT_INLINE: {
         const char *end = memchr(bytes.chars, '\n', bytes.size);
+        size = end ? (uint32_t)(end - bytes.chars) + 1 : bytes.size;
         if (end) split->state = SPLIT_START;
-        return end ? (uint32_t)(end - bytes.chars) + 1 : bytes.size;
+        if (split->requests == 0 && ends_request_line(split, (Slice){bytes.chars, size}))
+            split->state = SPLIT_RAW;
+        return size;
     }
     case SPLIT_COUNT:
         size = take_number(split, bytes, &ends);
@@ -143,14 +187,21 @@ uint32_t split_take(Split *split, Slice bytes, uint32_t most, const SplitSink *s
     uint32_t from = 0, at = 0; /* what lies between them goes to the server */
     while (at < bytes.size && split->requests < last) {
         Slice rest = {bytes.chars + at, bytes.size - at};
-        Match found = split->state == SPLIT_START ? match_request(rest) : MATCH_NO;
+        SplitCommand command = SPLIT_SLOTSCOPE;
+        bool begins = split->state == SPLIT_START;
+        Match found = begins ? match_request(split, rest, sink, &command) : MATCH_NO;
         if (found != MATCH_NO) {
+            uint32_t size = 0;
             pass(sink, (Slice){bytes.chars + from, at - from});
             from = at;
-            uint32_t size = found == MATCH_YES ? obey(rest, sink) : 0;
-            if (size == 0 && rest.size <= SPLIT_LARGEST) return at;
-            from = at += size;
-            if (size > 0) continue;
+            RespStatus status = found == MATCH_YES ? measure(rest, &size) : RESP_MORE;
+            if (status == RESP_MORE && rest.size <= SPLIT_LARGEST) return at;
+            if (status == RESP_DONE) {
+                split->requests += command != SPLIT_SLOTSCOPE;
+                sink->take(sink->state, command, (Slice){rest.chars, size});
+                from = at += size;
+                continue;
+            }
         }
         at += follow(split, rest);
         split->requests += split->state == SPLIT_START;

@@ -1,8 +1,8 @@
-/* split.h -- finds the requests of a client that are meant for the gateway: those whose first word
- * is SLOTSCOPE. All other bytes go on to the virtual server as they are, malformed ones too.
+/* split.h -- finds the requests of a client that concern the gateway: SLOTSCOPE, and the commands that decide how it
+ * is answered (relay.h). All other bytes go on to the virtual server as they are, malformed ones too.
  *
- * It follows where requests begin and end, so that a value that looks like such a request is none.
- * */
+ * It follows where requests begin and end, so that a value that looks like such a request is none. Nothing is found
+ * behind the beginning of an HTTP request. */
 #ifndef GATEWAY_SPLIT_H
 #define GATEWAY_SPLIT_H
 
@@ -21,18 +21,31 @@ typedef enum SplitState {
     SPLIT_RAW     /* this client does not speak the protocol: nothing is looked for any more */
 } SplitState;
 
+typedef enum SplitCommand {
+    SPLIT_SLOTSCOPE,
+    SPLIT_AUTH,
+    SPLIT_HELLO,
+    SPLIT_MULTI,
+    SPLIT_EXEC,
+    SPLIT_DISCARD, /* or RESET */
+    SPLIT_HTTP /* POST or Host:, at which a server closes the connection; never given to a sink */
+} SplitCommand;
+
 typedef struct Split { /* all 0: nothing has come yet */
     SplitState state;
     uint64_t number; /* being read, or bytes left of a value */
     uint32_t digits;
+    uint32_t http;     /* letters of " HTTP/" that the first line has had so far */
     uint64_t values;   /* left, with the present one */
     uint64_t requests; /* for the server that have ended so far */
 } Split;
 
 typedef struct SplitSink {
     void *state;
-    void (*pass)(void *state, Slice bytes);         /* to the server */
-    void (*obey)(void *state, const Slices *words); /* SLOTSCOPE KILL n2 */
+    void (*pass)(void *state, Slice bytes); /* to the server */
+    /* A request of this command begins: shall it be taken whole, instead of passed? It may be asked repeatedly. */
+    bool (*wants)(void *state, SplitCommand command);
+    void (*take)(void *state, SplitCommand command, Slice request);
 } SplitSink;
 
 /* Takes the next bytes until `most` more requests for the server have ended, and returns how many bytes that were.

@@ -3,6 +3,7 @@
 
 #include "sim/commands/command_about.h"
 #include "sim/commands/newer.h"
+#include "sim/server/acl_slotscope.h"
 
 #include <string.h>
 
@@ -280,6 +281,7 @@ static bool knows_rule(Profile version, Slice name, bool allows)
         return acl_knows_category((Slice){name.chars + 1, name.size - 1});
     if (newer_find_in(version, name)) return true;
     const char *bar = name.size ? memchr(name.chars, '|', name.size) : NULL;
+    if (acl_names_slotscope(name)) return !bar || allows;
     if (!bar || !allows) return false;
     const CommandRow *row =
         newer_find_in(version, (Slice){name.chars, (uint32_t)(bar - name.chars)});

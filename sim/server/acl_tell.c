@@ -5,6 +5,7 @@
  * categories that come nearest, and then the single commands that are left. */
 #include "sim/commands/command_about.h"
 #include "sim/server/acl.h"
+#include "sim/server/acl_slotscope.h"
 
 #include <string.h>
 
@@ -33,6 +34,11 @@ static void list_rows(Permits *permits, const AclUser *user)
         const CommandRow *row = command_at(i);
         add_row(permits, user, row);
         for (uint32_t k = 0; command_sub(row, k); k++) add_row(permits, user, command_sub(row, k));
+    }
+    for (uint32_t i = 0; i < user->rules.count; i++) {
+        if (!acl_names_slotscope(blob_slice(user->rules.items[i].name))) continue;
+        add_row(permits, user, &acl_slotscope_row);
+        return;
     }
 }
 

@@ -16,16 +16,23 @@ static void pass(void *state, Slice bytes)
     text_append_bytes(&((Heard *)state)->passed, bytes.chars, bytes.size);
 }
 
-static void obey(void *state, const Slices *words)
+static bool wants(void *state, SplitCommand command)
 {
-    resp_request(&((Heard *)state)->obeyed, words->items, words->count);
+    (void)state;
+    return command != SPLIT_MULTI;
+}
+
+static void take(void *state, SplitCommand command, Slice request)
+{
+    text_append(&((Heard *)state)->obeyed, "%d", (int)command);
+    text_append_bytes(&((Heard *)state)->obeyed, request.chars, request.size);
 }
 
 /* `step` more bytes each time, or `most` requests. */
 static void feed(const char *bytes, uint32_t size, uint32_t step, uint32_t most, Heard *heard)
 {
     Split split = {0};
-    SplitSink sink = {heard, pass, obey};
+    SplitSink sink = {heard, pass, wants, take};
     uint32_t taken = 0;
     for (uint32_t end = step < size ? step : size;;) {
         uint64_t before = split.requests;

@@ -2,7 +2,7 @@
  * What is shown is the present; a pause holds the nodes and their clients, too. */
 #include "viz/app/app.h"
 
-#include "sim/gateway/control.h"
+#include "lua/host/script_control.h"
 #include "sim/gateway/import.h"
 #include "viz/app/serve.h"
 #include "viz/os/files.h"
@@ -33,13 +33,9 @@ static void run(void *state, SimTime until)
     source_run(&((App *)state)->source, until);
 }
 
-static bool obey(void *state, const Slices *words, Error *err)
+static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply)
 {
-    Text line = {0};
-    bool done = control_line(words, &line, err) &&
-                script_do(((App *)state)->source.script, text_chars(&line), err);
-    text_deinit(&line);
-    return done;
+    return script_control(((App *)state)->source.script, words, ticket, reply);
 }
 
 Gateway *serve_open(App *app, const Options *options, Error *err)

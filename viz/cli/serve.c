@@ -34,8 +34,8 @@ void serve_flush(Serving *serving)
 
 static bool turn(Serving *serving, uint32_t wait_ms, Error *err)
 {
-    if (!gateway_turn(serving->gateway, wait_ms, err)) return false;
-    serve_control_turn(serving);
+    if (!gateway_turn(serving->gateway, wait_ms, err) || !serve_control_turn(serving, err))
+        return false;
     serve_report_turn(serving);
     return true;
 }
@@ -62,7 +62,8 @@ static bool become_ready(Serving *serving, Error *err)
     }
     if (!serve_ready_publish(serving, err)) return false;
     serve_scenario_print_idle(serving);
-    return serve_control_begin(serving, err);
+    serve_control_begin(serving);
+    return true;
 }
 
 static bool run_until_interrupted(Serving *serving, Error *err)
@@ -172,7 +173,8 @@ static bool open_gateway(Serving *serving, Error *err)
                 "slotscope: %s is reachable from other machines; any client that connects can run "
                 "every command\n",
                 config.address);
-    return serve_control_open(serving, err);
+    serving->control_port = gateway_control_port(serving->gateway);
+    return true;
 }
 
 static bool start(Serving *serving, Error *err)

@@ -96,9 +96,8 @@ bool serve_ready_publish(Serving *serving, Error *err);
 /* --- serve_control.c: SLOTSCOPE, the control port and --chaos --- */
 
 void serve_control_configure(Serving *serving, GatewayConfig *config);
-bool serve_control_open(Serving *serving, Error *err);  /* sets serving->control_port */
-bool serve_control_begin(Serving *serving, Error *err); /* just before the command starts */
-void serve_control_turn(Serving *serving);
+void serve_control_begin(Serving *serving); /* just before the command starts */
+bool serve_control_turn(Serving *serving, Error *err);
 void serve_control_end(Serving *serving);   /* after the command, or Ctrl-C */
 void serve_control_close(Serving *serving); /* also if it was never opened */
 

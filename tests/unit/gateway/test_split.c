@@ -17,12 +17,27 @@ static void pass(void *state, Slice bytes)
     text_append_bytes(&((Heard *)state)->passed, bytes.chars, bytes.size);
 }
 
-static void obey(void *state, const Slices *words)
+static bool wants(void *state, SplitCommand command)
 {
-    for (uint32_t i = 0; i < words->count; i++) {
-        text_append_bytes(&((Heard *)state)->obeyed, words->items[i].chars, words->items[i].size);
-        text_append(&((Heard *)state)->obeyed, "%s", i + 1 < words->count ? " " : ";");
+    (void)state;
+    return command != SPLIT_MULTI;
+}
+
+static void take(void *state, SplitCommand command, Slice request)
+{
+    Slices words = {0};
+    Text scratch = {0}, *obeyed = &((Heard *)state)->obeyed;
+    Error err;
+    uint32_t used = 0;
+    resp_take_request(request, &words, &scratch, &used, &err, NULL);
+    CU_ASSERT_EQUAL(used, request.size);
+    CU_ASSERT_EQUAL(command == SPLIT_SLOTSCOPE, slice_is(words.items[0], "slotscope"));
+    for (uint32_t i = 0; i < words.count; i++) {
+        text_append_bytes(obeyed, words.items[i].chars, words.items[i].size);
+        text_append(obeyed, "%s", i + 1 < words.count ? " " : ";");
     }
+    array_deinit(NULL, &words);
+    text_deinit(&scratch);
 }
 
 typedef struct Case {
@@ -44,6 +59,13 @@ static const Case cases[] = {
     {"SLOT\r\nSLOTSCOPE\r\n", "SLOT\r\n", "SLOTSCOPE;"},
     {"*2\r\n$9\r\nSLOTSCOPA\r\n$1\r\nx\r\n", "*2\r\n$9\r\nSLOTSCOPA\r\n$1\r\nx\r\n", ""},
     {"*0\r\nSLOTSCOPE SAY 'a b'\n", "*0\r\n", "SLOTSCOPE SAY a b;"},
+    {"MULTI\nauth pw\n*1\r\n$4\r\nEXEC\r\nEXECS\n", "MULTI\nEXECS\n", "auth pw;EXEC;"},
+    /* nothing in an HTTP request is obeyed */
+    {"POST /\r\n" KILL, "POST /\r\n" KILL, ""},
+    {"PING\r\nHost: a\r\n" KILL, "PING\r\nHost: a\r\n" KILL, ""},
+    {"PUT /a  HTTP/1.1\r\n" KILL, "PUT /a  HTTP/1.1\r\n" KILL, ""},
+    {"PING\nECHO HTTP/1.1\n" KILL, "PING\nECHO HTTP/1.1\n", "slotscope KILL n2;"},
+    {"SLOTSCOPE SAY \"a\n", "SLOTSCOPE SAY \"a\n", ""},
     /* who breaks the protocol gets the server's answer */
     {"*x\r\nSLOTSCOPE HEAL\n", "*x\r\nSLOTSCOPE HEAL\n", ""},
     {"*1\r\nPING\r\nSLOTSCOPE HEAL\n", "*1\r\nPING\r\nSLOTSCOPE HEAL\n", ""},
@@ -73,7 +95,7 @@ static void feed(const Case *test, uint32_t step)
 {
     Stream stream = {0};
     Heard heard = {{0}, {0}};
-    SplitSink sink = {&heard, pass, obey};
+    SplitSink sink = {&heard, pass, wants, take};
     uint32_t size = (uint32_t)strlen(test->sent), left = 0;
     for (uint32_t at = 0; at < size; at += step) {
         Slice piece = {test->sent + at, size - at < step ? size - at : step};
@@ -98,7 +120,7 @@ static void long_ones_go_on(void)
 {
     Stream stream = {0};
     Heard heard = {{0}, {0}};
-    SplitSink sink = {&heard, pass, obey};
+    SplitSink sink = {&heard, pass, wants, take};
     uint32_t left = come(&stream, slice_of("SLOTSCOPE SAY "), UINT32_MAX, &sink);
     CU_ASSERT_EQUAL(left, 14);
     for (int i = 0; i < 1000; i++) left = come(&stream, slice_of("0123456789"), UINT32_MAX, &sink);
@@ -122,7 +144,7 @@ static void a_portion_ends_with_a_request(void)
                     {2, "GET a\r\n*2\r\n$3\r\nGET\r\n$10\r\nhal"}};
     Stream stream = {0};
     Heard heard = {{0}, {0}};
-    SplitSink sink = {&heard, pass, obey};
+    SplitSink sink = {&heard, pass, wants, take};
     text_append(&stream.left, "%s%s%s", portions[0].passed, portions[1].passed, portions[2].passed);
     for (size_t i = 0; i < ARRAY_LENGTH(portions); i++) {
         uint64_t before = stream.split.requests;

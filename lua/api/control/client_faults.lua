@@ -1,0 +1,32 @@
+-- Faults between one node and all real clients, for SLOTSCOPE and --chaos: latency and lost replies.
+local duration, tables = require "base.duration", require "base.tables"
+local faults, real = require "faults", require "real_clients"
+
+local client_faults = {}
+local latencies = {} -- node -> its link fault
+local losing = {} -- the nodes that may still have replies to lose
+
+---Replaces the node's latency; 0 ends it.
+---@param node Node
+---@param delay integer ns
+function client_faults.set_latency(node, delay)
+  local old = latencies[node]
+  latencies[node] = delay > 0 and faults.link(node, real.real_clients(), { latency = duration.from_ns(delay), one_way = true }) or nil
+  if old and not faults.is_healed(old) then old:heal() end
+end
+
+---A count of 0 cancels what is pending.
+---@param node Node
+---@param count integer
+function client_faults.lose_replies(node, count)
+  real.drop_reply { from = node, count = count }
+  if not tables.index_of(losing, node) then losing[#losing + 1] = node end
+end
+
+---Cancels the lost replies; latencies are network faults, which heal() ends.
+function client_faults.heal()
+  for _, node in ipairs(losing) do real.drop_reply { from = node, count = 0 } end
+  losing = {}
+end
+
+return client_faults

@@ -1,0 +1,58 @@
+-- The failover and the reshard of SLOTSCOPE and --chaos. They wait, so they must run in a task.
+local core = require "core"
+local duration, errors, object = require "base.duration", require "base.errors", require "base.object"
+local registry, tables = require "hosts.registry", require "base.tables"
+local health, selection = require "control.health", require "control.selection"
+local fail = errors.fail
+
+local operations = {}
+local POLL = 5 * duration.MILLISECOND
+local FAILOVER_TIMEOUT = 6 * duration.SECOND -- the servers give up after 5 s
+
+local function in_progress(name, work)
+  table.insert(health.operations, name)
+  local ok, err = pcall(work)
+  tables.remove(health.operations, name)
+  if not ok then error(err, 0) end
+end
+
+---The replica that a failover of this node promotes: the node itself, or its first replica that is in sync.
+---@param node Node
+---@return Node?
+function operations.successor(node)
+  if node:role() == "replica" then return node end
+  local replicas = tables.filter(selection.replicas_of(node), selection.is_running)
+  return tables.find(replicas, function(replica) return replica:replication() == "connected" end) or replicas[1]
+end
+
+---Returns when the replica is a primary.
+---@param replica Node
+---@param mode "force"|"takeover"|nil
+function operations.failover(replica, mode)
+  in_progress("failover", function()
+    local _, err = replica:failover(mode and { [mode] = true })
+    if err then fail("%s refuses the failover: %s", replica.name, (err:gsub("^ERR ", ""))) end
+    local deadline = core.now() + FAILOVER_TIMEOUT
+    while replica:role() == "replica" and core.now() < deadline do core.sleep(POLL) end
+    if replica:role() == "primary" then return end
+    fail("%s was not promoted within 5 s; %s", replica.name, mode and "TAKEOVER needs no majority of the primaries"
+      or "FORCE does not wait for its primary, and TAKEOVER needs no majority")
+  end)
+end
+
+---Moves the slots from `first` to `last`, with their keys.
+---@param first integer
+---@param last integer
+---@param to Node
+---@param pace integer? ns before each command
+function operations.reshard(first, last, to, pace)
+  in_progress("reshard", function()
+    local cluster = object.new(registry.Cluster) -- nodes that redis-cli has joined are no cluster of the scenario
+    registry.members[cluster] = { nodes = { to }, names = {} }
+    local result, err = cluster:reshard { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
+    registry.members[cluster] = nil
+    if not result then fail("the reshard has failed: %s", err) end
+  end)
+end
+
+return operations

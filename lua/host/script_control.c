@@ -1,0 +1,138 @@
+/* script_control.c -- see script_control.h. */
+#include "lua/host/script_control.h"
+
+#include "lua/host/host.h"
+
+/* --- the part of `core` --- */
+
+/* core.node_timeout(host) -> ns; nil for a node without cluster mode */
+static int l_node_timeout(lua_State *L)
+{
+    Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    const HostState *self = sim_self(sim, host);
+    uint32_t ms = self ? self->node_timeout_ms : node_timeout_told(sim_host_config(sim, host));
+    if (ms == 0) return 0;
+    lua_pushinteger(L, (lua_Integer)(ms * SIM_MS));
+    return 1;
+}
+
+/* core.next_pid(number): the process ID of the next server that starts */
+static int l_next_pid(lua_State *L)
+{
+    Command command = {.kind = CMD_NEXT_PID, .host = HOST_NONE};
+    command.u.number = (uint32_t)luaL_checkinteger(L, 1);
+    sim_submit(host_of(L)->sim, &command, NULL,
+               NULL); /* it changes nothing that a script expects */
+    return 0;
+}
+
+const luaL_Reg core_control_functions[] = {
+    {"node_timeout", l_node_timeout}, {"next_pid", l_next_pid}, {NULL, NULL}};
+
+/* --- calls of the modules --- */
+
+static void push_function(lua_State *L, const char *module, const char *name)
+{
+    api_push_require(L);
+    lua_pushstring(L, module);
+    lua_call(L, 1, 1);
+    lua_getfield(L, -1, name);
+}
+
+typedef struct ControlRequest {
+    const Slices *words;
+    int64_t *ticket;
+    Reply *reply;
+    bool is_answered;
+} ControlRequest;
+
+static void reply_lines(lua_State *L, int list, bool as_status, Reply *reply)
+{
+    uint32_t count = (uint32_t)lua_rawlen(L, list);
+    reply_array(reply, count);
+    for (uint32_t i = 1; i <= count; i++) {
+        lua_rawgeti(L, list, i);
+        if (as_status) reply_status(reply, lua_tostring(L, -1));
+        else reply_bulk_text(reply, lua_tostring(L, -1));
+        lua_pop(L, 1);
+    }
+}
+
+/* The results of verbs.run are described there. */
+static int run_verb(lua_State *L)
+{
+    ControlRequest *request = lua_touserdata(L, 1);
+    push_function(L, "control.verbs", "run");
+    lua_createtable(L, (int)request->words->count, 0);
+    for (uint32_t i = 1; i < request->words->count; i++) {
+        lua_pushlstring(L, request->words->items[i].chars, request->words->items[i].size);
+        lua_rawseti(L, -2, i);
+    }
+    if (*request->ticket == 0) lua_pushnil(L);
+    else lua_pushinteger(L, *request->ticket);
+    lua_call(L, 2, 2);
+    int result = lua_gettop(L) - 1;
+    request->is_answered = !lua_isinteger(L, result);
+    if (!request->is_answered) *request->ticket = lua_tointeger(L, result);
+    else if (lua_isnil(L, result)) reply_status(request->reply, "OK");
+    else if (lua_istable(L, result)) reply_lines(L, result, lua_toboolean(L, -1), request->reply);
+    else reply_verbatim(request->reply, "txt", host_text(L, result));
+    return 0;
+}
+
+bool script_control(Script *script, const Slices *words, int64_t *ticket, Reply *reply)
+{
+    Error err = {{0}};
+    ControlRequest request = {words, ticket, reply, false};
+    if (host_call_by_hand(script, run_verb, &request, &err)) return request.is_answered;
+    reply_error(reply, "ERR %s", err.text);
+    return true;
+}
+
+/* --- chaos --- */
+
+typedef struct ChaosStatus {
+    uint32_t faults;
+    bool is_repairing;
+} ChaosStatus;
+
+static int begin_chaos(lua_State *L)
+{
+    push_function(L, "control.chaos", "begin");
+    lua_call(L, 0, 0);
+    return 0;
+}
+
+static int stop_chaos(lua_State *L)
+{
+    ChaosStatus *status = lua_touserdata(L, 1);
+    push_function(L, "control.chaos", "stop");
+    lua_call(L, 0, 2);
+    *status = (ChaosStatus){(uint32_t)lua_tointeger(L, -2), lua_toboolean(L, -1) != 0};
+    return 0;
+}
+
+static int do_nothing(lua_State *L)
+{
+    (void)L;
+    return 0;
+}
+
+bool script_chaos_begin(Script *script, Error *err)
+{
+    return host_call_by_hand(script, begin_chaos, NULL, err);
+}
+
+void script_chaos_continue(Script *script)
+{
+    if (script->failed) host_call_by_hand(script, do_nothing, NULL, NULL);
+}
+
+bool script_chaos_stop(Script *script, uint32_t *faults)
+{
+    ChaosStatus status = {0};
+    host_call_by_hand(script, stop_chaos, &status, NULL);
+    *faults = status.faults;
+    return status.is_repairing;
+}

@@ -1,0 +1,26 @@
+/* control_protocol.h -- the commands of the control port: SLOTSCOPE, and what client libraries send when they connect.
+ *
+ * The port has no users of its own. While any node, running or not, refuses a request to clients that have not logged
+ * in, the port requires a user whom one of these nodes accepts. */
+#ifndef GATEWAY_CONTROL_PROTOCOL_H
+#define GATEWAY_CONTROL_PROTOCOL_H
+
+#include "sim/gateway/control.h"
+
+#define CONTROL_REQUEST_MAX (1u << 20) /* bytes */
+
+typedef struct ControlClient { /* all zero: a new connection */
+    bool has_login;
+    Text user, password;
+    bool speaks_resp3;
+    ControlCall call;
+    bool is_waiting; /* for a verb that takes time; its request must be offered again */
+    bool is_closing; /* the connection ends after the replies so far */
+} ControlClient;
+
+/* Answers the first request of `bytes` and returns its size. Returns 0 if it is incomplete, or has to wait. */
+uint32_t control_protocol_answer(const Control *control, ControlClient *client, Slice bytes,
+                                 Text *out);
+void control_protocol_deinit(ControlClient *client);
+
+#endif

@@ -1,0 +1,482 @@
+/* relay.c -- see relay.h. */
+#include "sim/gateway/relay.h"
+
+#include "sim/gateway/exec_reply.h"
+#include "sim/world/gate.h"
+#include "sim/world/gate_peer.h"
+
+typedef enum ItemKind { ITEM_BYTES, ITEM_REQUEST, ITEM_FINISH } ItemKind;
+
+struct RelayItem {
+    ItemKind kind;
+    SplitCommand command; /* ITEM_REQUEST */
+    Text bytes;
+    uint64_t requests; /* for the node, that end in `bytes` */
+    Slices words;      /* ITEM_REQUEST; they point into `bytes` or `scratch` */
+    Text scratch;
+    bool follows_multi; /* it may belong to a transaction */
+    bool has_begun;     /* SLOTSCOPE: it is permitted; EXEC: it was passed */
+    bool is_done;       /* `reply` is complete */
+    uint32_t position;  /* in a transaction: the number of the node's commands before it */
+    ControlCall call;
+    Reply reply;
+};
+
+static Slice slice_of_text(const Text *text)
+{
+    return (Slice){text_chars(text), text->size};
+}
+
+/* --- items --- */
+
+static RelayItem *push_item(Relay *relay, ItemKind kind, Slice bytes, uint64_t requests)
+{
+    RelayItem *item = mem_alloc(NULL, sizeof(*item));
+    *item = (RelayItem){.kind = kind, .requests = requests, .reply.protocol = 2};
+    if (bytes.size > 0) text_append_bytes(&item->bytes, bytes.chars, bytes.size);
+    array_push(NULL, &relay->queue, item);
+    relay->queued_bytes += sizeof(*item) + bytes.size;
+    return item;
+}
+
+static void free_item(RelayItem *item)
+{
+    if (!item) return;
+    text_deinit(&item->bytes);
+    text_deinit(&item->scratch);
+    array_deinit(NULL, &item->words);
+    reply_deinit(&item->reply);
+    mem_free(NULL, item, sizeof(*item));
+}
+
+static void free_items(RelayItems *items)
+{
+    for (uint32_t i = 0; i < items->count; i++) free_item(items->items[i]);
+    array_deinit(NULL, items);
+    *items = (RelayItems){0};
+}
+
+static void clear_queue(Relay *relay)
+{
+    free_items(&relay->queue);
+    relay->head = relay->scanned = 0;
+    relay->queued_bytes = 0;
+}
+
+static void end_transaction(Relay *relay)
+{
+    free_items(&relay->transaction);
+    relay->is_aborted = false;
+}
+
+/* --- the two streams --- */
+
+static void pass_now(Relay *relay, Slice bytes, uint64_t requests)
+{
+    relay->passed += bytes.size;
+    relay->sink->pass(relay->state, bytes, requests);
+}
+
+static void pass(Relay *relay, Slice bytes, uint64_t requests)
+{
+    if (relay->unsent_login.size > 0) {
+        pass_now(relay, slice_of_text(&relay->unsent_login), 1);
+        text_deinit(&relay->unsent_login);
+        relay->drop_lines++;
+    }
+    pass_now(relay, bytes, requests);
+}
+
+static void send(Relay *relay, Slice bytes)
+{
+    if (bytes.size > 0) relay->sink->send(relay->state, bytes);
+}
+
+static void forward(Relay *relay, Slice bytes)
+{
+    relay->forwarded += bytes.size;
+    while (relay->drop_lines > 0 && bytes.size > 0) {
+        relay->drop_lines -= bytes.chars[0] == '\n';
+        bytes = (Slice){bytes.chars + 1, bytes.size - 1};
+    }
+    send(relay, bytes);
+}
+
+void relay_give(Relay *relay, Slice bytes)
+{
+    uint64_t room = relay->has_limit ? relay->limit - relay->forwarded : bytes.size;
+    uint32_t size = room < bytes.size ? (uint32_t)room : bytes.size;
+    forward(relay, (Slice){bytes.chars, size});
+    if (size < bytes.size) text_append_bytes(&relay->held, bytes.chars + size, bytes.size - size);
+}
+
+static void set_limit(Relay *relay, bool has_limit, uint64_t limit)
+{
+    Text held = relay->held;
+    relay->held = (Text){0};
+    relay->has_limit = has_limit;
+    relay->limit = limit;
+    relay_give(relay, slice_of_text(&held));
+    text_deinit(&held);
+}
+
+/* --- the node --- */
+
+static GatePeer peer_of(const Relay *relay)
+{
+    return sim_gate_peer(relay->control->sim, relay->host, relay->conn);
+}
+
+static const AclUsers *users_of(const Relay *relay)
+{
+    return sim_gate_users(relay->control->sim, relay->host);
+}
+
+static bool is_frozen(const Relay *relay)
+{
+    return sim_host_status(relay->control->sim, relay->host) == PROCESS_IS_FROZEN;
+}
+
+static bool has_executed_all(const Relay *relay, const GatePeer *peer)
+{
+    return peer->is_known && peer->is_idle && peer->bytes_in == relay->passed;
+}
+
+static void set_user(Relay *relay, const AclUser *user)
+{
+    text_clear(&relay->user);
+    if (user) text_append_bytes(&relay->user, user->name.chars, user->name.size);
+}
+
+static void follow_peer(Relay *relay, const GatePeer *peer)
+{
+    if (!peer->is_known) return;
+    relay->protocol = peer->protocol;
+    if (!relay->has_own_login) set_user(relay, peer->user);
+}
+
+/* Whether a reply of ours may be sent now: every earlier request is answered, and the client's stream is between two
+ * messages of the node. The limit keeps it there, also if the node goes on sending pushes. */
+static bool reach_turn(Relay *relay, const GatePeer *peer)
+{
+    if (relay->has_limit) return relay->forwarded == relay->limit;
+    if (!peer->is_known) /* it has not accepted the connection yet, or was killed by the last request */
+        return relay->passed == relay->settled &&
+               sim_gate_is_powered(relay->control->sim, relay->conn);
+    if (!has_executed_all(relay, peer)) return false;
+    relay->settled = relay->passed;
+    if (relay->unsent_login.size == 0 && relay->scanned <= relay->head)
+        relay->has_own_login = false;
+    set_limit(relay, true, peer->bytes_out);
+    return relay->forwarded == relay->limit;
+}
+
+/* --- SLOTSCOPE --- */
+
+static bool permit(Relay *relay, RelayItem *item)
+{
+    const AclUsers *users = users_of(relay);
+    const AclUser *user = users ? acl_find(users, slice_of_text(&relay->user)) : NULL;
+    if (relay->user.size == 0) user = NULL;
+    item->reply.protocol = relay->protocol;
+    item->has_begun = control_permits(user, &item->words, &item->reply);
+    item->is_done = !item->has_begun;
+    return item->has_begun;
+}
+
+static bool obey(Relay *relay, RelayItem *item)
+{
+    if (!item->is_done && (item->has_begun || permit(relay, item)))
+        item->is_done = control_call(relay->control, &item->call, &item->words, &item->reply);
+    return item->is_done;
+}
+
+static void join_transaction(Relay *relay, RelayItem *item, const GatePeer *peer)
+{
+    if (!permit(relay, item)) {
+        relay->is_aborted = true;
+        send(relay, slice_of_text(&item->reply.out));
+        return;
+    }
+    item->position = peer->queued;
+    array_push(NULL, &relay->transaction, item);
+    relay->queue.items[relay->head] = NULL;
+    send(relay, slice_of("+QUEUED\r\n"));
+}
+
+static bool answer_control(Relay *relay, RelayItem *item)
+{
+    GatePeer peer = peer_of(relay);
+    if (relay->sink->is_congested(relay->state) || !reach_turn(relay, &peer)) return false;
+    follow_peer(relay, &peer);
+    bool is_done = true;
+    if (peer.in_multi && !item->has_begun && !item->is_done) {
+        join_transaction(relay, item, &peer);
+    } else {
+        is_done = obey(relay, item);
+        if (is_done && !peer.is_muted && !peer.skips_reply)
+            send(relay, slice_of_text(&item->reply.out));
+        /* The node must not skip the next reply as well. */
+        if (is_done && peer.skips_reply) pass(relay, slice_of("*1\r\n$4\r\nPING\r\n"), 1);
+    }
+    set_limit(relay, false, 0);
+    return is_done;
+}
+
+/* --- transactions --- */
+
+/* False while one of their verbs takes time. */
+static bool obey_transaction(Relay *relay)
+{
+    for (uint32_t i = 0; i < relay->transaction.count; i++) {
+        if (!obey(relay, relay->transaction.items[i])) return false;
+    }
+    return true;
+}
+
+static void send_exec_reply(Relay *relay, ExecReply *exec)
+{
+    Text out = {0};
+    if (relay->is_aborted) {
+        exec_reply_abort(exec, &out);
+    } else {
+        exec_reply_begin(exec, relay->transaction.count, &out);
+        for (uint32_t i = 0; exec->has_run && i < relay->transaction.count; i++) {
+            const RelayItem *item = relay->transaction.items[i];
+            exec_reply_insert(exec, item->position, slice_of_text(&item->reply.out), &out);
+        }
+    }
+    exec_reply_end(exec, &out);
+    relay->forwarded += relay->held.size;
+    send(relay, slice_of_text(&out));
+    text_deinit(&out);
+    text_deinit(&relay->held);
+}
+
+/* The verbs of a transaction run after the node's commands, and their replies are inserted into that of EXEC. */
+static bool answer_exec(Relay *relay, RelayItem *item)
+{
+    GatePeer peer = peer_of(relay);
+    if (!item->has_begun) {
+        if (!reach_turn(relay, &peer)) return false;
+        Slice discard = slice_of("*1\r\n$7\r\nDISCARD\r\n");
+        set_limit(relay, true, relay->forwarded);
+        pass(relay, relay->is_aborted ? discard : slice_of_text(&item->bytes), 1);
+        item->has_begun = true;
+        return false;
+    }
+    if (!item->is_done) {
+        bool has_all = relay->forwarded + relay->held.size == peer.bytes_out;
+        ExecReply exec = exec_reply_find(slice_of_text(&relay->held));
+        item->is_done = exec.is_found || (has_executed_all(relay, &peer) && has_all);
+        if (!item->is_done) return false;
+    }
+    bool has_run = exec_reply_find(slice_of_text(&relay->held)).has_run;
+    if (has_run && !obey_transaction(relay)) return false;
+    ExecReply exec = exec_reply_find(slice_of_text(&relay->held));
+    send_exec_reply(relay, &exec);
+    set_limit(relay, false, 0);
+    end_transaction(relay);
+    return true;
+}
+
+/* --- a frozen node --- */
+
+/* Takes the user of AUTH or HELLO before the node does; false if the credentials are wrong. */
+static bool log_in(Relay *relay, const RelayItem *item)
+{
+    ControlLogin login;
+    const AclUser *user =
+        control_read_login(&item->words, &login) ? control_log_in(users_of(relay), &login) : NULL;
+    if (!user) return false;
+    set_user(relay, user);
+    relay->has_own_login = true;
+    return true;
+}
+
+/* redis-cli and the libraries wait for the reply to AUTH before they send anything else. The node gets the request with
+ * the next one that is meant for it. */
+static bool answer_auth(Relay *relay, RelayItem *item)
+{
+    ControlLogin login;
+    GatePeer peer = peer_of(relay);
+    bool is_plain = !peer.receives_pushes && !peer.is_muted && !peer.skips_reply;
+    bool is_idle = peer.is_known
+                       ? has_executed_all(relay, &peer) && peer.bytes_out == relay->forwarded
+                       : relay->passed == 0;
+    if (item->command != SPLIT_AUTH || item->follows_multi || !is_plain || !is_idle) return false;
+    if (!control_read_login(&item->words, &login)) return false;
+    if (!login.names_user && control_anonymous(users_of(relay))) {
+        reply_error(&item->reply, CONTROL_NO_PASSWORD);
+    } else if (log_in(relay, item)) {
+        reply_status(&item->reply, "OK");
+        text_clear(&relay->unsent_login);
+        text_append_bytes(&relay->unsent_login, item->bytes.chars, item->bytes.size);
+    } else {
+        reply_error(&item->reply, CONTROL_WRONGPASS);
+    }
+    send(relay, slice_of_text(&item->reply.out));
+    return true;
+}
+
+static bool is_login(const RelayItem *item)
+{
+    return item->kind == ITEM_REQUEST &&
+           (item->command == SPLIT_AUTH || item->command == SPLIT_HELLO);
+}
+
+/* Obeys the queued requests ahead of their turn: one of them may be the THAW that lets the others be answered. */
+static void obey_early(Relay *relay)
+{
+    if (relay->scanned < relay->head) relay->scanned = relay->head;
+    for (; relay->scanned < relay->queue.count && is_frozen(relay); relay->scanned++) {
+        RelayItem *item = relay->queue.items[relay->scanned];
+        GatePeer peer = peer_of(relay);
+        follow_peer(relay, &peer);
+        if (is_login(item) && !item->follows_multi) log_in(relay, item);
+        bool is_control = item->kind == ITEM_REQUEST && item->command == SPLIT_SLOTSCOPE;
+        if (is_control && !item->follows_multi && !obey(relay, item)) return;
+    }
+}
+
+/* --- the queue --- */
+
+static bool has_transaction(const Relay *relay)
+{
+    return relay->transaction.count > 0 || relay->is_aborted;
+}
+
+/* False if the item has to wait. */
+static bool handle(Relay *relay, RelayItem *item)
+{
+    if (item->kind == ITEM_FINISH) {
+        relay->sink->finish(relay->state);
+        return true;
+    }
+    if (item->kind == ITEM_REQUEST) {
+        if (item->command == SPLIT_SLOTSCOPE) return answer_control(relay, item);
+        if (item->command == SPLIT_EXEC && has_transaction(relay)) return answer_exec(relay, item);
+        if (item->command == SPLIT_DISCARD) end_transaction(relay);
+    }
+    if (is_login(item) && is_frozen(relay)) {
+        if (answer_auth(relay, item)) return true;
+        if (!item->follows_multi && relay->scanned <= relay->head) log_in(relay, item);
+    }
+    pass(relay, slice_of_text(&item->bytes), item->requests);
+    return true;
+}
+
+/* A node frees a blocked client as soon as it has gone, and never executes its further requests. */
+static bool has_left_blocked(const Relay *relay)
+{
+    const RelayItem *last = relay->queue.items[relay->queue.count - 1];
+    return last->kind == ITEM_FINISH && peer_of(relay).is_blocked;
+}
+
+bool relay_is_waiting(const Relay *relay)
+{
+    return relay->queue.count > 0;
+}
+
+void relay_advance(Relay *relay)
+{
+    for (; relay->head < relay->queue.count; relay->head++) {
+        RelayItem *item = relay->queue.items[relay->head];
+        uint64_t size = sizeof(*item) + item->bytes.size;
+        if (!handle(relay, item)) {
+            obey_early(relay);
+            if (!has_left_blocked(relay)) return;
+            relay->sink->finish(relay->state);
+            break;
+        }
+        free_item(relay->queue.items[relay->head]);
+        relay->queue.items[relay->head] = NULL;
+        relay->queued_bytes -= size;
+    }
+    clear_queue(relay);
+}
+
+/* --- from the client --- */
+
+static uint64_t count_requests(Relay *relay)
+{
+    uint64_t requests = relay->split.requests - relay->counted;
+    relay->counted = relay->split.requests;
+    return requests;
+}
+
+static void take_bytes(void *state, Slice bytes)
+{
+    Relay *relay = state;
+    if (relay_is_waiting(relay)) push_item(relay, ITEM_BYTES, bytes, count_requests(relay));
+    else pass(relay, bytes, count_requests(relay));
+}
+
+/* Most of these requests need no attention, and stay in one piece with their neighbours. */
+static bool wants_request(void *state, SplitCommand command)
+{
+    Relay *relay = state;
+    if (command == SPLIT_MULTI || command == SPLIT_EXEC || command == SPLIT_DISCARD) {
+        relay->sent_multi = command == SPLIT_MULTI;
+        return command != SPLIT_MULTI && (relay_is_waiting(relay) || has_transaction(relay));
+    }
+    return command == SPLIT_SLOTSCOPE || relay_is_waiting(relay) || is_frozen(relay);
+}
+
+static void take_request(void *state, SplitCommand command, Slice bytes)
+{
+    Relay *relay = state;
+    Error ignored; /* the split has read it before */
+    uint32_t used;
+    RelayItem *item = push_item(relay, ITEM_REQUEST, bytes, count_requests(relay));
+    item->command = command;
+    item->follows_multi = relay->sent_multi;
+    resp_take_request(slice_of_text(&item->bytes), &item->words, &item->scratch, &used, &ignored,
+                      NULL);
+}
+
+uint32_t relay_take(Relay *relay, Slice bytes, uint32_t most)
+{
+    SplitSink sink = {relay, take_bytes, wants_request, take_request};
+    return split_take(&relay->split, bytes, most, &sink);
+}
+
+void relay_finish(Relay *relay)
+{
+    if (relay_is_waiting(relay)) push_item(relay, ITEM_FINISH, (Slice){NULL, 0}, 0);
+    else relay->sink->finish(relay->state);
+}
+
+/* --- life --- */
+
+void relay_init(Relay *relay, const Control *control, const RelaySink *sink, void *state,
+                HostId host, uint32_t conn)
+{
+    *relay = (Relay){.control = control,
+                     .sink = sink,
+                     .state = state,
+                     .host = host,
+                     .conn = conn,
+                     .protocol = 2};
+    /* A host without a process accepts no connection; its last users do not count. */
+    ProcessStatus status = sim_host_status(control->sim, host);
+    if (status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN)
+        set_user(relay, control_anonymous(users_of(relay)));
+    else relay->settled = UINT64_MAX;
+}
+
+void relay_end(Relay *relay)
+{
+    if (has_transaction(relay)) text_clear(&relay->held); /* a reply to EXEC would lack elements */
+    set_limit(relay, false, 0);
+    clear_queue(relay);
+}
+
+void relay_deinit(Relay *relay)
+{
+    clear_queue(relay);
+    end_transaction(relay);
+    text_deinit(&relay->held);
+    text_deinit(&relay->user);
+    text_deinit(&relay->unsent_login);
+}
