@@ -134,13 +134,14 @@ local STATES = { all = true, running = true, frozen = true, dead = true }
 ---Takes one selector. A name has priority over a keyword, and may be that of a client.
 ---@param words Words
 ---@return (Node|Client)[]
+---@return boolean? is_group such as ALL or REPLICAS
 function selection.read_one(words)
   local word = selection.word(words, "a node is missing, as in " .. selection.EXAMPLES)
   local lower = word:lower()
   local has_of = ROLES[lower] and (words[words.at] or ""):lower() == "of"
   if registry.host_named(word) and not has_of then return { servers.find(word) } end
-  if ROLES[lower] then return read_role(words, ROLES[lower]) end
-  if STATES[lower] then return read_state(lower) end
+  if ROLES[lower] then return read_role(words, ROLES[lower]), ROLES[lower]:find "s$" ~= nil end
+  if STATES[lower] then return read_state(lower), true end
   local port = word:match "^%d+$" or word:match "^[%w.-]*:(%d+)$"
   if port then return { at_port(word, port) } end
   local near = core.nearest(word, tables.map(selection.nodes(), tostring))
@@ -150,14 +151,15 @@ end
 
 ---Takes selectors until the words end. Each node appears once.
 ---@param words Words
----@param accepts_clients boolean?
+---@param options { accepts_clients: boolean?, skips: table<string, boolean>? }? A group leaves out nodes with a status in `skips`.
 ---@return Node[]
-function selection.read_all(words, accepts_clients)
-  local nodes, seen = {}, {}
+function selection.read_all(words, options)
+  local nodes, seen, skips = {}, {}, options and options.skips or {}
   repeat
-    for _, node in ipairs(selection.read_one(words)) do
-      if not accepts_clients and not registry.is_node(node) then fail("%s is a client, not a node", node.name) end
-      if not seen[node] then nodes[#nodes + 1], seen[node] = node, true end
+    local selected, is_group = selection.read_one(words)
+    for _, node in ipairs(selected) do
+      if not registry.is_node(node) and not (options and options.accepts_clients) then fail("%s is a client, not a node", node.name) end
+      if not seen[node] and not (is_group and skips[node:status()]) then nodes[#nodes + 1], seen[node] = node, true end
     end
   until words[words.at] == nil
   return nodes

@@ -37,9 +37,10 @@ end
 
 -- Processes --
 
-local function for_each_node(name, summary, act)
+-- `skips` has the states to which the verb does not apply.
+local function for_each_node(name, summary, skips, act)
   define(name, "<node> [<node> ...]", summary, 1, ANY, function(words)
-    for _, node in ipairs(selection.read_all(words)) do act(node) end
+    for _, node in ipairs(selection.read_all(words, { skips = skips })) do act(node) end
   end)
 end
 
@@ -48,16 +49,16 @@ local function restart(node, options)
   node:restart(options)
 end
 
-for_each_node("KILL", "Crash the processes, like kill -9.", function(node) node:kill() end)
-for_each_node("TERMINATE", "Send SIGTERM: the processes wait for their replicas, save and exit.", function(node)
+for_each_node("KILL", "Crash the processes, like kill -9.", { dead = true }, function(node) node:kill() end)
+for_each_node("TERMINATE", "Send SIGTERM: the processes wait for their replicas, save and exit.", { dead = true, frozen = true }, function(node)
   node:terminate()
   health.terminating[node] = true
 end)
-for_each_node("RESTART", "Start the processes again from the files on their disks.", restart)
-for_each_node("FREEZE", "Stop the processes, like SIGSTOP.", function(node) node:freeze() end)
-for_each_node("THAW", "Resume frozen processes.", function(node) node:thaw() end)
-for_each_node("POWEROFF", "Cut the power of the machines: their connections fall silent.", function(node) node:power_off() end)
-for_each_node("POWERON", "Start the machines and their processes.", function(node)
+for_each_node("RESTART", "Start the processes again from the files on their disks.", {}, restart)
+for_each_node("FREEZE", "Stop the processes, like SIGSTOP.", { dead = true, frozen = true }, function(node) node:freeze() end)
+for_each_node("THAW", "Resume frozen processes.", { dead = true, running = true }, function(node) node:thaw() end)
+for_each_node("POWEROFF", "Cut the power of the machines: their connections fall silent.", { dead = true }, function(node) node:power_off() end)
+for_each_node("POWERON", "Start the machines and their processes.", { running = true, frozen = true }, function(node)
   if node:status() == "running" or node:status() == "frozen" then fail("%s cannot be powered on: it is %s", node.name, node:status()) end
   restart(node)
 end)
@@ -65,7 +66,7 @@ end)
 -- The network --
 
 define("CUT", "<node> [<node> ...]", "Partition these nodes from the others. Real clients still reach every node.", 1, ANY, function(words)
-  faults.isolate(selection.read_all(words, true))
+  faults.isolate(selection.read_all(words, { accepts_clients = true }))
 end)
 
 define("LATENCY", "<node> [<node> ...] <duration>", "Delay each reply of the nodes to real clients, as in 200ms; 0 ends it.", 2, ANY, function(words)

@@ -80,7 +80,7 @@ static void nodes_are_selected(void)
         {"NODES master of cart:{b} PRIMARY OF SLOT 16383",
          "*2\r\n$15\r\nn1 7000 running\r\n$15\r\nn3 "},
         {"NODES PRIMARY OF n1", "*1\r\n$15\r\nn1 "},
-        {"NODES PRIMARY OF KEY n3", "*1\r\n$15\r\nn1 "},
+        {"NODES PRIMARY OF KEY n2", "*1\r\n$15\r\nn3 "},
         {"NODES REPLICA OF b REPLICAS OF n1", "*1\r\n$15\r\nn5 "},
         {"NODES PRIMARY OF n5", "*1\r\n$15\r\nn1 "},
         {"NODES PRIMARIES", "*3\r\n$15\r\nn1 "},
@@ -115,6 +115,9 @@ static void processes_stop_and_start(void)
         {"FREEZE n2", "+OK"},
         {"NODES FROZEN", "n2 7001 frozen"},
         {"THAW n2", "+OK"},
+        {"FREEZE n2", "+OK"},
+        {"THAW ALL", "+OK"},
+        {"THAW n2", "-ERR n2 cannot be thawed"},
         {"TERMINATE n2", "+OK"},
         {"WAIT HEALED", "+OK"},
         {"NODES n2", "n2 7001 dead"},
@@ -234,7 +237,7 @@ static void chaos_follows_the_seed(void)
     Text first = {0}, again = {0}, other = {0};
     play_chaos(CLUSTER, 7, 45 * SIM_SEC, &first);
     /* The load changes the timing and every other random number of the run. */
-    play_chaos(CLUSTER " client { cluster = c, rate = 20 }", 7, 25 * SIM_SEC, &again);
+    play_chaos(CLUSTER " c:client { rate = 20 }", 7, 25 * SIM_SEC, &again);
     play_chaos(CLUSTER, 8, SIM_SEC / 2, &other);
 
     for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++)
