@@ -11,7 +11,6 @@ local fault_methods = Fault.methods
 local INTERACTIVE = 1000000 -- the number of the first fault that the user makes in the window (LINE_INTERACTIVE_FAULTS)
 local made = {}     -- in the order of creation
 local is_healed = {}  -- fault -> true
-local partitions = {} -- fault -> true while it is in effect
 local rule_of = {}    -- fault -> number
 
 -- The nodes and clients of a zone; nil if the name is that of a host.
@@ -80,9 +79,7 @@ local function add_fault(what, from, to, oneway, is_cut, ...)
   end
   local number = #made + 1
   core.rule_add(number, from, to, oneway, is_cut, ...)
-  local fault = new_fault(number)
-  partitions[fault] = is_cut or nil
-  return fault
+  return new_fault(number)
 end
 
 ---@param from Side
@@ -196,7 +193,7 @@ function fault_methods.heal(self)
   local rule = rule_of[self]
   if not rule then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
   if is_healed[self] then fail("the fault is already healed") end
-  is_healed[self], partitions[self] = true, nil
+  is_healed[self] = true
   core.rule_remove(rule) -- refused, harmlessly, if the user has healed it interactively
 end
 
@@ -211,9 +208,6 @@ end
 ---@param fault Fault
 ---@return boolean
 function faults.is_healed(fault) return is_healed[fault] == true end
-
----@return boolean
-function faults.has_partition() return next(partitions) ~= nil end
 
 ---@param number integer
 ---@return Fault

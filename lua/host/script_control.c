@@ -17,6 +17,13 @@ static int l_node_timeout(lua_State *L)
     return 1;
 }
 
+/* core.has_partition() */
+static int l_has_partition(lua_State *L)
+{
+    lua_pushboolean(L, sim_has_partition(host_of(L)->sim));
+    return 1;
+}
+
 /* core.next_pid(number): the process ID of the next server that starts */
 static int l_next_pid(lua_State *L)
 {
@@ -27,8 +34,10 @@ static int l_next_pid(lua_State *L)
     return 0;
 }
 
-const luaL_Reg core_control_functions[] = {
-    {"node_timeout", l_node_timeout}, {"next_pid", l_next_pid}, {NULL, NULL}};
+const luaL_Reg core_control_functions[] = {{"node_timeout", l_node_timeout},
+                                           {"has_partition", l_has_partition},
+                                           {"next_pid", l_next_pid},
+                                           {NULL, NULL}};
 
 /* --- calls of the modules --- */
 

@@ -207,6 +207,14 @@ bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last)
     return last->is_converged;
 }
 
+bool sim_has_partition(const Sim *sim)
+{
+    for (uint32_t i = 0; i < sim->rules.count; i++) {
+        if (sim->rules.items[i].cut && sim->rules.items[i].port == PORT_ANY) return true;
+    }
+    return false;
+}
+
 bool sim_is_ready(const Sim *sim, HostId number)
 {
     const Host *host = &sim->hosts.items[number];

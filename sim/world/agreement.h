@@ -14,5 +14,7 @@ typedef struct Agreement {
 
 /* The same answer as sim_converged_among. It is quick while nothing changes or one disagreement lasts. */
 bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last);
+/* Whether some hosts are cut off from others, which they may not have noticed yet. Firewalls do not count. */
+bool sim_has_partition(const Sim *sim);
 
 #endif

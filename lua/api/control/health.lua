@@ -1,7 +1,7 @@
 -- Decides whether the cluster has healed, for SLOTSCOPE WAIT HEALED and for the pauses of --chaos.
 local core = require "core"
 local registry, tables = require "hosts.registry", require "base.tables"
-local selection, faults = require "control.selection", require "faults"
+local selection = require "control.selection"
 local format, host_of = string.format, registry.node_hosts
 
 local health = {}
@@ -14,7 +14,7 @@ local function transient_problem()
     if not selection.is_running(node) then health.terminating[node] = nil end
     if health.terminating[node] then return format("%s is shutting down", node.name) end
   end
-  return faults.has_partition() and "a partition is in effect; SLOTSCOPE HEAL ends it" or nil
+  return core.has_partition() and "a partition is in effect; SLOTSCOPE HEAL ends it" or nil
 end
 
 local function cluster_problem()
