@@ -2,8 +2,8 @@
 # Finds the Debian packages that building and testing need, says which are missing, and installs them with apt-get (through
 # sudo when we are not root). Prints nothing when all are there.
 #   .ci/packages.sh          what `make run` and `make test` need
-#   .ci/packages.sh test     also redis-cli and redis-server, to be compared with (no service is started), pdftotext, and where there is
-#                              npm, the libraries of `clients` for Node.js
+#   .ci/packages.sh test     also redis-cli and redis-server, to be compared with (no service is started), pdftotext, redis-py, pytest,
+#                              and where there is npm, the libraries of `clients` for Node.js
 #   .ci/packages.sh lint     also the linters, and clang's libraries for sanitizers and fuzzing
 #   .ci/packages.sh tools    also the linters that Debian lacks, from conda-forge into build/tools
 #   .ci/packages.sh addresses  also redis-server and ip
@@ -27,7 +27,7 @@ for task; do
         echo "$fonts"
         exit 0
         ;;
-    test) want="$want redis-tools openssl python3 poppler-utils" ;;
+    test) want="$want redis-tools openssl python3 python3-redis python3-pytest poppler-utils" ;;
     compare) want="$want redis-tools strace" ;;
     addresses) want="$want redis-tools iproute2" ;;
     lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;

@@ -1,5 +1,6 @@
 /* serve_ready.c -- when the clients of `slotscope serve` may start, and the three ways in which they get its addresses:
  * the ready line, the ready file and the environment. */
+#include "sim/world/details.h"
 #include "viz/cli/serve.h"
 
 #include <inttypes.h>
@@ -17,6 +18,18 @@ static uint32_t count_nodes(const Sim *sim)
 static bool is_running(const Sim *sim, HostId host)
 {
     return !sim_host_is_client(sim, host) && sim_host_status(sim, host) == PROCESS_RUNNING;
+}
+
+/* A process that starts from files, or on a machine that boots, does not listen at once. */
+static bool have_started(const Sim *sim, Error *why)
+{
+    uint32_t count = sim_host_count(sim), first = 0;
+    HostDetails *details = mem_alloc(NULL, count * sizeof(*details));
+    sim_host_details(sim, details);
+    while (first < count && !details[first].is_starting) first++;
+    mem_free(NULL, details, count * sizeof(*details));
+    return first == count ||
+           error_set(why, "%s is still starting", sim_host_name(sim, (HostId)first));
 }
 
 /* A cluster node that knows no other node, and serves nothing itself. */
@@ -63,8 +76,9 @@ bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, E
                          "%s creates no nodes; add some, as in cluster { primaries = 3, formed = "
                          "true }",
                          text_chars(&scenario->path));
-    *is_ready = has_nodes && (!has_command || limit == 0 || serves(sim, &why));
-    if (*is_ready || !has_command || seconds < (double)limit) return true;
+    *is_ready =
+        has_nodes && have_started(sim, &why) && (!has_command || limit == 0 || serves(sim, &why));
+    if (*is_ready || !has_command || limit == 0 || seconds < (double)limit) return true;
     return error_set(err,
                      "the cluster does not serve after %" PRIu64 " s: %s; use formed = true in the "
                      "scenario, or change --ready-timeout (0 does not wait)",
